@@ -160,7 +160,7 @@ export interface PlayedRun<V extends Vocabulary> extends Run<V> {
  * Replays a script against a model's protocol and properties. It stops at the first action that is not possible,
  * since a counterexample may no longer be feasible after a fix.
  *
- * @param loop where the cycle begins, if the end of the script repeats for ever.
+ * @param loop where the cycle begins, if the end of the script repeats forever.
  */
 export function playIn<V extends Vocabulary>(model: Model<V>, script: Script<V>, loop?: Loop): PlayedRun<V> {
   const { protocol, nodes, properties = [] } = model;

@@ -134,7 +134,7 @@ interface Raw {
 }
 
 /** The delay before progress is first shown, in seconds. */
-const quiet = 1;
+const initialDelay = 1;
 /** The minimum interval between updates, in seconds. */
 const interval = 0.25;
 
@@ -147,7 +147,7 @@ export class NotebookProgress {
   show(progress: Progress): void {
     const { seconds, warning } = progress;
     if (warning !== undefined) this.#display?.({ "text/plain": warning }, { raw: true });
-    if (this.#display === null || seconds < quiet || seconds - this.#shownAt < interval) return;
+    if (this.#display === null || seconds < initialDelay || seconds - this.#shownAt < interval) return;
     this.#shownAt = seconds;
     const words = { "text/plain": progressInWords(progress) };
     if (this.#line === null) this.#line = this.#display(words, { raw: true });

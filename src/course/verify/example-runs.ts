@@ -54,7 +54,7 @@ export function exampleRuns<V extends Vocabulary>(
   { runs: count = 5, seed = 1, phrases }: ExampleOptions<V> = {},
 ): ExampleRuns {
   const { scripts, sample, steps } = explainingFaults(model, () => typicalRuns(model, count, seed));
-  const runs = scripts.map((script) => toldRun(model, script, phrases));
+  const runs = scripts.map((script) => narrateRun(model, script, phrases));
   const examples: ExampleRuns = { protocol: model.protocol.name, runs, sample, steps };
   return withDisplay(examples, () => ({
     "text/html": runsHtml(examples),
@@ -91,7 +91,7 @@ function countLines({ protocol, sample, steps }: ExampleRuns): readonly string[]
 /** A narrated run, with the status of each property after every step. */
 export interface ToldRun {
   /** The status of each property before the first step. */
-  readonly beginning: readonly Truth[];
+  readonly beginning: readonly PropertyStatus[];
   readonly steps: readonly ToldStep[];
   /** The final status of each property with its reason, one line each. */
   readonly end: readonly string[];
@@ -104,10 +104,10 @@ export interface ToldStep {
   /** The `sometimes` properties that this step is the first to satisfy. */
   readonly firstSeen: readonly string[];
   /** The status of each property after the step. */
-  readonly truths: readonly Truth[];
+  readonly truths: readonly PropertyStatus[];
 }
 
-function toldRun<V extends Vocabulary>(
+function narrateRun<V extends Vocabulary>(
   model: Model<V>,
   script: Script<V>,
   phrases?: Partial<Phrasebook<V>>,
@@ -118,8 +118,8 @@ function toldRun<V extends Vocabulary>(
   const seen: StepSeen<V>[] = [];
   const unseen = new Set(model.sometimes);
   let before: Outcome<V> = initialOutcome(model);
-  let waits = waitsIn(model, before.state, []);
-  const beginning = truthsIn(model, before.state, waits, seen, name);
+  let obligations = obligationsIn(model, before.state, []);
+  const beginning = propertyStatuses(model, before.state, obligations, seen, name);
   const steps: ToldStep[] = [];
   for (const action of script) {
     // A run ends at its first violation.
@@ -128,23 +128,23 @@ function toldRun<V extends Vocabulary>(
     const after = apply(model, before.state, action);
     const step = steps.length + 1;
     seen.push(...after.seen.map(({ node, event }) => ({ step, node, event })));
-    waits = waitsIn(model, after.state, waits);
-    const truths = truthsIn(model, after.state, waits, seen, name);
+    obligations = obligationsIn(model, after.state, obligations);
+    const truths = propertyStatuses(model, after.state, obligations, seen, name);
     const learned = properties.flatMap(({ history }, nth) => {
       const hasChanged = after.state.memories[nth] !== before.state.memories[nth];
-      return hasChanged && history === undefined ? [inSentence(truths[nth]!)] : [];
+      return hasChanged && history === undefined ? [formatStatus(truths[nth]!)] : [];
     });
     const date = action.at === undefined ? "" : `${timeOf(action.at)}: `;
     const text = date + sentenceFor(model, action, after, phrases);
     before = after;
     const firstSeen = [...unseen]
-      .filter((one) => shows(after, one) && unseen.delete(one))
+      .filter((one) => satisfies(after, one) && unseen.delete(one))
       .map((one) => one.name);
     const notes = [...learned, ...firstSeen.map((one) => `reached for the first time: ${one}`)];
     steps.push({ text, notes, firstSeen, truths });
   }
-  const end = (steps.at(-1)?.truths ?? beginning).flatMap((truth, nth) => [
-    inSentence(truth),
+  const end = (steps.at(-1)?.truths ?? beginning).flatMap((status, nth) => [
+    formatStatus(status),
     ...(properties[nth]?.history?.(seen, name) ?? []).map((line) => `  ${line}`),
   ]);
   // An invariant has no line of its own, unless it ends the run.
@@ -157,17 +157,17 @@ function toldRun<V extends Vocabulary>(
   };
 }
 
-const shows = <V extends Vocabulary>({ state, seen }: Outcome<V>, one: Sometimes<V>): boolean =>
+const satisfies = <V extends Vocabulary>({ state, seen }: Outcome<V>, one: Sometimes<V>): boolean =>
   "event" in one ? seen.some(({ node, event }) => one.event(node, event)) : one.state(state);
 
-function inSentence({ name, verdict, why }: Truth): string {
+function formatStatus({ name, verdict, why }: PropertyStatus): string {
   if (verdict === "open") return `${name}: ${why}`;
   if (verdict === "false") return `${name}: false, because ${why}`;
   return why === "" ? `${name}: true` : `${name}: true; ${why}`;
 }
 
 /** The status of a property in one state, with the reason. */
-export interface Truth {
+export interface PropertyStatus {
   readonly name: string;
   /** `open` means that a liveness obligation is pending. */
   readonly verdict: "true" | "false" | "open";
@@ -176,12 +176,12 @@ export interface Truth {
 }
 
 /** The maximum length of a formatted property memory. */
-const longest = 100;
+const maxMemoryLength = 100;
 
 /** The status of a liveness obligation: not yet triggered by `whenever`, pending, or fulfilled. */
-type Wait = "not begun" | "open" | "over";
+type Obligation = "not begun" | "open" | "over";
 
-const truthOf: Readonly<Record<Wait, Omit<Truth, "name">>> = {
+const obligationStatus: Readonly<Record<Obligation, Omit<PropertyStatus, "name">>> = {
   "not begun": { verdict: "true", why: "it has not been triggered yet" },
   open: { verdict: "open", why: "not yet" },
   over: { verdict: "true", why: "it has happened" },
@@ -191,11 +191,11 @@ const truthOf: Readonly<Record<Wait, Omit<Truth, "name">>> = {
  * The status of each `eventually` property.
  * @param before the statuses one step earlier.
  */
-function waitsIn<V extends Vocabulary>(
+function obligationsIn<V extends Vocabulary>(
   { eventually = [] }: Model<V>,
   state: SystemState<V>,
-  before: readonly Wait[],
-): readonly Wait[] {
+  before: readonly Obligation[],
+): readonly Obligation[] {
   return eventually.map(({ holds, whenever }, nth) => {
     if (holds(state)) return "over";
     return whenever === undefined || whenever(state) ? "open" : (before[nth] ?? "not begun");
@@ -206,21 +206,24 @@ function waitsIn<V extends Vocabulary>(
  * The status of every property in this state.
  * @param run the observations that led to it.
  */
-function truthsIn<V extends Vocabulary>(
+function propertyStatuses<V extends Vocabulary>(
   { properties = [], eventually = [] }: Model<V>,
   state: SystemState<V>,
-  waits: readonly Wait[],
+  obligations: readonly Obligation[],
   run: readonly StepSeen<V>[],
   name: Name,
-): readonly Truth[] {
+): readonly PropertyStatus[] {
   return [
-    ...properties.map((property, nth): Truth => {
+    ...properties.map((property, nth): PropertyStatus => {
       const memory = state.memories[nth];
       const problem = property.violation(memory);
       if (problem !== null) return { name: property.name, verdict: "false", why: problem };
       return { name: property.name, verdict: "true", why: reason(property, memory, run, name) };
     }),
-    ...eventually.map((one, nth): Truth => ({ name: one.name, ...truthOf[waits[nth]!] })),
+    ...eventually.map((one, nth): PropertyStatus => ({
+      name: one.name,
+      ...obligationStatus[obligations[nth]!],
+    })),
   ];
 }
 
@@ -231,7 +234,7 @@ function reason<V extends Vocabulary>(
   name: Name,
 ): string {
   if (judgesCalls(property)) return explanation(property.judged(run, name));
-  return property.history === undefined ? `its memory is ${shortened(inWords(memory), longest)}` : "";
+  return property.history === undefined ? `its memory is ${shortened(inWords(memory), maxMemoryLength)}` : "";
 }
 
 function explanation({ calls, verdict, nameOf, describe }: JudgedCalls): string {
@@ -263,12 +266,12 @@ function runTable({ beginning, steps }: ToldRun): string {
   const names = beginning.map(({ name }) => `<th scope="col">${escapeXml(name)}</th>`).join("");
   const body = rows.map(({ number, text, firstSeen, truths }, row) => {
     const additions = firstSeen.map((name) => `<br><em>Reached for the first time: ${escapeXml(name)}.</em>`);
-    const cells = truths.map((truth, column) => {
-      const same = (other: number): boolean => isSame(rows[other]?.truths[column], truth);
+    const cells = truths.map((status, column) => {
+      const same = (other: number): boolean => isSame(rows[other]?.truths[column], status);
       if (same(row - 1)) return "";
       let end = row + 1;
       while (same(end)) end++;
-      return truthCell(truth, end - row);
+      return statusCell(status, end - row);
     });
     return `<tr><td>${number}</td><td>${escapeXml(text)}${additions.join("")}</td>${cells.join("")}</tr>`;
   });
@@ -278,13 +281,13 @@ function runTable({ beginning, steps }: ToldRun): string {
   );
 }
 
-const isSame = (one: Truth | undefined, other: Truth): boolean =>
+const isSame = (one: PropertyStatus | undefined, other: PropertyStatus): boolean =>
   one?.verdict === other.verdict && one.why === other.why;
 
 const signs = { true: "✓ true", false: "✗ false", open: "… open" } as const;
 
 /** A table cell that spans all consecutive steps with the same status. */
-const truthCell = ({ name, verdict, why }: Truth, rows: number): string =>
+const statusCell = ({ name, verdict, why }: PropertyStatus, rows: number): string =>
   `<td rowspan="${rows}" class="${verdict}"><span class="property">${escapeXml(name)}: </span><strong>${signs[verdict]}</strong>${why === "" ? "" : `: ${escapeXml(why)}`}</td>`;
 
 function countTable(steps: ExampleRuns["steps"], sample: number): string {

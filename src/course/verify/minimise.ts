@@ -25,13 +25,13 @@ export function minimise<V extends Vocabulary>(
 ): Minimised<V> {
   for (const smaller of smallerModels(model)) {
     if (limits.shouldStop?.() === true) break;
-    const found = breaks(smaller, violation.property, limits);
+    const found = findViolation(smaller, violation.property, limits);
     if (found !== null) return minimise(smaller, found, limits);
   }
   return { model, violation };
 }
 
-function breaks<V extends Vocabulary>(
+function findViolation<V extends Vocabulary>(
   model: Model<V>,
   property: string,
   limits: Limits,

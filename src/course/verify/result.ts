@@ -147,7 +147,7 @@ function describeFrontier({ states, isGrowing }: Waiting, growth: string | null)
 }
 
 /** Below this many states, start-up time dominates, so no rate is reported. */
-const fewStates = 30_000;
+const minStatesForRate = 30_000;
 
 /** The result in one sentence. */
 export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): string {
@@ -160,7 +160,7 @@ export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): 
         return `Vacuous: no property of ${protocol} was checked in ${all} within these bounds.`;
       }
       const held = isVacuous({ outcome, vacuous, gaps }) ? "Held, vacuously" : "Held";
-      return `${held}: ${protocol} satisfies every property in ${all} within these bounds${assuming(report)}${unlessOverlooked(report)}.`;
+      return `${held}: ${protocol} satisfies every property in ${all} within these bounds${assuming(report)}${omissionCaveat(report)}.`;
     }
     case "violated": {
       const steps =
@@ -188,7 +188,7 @@ const assuming = <V extends Vocabulary>({ assumptions = [] }: Report<V>): string
   assumptions.length === 0 ? "" : `, assuming that ${assumptions.join(", and that ")}`;
 
 /** The caveat for hash compaction, in which fingerprints may collide. */
-function unlessOverlooked<V extends Vocabulary>({ omissionProbability = 0 }: Report<V>): string {
+function omissionCaveat<V extends Vocabulary>({ omissionProbability = 0 }: Report<V>): string {
   if (omissionProbability === 0) return "";
   const oneIn = Math.floor(1 / omissionProbability).toLocaleString("en", { maximumSignificantDigits: 2 });
   return `, unless the search missed some: it ran short of memory and continued with state fingerprints. The probability of a miss is at most 1 in ${oneIn}`;
@@ -196,13 +196,13 @@ function unlessOverlooked<V extends Vocabulary>({ omissionProbability = 0 }: Rep
 
 function whyIncomplete<V extends Vocabulary>(
   { undecided = [] }: Report<V>,
-  bound: keyof typeof reasons,
+  bound: keyof typeof stopReasons,
 ): string {
-  if (bound !== "runs cut off") return `the search is incomplete: ${reasons[bound]}`;
+  if (bound !== "runs cut off") return `the search is incomplete: ${stopReasons[bound]}`;
   return `the bounds cut off runs that are still waiting for ${undecided.map((name) => `"${name}"`).join(", ")}`;
 }
 
-const reasons = {
+const stopReasons = {
   "depth limit": "the depth limit was reached",
   "state limit": "the state limit was reached",
   "memory limit": "the memory limit was reached",
@@ -234,7 +234,7 @@ export function effort<V extends Vocabulary>(
     deadMessages === "kept" ? "" : " States omit messages that can no longer affect their receiver.";
   return (
     `${formatCount(states, "unique state")} of ${generated.toLocaleString("en")} generated, depth ${depth}, in ` +
-    `${formatSeconds(seconds)}${states < fewStates ? "" : ` (${statesPerSecond.toLocaleString("en")} per second)`}, ` +
+    `${formatSeconds(seconds)}${states < minStatesForRate ? "" : ` (${statesPerSecond.toLocaleString("en")} per second)`}, ` +
     `${(bytes / 2 ** 20).toFixed(1)} MB; the protocol's own code was called ${handlerCalls.toLocaleString("en")} times${beyond}.${uncounted}`
   );
 }

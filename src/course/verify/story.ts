@@ -33,7 +33,7 @@ export function sentenceFor<V extends Vocabulary>(
 ): string {
   const chose = choice && { chose: choice.chosen.map(inWords) };
   const step = seen.map((one, index) => ({ ...asTraceEvent<V>(one), ...(index === 0 && chose) }));
-  const events = [...beginningOf(action), ...step, ...endOf(action)];
+  const events = [...leadingEvents(action), ...step, ...trailingEvents(action)];
   const trace = { protocol: model.protocol.name, seed: null, names: namesOf(model), events };
   const narrated = tell(trace, phrases).map(({ text }) => text);
   const extra = action.kind === "duplicate" ? "A duplicate stays in flight: " : "";
@@ -43,7 +43,7 @@ export function sentenceFor<V extends Vocabulary>(
 
 const now = { at: 0 } as const;
 
-function beginningOf<V extends Vocabulary>(action: ScriptAction<V>): readonly TraceEvent<V>[] {
+function leadingEvents<V extends Vocabulary>(action: ScriptAction<V>): readonly TraceEvent<V>[] {
   switch (action.kind) {
     case "crash":
     case "restart":
@@ -60,7 +60,7 @@ function beginningOf<V extends Vocabulary>(action: ScriptAction<V>): readonly Tr
   }
 }
 
-function endOf<V extends Vocabulary>(action: ScriptAction<V>): readonly TraceEvent<V>[] {
+function trailingEvents<V extends Vocabulary>(action: ScriptAction<V>): readonly TraceEvent<V>[] {
   if (!("crashAfter" in action) || action.crashAfter === undefined) return [];
   const node = action.kind === "deliver" || action.kind === "duplicate" ? action.to : action.node;
   return [{ ...now, kind: "crash", node }];
@@ -129,16 +129,18 @@ export function stateLines<V extends Vocabulary>(
       const additions = [...factsOf(node)].filter(([key, value]) => before[node]!.get(key) !== value);
       return additions.length === 0
         ? []
-        : [`${`${index + 1}`.padStart(width)}. ${nodeNames}: ${listed(additions)}`];
+        : [`${`${index + 1}`.padStart(width)}. ${nodeNames}: ${formatFacts(additions)}`];
     });
   });
   return [
     "",
     ...(changes.length === 0 ? [] : ["State changes:", ...changes, ""]),
     "At the end:",
-    ...trace.names.map((nodeNames, node) => `   ${nodeNames}: ${listed([...factsOf(node)]) || "nothing"}`),
+    ...trace.names.map(
+      (nodeNames, node) => `   ${nodeNames}: ${formatFacts([...factsOf(node)]) || "nothing"}`,
+    ),
   ];
 }
 
-const listed = (facts: readonly (readonly [string, string])[]): string =>
+const formatFacts = (facts: readonly (readonly [string, string])[]): string =>
   facts.map(([key, value]) => `${key} ${value}`.trim()).join(", ");

@@ -65,7 +65,7 @@ export function localWalker<V extends Vocabulary>(model: Model<V>, isBesideSearc
     let [taken, since] = [0, performance.now()];
     for (let next = seed; taken < walks && !shouldStop() && plan.isWanted?.(next) !== false; next += stride) {
       const batch = new Walks(model, next);
-      const shouldEnd = endOfBatch(batch, shouldStop, megabytes);
+      const shouldEnd = batchStopCondition(batch, shouldStop, megabytes);
       const before = taken;
       for (let canContinue = true; canContinue && taken < walks && !shouldStop();) {
         canContinue = explainingFaults(model, () => interruptWhen(shouldEnd, () => batch.advance(1)));
@@ -85,7 +85,7 @@ export function localWalker<V extends Vocabulary>(model: Model<V>, isBesideSearc
 }
 
 /** A batch ends when its tables are full, which frees them, or when it has shortened a violation for long enough. */
-function endOfBatch<V extends Vocabulary>(
+function batchStopCondition<V extends Vocabulary>(
   batch: Walks<V>,
   shouldStop: () => boolean,
   megabytes: number,

@@ -123,7 +123,7 @@ function payments<V extends Vocabulary>(replicas: number): StormProfile<V> {
       return [0, 1, 2].flatMap((client) =>
         Array.from({ length: commands }, (_, sequence) => {
           const request = execute(client, sequence, drawCommand(random));
-          return visits(allNodes, random).map((node) => ({
+          return drawTargets(allNodes, random).map((node) => ({
             at: sequence * pause + random.integer(0, pause - 1),
             action: { kind: "request" as const, node, request },
           }));
@@ -135,7 +135,7 @@ function payments<V extends Vocabulary>(replicas: number): StormProfile<V> {
 }
 
 /** The nodes to which a client sends one request, including its retries. */
-const visits = (allNodes: readonly NodeId[], random: Random): readonly NodeId[] =>
+const drawTargets = (allNodes: readonly NodeId[], random: Random): readonly NodeId[] =>
   Array.from({ length: random.pick([1, 1, 2, 3]) }, () => random.pick(allNodes));
 
 const drawCommand = (random: Random): LedgerCommand =>

@@ -1,6 +1,6 @@
 import type { Protocol, ScriptAction, Vocabulary, Model } from "../../protocols/core/index.ts";
 import { findCoverageGaps, findUnboundedGrowth, type GrowthCache } from "./engine/diagnosis.ts";
-import { createCore, warningAbout } from "./engine/limits.ts";
+import { createCore, limitWarning } from "./engine/limits.ts";
 import { mayDelayListeners } from "./engine/listener-check.ts";
 import { checkPremises, unsoundReductions, without } from "./engine/premises.ts";
 import { ProtocolSpace } from "./engine/protocol-space.ts";
@@ -88,7 +88,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   readonly #limits: Limits;
   #attempt: SearchAttempt<V>;
   /** The reductions that have been abandoned. */
-  #without: readonly Reduction[];
+  #disabledReductions: readonly Reduction[];
   #assumptions: readonly string[] = [];
   /** Null until the search has ended. */
   #gaps: readonly string[] | null = null;
@@ -102,12 +102,12 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   constructor(original: Model<V>, limits: Limits, saved?: SavedSearch) {
     this.#original = original;
     this.#limits = limits;
-    this.#without = saved === undefined ? unsoundReductions(original) : (saved.without ?? []);
+    this.#disabledReductions = saved === undefined ? unsoundReductions(original) : (saved.without ?? []);
     this.#attempt = this.#begin(saved?.seesMessages === true || original.time?.until !== undefined, saved);
   }
 
   #begin(isExact: boolean, saved?: SavedSearch): SearchAttempt<V> {
-    const model = guarded(without(this.#original, this.#without));
+    const model = guarded(without(this.#original, this.#disabledReductions));
     const { time, symmetry, eventually } = model;
     const core = createCore(this.#limits);
     const space =
@@ -147,7 +147,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     const states = search.save();
     if (states === null) return null;
     const { digests, ...saved } = toSavedSearch(model, space, states, witnesses);
-    return { ...saved, ...(digests && !isUnconfirmed && { digests }), without: this.#without };
+    return { ...saved, ...(digests && !isUnconfirmed && { digests }), without: this.#disabledReductions };
   }
 
   advance(states: number): boolean {
@@ -171,7 +171,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
   /** Restarts the search without a reduction. Returns true, as `advance` does when states are left. */
   #beginWithout(reduction: Reduction): true {
     const { space } = this.#attempt;
-    this.#without = [...this.#without, reduction];
+    this.#disabledReductions = [...this.#disabledReductions, reduction];
     this.#attempt = this.#begin(space instanceof ProtocolSpace && space.seesMessages);
     [this.#gaps, this.#assumptions, this.#growth, this.#nextCheckAt] = [null, [], null, firstCheckAt];
     return true;
@@ -240,7 +240,7 @@ export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
     const { space, search, witnesses } = this.#attempt;
     const { waiting, ended, omissionProbability } = search;
     const sources = this.#sourcesOfStates();
-    const warning = warningAbout(this.#limits);
+    const warning = limitWarning(this.#limits);
     return {
       states: search.states,
       generated: search.generated,

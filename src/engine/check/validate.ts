@@ -16,12 +16,12 @@ export function requireValid<V extends Vocabulary>(model: Model<V>, limits: Limi
   requireLimits(limits);
   const count = typeof model.nodes === "number" ? model.nodes : model.nodes.length;
   const problem =
-    problemOfNodes(model, count) ??
-    problemOfListeners(model) ??
-    problemOfSymmetry(model, count) ??
-    problemOfTime(model, count) ??
-    problemOfCounts(model, limits) ??
-    problemOfQuestions(model);
+    nodesProblem(model, count) ??
+    listenersProblem(model) ??
+    symmetryProblem(model, count) ??
+    timeProblem(model, count) ??
+    countsProblem(model, limits) ??
+    propertiesProblem(model);
   if (problem !== null) throw new RangeError(problem);
   for (const { node, request } of model.requests ?? []) requireRequest(node, request);
 }
@@ -38,7 +38,7 @@ function requireRequest(node: number, request: unknown): void {
 
 const isNode = (node: number, count: number): boolean => Number.isInteger(node) && node >= 0 && node < count;
 
-function problemOfNodes<V extends Vocabulary>(model: Model<V>, count: number): string | null {
+function nodesProblem<V extends Vocabulary>(model: Model<V>, count: number): string | null {
   if (!Number.isInteger(count) || count < 1)
     return `model.nodes must be a whole number of at least 1, or a list of names; got ${count}.`;
   const named = {
@@ -54,7 +54,7 @@ function problemOfNodes<V extends Vocabulary>(model: Model<V>, count: number): s
   return "model.crashes.nodes is empty: list the nodes that may crash, or omit crashes.";
 }
 
-function problemOfListeners<V extends Vocabulary>(model: Model<V>): string | null {
+function listenersProblem<V extends Vocabulary>(model: Model<V>): string | null {
   const { listeners = [], requests = [], sometimes = [], invariants, constraint } = model;
   if (listeners.length === 0) return null;
   const crashing = model.crashes?.nodes?.find((node) => listeners.includes(node));
@@ -68,7 +68,7 @@ function problemOfListeners<V extends Vocabulary>(model: Model<V>): string | nul
   return "With model.listeners the checker stores only partial states, so it cannot be combined with `eventually`, `invariants`, `constraint` or a `sometimes` on states.";
 }
 
-function problemOfSymmetry<V extends Vocabulary>(model: Model<V>, count: number): string | null {
+function symmetryProblem<V extends Vocabulary>(model: Model<V>, count: number): string | null {
   const { symmetry, listeners = [], network, crashes, sometimes = [] } = model;
   if (symmetry === undefined) return null;
   const { nodes } = symmetry;
@@ -87,15 +87,15 @@ function problemOfSymmetry<V extends Vocabulary>(model: Model<V>, count: number)
   return "With model.symmetry one state represents many, so it cannot be combined with `eventually` or a `sometimes` on states.";
 }
 
-function problemOfTime<V extends Vocabulary>(model: Model<V>, count: number): string | null {
+function timeProblem<V extends Vocabulary>(model: Model<V>, count: number): string | null {
   const { time, eventually = [], timers, network } = model;
   if (time === undefined) return null;
   const { tick, drift = 0, delay = {}, pause = 0, until } = time;
   const lengths = { tick, "delay.min": delay.min, "delay.max": delay.max, pause, until };
   for (const [setting, value] of Object.entries(lengths)) {
-    const least = setting === "pause" ? 0 : 1;
-    if (value === undefined || (Number.isInteger(value) && value >= least)) continue;
-    return `model.time.${setting} must be at least ${least} in whole microseconds, such as milliseconds(10); got ${value}.`;
+    const min = setting === "pause" ? 0 : 1;
+    if (value === undefined || (Number.isInteger(value) && value >= min)) continue;
+    return `model.time.${setting} must be at least ${min} in whole microseconds, such as milliseconds(10); got ${value}.`;
   }
   if (!(drift >= 0 && drift < 1))
     return `model.time.drift must be at least 0 and less than 1, such as 0.01 for 1 %; got ${drift}.`;
@@ -111,10 +111,7 @@ function problemOfTime<V extends Vocabulary>(model: Model<V>, count: number): st
   return 'A network of kind "set" keeps messages forever: omit model.time.delay.max, or use another kind of network.';
 }
 
-function problemOfCounts<V extends Vocabulary>(
-  { network, crashes }: Model<V>,
-  limits: Limits,
-): string | null {
+function countsProblem<V extends Vocabulary>({ network, crashes }: Model<V>, limits: Limits): string | null {
   const { loss, duplication } = network === undefined || network.kind === "set" ? {} : network;
   const counts = { "network.loss": loss, "network.duplication": duplication, "crashes.most": crashes?.most };
   for (const [setting, count] of Object.entries(counts)) {
@@ -125,7 +122,7 @@ function problemOfCounts<V extends Vocabulary>(
   return wrong === undefined ? null : `limits.${wrong} must be at least 1; got ${limits[wrong]}.`;
 }
 
-function problemOfQuestions<V extends Vocabulary>({
+function propertiesProblem<V extends Vocabulary>({
   fairness,
   counters,
   sometimes = [],

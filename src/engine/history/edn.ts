@@ -51,7 +51,7 @@ class Reader {
   #at = 0;
   #depth = 0;
   /** The number of prefixes whose value is still being read. */
-  #marks = 0;
+  #prefixes = 0;
 
   constructor(text: string) {
     this.#tokens = tokensOf(text);
@@ -76,17 +76,17 @@ class Reader {
     for (;;) {
       const next = this.#tokens[this.#at++];
       if (next?.text !== "#_") return next ?? null;
-      this.#following(next);
+      this.#valueAfter(next);
     }
   }
 
   /** Reads the value that follows a prefix. */
-  #following(mark: Token): Edn {
-    if (++this.#marks > maxDepth) throw tooDeep(mark.line);
+  #valueAfter(prefix: Token): Edn {
+    if (++this.#prefixes > maxDepth) throw tooDeep(prefix.line);
     const next = this.#next();
-    if (next === null) throw truncatedError(mark.line, this.#lastLine);
+    if (next === null) throw truncatedError(prefix.line, this.#lastLine);
     const value = this.#value(next);
-    this.#marks--;
+    this.#prefixes--;
     return value;
   }
 
@@ -96,13 +96,13 @@ class Reader {
     if (text === "]" || text === "}" || text === ")") throw lineError(line, `unmatched "${text}"`);
     // Metadata, such as ^:private, is not part of the value.
     if (text === "^" || text === "#^") {
-      this.#following(from);
-      return this.#following(from);
+      this.#valueAfter(from);
+      return this.#valueAfter(from);
     }
-    if (text === "'" || text === "`") return this.#following(from);
-    if (text.startsWith("#:")) return inNamespace(this.#following(from), text.slice(2));
+    if (text === "'" || text === "`") return this.#valueAfter(from);
+    if (text.startsWith("#:")) return inNamespace(this.#valueAfter(from), text.slice(2));
     // Tags, such as #inst or #jepsen.history.Op, are ignored.
-    if (/^#[^#"]/.test(text)) return this.#following(from);
+    if (/^#[^#"]/.test(text)) return this.#valueAfter(from);
     return atom(from);
   }
 

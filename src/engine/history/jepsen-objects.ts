@@ -20,7 +20,7 @@ interface JepsenObject {
 /** The built-in objects. A history is checked against the first that supports all its operations. */
 const objects: readonly JepsenObject[] = [
   { name: "a register", kinds: ["read", "write", "cas"], checker: () => registers },
-  { name: "a map of texts", kinds: ["get", "put", "append", "delete", "cas"], checker: () => texts },
+  { name: "a map of texts", kinds: ["get", "put", "append", "delete", "cas"], checker: () => stringMaps },
   { name: "a mutex", kinds: ["acquire", "release"], checker: () => mutexes },
   { name: "a set", kinds: ["add", "read"], checker: () => sets },
   { name: "a queue, first in, first out", kinds: ["enqueue", "dequeue", "drain"], checker: () => queues },
@@ -84,7 +84,7 @@ const registers: Omit<ObjectChecker, "object"> = {
   effectsOf: (recorded) => [{ operation: toOperation(recorded), ...resultOf(recorded) }],
 };
 
-const texts: Omit<ObjectChecker, "object"> = {
+const stringMaps: Omit<ObjectChecker, "object"> = {
   // A missing key reads as the empty string, as in Porcupine's tests.
   specification: { ...keyValueMap, initial: () => "" } as object as AnySpecification,
   effectsOf(recorded) {
@@ -118,10 +118,10 @@ function valueOf({ f, value, line }: Recorded): unknown {
 function resultOf({ f, end }: Recorded): { readonly result?: unknown } {
   if (end === null) return {};
   if (f === "cas") return { result: true };
-  return { result: ["read", "get", "dequeue"].includes(f) ? readIn(f, end) : "ok" };
+  return { result: ["read", "get", "dequeue"].includes(f) ? readValue(f, end) : "ok" };
 }
 
-function readIn(f: string, { line, value }: NonNullable<Recorded["end"]>): unknown {
+function readValue(f: string, { line, value }: NonNullable<Recorded["end"]>): unknown {
   if (value === undefined) throw lineError(line, `a successful ${f} needs a :value`);
   return value;
 }
@@ -152,7 +152,7 @@ const sets: Omit<ObjectChecker, "object"> = {
     }
     const operation = { kind: f, ...keyOf(recorded) };
     if (end === null) return [{ operation }];
-    const elements = elementsOf(readIn(f, end));
+    const elements = elementsOf(readValue(f, end));
     if (elements === null)
       throw lineError(end.line, `a read of a set must return #{1 2} or [1 2]; got ${textOf(end.value)}`);
     return [{ operation, result: sortedElements(elements) }];
@@ -180,7 +180,7 @@ const queues: Omit<ObjectChecker, "object"> = {
         recorded.line,
         "a drain without an :ok cannot be checked, because the items that it removed are unknown",
       );
-    const items = elementsOf(readIn(f, end));
+    const items = elementsOf(readValue(f, end));
     if (items === null) throw lineError(end.line, `a drain must return a list; got ${textOf(end.value)}`);
     const results = [...items, null];
     // If no other operation overlaps the drain, the order of its dequeues is known.

@@ -60,9 +60,9 @@ export function readJepsen(entries: readonly Entry[], own?: AnySpecification): R
   const nemesisLines: NemesisLine[] = [];
   const open = new Map<Operation["process"], RawCall>();
   for (const [at, entry] of entries.entries()) {
-    const operation = operationIn(entry);
+    const operation = parseEntry(entry);
     if ("nemesis" in operation) nemesisLines.push({ at, ...operation.nemesis });
-    else if (operation.type === "invoke") calls.push(begin(at, operation, open, calls[0]));
+    else if (operation.type === "invoke") calls.push(recordInvocation(at, operation, open, calls[0]));
     else end(at, operation, open);
   }
   const succeeded = calls.filter(({ hasFailed }) => !hasFailed);
@@ -83,7 +83,7 @@ export function readJepsen(entries: readonly Entry[], own?: AnySpecification): R
   };
 }
 
-function begin(
+function recordInvocation(
   at: number,
   { line, process, f, value, key }: Operation,
   open: Map<Operation["process"], RawCall>,
@@ -147,13 +147,13 @@ const customObject = (specification: AnySpecification): ObjectChecker => ({
 function describeOperation(operation: unknown, observed: { readonly result: unknown } | null): string {
   const { kind, key, value } = operation as { readonly [field: string]: unknown };
   const parts = [kind, key, value].filter((part) => part !== undefined && part !== null);
-  const asked = parts.map(wordsOf).join(" ");
+  const asked = parts.map(formatValue).join(" ");
   // Jepsen repeats the argument as the value of a successful write, which is not worth showing.
   const differsFromArgument = observed !== null && !sameData(observed.result, value);
-  return differsFromArgument ? `${asked} → ${wordsOf(observed.result)}` : asked;
+  return differsFromArgument ? `${asked} → ${formatValue(observed.result)}` : asked;
 }
 
-const wordsOf = (value: unknown): string => (typeof value === "string" ? value : brief(value));
+const formatValue = (value: unknown): string => (typeof value === "string" ? value : brief(value));
 
 /** Unwraps the [key value] pairs that jepsen.independent uses in place of values. */
 function withKeys(calls: readonly RawCall[]): readonly RawCall[] {
@@ -177,7 +177,7 @@ function withKeys(calls: readonly RawCall[]): readonly RawCall[] {
   });
 }
 
-function operationIn({
+function parseEntry({
   value: entry,
   line,
 }: Entry): Operation | { readonly nemesis: Omit<NemesisLine, "at"> } {

@@ -28,7 +28,7 @@ export function readHistory(text: string, own?: AnySpecification): RecordedHisto
     );
   }
   if (!isOwn(entries[0]!)) return readJepsen(entries, own);
-  const { object, calls } = readOwnFormat(entries, own !== undefined);
+  const { object, calls } = readNativeFormat(entries, own !== undefined);
   const specification = own ?? specificationOf(object!, calls);
   return {
     object: own?.name ?? `a ${object}`,
@@ -43,7 +43,7 @@ export function readHistory(text: string, own?: AnySpecification): RecordedHisto
 /** A single value, written in JSON or EDN. @throws HistoryError */
 export function readValue(text: string): unknown {
   try {
-    return JSON.parse(text, exact);
+    return JSON.parse(text, keepUnsafeIntegers);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     return valueIn(text, 1);
@@ -131,7 +131,7 @@ function splitValues(text: string, firstLine: number): readonly Piece[] {
 
 function valueOf({ text, line }: Piece): unknown {
   try {
-    return JSON.parse(text, exact);
+    return JSON.parse(text, keepUnsafeIntegers);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     throw lineError(line, `invalid JSON: ${error.message.replace(/\.$/, "")}`, error);
@@ -139,7 +139,7 @@ function valueOf({ text, line }: Piece): unknown {
 }
 
 /** A reviver that keeps unsafe integers as strings, because rounding could make two different ones equal. */
-const exact = (_: string, value: unknown, context?: { readonly source?: string }): unknown =>
+const keepUnsafeIntegers = (_: string, value: unknown, context?: { readonly source?: string }): unknown =>
   typeof value === "number" && Number.isInteger(value) && !Number.isSafeInteger(value)
     ? (context?.source ?? value)
     : value;
@@ -160,14 +160,14 @@ export function formatHistory(object: string, calls: readonly AnyCall[]): string
 }
 
 /**
- * @param isOwnObject whether a custom specification is in use, which allows any object name and any operations.
+ * @param isCustomObject whether a custom specification is in use, which allows any object name and any operations.
  * @throws HistoryError
  */
-function readOwnFormat(
+function readNativeFormat(
   [first, ...rest]: readonly Entry[],
-  isOwnObject = false,
+  isCustomObject = false,
 ): { readonly object: ObjectName | null; readonly calls: readonly AnyCall[] } {
-  if (isOwnObject) return { object: null, calls: rest.map((entry) => callIn(entry, null)) };
+  if (isCustomObject) return { object: null, calls: rest.map((entry) => parseCall(entry, null)) };
   const header = Object(first!.value) as Partial<Header>;
   const object = objectNames.find((name) => name === header.object);
   if (object === undefined && header.format === "paxoslab-history" && typeof header.object === "string") {
@@ -183,10 +183,10 @@ function readOwnFormat(
       `the first value must name the object, as in {"object":"register"}; expected one of ${objectNames.join(", ")}`,
     );
   }
-  return { object, calls: rest.map((entry) => callIn(entry, object)) };
+  return { object, calls: rest.map((entry) => parseCall(entry, object)) };
 }
 
-function callIn({ value, line }: Entry, object: ObjectName | null): AnyCall {
+function parseCall({ value, line }: Entry, object: ObjectName | null): AnyCall {
   const { client, operation, invokedAt, returnedAt } = Object(value) as Partial<AnyCall>;
   const isTime = (time: unknown): boolean => typeof time === "number" && Number.isFinite(time);
   if (typeof client !== "number" || !isTime(invokedAt))

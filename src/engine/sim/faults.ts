@@ -46,19 +46,23 @@ export function randomFaults<V extends Vocabulary>(
   const crashes = times(profile.crashes, () => {
     const [node, during] = [random.pick(profile.crashing ?? nodes), drawWindow()];
     const disk = random.chance(profile.diskLoss ?? 0) ? "lost" : "kept";
-    return lasting(during, { kind: "crash", node }, { kind: "restart", node, disk });
+    return faultWithRepair(during, { kind: "crash", node }, { kind: "restart", node, disk });
   });
   const pauses = times(profile.pauses, () => {
     const node = random.pick(nodes);
-    return lasting(drawWindow(profile.longestPause), { kind: "pause", node }, { kind: "resume", node });
+    return faultWithRepair(
+      drawWindow(profile.longestPause),
+      { kind: "pause", node },
+      { kind: "resume", node },
+    );
   });
   const partitions = times(profile.partitions, (nth) => {
-    const [label, during, groups] = [`partition ${nth}`, drawWindow(), halves(nodes, random)];
-    return lasting(during, { kind: "partition", label, groups }, { kind: "heal", label });
+    const [label, during, groups] = [`partition ${nth}`, drawWindow(), splitNodes(nodes, random)];
+    return faultWithRepair(during, { kind: "partition", label, groups }, { kind: "heal", label });
   });
   const cuts = times(profile.cuts, (nth) => {
-    const [label, during, [from, to]] = [`cut ${nth}`, drawWindow(), halves(nodes, random)];
-    return lasting(during, { kind: "cut", label, from, to }, { kind: "heal", label });
+    const [label, during, [from, to]] = [`cut ${nth}`, drawWindow(), splitNodes(nodes, random)];
+    return faultWithRepair(during, { kind: "cut", label, from, to }, { kind: "heal", label });
   });
   return [...crashes, ...pauses, ...partitions, ...cuts].flat();
 }
@@ -70,7 +74,7 @@ interface FaultWindow {
 
 type Fault = NodeFault | NetworkFault;
 
-const lasting = ({ start, end }: FaultWindow, fault: Fault, repair: Fault) => [
+const faultWithRepair = ({ start, end }: FaultWindow, fault: Fault, repair: Fault) => [
   { at: start, action: fault },
   { at: end, action: repair },
 ];
@@ -78,7 +82,7 @@ const lasting = ({ start, end }: FaultWindow, fault: Fault, repair: Fault) => [
 const times = <T>(count: number, make: (nth: number) => T): readonly T[] =>
   Array.from({ length: count }, (_, index) => make(index + 1));
 
-function halves(nodes: readonly NodeId[], random: Random): [readonly NodeId[], readonly NodeId[]] {
+function splitNodes(nodes: readonly NodeId[], random: Random): [readonly NodeId[], readonly NodeId[]] {
   const shuffled = random.shuffle(nodes);
   const size = random.integer(1, Math.max(1, nodes.length - 1));
   return [shuffled.slice(0, size), shuffled.slice(size)];

@@ -163,7 +163,7 @@ export function drawStorm<V extends Vocabulary>(profile: StormProfile<V>, seed: 
         drawCrashPoint(faults.crashing ?? allNodes, strikesAmong, random),
       ),
       ...allNodes.flatMap((node) =>
-        wakeUp(
+        recoveryEvents(
           node,
           wakeUps.map((later) => calm + later),
           profile.late,
@@ -194,7 +194,7 @@ function drawCrashPoint(crashing: readonly NodeId[], among: number, random: Rand
 }
 
 /** Restarts a node several times, because a crash in the middle of a step may happen after the fault period. */
-function wakeUp<V extends Vocabulary>(
+function recoveryEvents<V extends Vocabulary>(
   node: NodeId,
   times: readonly Time[],
   late: ((node: NodeId) => V["request"]) | undefined,

@@ -150,7 +150,7 @@ class Narrator<V extends Vocabulary> {
         return `${this.#name(event.node)} crashes.`;
       case "drop": {
         const letter = this.#phrases.letter(event.message, this.#name);
-        return `${capital(letter)} from ${this.#name(event.node)} to ${this.#name(event.to)} is lost${because[event.why]}.`;
+        return `${capitalise(letter)} from ${this.#name(event.node)} to ${this.#name(event.to)} is lost${dropCauses[event.why]}.`;
       }
       case "pause":
         return `${this.#name(event.node)} pauses.`;
@@ -215,7 +215,7 @@ function isEffect<V extends Vocabulary>(event: TraceEvent<V>): event is EffectEv
   return ["persist", "send", "set-timer", "cancel-timer", "decide"].includes(event.kind);
 }
 
-const because: Record<Extract<FaultEvent, { kind: "drop" }>["why"], string> = {
+const dropCauses: Record<Extract<FaultEvent, { kind: "drop" }>["why"], string> = {
   loss: "",
   partition: ": the network is partitioned",
   crashed: ": the receiver is down",
@@ -223,7 +223,7 @@ const because: Record<Extract<FaultEvent, { kind: "drop" }>["why"], string> = {
 
 const possessive = (name: string): string => (name.endsWith("s") ? `${name}’` : `${name}’s`);
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /**
  * Formats a trace with one line for each input, decision and fault.

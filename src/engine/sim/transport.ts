@@ -3,7 +3,7 @@ import { drawLatency, validateLink, type Latency, type Link, type Network } from
 import type { DropReason } from "./trace.ts";
 
 /** From this moment to the end of the run. */
-interface Span {
+interface TimeRange {
   readonly now: Time;
   readonly until: Time;
 }
@@ -56,12 +56,12 @@ export class Transport {
   }
 
   /** Whether a link loses every message from now on. */
-  losesAll(from: NodeId, to: NodeId, span: Span): boolean {
+  losesAll(from: NodeId, to: NodeId, span: TimeRange): boolean {
     return this.#changes(span).every((at) => this.#link(from, to, at).loss >= 1);
   }
 
   /** Whether the link settings change before the run ends. */
-  willChange(span: Span): boolean {
+  willChange(span: TimeRange): boolean {
     return this.#changes(span).length > 1;
   }
 
@@ -70,7 +70,7 @@ export class Transport {
   }
 
   /** Now, and the later times at which links change. */
-  #changes({ now, until }: Span): readonly Time[] {
+  #changes({ now, until }: TimeRange): readonly Time[] {
     const edges = (this.#network.spells ?? []).flatMap(({ from, to }) => [from, to]);
     return [now, ...edges.filter((at) => now < at && at <= until && at < Infinity)];
   }

@@ -24,7 +24,7 @@ it("they tell the calls of clients, and how often each kind of step was taken", 
   const examples = exampleRuns(registerModel(null), { runs: 1 });
   const text = exampleText(examples);
   expect(text).toMatch(
-    /At the end:\n {2}linearizability \(register\): true; a valid linearization is .*\n {4}Kurla: write 200 \(steps/,
+    /At the end:\n {2}linearizability \(register\): true; a valid linearization is: .*\n {4}Kurla: write 200 \(steps/,
   );
   expect(text).toContain("  200  message stored\n");
 });

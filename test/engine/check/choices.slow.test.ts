@@ -137,7 +137,7 @@ describe("a free choice inside a step", () => {
     ],
     ["at least one option", commit("all", (context) => choose(context, []))],
     ["the unmodified context that `step` received", commit("all", ({ self, now }) => freely({ self, now }))],
-    ["up to 1024 outcomes", commit("all", (context) => (choose(context, many) > 0 ? "yes" : "no"))],
+    ["at most 1024 outcomes", commit("all", (context) => (choose(context, many) > 0 ? "yes" : "no"))],
   ])("is refused: %s", (sentence, model) => {
     expect(() => explore(model)).toThrow(sentence);
   });

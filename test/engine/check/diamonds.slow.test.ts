@@ -51,8 +51,8 @@ function found(model: Model<Nonsense>, prepare: <Step>(space: Space<Step>) => Sp
     offer(...offered);
   };
   while (search.advance(1_000));
-  const { generated, outsideSteps, ended, violation, sightings, depth } = search;
-  return { known, facts: { states, generated, outsideSteps, ended, violation, sightings, depth } };
+  const { generated, outsideSteps, ended, violation, witnesses, depth } = search;
+  return { known, facts: { states, generated, outsideSteps, ended, violation, witnesses, depth } };
 }
 
 function nameOf(names: Map<number, number>, id: number): number {

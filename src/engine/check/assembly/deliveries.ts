@@ -1,5 +1,5 @@
 /** A message that can be delivered in a local state. Deliveries that could never change anything are not listed. */
-import { Local, localOf, longest, rankOf } from "./local-states";
+import { Local, localOf, maxMessages, rankOf } from "./local-states";
 import { Arena, Cells, GrowableArray } from "./memory";
 import { hostOf, isAnswer, isChoice, isOutside, isUnchanged, rules, Step, stepOf } from "./tables";
 
@@ -30,7 +30,7 @@ export let currentMessage = -1;
 
 /** Fills {@link enabled} with the deliveries of a state, sorted by rank, and returns their number. */
 export function collect(vector: Cells<i32>, withListeners: bool): i32 {
-  const messages = rules.nodes * longest;
+  const messages = rules.nodes * maxMessages;
   enabled.reserve(messages);
   scratchDeliveries.reserve((messages * i32(deliverySize)) >> 2);
   currentMessage = -1;

@@ -50,7 +50,7 @@ const draft = changetype<GrowableArray<i32>>(memory.data(8));
 
 let count = 0;
 /** The largest number of messages in any local state. */
-export let longest = 0;
+export let maxMessages = 0;
 /** An open-addressing hash table. Each 8-byte slot holds the address of a `Content` and its hash. */
 let table: usize = 0;
 let mask: u32 = 127;
@@ -116,7 +116,7 @@ export function endLocal(host: i32, messages: i32, keepsDead: bool): i32 {
   content.id = count++;
   content.length = length;
   for (let index = 0; index <= length; index++) content.whole.set(index, whole.get(index));
-  longest = max(longest, length);
+  maxMessages = max(maxMessages, length);
   store<Content>(slot, content);
   store<u32>(slot, hash, 4);
   if (u32(3 * count) > 2 * mask) growTable();
@@ -161,11 +161,11 @@ function withoutDead(host: i32, messages: i32): i32 {
 export function withHost(id: i32, host: i32): i32 {
   if (localOf(id).host === host) return id;
   const known = changed.get(id, host);
-  return known !== -1 ? known : changed.add(id, host, without(localOf(id), -1, host));
+  return known !== -1 ? known : changed.add(id, host, withoutMessage(localOf(id), -1, host));
 }
 
 /** The local state with a different host and one copy of `message` removed; -1 removes nothing. */
-export function without(local: Local, message: i32, host: i32): i32 {
+export function withoutMessage(local: Local, message: i32, host: i32): i32 {
   const whole = beginLocal(local.length);
   let length = 0;
   for (let index = 0; index < local.length; index++) {

@@ -98,7 +98,7 @@ export function findUnboundedGrowth<V extends Vocabulary>(
   cache: GrowthCache = [],
 ): string | null {
   const { monitors, locals, nodes } = tables;
-  const { states, messages } = reachedIn(tables);
+  const { states, messages } = reachableValues(tables);
   const rows: readonly (readonly [owner: string, values: readonly unknown[]])[] = [
     ...namesOf(model).map((name, node) => [name, states[node]!] as const),
     ...monitors.statesByProperty.map(
@@ -129,7 +129,7 @@ const maxLocals = 20_000;
  * The node states and messages that occur in real runs, in order of discovery. The host and event tables cannot be used
  * for this, because they also contain the over-approximation of the dead-message analysis.
  */
-function reachedIn<V extends Vocabulary>({
+function reachableValues<V extends Vocabulary>({
   hosts,
   events,
   locals,
@@ -155,7 +155,7 @@ function reachedIn<V extends Vocabulary>({
   };
 }
 
-export type GrowthCache = { readonly length: number; readonly grown: Grown | null }[];
+export type GrowthCache = { readonly length: number; readonly grown: GrowingField | null }[];
 
 /** In a finite model, the number of messages in flight rarely takes this many distinct values. */
 const minDistinctCounts = 24;
@@ -170,7 +170,7 @@ function networkGrowth(inFlight: readonly number[]): string | null {
   );
 }
 
-interface Grown {
+interface GrowingField {
   readonly path: string;
   readonly size: number;
 }
@@ -189,7 +189,7 @@ interface Field {
 }
 
 /** The outermost field whose largest value rises from each quarter of the sequence to the next. */
-function growingField(values: readonly unknown[]): Grown | null {
+function growingField(values: readonly unknown[]): GrowingField | null {
   const stride = Math.max(1, Math.floor(values.length / samples));
   const row = values.filter((_, index) => index % stride === 0 || index === values.length - 1);
   const fields: Field[] = [];

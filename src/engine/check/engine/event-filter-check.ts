@@ -4,7 +4,7 @@ import type { GuardedProperty } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
 import { shown } from "../plain-data.ts";
 import { ModelFault } from "../step-fault.ts";
-import type { Seen } from "./handler-cache.ts";
+import type { NodeObservation } from "./handler-cache.ts";
 import type { SearchTables } from "./search-tables.ts";
 
 /**
@@ -21,7 +21,7 @@ export function checkEventFilters<V extends Vocabulary>(
   maxCalls: number,
   only?: string,
 ): readonly string[] {
-  let all: readonly Seen<V>[] | undefined;
+  let all: readonly NodeObservation<V>[] | undefined;
   return properties.flatMap((guarded, index) => {
     const property = guarded.unguarded ?? guarded;
     if (only !== undefined && property.name !== only) return [];
@@ -36,12 +36,15 @@ export function checkEventFilters<V extends Vocabulary>(
 
 function checkProperty<V extends Vocabulary>(
   property: Property<V>,
-  hidden: readonly Seen<V>[],
+  hidden: readonly NodeObservation<V>[],
   memories: readonly unknown[],
   maxCalls: number,
 ): readonly string[] {
   const primitives = memories.filter((memory) => typeof memory !== "object" || memory === null);
-  const trials = new Map<string, { readonly seen: Seen<V>; readonly memories: readonly unknown[] }>();
+  const trials = new Map<
+    string,
+    { readonly seen: NodeObservation<V>; readonly memories: readonly unknown[] }
+  >();
   for (const seen of hidden) {
     const left = ignoresAllObjects(property, seen) ? primitives : memories;
     if (left.length > 0) trials.set(canonicalText(seen), { seen, memories: left });
@@ -52,7 +55,7 @@ function checkProperty<V extends Vocabulary>(
   for (const [nth, trial] of [...trials.values()].entries()) {
     for (let at = nth % Math.min(stride, trial.memories.length); at < trial.memories.length; at += stride) {
       const memory = trial.memories[at];
-      const next = observed(property, memory, trial.seen);
+      const next = tryObserve(property, memory, trial.seen);
       if (next !== failure && equalsCopy(next, memory)) continue;
       requireFilter(property, memory, trial.seen, next);
       if (next !== failure) filtered.add(trial.seen.event.kind);
@@ -79,16 +82,16 @@ function checkProperty<V extends Vocabulary>(
 const { proxy: opaque, revoke } = Proxy.revocable({}, {});
 revoke();
 
-const ignoresAllObjects = <V extends Vocabulary>(property: Property<V>, seen: Seen<V>): boolean =>
-  observed(property, opaque, seen) === opaque;
+const ignoresAllObjects = <V extends Vocabulary>(property: Property<V>, seen: NodeObservation<V>): boolean =>
+  tryObserve(property, opaque, seen) === opaque;
 
 /** The result of an `observe` that throws or returns nothing. */
 const failure = Symbol("failure");
 
-function observed<V extends Vocabulary>(
+function tryObserve<V extends Vocabulary>(
   property: Property<V>,
   memory: unknown,
-  { node, event }: Seen<V>,
+  { node, event }: NodeObservation<V>,
 ): unknown {
   checkpoint();
   try {
@@ -108,7 +111,7 @@ function observed<V extends Vocabulary>(
 function requireFilter<V extends Vocabulary>(
   property: Property<V>,
   memory: unknown,
-  seen: Seen<V>,
+  seen: NodeObservation<V>,
   next: unknown,
 ): void {
   const { node, event } = seen;
@@ -119,7 +122,8 @@ function requireFilter<V extends Vocabulary>(
     );
   }
   const unknown = { ...event, kind: "unknown" } as unknown as Observation<V>;
-  if (next === failure || shown(observed(property, memory, { node, event: unknown })) === shown(next)) return;
+  if (next === failure || shown(tryObserve(property, memory, { node, event: unknown })) === shown(next))
+    return;
   throw new ModelFault(
     `\`watches\` of "${property.name}" leaves out "${event.kind}", but ${reaction} for ${shown(event)} at node ${node}; ` +
       `add "${event.kind}" to \`watches\`.`,

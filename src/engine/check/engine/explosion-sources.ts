@@ -13,7 +13,7 @@ const maxBytes = 2 ** 22;
 const maxMessages = 500_000;
 
 /** A component to erase from all states. */
-interface Part {
+interface Component {
   /** See {@link Aspects}. */
   readonly aspects?: readonly string[];
   /** The index of the property whose monitor state to erase. */
@@ -40,7 +40,7 @@ export function findExplosionSources<V extends Vocabulary>(
   const without = distinctStateCounter(tables, states, aspects);
   const kinds = new Set(events.values.filter(({ kind }) => kind === "message").map(kindOfMessage));
   const unanswered = unansweredKinds(tables, states, aspects);
-  const source = (part: string, omitted: Part): StateSource => ({
+  const source = (part: string, omitted: Component): StateSource => ({
     part,
     times: states.length / without(omitted),
   });
@@ -74,7 +74,7 @@ function distinctStateCounter<V extends Vocabulary>(
   { nodes, monitorSlot, budgetSlot, events, locals, monitors }: SearchTables<V>,
   states: readonly Int32Array[],
   aspects: Aspects<V>,
-): (omitted: Part) => number {
+): (omitted: Component) => number {
   const texts = new Interner<string>();
   const kindOf = memoised((message) => texts.id(kindOfMessage(events.value(message))));
   const lists = new VectorTable();
@@ -86,7 +86,7 @@ function distinctStateCounter<V extends Vocabulary>(
     kind: name,
     budget = false,
     messages = false,
-  }: Part): number => {
+  }: Component): number => {
     const kind = name === undefined ? -1 : texts.id(name);
     const hostParts = memoised((host) => texts.id(aspects.text(host, omitted)));
     const messageParts = memoised((local) => {

@@ -3,7 +3,7 @@ import type { Events } from "./hosts.ts";
 import { type Interner, PairMap } from "./collections.ts";
 import type { Stepper } from "./stepper.ts";
 
-export interface Seen<V extends Vocabulary> {
+export interface NodeObservation<V extends Vocabulary> {
   readonly node: NodeId;
   readonly event: Observation<V>;
 }
@@ -60,7 +60,7 @@ export class HandlerCache<V extends Vocabulary> {
   }
 
   /** Every input and effect seen so far. Each message appears once as an input and once as an effect. */
-  *observations(): Generator<Seen<V>> {
+  *observations(): Generator<NodeObservation<V>> {
     const inputs = this.#inputIds.entries();
     for (let at = 0; at < inputs.length; at += 3)
       yield { node: this.#events.node[inputs[at]!]!, event: this.#inputs[inputs[at + 2]!]! };

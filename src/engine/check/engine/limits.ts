@@ -11,7 +11,7 @@ export const createCore = ({ help, memory = defaultMemory }: Limits): Core =>
   help === undefined ? new Core() : new Core(memory);
 
 /** A warning if the search cannot honour these limits. */
-export function warningAbout({ memory = defaultMemory }: Limits): string | undefined {
+export function limitWarning({ memory = defaultMemory }: Limits): string | undefined {
   if (memory <= maxCoreBytes) return undefined;
   const most = (maxCoreBytes / 2 ** 20).toLocaleString("en");
   return `The memory limit cannot be used in full: WebAssembly has 32-bit addresses, so a search stores at most ${most} MB of states, with any number of threads.`;

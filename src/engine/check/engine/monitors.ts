@@ -1,7 +1,7 @@
 import type { Effect, NodeId, Observation, Property, Vocabulary } from "../../../protocols/core/index.ts";
 import { hashOf, mix } from "../canonical.ts";
 import { observeAll, type Broken } from "../observe.ts";
-import type { HandlerResult, Seen } from "./handler-cache.ts";
+import type { HandlerResult, NodeObservation } from "./handler-cache.ts";
 import { Interner, PairMap } from "./collections.ts";
 
 /** The label of a transition: the ids of the observations that at least one property can see. */
@@ -19,7 +19,7 @@ export interface MonitorCache<V extends Vocabulary> {
   readonly parts: readonly (readonly unknown[])[];
   /** The combined monitor states, each as one index into `parts` per property. */
   readonly memories: readonly (readonly number[])[];
-  readonly observations: readonly Seen<V>[];
+  readonly observations: readonly NodeObservation<V>[];
   /** For each property, its transitions as consecutive triples of state, observation and next state. */
   readonly lessons: readonly Int32Array[];
   /** The observations of each label, and {@link Monitors.transitions}. Only a model with `listeners` saves them. */
@@ -46,7 +46,7 @@ export class Monitors<V extends Vocabulary> {
   readonly #caches: readonly PairMap[];
   readonly #ids = new Map<string, number>();
   readonly #memories: (readonly number[])[] = [];
-  readonly #observations: Seen<V>[] = [];
+  readonly #observations: NodeObservation<V>[] = [];
   /** For each observation and property, whether the property watches it and sees it. */
   readonly #isSeenBy: (readonly boolean[])[] = [];
   /** Observation ids by input id, by id of a sent message, and by (node, id of any other effect). */
@@ -219,7 +219,7 @@ export class Monitors<V extends Vocabulary> {
     return next;
   }
 
-  #next(property: number, monitorState: number, seen: Seen<V>): number {
+  #next(property: number, monitorState: number, seen: NodeObservation<V>): number {
     const interner = this.#interners[property]!;
     const { memories, broken } = observeAll(
       [this.#properties[property]!],

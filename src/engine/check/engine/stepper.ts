@@ -23,8 +23,8 @@ import type { Interner } from "./collections.ts";
 const repeatSampleSize = 256;
 
 /** To detect nondeterminism, the first steps are all run twice, and later ones are sampled. */
-const alwaysProbed = 500;
-const probedEvery = 32;
+const alwaysRepeated = 500;
+const repeatedEvery = 32;
 /** Only some repeated steps have their keys reversed, because objects of many shapes slow down all code. */
 const reversedFirst = 50;
 const reversedEvery = 16;
@@ -121,10 +121,10 @@ export class Stepper<V extends Vocabulary> {
    */
   step(node: NodeId, state: V["state"], input: Input<V>, now: Time = 0): readonly Next[] {
     const call = { node, state, input, now };
-    const next = this.#ask(this.#protocol, call);
+    const next = this.#run(this.#protocol, call);
     this.#steps++;
-    if (this.#steps <= alwaysProbed || this.#steps % probedEvery === 0)
-      muted(() => this.#probe({ ...call, next }));
+    if (this.#steps <= alwaysRepeated || this.#steps % repeatedEvery === 0)
+      muted(() => this.#repeatOnCopy({ ...call, next }));
     this.#recorded.push({ node, state, input, now, next });
     return next;
   }
@@ -137,7 +137,7 @@ export class Stepper<V extends Vocabulary> {
   askAgain(protocol: Protocol<V> = this.#protocol): void {
     const stride = Math.ceil(this.#recorded.length / repeatSampleSize);
     for (const recorded of this.#recorded.filter((_, nth) => nth % stride === 0).toReversed()) {
-      const again = muted(() => this.#ask(protocol, recorded));
+      const again = muted(() => this.#run(protocol, recorded));
       if (isSame(again, recorded.next)) continue;
       throw stepFault(protocol, recorded, "is not deterministic", differsLater);
     }
@@ -154,16 +154,20 @@ export class Stepper<V extends Vocabulary> {
       (copies.get(data) ?? copies.set(data, reversedCopy(data)).get(data)) as T;
     for (const recorded of this.#recorded.toReversed()) {
       checkpoint();
-      if (this.#repeats(recorded, reversed(recorded.state), reversed(recorded.input))) continue;
-      if (!isSame(this.#ask(this.#protocol, recorded), recorded.next))
+      if (this.#isRepeatable(recorded, reversed(recorded.state), reversed(recorded.input))) continue;
+      if (!isSame(this.#run(this.#protocol, recorded), recorded.next))
         throw stepFault(this.#protocol, recorded, "is not deterministic", differsLater);
-      this.#probe(recorded, true);
+      this.#repeatOnCopy(recorded, true);
       throw stepFault(this.#protocol, recorded, "is not deterministic", differsOnRepeat);
     }
   }
 
   /** Only compares the results, which is several times faster than {@link #ask}. The caller diagnoses a mismatch. */
-  #repeats({ node: self, state, now, next }: RecordedStep<V>, before: V["state"], on: Input<V>): boolean {
+  #isRepeatable(
+    { node: self, state, now, next }: RecordedStep<V>,
+    before: V["state"],
+    on: Input<V>,
+  ): boolean {
     let picks: readonly number[] | null = [];
     try {
       for (const { state: after, effectsId } of next) {
@@ -184,17 +188,17 @@ export class Stepper<V extends Vocabulary> {
   }
 
   /** Repeats a step on an unfrozen copy, sometimes with its fields reversed. */
-  #probe(
+  #repeatOnCopy(
     { next, ...call }: RecordedStep<V>,
     isReversed = ++this.#probes <= reversedFirst || this.#probes % reversedEvery === 0,
   ): void {
     const { node, state, input, now } = call;
     const copied = isReversed ? reversedCopy : unfrozenCopy;
     const copy = { node, state: copied(state), input: copied(input), now };
-    const again = this.#ask(this.#protocol, copy);
+    const again = this.#run(this.#protocol, copy);
     if (!sameData(copy, call)) throw stepFault(this.#protocol, call, "changes its input", mutationAdvice);
     if (isSame(again, next)) return;
-    const third = this.#ask(this.#protocol, call);
+    const third = this.#run(this.#protocol, call);
     throw stepFault(
       this.#protocol,
       call,
@@ -203,7 +207,7 @@ export class Stepper<V extends Vocabulary> {
     );
   }
 
-  #ask(protocol: Protocol<V>, call: Omit<RecordedStep<V>, "next">): readonly Next[] {
+  #run(protocol: Protocol<V>, call: Omit<RecordedStep<V>, "next">): readonly Next[] {
     const outcomes: Next[] = [];
     for (let picks: readonly number[] | null = []; picks !== null;) {
       // Starts are never interrupted, so that every search has an initial state.
@@ -229,10 +233,12 @@ export class Stepper<V extends Vocabulary> {
     outcomes: Next[],
     picks: readonly number[],
     self: NodeId,
-    shown: Time,
+    clockReading: Time,
     step: (context: Context) => Transition<V>,
   ): readonly number[] | null {
-    const { result: transition, next } = along(picks, (choose) => step(this.#clock.at(self, shown, choose)));
+    const { result: transition, next } = along(picks, (choose) =>
+      step(this.#clock.at(self, clockReading, choose)),
+    );
     const hasReadClock = this.#clock.hasReadClock();
     this.hasReadClock ||= hasReadClock;
     if (hasReadClock && !this.readsClock)

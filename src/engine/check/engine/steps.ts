@@ -31,7 +31,7 @@ import {
 } from "./step-result.ts";
 
 /** A node before its step. */
-interface Before {
+interface NodeBeforeStep {
   readonly node: NodeId;
   readonly host: number;
   /** The id of the protocol state if the step could leave the host unchanged, and otherwise -1. */
@@ -141,7 +141,7 @@ export class Steps<V extends Vocabulary> {
   #compute(
     host: number,
     event: number,
-    date?: { readonly now: Time; readonly key: string },
+    clock?: { readonly now: Time; readonly key: string },
   ): readonly StepResult[] {
     const { node, state, disk, timers } = this.#hosts.value(host);
     const trigger = this.#events.value(event);
@@ -150,9 +150,9 @@ export class Steps<V extends Vocabulary> {
       isRestart ? this.#handlers.initial(node) : state,
       event,
       disk,
-      date?.now,
+      clock?.now,
     );
-    const before: Before = {
+    const before: NodeBeforeStep = {
       node,
       host,
       state: isRestart || trigger.kind === "timer" ? -1 : state,
@@ -171,21 +171,21 @@ export class Steps<V extends Vocabulary> {
           .map((_, index) => this.#resultOf(before, answer, index + 1));
       return whole;
     });
-    if (date !== undefined && outcomes.some(({ hasReadClock }) => hasReadClock))
-      this.#timedResults.set(date.key, results);
+    if (clock !== undefined && outcomes.some(({ hasReadClock }) => hasReadClock))
+      this.#timedResults.set(clock.key, results);
     else this.#known.add(host, event, this.#results.push(results) - 1);
     return results;
   }
 
-  #resultOf(before: Before, answer: HandlerResult<V>, crashAfter: number | null): StepResult {
+  #resultOf(before: NodeBeforeStep, answer: HandlerResult<V>, crashAfter: number | null): StepResult {
     const { node } = before;
     const isUp = crashAfter === null;
-    const done = isUp ? answer.effects : answer.effects.slice(0, crashAfter);
-    const sends = done.filter((effect) => effect.kind === "send");
-    const sent = answer.sent.slice(0, done.length).filter((message) => message >= 0);
+    const performed = isUp ? answer.effects : answer.effects.slice(0, crashAfter);
+    const sends = performed.filter((effect) => effect.kind === "send");
+    const sent = answer.sent.slice(0, performed.length).filter((message) => message >= 0);
     if (!this.#keepsOrder) sent.sort((a, b) => a - b);
-    const isSame = isUp && done.length === 0 && answer.state === before.state;
-    const host = isSame ? before.host : this.#hostAfter(before, isUp ? answer.state : -1, done);
+    const isSame = isUp && performed.length === 0 && answer.state === before.state;
+    const host = isSame ? before.host : this.#hostAfter(before, isUp ? answer.state : -1, performed);
     const isWithin =
       (!isUp || (this.#within.state?.(this.#handlers.states.value(answer.state), node) ?? true)) &&
       sends.every(({ to, message }) => this.#within.message?.(message, node, to) ?? true);
@@ -194,19 +194,19 @@ export class Steps<V extends Vocabulary> {
     return {
       host,
       sent: sent.length === 0 ? none : sent,
-      label: this.#monitors.label(node, answer, done.length, stepViolation),
-      sometimesBits: satisfiedBits(this.#sometimes, node, [answer.input, ...done]),
+      label: this.#monitors.label(node, answer, performed.length, stepViolation),
+      sometimesBits: satisfiedBits(this.#sometimes, node, [answer.input, ...performed]),
       flags:
-        flagsOf(host === before.host, done, isWithin) |
+        flagsOf(host === before.host, performed, isWithin) |
         (before.chooses ? isChoice : 0) |
         (stepViolation === null ? 0 : violatesStepInvariant) |
-        (this.#awaitsAnswers && done.some(({ kind }) => kind === "decide") ? isAnswer : 0),
-      timers: isUp && this.#model.time !== undefined ? this.#timerChangesIn(node, done) : none,
+        (this.#awaitsAnswers && performed.some(({ kind }) => kind === "decide") ? isAnswer : 0),
+      timers: isUp && this.#model.time !== undefined ? this.#timerChangesIn(node, performed) : none,
       crashVariants: none,
     };
   }
 
-  #brokenBy({ node, host }: Before, answer: HandlerResult<V>): Broken | null {
+  #brokenBy({ node, host }: NodeBeforeStep, answer: HandlerResult<V>): Broken | null {
     const { states } = this.#handlers;
     return brokenByStep(
       this.#model.stepInvariants,
@@ -216,9 +216,9 @@ export class Steps<V extends Vocabulary> {
     );
   }
 
-  #timerChangesIn(node: NodeId, done: readonly Effect<V>[]): readonly TimerChange[] {
+  #timerChangesIn(node: NodeId, performed: readonly Effect<V>[]): readonly TimerChange[] {
     const changes = new Map<number, TimerChange>();
-    for (const effect of done) {
+    for (const effect of performed) {
       if (effect.kind !== "set-timer" && effect.kind !== "cancel-timer") continue;
       const timer = this.#events.id({ kind: "timer", node, timer: effect.timer });
       changes.set(timer, { timer, after: effect.kind === "set-timer" ? effect.after : null });
@@ -227,19 +227,19 @@ export class Steps<V extends Vocabulary> {
   }
 
   /** @param state -1 after a crash. */
-  #hostAfter({ node, disk, timers }: Before, state: number, done: readonly Effect<V>[]): number {
+  #hostAfter({ node, disk, timers }: NodeBeforeStep, state: number, performed: readonly Effect<V>[]): number {
     const isUp = state >= 0;
     return this.#hosts.id({
       node,
       isUp,
       state,
-      disk: this.#diskAfter(disk, done),
-      timers: isUp ? timersAfter(timers, done) : [],
+      disk: this.#diskAfter(disk, performed),
+      timers: isUp ? timersAfter(timers, performed) : [],
     });
   }
 
-  #diskAfter(disk: number, done: readonly Effect<V>[]): number {
-    const write = done.findLast((effect) => effect.kind === "persist");
+  #diskAfter(disk: number, performed: readonly Effect<V>[]): number {
+    const write = performed.findLast((effect) => effect.kind === "persist");
     return write === undefined ? disk : this.#handlers.disks.id(write.value);
   }
 }
@@ -261,18 +261,18 @@ function requireMayChoose<V extends Vocabulary>(model: Model<V>, node: NodeId, i
     );
 }
 
-function flagsOf(isSameHost: boolean, done: readonly Effect<Vocabulary>[], isWithin: boolean): number {
-  const sendsNothing = done.every(({ kind }) => kind !== "send");
+function flagsOf(isSameHost: boolean, performed: readonly Effect<Vocabulary>[], isWithin: boolean): number {
+  const sendsNothing = performed.every(({ kind }) => kind !== "send");
   return (
     (isSameHost && sendsNothing ? isUnchanged : 0) |
-    (isSameHost && done.length === 0 ? isSilent : 0) |
+    (isSameHost && performed.length === 0 ? isSilent : 0) |
     (isWithin ? 0 : isOutside)
   );
 }
 
-function timersAfter(timers: readonly string[], done: readonly Effect<Vocabulary>[]): readonly string[] {
+function timersAfter(timers: readonly string[], performed: readonly Effect<Vocabulary>[]): readonly string[] {
   const running = new Set(timers);
-  for (const effect of done) {
+  for (const effect of performed) {
     if (effect.kind === "set-timer") running.add(effect.timer);
     if (effect.kind === "cancel-timer") running.delete(effect.timer);
   }

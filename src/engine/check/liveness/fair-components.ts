@@ -17,7 +17,7 @@ export function fairComponents(graph: FairGraph, states: readonly number[]): rea
     const { barred } = part;
     for (const component of components.of(part)) {
       for (const state of component) isInside[state] = 1;
-      const unmet = unmetIn(graph, { states: component, barred }, isInside);
+      const unmet = unmetConditions(graph, { states: component, barred }, isInside);
       for (const state of component) isInside[state] = 0;
       if (unmet.size === 0) fair.push({ states: component, barred });
       else {
@@ -30,7 +30,11 @@ export function fairComponents(graph: FairGraph, states: readonly number[]): rea
 }
 
 /** The conditions that a component demands and does not meet. */
-function unmetIn(graph: FairGraph, { states, barred }: Subgraph, isInside: Uint8Array): ReadonlySet<number> {
+function unmetConditions(
+  graph: FairGraph,
+  { states, barred }: Subgraph,
+  isInside: Uint8Array,
+): ReadonlySet<number> {
   const demanded = new Set<number>();
   const met = new Set<number>();
   for (const state of states) {

@@ -32,7 +32,7 @@ export class FairStateGraph<V extends Vocabulary> implements FairGraph {
   readonly #isRising: boolean;
   readonly #model: Model<V>;
   readonly #graph: StateGraph<V>;
-  readonly #degrees = new Map<number, "strong" | "weak" | "none">();
+  readonly #strengths = new Map<number, "strong" | "weak" | "none">();
   /** The conditions that are only weakly fair. */
   readonly #weak: ReadonlySet<number>;
 
@@ -47,28 +47,28 @@ export class FairStateGraph<V extends Vocabulary> implements FairGraph {
     this.#graph = graph;
     const states = model.fairness === undefined ? 0 : graph.expanded;
     const demanded = Array.from({ length: states }, (_, state) => this.demandedAt(state)).flat();
-    this.#weak = new Set(demanded.filter((condition) => this.#degree(condition) === "weak"));
+    this.#weak = new Set(demanded.filter((condition) => this.#strength(condition) === "weak"));
   }
 
   /** The strength of fairness that the model gives this event. */
-  #degree(condition: number): "strong" | "weak" | "none" {
+  #strength(condition: number): "strong" | "weak" | "none" {
     const { fairness } = this.#model;
     if (fairness === undefined) return "strong";
-    const known = this.#degrees.get(condition);
+    const known = this.#strengths.get(condition);
     if (known !== undefined) return known;
     const event = this.#graph.space.tables.events.value(condition);
-    const degree = fairness(
+    const strength = fairness(
       event.kind === "message"
         ? { kind: "deliver", from: event.from, to: event.node, message: event.message }
         : event,
     );
-    this.#degrees.set(condition, degree);
-    return degree;
+    this.#strengths.set(condition, strength);
+    return strength;
   }
 
   #demanded(conditions: readonly number[]): readonly number[] {
     if (this.#model.fairness === undefined) return conditions;
-    return conditions.filter((condition) => this.#degree(condition) !== "none");
+    return conditions.filter((condition) => this.#strength(condition) !== "none");
   }
 
   demandedBy(edge: number): readonly number[] {

@@ -56,7 +56,7 @@ function cycleFrom(graph: FairGraph, part: Subgraph, start: number): readonly nu
   for (let at = start; ;) {
     const unmet = new Set([...demanded].filter((condition) => !met.has(condition)));
     if (unmet.size === 0 && at === start) return cycle;
-    const way = nearest(graph, at, (edge) => {
+    const path = shortestPathToGoal(graph, at, (edge) => {
       if (!isInside.has(graph.targets[edge]!) || isBarred(graph, part.barred, edge)) return "closed";
       const isGoal =
         unmet.size === 0
@@ -64,7 +64,7 @@ function cycleFrom(graph: FairGraph, part: Subgraph, start: number): readonly nu
           : graph.metBy(edge).some((condition) => unmet.has(condition));
       return isGoal ? "goal" : "open";
     });
-    for (const edge of way) {
+    for (const edge of path) {
       at = graph.targets[edge]!;
       cycle.push(edge);
       for (const condition of [...graph.demandedBy(edge), ...graph.demandedAt(at)]) demanded.add(condition);
@@ -77,17 +77,17 @@ function cycleFrom(graph: FairGraph, part: Subgraph, start: number): readonly nu
  * The edges of a shortest path that ends with a goal edge.
  * @throws Error if there is none.
  */
-function nearest(
+function shortestPathToGoal(
   { starts, targets }: FairGraph,
   from: number,
-  judge: (edge: number) => "closed" | "open" | "goal",
+  classify: (edge: number) => "closed" | "open" | "goal",
 ): readonly number[] {
   /** For each state, the state and the edge before it. */
   const before = new Map<number, readonly [number, number] | null>([[from, null]]);
   for (const [state] of before) {
     checkpoint();
     for (let edge = starts[state]!; edge < starts[state + 1]!; edge++) {
-      const verdict = judge(edge);
+      const verdict = classify(edge);
       if (verdict === "goal") return pathTo(before, state, edge);
       if (verdict === "open" && !before.has(targets[edge]!)) before.set(targets[edge]!, [state, edge]);
     }
@@ -107,7 +107,7 @@ function pathTo(
 
 export interface PendingResult extends PendingStates {
   /** Whether `whenever` was true in some state. */
-  readonly isEverDue: boolean;
+  readonly isEverTriggered: boolean;
 }
 
 /**
@@ -121,7 +121,7 @@ export function findPendingStates<V extends Vocabulary>(
 ): PendingResult {
   const { tables } = graph.space;
   const isDone = new CachedPredicate(tables.hosts, holds);
-  const isDue = whenever && new CachedPredicate(tables.hosts, whenever);
+  const isTriggered = whenever && new CachedPredicate(tables.hosts, whenever);
   const holdsIn = (question: CachedPredicate<V>, state: number): boolean => {
     checkpoint();
     try {
@@ -135,10 +135,10 @@ export function findPendingStates<V extends Vocabulary>(
   const waits = Uint8Array.from({ length: graph.size }, (_, state) =>
     state >= graph.expanded || holdsIn(isDone, state) ? 0 : 1,
   );
-  let isEverDue = isDue === undefined;
+  let isEverTriggered = isTriggered === undefined;
   const begins = (state: number): boolean => {
-    const isIt = state < graph.expanded && (isDue === undefined || holdsIn(isDue, state));
-    isEverDue ||= isIt;
+    const isIt = state < graph.expanded && (isTriggered === undefined || holdsIn(isTriggered, state));
+    isEverTriggered ||= isIt;
     return isIt && waits[state] === 1;
   };
   /** For each state found, its pending predecessor and the edge from there; -1 where the obligation arises. */
@@ -165,7 +165,7 @@ export function findPendingStates<V extends Vocabulary>(
     level = next;
   }
   return {
-    isEverDue,
+    isEverTriggered,
     states: [...before.keys()],
     runTo(state) {
       const edges: number[] = [];

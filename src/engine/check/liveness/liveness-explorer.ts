@@ -164,7 +164,7 @@ function checkLiveness<V extends Vocabulary>(
       const violation = violationOf(model, graph, property, lasso);
       return { violation, undecided, gaps, assumptions: counters?.assumptions ?? [] };
     }
-    if (!waiting.isEverDue)
+    if (!waiting.isEverTriggered)
       gaps.push(`"${property.name}" was never triggered: its \`whenever\` is never true.`);
     if (waiting.states.some((state) => graph.isCut(state))) undecided.push(property.name);
   }

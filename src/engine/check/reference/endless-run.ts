@@ -26,7 +26,7 @@ export function unmetIn<V extends Vocabulary>(
   const states = [initialOutcome(model).state];
   for (const action of script) states.push(apply(model, states.at(-1)!, action).state);
   const state = states.at(-1)!;
-  const property = model.eventually?.find((one) => waitsSince(one, states) <= from);
+  const property = model.eventually?.find((one) => pendingSince(one, states) <= from);
   const keys = new Set(model.counters);
   if (property === undefined || !sameText(shiftCounters(states[from], keys, rise), state)) return null;
   // If counters increase, messages are compared only up to a counter offset; see `FairStateGraph`.
@@ -36,7 +36,7 @@ export function unmetIn<V extends Vocabulary>(
 }
 
 /** The index of the state since which `holds` has been false; Infinity if no obligation is pending at the end. */
-function waitsSince<V extends Vocabulary>(
+function pendingSince<V extends Vocabulary>(
   { holds, whenever = () => true }: Eventually<V>,
   states: readonly SystemState<V>[],
 ): number {
@@ -60,7 +60,7 @@ function isFair<V extends Vocabulary>(
     ...states.flatMap((state) => demandedIn(model, state, name)),
     ...steps.flatMap((one) => one.demanded),
   ];
-  const weak = new Set(states.flatMap((state) => weakIn(model, state, name)));
+  const weak = new Set(states.flatMap((state) => weakDemands(model, state, name)));
   const isPossible = states.map((state) => new Set(demandedIn(model, state, name)));
   return demanded.every(
     (one) => met.has(one) || (weak.has(one) && isPossible.some((possible) => !possible.has(one))),
@@ -111,12 +111,12 @@ export function demandedIn<V extends Vocabulary>(
       (kind === "deliver" && model.network?.kind !== "set") ||
       (kind === "drop" && !state.nodes[action.to]!.isUp) ||
       (kind === "restart" && model.crashes?.restart === "sooner or later");
-    return isDemanded && degreeOf(model, action) !== "none" ? [conditionOf(action, name)!] : [];
+    return isDemanded && fairnessStrength(model, action) !== "none" ? [conditionOf(action, name)!] : [];
   });
 }
 
 /** The weakly fair conditions, which are also met by being disabled infinitely often. */
-export function weakIn<V extends Vocabulary>(
+export function weakDemands<V extends Vocabulary>(
   model: Model<V>,
   state: SystemState<V>,
   name: NameOf = canonicalText,
@@ -126,7 +126,7 @@ export function weakIn<V extends Vocabulary>(
     action.kind !== "crash" &&
     (action.kind !== "drop" || !state.nodes[action.to]!.isUp) &&
     (action.kind !== "deliver" || model.network?.kind !== "set") &&
-    degreeOf(model, action) === "weak"
+    fairnessStrength(model, action) === "weak"
       ? [conditionOf(action, name)!]
       : [],
   );
@@ -141,7 +141,7 @@ function fairActionOf<V extends Vocabulary>(action: ScriptAction<V>): FairAction
   return kind === "restart" ? { kind, node } : null;
 }
 
-function degreeOf<V extends Vocabulary>(
+function fairnessStrength<V extends Vocabulary>(
   { fairness }: Model<V>,
   action: ScriptAction<V>,
 ): "strong" | "weak" | "none" {
@@ -166,7 +166,7 @@ export function demandsOf<V extends Vocabulary>(
   const sent = seen.flatMap(({ node, event }) =>
     event.kind === "send" &&
     state.nodes[event.to]!.isUp &&
-    degreeOf(model, { kind: "deliver", from: node, to: event.to, message: event.message }) !== "none"
+    fairnessStrength(model, { kind: "deliver", from: node, to: event.to, message: event.message }) !== "none"
       ? [name(["deliver", node, event.to, event.message])]
       : [],
   );

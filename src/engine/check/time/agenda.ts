@@ -2,7 +2,7 @@ import type { Duration, NodeId, Time, Vocabulary } from "../../../protocols/core
 import type { SearchTables } from "../engine/search-tables.ts";
 import type { StepResult } from "../engine/step-result.ts";
 import { trueLength, type Bounds } from "./clocks.ts";
-import type { Numbers } from "./timed-vector.ts";
+import type { NumberTable } from "./timed-vector.ts";
 
 /**
  * The pending timers and messages of a timed state, each an event id with the earliest and latest time at which it can
@@ -143,7 +143,7 @@ export class Agenda<V extends Vocabulary> {
     return next;
   }
 
-  read(vector: Int32Array, from: number, length: number, numbers: Numbers): void {
+  read(vector: Int32Array, from: number, length: number, numbers: NumberTable): void {
     this.size = 0;
     for (let at = from; at < length; at += 3) {
       const index = this.size++;
@@ -154,7 +154,7 @@ export class Agenda<V extends Vocabulary> {
   }
 
   /** Encodes the agenda as three numbers per entry, and returns the end index. The vector must be large enough. */
-  write(vector: Int32Array, from: number, numbers: Numbers): number {
+  write(vector: Int32Array, from: number, numbers: NumberTable): number {
     let at = from;
     for (let index = 0; index < this.size; index++) {
       vector[at++] = this.events[index]!;

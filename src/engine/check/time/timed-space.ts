@@ -8,7 +8,15 @@ import { type NumberedStep, type Sink, type Space } from "../engine/space.ts";
 import { crashStride, outcomeStride, stepKind } from "../engine/step-kind.ts";
 import type { Report } from "../report.ts";
 import { Agenda } from "./agenda.ts";
-import { Numbers, pacesAt, scriptOf, slotsAfter, timedCode, viewOf, choosePaces } from "./timed-vector.ts";
+import {
+  NumberTable,
+  pacesAt,
+  scriptOf,
+  slotsAfter,
+  timedCode,
+  viewOf,
+  choosePaces,
+} from "./timed-vector.ts";
 import type { Change, Input, Moment, TimedTables } from "./timed-vector.ts";
 import { boundsIn, pacesOf, shownAt, defaultTicks, type Bounds } from "./clocks.ts";
 
@@ -25,9 +33,9 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
   readonly isQuiescent = false;
   readonly #model: Model<V>;
   readonly #bounds: Bounds;
-  readonly #hasDates: boolean;
+  readonly #tracksTime: boolean;
   readonly paces: readonly (readonly number[])[];
-  readonly numbers = new Numbers();
+  readonly numbers = new NumberTable();
   /** The agendas of the state being expanded and of its successor. */
   readonly #agenda: Agenda<V>;
   readonly #after: Agenda<V>;
@@ -39,14 +47,14 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
   /** The step being computed, for error reports. */
   current: NumberedStep = { actionCode: 0, actionId: 0 };
 
-  /** @param hasDates whether states include the absolute time, which is necessary if a step reads its clock. */
-  constructor(model: Model<V>, hasDates: boolean, core?: Core) {
+  /** @param tracksTime whether states include the absolute time, which is necessary if a step reads its clock. */
+  constructor(model: Model<V>, tracksTime: boolean, core?: Core) {
     const { listeners: _, ...rest } = model;
     const bounds = boundsIn(model.time!);
-    const isEndless = hasDates && bounds.until === Infinity;
+    const isEndless = tracksTime && bounds.until === Infinity;
     this.#model = rest;
     this.#bounds = isEndless ? { ...bounds, until: defaultTicks * bounds.tick } : bounds;
-    this.#hasDates = hasDates;
+    this.#tracksTime = tracksTime;
     this.paces = pacesOf(namesOf(model).length, bounds);
     this.tables = new SearchTables(this.#model, core);
     this.#head = new Int32Array(this.tables.base);
@@ -62,7 +70,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
 
   /** Whether the model has read a clock although states omit the absolute time. */
   get isTooCoarse(): boolean {
-    return !this.#hasDates && (this.tables.stepper.hasReadClock || this.tables.rules.readsTime);
+    return !this.#tracksTime && (this.tables.stepper.hasReadClock || this.tables.rules.readsTime);
   }
 
   /** The fields of the report that depend on the kind of space. Clocks advance here, so a step may read them. */
@@ -87,7 +95,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
   #start(paces: number, sink: Sink): void {
     const { base, monitorSlot } = this.tables;
     const vector = new Int32Array(this.#slots.agenda);
-    const moment = { vector, date: 0, wait: 0, sink };
+    const moment = { vector, timestamp: 0, wait: 0, sink };
     vector[this.#slots.paces] = paces;
     const { results, monitorState, sometimesBits, broken } = startNodes(
       this.#model,
@@ -115,18 +123,18 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
       return;
     }
     const { tick, until } = this.#bounds;
-    const date = this.numbers.value(vector[this.#slots.date]!);
+    const timestamp = this.numbers.value(vector[this.#slots.timestamp]!);
     this.#agenda.read(vector, this.#slots.agenda, length, this.numbers);
     for (let wait = 0; ;) {
-      const moment = { vector, date, wait, sink };
+      const moment = { vector, timestamp, wait, sink };
       const mayWait = this.#takeDueEvents(moment);
       this.#takeRequestsAndCrashes(moment);
       if (!mayWait) return;
       const turn = this.#agenda.nextChangeAfter(wait);
       // Nothing changes by waiting any longer.
-      if (turn === Infinity && !this.#hasDates) return;
+      if (turn === Infinity && !this.#tracksTime) return;
       wait = Math.min(wait + tick, turn);
-      if (date + wait > until) return;
+      if (timestamp + wait > until) return;
     }
   }
 
@@ -244,9 +252,9 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
   /** The outcomes of an event at a host, at the current reading of its clock. */
   #ask(moment: Moment, code: number, event: number, host: number): readonly StepResult[] {
     const { events, steps } = this.tables;
-    const { vector, date, wait } = moment;
+    const { vector, timestamp, wait } = moment;
     this.current = this.#stepAt(moment, code, event);
-    return steps.at(shownAt(date + wait, pacesAt(this, vector)[events.node[event]!]!), host, event);
+    return steps.at(shownAt(timestamp + wait, pacesAt(this, vector)[events.node[event]!]!), host, event);
   }
 
   #stepAt({ wait }: Moment, code: number, actionId: number): NumberedStep {
@@ -264,7 +272,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
 
   /** Offers the state that begins with `head`, with the agenda after the step. */
   #offer(
-    { vector, date, wait, sink }: Moment,
+    { vector, timestamp, wait, sink }: Moment,
     { actionCode, actionId }: NumberedStep,
     head: Int32Array,
   ): void {
@@ -273,7 +281,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
     if (this.#next.length < room) this.#next = new Int32Array(2 * room);
     const next = copy(head, this.#next, head.length);
     next[slots.paces] = vector[slots.paces]!;
-    next[slots.date] = this.numbers.id(this.#hasDates ? date + wait : 0);
+    next[slots.timestamp] = this.numbers.id(this.#tracksTime ? timestamp + wait : 0);
     const length = this.#after.write(next, slots.agenda, this.numbers);
     sink.offer(next, length, actionCode, actionId);
     const { rules } = this.tables;

@@ -14,7 +14,7 @@ import { actionOf, outcomeStride, outcomeOf } from "../engine/step-kind.ts";
 import { shownAt } from "./clocks.ts";
 
 /** Interns numbers, because times may be negative or too large for a vector. */
-export class Numbers {
+export class NumberTable {
   readonly #ids = new Map<number, number>();
   readonly #values: number[] = [];
 
@@ -44,22 +44,22 @@ const codeMask = 2 ** codeBits - 1;
  * The action code of a timed step. The low bits hold the kind and crash point. The high bits hold the id of a number
  * whose integer part is the wait and whose fraction encodes the outcome.
  */
-export const timedCode = (numbers: Numbers, code: number, wait: Duration): number =>
+export const timedCode = (numbers: NumberTable, code: number, wait: Duration): number =>
   (code & codeMask) | (numbers.id(wait + outcomeOf(code) / mostOutcomes) << codeBits);
 
 /** The indices of the extra slots in a timed vector: the clock paces, the absolute time and the start of the agenda. */
 export const slotsAfter = (
   base: number,
-): { readonly paces: number; readonly date: number; readonly agenda: number } => ({
+): { readonly paces: number; readonly timestamp: number; readonly agenda: number } => ({
   paces: base,
-  date: base + 1,
+  timestamp: base + 1,
   agenda: base + 2,
 });
 
-/** The state being expanded, after waiting for `wait` from its absolute time `date`. */
+/** The state being expanded, after waiting for `wait` from its absolute time `timestamp`. */
 export interface Moment {
   readonly vector: Int32Array;
-  readonly date: Time;
+  readonly timestamp: Time;
   readonly wait: Duration;
   /** Receives the successors. */
   readonly sink: Sink;
@@ -89,7 +89,7 @@ export interface TimedTables<V extends Vocabulary> {
   readonly tables: SearchTables<V>;
   /** Each possible assignment of clock paces to nodes. */
   readonly paces: readonly (readonly number[])[];
-  readonly numbers: Numbers;
+  readonly numbers: NumberTable;
 }
 
 /** The pace of each node's clock in a state. Clocks are exact until the paces have been chosen. */
@@ -105,7 +105,7 @@ export function scriptOf<V extends Vocabulary>(
   { tables, numbers, ...rest }: TimedTables<V>,
   steps: readonly NumberedStep[],
 ): readonly ScriptAction<V>[] {
-  let date = 0;
+  let timestamp = 0;
   let [paces] = rest.paces;
   return steps.flatMap(({ actionCode, actionId }) => {
     const code = actionCode & codeMask;
@@ -114,10 +114,10 @@ export function scriptOf<V extends Vocabulary>(
       return [];
     }
     const wait = numbers.value(actionCode >> codeBits);
-    date += Math.floor(wait);
+    timestamp += Math.floor(wait);
     const action = actionOf(tables.events, code + outcomeStride * mostOutcomes * (wait % 1), actionId);
-    const clock = shownAt(date, paces!["to" in action ? action.to : action.node]!);
-    return [{ ...action, at: date, ...(clock !== date && { clock }) }];
+    const clock = shownAt(timestamp, paces!["to" in action ? action.to : action.node]!);
+    return [{ ...action, at: timestamp, ...(clock !== timestamp && { clock }) }];
   });
 }
 
@@ -126,12 +126,12 @@ export function viewOf<V extends Vocabulary>(timed: TimedTables<V>, vector: Int3
   const { tables, numbers } = timed;
   const { base, events } = tables;
   const slots = slotsAfter(base);
-  const date = numbers.value(vector[slots.date]!);
+  const timestamp = numbers.value(vector[slots.timestamp]!);
   const paces = pacesAt(timed, vector);
   const ids = [...vector.subarray(slots.agenda)].filter((_, at) => at % 3 === 0);
   const entries = ids.map((event, index) => {
     const [earliest, latest] = [1, 2].map(
-      (at) => date + numbers.value(vector[slots.agenda + 3 * index + at]!),
+      (at) => timestamp + numbers.value(vector[slots.agenda + 3 * index + at]!),
     );
     return { event: events.value(event), earliest: earliest!, latest: latest === Infinity ? null : latest! };
   });
@@ -140,8 +140,8 @@ export function viewOf<V extends Vocabulary>(timed: TimedTables<V>, vector: Int3
   return {
     ...state,
     time: {
-      now: date,
-      clocks: paces.map((pace) => shownAt(date, pace)),
+      now: timestamp,
+      clocks: paces.map((pace) => shownAt(timestamp, pace)),
       paces,
       rings: entries.flatMap(({ event, ...span }) =>
         event.kind === "timer" ? [{ ...span, node: event.node, timer: event.timer }] : [],

@@ -14,7 +14,7 @@ import { Cursor } from "./cursor.ts";
 
 /** The number of runs to sample, and the maximum length of each. */
 const sample = 200;
-const longest = 60;
+const maxSteps = 60;
 
 /** Some runs of a model, and how often each kind of step was taken in a sample of runs. */
 export interface TypicalRuns<V extends Vocabulary> {
@@ -45,9 +45,9 @@ export function typicalRuns<V extends Vocabulary>(model: Model<V>, count: number
   const kinds = new Set([...known.filter((kind) => kind !== null), ...runs.flatMap((run) => [...run.kinds])]);
   const shown = new Set<string>();
   const chosen = Array.from({ length: Math.min(count, sample) }, () => {
-    const news = (run: (typeof runs)[number]): number =>
+    const countUnseenKinds = (run: (typeof runs)[number]): number =>
       [...run.kinds].filter((kind) => !shown.has(kind)).length;
-    const best = runs.reduce((a, b) => (news(b) > news(a) ? b : a));
+    const best = runs.reduce((a, b) => (countUnseenKinds(b) > countUnseenKinds(a) ? b : a));
     runs.splice(runs.indexOf(best), 1);
     for (const kind of best.kinds) shown.add(kind);
     return best;
@@ -65,7 +65,7 @@ export function typicalRuns<V extends Vocabulary>(model: Model<V>, count: number
 function randomRun<V extends Vocabulary>(cursor: Cursor<V>, random: Random): readonly NumberedStep[] {
   const { choices } = cursor;
   const steps: NumberedStep[] = [];
-  for (let state = cursor.start; steps.length < longest;) {
+  for (let state = cursor.start; steps.length < maxSteps;) {
     checkpoint();
     cursor.withFaultContext(steps, () => cursor.expand(state));
     if (choices.count === 0) break;

@@ -226,10 +226,10 @@ class Steering<V extends Vocabulary> {
   begin(): void {
     const random = this.#random;
     this.#crashesFrom = random.integer(0, this.#longest);
-    const way = random.integer(0, 2);
-    this.#prefersRare = way !== 1;
+    const heuristic = random.integer(0, 2);
+    this.#prefersRare = heuristic !== 1;
     this.#speeds = null;
-    if (way === 0) return;
+    if (heuristic === 0) return;
     const { nodes } = this.#tables;
     this.#speeds = Array.from({ length: nodes * (nodes + 1) }, () => this.#speed());
     this.#changesAt = Array.from({ length: changes }, () => random.integer(0, this.#longest));

@@ -47,7 +47,7 @@ function stored(output: Output): readonly Output[] {
   const { "text/plain": text = "", "text/html": html = "", "text/markdown": markdown } = output.data;
   const data = {
     // How long the checker searched, and how far until it found something, differs from run to run. Pictures show what nodes know.
-    "text/plain": String(text).split(/\n\n(?:What nodes know|At the end|Looked at)\b/, 1)[0]!,
+    "text/plain": String(text).split(/\n\n(?:State changes|At the end|Bounds)\b/, 1)[0]!,
     ...(markdown !== undefined && { "text/markdown": markdown }),
     // Hosting pages use no scripts and styles of notebooks.
     ...(drawing?.kind === "player" && isGame(drawing) && { [gameType]: drawing.source }),

@@ -12,7 +12,7 @@
  */
 import { collect, countFor, Delivery, enabled } from "./deliveries";
 import { closesDiamond, keepsListeners } from "./diamonds";
-import { withHost, Local, localOf, receive, without } from "./local-states";
+import { withHost, Local, localOf, receive, withoutMessage } from "./local-states";
 import { Cells } from "./memory";
 import {
   beginFrom,
@@ -154,7 +154,7 @@ function takeCrashesAndRestarts(budget: Budget): void {
 
 function drop(delivery: Delivery, budget: Budget): void {
   const local = localIn(delivery.node);
-  beginFrom(vector, delivery.node, without(local, delivery.message, local.host));
+  beginFrom(vector, delivery.node, withoutMessage(local, delivery.message, local.host));
   offer(Kind.drop, delivery.message, budget, null);
 }
 
@@ -254,8 +254,10 @@ function isKnownSuccessor(actionCode: i32, event: i32, node: i32, step: Step, mo
 function localAfter(actionCode: i32, id: i32, delivery: Delivery | null, host: i32): i32 {
   if (delivery === null || rules.isSet) return withHost(id, host);
   const local = localOf(id);
-  if (actionCode !== Kind.deliver) return without(local, delivery.message, host);
-  return delivery.after >= 0 ? delivery.after : (delivery.after = without(local, delivery.message, host));
+  if (actionCode !== Kind.deliver) return withoutMessage(local, delivery.message, host);
+  return delivery.after >= 0
+    ? delivery.after
+    : (delivery.after = withoutMessage(local, delivery.message, host));
 }
 
 function isSame(): bool {

@@ -13,7 +13,7 @@ import {
   pacesAt,
   scriptOf,
   slotsAfter,
-  timedCode,
+  timedStep,
   viewOf,
   choosePaces,
 } from "./timed-vector.ts";
@@ -118,10 +118,8 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
       for (let paces = 1; paces <= this.paces.length; paces++) this.#start(paces, sink);
       return;
     }
-    if (!this.tables.rules.isWithin(this.hostsOf(vector), () => this.view(vector.slice(0, length)))) {
-      sink.outside();
-      return;
-    }
+    if (!this.tables.rules.isWithin(this.hostsOf(vector), () => this.view(vector.slice(0, length))))
+      return sink.outside();
     const { tick, until } = this.#bounds;
     const timestamp = this.numbers.value(vector[this.#slots.timestamp]!);
     this.#agenda.read(vector, this.#slots.agenda, length, this.numbers);
@@ -166,7 +164,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
       if (isMessage && (isUp ? loss > 0 : kind !== "set")) {
         this.#after.copyAdvanced(this.#agenda, wait, index);
         const change = { node, host, budget: isUp ? budgets.spend(budget, "loss") : budget };
-        this.#offerChanged(moment, this.#stepAt(moment, stepKind.drop, event), change);
+        this.#offerChanged(moment, timedStep(this, moment, stepKind.drop, event), change);
       }
     }
     return mayWait;
@@ -189,7 +187,7 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
       this.#after.copyAdvanced(this.#agenda, wait, -1);
       this.#after.cancelTimers(node);
       const change = { node, host: hosts.crashed(host), budget: budgets.spend(budget, "crashes") };
-      this.#offerChanged(moment, this.#stepAt(moment, stepKind.crash, node), change);
+      this.#offerChanged(moment, timedStep(this, moment, stepKind.crash, node), change);
     }
   }
 
@@ -222,13 +220,10 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
     const after = (flags & isAnswer) === 0 ? budget : budgets.answered(budget, node);
     const monitorState = monitors.after(vector[monitorSlot]!, label);
     const { broken } = monitors;
-    const step = this.#stepAt(moment, code, event);
+    const step = timedStep(this, moment, code, event);
     this.#after.copyAdvanced(this.#agenda, wait, consumed);
     const hasScheduled = this.#schedule(moment, node, result);
-    if ((flags & isOutside) !== 0) {
-      sink.outside();
-      return;
-    }
+    if ((flags & isOutside) !== 0) return sink.outside();
     if (code % crashStride === stepKind.request) budgets.afterRequests.add(after);
     const whole = code % outcomeStride;
     const stays = whole === stepKind.duplicate || (whole === stepKind.deliver && kind === "set");
@@ -253,12 +248,8 @@ export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>,
   #ask(moment: Moment, code: number, event: number, host: number): readonly StepResult[] {
     const { events, steps } = this.tables;
     const { vector, timestamp, wait } = moment;
-    this.current = this.#stepAt(moment, code, event);
+    this.current = timedStep(this, moment, code, event);
     return steps.at(shownAt(timestamp + wait, pacesAt(this, vector)[events.node[event]!]!), host, event);
-  }
-
-  #stepAt({ wait }: Moment, code: number, actionId: number): NumberedStep {
-    return { actionCode: timedCode(this.numbers, code, wait), actionId };
   }
 
   #offerChanged(moment: Moment, step: NumberedStep, { node, host, budget, monitorState }: Change): void {

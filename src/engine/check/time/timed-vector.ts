@@ -41,11 +41,18 @@ const codeBits = 12;
 const codeMask = 2 ** codeBits - 1;
 
 /**
- * The action code of a timed step. The low bits hold the kind and crash point. The high bits hold the id of a number
+ * Encodes a timed step. The low bits of its code hold the kind and crash point. The high bits hold the id of a number
  * whose integer part is the wait and whose fraction encodes the outcome.
  */
-export const timedCode = (numbers: NumberTable, code: number, wait: Duration): number =>
-  (code & codeMask) | (numbers.id(wait + outcomeOf(code) / mostOutcomes) << codeBits);
+export function timedStep<V extends Vocabulary>(
+  { numbers }: TimedTables<V>,
+  { wait }: Moment,
+  code: number,
+  actionId: number,
+): NumberedStep {
+  const waitId = numbers.id(wait + outcomeOf(code) / mostOutcomes);
+  return { actionCode: (code & codeMask) | (waitId << codeBits), actionId };
+}
 
 /** The indices of the extra slots in a timed vector: the clock paces, the absolute time and the start of the agenda. */
 export const slotsAfter = (

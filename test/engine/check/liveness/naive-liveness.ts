@@ -7,7 +7,7 @@ import {
   demandedIn,
   demandsOf,
   fairSteps,
-  weakIn,
+  weakDemands,
   type Demands,
 } from "../../../../src/engine/check/reference/endless-run.ts";
 import type { SystemState } from "../../../../src/protocols/core/model.ts";
@@ -43,7 +43,7 @@ function statesOf<V extends Vocabulary>(model: Model<V>, most: number): readonly
     nodes.push({
       state,
       demanded: demandedIn(model, state),
-      weak: weakIn(model, state),
+      weak: weakDemands(model, state),
       isCut: within.length < steps.length,
       edges: within.map(({ action, outcome }) => ({
         to: numberOf(outcome.state),

@@ -1,4 +1,4 @@
-/** The protocol of an evening, and what people can do instead of it. */
+/** The protocol of the game, and the ways in which a player may deviate from it. */
 import type { StepTaken } from "../../engine/sim/index.ts";
 import {
   majority,
@@ -19,21 +19,21 @@ import type { Answer } from "./moves.ts";
 
 export type Paxos = SingleDecree<string>;
 
-/** A step that is not taken yet. Its transition is the protocol's. */
+/** A step that has not been taken yet, with the transition that the protocol prescribes. */
 export type Pending = Omit<StepTaken<Paxos>, "event">;
 
-/** Single-decree Paxos, with two liberties that *Paxos Made Simple* leaves to a system. */
+/** Single-decree Paxos, adapted for the game in two respects that *Paxos Made Simple* leaves open. */
 export function eveningProtocol(wards: number): Protocol<Paxos> {
   const [acceptor, proposer] = [acceptorRole<string>(), proposerRole<string>()];
   return singleDecree<string>({
     quorums: majority(nodes(wards)),
     roles: {
-      // Only the caller hears of a vote: the others shall have to guess what is decided.
+      // Acceptors report a vote only to its proposer, so that the other players have to guess what is chosen.
       acceptor: {
         ...acceptor,
         onAccept: (state, from, message) => acceptor.onAccept(state, from, message, [from]),
       },
-      // A caller does not give up at the first refusal: among thirty people, somebody always refuses.
+      // A proposer does not abandon its ballot on a nack, because among thirty players somebody always rejects it.
       proposer: {
         ...proposer,
         onNack: (state, message, context) =>
@@ -43,7 +43,7 @@ export function eveningProtocol(wards: number): Protocol<Paxos> {
   });
 }
 
-/** What a person can do in this step. Nothing if there is nothing to decide. */
+/** The answers available to a player in this step, with their transitions. Empty if the step involves no choice. */
 export function answersTo(
   { before, input, context, transition }: Pending,
   protocol: Protocol<Paxos>,
@@ -79,7 +79,7 @@ export const isCall = ({ kind }: Message<string>): boolean => kind === "prepare"
 export const refuses = ({ effects }: Transition<Paxos>): boolean =>
   effects.some((effect) => effect.kind === "send" && effect.message.kind === "nack");
 
-/** The step of a caller that asks for votes for its own plan, in place of what the protocol sends. */
+/** Rewrites a proposer's transition so that it sends accept requests for its own value, whatever the protocol says. */
 export function askingForOwnPlan({ state, effects }: Transition<Paxos>): Transition<Paxos> {
   const { phase, task } = state.proposer;
   if (phase.kind === "idle" || task === null) return { state, effects };

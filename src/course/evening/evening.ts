@@ -21,37 +21,45 @@ import {
 } from "./moves.ts";
 import { Wards } from "./wards.ts";
 
-/** A message that waits for its ward's answer. */
+/** A message that is waiting for its recipient to answer. */
 export interface Call {
-  /** Each ward counts for itself: the number of a message would tell how many the others have sent. */
+  /** A sequence number per recipient. A global message id would reveal how many messages the others have sent. */
   readonly number: number;
   readonly sent: Sent<Paxos>;
 }
 
 export type Phase = "playing" | "asking" | "told";
 
-/** An evening on which people are the wards of single-decree Paxos. Its state follows from its set-up and its moves. */
+/**
+ * A game of single-decree Paxos in which players act as nodes ("wards") and bots play the remaining ones. A prepare or
+ * accept request waits in its recipient's inbox, `calls`, until the player answers it or a bot does. After each move,
+ * `#settle` runs the simulation until only players can make progress.
+ *
+ * Invariant: the state is a deterministic function of the setup and the accepted moves. Saved games and workshop rooms
+ * store nothing else, so any change in behaviour, including the order of random draws, needs a new {@link
+ * eveningFormat}.
+ */
 export class Evening {
   readonly setup: EveningSetup;
   readonly wards: Wards;
-  /** By ward. A person sees the first one. */
+  /** Each node's inbox. Its player sees only the first message. */
   readonly calls: Call[][];
   readonly liars = new Set<NodeId>();
-  /** By seat. */
+  /** Each seat's guess about the outcome. */
   readonly beliefs = new Map<number, string>();
-  /** By ward: grows with each move that may change what its people see. A page that waits compares only this. */
+  /** A counter per node, incremented whenever its players' view may have changed. Long polls compare it. */
   readonly revisions: number[];
   phase: Phase = "playing";
   people: number;
-  /** How many calls people have answered. */
+  /** The number of messages that players have answered. */
   answered = 0;
   readonly #moves: EveningMove[] = [];
   readonly #random: Random;
-  /** The wards in the order in which people take them. */
+  /** The nodes, in the order in which they are assigned to players. */
   readonly #seats: readonly NodeId[];
   readonly #callsSoFar: number[];
   readonly #callers: NodeId[] = [];
-  /** How many of them the script has sent, and not the instructor. */
+  /** The number of rival proposers started by the script rather than by the instructor. */
   #scripted = 0;
 
   constructor({ kind, wards, people, seed }: EveningSetup) {
@@ -62,7 +70,7 @@ export class Evening {
     this.#callsSoFar = nodes(wards).map(() => 0);
     this.revisions = nodes(wards).map(() => 0);
     this.#random = createRandom(seed, "evening");
-    // Ward 0 calls first, because each rival has a higher ballot then.
+    // Node 0 proposes first, so that any rival's ballot in the same round is higher.
     this.#seats = [...this.#random.shuffle(nodes(wards).slice(1)), 0];
     this.#propose(0);
     this.#settle();
@@ -73,12 +81,12 @@ export class Evening {
     return { format: eveningFormat, ...this.setup, moves: [...this.#moves], chosen };
   }
 
-  /** Whether play has reached its limit. Nothing is delivered any more, and the evening can only be ended. */
+  /** Whether the game has reached its length limit, after which nothing is delivered and it can only be ended. */
   get isFull(): boolean {
     return this.wards.cluster.events.length + this.#moves.length > eveningLimits.events;
   }
 
-  /** With more people than wards, some share one. */
+  /** The node that a seat controls. Seats share nodes if there are more players than nodes. */
   wardAt(seat: number): NodeId {
     return this.#seats[seat % this.#seats.length]!;
   }
@@ -87,7 +95,7 @@ export class Evening {
     return this.#seats.slice(0, this.people);
   }
 
-  /** @returns whether the move counts. One that comes too late, or twice, changes nothing. */
+  /** Applies a move and returns true, or returns false and changes nothing if the move is stale or a duplicate. */
   take(move: EveningMove): boolean {
     if (this.#moves.length >= eveningLimits.moves) return false;
     if (move.kind === "sit") this.people++;
@@ -100,7 +108,7 @@ export class Evening {
     return true;
   }
 
-  /** What can be answered to a message, with what follows from each answer. */
+  /** The possible answers to a message, each with its transition. */
   answersTo(sent: Sent<Paxos>): ReadonlyMap<Answer, Transition<Paxos>> {
     const input = { kind: "message", from: sent.node, message: sent.message } as const;
     return answersTo(this.wards.pending(sent.to, input), this.wards.protocol);
@@ -159,7 +167,7 @@ export class Evening {
     return true;
   }
 
-  /** Strikes a ward that does not call, if there is one; and of those, one that has something to forget. */
+  /** Crashes a node, preferably one that is not a proposer and has an accepted value to lose. */
   #crash(losesNotebook: boolean): boolean {
     const { cluster } = this.wards;
     const ward = best(this.#random.shuffle(this.#wardsUp()), [
@@ -190,13 +198,13 @@ export class Evening {
     const ward = best(
       this.#wardsUp().filter((one) => !this.#callers.includes(one)),
       [
-        // Who plays alone shall be called.
+        // A solo player should remain an acceptor.
         (one) => this.people !== 1 || one !== this.wardAt(0),
-        // Somebody who answers, so that the room does not wait for them.
+        // Prefer a node with an empty inbox, so that a slow player does not hold up the room.
         (one) => this.calls[one]!.length === 0,
-        // A lie needs a ballot that wins.
+        // A lie has an effect only if the liar's ballot wins.
         (one) => !isLiar || one > Math.max(...this.#callers),
-        // The halves take turns: a flood parts two rivals, and every other one has too low a ballot.
+        // Alternate between the halves, so that a partition separates the rivals and every second ballot is too low.
         (one) => this.wards.isNorth(one) === (this.#callers.length % 2 === 1),
       ],
     );
@@ -210,12 +218,12 @@ export class Evening {
     this.revisions[ward]!++;
     const nth = this.#callers.push(ward) - 1;
     const usual = plans[nth === 0 ? 0 : 2 - (nth % 2)]!;
-    // A rival wants something else than what is chosen.
+    // A rival never proposes the value that is already chosen.
     const value = usual === this.wards.chosen[0]?.plan ? plans[0] : usual;
     this.#call(ward, { kind: "request", request: { kind: "propose", value } });
   }
 
-  /** Without rules, nobody asks for promises. */
+  /** Starts a ballot. The game without rules skips phase 1. */
   #call(ward: NodeId, input: Pending["input"] & { readonly kind: "request" | "timer" }): void {
     const { transition } = this.wards.pending(ward, input);
     this.wards.step(ward, input, this.setup.kind === "free" ? askingForOwnPlan(transition) : transition);
@@ -227,7 +235,9 @@ export class Evening {
     this.#forgetIdlePromise(sent.to);
   }
 
-  /** A caller that has gone on, or has learned the plan, has nothing to decide any more. */
+  /**
+   * Discards a queued promise that no longer offers a choice, because its proposer has moved on or learned the value.
+   */
   #forgetIdlePromise(ward: NodeId): void {
     const calls = this.calls[ward]!;
     const idle = calls.findIndex(({ sent }) => !isCall(sent.message) && this.answersTo(sent).size === 0);
@@ -239,7 +249,7 @@ export class Evening {
     this.#deliver(sent, lies ? this.answersTo(sent).get("hide") : undefined);
   }
 
-  /** Goes on until only people can. */
+  /** Runs the simulation until only a player can make progress. */
   #settle(): void {
     while (!this.isFull) {
       const sent = this.wards.onTheWay.shift();
@@ -252,12 +262,12 @@ export class Evening {
     this.revisions[sent.to]!++;
     const calls = this.calls[sent.to]!;
     const isPromise = sent.message.kind === "promise";
-    // While a caller thinks about the promises of a majority, further ones are too slow.
+    // Ignore further promises while the proposer's player is deciding what to do with a majority of them.
     if (isPromise && calls.some((call) => !isCall(call.sent.message))) return;
     const waits = isPromise
       ? this.#seats.indexOf(sent.to) < this.people && this.answersTo(sent).size > 0
       : isCall(sent.message) && sent.node !== sent.to;
-    // A call overtakes all but the one that is being read: so the slow get ballots out of order.
+    // A new message overtakes all but the one being read, so that slow players see ballots out of order.
     if (waits) calls.splice(1, 0, { number: ++this.#callsSoFar[sent.to]!, sent });
     else this.#answerAsMachine(sent);
   }
@@ -270,7 +280,7 @@ export class Evening {
     return true;
   }
 
-  /** Machines wait for half of the people. Otherwise they would decide everything before anybody has read a word. */
+  /** Bots answer only once at most half of the players have messages waiting. Otherwise they would decide alone. */
   #letMachineAnswer(): boolean {
     const isCalled = (ward: NodeId): boolean => this.calls[ward]!.length > 0;
     const machine = this.#seats.find((ward, seat) => seat >= this.people && isCalled(ward));
@@ -280,7 +290,7 @@ export class Evening {
   }
 }
 
-/** The first ward that meets the wishes, each as far as the earlier ones leave a choice. */
+/** Picks a node by applying the preferences in order, skipping any that no remaining candidate satisfies. */
 function best(wards: readonly NodeId[], wishes: readonly ((ward: NodeId) => boolean)[]): NodeId | undefined {
   return wishes.reduce((left, wish) => (left.some(wish) ? left.filter(wish) : left), wards)[0];
 }

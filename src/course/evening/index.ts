@@ -1,4 +1,4 @@
-/** The game that a class plays together: its moves, views and saved form. */
+/** The Paxos game that a class plays together: its moves, views and file format. */
 export { Evening } from "./evening.ts";
 export {
   eveningKinds,

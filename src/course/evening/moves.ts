@@ -1,4 +1,4 @@
-/** What an evening is made of: how it is set up, and the moves of people. Pages load this without the simulator. */
+/** The setup, moves and file format of a game. Browsers load this module without the simulator. */
 import * as v from "valibot";
 
 export const eveningKinds = ["free", "rules", "liar"] as const;
@@ -12,10 +12,10 @@ const rules = [
 
 interface Script {
   readonly title: string;
-  /** What everybody is told. */
+  /** The instructions shown to every player. */
   readonly task: string;
   readonly rules: readonly string[];
-  /** Who calls after the first ward. Each begins when one more ballot has a majority. */
+  /** The proposers that follow the first. The next one starts each time another ballot wins a majority. */
   readonly callers: readonly ("rival" | "liar")[];
 }
 
@@ -40,7 +40,7 @@ export const scripts: Readonly<Record<EveningKind, Script>> = {
   },
 };
 
-/** What the instructor can do to an evening, with the words on each button. */
+/** The instructor's actions, with their button labels. */
 export const presses = {
   flood: "Flood between two halves",
   crash: "Crash a ward",
@@ -58,7 +58,7 @@ export type Press = keyof typeof presses;
 
 export const plans = ["drains", "pumps", "promenade"] as const;
 
-/** Answers to “Is a plan decided?” */
+/** The possible guesses about the outcome. These strings are stored in saved games. */
 export const beliefs = ["No plan", "One plan", "More than one", "I cannot know"] as const;
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -66,18 +66,18 @@ export const wardCount = v.pipe(count, v.minValue(3), v.maxValue(227));
 
 export const pressSchema = v.object({ kind: v.picklist(Object.keys(presses) as Press[]) });
 
-/** `hide` keeps a vote secret: a ward's own, or one that a caller has heard of. */
+/** `hide` conceals a vote: the acceptor's own, or one that was reported to the proposer. */
 const answer = v.picklist(["yes", "hide", "no", "silent"]);
 export type Answer = v.InferOutput<typeof answer>;
 
 export const replySchema = v.variant("kind", [
-  /** A ward numbers its calls, so an answer that is sent twice counts once. */
+  /** `call` is the sequence number of the message being answered, which makes a resent answer idempotent. */
   v.object({ kind: v.literal("answer"), call: count, answer }),
   v.object({ kind: v.literal("believe"), belief: v.picklist(beliefs) }),
 ]);
 export type Reply = v.InferOutput<typeof replySchema>;
 
-/** People are known by their seats alone, which count from 0. */
+/** Players are identified only by their 0-based seat numbers. */
 const move = v.variant("kind", [
   pressSchema,
   v.object({ kind: v.literal("sit") }),
@@ -86,14 +86,14 @@ const move = v.variant("kind", [
 export type EveningMove = v.InferOutput<typeof move>;
 
 /**
- * Names the rules by which moves are replayed. A change that gives any move another effect needs a new format, and must
- * keep these rules for the files and rooms that have this one: test/released replays recorded evenings.
+ * Identifies the rules by which moves are replayed. A change to the effect of any move needs a new format, and the old
+ * rules must remain for existing files and rooms. test/released checks this by replaying recorded games.
  */
 export const eveningFormat = "paxoslab evening 1";
 
 /**
- * An evening of 227 people takes about 8,000 events and moves, and 4,000 more for each further rival. Beyond `events`,
- * play stops; `moves` leaves room for those that end the evening.
+ * A game with 227 players takes about 8,000 events and moves, plus 4,000 for each further rival. Play stops once their
+ * sum exceeds `events`. The higher limit on `moves` leaves room for the moves that end the game.
  */
 export const eveningLimits = { events: 150_000, moves: 200_000 } as const;
 
@@ -103,14 +103,14 @@ export const savedSchema = v.object({
   paxoslab: v.exactOptional(v.string()),
   kind: v.picklist(eveningKinds),
   wards: wardCount,
-  /** How many have a seat at the beginning. */
+  /** The number of players at the start. */
   people: v.pipe(count, v.maxValue(10_000)),
   seed: count,
   moves: v.array(move),
-  /** The plans that were chosen, which a replay must reproduce. Missing up to 0.2.0. */
+  /** The values that were chosen, which a replay must reproduce. Missing up to 0.2.0. */
   chosen: v.exactOptional(v.array(v.string())),
 });
 
-/** All of an evening follows from this: in the room, after a restart of its server, and at home. */
+/** Everything needed to replay a game, whether in the room, after a server restart or from a file. */
 export type SavedEvening = v.InferOutput<typeof savedSchema>;
 export type EveningSetup = Pick<SavedEvening, "kind" | "wards" | "people" | "seed">;

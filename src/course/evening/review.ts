@@ -1,4 +1,4 @@
-/** An evening afterwards: its run for the player, and each step beside what the protocol does. */
+/** Reviews a finished game: converts it for the player, and checks each step against the protocol. */
 import { tell, type TraceEvent } from "../../engine/sim/index.ts";
 import { compareBallots, formatBallot, nodes, type NodeId, type Time } from "../../protocols/core/index.ts";
 import { singleDecreePhrases as phrases } from "../../protocols/single-decree/index.ts";
@@ -13,23 +13,23 @@ import { endingOf } from "./views.ts";
 import type { Wards } from "./wards.ts";
 
 export interface Finding {
-  /** As the player counts; null if its ward has no lane there. */
+  /** The 1-based step in the player; null if the node is not drawn there. */
   readonly step: number | null;
   readonly text: string;
 }
 
 export interface Review {
   readonly playback: Playback;
-  /** The steps that the protocol does not allow. Without any, the evening is a run of its model. */
+  /** The steps that violate the protocol. If there are none, the game was a valid run of Paxos. */
   readonly mistakes: readonly Finding[];
-  /** Null unless two plans are decided. */
+  /** The point of no return; null unless two different values were chosen. */
   readonly tooLate: Finding | null;
 }
 
-/** More lanes cannot be read from the last row. */
+/** More lanes would be illegible from the back of the room. */
 const mostLanes = 5;
 
-/** The player's own sentences would list every ward. */
+/** Short descriptions of partitions. The default narration would list every node. */
 const weather: Partial<Record<TraceEvent["kind"], string>> = {
   partition: "A flood parts the two halves of the city.",
   heal: "The flood is over.",
@@ -53,7 +53,7 @@ export function review(saved: SavedEvening): Review {
     .slice(0, mostLanes)
     .toSorted((a, b) => a - b);
   const store = new Store<Paxos>(phrases, names);
-  // A plan has the same colour as on the projector.
+  // Register the values in the projector's order, so that they get the same colours.
   for (const plan of plans) store.value(plan);
   const sentences = tell(run.trace, phrases, "brief");
   const steps = stepsOf(run, {
@@ -99,11 +99,11 @@ interface Mistake {
   readonly node: NodeId;
   readonly event: number;
   readonly text: string;
-  /** A refusal can only delay a plan. */
+  /** True for a rejection, which can delay a decision but never violate safety. */
   readonly isHarmless: boolean;
 }
 
-/** In the order of the run; but the harmless ones come last. */
+/** The deviations from the protocol in chronological order, except that harmless ones come last. */
 function mistakesIn({ steps, protocol, names }: Wards): readonly Mistake[] {
   const found: Mistake[] = [];
   const hasWritten = new Set<NodeId>();
@@ -112,7 +112,7 @@ function mistakesIn({ steps, protocol, names }: Wards): readonly Mistake[] {
     if (input.kind === "start" && input.persisted === null && hasWritten.delete(node))
       found.push({ node, event, text: "Paxos needs a notebook that outlasts a crash.", isHarmless: false });
     if (transition.effects.some(({ kind }) => kind === "persist")) hasWritten.add(node);
-    // To say nothing is as if the call were lost, and the protocol allows that.
+    // Not replying is indistinguishable from message loss, which the protocol tolerates.
     if (transition.effects.length === 0) continue;
     const text = mistakeIn(step, protocol, phrases, (ward) => names[ward]!);
     if (text !== null) found.push({ node, event, text, isHarmless: refuses(transition) });
@@ -120,7 +120,7 @@ function mistakesIn({ steps, protocol, names }: Wards): readonly Mistake[] {
   return found.toSorted((a, b) => Number(a.isHarmless) - Number(b.isHarmless));
 }
 
-/** The moment from which one plan is chosen while a higher ballot asks for another. */
+/** The first moment at which one value is chosen and a higher ballot proposes a different one. */
 function tooLateIn({ chosen, names }: Wards): { readonly at: Time; readonly text: string } | null {
   const [low, high] = chosen.slice(0, 2).toSorted((a, b) => compareBallots(a.ballot, b.ballot));
   if (low === undefined || high === undefined) return null;

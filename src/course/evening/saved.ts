@@ -1,4 +1,4 @@
-/** Opens saved evenings. A file holds only a seed and moves, so a replay must reproduce the evening exactly or fail. */
+/** Opens saved games. A file holds only a seed and moves, so a replay must reproduce the game exactly or fail. */
 import * as v from "valibot";
 import { Evening } from "./evening.ts";
 import { eveningFormat, eveningLimits, savedSchema, type SavedEvening } from "./moves.ts";
@@ -14,7 +14,7 @@ const stampSchema = v.object({
   moves: v.optional(v.array(v.unknown()), []),
 });
 
-/** Validates the JSON of a saved evening, and replays it. @throws EveningError */
+/** Validates the JSON of a saved game and replays it. @throws EveningError */
 export function openEvening(data: unknown): Evening {
   const stamp = v.safeParse(stampSchema, data);
   if (!stamp.success) throw new EveningError("it is not a saved evening; choose a file from “Save the game”");
@@ -26,17 +26,17 @@ export function openEvening(data: unknown): Evening {
   return replayed(read.output);
 }
 
-/** @throws EveningError unless this release has the rules that the format stands for. */
+/** @throws EveningError unless this release implements the rules of that format. */
 export function requireFormat(format: string, release = "a later version"): void {
   if (format !== eveningFormat)
     throw new EveningError(`it was played under the rules of paxoslab ${release}, so update to that version`);
 }
 
-/** @throws EveningError if a move does not fit, or the evening ends differently than recorded. */
+/** @throws EveningError if a move is invalid, or if the outcome differs from the recorded one. */
 export function replayed({ moves, chosen, ...setup }: SavedEvening): Evening {
   const evening = new Evening(setup);
   const misfit = moves.findIndex((move) => !evening.take(move));
-  // Files without `chosen` were written before there was a limit, and may go on where this replay has stopped.
+  // Files without `chosen` predate the length limit, so the original game may have continued beyond it.
   if (evening.isFull && (misfit >= 0 || chosen === undefined))
     throw tooLong(eveningLimits.events, "events and moves");
   if (misfit >= 0)

@@ -1,4 +1,4 @@
-/** What each screen is told of an evening. A page gets nothing else, so all of the fog is here. */
+/** The views of a game. Browsers receive nothing else, so this module alone decides what is hidden from whom. */
 import { formatBallot, type NodeId } from "../../protocols/core/index.ts";
 import type { Ending, Fact } from "../figures/playback/data.ts";
 import { formatList } from "../../text/index.ts";
@@ -9,11 +9,11 @@ interface Common {
   readonly kind: EveningKind;
   readonly phase: Phase;
   readonly majority: number;
-  /** Null until the instructor tells. */
+  /** Null until the instructor reveals the result. */
   readonly result: { readonly ending: Ending; readonly run: SavedEvening } | null;
 }
 
-/** What one ward knows. */
+/** What the player of one node may see. `notebook` holds the node's state, and `call` the message to answer. */
 export interface WardView extends Common {
   readonly name: string;
   readonly wards: number;
@@ -21,7 +21,7 @@ export interface WardView extends Common {
   readonly isLiar: boolean;
   readonly notebook: readonly Fact[];
   readonly call: AskedCall | null;
-  /** How many more calls wait. */
+  /** The number of further messages in the inbox. */
   readonly waiting: number;
   readonly belief: string | null;
 }
@@ -41,7 +41,7 @@ export interface WardDot {
   readonly vote: string | null;
 }
 
-/** What the projector and the instructor see. Votes and beliefs are empty while they are secret. */
+/** What the projector and the instructor see. The projector gets no votes or guesses until the result is revealed. */
 export interface BoardView extends Common {
   readonly people: number;
   readonly answered: number;
@@ -99,7 +99,7 @@ function notebookOf({ wards, setup }: Evening, ward: NodeId): readonly Fact[] {
   return Object.entries(facts).flatMap(([name, value]) => (value ? [[name, value] as const] : []));
 }
 
-/** The answers are the same whichever is right. */
+/** Words a message and its answers for the player, without giving away which answer is correct. */
 function asked(evening: Evening, { number, sent }: Call): AskedCall {
   const { message, node } = sent;
   const possible = evening.answersTo(sent);

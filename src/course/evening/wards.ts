@@ -18,17 +18,17 @@ import {
 import { wards as places } from "../scenarios/wards.ts";
 import { eveningProtocol, isCall, type Paxos, type Pending } from "./answers.ts";
 
-/** The votes of one ballot, as no ward can see them. */
+/** The votes cast in one ballot, which no single node can observe. */
 export interface Tally {
   readonly ballot: Ballot;
   readonly plan: string;
   readonly voters: Set<NodeId>;
-  /** When its caller asked for votes, and when a majority had voted. */
+  /** When the proposer sent its accept requests. `chosenAt` is when a majority had accepted. */
   readonly askedAt: Time;
   chosenAt: Time | null;
 }
 
-/** The wards of an evening in the simulator, and the lines between them. `Evening` says who takes which step. */
+/** The simulated nodes of a game and the network between them. The game decides which node steps next. */
 export class Wards implements Environment<Paxos> {
   readonly names: readonly string[];
   readonly majority: number;
@@ -36,14 +36,14 @@ export class Wards implements Environment<Paxos> {
   readonly cluster: Cluster<Paxos>;
   readonly steps: StepTaken<Paxos>[] = [];
   readonly tallies = new Map<string, Tally>();
-  /** Messages that were not lost, and have not reached their ward yet. */
+  /** The messages in flight. */
   readonly onTheWay: Sent<Paxos>[] = [];
-  /** How many tallies have a majority. */
+  /** The number of tallies that have reached a majority. */
   ballotsWon = 0;
   isFlooded = false;
   isLossy = false;
   #callsWhileLossy = 0;
-  /** What the ward does in the step that is being taken, if not what the protocol does. */
+  /** A player's transition, which overrides the protocol's for the current step. */
   #instead: Transition<Paxos> | undefined;
 
   constructor(count: number) {
@@ -57,7 +57,7 @@ export class Wards implements Environment<Paxos> {
       protocol: { ...this.protocol, step: (...given) => this.#instead ?? this.protocol.step(...given) },
       names: this.names,
       clockRates: [],
-      // A broken property would end the run, and tell the room.
+      // A violation would stop the run and so give away the result.
       properties: [],
       keepsTrace: true,
       keepsDecisions: false,
@@ -67,12 +67,12 @@ export class Wards implements Environment<Paxos> {
     for (const host of this.cluster.hosts) this.cluster.start(host);
   }
 
-  /** On which side of a flood a ward is. */
+  /** Which of the two sides of the partition a node is on. */
   isNorth(ward: NodeId): boolean {
     return ward >= this.majority;
   }
 
-  /** What the protocol would do with this input. The ward is up. */
+  /** Previews the protocol's response to an input without taking the step. The node must be up. */
   pending(node: NodeId, input: Pending["input"]): Pending {
     const { state, context } = this.cluster.host(node);
     return { node, input, context, before: state!, transition: this.protocol.step(state!, input, context) };
@@ -104,11 +104,11 @@ export class Wards implements Environment<Paxos> {
     else this.onTheWay.push(sent);
   }
 
-  /** A vote counts when it is cast, whether or not its caller hears of it. */
+  /** Counts a vote when it is cast, whether or not the proposer receives it. */
   #count({ node, message, at }: Sent<Paxos>): void {
     if (message.kind !== "accept" && message.kind !== "accepted") return;
     const { ballot, value: plan } = message;
-    // A caller that has lost its notebook may use a ballot again.
+    // A proposer that has lost its disk may reuse a ballot with a different value.
     const key = `${formatBallot(ballot)} ${plan}`;
     const tally = this.tallies.get(key) ?? { ballot, plan, voters: new Set(), askedAt: at, chosenAt: null };
     this.tallies.set(key, tally);
@@ -118,7 +118,7 @@ export class Wards implements Environment<Paxos> {
     this.ballotsWon++;
   }
 
-  /** For each plan that is chosen, the ballot that chose it first. */
+  /** For each chosen value, the tally of the first ballot that chose it. */
   get chosen(): readonly Tally[] {
     const all = [...this.tallies.values()].filter(({ chosenAt }) => chosenAt !== null);
     return all
@@ -126,7 +126,7 @@ export class Wards implements Environment<Paxos> {
       .filter((tally, _, inOrder) => inOrder.find(({ plan }) => plan === tally.plan) === tally);
   }
 
-  /** Timers ring when the instructor says so. */
+  /** Timers fire only when the instructor triggers a retry. */
   setTimer(): number {
     return 0;
   }

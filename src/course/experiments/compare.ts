@@ -5,22 +5,24 @@ import { estimateMean, estimateShare, type Estimate } from "./statistics/summary
 import type { Sweep } from "./sweep.ts";
 import jStat from "jstat";
 
-/** What two designs measured with the same seed. */
+/** The measurements of two designs with the same seed. */
 export type Pair = readonly [first: number, second: number];
 
 const confidence = 0.95;
 
 /**
- * The mean of second − first. What the seed does to both designs is not in it, so it is known better than each mean if the
- * two go up and down together. The interval is that of {@link estimateMean}, of the differences.
+ * The mean of the paired differences, second − first, with the interval of {@link estimateMean}. Pairing cancels the
+ * effect that the seed has on both designs, so if they are positively correlated the interval is narrower than that of
+ * two independent samples.
  */
 export const estimateDifference = (pairs: readonly Pair[]): Estimate | null =>
   estimateMean(pairs.map(([first, second]) => second - first));
 
 /**
- * The difference of two shares of runs that say yes (100), in percentage points, with Wald's interval after half a run more in
- * each of the four cells: so it has a width even if all pairs agree. (Agresti and Min, *Simple Improved Confidence Intervals
- * for Comparing Matched Proportions*, 2005.) If one design is never worse, some dozens of runs give it a confidence of only 90 %.
+ * The difference between two paired proportions, in percentage points, where each run measures 100 (yes) or 0 (no). The
+ * Wald interval is computed after adding half an observation to each cell of the 2×2 table, so it has non-zero width
+ * even if all pairs agree (Agresti and Min, *Simple Improved Confidence Intervals for Comparing Matched Proportions*,
+ * 2005). If one design is never worse, its coverage with a few dozen runs is only about 90%.
  */
 export function estimateShareDifference(pairs: readonly Pair[]): Estimate | null {
   if (pairs.length === 0) return null;
@@ -39,11 +41,11 @@ export function estimateShareDifference(pairs: readonly Pair[]): Estimate | null
 }
 
 /**
- * The mean of the second design divided by that of the first, with Fieller's interval for paired measurements. It is exact if
- * they are normally distributed, and good if the means are, which takes some dozens of runs. It has no ends if the first mean
- * may be zero: then no ratio can be excluded. (Fieller, *Some Problems in Interval Estimation*, 1954.)
+ * The ratio of the second mean to the first, with Fieller's interval for paired samples (Fieller, *Some Problems in
+ * Interval Estimation*, 1954). The interval is exact for normally distributed measurements and a good approximation
+ * given a few dozen runs. It is unbounded if the first mean is not significantly different from zero.
  *
- * Null without runs, and if the first mean is zero.
+ * Returns null if there are no pairs or the first mean is zero.
  */
 export function estimateRatio(pairs: readonly Pair[]): Estimate | null {
   const [first, second] = [pairs.map(([one]) => one), pairs.map(([, other]) => other)];
@@ -60,7 +62,7 @@ export function estimateRatio(pairs: readonly Pair[]): Estimate | null {
   };
   const t = jStat.studentt.inv((1 + confidence) / 2, count - 1);
   const reduced = (product: number, shared: number): number => product - (t ** 2 * shared) / count;
-  // The ratios r for which a t test does not tell the mean of second − r·first from zero: a·r² − 2·b·r + c ≤ 0.
+  // Solve a·r² − 2·b·r + c ≤ 0, the ratios r for which a t-test cannot distinguish mean(second − r·first) from zero.
   const a = reduced(below ** 2, covariance(first, first));
   const b = reduced(below * above, covariance(first, second));
   const c = reduced(above ** 2, covariance(second, second));
@@ -69,7 +71,7 @@ export function estimateRatio(pairs: readonly Pair[]): Estimate | null {
   return { value, low: (b - width) / a, high: (b + width) / a };
 }
 
-/** Two designs at one point of the grid: what each run of the one and the run of the other with the same seed measured. */
+/** A paired comparison of two designs at one grid point, in which runs with the same seed form a pair. */
 export interface Comparison<P extends Point = Point, M extends Measures = Measures> {
   /** The parameters that both have in common. */
   readonly parameters: Partial<P>;
@@ -77,14 +79,14 @@ export interface Comparison<P extends Point = Point, M extends Measures = Measur
 }
 
 export interface MeasureComparison {
-  /** The seeds with which both designs measured a number. */
+  /** The number of seeds for which both designs produced a value. */
   readonly pairs: number;
   /** The means over these pairs. */
   readonly first: Estimate | null;
   readonly second: Estimate | null;
-  /** second − first, in the unit of the measure; for a measure that says yes or no, in percentage points. */
+  /** second − first, in the unit of the measure, or in percentage points for a yes/no measure. */
   readonly difference: Estimate | null;
-  /** second / first; null for a measure that says yes or no. */
+  /** second / first; null for a yes/no measure. */
   readonly ratio: Estimate | null;
 }
 
@@ -178,22 +180,23 @@ function compareMeasure(pairs: readonly Pair[], isYesOrNo: boolean): MeasureComp
   };
 }
 
-/** How far the ends of an interval may be from its middle. */
+/** The target half-width of a confidence interval. */
 export interface Precision {
-  /** In percent of the mean, or in the unit of the measure. */
+  /** A percentage of the mean if `isRelative`, otherwise in the unit of the measure. */
   readonly margin: number;
   readonly isRelative: boolean;
-  /** The measure that has to be known so well. */
+  /** The measure to which the target applies. */
   readonly measure: string;
 }
 
 /**
- * How many seeds each point needs until the mean of the measure is known as well as wanted; of a comparison, until the
- * difference is, in percent of the first mean. Infinity if a relative margin of zero is wanted, as that of a mean of zero.
+ * Estimates how many seeds each point needs for the mean of a measure to reach the target precision. For comparisons
+ * the target applies to the difference, and a relative one refers to the first mean. Returns Infinity if the target is
+ * unattainable, as a relative margin around a mean of zero is.
  *
- * It looks at the width of the intervals only, and not at what they say. So runs can go on until they are enough, and the
- * intervals keep their confidence. (Chow and Robbins, *On the Asymptotic Theory of Fixed-Width Sequential Confidence Intervals
- * for the Mean*, 1965.) Whoever stops when a difference is significant finds one where there is none.
+ * The stopping rule depends only on the width of the intervals, so adding runs until it is met preserves their coverage
+ * asymptotically (Chow and Robbins, *On the Asymptotic Theory of Fixed-Width Sequential Confidence Intervals for the
+ * Mean*, 1965). Stopping as soon as a difference is significant would instead produce false positives.
  */
 export function seedsNeeded(
   sweep: Pick<Sweep, "summary" | "seeds" | "measures">,
@@ -201,7 +204,7 @@ export function seedsNeeded(
   comparisons?: readonly Comparison[],
 ): number {
   const { measure, margin, isRelative } = precision;
-  // A share is in percent already.
+  // A proportion is already a percentage, so its margin is absolute.
   const isShare = sweep.measures[measure]!.isYesOrNo === true;
   const known: readonly (readonly [estimate: Estimate | null, size: number])[] =
     comparisons === undefined
@@ -215,7 +218,7 @@ export function seedsNeeded(
         ]);
   const { count } = sweep.seeds;
   const needed = known.map(([estimate, size]) => {
-    // What never happened gets no better known by more runs.
+    // No run produced a value, so there is no interval to narrow.
     if (estimate === null) return 0;
     if (estimate.low === null || estimate.high === null) return 10 * count;
     const half = (estimate.high - estimate.low) / 2;

@@ -11,19 +11,19 @@ export interface CrossingOptions<P extends Point, M extends Measures> {
   readonly between: { readonly first: Value; readonly second: Value };
 }
 
-/** Where two lines cross: certainly between `low` and `high`, and most likely at `at`. */
+/** The x value at which two curves cross: the estimate `at`, with the confidence bounds `low` and `high`. */
 export interface Crossing {
   readonly at: number;
   readonly low: number;
   readonly high: number;
 }
 
-/** The first crossing, and those after it: the order that holds above `high` ends at the next one. */
+/** The first crossing, and any later ones at which the order of the curves changes again. */
 export interface Crossings extends Crossing {
   readonly later: readonly Crossing[];
 }
 
-/** The difference of the two lines at a place. */
+/** The paired difference between the two curves at one x value, with its confidence interval. */
 interface Difference {
   readonly place: number;
   readonly value: number;
@@ -77,13 +77,15 @@ function differencesOf<P extends Point, M extends Measures>(
   });
 }
 
-/** @param between - From the last place where one line is surely lower to the first where it is surely higher, or the reverse. */
+/**
+ * @param between - Consecutive differences, of which only the first and the last are significant, with opposite signs.
+ */
 function crossingIn(between: readonly Difference[]): Crossing {
   const isRising = between[0]!.value < 0;
   const zeros = (height: (of: Difference) => number): readonly Zero[] =>
     zerosOf(between.map((one) => ({ place: one.place, height: height(one) })));
   const all = zeros(({ value }) => value);
-  // By chance, means near zero may change their sign several times: an odd number, of which this is the middle one.
+  // Noise can make the difference change sign several times. The count is odd, so take the middle one.
   const { from, to } = all[(all.length - 1) / 2]!;
   return {
     at: (from + to) / 2,
@@ -92,7 +94,7 @@ function crossingIn(between: readonly Difference[]): Crossing {
   };
 }
 
-/** Where a line is zero between two signs: at one place or, if it stays at zero, over a stretch. */
+/** The range in which a curve is zero while it changes sign. It is usually a single point. */
 interface Zero {
   readonly from: number;
   readonly to: number;

@@ -28,7 +28,7 @@ export type Grid<P extends Point> = { readonly [K in keyof P]: readonly P[K][] }
 export interface Experiment<P extends Point = Point, M extends Measures = Measures> {
   /** The name on the command line, such as "leader-crash". */
   readonly name: string;
-  /** One sentence. */
+  /** The question that the experiment answers, in one sentence. */
   readonly question: string;
   readonly parameters: Grid<P>;
   readonly measures: M;
@@ -36,7 +36,7 @@ export interface Experiment<P extends Point = Point, M extends Measures = Measur
   readonly seeds: number;
   /** The default plot; without it, the first measures against the first parameter that varies. */
   readonly plot?: Plot<keyof P & string, keyof M & string>;
-  /** The problem with a point, as a sentence that names the parameter; null if there is none. */
+  /** Validates a point. Returns an error message that names the offending parameter, or null if the point is valid. */
   refuses?(parameters: P): string | null;
   /**
    * One run. It must depend on its arguments only, so that its result can be computed anywhere and cached.
@@ -99,10 +99,10 @@ export type Plot<P extends string = string, M extends string = string> = Against
 
 /** Measures against a parameter, as points or bars with 95 % confidence intervals. */
 export interface Against<P extends string = string, M extends string = string> extends Titled<P> {
-  /** Lines need a parameter with numbers; bars fit any. */
+  /** Lines require a numeric parameter, whereas bars work with any. */
   readonly kind: "lines" | "bars";
   readonly x: P;
-  /** Each has a panel of its own, the first at the top. */
+  /** The measures to plot, each in its own panel, from top to bottom. */
   readonly y: readonly M[];
   /** The statistic of the runs at a point. Default: "mean". */
   readonly estimate?: "mean" | "median" | "p95" | "p99";

@@ -37,9 +37,9 @@ function headingOf(field: string, measures: Measures): string {
 }
 
 /**
- * The runs that {@link formatCsv} wrote.
+ * Parses the output of {@link formatCsv}.
  *
- * @throws SweepError that names the line, if the text does not fit the experiment.
+ * @throws SweepError if the CSV does not match the experiment. The message gives the line or column.
  */
 export function parseCsv<P extends Point, M extends Measures>(
   text: string,
@@ -138,10 +138,10 @@ function parsed(text: string): Written {
   throw new SweepError("it is JSON, but no object.");
 }
 
-/** The length of the longest string, and so of the largest result that can be written. */
+/** The maximum length of a JavaScript string, which limits the size of a result file. */
 const maxMegabytes = 512;
 
-/** The heading of a shard is small, but reading it lists the parameters of every run of the whole sweep. */
+/** Rejects a small shard file that describes a huge sweep, because loading it enumerates every run of that sweep. */
 function requireWritable({ parameters, seeds }: Heading): void {
   const lists = Object.entries(parameters);
   const runs = lists.reduce((product, [, values]) => product * values.length, seeds.count);
@@ -154,8 +154,9 @@ function requireWritable({ parameters, seeds }: Heading): void {
 }
 
 /**
- * Which runs a shard has depends on the order of the parameters, which other programs may change. So a shard may have any;
- * {@link mergeShards} finds those that are missing.
+ * Checks that every run is well-formed, unique and part of the sweep. It does not check that a run belongs to this
+ * shard, because that depends on the order of the parameters, which other tools may change when they rewrite the JSON.
+ * {@link mergeShards} detects missing runs.
  */
 function requireOwnRuns({ parameters, measures, seeds }: Heading, runs: Sweep["runs"]): void {
   const expected = new Set(runsOf(parameters, seeds, null).map(keyOf));

@@ -1,4 +1,4 @@
-/* What the experiments of the catalogue share. It lies outside their folder, where each file is one of them. */
+/* Parameter validators and memoisation for the experiments in the catalogue. */
 import type { Value } from "./experiment.ts";
 
 /** The first problem that is not null. */
@@ -16,7 +16,7 @@ export const wholeBetween = (least: number, most: number, named: Named) =>
     (x) => Number.isInteger(x) && x >= least && x <= most,
   );
 
-/** @param unit - Such as "in milliseconds". */
+/** @param unit - A phrase such as "in milliseconds". */
 export const above = (bound: number, unit: string, named: Named) =>
   firstUnsound(named, `${unit} and above ${bound}`, (x) => x > bound);
 
@@ -31,7 +31,7 @@ function firstUnsound(named: Named, what: string, isSound: (x: number) => boolea
   return wrong === undefined ? null : `${wrong[0]} must be ${what}; got ${wrong[1]}.`;
 }
 
-/** The number of results to keep; they are small. */
+/** The maximum number of cached results. */
 const most = 10_000;
 
 /**

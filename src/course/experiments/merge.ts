@@ -4,17 +4,17 @@ import { SweepError } from "./experiment.ts";
 import { keyOf, type Seeds } from "./plan.ts";
 import { assemble, type Heading, type Sweep } from "./sweep.ts";
 
-/** The result of a shard, and its name in messages: that of its file. */
+/** A sweep or shard with the file name by which error messages refer to it. */
 export interface NamedSweep {
   readonly name: string;
   readonly sweep: Sweep;
 }
 
 /**
- * Joins all shards, in any order, into the result of the undivided sweep; or whole sweeps with seeds that follow each other
- * into one with all these seeds.
+ * Merges all shards of a sweep, in any order, into the result that an unsharded run would give. It also merges complete
+ * sweeps with consecutive seed ranges.
  *
- * @throws SweepError if a part is missing, repeated or incomplete, or belongs to another sweep or other code.
+ * @throws SweepError if a part is missing, duplicated or incomplete, or comes from a different sweep or code version.
  */
 export function mergeShards(parts: readonly NamedSweep[]): Sweep {
   const [first] = parts;
@@ -68,7 +68,7 @@ function requireEachRunOnce(parts: readonly NamedSweep[]): void {
   }
 }
 
-/** The parts that all shards must share, and the message if they do not. */
+/** The fields on which all shards must agree, each with the error message for a mismatch. */
 const common: readonly (readonly [part: keyof Heading, difference: string])[] = [
   ["experiment", "are of different experiments"],
   ["question", "come from different versions of the experiment: they ask different questions"],
@@ -88,7 +88,9 @@ function requireSameSweep(first: NamedSweep, other: NamedSweep, mayHaveOtherSeed
   }
 }
 
-/** Other releases may ask another question, or draw other runs from the same seed. */
+/**
+ * Requires all parts to come from the same code, since another version may produce different runs from the same seed.
+ */
 function requireSameCode(parts: readonly NamedSweep[]): void {
   const versionOf = ({ sweep }: NamedSweep): string => sweep.code?.paxoslab ?? "";
   const newest = parts.reduce((one, other) =>
@@ -110,7 +112,7 @@ function requireSameCode(parts: readonly NamedSweep[]): void {
   );
 }
 
-/** Runs this part again, as a part of the same sweep as the newest. */
+/** The command that reruns a part with the settings of the newest one. */
 function commandFor({ name, sweep: { shard, seeds } }: NamedSweep, { sweep }: NamedSweep): string {
   const { experiment, parameters } = sweep;
   const usual = catalogue.find((entry) => entry.name === experiment);

@@ -20,7 +20,7 @@ export interface SweepOptions<P extends Point = Point> {
   readonly shard?: Shard;
 }
 
-/** One of `count` parts of a sweep, for different machines; counted from 0. */
+/** One of `count` parts into which a sweep is split to run on several machines. `index` starts at 0. */
 export interface Shard {
   readonly index: number;
   readonly count: number;
@@ -46,7 +46,11 @@ export interface PlannedRun<P extends Point = Point> {
   readonly seed: number;
 }
 
-/** @throws SweepError for options that do not fit the experiment. */
+/**
+ * Validates an experiment and its options, and lists the runs to execute.
+ *
+ * @throws SweepError if either is invalid.
+ */
 export function planSweep<P extends Point, M extends Measures>(
   experiment: Experiment<P, M>,
   options: SweepOptions<P> = {},
@@ -61,7 +65,7 @@ export function planSweep<P extends Point, M extends Measures>(
   return { experiment, parameters, seeds, shard, runs };
 }
 
-/** The runs of a sweep by point and then by seed; of `count` shards, each gets every `count`-th run. */
+/** Lists runs ordered by point and then by seed. Runs are assigned to shards round-robin. */
 export function runsOf<P extends Point>(
   parameters: Grid<P>,
   { first, count }: Seeds,
@@ -102,7 +106,7 @@ function requireSoundOptions(
   requireSoundGrid({ parameters, seeds, shard });
 }
 
-/** Called before the runs are listed. @throws SweepError if they are ill-defined or too many. */
+/** Validates a grid before its runs are enumerated. @throws SweepError if it is invalid or too large. */
 export function requireSoundGrid({
   parameters,
   seeds,
@@ -170,7 +174,7 @@ function firstRepeated<T>(values: readonly T[]): T | undefined {
   return values.find((value) => seen.size === seen.add(value).size);
 }
 
-/** Columns of the result whose names no parameter or measure may have. */
+/** Column names in the results, which no parameter or measure may use. */
 const reserved = ["seed", "error"];
 
 /**
@@ -238,7 +242,7 @@ export type RunResult<P extends Point = Point, M extends Measures = Measures> = 
 
 export type Outcome<M extends Measures = Measures> =
   | { readonly measures: Measured<M> }
-  /** The run threw, or did not return its measures; one line. */
+  /** A one-line message if the run threw an exception or returned invalid measurements. */
   | { readonly error: string };
 
 /** Whether data from a file has the form of a run's measures. */

@@ -20,7 +20,7 @@ interface SaturationPlan<P extends Point> {
   readonly load: (point: Widened<P>) => Partial<ThroughputOptions>;
 }
 
-/** Measures clusters whose clients send their next command as soon as they have an answer. */
+/** Defines an experiment with closed-loop clients, which send their next command as soon as they get a response. */
 export function saturation<const P extends Point>({
   load,
   ...plan
@@ -49,7 +49,7 @@ export function saturation<const P extends Point>({
 
 type Saturated<P extends Point> = Pick<Sweep<P, typeof measures>, "summary">;
 
-/** Throughput × latency: by Little's law, the number of clients that wait. */
+/** Tabulates throughput × latency, which by Little's law equals the mean number of commands in the system. */
 export const littlesLaw = <P extends Point>({ summary }: Saturated<P>) =>
   summary.map(({ parameters, measures: { throughput, latency } }) => {
     const [rate, time] = [throughput.mean?.value ?? 0, latency.mean?.value ?? 0];
@@ -61,7 +61,7 @@ export const littlesLaw = <P extends Point>({ summary }: Saturated<P>) =>
     };
   });
 
-/** What a command costs on the network. */
+/** Tabulates the bytes and packets sent per command. */
 export const wireCosts = <P extends Point>({ summary }: Saturated<P>) =>
   summary.map(({ parameters, measures: { bytes, packetCount } }) => ({
     ...parameters,

@@ -27,7 +27,7 @@ export interface Sweep<P extends Point = Point, M extends Measures = Measures> e
   readonly summary: readonly PointSummary<P, M>[];
 }
 
-/** Identifies the sweep: the same in all its shards. */
+/** The metadata that identifies a sweep and is the same in all of its shards. */
 export interface Heading<P extends Point = Point, M extends Measures = Measures> {
   readonly experiment: string;
   readonly question: string;
@@ -47,7 +47,7 @@ export interface Code {
   readonly sha256: string;
 }
 
-/** Puts the results into the order of the plan. */
+/** Builds a sweep from a plan and its results, which may be in any order. */
 export function sweepOf<P extends Point, M extends Measures>(
   { experiment: { name, question, measures, plot }, parameters, seeds, shard }: Plan<P, M>,
   results: readonly RunResult<P, M>[],

@@ -7,31 +7,31 @@ import { element, fitText, group, line, text, tip } from "./space-time/svg.ts";
 import { ladderStyle } from "./styles.ts";
 import { nameSome } from "./words.ts";
 
-/** One ballot, with its wards by name. */
+/** One ballot of a ladder. Nodes are identified by name, and `by` is the proposer. */
 export interface LadderBallot {
   readonly by: string;
-  /** What its proposer wants for itself. */
+  /** The value that the proposer would propose if it were free to choose. */
   readonly wants: string;
-  /** Who has promised it. These wards report what they have voted for before. */
+  /** The acceptors that promised this ballot, and so reported their earlier votes. */
   readonly answers: readonly string[];
-  /** Who has voted in it. By default nobody. */
+  /** The acceptors that voted in this ballot. Default: none. */
   readonly votes?: readonly string[];
 }
 
-/** A ballot with what its proposer had to propose. */
+/** A ballot together with the value that its proposer had to propose. */
 interface Rung extends Required<LadderBallot> {
   readonly name: string;
   readonly value: string;
-  /** The report that counts: the ward, and the place of the ballot in which it voted. Null if nobody has voted. */
+  /** The highest-ballot vote reported in phase 1: its acceptor and the index of its ballot. Null if there is none. */
   readonly report: { readonly ward: string; readonly ballot: number } | null;
   readonly isChosen: boolean;
 }
 
 /**
- * Ballots of Paxos as rows, the oldest first, and wards as columns. Each proposer proposes what its wards report from the
- * highest ballot. So one sees why a value that was chosen stays the only one.
+ * Draws Paxos ballots as rows, oldest first, with a column for each acceptor. Each proposer adopts the value of the
+ * highest-ballot vote reported to it, which shows why no other value can be chosen once one has been.
  *
- * @throws RangeError if a ballot names a ward that there is not, or has no majority of answers.
+ * @throws RangeError if a ballot refers to an unknown node, or was not promised by a majority.
  */
 export function ballotLadder(
   wards: readonly string[],
@@ -82,14 +82,14 @@ function tellRung({ by, wants, value, answers, report, votes, isChosen }: Rung):
   return `${nameSome(answers)} answered. ${why}${voted}`;
 }
 
-/** The space beside the wards, and that of a rung, in pixels. */
+/** The margins beside the acceptors' columns and the height of a rung, in pixels. */
 interface Shape {
   readonly left: number;
   readonly right: number;
   readonly rowHeight: number;
-  /** The space of all wards; by default what they need. */
+  /** The total width of the columns. Default: 76 pixels each. */
   readonly middle?: number;
-  /** Whether there is no space for words beside the wards, so that they stand above. */
+  /** Whether labels go above each rung because there is no room for them at its sides. */
   readonly isNarrow: boolean;
 }
 

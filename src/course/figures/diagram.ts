@@ -1,20 +1,20 @@
-/** What the lab's page needs to know of a diagram beside its HTML. */
+/** Metadata that the lab needs in addition to a diagram's HTML. */
 export interface Diagram {
-  /** Why nobody (else) decided; null if the run has a result. */
+  /** Why the run made no (further) progress; null if it reached a result. */
   readonly outcome: string | null;
-  /** Whether it shows a run that can be repeated with changes. */
+  /** Whether the run can be replayed with the reader's edits. */
   readonly isChangeable: boolean;
-  /** What somebody has changed in the run, in sentences. */
+  /** The reader's edits to the run, one sentence each. */
   readonly changes?: readonly string[];
-  /** The diagram as an SVG for a narrow page, if it is drawn otherwise there. */
+  /** An alternative SVG for narrow screens, if the diagram has one. */
   readonly narrow?: string;
 }
 
 export const diagramMime = "application/vnd.paxoslab.diagram+json";
 
 /**
- * The script of the drawing: tooltips, highlighting, and arrow keys to move between messages. Runs in the
- * page as it is, once for each drawing; without it the browser shows its own tooltips.
+ * The inline script that adds tooltips, highlighting and keyboard navigation to a diagram. It runs unbundled, once for
+ * each diagram. Where scripts are disabled, the browser shows its native tooltips instead.
  */
 export const script = `
 (()=>{
@@ -68,10 +68,10 @@ show(messages[at],box.left+box.width/2,box.top+box.height/2);
 
 export const tipStyle =
   ".paxoslab-figure{position:relative;overflow-x:auto}" +
-  // On a narrow page, the right edge fades until the reader has scrolled there: phones show no scroll bar.
+  // Phones show no scroll bar, so the right edge fades out until the reader has scrolled to it.
   "@media screen{.paxoslab-figure{animation:paxoslab-more linear both;animation-timeline:scroll(self inline)}}" +
   "@keyframes paxoslab-more{0%,96%{mask-image:linear-gradient(to left,transparent,#000 2.5rem)}100%{mask-image:none}}" +
-  // Smaller, its labels could not be read.
+  // Scroll rather than shrink, which would make the labels unreadable.
   ".paxoslab-figure>svg{max-width:none!important}" +
   ".paxoslab-tip{position:absolute;z-index:9;pointer-events:none;max-width:340px;padding:7px 10px;border-radius:6px;" +
   "background:#20262e;color:#f3f5f7;font:12px/1.45 system-ui,sans-serif;box-shadow:0 3px 14px rgba(0,0,0,.35);" +

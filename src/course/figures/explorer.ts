@@ -4,17 +4,17 @@ import type { Letter, Move, Playback, PlayerCard, Sent } from "./playback/data.t
 import { playbackHtml } from "./playback/html.ts";
 
 /**
- * Part of a state space, as data for the explorer in a page. Everything is stored once and referred to by
- * index; the explorer needs neither kernel nor network.
+ * Part of a state space, serialised for the explorer. Repeated items are stored once and referenced by index, and the
+ * explorer needs neither a kernel nor a network.
  */
 export interface ExplorerData {
   readonly title: string;
   readonly names: readonly string[];
-  /** All different states of nodes. */
+  /** The distinct node states. */
   readonly views: readonly NodeCondition[];
-  /** All different messages, as text. */
+  /** The distinct messages, formatted for display. */
   readonly letters: readonly ExplorerMessage[];
-  /** All different events, as text. */
+  /** The distinct event descriptions. */
   readonly sentences: readonly string[];
   readonly states: readonly ExplorerState[];
   /** The run that is shown first: the index of the event taken in each state, from state 0 on. */
@@ -39,14 +39,14 @@ export interface ExplorerState {
   readonly nodes: readonly number[];
   /** Indices in `letters`, one for each message in flight. */
   readonly inFlight: readonly number[];
-  /** The possible next events; null if the data end here. */
+  /** The enabled events; null if this state was not expanded. */
   readonly events: readonly ExplorerEvent[] | null;
-  /** The property that the step into this state breaks, as a sentence; null if it breaks none. */
+  /** Describes the property that is violated on entering this state; null if there is none. */
   readonly broken: string | null;
 }
 
 export interface ExplorerEvent {
-  /** Its index in `sentences`. */
+  /** The index of its description in `sentences`. */
   readonly sentence: number;
   /** Whether it is a fault, which the view marks. */
   readonly isFault: boolean;
@@ -68,7 +68,7 @@ export function explorerText({ title, states, sentences, run }: ExplorerData): s
   return [title, ...lines, "(To step through it, open this notebook in a page.)"].join("\n");
 }
 
-/** Part of a state space as the player takes it: every event of every state can be chosen. */
+/** Converts part of a state space to the player's format, in which any enabled event can be selected in any state. */
 export function explorerPlayback<V extends Vocabulary>(
   data: ExplorerData,
   phrases: Partial<Phrasebook<V>> = {},
@@ -103,7 +103,7 @@ export function explorerPlayback<V extends Vocabulary>(
   };
 }
 
-/** A step is what is different after it: messages that are new or gone, and what nodes know. */
+/** Derives a move from the difference between two states: messages added or removed, and nodes that changed. */
 function moveOf(
   event: ExplorerEvent,
   before: ExplorerState,
@@ -115,7 +115,7 @@ function moveOf(
   const arrived = gone[0] === undefined ? undefined : letters[gone[0]];
   const isLoss = event.isFault && changed.length === 0 && arrived !== undefined;
   const lane = isLoss ? null : (changed[0] ?? arrived?.to ?? sentBy(sent, letters) ?? null);
-  // What a node tells itself is no arrow.
+  // Messages from a node to itself are not drawn.
   const others = sent.filter((letter) => letters[letter]!.from !== letters[letter]!.to);
   const sends = others.map((letter): Sent => ({ to: letters[letter]!.to, letter }));
   return {
@@ -134,7 +134,7 @@ function moveOf(
 const sentBy = (sent: readonly number[], letters: ExplorerData["letters"]): number | undefined =>
   sent[0] === undefined ? undefined : letters[sent[0]]!.from;
 
-/** What the first list has more often than the second. */
+/** The multiset difference of two lists. */
 function without(some: readonly number[], others: readonly number[]): readonly number[] {
   const left = new Map([...groupedBy(others, (one) => one)].map(([one, all]) => [one, all.length]));
   return some.filter((one) => {
@@ -144,5 +144,5 @@ function without(some: readonly number[], others: readonly number[]): readonly n
   });
 }
 
-/** Sentences put values between quotation marks. */
+/** Extracts the first value from a description, where values appear in quotation marks. */
 const valueIn = (text: string): string | undefined => /“([^”]{1,24})”/.exec(text)?.[1];

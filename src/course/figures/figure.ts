@@ -28,9 +28,9 @@ interface Drawing<Kind extends string> {
 
 /** Nodes as lanes, messages as arrows between them. */
 export interface SpaceTimeFigure extends Drawing<"space-time"> {
-  /** Why nothing (more) can be decided, if the run ended without progress. */
+  /** Why the run made no (further) progress, if it stalled. */
   readonly outcome?: string;
-  /** Whether a page can let its reader change the run; see `whatIf` in the simulator. */
+  /** Whether the lab can let the reader edit the run; see `whatIf` in the simulator. */
   readonly isChangeable?: boolean;
 }
 
@@ -40,7 +40,7 @@ export interface TimelineFigure extends Drawing<"timeline"> {}
 /** Nodes as rows, the slots of their logs as columns. */
 export interface LogFigure extends Drawing<"log"> {}
 
-/** Blocks, each with a line to the one before it. */
+/** A tree of blocks, each linked to its parent. */
 export interface TreeFigure extends Drawing<"tree"> {}
 
 export interface TableFigure {

@@ -40,7 +40,7 @@ export const multiPaxosLabels: Pick<SpaceTimeOptions, "words" | "filter"> = {
   },
 };
 
-/** `accept 3`. */
+/** Appends the slot number to a label, if the data has one: `accept 3`. */
 const inSlot = (data: unknown, words: string): string =>
   isRecord(data) && typeof data["slot"] === "number" ? `${words} ${data["slot"]}` : words;
 
@@ -109,7 +109,7 @@ export const viewstampedReplicationLabels: Labels = {
   words: { decision: logDecision },
 };
 
-/** The kinds of messages that belong to a phase. Answers are dashed. */
+/** Derives roles from a protocol's message table, skipping kinds that belong to no phase. */
 function rolesOf(
   table: Readonly<Record<string, MessageMeaning<never>>>,
   changes: Readonly<Record<string, Partial<MessageRole>>> = {},
@@ -120,7 +120,7 @@ function rolesOf(
   return Object.fromEntries(roles);
 }
 
-/** What a node does with its log, and where: `applied 2`. */
+/** Labels a log event with its index: `applied 2`. */
 function logDecision(decision: unknown): string {
   if (!isRecord(decision)) return kindOf(decision);
   const place = decision["index"] ?? decision["opNumber"];
@@ -129,7 +129,7 @@ function logDecision(decision: unknown): string {
 
 /** Options for space-time diagrams of PBFT. */
 export const pbftLabels: Pick<SpaceTimeOptions, "roles" | "words"> = {
-  // Prepares and commits both go from all to all: only the first are dashed.
+  // Prepares and commits are both all-to-all, so only prepares are dashed to tell them apart.
   roles: rolesOf(pbftMessages, {
     commit: { part: "question" },
     reply: { part: "answer" },

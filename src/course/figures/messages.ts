@@ -25,7 +25,7 @@ export type FlightEnd =
   /** Still in flight when the trace ends. */
   | { readonly kind: "under way" };
 
-/** In the order in which they were sent. */
+/** Lists the message transmissions of a trace in the order in which they were sent. */
 export function flightsOf(trace: Trace): readonly Flight[] {
   const sent = new Map<number, { readonly flight: Omit<Flight, "end">; readonly ends: FlightEnd[] }>();
   for (const event of trace.events) {
@@ -85,7 +85,10 @@ export function firstDecisions({ events }: Trace): readonly (TraceEvent & { read
     .filter(({ node }) => !seen.has(node) && seen.add(node));
 }
 
-/** The role of a kind of message. `phase` determines its colour, `part` its dash: answers are dashed. */
+/**
+ * How a kind of message is drawn. `phase` sets its colour, and `part` says whether it is a request ("question") or a
+ * response ("answer"), which is dashed.
+ */
 export interface MessageRole {
   readonly phase: Phase;
   readonly part: "question" | "answer";
@@ -99,8 +102,7 @@ export type Phase = NonNullable<MessageMeaning<never>["phase"]>;
 export type MessageRoles = Readonly<Record<string, MessageRole>>;
 
 /**
- * The messages of single-decree Paxos, of protocols that use the same names, and of Fast Paxos, which numbers
- * them.
+ * Roles for the messages of single-decree Paxos, of protocols that use the same names, and of Fast Paxos (1a to 2b).
  */
 export const paxosRoles: MessageRoles = {
   prepare: { phase: "phase1", part: "question" },
@@ -116,7 +118,7 @@ export const paxosRoles: MessageRoles = {
   "1b": { phase: "phase1", part: "answer" },
   "2a": { phase: "phase2", part: "question" },
   "2b": { phase: "phase2", part: "answer" },
-  // HotStuff's, for runs that the model checker draws.
+  // HotStuff messages, for counterexamples from the model checker.
   generic: { phase: "phase2", part: "question", name: "block" },
   vote: { phase: "phase2", part: "answer" },
   blocks: { phase: "decision", part: "question", name: "certificate" },
@@ -128,7 +130,7 @@ export function roleOf(kind: string, roles: MessageRoles): MessageRole {
   return roles[kind] ?? unknownRole;
 }
 
-/** In the order of the protocol's phases, then the unknown kinds. */
+/** Sorts message kinds in the order of the protocol's phases, with unknown kinds last. */
 export function inProtocolOrder(kinds: Iterable<string>, roles: MessageRoles): readonly string[] {
   const present = new Set(kinds);
   const known = Object.keys(roles).filter((kind) => present.has(kind));
@@ -143,13 +145,18 @@ const chartColours: Readonly<Record<Phase, readonly [question: string, answer: s
   other: ["#888888", "#aaaaaa"],
 };
 
-/** The colour of a kind in charts, where questions and answers are areas next to each other. */
+/**
+ * The colour of a message kind in charts, where requests and responses need different shades because they are adjacent.
+ */
 export function chartColour(kind: string, roles: MessageRoles): string {
   const { phase, part } = roleOf(kind, roles);
   return chartColours[phase][part === "question" ? 0 : 1];
 }
 
-/** The patterns of these kinds in charts: answers are hatched, and kinds without a phase, all grey, differ by pattern. */
+/**
+ * Fill patterns for message kinds. Responses are hatched, and the grey kinds without a phase each get their own
+ * pattern.
+ */
 export function chartPatterns(
   kinds: readonly string[],
   roles: MessageRoles,

@@ -15,9 +15,9 @@ import { escapeXml } from "../../text/index.ts";
 export type MimeBundle = Readonly<Record<string, unknown>> & { readonly "text/plain": string };
 
 /**
- * A figure in every format that some notebook host supports.
+ * Renders a figure in every format that a supported notebook host can display.
  *
- * @param narrow - The drawing for a narrow page, if there is one.
+ * @param narrow - An alternative SVG for narrow screens, if there is one.
  */
 export function mimeBundle(figure: Figure, narrow?: string): MimeBundle;
 export function mimeBundle(figure: Figure): MimeBundle;
@@ -26,7 +26,7 @@ export function mimeBundle(figure: Figure, narrow?: string): MimeBundle {
   switch (figure.kind) {
     case "plotly":
       return {
-        // For VS Code and the lab's page; JupyterLab without an extension uses the HTML.
+        // For VS Code and the lab. JupyterLab without the Plotly extension falls back to the HTML.
         "application/vnd.plotly.v1+json": { data: figure.data, layout: figure.layout, config: figure.config },
         "text/html": plotlyHtml(figure, libraryFor(figure)),
         "text/plain": `${figure.title}\n${figure.alt}`,
@@ -36,7 +36,7 @@ export function mimeBundle(figure: Figure, narrow?: string): MimeBundle {
     case "log":
     case "tree":
       return {
-        // The lab's page draws the SVG of the HTML without its script.
+        // The lab takes the SVG from the HTML but does not run its script.
         [diagramMime]: diagramOf(figure, narrow),
         "text/html": spaceTimeHtml(figure),
         "text/plain": `${figure.text}\n\n${figure.alt}`,
@@ -48,14 +48,14 @@ export function mimeBundle(figure: Figure, narrow?: string): MimeBundle {
 
 function diagramOf(figure: Figure, narrow: string | undefined): Diagram {
   const { outcome = null, isChangeable = false } = figure.kind === "space-time" ? figure : {};
-  // The page has the style. `figures.map(mimeBundle)` passes an index.
+  // The lab already has the style sheet. The type check is needed because `figures.map(mimeBundle)` passes an index.
   const drawing = typeof narrow === "string" ? narrow.replace(/<style>.*?<\/style>/s, "") : undefined;
   return { outcome, isChangeable, ...(drawing === undefined ? {} : { narrow: drawing }) };
 }
 
 /**
- * Which figure of this session contains the library for the others. Kept on the global object, because
- * modules may be loaded again.
+ * Records the title of the figure that embeds plotly.js for the whole kernel session. It is stored on the global object
+ * because modules may be reloaded.
  */
 interface Session {
   carrier: string | null;
@@ -72,7 +72,7 @@ const sessionKey = Symbol.for("paxoslab.figures.session");
 function libraryFor(figure: PlotlyFigure): string | null {
   const session = ((globalThis as { [sessionKey]?: Session })[sessionKey] ??= { carrier: null });
   if (session.carrier !== null && session.carrier !== figure.title) return null;
-  // The cartesian build has a third of the full size, and each saved notebook contains it.
+  // The cartesian build is a third of the size of the full one, which matters because every saved notebook embeds it.
   const library = installedText("plotly.js-cartesian-dist-min");
   if (library === null) return null;
   session.carrier = figure.title;
@@ -81,7 +81,7 @@ function libraryFor(figure: PlotlyFigure): string | null {
 
 const installed = new Map<string, string>();
 
-/** The text of a module's file, or of one at a path from it. Null in a browser: this module also runs in pages. */
+/** Reads an installed module, or a file at `path` relative to it. Returns null in a browser. */
 export function installedText(specifier: string, path = ""): string | null {
   if (typeof process === "undefined" || typeof process.getBuiltinModule !== "function") return null;
   const module = process
@@ -100,8 +100,8 @@ export function embedPlotlyAgain(): void {
 }
 
 /**
- * Makes data display itself: in kernels that support `Symbol.for("Jupyter.display")`, and as text on a
- * console. It stays plain data otherwise.
+ * Attaches non-enumerable display hooks to a value, for kernels that support `Symbol.for("Jupyter.display")` and for
+ * Node's console. In all other respects the value remains plain data.
  */
 export function withDisplay<T extends object>(data: T, bundle: () => MimeBundle): T {
   const hidden = { enumerable: false, configurable: true };
@@ -111,7 +111,7 @@ export function withDisplay<T extends object>(data: T, bundle: () => MimeBundle)
   });
 }
 
-/** How the value displays itself, if it can. */
+/** The value's `Jupyter.display` hook, or null if it has none. */
 export function displayOf(value: unknown): (() => MimeBundle) | null {
   if (typeof value !== "object" || value === null) return null;
   const display = (value as Record<symbol, unknown>)[Symbol.for("Jupyter.display")];
@@ -119,7 +119,10 @@ export function displayOf(value: unknown): (() => MimeBundle) | null {
   return () => ({ "text/plain": "", ...(display.call(value) as Partial<MimeBundle>) });
 }
 
-/** @param narrow - Draws the figure once more, for a phone. Only the lab's page asks for it. */
+/**
+ * Attaches display hooks to a figure.
+ * @param narrow - Draws the variant for narrow screens, which only the lab uses.
+ */
 export function displayable<F extends Figure>(figure: F, narrow?: () => string): F {
   return withDisplay(figure, () => mimeBundle(figure, narrow?.()));
 }
@@ -212,5 +215,5 @@ export function tableText({ title, columns, rows }: TableFigure): string {
 
 const formatCell = (value: Cell): string => (typeof value === "number" ? value.toLocaleString("en") : value);
 
-/** Keeps a number and its unit in one line. */
+/** Joins a number and its unit with a no-break space. */
 const withItsUnit = (words: string): string => words.replace(/^([\d.,]+) (%|µs|ms|s|min|h)$/, "$1\u00a0$2");

@@ -28,7 +28,7 @@ export interface Theme {
   readonly decision: string;
   readonly other: string;
   readonly fault: string;
-  /** A highlight behind what has changed. */
+  /** The highlight behind anything that has changed. */
   readonly news: string;
 }
 
@@ -81,7 +81,7 @@ const colours = [
 const symbols = ["circle", "square", "diamond", "triangle-up", "x", "triangle-down", "star"] as const;
 const patterns = ["", "/", "x", "-", ".", "+", "|"] as const;
 
-/** The style of the n-th of several lines or bars, which can be told apart with and without colours. */
+/** The style of a series. Series differ in dash, symbol and pattern too, so they are distinguishable without colour. */
 export interface SeriesStyle {
   readonly color: string;
   readonly dash: (typeof dashes)[number];
@@ -91,7 +91,7 @@ export interface SeriesStyle {
 
 export function seriesStyle(nth: number): SeriesStyle {
   const place = nth % colours.length;
-  // From the eighth on, colours are repeated with other dashes.
+  // From the eighth series on, colours repeat with different dashes.
   const shifted = (nth + Math.floor(nth / colours.length)) % colours.length;
   return {
     color: colours[place]!,
@@ -101,7 +101,7 @@ export function seriesStyle(nth: number): SeriesStyle {
   };
 }
 
-/** A colour such as `#0072B2`, with an opacity. */
+/** Adds an alpha channel to a colour such as `#0072B2`. */
 export function translucent(colour: string, opacity: number): string {
   const [red, green, blue] = [1, 3, 5].map((at) => Number.parseInt(colour.slice(at, at + 2), 16));
   return `rgba(${red}, ${green}, ${blue}, ${opacity})`;
@@ -110,24 +110,24 @@ export function translucent(colour: string, opacity: number): string {
 /** The style of a line without markers. */
 export function lineStyle(nth: number): { readonly color: string; readonly dash: "solid" } {
   const { color, dash } = seriesStyle(nth);
-  // The types of plotly.js lack some of its dashes.
+  // The plotly.js typings omit some valid dash styles.
   return { color, dash: dash as "solid" };
 }
 
 /**
- * The places of names among the styles. A thing keeps its colour in every chart of a lesson if all charts know the same names.
+ * Maps series names to style indices, so that a series can keep its colour across the charts of a lesson.
  *
- * @param known - The names in an earlier chart, in its order.
- * @param drawn - The names in this chart. Those that are new have the next styles.
+ * @param known - The series of an earlier chart, in order.
+ * @param drawn - The series of this chart. New ones get the next unused styles.
  */
 export function placesOf(known: readonly string[], drawn: readonly string[]): (name: string) => number {
   const order = [...new Set([...known, ...drawn])];
   return (name) => order.indexOf(name);
 }
 
-/** The look of a bar: a colour with a white pattern, so that nobody has to tell bars apart by colour alone. */
+/** A bar marker with a white pattern over its colour, so that bars do not differ by colour alone. */
 export function hatched(color: string, shape: string | readonly string[], { opacity = 0.7, size = 6 } = {}) {
-  // The types of plotly.js lack a pattern for each bar.
+  // The plotly.js typings do not allow a separate pattern for each bar.
   const pattern = {
     fillmode: "overlay" as const,
     shape: shape as "/",

@@ -3,7 +3,7 @@ import { isTrace, summary, table } from "./table.ts";
 import { isRecord } from "./words.ts";
 
 export interface ShowOptions {
-  /** By default the host in which the code runs. */
+  /** Default: the host in which the code is running. */
   readonly host?: Host;
 }
 
@@ -56,10 +56,10 @@ function kernelHost(): Host | null {
   return { name: "paxoslab", publish: (data) => publish({ data, metadata: {} }) };
 }
 
-/** tslab 1.0.22 shows one MIME type at a time: the first of these that a value has. */
+/** tslab 1.0.22 displays only one MIME type per value, so the first available one is used. */
 const preferred = ["text/html", "text/markdown", "text/plain"];
 
-/** tslab keeps the `require` of its cells on the global `__tslab__`; its module "tslab" has the display. */
+/** Reaches tslab's display API through the `require` function that it stores on the global `__tslab__`. */
 function tslabHost(): Host | null {
   const tslab = (globalThis as { __tslab__?: { readonly require: (id: string) => unknown } }).__tslab__;
   if (tslab === undefined) return null;

@@ -1,4 +1,4 @@
-/** The style that all drawings share, and what each kind adds to it. A page needs them without the drawing code. */
+/** The style sheets of the diagrams: a shared one, and additions for each kind of figure. */
 import { darkTheme, lightTheme, type Theme } from "./palette.ts";
 
 const oneLine = (css: string): string => css.replaceAll("\n", "");
@@ -83,7 +83,7 @@ ${inHosts(darkHosts)}{${variables(darkTheme)}}
 .paxoslab-st:focus-visible{outline:2px solid var(--phase1);outline-offset:2px}
 `);
 
-/** Additions for drawings on narrow pages. Only the lab's page has them. */
+/** Additional rules for the narrow-screen layouts, which only the lab uses. */
 export const narrowStyle = oneLine(`
 .paxoslab-st .head-name{font-weight:600}
 .paxoslab-st .foot{fill:var(--muted);font-size:11px;text-anchor:end}

@@ -32,7 +32,7 @@ function toCell(value: unknown): Cell {
   return typeof value === "number" ? value : formatValue(value, 120);
 }
 
-/** A run in a few numbers. */
+/** Summarises a run as a table of message counts, crashes and decisions. */
 export function summary(trace: Trace): TableFigure {
   const flights = flightsOf(trace);
   const sent = new Set(flights.map(({ id }) => id)).size;

@@ -1,6 +1,6 @@
-/** The style sheets of verdicts: the lab's page has them without the code that makes verdicts. */
+/** The style sheets for the verdicts of the model checker and the judge. */
 
-/** Colours that are not from the page are chosen to be read on light and on dark ground. */
+/** The fixed colours are readable on both light and dark backgrounds. */
 export const verdictStyle = `
 .paxoslab-verdict { border-left: 4px solid #767676; padding-left: .9em; margin: .4em 0; }
 .paxoslab-verdict.held { border-color: #009e73; }

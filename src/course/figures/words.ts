@@ -17,11 +17,11 @@ export interface Words {
   readonly message: (message: unknown) => string;
   readonly request: (request: unknown) => string;
   readonly decision: (decision: unknown) => string;
-  /** What the effect `decide` means, if not a decision, as one verb: `heard`. */
+  /** The verb to use for the `decide` effect if it does not represent a decision, such as `heard`. */
   readonly decided?: string;
 }
 
-/** For protocols whose data have the usual fields: `kind`, `ballot`, `value`, `accepted`. */
+/** Labels for protocols whose data uses the conventional fields `kind`, `ballot`, `value` and `accepted`. */
 export const defaultLabels: Words = {
   message: describeMessage,
   request: (request) => {
@@ -31,13 +31,10 @@ export const defaultLabels: Words = {
   decision: (decision) => sentence(["decides", valueIn(decision) ?? formatValue(decision)]),
 };
 
-/** The phrases of a protocol. Each diagram has one, and needs no types of its messages. */
+/** A phrasebook with its protocol types erased. */
 export type AnyPhrases = Partial<Phrasebook<never>>;
 
-/**
- * What the phrases of a protocol say in a diagram: its decisions, and if they name messages by a `label`, its messages and
- * requests too.
- */
+/** Derives diagram labels from a phrasebook. Messages and requests are covered only if it defines `label`. */
 export function wordsOf(phrases: AnyPhrases, names: readonly string[]): Partial<Words> {
   const name: Name = (node) => names[node] ?? `node ${node}`;
   const { label, wish, decision } = phrases as Partial<Phrasebook<Vocabulary>>;
@@ -73,7 +70,7 @@ export function valueIn(data: unknown): string | undefined {
   return isRecord(data) && "value" in data ? formatValue(data["value"]) : undefined;
 }
 
-/** The value in a message, or the accepted one that it reports, or the one that it asks votes for. */
+/** The value that a message carries, reports as accepted, or asks acceptors to vote for. */
 export function carriedValue(message: unknown): string | undefined {
   if (!isRecord(message)) return undefined;
   return valueIn(message) ?? valueIn(message["accepted"]) ?? valueIn(message["ask"]);
@@ -119,12 +116,12 @@ function isBallot(data: unknown): data is Ballot {
   return isRecord(data) && typeof data["round"] === "number" && typeof data["node"] === "number";
 }
 
-/** Why nobody decided (more), in a sentence; undefined if the run has a result. */
+/** Explains why the run stalled, or returns undefined if it reached a result. */
 export function outcomeOf({ explanation }: Pick<Trace, "explanation">): string | undefined {
   return explanation?.text.replace(/^Nothing can be decided:/, "Nobody decided:");
 }
 
-/** The words, followed by the reason why the run ended without a result, if it did. */
+/** Appends the reason why the run stalled, if it did. */
 export function explained({ explanation }: Pick<Trace, "explanation">, words?: string): string | undefined {
   if (explanation === undefined) return words;
   return words === undefined ? explanation.text : `${words} ${explanation.text}`;

@@ -5,9 +5,9 @@ import type { Ending } from "../figures/playback/data.ts";
 import { formatList } from "../../text/index.ts";
 
 /**
- * What a run has come to, in one sentence.
+ * Summarises the outcome of a run.
  *
- * @param usual the run as it goes if every node keeps to the protocol, to say what a choice has cost.
+ * @param usual - The run in which every node follows the protocol, used to report what the learner's choice cost.
  */
 export function endingOf<V extends Vocabulary>(run: Run<V>, phrases: object, usual?: Run<V>): Ending {
   const { decisions, trace, explanation } = run;
@@ -25,7 +25,7 @@ export function endingOf<V extends Vocabulary>(run: Run<V>, phrases: object, usu
   const text = isOne
     ? oneDecision(decisions, trace.names, phrases)
     : severalDecisions(decisions, trace.names, phrases);
-  // Of many decisions, the last one counts.
+  // Time the first decision if all decide one value, and the last decision otherwise.
   const place = isOne ? 0 : -1;
   const [time, before] = [decisions.at(place)!.at, usual?.decisions.at(place)?.at];
   const isLater = before !== undefined && time > before * 1.1;
@@ -35,7 +35,7 @@ export function endingOf<V extends Vocabulary>(run: Run<V>, phrases: object, usu
   return { verdict: "good", text: `${sentence(text)}${cost}`, ...(isLater && { isSlow: true as const }) };
 }
 
-/** Clients notice of a replicated log only whether it answers them, and when. Null if nobody was to be answered. */
+/** Summarises a replicated log by whether and when its clients got responses. Null if no responses are expected. */
 function endingOfLog<V extends Vocabulary>(
   { decisions, trace }: Run<V>,
   usual: readonly Decided<V>[],
@@ -57,7 +57,7 @@ function endingOfLog<V extends Vocabulary>(
   return { verdict: "good", text, ...(isLater && { isSlow: true as const }) };
 }
 
-/** The answers to clients, as all replicated logs announce them: to commands, and to reads. */
+/** The responses to clients' commands and reads, which all replicated logs report as `decide` effects. */
 const answersIn = <V extends Vocabulary>(decisions: readonly Decided<V>[]) =>
   decisions.flatMap(({ at, decision }) => {
     const [{ kind }, client] = [Object(decision) as { readonly kind?: unknown }, clientOf(decision)];
@@ -77,7 +77,7 @@ function oneDecision<V extends Vocabulary>(
 ): string {
   const who = [...new Set(decisions.map(({ node }) => names[node] ?? `node ${node}`))];
   const { decision } = decisions[0]!;
-  // “Abort” is a decision about a value, and not for it.
+  // A decision with an `outcome`, such as an abort, mentions a value without choosing it.
   const isFor = !(typeof decision === "object" && decision !== null && "outcome" in decision);
   const value = isFor ? valueIn(decision) : undefined;
   if (value !== undefined) {
@@ -93,7 +93,7 @@ function oneDecision<V extends Vocabulary>(
 const listOf = (names: readonly string[]): string =>
   names.length > 4 ? nameSome(names, 4) : formatList(names);
 
-/** A few decisions are told: `Bandra answers its client: paid; Kurla answers its client: refused.` */
+/** Lists up to three decisions: `Bandra answers its client: paid; Kurla answers its client: refused.` */
 function severalDecisions<V extends Vocabulary>(
   decisions: readonly Decided<V>[],
   names: readonly string[],

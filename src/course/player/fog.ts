@@ -4,10 +4,12 @@ import type { Playback } from "../figures/playback/data.ts";
 import { beginningOf, type SeenRun, stepsOf } from "./steps.ts";
 import { Store } from "./store.ts";
 
-/** So many nodes have a lane at most, unless somebody asks for more. */
+/** The maximum number of lanes, unless the caller lists the nodes to draw. */
 export const most = 7;
 
-/** The nodes whose part in a run a reader needs: of many that do the same, a few. */
+/**
+ * Selects the nodes to draw. In a large cluster, it picks the requested nodes and those with the most notable events.
+ */
 export function lanesOf<V extends Vocabulary>(
   { names, events }: Trace<V>,
   asked: readonly string[] = [],
@@ -27,14 +29,14 @@ export function lanesOf<V extends Vocabulary>(
         add(event.node, 100);
         break;
       case "decide": {
-        // The first to decide something else than all before.
+        // Favour the first node to decide each distinct value.
         const decision = JSON.stringify(event.decision);
         add(event.node, decided.has(decision) ? 1 : 500);
         decided.add(decision);
         break;
       }
       case "send":
-        // Who leads sends more than others.
+        // Favour leaders, which send the most messages.
         add(event.node, 1 / names.length);
         break;
       case "deliver":
@@ -52,8 +54,8 @@ export function lanesOf<V extends Vocabulary>(
 }
 
 /**
- * The part of a run that a node has seen when something arrives: its own inputs, with the time on its clock, and what it made
- * of them. The answer to the last input is still open.
+ * Projects a run onto one node, up to and including the input of the given step. The result has only that node's
+ * events, timed by its local clock, and omits its response to the last input.
  */
 export function seenBy<V extends Vocabulary>(
   { trace, steps }: SeenRun<V>,
@@ -68,12 +70,12 @@ export function seenBy<V extends Vocabulary>(
     const step = taken.get(place);
     if (step !== undefined) {
       at = step.context.now;
-      // A node learns of its crash when it starts again.
+      // A node can only infer a crash from its restart.
       if (event.kind === "start" && events.length > 0) events.push({ kind: "crash", node, at });
       const transition = place === last ? unchanged(step.before) : step.transition;
       own.push({ ...step, transition, event: events.length });
     }
-    // Numbers of messages would say how many the others have sent.
+    // Erase message ids, which would reveal how many messages other nodes have sent.
     events.push({ ...event, at, ...("id" in event && { id: 0 }) });
   }
   return { trace: { protocol: trace.protocol, names: trace.names, seed: 0, events }, steps: own };
@@ -89,7 +91,7 @@ const seenKinds: ReadonlySet<TraceEvent["kind"]> = new Set([
   "decide",
 ] as const);
 
-/** What a node has seen, as a run of its own. A function of that alone: no secret of the other nodes can get into it. */
+/** Builds the playback of a node's local view. It depends only on `seen`, so other nodes' state cannot leak into it. */
 export function playbackInFog<V extends Vocabulary>(
   seen: SeenRun<V>,
   you: NodeId,
@@ -120,7 +122,7 @@ export function playbackInFog<V extends Vocabulary>(
   };
 }
 
-/** All nodes of a small cluster; of a large one, the first that this node has written to or heard from. */
+/** The nodes to draw in a local view: all of a small cluster, or else the first few that the node communicated with. */
 function knownTo<V extends Vocabulary>(you: NodeId, { trace }: SeenRun<V>): readonly NodeId[] {
   const all = [...trace.names.keys()];
   if (all.length <= most) return all;

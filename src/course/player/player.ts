@@ -13,32 +13,32 @@ import { tooLateIn } from "./too-late.ts";
 import { choicesFor, deviating, isOn, mistakeIn, type Choice } from "./turns.ts";
 
 export interface PlayerOptions<V extends Vocabulary> {
-  /** What is at stake, or what goes wrong, in one sentence. */
+  /** One sentence that says what the run shows or what goes wrong in it. */
   readonly title: string;
-  /** The nodes that have a lane, by name. By default those that matter. */
+  /** The names of the nodes to draw. Default: the most relevant ones. */
   readonly nodes?: readonly string[];
-  /** The node whose part the learner takes. */
+  /** The name of the node that the learner plays. */
   readonly you?: string;
-  /** Where the learner decides what this node does. The run goes on with that choice. */
+  /** The steps at which the learner chooses what that node does. The run then continues from the choice. */
   readonly ask?: readonly Turn<V>[];
-  /** The ending of a run in which nothing breaks, but the learner's node decides nothing. */
+  /** The closing message for a run that is safe, but in which the learner's node never decides. */
   readonly undecided?: string;
-  /** The right protocol: the learner is to find the step in which a node does not keep to it. */
+  /** The correct protocol. If given, the learner must find the step in which a node deviates from it. */
   readonly diagnose?: Protocol<V>;
-  /** How people say what happens. By default the words of the protocol. */
+  /** The phrasebook used to narrate the run. Default: the protocol's own. */
   readonly phrases?: Partial<Phrasebook<V>>;
-  /** What no node can see, such as `chosenIn(trace)`: the moments in which a value is chosen. */
+  /** Global events that no node observes, such as those from `chosenIn(trace)`, which mark when a value is chosen. */
   readonly milestones?: readonly Milestone[];
-  /** Where the run begins and ends that is shown. By default all of it. */
+  /** The period to show. Default: the whole run. */
   readonly from?: Time;
   readonly until?: Time;
-  /** What is to be said of the whole run. */
+  /** A remark shown below the player. */
   readonly note?: string;
-  /** The line of the learner's text that made a message. */
+  /** Returns the line of the learner's code that created a message. */
   readonly lineOf?: (message: V["message"]) => number | null;
 }
 
-/** A run to step through: in a notebook, in the lab's page and in exported pages. */
+/** A run that displays itself as an interactive player in notebooks, in the lab and in exported pages. */
 export interface PlayerView {
   readonly playback: Playback;
 }
@@ -62,12 +62,12 @@ export function player<V extends Vocabulary>(
   }));
 }
 
-/** The data of the player, without its display. */
+/** Builds the player's data without attaching display hooks. */
 export function playbackOf<V extends Vocabulary>(trace: Trace<V>, options: PlayerOptions<V>): Playback {
   return new Playing(trace, options).build();
 }
 
-/** A situation to which moves are still added. */
+/** A situation under construction. */
 interface Building {
   moves: Move[];
   question?: string;
@@ -76,7 +76,7 @@ interface Building {
   ending?: Ending;
 }
 
-/** A step that the learner decides on. */
+/** A step at which the learner is asked to choose. */
 interface Asked<V extends Vocabulary> {
   readonly situation: Building;
   readonly seen: Playback;
@@ -84,7 +84,7 @@ interface Asked<V extends Vocabulary> {
   readonly turn: Turn<V>;
 }
 
-/** A run with what its nodes did in it. */
+/** A run with the state transitions of its nodes. `run` and `protocol` are null if only a trace is available. */
 interface Performance<V extends Vocabulary> extends SeenRun<V> {
   readonly run: Run<V> | null;
   readonly protocol: Protocol<V> | null;
@@ -98,7 +98,7 @@ class Playing<V extends Vocabulary> {
   readonly #name: Name;
   readonly #lanes: readonly NodeId[];
   readonly #store: Store<V>;
-  /** By lane, what a node knows before the first step that is shown. */
+  /** For each lane, the node's card before the first step that is shown. */
   readonly #known = new Map<number, number>();
   readonly #situations: Building[] = [{ moves: [] }];
 
@@ -131,13 +131,13 @@ class Playing<V extends Vocabulary> {
       const { taken } = turn;
       return { ...turn, seen: playbackInFog(seenBy(this.#usual, taken), taken.node, this.#phrases) };
     });
-    // A value keeps its colour when the fog lifts.
+    // Values keep the colours that they had in the local view when the whole run is revealed.
     for (const value of turns.at(-1)?.seen.values ?? []) this.#store.value(value);
     const kept = new Set(turns.map(({ taken }) => taken.event));
     const steps = this.#stepsOf(this.#usual, kept);
     this.#addRun(this.#usual, steps, 0);
     for (const { taken, turn, seen } of turns) {
-      // The steps of the usual run are the first situations.
+      // The baseline run was added first, so its step indices are also situation indices.
       const at = steps.findIndex(({ event }) => event === taken.event);
       this.#addTurn({ situation: this.#situations[at]!, seen, taken, turn }, kept);
     }
@@ -165,13 +165,13 @@ class Playing<V extends Vocabulary> {
     const { events } = seen.trace;
     const isShown = ({ event }: Step): boolean => events[event]!.at >= from && events[event]!.at <= until;
     const steps = stepsOf(seen, options);
-    // What nodes know at the beginning, they have learned before.
+    // Steps before the shown period determine the initial cards.
     for (const step of steps.filter(({ event }) => events[event]!.at < from))
       for (const [lane, card] of step.move.cards ?? []) this.#known.set(lane, card);
     return steps.filter(isShown);
   }
 
-  /** Where the learner decides, in the order of the run. */
+  /** The steps at which the learner chooses, in chronological order. */
   #turns(): readonly { readonly turn: Turn<V>; readonly taken: StepTaken<V> }[] {
     const { ask = [], you } = this.#options;
     if (ask.length === 0) return [];
@@ -194,7 +194,7 @@ class Playing<V extends Vocabulary> {
     return turns.toSorted((a, b) => a.taken.event - b.taken.event);
   }
 
-  /** Adds the steps of a run one after the other, and its ending. @param from the situation in which they begin. */
+  /** Appends a run's steps and its ending as a chain of situations, starting at the situation `from`. */
   #addRun(
     { run, trace, protocol, steps: taken }: Performance<V>,
     steps: readonly Step[],
@@ -204,7 +204,7 @@ class Playing<V extends Vocabulary> {
       run?.violation && protocol && this.#origin && !this.#options.diagnose
         ? tooLateIn(trace, { protocol, properties: this.#origin.properties })
         : null;
-    // The last step says itself what has gone wrong.
+    // Do not mark the last step, whose ending already reports the violation.
     const isMarked = steps.slice(0, -1).some(({ event }) => event === tooLate);
     let at = from;
     for (const { move, event } of steps) {
@@ -240,7 +240,7 @@ class Playing<V extends Vocabulary> {
     return {};
   }
 
-  /** The buttons of a turn, each with the run that follows it. */
+  /** Turns a situation into a question, with a branch for each choice. */
   #addTurn({ situation, seen, taken, turn }: Asked<V>, kept: ReadonlySet<number>): void {
     const [rule] = situation.moves;
     const protocol = this.#origin!.protocol;
@@ -255,7 +255,7 @@ class Playing<V extends Vocabulary> {
     );
   }
 
-  /** Runs what follows another answer; returns the move that begins it. */
+  /** Simulates the run that follows a deviating choice, and returns its first move. */
   #addBranch(
     taken: StepTaken<V>,
     { label, transition }: Choice<V>,
@@ -276,7 +276,7 @@ class Playing<V extends Vocabulary> {
   }
 }
 
-/** The run once more, with another protocol, and all that its nodes did. */
+/** Reruns a simulation with the given protocol and records every state transition. */
 function performed<V extends Vocabulary>(origin: Origin<V>, protocol: Protocol<V>): Performance<V> {
   const steps: StepTaken<V>[] = [];
   const change = { onStep: (step: StepTaken<V>): void => void steps.push(step) };

@@ -14,33 +14,39 @@ import { formatCount } from "../../text/index.ts";
 import type { Store } from "./store.ts";
 import { writeIn } from "./turns.ts";
 
-/** A run, and what its nodes knew; `steps` is empty if only the trace is there. */
+/** A trace with the state transitions of its nodes. `steps` is empty if only the trace is available. */
 export interface SeenRun<V extends Vocabulary> {
   readonly trace: Trace<V>;
   readonly steps: readonly StepTaken<V>[];
 }
 
-/** A move that does not know yet where it leads. */
+/** A move that is not yet linked to its target situation. */
 export interface Step {
   readonly move: Omit<Move, "to">;
-  /** The event of the trace that it begins with. */
+  /** The index of its first event in the trace. */
   readonly event: number;
 }
 
 export interface StepOptions<V extends Vocabulary> {
   readonly store: Store<V>;
   readonly phrases: Partial<Phrasebook<V>>;
-  /** By node, its lane. */
+  /** The lane of each node that is drawn. */
   readonly lanes: ReadonlyMap<NodeId, number>;
-  /** Events that are steps even if nothing comes of them. */
+  /** The indices of events that must become steps even if they have no effect. */
   readonly kept: ReadonlySet<number>;
-  /** What no node can see, such as that a value is chosen. */
+  /** Global events that no node observes, such as a value being chosen. */
   readonly milestones: readonly Milestone[];
-  /** The run in brief, if the caller has told it already. */
+  /** The brief narration of the run, if the caller has already computed it. */
   readonly sentences?: ReturnType<typeof tell>;
 }
 
-/** The steps of a run that a reader needs, in order. */
+/**
+ * Converts a run to the steps that the player shows. Each sentence of the brief narration covers an input or fault
+ * together with its effects, and becomes a step unless it is uneventful or happens at a node that is not drawn.
+ *
+ * Invariant: skipped events still update the node states, and the change appears on the card of a step that is shown.
+ * For example, a proposer's prepare request to itself gets no step, but the step that sent it shows the promise.
+ */
 export function stepsOf<V extends Vocabulary>(run: SeenRun<V>, options: StepOptions<V>): readonly Step[] {
   return new Steps(run, options).all();
 }
@@ -64,11 +70,11 @@ class Steps<V extends Vocabulary> {
   readonly #taken: ReadonlyMap<number, StepTaken<V>>;
   readonly #nodes: NodeSeen<V>[];
   readonly #steps: Step[] = [];
-  /** Where the events end of the last input or fault that was told. */
+  /** The index just past the events of the last narrated input or fault. */
   #lastEnd = 0;
-  /** Cards that have changed since the last step that is shown. */
+  /** The cards that changed since the last shown step, by lane. */
   readonly #changed = new Map<number, number>();
-  /** What a lane heard from nodes without one, since its last step. */
+  /** For each lane, counts by kind of the messages received from undrawn nodes since its last step. */
   readonly #heard = new Map<number, Map<string, number>>();
 
   constructor(run: SeenRun<V>, options: StepOptions<V>) {
@@ -82,9 +88,9 @@ class Steps<V extends Vocabulary> {
     const { trace } = this.#run;
     let end = 0;
     for (const { text, from, to } of this.#options.sentences ?? tell(trace, this.#options.phrases, "brief")) {
-      // The last sentence of a run without progress covers no event: it is its ending.
+      // A stalled run ends with an explanation that covers no event.
       if (from >= trace.events.length) break;
-      // What is left out has no sentence, but may change what a node knows.
+      // Events that the narration skips may still change a node's state.
       this.#follow(end, from);
       end = Math.max(end, to);
       const first = trace.events[from]!;
@@ -134,18 +140,18 @@ class Steps<V extends Vocabulary> {
     });
   }
 
-  /** The loss of a message as it is sent belongs to the step that sends it. */
+  /** Attaches a message that is dropped on sending to the step that sent it. */
   #addLoss(text: string, drop: TraceEvent<V> & { readonly kind: "drop" }): void {
     const last = this.#steps.at(-1);
     if (last === undefined || !this.#options.lanes.has(drop.to) || !this.#options.lanes.has(drop.node))
       return;
-    // What was in it stands in the sentence before.
+    // The step's own text already describes the message's content.
     const loss = text.replace(/^.* is lost/, `The message to ${this.#run.trace.names[drop.to]} is lost`);
     const told = last.move.loss === undefined ? loss : `${last.move.loss} ${loss}`;
     this.#steps[this.#steps.length - 1] = { ...last, move: { ...last.move, loss: told } };
   }
 
-  /** Keeps what nodes know up to date. */
+  /** Applies a range of events to the node states. */
   #follow(from: number, to: number): void {
     for (let event = from; event < to; event++) {
       const one = this.#run.trace.events[event]!;
@@ -183,7 +189,9 @@ class Steps<V extends Vocabulary> {
     return this.#options.lanes.get(event.node);
   }
 
-  /** A message that a node sends to itself, one that changes nothing, or one from a node without a lane. */
+  /**
+   * Whether an event can be skipped, such as a self-message, an input without effect or a message from an undrawn node.
+   */
   #isOfNoNote(first: TraceEvent<V>, from: number): boolean {
     if (first.kind === "drop") return !this.#options.lanes.has(first.to);
     if (first.kind === "start")
@@ -199,7 +207,7 @@ class Steps<V extends Vocabulary> {
     return step !== undefined && step.transition.state === step.before;
   }
 
-  /** What a node tells itself, it knows at once. */
+  /** Merges the effect of a self-message into the node's previous step. */
   #joinToLast(lane: number | null): void {
     const place = this.#steps.findLastIndex(({ move }) => move.lane === lane);
     const card = lane === null ? undefined : this.#changed.get(lane);
@@ -258,7 +266,9 @@ class Steps<V extends Vocabulary> {
   }
 }
 
-/** A vote or a promise changes the node's card, so it is a step even if the node that asked has no lane. */
+/**
+ * Whether a node persists state and replies, as for a promise or a vote. This is shown even if the sender is not drawn.
+ */
 const isBindingAnswer = <V extends Vocabulary>(first: TraceEvent<V>, effects: readonly TraceEvent<V>[]) =>
   first.kind === "deliver" &&
   first.from !== first.node &&

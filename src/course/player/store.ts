@@ -3,10 +3,10 @@ import { carriedValue, defaultLabels, kindOf, shortened, wordsOf } from "../figu
 import { cardOf, type NodeSeen } from "../figures/playback/cards.ts";
 import type { Letter, PlayerCard } from "../figures/playback/data.ts";
 
-/** Values longer than this get no colour of their own: nobody looks for them in a text. */
+/** Longer values get no colour, since readers would not scan the text for them. */
 const longestValue = 24;
 
-/** What a playback holds once and names by its place: cards, letters and values. */
+/** Interns the cards, messages and values of a playback: each is stored once and referred to by its index. */
 export class Store<V extends Vocabulary> {
   readonly cards: PlayerCard[] = [];
   readonly letters: Letter[] = [];
@@ -21,7 +21,7 @@ export class Store<V extends Vocabulary> {
     this.#name = (node) => names[node] ?? `node ${node}`;
     const { label, letter } = phrases;
     const usual = { ...defaultLabels, ...wordsOf(phrases, names) }.message;
-    // Messages without a kind have a name only in sentences: “the tick”.
+    // For a message without a `kind`, take its name from the narration (“the tick”) and strip the article.
     this.#label = (message) =>
       label === undefined && letter !== undefined && kindOf(message) === "message"
         ? letter(message, this.#name).replace(/^(?:the|an?) /, "")

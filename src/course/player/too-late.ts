@@ -10,15 +10,22 @@ import {
 import type { Origin, Trace, TraceEvent } from "../../engine/sim/index.ts";
 import { sameData, type ScriptAction, type Vocabulary } from "../../protocols/core/index.ts";
 
-/** A run with more nodes has too many orders of messages to try. */
+/** Larger clusters have too many delivery orders to search. */
 const mostNodes = 7;
 
-/** So many deliveries are tried in all. */
+/** The budget of deliveries for the whole search. */
 const mostTries = 3_000;
 
 /**
- * The event after which a run that breaks a property was lost: from there on it breaks, in whatever order the messages
- * arrive. Null if that is not known, or true from the beginning.
+ * Finds the point of no return in a run that violates a property: the event after which every order of delivering the
+ * messages in flight ends in a violation. It replays the run in the model checker and bisects the resulting states. For
+ * example, once a majority has accepted one value and accept requests for another are in flight to a majority at a
+ * higher ballot, no delivery order can save agreement.
+ *
+ * Invariant: a state counts as doomed only if the search proves it. When the budget runs out, the reported event may
+ * therefore be later than the true one, but never earlier.
+ *
+ * @returns the event's index in the trace, or null if it cannot be determined or the run is doomed from the start.
  */
 export function tooLateIn<V extends Vocabulary>(
   trace: Trace<V>,
@@ -37,7 +44,7 @@ export function tooLateIn<V extends Vocabulary>(
   const states = statesAfter(model, actions);
   if (states === null || states.at(-1)!.broken === null) return null;
   const search = new Continuations(model);
-  // Once it is too late, it stays so: half of the steps can be left out each time.
+  // Binary search, on the assumption that a doomed run stays doomed.
   let [saved, lost] = [0, states.length - 1];
   if (!search.canEndWell(states[0]!)) return null;
   while (lost - saved > 1) {
@@ -53,7 +60,7 @@ interface Taken<V extends Vocabulary> {
   readonly action: ScriptAction<V>;
 }
 
-/** What the checker calls the events of a run. */
+/** Translates the events of a trace into actions of the model checker. */
 function actionsIn<V extends Vocabulary>({ events }: Trace<V>): readonly Taken<V>[] {
   const lastDelivery = new Map(
     events.flatMap((event, at) => (event.kind === "deliver" ? [[event.id, at]] : [])),
@@ -93,7 +100,7 @@ function actionFor<V extends Vocabulary>(
   }
 }
 
-/** The state at the beginning, and after each action; null if the checker sees the run differently, as with clocks. */
+/** The initial state and the state after each action; null if the checker cannot replay the run, as with clocks. */
 function statesAfter<V extends Vocabulary>(
   model: Model<V>,
   actions: readonly Taken<V>[],
@@ -108,7 +115,7 @@ function statesAfter<V extends Vocabulary>(
   return outcomes;
 }
 
-/** Whether the action can happen in this state, at whatever time. */
+/** Whether the action is enabled in this state, ignoring time. */
 export function isPossible<V extends Vocabulary>(
   { nodes, inFlight }: SystemState<V>,
   action: ScriptAction<V>,
@@ -130,7 +137,7 @@ export function isPossible<V extends Vocabulary>(
   }
 }
 
-/** Tries the orders in which the messages of a state can arrive. */
+/** A depth-first search over the delivery orders of the messages in flight, which memoises doomed states. */
 class Continuations<V extends Vocabulary> {
   readonly #model: Model<V>;
   readonly #lost = new Set<string>();
@@ -140,7 +147,7 @@ class Continuations<V extends Vocabulary> {
     this.#model = model;
   }
 
-  /** Whether the run can come to rest without breaking a property. What is not known counts as yes. */
+  /** Whether some delivery order reaches quiescence without a violation. Returns true if the budget runs out. */
   canEndWell({ state, broken }: Pick<Outcome<V>, "state" | "broken">): boolean {
     if (broken !== null) return false;
     const next: Outcome<V>[] = [];
@@ -148,7 +155,7 @@ class Continuations<V extends Vocabulary> {
     for (const sent of state.inFlight.filter(({ to }) => state.nodes[to]!.isUp)) {
       if (this.#triesLeft-- <= 0) return true;
       const after = apply(this.#model, state, { kind: "deliver", ...sent });
-      // What changes nothing can arrive at any time: its order need not be tried.
+      // A delivery without any effect need not be interleaved with the others.
       if (after.broken === null && isIdle(state, after)) continue;
       next.push(after);
       waiting.push(sent);

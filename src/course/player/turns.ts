@@ -12,7 +12,7 @@ import {
 import { deedsOf, isLike, type Like, type StepTaken } from "../../engine/sim/index.ts";
 import type { Turn } from "../scenarios/scene.ts";
 
-/** What a node should have done in this step, as a sentence; null if it did that. */
+/** Describes what a correct node would have done in this step, or returns null if the node did exactly that. */
 export function mistakeIn<V extends Vocabulary>(
   { node, before, input, context, transition }: StepTaken<V>,
   rules: Protocol<V>,
@@ -28,7 +28,7 @@ export function mistakeIn<V extends Vocabulary>(
   return `A node that keeps to the rules ${does}${writesInstead(right, transition, phrases, name)}.`;
 }
 
-/** What a right node would have on its disk after the step. */
+/** A clause that says how a correct node's disk write would differ; empty if it would not. */
 function writesInstead<V extends Vocabulary>(
   right: Transition<V>,
   done: Transition<V>,
@@ -47,14 +47,14 @@ function writesInstead<V extends Vocabulary>(
 export const writeIn = <V extends Vocabulary>({ effects }: Transition<V>) =>
   effects.findLast((effect) => effect.kind === "persist");
 
-/** One of the buttons. */
+/** An option offered to the learner. `isRule` marks the one that the protocol prescribes. */
 export interface Choice<V extends Vocabulary> {
   readonly label: string;
   readonly transition: Transition<V>;
   readonly isRule: boolean;
 }
 
-/** @throws RangeError in one sentence if two choices cannot be told apart. */
+/** Lists the options for a turn. @throws RangeError if two of them have the same label or the same transition. */
 export function choicesFor<V extends Vocabulary>(
   { node, before: state, input, context, transition }: StepTaken<V>,
   { choices = {}, right }: Turn<V>,
@@ -72,10 +72,10 @@ export function choicesFor<V extends Vocabulary>(
     all.push({ label: words, transition: done, isRule: false });
   }
   const nothing = unchanged(state);
-  // Where the rule is to tell nobody anything, and the lesson has words for that, the learner sees no difference.
+  // If the correct step is silent and the lesson gives it a label, "Do nothing" would look the same to the learner.
   const isSilent =
     right !== undefined && transition.effects.every(({ kind }) => kind !== "send" && kind !== "decide");
-  // A node that sends and writes nothing has done nothing that others notice.
+  // Offer "Do nothing" only if no other option is already free of effects.
   if (!isSilent && all.every((one) => one.label !== doNothing && one.transition.effects.length > 0))
     all.push({ label: doNothing, transition: nothing, isRule: false });
   for (const [place, one] of all.entries()) {
@@ -93,7 +93,10 @@ const doNothing = "Do nothing";
 const isSame = <V extends Vocabulary>(one: Transition<V>, other: Transition<V>): boolean =>
   sameData(one.state, other.state) && sameData(one.effects, other.effects);
 
-/** `promises ballot 1:0 → Bandra` as the words of a button: `Promise ballot 1:0 → Bandra`. */
+/**
+ * Turns narration into an imperative button label: `promises ballot 1:0 → Bandra` becomes `Promise ballot 1:0 →
+ * Bandra`.
+ */
 function asOrder(deeds: readonly string[]): string {
   const told = deeds.filter((deed) => deed !== "writes to disk");
   if (told.length === 0) return deeds.length === 0 ? doNothing : "Write to disk, and say nothing";
@@ -108,7 +111,7 @@ const baseForm = (verb: string): string =>
     .replace(/(?<=ss|sh|ch|x|zz)es$/, "")
     .replace(/(?<=[^s])s$/, "");
 
-/** In an order that depends on the words alone, so that no place is the right one. */
+/** Shuffles choices by the FNV-1a hash of their labels, so that the order is stable but does not reveal the answer. */
 function mixed<V extends Vocabulary>(choices: readonly Choice<V>[]): readonly Choice<V>[] {
   const weight = ({ label }: Choice<V>): number => {
     let hash = 2166136261;
@@ -118,7 +121,7 @@ function mixed<V extends Vocabulary>(choices: readonly Choice<V>[]): readonly Ch
   return choices.toSorted((a, b) => weight(a) - weight(b));
 }
 
-/** The protocol, in which one node does something else in one step. */
+/** Wraps a protocol so that one node takes a different transition in one step. */
 export function deviating<V extends Vocabulary>(
   protocol: Protocol<V>,
   { node, before, input }: StepTaken<V>,
@@ -134,7 +137,7 @@ export function deviating<V extends Vocabulary>(
   };
 }
 
-/** Whether this is the input that a turn waits for. */
+/** Whether an input matches a turn's `on` pattern. */
 export function isOn(input: Input<Vocabulary>, on: Like | string): boolean {
   switch (input.kind) {
     case "timer":

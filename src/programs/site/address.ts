@@ -1,17 +1,19 @@
-/** Where a site will be: below a path of any server, or at an address that is known. */
+/** Where a site will be hosted. */
 export interface SiteAddress {
-  /** Begins and ends with a slash. */
+  /** The base path, which begins and ends with a slash. */
   readonly base: string;
-  /** `https://example.org`; null if it is not known. Previews in other sites need it. */
+  /** For example `https://example.org`, or null if unknown. Link previews and the sitemap need it. */
   readonly origin: string | null;
-  /** Where readers find the code of the course, for a lab of their own; null if nobody has said it. */
+  /** The URL of the course's repository, for readers who want to run the lab locally; null if not given. */
   readonly source: string | null;
 }
 
 /**
- * @param text a path such as `/paxos/`, or a whole address.
- * @param source the address of a repository.
- * @throws SiteError
+ * Parses the location of a site.
+ *
+ * @param text - A path such as `/paxos/`, or a full URL.
+ * @param source - The URL of the repository.
+ * @throws SiteError if either is invalid.
  */
 export function readAddress(text: string, source: string | null = null): SiteAddress {
   const isWhole = /^https?:\/\//i.test(text);
@@ -25,12 +27,12 @@ export function readAddress(text: string, source: string | null = null): SiteAdd
   return { base: url.pathname.replace(/\/*$/, "/"), origin: isWhole ? url.origin : null, source };
 }
 
-/** The path of a lesson's page below the site's own. */
+/** The path of a lesson's page, relative to the base path. */
 export const lessonPath = (slug: string): string => `lessons/${encodeURIComponent(slug)}/`;
 
 export const exercisePath = (slug: string): string => `exercises/${encodeURIComponent(slug)}/`;
 
-/** The site could not be made, for the reason in the sentence. */
+/** A failure to build the site, with a message for the user. */
 export class SiteError extends Error {
   override readonly name = "SiteError";
 }

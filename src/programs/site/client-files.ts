@@ -7,34 +7,34 @@ import { SiteError } from "./address.ts";
 import { existsSync } from "node:fs";
 import { findCompiler, joinedDeclarations } from "../../notebook/kernel/service/index.ts";
 
-/** The page's own program, as the build has made it. */
+/** The built browser bundle. */
 export interface ClientFiles {
-  /** By path below the site's own. */
+  /** File contents by path, relative to the base path. */
   readonly files: ReadonlyMap<string, Buffer>;
-  /** What every page loads. */
+  /** The style sheets and scripts that every page loads. */
   readonly styles: readonly string[];
   readonly scripts: readonly string[];
-  /** What each kind of page loads besides, and can begin to load at once. */
+  /** The additional chunks that each kind of page preloads. */
   readonly parts: Readonly<Record<PagePart, readonly string[]>>;
   readonly icon: string;
-  /** The page's sans serif for the Latin script, which frames cannot fetch. */
+  /** The Latin sans-serif font, which is inlined into sandboxed frames because they cannot fetch it. */
   readonly font: Buffer;
 }
 
-/** A part of the page's program that only some pages need. */
+/** A lazily loaded part of the bundle. */
 export type PagePart = "lesson" | "exercise";
 
-/** A part of Vite's manifest. */
+/** An entry in Vite's manifest. */
 interface Chunk {
   readonly file: string;
   readonly css?: readonly string[];
-  /** The parts that it loads at once, by their names in the manifest. */
+  /** The manifest keys of its static imports. */
   readonly imports?: readonly string[];
 }
 
 type Manifest = Readonly<Record<string, Chunk>>;
 
-/** The programs that pages of a site can run, by what they are for. */
+/** The bundle's entry points. */
 const programs = {
   site: "site/main.tsx",
   participant: "room/main.tsx",
@@ -42,7 +42,7 @@ const programs = {
   projector: "room/projector.tsx",
 } as const;
 
-/** @param program what the pages run. @throws SiteError if the package has not been built. */
+/** Reads the bundle for an entry point. @throws SiteError if the package has not been built. */
 export async function readClient(program: keyof typeof programs = "site"): Promise<ClientFiles> {
   const page = await readPage();
   const manifest = JSON.parse(page.get(".vite/manifest.json")?.toString() ?? "{}") as Manifest;
@@ -53,7 +53,7 @@ export async function readClient(program: keyof typeof programs = "site"): Promi
     ...(program === "site" ? [programs.participant, programs.instructor, programs.projector] : []),
   ];
   const ofOthers = new Set(unused.map((name) => manifest[name]?.file));
-  // The lab's own entry brings the client of a Jupyter server.
+  // Leave out unused entry points, notably the lab's, which includes the Jupyter client.
   const names = [...page.keys()].filter((name) => name.startsWith("assets/") && !ofOthers.has(name)).sort();
   const files = new Map([...names, ...Object.values(licenceFiles)].map((name) => [name, page.get(name)!]));
   const chunks = chunksOf(entry, manifest);
@@ -74,7 +74,7 @@ const filesOf = (chunks: readonly (Chunk | undefined)[], manifest: Manifest): re
   ...new Set(chunks.flatMap((chunk) => (chunk ? chunksOf(chunk, manifest) : [])).map(({ file }) => file)),
 ];
 
-/** A part with all that it loads at once. */
+/** A chunk and its transitive static imports. */
 function chunksOf(chunk: Chunk, manifest: Manifest): readonly Chunk[] {
   const imported = (chunk.imports ?? []).flatMap((name) => manifest[name] ?? []);
   return [...imported.flatMap((one) => chunksOf(one, manifest)), chunk];
@@ -83,7 +83,7 @@ function chunksOf(chunk: Chunk, manifest: Manifest): readonly Chunk[] {
 const distFolder = join(packageRoot, "dist");
 const cellGlobals = join(distFolder, "notebook", "kernel", "language", "cell-globals.d.ts");
 
-/** What all cells have, besides the language and what each worker of a browser has. */
+/** The globals that cells have in addition to those of JavaScript and of a web worker. */
 const namesOfCells = ["display", "progress", "prompt", "confirm", "clearOutput", "html", "md", "svg"];
 
 const cellDeclarations = `import * as cells from "/course/notebook/kernel/language/cell-globals";
@@ -91,11 +91,11 @@ declare global {
 ${namesOfCells.map((name) => `  const ${name}: typeof cells.${name};`).join("\n")}
 }`;
 
-/** The few parts of Node that the browser has for cells, without their types. */
+/** Untyped declarations for the few Node APIs that cells can use in a browser. */
 const nodeDeclarations = `declare module "node:crypto";
 declare const Buffer: any;`;
 
-/** The texts that the page's compiler reads, by the paths that it knows them by. */
+/** The declaration files for the in-browser TypeScript compiler, by their paths in its virtual file system. */
 export async function declarations(): Promise<Readonly<Record<string, string>>> {
   const texts = new Map<string, string>();
   for (const file of [cellGlobals, ...(await entryPoints())]) await addWithImports(file, texts);
@@ -110,7 +110,7 @@ export async function declarations(): Promise<Readonly<Record<string, string>>> 
   };
 }
 
-/** The declarations of all that cells can import from the course. */
+/** The declaration file of each entry point that cells can import. */
 async function entryPoints(): Promise<readonly string[]> {
   const { exports } = JSON.parse(await readFile(join(packageRoot, "package.json"), "utf8")) as {
     readonly exports: Readonly<Record<string, string | { readonly types: string }>>;

@@ -7,7 +7,7 @@ import { isOfCourse, isSolutionHidden, solutionText, stubText } from "../study/s
 import type { Task } from "../lab/host/exercises.ts";
 import { SiteError } from "./address.ts";
 
-/** All that a site is made of. */
+/** The content from which a site is generated. */
 export interface SiteCourse {
   readonly lessons: readonly SiteLesson[];
   readonly exercises: readonly SiteExercise[];
@@ -18,18 +18,18 @@ export interface SiteLesson extends LessonFile {
 }
 
 export interface SiteExercise extends Pick<CatalogueEntry, "slug" | "title" | "minutes" | "lesson">, Task {
-  /** What the learner writes, in half a sentence. */
+  /** A phrase that describes what the learner implements. */
   readonly task: string;
   /** The task in Hinglish, if there is one. */
   readonly hinglish?: Task;
   readonly stub: string;
-  /** Null if the course hides it. */
+  /** The reference solution; null if the course hides it. */
   readonly reference: string | null;
-  /** The script that judges an exercise which a course has added. The page has the other judges. */
+  /** The bundled judge of a custom exercise. The judges of built-in exercises are part of the site's own bundle. */
   readonly judge?: string;
 }
 
-/** @param notebooks the folder with the lessons. @throws SiteError if one of them cannot be read. */
+/** Reads the lessons in the folder `notebooks`, and all exercises. @throws SiteError if a lesson cannot be read. */
 export async function readCourse(notebooks: string): Promise<SiteCourse> {
   const catalogue = new Catalogue(notebooks);
   const lessons: SiteLesson[] = [];
@@ -39,7 +39,7 @@ export async function readCourse(notebooks: string): Promise<SiteCourse> {
       const hinglish = await readTranslation(catalogue.fileOf(lesson.slug), "hinglish");
       lessons.push({ ...(await catalogue.read(lesson.slug)), hinglish });
     } catch (error) {
-      // The list has read only the title of a large notebook.
+      // Listing reads only the title of a large notebook, so errors can still surface here.
       if (!(error instanceof HttpError || error instanceof NotebookFileError)) throw error;
       throw new SiteError(error.message, { cause: error });
     }
@@ -65,7 +65,7 @@ async function readExercise(entry: CatalogueEntry): Promise<SiteExercise> {
     ...texts,
     stub,
     reference: isSolutionHidden(slug) ? null : await solutionText(slug),
-    // Few courses have their own, and the bundler takes time to load.
+    // Load the bundler lazily, since it is slow to import and few courses have custom exercises.
     ...(packed && { judge: await (await import("./own-judge.ts")).judgeForBrowsers(packed) }),
   };
 }

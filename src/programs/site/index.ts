@@ -1,4 +1,4 @@
-/** The course as a static site: pages and data that any server of files can hold. */
+/** Generates the course as a static site that any web server can host. */
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -34,15 +34,15 @@ export { SiteError } from "./address.ts";
 export const courseNotebooks = join(packageRoot, "notebooks");
 
 export interface SiteOptions {
-  /** The folder to write. */
+  /** The output folder. */
   readonly out: string;
-  /** A path such as `/paxos/`, or a whole address. */
+  /** A path such as `/paxos/`, or a full URL. */
   readonly base: string;
-  /** The address of the repository with the code of the course. */
+  /** The URL of the course's repository. */
   readonly source?: string | undefined;
-  /** The folder with the lessons; by default those of the course. */
+  /** The folder of lessons. Default: the built-in ones. */
   readonly notebooks?: string | undefined;
-  /** The pages speak with the room of a workshop, and there is one for its instructor. */
+  /** Connects the pages to a workshop room, and adds the instructor and projector pages. */
   readonly isWorkshop?: boolean;
 }
 
@@ -50,16 +50,16 @@ export interface WrittenSite {
   readonly lessons: number;
   readonly exercises: number;
   readonly files: number;
-  /** The number of exercises without their solution. */
+  /** The number of exercises whose solution is hidden. */
   readonly hidden: number;
 }
 
-/** Writes the whole course. The same course gives the same bytes. @throws SiteError */
+/** Writes the site. The output is reproducible byte for byte. @throws SiteError */
 export async function writeSite(options: SiteOptions): Promise<WrittenSite> {
   return writeCourse(await readCourse(options.notebooks ?? courseNotebooks), options);
 }
 
-/** Writes a course that is read already. @throws SiteError */
+/** Writes the site for a course that has already been read. @throws SiteError */
 export async function writeCourse(
   course: SiteCourse,
   { out, base, source, isWorkshop = false }: Omit<SiteOptions, "notebooks">,
@@ -70,7 +70,7 @@ export async function writeCourse(
   for (const [path, make] of filesOf(course, address, client)) files.set(path, await make());
   if (isWorkshop)
     for (const page of ["instructor", "projector"] as const) files.set(...(await roomPage(page, address)));
-  // Without it, GitHub Pages leaves out what begins with an underscore.
+  // Without this file, GitHub Pages omits paths that begin with an underscore.
   files.set(".nojekyll", "");
   files.set("service-worker.js", serviceWorkerScript(offlineFiles(files)));
   await writeFiles(out, files);
@@ -78,7 +78,7 @@ export async function writeCourse(
   return { lessons: course.lessons.length, exercises: course.exercises.length, files: files.size, hidden };
 }
 
-/** All of a site but the page's program, by path. Each file is made when it is asked for: a page quickly, all in seconds. */
+/** All files of a site except the bundle, by path. Each is generated on demand, since generating all takes seconds. */
 export function filesOf(
   course: SiteCourse,
   address: SiteAddress,
@@ -107,7 +107,7 @@ export function filesOf(
   ]);
 }
 
-/** A page of the room that is no part of the course. */
+/** The instructor or projector page of a workshop. */
 async function roomPage(
   name: "instructor" | "projector",
   address: SiteAddress,
@@ -121,7 +121,7 @@ async function roomPage(
   return [`${name}/index.html`, renderPage(page, address, await readClient(name))];
 }
 
-/** What a browser needs to show and run everything without a network. */
+/** The manifest of files that the service worker caches for offline use. */
 function offlineFiles(files: SiteFiles): OfflineFiles {
   const kept = [...files]
     .filter(([path]) => path !== "picture.png" && !path.startsWith("."))
@@ -144,7 +144,7 @@ function pagesOf(course: SiteCourse, address: SiteAddress): readonly SitePage[] 
       description: "Play one node of Paxos: without rules, with three rules, and with a liar.",
       text: () => `<div class="home">${header(base, "")}<main><h1>Be a ward</h1></main></div>`,
     },
-    // Links to names of earlier versions are all over the web, and a server of files cannot redirect.
+    // Old links use the lessons' former slugs, and a static host cannot redirect, so those get pages too.
     ...[...names, ...formerNames(course.lessons)].map(([name, lesson]) => ({
       path: lessonPath(name),
       title: `${lesson.title} · Paxos Lab`,
@@ -163,7 +163,7 @@ function pagesOf(course: SiteCourse, address: SiteAddress): readonly SitePage[] 
   ];
 }
 
-/** What the page's program reads. */
+/** The data files that the pages fetch at run time. */
 function dataOf({ lessons, exercises }: SiteCourse): readonly (readonly [string, string])[] {
   const index: SiteIndex = {
     lessons: lessons.map(({ slug, title, summary, minutes, origins }) => ({
@@ -187,7 +187,7 @@ function dataOf({ lessons, exercises }: SiteCourse): readonly (readonly [string,
         JSON.stringify({ introduction, contract, hints, hinglish, isReferenceHidden: reference === null }),
       ] as const,
       [`exercises/${slug}/stub.ts`, stub] as const,
-      // Empty, not missing: lessons ask for it, also without a network.
+      // A hidden solution is an empty file rather than a missing one, because lessons request it even offline.
       [`exercises/${slug}/reference.ts`, reference ?? ""] as const,
       ...(judge === undefined ? [] : [[ownJudgeFile(slug), judge] as const]),
     ]),
@@ -204,7 +204,7 @@ function lessonList({ lessons, exercises }: SiteCourse, base: string): string {
   return `<section><h2 id="lab:lessons">Lessons</h2><ol class="lessons">${rows.join("\n")}</ol></section>`;
 }
 
-/** Servers of files show it at any wrong address. */
+/** The 404 page. */
 const missingPage = (course: SiteCourse, base: string): SitePage => ({
   path: "404.html",
   title: "No such page · Paxos Lab",
@@ -213,7 +213,7 @@ const missingPage = (course: SiteCourse, base: string): SitePage => ({
 <p>Choose a lesson below, or <a href="${base}#lab:lessons">search the course</a>.</p>${lessonList(course, base)}</main></div>`,
 });
 
-/** The first page: a meeting to interfere with, the lessons, and the exercises that they lead up to. */
+/** The start page, with the interactive demo and the list of lessons and exercises. */
 function frontPage(course: SiteCourse, { base, source }: SiteAddress): SitePage {
   const { lessons, exercises } = course;
   const [first] = lessons;

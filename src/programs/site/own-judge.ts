@@ -10,9 +10,9 @@ import { browserTargets } from "../lab/host/browsers.ts";
 import { SiteError } from "./address.ts";
 
 /**
- * The `judge.ts` of an exercise that a course has added, as one module for browsers: a page has no package to import from.
+ * Bundles a custom exercise's `judge.ts` into one module, because a browser has no packages to import from.
  *
- * @throws SiteError in a sentence if it needs what a browser does not have.
+ * @throws SiteError if the judge depends on something that browsers lack.
  */
 export async function judgeForBrowsers({ slug, folder }: PackedExercise): Promise<string> {
   const script = await bundled(slug, join(folder, "judge.ts"));
@@ -30,7 +30,7 @@ async function bundled(slug: string, file: string): Promise<string> {
     bundle: true,
     write: false,
     metafile: true,
-    // It holds the solution, whose comments and names are not for learners.
+    // The bundle contains the reference solution, whose comments and names learners should not see.
     minify: true,
     format: "esm",
     platform: "browser",
@@ -46,7 +46,7 @@ async function bundled(slug: string, file: string): Promise<string> {
     throw new SiteError(
       `${slug}/judge.ts needs “${missing.path}”, which a browser does not have. ${whyInBrowser}`,
     );
-  // The judge may import packages of its own, which the notices of the site do not cover.
+  // The judge may import third-party packages that the site's licence notices do not cover.
   return licenceComment(Object.keys(metafile.inputs)) + outputFiles[0]!.text;
 }
 
@@ -56,14 +56,14 @@ const resolvePaxoslab: Plugin = {
     building.onResolve({ filter: /^paxoslab\// }, ({ path }) => ({
       path: fileURLToPath(import.meta.resolve(path)),
     }));
-    // Modules of Node stay only if something uses them.
+    // Mark Node built-ins as free of side effects, so that unused imports of them are dropped.
     building.onResolve({ filter: /./ }, ({ path }) =>
       isBuiltin(path) ? { path, external: true, sideEffects: false } : undefined,
     );
   },
 };
 
-/** What Node and the workers of a page have beside the language itself. */
+/** The globals that both Node and web workers provide. */
 const browserGlobals = Object.fromEntries(
   [
     "console",
@@ -78,7 +78,7 @@ const browserGlobals = Object.fromEntries(
   ].map((name) => [name, Reflect.get(globalThis, name) as unknown]),
 );
 
-/** Asks the solution all questions with nothing of Node around. @returns what has gone wrong; null if nothing has */
+/** Runs every check on the reference solution without Node's globals. Returns the error message, or null on success. */
 async function failureInBrowser(script: string): Promise<string | null> {
   try {
     const { code } = await transform(script, { format: "iife", globalName: "judge" });

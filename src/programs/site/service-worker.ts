@@ -1,12 +1,12 @@
-/** What the service worker keeps, so that the course works without a network. */
+/** The manifest of files that the service worker caches, so that the course works offline. */
 export interface OfflineFiles {
-  /** Changes with every file. */
+  /** Changes whenever any file changes. */
   readonly version: string;
-  /** The SHA-256 of each file, by its address below the site's own. */
+  /** A prefix of each file's SHA-256 hash, by its path relative to the base path. */
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** The parts of a service worker's surroundings that are used here. */
+/** The subset of `ServiceWorkerGlobalScope` that is used here. */
 interface Scope {
   readonly registration: { readonly scope: string };
   readonly clients: { claim(): Promise<void> };
@@ -37,21 +37,23 @@ export const serviceWorkerScript = (kept: OfflineFiles): string =>
   `(${serviceWorker.toString()})(${JSON.stringify(kept)}, ${keepFile.toString()});\n`;
 
 /**
- * Runs in the browser, where it is inserted as text, so it cannot use anything else in this file. It keeps all files of one
- * version. The next version is fetched beside it, and waits until the learner takes it.
+ * The service worker. It is serialised with `toString`, so it cannot refer to anything else in this file.
+ *
+ * Invariant: each cache holds the files of exactly one version, verified by their hashes. A new version is downloaded
+ * into a separate cache and waits until the learner accepts the update.
  */
 function serviceWorker({ version, files }: OfflineFiles, keep: typeof keepFile): void {
   const worker = globalThis as unknown as Scope;
   const { scope } = worker.registration;
   const prefix = `paxoslab ${scope} `;
   const name = `${prefix}${version}`;
-  /** So many files are fetched at a time. */
+  /** The number of concurrent downloads. */
   const atOnce = 6;
-  /** So long a page's wish to wait holds, in milliseconds: if its tab is closed, the rest is fetched nevertheless. */
+  /** How long a page's "wait" message pauses downloads. It expires so that they resume if the tab is closed. */
   const waitMs = 2_500;
   let waitsUntil = 0;
 
-  /** Cells and the judge need the processor, too. */
+  /** Yields the CPU to running cells and to the judge. */
   const waitWhilePageIsBusy = async (): Promise<void> => {
     for (let ms = waitsUntil - Date.now(); ms > 0; ms = waitsUntil - Date.now()) {
       await new Promise((resolve) => setTimeout(resolve, ms));
@@ -68,7 +70,7 @@ function serviceWorker({ version, files }: OfflineFiles, keep: typeof keepFile):
     };
     await Promise.all(Array.from({ length: atOnce }, fetchOn));
   };
-  /** Pages that are still open may load parts of the version before this one. */
+  /** Deletes old caches except the most recent, from which pages that are still open may load chunks. */
   const dropOld = async (): Promise<void> => {
     const versions = (await worker.caches.keys()).filter((one) => one.startsWith(prefix) && one !== name);
     for (const old of versions.slice(0, -1)) await worker.caches.delete(old);
@@ -97,7 +99,7 @@ function serviceWorker({ version, files }: OfflineFiles, keep: typeof keepFile):
   });
 }
 
-/** Puts one file into the cache, from the version before or from the server. Inserted as text, like the worker. */
+/** Caches one file, reusing an unchanged copy from an earlier version if possible. Serialised like the worker. */
 async function keepFile(worker: Scope, cache: Cache, path: string, digest: string): Promise<void> {
   const isWhole = async (response: Response): Promise<boolean> => {
     const bytes = await worker.crypto.subtle.digest("SHA-256", await response.clone().arrayBuffer());
@@ -108,9 +110,9 @@ async function keepFile(worker: Scope, cache: Cache, path: string, digest: strin
   const known = await worker.caches.match(address);
   if (known && (await isWhole(known))) return cache.put(address, known);
   const response = await fetch(address, { cache: "no-cache" });
-  // While a new version is being put on the server, files of both may come.
+  // During a deployment, the server may return a mix of old and new files.
   if (!response.ok || !(await isWhole(response))) throw new Error(`${address} is not of this version.`);
-  // A page may not be answered with a response that came by a redirection.
+  // Copy the response, because browsers refuse a redirected one for a navigation.
   const { headers } = response;
   return cache.put(address, new Response(await response.arrayBuffer(), { headers }));
 }

@@ -15,7 +15,7 @@ import { exercisePath, lessonPath, type SiteAddress } from "./address.ts";
 import type { ClientFiles, PagePart } from "./client-files.ts";
 import type { SiteCourse, SiteExercise, SiteLesson } from "./course.ts";
 
-/** The text of a lesson: what its page shows until it can run the cells. */
+/** The static HTML of a lesson, shown until the interactive page has loaded. */
 export function lessonText(lesson: SiteLesson, course: SiteCourse, base: string): string {
   const markdown = siteMarkdown(base);
   const cells = withIds(lesson.notebook.cells).map(
@@ -40,7 +40,7 @@ ${exerciseList(exercises, base)}
 </div>`;
 }
 
-/** The text of an exercise, with the stub that the learner begins with. */
+/** The static HTML of an exercise, including its starter code. */
 export function exerciseText(exercise: SiteExercise, course: SiteCourse, base: string): string {
   const markdown = siteMarkdown(base);
   const lesson = course.lessons.find(({ slug }) => slug === exercise.lesson);
@@ -72,7 +72,10 @@ export function exerciseList(exercises: readonly SiteExercise[], base: string): 
   return `<ul class="exercises">${items.join("")}</ul>`;
 }
 
-/** The band at the top of every page. @param more HTML at its end. */
+/**
+ * The header of every page.
+ * @param more - Extra HTML to append to it.
+ */
 export function header(base: string, where: string, more = ""): string {
   return `<header class="top"><a href="${base}" class="brand">Paxos Lab</a><span class="where">${escapeHtml(where)}</span>${more}</header>`;
 }
@@ -96,7 +99,7 @@ const folded = (cell: Cell, html: string): string =>
 const code = (source: string): string =>
   `<div class="editor"><pre class="static-code"><code>${highlightCode(source, "typescript")}</code></pre></div>`;
 
-/** Links between notebooks, and from them to exercises, lead to pages of the site. */
+/** A Markdown renderer that rewrites links to notebooks and exercises into links to their pages on the site. */
 function siteMarkdown(base: string): MarkdownRenderer {
   const link = /href="(?:\.\/)?([^"/?#:]+)\.ipynb(#[^"]*)?"|href="\.\.\/exercises\/([\w-]+)\/?"/gi;
   return createMarkdown((html) =>
@@ -118,20 +121,20 @@ function neighbour(lesson: SiteLesson | undefined, side: "previous" | "next", ba
 
 /** One page of the site, as it is before any script has run. */
 export interface SitePage {
-  /** Below the site's own path, with a slash at its end; empty for the first page. */
+  /** Relative to the base path, with a trailing slash; empty for the start page. */
   readonly path: string;
   readonly title: string;
   /** A sentence or two, for search engines and previews. */
   readonly description: string;
-  /** What the page's program needs for it. */
+  /** The part of the bundle to preload. */
   readonly part?: PagePart;
-  /** Files that its program reads first. */
+  /** The data files to preload. */
   readonly data?: readonly string[];
-  /** HTML, to be read until the page's scripts are there, and without them. */
+  /** Renders the static HTML, which is shown until the scripts have loaded or if they never do. */
   readonly text: () => string;
 }
 
-/** Styles show it after some seconds. It goes with the text. */
+/** A notice that CSS reveals after a few seconds. It is removed with the static HTML once the scripts run. */
 const lateScriptNotice = `<aside class="corner-notice late">The part of this page that runs code has not come yet. <a href="">Load the page again</a></aside>`;
 
 export function renderPage(
@@ -143,7 +146,7 @@ export function renderPage(
     `<meta property="og:${name}" content="${escapeHtml(content)}">`;
   const picture = `${origin ?? ""}${base}picture.png`;
   const head = [
-    // A server of files sends no headers of its own.
+    // A static host cannot be relied on to send this as a header.
     `<meta http-equiv="content-security-policy" content="${pagePolicy}">`,
     `<meta name="viewport" content="width=device-width, initial-scale=1">`,
     `<meta name="color-scheme" content="light dark">`,
@@ -164,7 +167,7 @@ export function renderPage(
     `<link rel="icon" href="${base}${icon}" type="image/svg+xml">`,
     ...Object.values(licenceFiles).map((file) => `<link rel="license" href="${base}${file}">`),
     ...styles.map((file) => `<link rel="stylesheet" href="${base}${file}">`),
-    // Otherwise the browser learns of each file from the one before.
+    // Preloading avoids a waterfall of dependent requests.
     ...(part ? parts[part] : []).map((file) => `<link rel="modulepreload" href="${base}${file}">`),
     ...data.map((file) => `<link rel="preload" as="fetch" crossorigin href="${base}${file}">`),
     ...scripts.map((file) => `<script type="module" src="${base}${file}"></script>`),

@@ -10,13 +10,13 @@ export type FileContent = string | Buffer;
 /** All files of a site, by path. */
 export type SiteFiles = ReadonlyMap<string, FileContent>;
 
-/** Lists the files of a site, so that the next one can replace them and nothing else. */
+/** The manifest of generated files, which lets the next build remove stale ones without touching anything else. */
 const fileListName = "site-files.json";
 
 /**
- * Writes the files into a folder, and removes those of an earlier site that are no longer part of it.
+ * Writes the files into a folder and removes those left over from the previous build.
  *
- * @throws SiteError if the folder holds anything that no site has put there.
+ * @throws SiteError if the folder is neither empty nor the output of an earlier build.
  */
 export async function writeFiles(folder: string, files: SiteFiles): Promise<void> {
   const before = await earlierFiles(folder);
@@ -38,7 +38,7 @@ async function earlierFiles(folder: string): Promise<readonly string[]> {
   throw new SiteError(`${folder} holds other files (${names[0]}): choose an empty folder with --out.`);
 }
 
-/** These files may be deleted, so none of them may lie outside the folder. */
+/** Listed files may be deleted, so paths that escape the folder are rejected. */
 const fileList = v.array(
   v.pipe(
     v.string(),

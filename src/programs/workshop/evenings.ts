@@ -1,4 +1,4 @@
-/** The steps of a plan in which the room is the cluster: their moves on the disk, and their routes. */
+/** Persistence and HTTP routes for the steps of a plan in which the participants play the Paxos game. */
 import { createHash, randomInt } from "node:crypto";
 import { EventEmitter } from "node:events";
 import type { FastifyInstance, FastifyRequest } from "fastify";
@@ -24,12 +24,12 @@ import type { Room } from "./room.ts";
 import { keyOf, readBody, participantOf, requireInstructor } from "./routes.ts";
 import { WriteBatches, type RoomStore } from "./store.ts";
 
-/** A line of the log. Who has which seat stays here: a saved run does not tell. */
+/** An entry in the game log. Only this log maps participants to seats, so saved games are anonymous. */
 type LogEntry = { readonly step: number } & (
   | {
       readonly setup: EveningSetup;
       readonly participants: readonly number[];
-      /** The rules of the evening, and the release that began it. Both are missing up to 0.2.0. */
+      /** The game's format, and the release that started it. Both are missing up to 0.2.0. */
       readonly format?: string;
       readonly paxoslab?: string;
     }
@@ -37,19 +37,21 @@ type LogEntry = { readonly step: number } & (
 );
 
 interface PlayedEvening {
-  /** A step can be played again. Answers to its earlier rounds do not count. */
+  /** Counts how often the step has been played, so that answers to an earlier game are ignored. */
   readonly round: number;
   readonly evening: Evening;
-  /** By participant. */
+  /** The seat of each participant. */
   readonly seats: Map<number, number>;
-  /** Whether it was played up to 0.2.0, without a limit on its length. */
+  /** Whether it was started by a release up to 0.2.0, which had no length limit. */
   readonly wasUnlimited: boolean;
 }
 
-/** The latest evening of each step. It follows from the log alone, so a room that was killed goes on where it was. */
+/**
+ * The latest game of each step. Invariant: it equals the result of replaying the log, so it survives a server crash.
+ */
 class Evenings {
   readonly byStep = new Map<number, PlayedEvening>();
-  /** By step: why its stored evening could not be replayed. The log keeps it, and the step can be played again. */
+  /** For each step whose stored game could not be replayed, the reason. The step can still be played again. */
   readonly rejected = new Map<number, string>();
   readonly changes = new EventEmitter().setMaxListeners(0);
   readonly #store: RoomStore;
@@ -70,7 +72,7 @@ class Evenings {
     });
   }
 
-  /** @returns whether it counts. If so, it is on the disk. */
+  /** Applies an entry and resolves to whether it was accepted. An accepted entry is durable by then. */
   async add(entry: LogEntry): Promise<boolean> {
     return this.#batches.write(() => {
       const counts = this.#take(entry);
@@ -88,7 +90,9 @@ class Evenings {
     }
   }
 
-  /** The log has only entries that counted, so one that does not count now would give another evening. */
+  /**
+   * Replays a stored entry. Only accepted entries are logged, so a rejection now means that the replay has diverged.
+   */
   #replay(entry: LogEntry): void {
     if ("setup" in entry) this.rejected.delete(entry.step);
     else if (this.rejected.has(entry.step)) return;
@@ -127,7 +131,9 @@ class Evenings {
   }
 }
 
-/** How long a page waits for news, in milliseconds. Who has not asked for longer than `present` gets no seat at the beginning. */
+/**
+ * In milliseconds: the long-poll timeout, and how recently a participant must have polled to be seated at the start.
+ */
 const timeouts = { news: 20_000, present: 25_000 } as const;
 
 type StepRequest = FastifyRequest<{ Params: { step: string }; Querystring: { seen?: string } }>;
@@ -140,7 +146,7 @@ interface ClusterStep {
 const replyRequest = v.object({ round: v.number(), reply: replySchema });
 const pressRequest = v.variant("kind", [pressSchema, v.object({ kind: v.literal("begin") })]);
 
-/** @returns a warning for each stored evening that cannot be replayed. */
+/** Registers the game's routes, and returns a warning for each stored game that cannot be replayed. */
 export function addEveningRoutes(
   app: FastifyInstance,
   room: Room,
@@ -159,7 +165,7 @@ export function addEveningRoutes(
     const [participant, { step, cluster }] = [participantOf(room, request).id, stepOf(request)];
     lastAsked.set(participant, Date.now());
     return waitForNews(evenings, request, { step, cluster, participant }, async ({ evening, seats }) => {
-      // Who comes late takes a ward from a machine, or shares one.
+      // A latecomer takes over a bot's node, or shares a node if there is no bot left.
       if (!seats.has(participant)) await evenings.add({ step, participant, move: { kind: "sit" } });
       return wardView(evening, seats.get(participant)!);
     });
@@ -190,7 +196,7 @@ export function addEveningRoutes(
     const present = [...room.state.participants.keys()].filter(
       (id) => Date.now() - (lastAsked.get(id) ?? 0) < timeouts.present,
     );
-    // Not from the seed: a saved run shall not tell who had which ward.
+    // Shuffle independently of the game's seed, so that a saved game does not reveal who played which node.
     const participants = createRandom(randomInt(2 ** 32)).shuffle(present);
     const setup = setupFor(cluster, present.length);
     return {
@@ -204,15 +210,15 @@ export function addEveningRoutes(
   );
 }
 
-/** By default, everybody has a ward of their own, and the number of wards is odd. */
+/** By default every player gets their own node, and the number of nodes is rounded up to be odd. */
 function setupFor({ evening: kind, wards }: PlannedCluster, people: number): EveningSetup {
   const odd = people + 1 - (people % 2);
   return { kind, wards: wards ?? Math.min(Math.max(odd, 3), 227), people, seed: randomInt(2 ** 32) };
 }
 
 /**
- * Waits until a page has something else to show. The mark of what it has seen is a digest: a number that grows with each
- * move would tell a ward what the others do.
+ * Long-polls until the client's view changes. Views are identified by a hash rather than a version number, which would
+ * reveal to a player how many moves the others have made.
  */
 async function waitForNews<View>(
   { byStep, changes }: Evenings,
@@ -233,7 +239,7 @@ async function waitForNews<View>(
       const changed = new Promise<void>((resolve) => (wake = resolve));
       const played = byStep.get(step);
       const revision = revisionOf(played, participant);
-      // Most moves are those of other wards.
+      // Skip rebuilding the view if only other nodes changed, which is the common case.
       if (revision === null || revision !== built || isOver) {
         built = revision;
         const shown = { round: played?.round ?? 0, view: played ? await viewOf(played) : null };
@@ -248,7 +254,10 @@ async function waitForNews<View>(
   }
 }
 
-/** Null for a board, and for somebody without a seat: any move may concern them. */
+/**
+ * Identifies the state of a participant's node. Null for the board and for unseated participants, whom any move may
+ * affect.
+ */
 function revisionOf(played: PlayedEvening | undefined, participant = -1): string | null {
   const seat = played?.seats.get(participant);
   return played && seat !== undefined

@@ -1,4 +1,4 @@
-/** A workshop: the static course, and a room that knows who is where. */
+/** Starts a workshop server, which hosts the static course and a room that tracks the participants. */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readdir, rm, stat, writeFile } from "node:fs/promises";
@@ -21,36 +21,36 @@ import { Room } from "./room.ts";
 import { addRoomRoutes } from "./routes.ts";
 import { RoomStore, rememberedIn, storeIn } from "./store.ts";
 
-/** How people reach the room. If none of this is given, it is as before in this folder: open pages wait there. */
+/** Network options. If none is given, those of the previous start are reused, so that open pages can reconnect. */
 interface Network {
   readonly host?: string | undefined;
   readonly port?: number | undefined;
-  /** Files with a certificate and its key, in PEM. */
+  /** The paths of a PEM certificate and its private key. */
   readonly tls?: { readonly cert: string; readonly key: string } | undefined;
-  /** What people open, if it is not this machine's own address: that of a tunnel, or the name in a certificate. */
+  /** The public URL, if it is not this machine's own: that of a tunnel, or the host name in the certificate. */
   readonly address?: string | undefined;
 }
 
 export interface WorkshopOptions extends Network {
-  /** What the workshop is called; without, as before in this folder, or as its plan. */
+  /** The workshop's name. Default: the previous name in this folder, or else the title of the plan. */
   readonly name?: string | undefined;
-  /** The folder in which the room is kept: the same folder is the same room. */
+  /** The data folder. Starting again with the same folder resumes the same room. */
   readonly folder: string;
-  /** A file in YAML, or the name of a plan of the course; without, as before in this folder. */
+  /** A YAML file or the name of a built-in plan. Default: the previous plan in this folder. */
   readonly plan: string | undefined;
-  /** A course file that adds exercises; without, as before in this folder. */
+  /** A course file that adds exercises. Default: the previous one in this folder. */
   readonly course?: string | undefined;
 }
 
 export interface Workshop {
-  /** For the participants. */
+  /** The URL for participants. */
   readonly address: string;
   readonly code: string;
-  /** For a QR code: the address with the code. */
+  /** The URL including the join code, for the QR code. */
   readonly link: string;
-  /** For the instructor alone: it contains the key. */
+  /** The instructor's URL, which contains their secret key. */
   readonly instructorAddress: string;
-  /** What the instructor should know of the plan and of the network, in sentences. */
+  /** Warnings for the instructor about the plan, stored games and the network. */
   readonly warnings: readonly string[];
   close(): Promise<void>;
 }
@@ -58,7 +58,7 @@ export interface Workshop {
 export const usualPort = 8270;
 const usualName = "Paxos Lab workshop";
 
-/** @throws LabStartError, SiteError or RangeError in a sentence for the instructor. */
+/** Starts the server. @throws LabStartError, SiteError or RangeError with a message for the instructor. */
 export async function startWorkshop(options: WorkshopOptions): Promise<Workshop> {
   const { folder } = options;
   const { network, lastPort, reuseNotice } = networkOf(options);
@@ -71,7 +71,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   const course = await readCourse(courseNotebooks);
   const { lessons } = course;
   const read = ({ text, name: file }: PlanText): Plan => readPlan(text, file, { lessons, exercises });
-  // Before there is a folder: a plan with a mistake leaves nothing behind.
+  // Validate the plan before creating the folder, so that an invalid one leaves nothing behind.
   const givenPlan = given && read(given);
   makeFolder(folder);
   const store = new RoomStore(storeIn(folder));
@@ -82,7 +82,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   const plan = givenPlan ?? (before && read(before));
   await prepareSite(course, folder);
 
-  // Earlier versions stored the usual name, too.
+  // Earlier versions also stored the default name, which must not override the plan's title.
   const ownName = options.name ?? [store.remembered("name")].find((name) => name !== usualName);
   const settings = {
     room: ownName ?? plan?.title ?? usualName,
@@ -90,7 +90,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
     questions: questionsIn(lessons),
     exercises: new Map(course.exercises.map(({ slug, stub }) => [slug, stub])),
   };
-  // The room's address has the port, which is known only when the server listens.
+  // The URL includes the port, which is known only once the server is listening.
   let address = "";
   const room = new Room(store, { ...settings, address: () => address });
   const app = await serverOf(folder, https);
@@ -120,7 +120,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   };
 }
 
-/** @returns also the port of the last start, and a sentence that names the options which come from there. */
+/** Resolves the network options. Also returns the previous port, and a notice that lists any reused options. */
 function networkOf({ folder, host, port, tls, address }: WorkshopOptions): {
   readonly network: Network;
   readonly lastPort: number | undefined;
@@ -138,13 +138,13 @@ function networkOf({ folder, host, port, tls, address }: WorkshopOptions): {
   return { network: before, lastPort, reuseNotice: flags.length === 0 ? null : reuseNotice };
 }
 
-/** Adds the exercises of a course file to those of the package. @throws RangeError in a sentence */
+/** Registers the custom exercises of a course file. @throws RangeError if the file is missing or invalid. */
 async function addExercisesOf(file: string): Promise<void> {
   if (!existsSync(file))
     throw new RangeError(
       `There is no course file ${file}. Name the one that adds your exercises with --course.`,
     );
-  // A room without exercises of its own does not need the grader.
+  // Import the grader lazily, since only rooms with a course file need it.
   const {
     addExercises,
     exercisesIn,
@@ -153,7 +153,7 @@ async function addExercisesOf(file: string): Promise<void> {
   } = await import("../grader/index.ts");
   const text = await readText(file, fileLimits.course);
   await addExercises(exercisesIn(text, file), file);
-  // A misspelt key must not publish the solutions.
+  // Validate the whole file, so that a misspelt key cannot publish solutions that were meant to be hidden.
   validate(text, file);
   hideSolutions(hiddenSolutionsIn(text, file));
 }
@@ -168,14 +168,14 @@ const readCertificate = async ({ cert, key }: NonNullable<Network["tls"]>): Prom
   key: await readBytes(key, fileLimits.certificate),
 });
 
-/** Serves the pages of the room. */
+/** Creates the HTTP server and serves the static pages. */
 async function serverOf(folder: string, https: Certificate | undefined) {
   const app = Fastify({ forceCloseConnections: true, logger: { level: "error" }, ...(https && { https }) });
   answerErrors(app);
   app.addHook("onRequest", async (request, reply) => {
     reply.headers({ "x-content-type-options": "nosniff", "referrer-policy": "no-referrer" });
     if (request.url.startsWith("/room/")) reply.header("cache-control", "no-store");
-    // A page of somebody else shall not lead the instructor's clicks.
+    // Protect the instructor's page from clickjacking.
     if (request.url.startsWith("/instructor"))
       reply.header("content-security-policy", "frame-ancestors 'none'");
   });
@@ -183,7 +183,7 @@ async function serverOf(folder: string, https: Certificate | undefined) {
   return app;
 }
 
-/** A sentence for each step that has fewer minutes than a room needs. */
+/** A warning for each step that is allotted less time than a class is likely to need. */
 function shortSteps({ steps }: Plan, course: PlannedCourse): readonly string[] {
   return steps.flatMap((step) => {
     const needed = minutesNeeded(step, course);
@@ -192,7 +192,7 @@ function shortSteps({ steps }: Plan, course: PlannedCourse): readonly string[] {
   });
 }
 
-/** Where the instructor says that people find the room. @throws RangeError if its pages cannot be there */
+/** Validates and normalises the `--address` option. @throws RangeError unless it is a bare HTTP or HTTPS origin. */
 export function publicAddress(text: string): string {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || !/^https?:$/.test(url.protocol) || url.href !== `${url.origin}/`)
@@ -204,7 +204,7 @@ export function publicAddress(text: string): string {
 
 const wildcardHosts = ["0.0.0.0", "::"];
 
-/** The address that participants type in: this machine's own one in the local network, if it listens there. */
+/** The URL for participants. If the server listens on all interfaces, it uses this machine's LAN address. */
 export function addressFor(host: string, port: number, isSecure: boolean): string {
   const name = wildcardHosts.includes(host) ? (localAddress() ?? "localhost") : host;
   return `${isSecure ? "https" : "http"}://${isIPv6(name) ? `[${name}]` : name}:${port}/`;
@@ -215,13 +215,13 @@ function localAddress(): string | undefined {
   return found.find(({ family, internal }) => family === "IPv4" && !internal)?.address;
 }
 
-/** What the pages of a room are made from. */
+/** The package folders from which the site is generated. */
 const sources = ["notebooks", "exercises", "solutions", "docs", "dist"];
 
-/** Writes the pages of a room, unless they are there already: after a crash, thirty people wait. */
+/** Generates the site unless it is up to date, so that a restart after a crash does not keep the class waiting. */
 async function prepareSite(course: SiteCourse, folder: string): Promise<void> {
   const site = join(folder, "site");
-  // In the site: who deletes it deletes the mark.
+  // The stamp is inside the site folder, so deleting the site also invalidates it.
   const mark = join(site, ".prepared-from");
   const wanted = await fingerprint(course);
   const found = await readText(mark).catch(() => null);
@@ -231,7 +231,7 @@ async function prepareSite(course: SiteCourse, folder: string): Promise<void> {
   await writeFile(mark, wanted);
 }
 
-/** Changes with each file that is written anew. */
+/** A hash that changes whenever a source file is modified, or the custom exercises or hidden solutions change. */
 async function fingerprint({ exercises }: SiteCourse): Promise<string> {
   const ofCourse = exercises.filter(({ judge, reference }) => judge !== undefined || reference === null);
   const hash = createHash("sha256").update(JSON.stringify(ofCourse));

@@ -1,4 +1,4 @@
-/** The file of a plan as an instructor writes it, and where it is found. */
+/** The schema of workshop plan files, and how they are located and stored. */
 import * as v from "valibot";
 import { eveningKinds, wardCount } from "../../course/evening/index.ts";
 import { parseYaml } from "../../notebook/files/yaml/index.ts";
@@ -15,13 +15,13 @@ const text = v.pipe(v.string(), v.minLength(1));
 
 const ownQuestion = v.strictObject({
   ask: v.pipe(text, v.maxLength(200)),
-  /** Without choices or a scale, people answer in their own words. */
+  /** Without `choices` or `scale`, the question takes free-text answers. */
   choices: v.optional(v.pipe(v.array(v.pipe(text, v.maxLength(200))), v.minLength(2), v.maxLength(12))),
-  /** From 1 to so many. */
+  /** A rating scale from 1 to this number. */
   scale: v.optional(v.pipe(v.number(), v.integer(), v.minValue(2), v.maxValue(10))),
-  /** The words beside the first and the last number of a scale. */
+  /** The labels for the two ends of the scale. */
   ends: v.optional(v.strictTuple([v.pipe(text, v.maxLength(60)), v.pipe(text, v.maxLength(60))])),
-  /** The results have no name beside an answer. */
+  /** Omits participants' names from the exported answers. */
   anonymous: v.optional(v.boolean()),
 });
 
@@ -43,7 +43,7 @@ const step = v.strictObject({
   exercise: v.optional(text),
   cluster: v.optional(cluster),
   notes: v.optional(text),
-  /** Who is late can leave it out. */
+  /** Marks a step that can be skipped if the workshop is running late. */
   optional: v.optional(v.boolean(), false),
 });
 
@@ -57,13 +57,13 @@ type PlanFile = v.InferOutput<typeof file>;
 export type StepInFile = v.InferOutput<typeof step>;
 
 export interface ReadPlanFile extends Pick<PlanFile, "title" | "releases"> {
-  /** Null for a step with a fault. */
+  /** An invalid step is null. */
   readonly steps: readonly (StepInFile | null)[];
-  /** Each in a sentence. */
+  /** A message for each validation error. */
   readonly faults: readonly string[];
 }
 
-/** @throws RangeError in a sentence, if it is no YAML */
+/** Parses a plan and collects its validation errors. @throws RangeError if it is not valid YAML. */
 export function readPlanFile(source: string): ReadPlanFile {
   const { issues = [], output } = v.safeParse(file, parseYaml(source) ?? {});
   const { title = "", releases = false, steps } = output as Partial<PlanFile>;
@@ -76,7 +76,7 @@ export function readPlanFile(source: string): ReadPlanFile {
   };
 }
 
-/** What each key must be, and an example. */
+/** The expected value of each key and an example, for error messages. */
 const keys: Readonly<Record<string, readonly [wanted: string, example: string]>> = {
   title: ["a text; put it in quotes", "An evening about quorums"],
   steps: ["a list with at least one step, each with a dash", "- { title: Welcome, minutes: 10 }"],
@@ -112,14 +112,14 @@ function sentenceFor(issue: v.BaseIssue<unknown>): string {
   return `${place}${key} must be ${wanted}, for example “${key}: ${example}”.`;
 }
 
-/** The plans that come with the course. */
+/** The folder of built-in plans. */
 const plansFolder = join(courseNotebooks, "plans");
 
 export interface PlanText {
-  /** For messages. */
+  /** The name to use in messages. */
   readonly name: string;
   readonly text: string;
-  /** Null for a plan of the course. */
+  /** Null for a built-in plan. */
   readonly path: string | null;
 }
 
@@ -128,7 +128,7 @@ export interface ListedPlan extends PlanText {
   readonly minutes: number;
 }
 
-/** From the shortest to the longest. */
+/** The built-in plans, from the shortest to the longest. */
 export async function coursePlans(): Promise<readonly ListedPlan[]> {
   const files = (await readdir(plansFolder)).filter((file) => file.endsWith(".yaml"));
   const plans = await Promise.all(
@@ -147,7 +147,7 @@ export async function coursePlans(): Promise<readonly ListedPlan[]> {
   return plans.toSorted((a, b) => a.minutes - b.minutes);
 }
 
-/** @param wanted a file, or the name of a plan of the course. @throws RangeError in a sentence */
+/** Loads a plan given its path or the name of a built-in plan. @throws RangeError if it does not exist. */
 export async function planText(wanted: string): Promise<PlanText> {
   const isName = /^[\w-]+$/.test(wanted);
   const plans = isName ? await coursePlans() : [];
@@ -163,12 +163,12 @@ export async function planText(wanted: string): Promise<PlanText> {
   );
 }
 
-/** A room that is opened again without a plan goes on with the one that it had. */
+/** The plan stored by the previous start, which is reused if none is given. */
 export async function keptPlan(store: RoomStore): Promise<PlanText | null> {
   const kept = store.remembered("plan");
   if (kept === undefined) return null;
   const plan = JSON.parse(kept) as PlanText;
-  // The instructor may have changed the file since.
+  // Prefer the file to the stored copy, since the instructor may have edited it.
   return plan.path !== null && existsSync(plan.path)
     ? { ...plan, text: await readText(plan.path, fileLimits.plan) }
     : plan;

@@ -14,7 +14,7 @@ interface Section {
   readonly title: string;
 }
 
-/** What a step of a plan names in a lesson. */
+/** A step's reference to a location in a lesson. */
 export interface WantedPlace {
   readonly lesson: string;
   readonly section: string | undefined;
@@ -29,11 +29,11 @@ interface FoundPlace {
 }
 
 /**
- * Finds what a plan names. Sections and questions may have moved to another lesson since the plan was written, or be gone:
- * then the step opens what comes nearest.
+ * Resolves a step's reference to a lesson. A section or question may have moved to another lesson or been removed since
+ * the plan was written, in which case the step falls back to the closest match.
  *
- * @param warn told what is somewhere else, or not there.
- * @throws RangeError if there is no such lesson
+ * @param warn - Called for each reference that has moved or cannot be found.
+ * @throws RangeError if the lesson does not exist.
  */
 export function findPlace(
   wanted: WantedPlace,
@@ -68,7 +68,7 @@ export function findPlace(
   return { lesson, section, question: null };
 }
 
-/** @throws RangeError that names the nearest one */
+/** Looks up a lesson or exercise by slug. @throws RangeError with the closest match if there is none. */
 export function requireSlug<T extends { readonly slug: string }>(
   slug: string,
   known: readonly T[],
@@ -86,7 +86,7 @@ function didYouMean(word: string, rightOnes: readonly string[]): string {
   return meant === null ? "" : ` Did you mean "${meant}"?`;
 }
 
-/** The section that the plan names; else the one with the question, or the one whose name is most alike. */
+/** The named section, or else the one that contains the question, or else the one with the most similar name. */
 function foundSection({ section, question }: WantedPlace, lesson: LessonText): Section {
   const sections = sectionsOf(lesson);
   const start = { slug: "", title: sections[0]?.title ?? lesson.slug };
@@ -124,10 +124,10 @@ function closestLesson(wanted: string | undefined, lessons: readonly LessonText[
   return found.toSorted((a, b) => b.share - a.share).find(({ share }) => share > 0)?.lesson;
 }
 
-/** Names with fewer words in common speak of other things. */
+/** The minimum similarity (Dice coefficient of the words) for a section name to count as a match. */
 const leastShared = 0.5;
 
-/** The section whose name has the most words, or nearly the letters, of this one. */
+/** The most similar section: one whose slug differs only by a typo, or else the one that shares the most words. */
 function closestSection(
   wanted: string,
   sections: readonly Section[],

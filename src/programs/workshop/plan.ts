@@ -8,28 +8,28 @@ import { readPlanFile, type ReadPlanFile, type StepInFile } from "./plan-file.ts
 import { findPlace, requireSlug, type LessonText } from "./plan-places.ts";
 import { questionKey } from "./room/state.ts";
 
-/** What a workshop does, step by step. */
+/** The agenda of a workshop. */
 export interface Plan {
   readonly title: string;
   /** Exercises and solutions open only when the instructor releases them. */
   readonly releases: boolean;
   readonly steps: readonly PlannedStep[];
-  /** What the plan names and the course has somewhere else, or not at all. */
+  /** Warnings about references to sections and questions that have moved or no longer exist. */
   readonly warnings: readonly string[];
 }
 
-/** What a plan may speak of. */
+/** The lessons and exercises that a plan can refer to. */
 export interface PlannedCourse {
   readonly lessons: readonly LessonText[];
   readonly exercises: readonly {
     readonly slug: string;
     readonly title: string;
-    /** That one person needs. */
+    /** The estimated time for one person. */
     readonly minutes: number;
   }[];
 }
 
-/** Reads a plan in YAML or JSON. @throws RangeError that says all that is wrong, and where. */
+/** Parses a plan in YAML or JSON. @throws RangeError that lists every error with its location. */
 export function readPlan(text: string, name: string, course: PlannedCourse): Plan {
   const { title, releases, steps, faults } = parsed(text, name);
   const wrong = [...faults];
@@ -78,7 +78,7 @@ function plannedStep(step: StepInFile, course: PlannedCourse, warn: Warn): Plann
   return { title, minutes, place, question, own, notes, isOptional, ...(cluster && { cluster }) };
 }
 
-/** Where people go for a step, and the question of the course that is asked there. A break has neither. */
+/** Resolves a step's lesson section or exercise, and its lesson question. A break has neither. */
 function placeOf(
   step: StepInFile,
   { lessons, exercises }: PlannedCourse,
@@ -101,7 +101,9 @@ function placeOf(
   };
 }
 
-/** Ids of cells have no blanks; questions of people do. */
+/**
+ * The cell id that a `question` refers to, if any. A string with whitespace is the text of a custom question instead.
+ */
 const questionCellOf = (question: StepInFile["question"]): string | null =>
   typeof question === "string" && !/\s/.test(question) ? question : null;
 
@@ -130,7 +132,7 @@ export function questionsIn(lessons: readonly LessonText[]): CourseQuestions {
       if (question) found.set(questionKey(slug, cell.id ?? ""), question);
     }
   }
-  // Rooms of earlier versions know questions by the lesson that had them.
+  // Rooms stored by earlier versions refer to a question by the lesson that used to contain it.
   for (const { slug, notebook } of lessons) {
     for (const { id = "" } of notebook.cells) {
       const question = found.get(questionKey(slug, id));
@@ -141,12 +143,12 @@ export function questionsIn(lessons: readonly LessonText[]): CourseQuestions {
   return found;
 }
 
-/** To commit to an answer, to look at the chart, and to say why. */
+/** The time to answer a question, look at the results and discuss them. */
 const minutesPerQuestion = 3;
-/** A room waits for more than the quickest: an exercise takes it so many times the minutes of one person. */
+/** How much longer an exercise takes a class than one person, since the class waits for its slower members. */
 const roomFactor = 1.5;
 
-/** How many minutes a room needs for a step, by the method that the course states for its lessons. */
+/** Estimates the minutes that a class needs for a step, using the same method as the lessons' own time estimates. */
 export function minutesNeeded({ place, question, own }: PlannedStep, course: PlannedCourse): number {
   const forQuestion = question === null && own === null ? 0 : minutesPerQuestion;
   if (place === null) return forQuestion;
@@ -157,7 +159,7 @@ export function minutesNeeded({ place, question, own }: PlannedStep, course: Pla
   return studyMinutes(cellsOf(lesson, place.section)) + forQuestion;
 }
 
-/** The cells from the heading with this anchor to the next one that is not below it; without an anchor, the whole lesson. */
+/** The cells of a section including its subsections, or of the whole lesson if `section` is empty. */
 export function cellsOf({ notebook }: LessonText, section: string): readonly LessonCell[] {
   const cells = lessonCells(notebook);
   if (section === "") return cells;

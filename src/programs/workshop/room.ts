@@ -30,10 +30,16 @@ import {
 } from "./room/views.ts";
 import { RoomSecrets, digestOf, newCode, newKey } from "./room/secrets.ts";
 
-/** Who waits for news: their pages show different things. */
+/** The audiences of long polls, each of which has its own version counter. */
 type Viewer = "participants" | "instructor";
 
-/** The room of a workshop. What a method has changed is on the disk when its promise is fulfilled. */
+/**
+ * A workshop room. Its state is event-sourced: each change appends events to the store, and a restart replays them.
+ * Concurrent changes are committed together in one transaction (group commit), and the state is rolled back if that
+ * fails.
+ *
+ * Invariant: when a method's promise resolves, its change is durable.
+ */
 export class Room {
   readonly secrets: RoomSecrets;
   readonly #store: RoomStore;
@@ -42,15 +48,15 @@ export class Room {
   readonly #batches: WriteBatches;
   readonly #lastHeard = new Map<number, number>();
   readonly #openedAt: number;
-  /** Who has joined, and has had no page that asked for news since. */
+  /** Participants who have joined but never polled, oldest first. */
   readonly #withoutPage = new Set<number>();
   readonly #keys: Map<string, number>;
   /** How many bytes of reports each participant has sent. */
   readonly #reported: Map<number, number>;
   #state: RoomState;
-  /** Grow with each change that participants, or the instructor, can see. */
+  /** Incremented on each change that the respective audience can see. */
   #versions = { participants: 1, instructor: 1 };
-  /** Has an event for each kind of viewer. */
+  /** Emits an event named after each audience whose view has changed. */
   readonly #changes = new EventEmitter().setMaxListeners(0);
 
   constructor(store: RoomStore, settings: RoomSettings, clock: () => number = Date.now) {
@@ -78,7 +84,7 @@ export class Room {
   }
 
   /**
-   * Removes the oldest entry that has no page and has sent nothing, as a script leaves them behind.
+   * Removes the oldest participant who has never polled or sent anything, as is typical of entries created by a script.
    *
    * @returns false if there is none.
    */
@@ -121,7 +127,7 @@ export class Room {
     return this.#settings.exercises.has(slug);
   }
 
-  /** A further key for somebody whose browser has lost its own: its link opens their work anywhere. */
+  /** Issues an additional access key, for a participant who has lost theirs. */
   async newKeyFor(participant: number): Promise<string | undefined> {
     if (!this.#state.participants.has(participant)) return undefined;
     const key = newKey();
@@ -130,13 +136,13 @@ export class Room {
     return key;
   }
 
-  /** Whose key this is. */
+  /** The participant to whom a key belongs. */
   participantWith(key: string | undefined): Participant | undefined {
     const id = key === undefined ? undefined : this.#keys.get(digestOf(key));
     return id === undefined ? undefined : this.#state.participants.get(id);
   }
 
-  /** How much the room would keep of somebody's reports with these, in bytes. */
+  /** The total size of a participant's reports in bytes, if these were added. */
   sizeWith(participant: Participant, reports: readonly SentDeed[]): number {
     return (this.#reported.get(participant.id) ?? 0) + Buffer.byteLength(JSON.stringify(reports));
   }
@@ -145,7 +151,7 @@ export class Room {
     return this.#store.hasSpaceFor(reports);
   }
 
-  /** Takes what is not known yet. */
+  /** Records reports, ignoring duplicates. */
   async report(participant: Participant, reports: readonly SentDeed[]): Promise<void> {
     const at = this.#clock();
     this.#reported.set(participant.id, this.sizeWith(participant, reports));
@@ -172,20 +178,22 @@ export class Room {
     if (move.kind === "unite") for (const [key, id] of this.#store.keys()) this.#keys.set(key, id);
   }
 
-  /** Whether the present step is an exercise that the instructor has not opened yet. */
+  /** Whether the current step is an exercise that the instructor has not released yet. */
   #isStepClosed(): boolean {
     const place = this.#settings.plan?.steps[this.#state.step]?.place;
     return place?.kind === "exercise" && this.front.released?.exercises.includes(place.slug) === false;
   }
 
-  /** The minutes of a step begin when people can work on it. Within a batch. */
+  /** Starts the step's timer once participants can work on it. Must be called inside a write batch. */
   #startClock(at: number): void {
     const minutes = this.#settings.plan?.steps[this.#state.step]?.minutes;
     if (minutes === undefined || this.#state.endsAt !== null || this.#isStepClosed()) return;
     this.#record([{ kind: "moved", at, move: { kind: "timer", minutes } }]);
   }
 
-  /** What both have written goes on as the first one's; the other text is kept beside it. */
+  /**
+   * Merges the other participant's work and keys into the first one's. Where files conflict, both versions are kept.
+   */
   #uniteWork(participant: number, other: number, now: Date): void {
     const { participants } = this.#state;
     if (participant === other || !participants.has(participant) || !participants.has(other)) return;
@@ -236,7 +244,7 @@ export class Room {
     await this.#batches.write(() => this.#store.changeWork(participant.id, changes));
   }
 
-  /** Waits until there is something else to see than in `version`, or until the time is over. */
+  /** Waits until the audience's view differs from `version`, or until the timeout in milliseconds expires. */
   async changed(isFor: Viewer, version: number, most: number): Promise<void> {
     if (this.#versions[isFor] !== version) return;
     await new Promise<void>((resolve) => {
@@ -257,7 +265,7 @@ export class Room {
     this.#store.close();
   }
 
-  /** Within a batch. */
+  /** Appends and applies events, and wakes the long polls. Must be called inside a write batch. */
   #record(events: readonly RoomEvent[]): void {
     for (const event of events) this.#store.append(event);
     this.#state = events.reduce(afterEvent, this.#state);
@@ -272,7 +280,7 @@ export class Room {
     return new Set([...this.#state.participants.values()].map(({ name }) => withoutCase(name)));
   }
 
-  /** Two people may have one name, and the instructor must tell them apart. */
+  /** Makes a name unique by appending a number, so that the instructor can tell namesakes apart. */
   #freeName(wanted: string): string {
     const taken = this.#names();
     for (let nth = 1; ; nth++) {
@@ -282,7 +290,7 @@ export class Room {
   }
 }
 
-/** Who has solved an exercise may open others. */
+/** Whether an event can change a participant's view. Passing an exercise does, because it may unlock others. */
 const concernsParticipants = (event: RoomEvent): boolean =>
   event.kind === "moved" ||
   (event.kind === "reported" && event.report.deed.kind === "checked" && event.report.deed.failing === null);

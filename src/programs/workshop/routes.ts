@@ -15,9 +15,9 @@ import {
   workRequest,
 } from "../lab/host/room-requests.ts";
 
-/** What pages may send. Whatever is longer or has another shape is refused with a sentence. */
+/** The room's HTTP routes, and the export of its results as CSV. */
 
-/** @throws HttpError 400 in a sentence */
+/** Validates a request body. @throws HttpError 400 with the first validation error. */
 export function readBody<Schema extends v.GenericSchema>(
   schema: Schema,
   body: unknown,
@@ -32,16 +32,18 @@ export function readBody<Schema extends v.GenericSchema>(
   );
 }
 
-/** How long a page waits for news before it asks again, in milliseconds. Proxies end what lasts a minute. */
+/** The long-poll timeout in milliseconds, well below the minute after which proxies tend to close a request. */
 const longestWait = 20_000;
-/** Wrong codes in a minute from one address. Right ones are free: a whole class may sit behind one router. */
+/**
+ * The limit on wrong codes per minute and IP address. Correct ones are not counted, since a class may share an address.
+ */
 const mostWrongCodes = 60;
-/** What a room takes, so that nobody can fill the disk. */
+/** Quotas that stop anyone from filling the disk. */
 export interface Limits {
   readonly people: number;
-  /** All that one participant may keep in the room, in bytes. */
+  /** The maximum size of one participant's work, in bytes. */
   readonly work: number;
-  /** All that one participant may report, in bytes. */
+  /** The maximum total size of one participant's reports, in bytes. */
   readonly reports: number;
 }
 
@@ -54,7 +56,9 @@ interface VersionQuery {
 
 const versionIn = ({ query }: FastifyRequest<VersionQuery>): number => Number(query.after ?? 0);
 
-/** What the pages of a workshop ask of their room. Each request proves by its key who sends it. */
+/**
+ * Registers the room's routes. Apart from joining and the public view, each request is authenticated by a bearer key.
+ */
 export async function addRoomRoutes(
   app: FastifyInstance,
   room: Room,
@@ -69,7 +73,7 @@ async function addEntryRoutes(app: FastifyInstance, room: Room, limits: Limits):
   await app.register(rateLimit, { global: false });
   const wrongCodes = app.createRateLimit({ max: mostWrongCodes, timeWindow: "1 minute" });
   const replacements = app.createRateLimit({ max: limits.people, timeWindow: "1 minute" });
-  /** How many are let in, and not on the disk yet. */
+  /** The number of joins that have been admitted but not yet committed. */
   let joining = 0;
 
   app.get("/room/front", () => room.front);
@@ -79,7 +83,7 @@ async function addEntryRoutes(app: FastifyInstance, room: Room, limits: Limits):
     if (!room.secrets.isLongCode(code)) {
       const isRight = room.secrets.isCode(code);
       const limit = await wrongCodes(request, { increment: !isRight });
-      // The right code is refused as well then. Otherwise somebody who tries all codes would find it.
+      // Refuse the correct code too, or the rate limit would not stop a brute-force search.
       if (!limit.isAllowed && limit.isExceeded) {
         room.secrets.offerLongCode();
         const advice = `Wait for ${limit.ttlInSeconds} seconds, scan the QR code, or type the longer code that the projector shows.`;
@@ -91,7 +95,7 @@ async function addEntryRoutes(app: FastifyInstance, room: Room, limits: Limits):
       throw new HttpError(403, "The instructor has closed the room to newcomers: ask them to open it.");
     if (onlyIfFree && room.hasName(name)) return { isTaken: true } satisfies NameTaken;
     if (room.state.participants.size + joining >= limits.people) {
-      // Each entry that gives way stays on the disk, so one address cannot replace them without end.
+      // Evicted entries remain in the event log, so evictions are rate-limited as well.
       const limit = await replacements(request);
       if ((!limit.isAllowed && limit.isExceeded) || !(await room.evictIdleEntry()))
         throw new HttpError(403, `This room is full: it has ${limits.people} people. Tell the instructor.`);
@@ -101,7 +105,7 @@ async function addEntryRoutes(app: FastifyInstance, room: Room, limits: Limits):
   });
 }
 
-/** Why the room does not believe a report; null if it does. Browsers judge, so only the impossible can be told. */
+/** Explains why a report is impossible, or returns null. Judging happens in the browser, so no more can be verified. */
 async function whyImpossible({ deed }: SentDeed, room: Room): Promise<string | null> {
   if (deed.kind !== "checked") return null;
   const { exercise, points, of } = deed;
@@ -115,7 +119,7 @@ async function whyImpossible({ deed }: SentDeed, room: Room): Promise<string | n
 function addParticipantRoutes(app: FastifyInstance, room: Room, limits: Limits): void {
   app.get<VersionQuery>("/room/view", async (request) => {
     const who = participantOf(room, request);
-    // A participant who waits for news is present.
+    // Record the participant as present before the long poll begins.
     room.view(who);
     await room.changed("participants", versionIn(request), longestWait);
     return room.view(who);
@@ -125,7 +129,7 @@ function addParticipantRoutes(app: FastifyInstance, room: Room, limits: Limits):
     const who = participantOf(room, request);
     const all = readBody(reportsRequest, request.body).reports;
     const doubts = await Promise.all(all.map(async (report) => whyImpossible(report, room)));
-    // A page sends what is refused again and again, and its other reports would wait behind it.
+    // Drop impossible reports instead of failing the request, which the page would retry forever, blocking its outbox.
     const sent = all.filter((_, nth) => doubts[nth] === null);
     if (room.sizeWith(who, sent) > limits.reports)
       throw new HttpError(413, "You have sent more than a room can keep. Your work stays in this browser.");
@@ -142,7 +146,7 @@ function addParticipantRoutes(app: FastifyInstance, room: Room, limits: Limits):
     files: Object.fromEntries(room.work(participantOf(room, request))),
   }));
 
-  // In JSON, a text may need twice its length.
+  // JSON escaping can double the size of a file.
   app.put("/room/work", { bodyLimit: 2 * limits.work + 1_000 }, async (request) => {
     const who = participantOf(room, request);
     const { files } = readBody(workRequest, request.body);
@@ -219,21 +223,21 @@ const csvColumns = [
 ];
 
 /**
- * What people have done, for a spreadsheet: one row for each participant and exercise, and one for those who checked
- * nothing. Then each answer to a question of the instructor's own has a row.
+ * The results as CSV. There is a row for each participant and attempted exercise (or a single row if they attempted
+ * none), followed by a row for each answer to the instructor's custom questions.
  */
 export function resultsCsv({ participants, ownQuestions }: RoomState): string {
   const everybody = [...participants.values()];
   const answers = ownQuestions.flatMap(({ text, isAnonymous }, nth) => {
     const earlier = ownQuestions.slice(0, nth).filter((one) => one.text === text).length;
-    // The same words asked again are another question.
+    // Number repeated questions to keep them distinct.
     const question = earlier === 0 ? text : `${text} (${earlier + 1})`;
     const key = questionKey("", `${nth + 1}`);
     const rows = everybody
       .filter((one) => one.answers.has(key))
       .map(({ name, answers: given }) => ({ participant: name, question, answer: given.get(key)! }));
     if (isAnonymous !== true) return rows;
-    // In the order of the people, the rows would tell whose they are.
+    // Sort anonymous answers, because their original order would identify the participants.
     return rows
       .map((row) => ({ ...row, participant: "" }))
       .toSorted((a, b) => a.answer.localeCompare(b.answer));

@@ -12,18 +12,20 @@ interface StoredEvent {
   readonly data: string;
 }
 
-/** The file that keeps the room of a folder. */
+/** The path of the room's database. */
 export const storeIn = (folder: string): string => join(folder, "room.sqlite");
 
-/** Opening a room replays all its events in memory. Its participants' work stays on the disk, and does not count. */
+/**
+ * Limits on the event log, which is replayed in memory on startup. Participants' work stays on disk and is not counted.
+ */
 const eventLimit = { kind: "the events of a room", bytes: 2 ** 30, count: 1_000_000 } as const;
 
-/** The share of the limits that reports may fill. The rest lets people join and the instructor go on. */
+/** The fraction of those limits that reports may use. The rest is reserved for joins and the instructor's actions. */
 const shareOfReports = 0.9;
 
 /**
- * What the room keeps on disk. Events are only ever added, and the state follows from them, so a room that was killed is
- * as it was. What is written in {@link transaction} is on the disk when that returns.
+ * The room's SQLite database. The event log is append-only and determines the state, so a room survives being killed.
+ * Writes made in {@link transaction} are durable when it returns.
  */
 export class RoomStore {
   readonly #database: DatabaseSync;
@@ -50,7 +52,7 @@ export class RoomStore {
     }
   }
 
-  /** Whether the room could still be opened with these reports added. */
+  /** Whether these reports fit within the share of the limits that reports may use. */
   hasSpaceFor(reports: readonly SentDeed[]): boolean {
     return (
       this.#events.count + reports.length <= shareOfReports * eventLimit.count &&
@@ -73,7 +75,7 @@ export class RoomStore {
     `);
   }
 
-  /** What was stored last under this name; undefined if nothing was. */
+  /** Reads a setting, or returns undefined if it has never been stored. */
   remembered(name: string): string | undefined {
     return this.#pairs<string, string>("SELECT name, value FROM settings WHERE name = ?", name).get(name);
   }
@@ -82,7 +84,7 @@ export class RoomStore {
     this.#database.prepare("INSERT OR REPLACE INTO settings VALUES (?, ?)").run(name, value);
   }
 
-  /** The value that was stored first under this name, which is `fresh` if there was none. */
+  /** Reads a setting, initialising it to `fresh` if it has never been stored. */
   rememberOnce(name: string, fresh: string): string {
     this.#database.prepare("INSERT OR IGNORE INTO settings VALUES (?, ?)").run(name, fresh);
     return this.remembered(name)!;
@@ -112,7 +114,7 @@ export class RoomStore {
     this.#events.bytes += Buffer.byteLength(text);
   }
 
-  /** Who is known by which key; only digests of the keys are kept. */
+  /** Maps the hash of each access key to its participant. The keys themselves are not stored. */
   keys(): ReadonlyMap<string, number> {
     return this.#pairs("SELECT digest, participant FROM keys");
   }
@@ -121,7 +123,7 @@ export class RoomStore {
     this.#database.prepare("INSERT INTO keys VALUES (?, ?)").run(digest, participant);
   }
 
-  /** From now on, they open the work of another participant. */
+  /** Reassigns all of a participant's keys to another participant. */
   giveKeys(from: number, to: number): void {
     this.#database.prepare("UPDATE keys SET participant = ? WHERE participant = ?").run(to, from);
   }
@@ -136,7 +138,7 @@ export class RoomStore {
     return this.#pairs("SELECT path, octet_length(text) FROM work WHERE participant = ?", participant);
   }
 
-  /** Null deletes a file. */
+  /** Writes files by path. A null value deletes the file. */
   changeWork(participant: number, changes: Readonly<Record<string, string | null>>): void {
     const write = this.#database.prepare("INSERT OR REPLACE INTO work VALUES (?, ?, ?)");
     const remove = this.#database.prepare("DELETE FROM work WHERE participant = ? AND path = ?");
@@ -146,7 +148,7 @@ export class RoomStore {
     }
   }
 
-  /** All or nothing. */
+  /** Runs `write` atomically. */
   transaction(write: () => void): void {
     this.#database.exec("BEGIN IMMEDIATE");
     try {
@@ -169,7 +171,7 @@ export class RoomStore {
   }
 }
 
-/** What a room remembers that is not open; undefined if there is no such room, or no such value. */
+/** Reads a setting without starting the room. Returns undefined if the room or the setting does not exist. */
 export function rememberedIn(folder: string, name: string): string | undefined {
   const file = storeIn(folder);
   if (!existsSync(file)) return undefined;
@@ -181,7 +183,9 @@ export function rememberedIn(folder: string, name: string): string | undefined {
   }
 }
 
-/** The room has the instructor's key: other users of the machine cannot read it. SQLite's other files follow the first. */
+/**
+ * Makes the database private, as it holds the instructor's key. SQLite creates its WAL files with the same permissions.
+ */
 function keepPrivate(file: string): void {
   closeSync(openSync(file, "a", 0o600));
   for (const name of [file, `${file}-wal`, `${file}-shm`]) if (existsSync(name)) chmodSync(name, 0o600);
@@ -206,19 +210,19 @@ interface PendingWrite {
 }
 
 /**
- * Writes all changes that have come meanwhile in one transaction. A disk may take tens of milliseconds to confirm one, and
- * a room of hundreds of people sends more than it could confirm one by one.
+ * Group commit: writes all pending changes in one transaction. An fsync can take tens of milliseconds, so committing
+ * changes one by one could not keep up with hundreds of participants.
  */
 export class WriteBatches {
   readonly #transaction: (write: () => void) => void;
   #waiting: PendingWrite[] = [];
 
-  /** @param transaction does all or nothing. */
+  /** @param transaction - Runs its argument atomically. */
   constructor(transaction: (write: () => void) => void) {
     this.#transaction = transaction;
   }
 
-  /** Makes a change, in the order of the calls. It is on the disk when the promise is fulfilled. */
+  /** Queues a change. Changes are applied in order, and the promise resolves once this one is durable. */
   async write<Result>(change: () => Result): Promise<Result> {
     return new Promise((resolve, reject) => {
       let result: Result;
@@ -227,7 +231,7 @@ export class WriteBatches {
         succeed: () => resolve(result),
         fail: reject,
       });
-      // First all requests that have arrived are read.
+      // Defer the flush so that requests which have already arrived join the batch.
       if (this.#waiting.length === 1) setImmediate(() => this.flush());
     });
   }

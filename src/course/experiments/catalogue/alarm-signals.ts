@@ -7,7 +7,7 @@ const endsAt: Time = seconds(13);
 const rate = 50;
 const crash = { rate, crashAt: seconds(3), restartAt: null, endsAt, trace: "off" } as const;
 
-/** Ten seconds of five nodes, with the numbers that an operator can see. */
+/** Scenarios of about ten seconds on five nodes. Each returns the metrics that an operator could monitor. */
 const situations = {
   "nothing fails": (seed) => leaderCrash.run({ ...crash, seed, crashes: "nobody" }).summary.metrics,
   "a follower fails": (seed) => leaderCrash.run({ ...crash, seed, crashes: "follower" }).summary.metrics,

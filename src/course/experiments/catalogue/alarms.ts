@@ -5,9 +5,9 @@ import { experiment } from "../experiment.ts";
 import { remembered, wholeBetween } from "../helpers.ts";
 
 /**
- * Nodes are cut off one after the other and come back. A warning is due when one more failure would lose the
- * quorum. The 60 % rule knows how many nodes there are, but not how many are needed: for some sizes it warns
- * too early, for others too late.
+ * Nodes are disconnected one by one and then reconnected. A warning is due when one more failure would lose the quorum.
+ * The 60% rule considers the cluster size but not the quorum size, so it warns too early for some sizes and too late
+ * for others.
  */
 export default experiment({
   name: "alarms",
@@ -43,7 +43,7 @@ export default experiment({
   },
 });
 
-/** The judgements of all rules. At the worst moment, `distance` more nodes than a majority are left. */
+/** Scores every rule on a run whose reachable nodes, at the worst moment, exceed a majority by `distance`. */
 const judgements = remembered((nodes: number, distance: number, seed: number): readonly RuleScore[] => {
   const cutOff = nodes - majoritySize(nodes) - distance;
   return shrinkingCluster.run({ seed, nodes, cutOff, every: milliseconds(500), rate: 10 }).summary.judgements;

@@ -11,8 +11,8 @@ const step = 50;
 const moments = Array.from({ length: 24 }, (_, nth) => (nth - 4) * step);
 
 /**
- * What clients see when a leader crashes: no answers; then the new leader answers all waiting clients at
- * once; then the usual rate.
+ * What clients see when a leader crashes: an outage, then a burst as the new leader answers all waiting clients, then
+ * the normal rate.
  */
 export default experiment({
   name: "availability",
@@ -20,7 +20,7 @@ export default experiment({
   parameters: {
     /** In milliseconds: the minimum election timeout; the maximum is twice as long. */
     patience: [100, 300],
-    /** In milliseconds, from the crash: the start of a window of 50 ms. */
+    /** The start of a 50 ms window, in milliseconds after the crash. */
     since: moments,
   },
   measures: { answers: { title: "answers", unit: "per second" } },
@@ -49,7 +49,7 @@ export default experiment({
   },
 });
 
-/** The number of answers in each window; null if there was no leader to crash. */
+/** The number of responses in each window; null if there was no leader to crash. */
 const answersIn = remembered((patience: number, seed: number): readonly number[] | null => {
   const { victim, metrics, problem } = leaderCrash.run({
     seed,

@@ -42,9 +42,9 @@ export default experiment({
       batch,
       work: { ...throughputDefaults.work, handle: message, send: message / 2 },
       clients: 200,
-      // Few slots at a time, so that small ones do not keep the leader busy.
+      // Limit the slots in flight, so that the leader is not kept busy with small batches.
       window: 4,
-      // With large batches, it takes half a second until the clients have found their final groups.
+      // With large batches, the clients take about half a second to settle into a steady state.
       warmUp: milliseconds(600),
       length: milliseconds(200),
     });

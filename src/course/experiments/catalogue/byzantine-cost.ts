@@ -3,20 +3,18 @@ import { experiment } from "../experiment.ts";
 import { firstOf, notBelow, remembered, wholeBetween } from "../helpers.ts";
 
 /**
- * The same service and the same clients, on a node of their own: the cost of tolerating f crashed nodes, and
- * f Byzantine ones. Messages, delays and bytes are for a single command in an idle group; the throughput is
- * measured with full batches or blocks. In Multi-Paxos nothing is signed, client requests included.
+ * Compares the cost of tolerating f crash faults and f Byzantine faults, using the same state machine and the same
+ * clients, which run on a separate node. Messages, delays and bytes are measured for a single command in an idle
+ * cluster, and throughput with full batches or blocks. Multi-Paxos signs nothing, not even client requests.
  */
 export default experiment({
   name: "byzantine-cost",
   question: "What does it cost to tolerate f Byzantine nodes, compared with f crashed ones?",
   parameters: {
     protocol: faultTolerantProtocols.map(({ name }) => name),
-    /** How many faulty nodes are tolerated; none is faulty here. */
+    /** The number of faults tolerated. No node is actually faulty in this experiment. */
     f: [1, 2, 3, 4],
-    /**
-     * In microseconds: the time to check a signature. Making one takes 0.4 times as long, as with Ed25519.
-     */
+    /** The time to verify a signature, in microseconds. Signing takes 0.4 times as long, as with Ed25519. */
     check: [ed25519.check],
   },
   measures: {
@@ -62,5 +60,5 @@ export default experiment({
   },
 });
 
-/** Does not depend on the seed. */
+/** The cost of a single command in an idle cluster, which does not depend on the seed. */
 const aloneCosts = remembered((protocol: string, f: number) => findFaultTolerantProtocol(protocol).alone(f));

@@ -9,11 +9,11 @@ import { remembered } from "../helpers.ts";
  */
 const ways = ["a promise for each slot", "one promise", "one promise and snapshots"] as const;
 
-/** In seconds. */
+/** The length of a run and the sampling interval, in seconds. */
 const length = 1;
 const every = 0.125;
 
-/** A log grows for ever; the snapshot that replaces it is as large as the service's state. */
+/** A log grows without bound, whereas the snapshot that replaces it is only as large as the state machine's state. */
 export default experiment({
   name: "disk-bytes",
   question: "How much does a node store on its disk as the log grows?",

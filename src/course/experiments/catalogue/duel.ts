@@ -31,7 +31,7 @@ export default experiment({
   parameters: {
     strategy: Object.keys(strategies) as Strategy[],
     proposers: [3],
-    /** The share by which latencies vary. */
+    /** The relative variation of the latency, from 0 to 1. */
     jitter: [0.1],
   },
   measures: {

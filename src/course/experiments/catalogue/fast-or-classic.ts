@@ -36,7 +36,8 @@ export default experiment({
     title: "Fast and classic rounds under contention",
     x: "gap",
     y: ["time", "collided"],
-    // In a few runs, uncoordinated recovery waits for a timeout; too few for the interval of a mean.
+    // In a few runs uncoordinated recovery waits for a timeout. These outliers are too rare to estimate a mean
+    // reliably.
     estimate: "median",
     xScale: "log",
     words: {
@@ -65,7 +66,7 @@ export default experiment({
   },
 });
 
-/** Classic rounds do not collide: null. */
+/** 100 if the round collided and 0 if not. Null for classic Paxos, where collisions cannot occur. */
 function shareOf(protocol: Protocol, collided: boolean): number | null {
   if (protocol === "classic") return null;
   return collided ? 100 : 0;

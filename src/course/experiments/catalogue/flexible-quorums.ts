@@ -17,7 +17,7 @@ export default experiment({
   name: "flexible-quorums",
   question: "What do small phase-2 quorums gain while the leader is up, and cost when it crashes?",
   parameters: {
-    /** Of 5 nodes; phase 1 has the smallest quorum that fits. */
+    /** The size of a phase-2 quorum, out of 5 nodes. Phase 1 uses the smallest size that intersects it. */
     phase2: [1, 2, 3, 4, 5],
     /** In milliseconds: the mean of the random delay that is added to the 2 ms of every message. */
     jitter: [1, 5, 15],

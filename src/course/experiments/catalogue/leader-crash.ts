@@ -45,7 +45,7 @@ export default experiment({
     ),
   run({ nodes, patience, heartbeat }, seed) {
     const wait = milliseconds(patience);
-    // There is a leader by then, even if the first elections were split.
+    // A leader has been elected by then, even if the first elections ended in split votes.
     const crashAt = seconds(1) + 3 * wait;
     const { victim, gap, leaderless, asked, answered, problem } = leaderCrash.run({
       seed,

@@ -54,7 +54,7 @@ export default experiment({
       clients,
       latency,
       jitter: latency / 5,
-      // With a wide window, batches become smaller for a dozen turns, until each slot has one command.
+      // With a wide window, batches keep shrinking for about a dozen cycles, until each slot holds one command.
       warmUp: 16 * turn,
       length: 8 * turn,
     });

@@ -17,7 +17,7 @@ export default experiment({
   question: "How long does a decision take with smaller phase-2 quorums and larger phase-1 quorums?",
   parameters: {
     nodes: [5],
-    /** The size of a phase-2 quorum; phase 1 has the smallest quorum that fits. */
+    /** The size of a phase-2 quorum. Phase 1 uses the smallest size that intersects it. */
     phase2: [1, 2, 3, 4, 5],
     /** In milliseconds: the mean of the random delay that is added to the 5 ms of every message. */
     jitter: [1, 5, 20],

@@ -11,7 +11,7 @@ export default experiment({
   question: "How long does it take to replace all members, and how many nodes may crash meanwhile?",
   parameters: {
     way: ["directly", "jointly", "one by one"],
-    /** Of the six nodes, old and new; they crash as soon as the first change is in the log. */
+    /** How many of the six nodes, old or new, crash as soon as the first change is in the log. */
     crashes: [0, 1, 2],
     window: [16],
   },

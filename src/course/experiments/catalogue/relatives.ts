@@ -11,7 +11,7 @@ export default experiment({
   question: "What does a replicated log cost, by protocol, and how long does it stop when f nodes crash?",
   parameters: {
     protocol: comparedProtocols.map(({ name }) => name),
-    /** How many nodes crash; as many are tolerated. */
+    /** The number of crashes, which is also the number that the cluster is sized to tolerate. */
     f: [1, 2],
   },
   measures: {

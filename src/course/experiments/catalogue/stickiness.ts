@@ -4,15 +4,15 @@ import { experiment } from "../experiment.ts";
 import { above } from "../helpers.ts";
 
 /**
- * A node that can send but not receive suspects its leader again and again. Followers that hear from their
- * leader ignore its elections.
+ * A node that can send but not receive keeps suspecting the leader and starting elections. With leader stickiness
+ * ("loyal" followers), nodes that have recently heard from the leader ignore those elections.
  */
 export default experiment({
   name: "stickiness",
   question: "How often does a node with a bad cable cause an election although the leader is up?",
   parameters: {
     followers: ["loyal", "not loyal"],
-    /** In seconds: how long the node receives nothing, and then everything, in turn. */
+    /** The length in seconds of the alternating periods in which the node receives nothing and everything. */
     deaf: [0.5, 1, 2, 4],
   },
   measures: {

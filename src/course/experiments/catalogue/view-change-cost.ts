@@ -2,10 +2,10 @@ import { viewChangeCosts } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
 
 /**
- * One command is executed; then the current or next leader crashes, and another command arrives. Counted are
- * only the messages of the view change, until the first replica executes the command: in PBFT, view-change
- * and new-view messages; in HotStuff, new-view messages, those that show a node that it is behind, and the
- * first proposal of the new view. Messages from or on behalf of clients are not counted.
+ * After one command is executed, the current or next leader crashes and another command arrives. The experiment counts
+ * the view-change messages sent until the first replica executes that command. For PBFT these are view-change and
+ * new-view messages. For HotStuff they are new-view messages, catch-up messages and the first proposal of the new view.
+ * Messages from or on behalf of clients are excluded.
  */
 export default experiment({
   name: "view-change-cost",

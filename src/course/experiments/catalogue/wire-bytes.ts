@@ -8,14 +8,14 @@ const encodings = { JSON: json, MessagePack: messagePack } as const;
 const packings = { "a packet each": null, "shared packets": microseconds(200) } as const;
 
 /**
- * The bytes of a command on the wire, with TCP and IP headers. Short messages are mostly headers; messages
- * that wait 0.2 ms for others share them, and compress better.
+ * Measures the bytes on the wire per command, including TCP and IP headers. Short messages consist mostly of headers.
+ * If messages are held for 0.2 ms and coalesced into one packet, they share the headers and compress better.
  */
 export default experiment({
   name: "wire-bytes",
   question: "How many bytes go over the wire for a command, by encoding, packets and compression?",
   parameters: {
-    /** No compression; each packet alone; or one stream for each connection. */
+    /** Whether to compress nothing, each packet separately, or each connection as one stream. */
     compression: ["none", "packet", "stream"],
     encoding: Object.keys(encodings) as (keyof typeof encodings)[],
     packets: Object.keys(packings) as (keyof typeof packings)[],

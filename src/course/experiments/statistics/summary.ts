@@ -14,12 +14,12 @@ export interface PointSummary<P extends Point = Point, M extends Measures = Meas
 
 /** All numbers are in the measure's unit. */
 export interface MeasureSummary {
-  /** Runs that measured a number; the statistics are about these. */
+  /** The number of runs that produced a value. The statistics cover only these. */
   readonly count: number;
-  /** Runs that measured null. */
+  /** The number of runs that measured null. */
   readonly absent: number;
   readonly mean: Estimate | null;
-  /** The quantiles are null for a measure that says yes or no. */
+  /** The quantiles are null for a yes/no measure. */
   readonly median: Estimate | null;
   readonly p95: Estimate | null;
   readonly p99: Estimate | null;
@@ -29,7 +29,7 @@ export interface MeasureSummary {
   readonly deviation: number | null;
 }
 
-/** @param runs - By point, in the order of the grid. */
+/** Computes the summary statistics of each grid point that has runs. */
 export function summarise<P extends Point, M extends Measures>(
   { parameters, measures }: { readonly parameters: Grid<P>; readonly measures: M },
   runs: readonly RunResult<P, M>[],
@@ -88,13 +88,13 @@ const confidence = 0.95;
 const tail = (1 - confidence) / 2;
 
 /**
- * The mean; null for no numbers. Its interval is Student's t interval, corrected for the skewness of the sample: a few
- * long runs move the upper end further away than the lower one. (Hall, *On the Removal of Skewness by Transformation*,
- * 1992.)
+ * Estimates the mean, or returns null for an empty sample. The confidence interval is Student's t interval corrected
+ * for skewness, so a few long runs extend it further upwards than downwards (Hall, *On the Removal of Skewness by
+ * Transformation*, 1992).
  *
- * No interval of a mean knows of long runs that are so rare that none is in the sample; see the median then.
+ * No interval can account for outliers so rare that the sample contains none. Prefer the median in that case.
  *
- * @param outside - The probability that the true mean lies outside the interval.
+ * @param outside - The significance level: the probability that the interval misses the true mean.
  */
 export function estimateMean(numbers: readonly number[], outside = 1 - confidence): Estimate | null {
   const count = numbers.length;
@@ -121,11 +121,11 @@ function skewnessCorrection(numbers: readonly number[], mean: number): (quantile
     ((cubeRoot(1 + skewness * (quantile / root - skewness / (6 * count))) - 1) * (3 * root)) / skewness;
 }
 
-/** By Newton's method from plain arithmetic: `Math.cbrt` may round differently on another engine. */
+/** Computes a cube root by Newton's method, because the rounding of `Math.cbrt` differs between JavaScript engines. */
 function cubeRoot(x: number): number {
   if (x < 0) return -cubeRoot(-x);
   if (x === 0) return 0;
-  // From above, the steps go down until they are lost in rounding.
+  // Starting above the root, the iterates decrease until rounding stops them.
   for (let root = Math.max(x, 1); ;) {
     const next = (2 * root + x / (root * root)) / 3;
     if (next >= root) return root;

@@ -11,13 +11,13 @@ import { blocksOf, placed, tellBlock, type Placed } from "./view.ts";
 
 export interface BlockTreeOptions {
   readonly title?: string;
-  /** The last view whose blocks to draw. By default all. */
+  /** The last view whose blocks are drawn. Default: all views. */
   readonly to?: number;
 }
 
 /**
- * The tree of blocks at the end of a run of HotStuff: which block continues which, which have a certificate, and who is
- * locked on them or has executed them. Each branch has a colour.
+ * Draws the block tree at the end of a HotStuff run: which block extends which, which blocks have a quorum certificate,
+ * and which replicas are locked on each block or have executed it. Each branch has its own colour.
  */
 export function blockTree<S, C, R>(run: Run<HotStuff<S, C, R>>, options: BlockTreeOptions = {}): TreeFigure {
   const { title = "The tree of blocks", to = Infinity } = options;
@@ -33,17 +33,20 @@ export function blockTree<S, C, R>(run: Run<HotStuff<S, C, R>>, options: BlockTr
 }
 
 const [margin, boxHeight, gap, noteHeight] = [16, 44, 28, 18] as const;
-/** The width of a phone, which the title and the legend may use. */
+/** The minimum width in pixels, so that the title and the legend can use the full width of a phone. */
 const narrowest = 340;
-/** As many as the style has for branches. */
+/** The number of branch colours in the style sheet. */
 const colours = 3;
 
 interface TreeLayout extends Look {
   readonly width: number;
-  /** In which line from the top a block stands. */
+  /** The row of the drawing in which a block appears, counted from the top. */
   readonly lineOf: (block: Placed) => number;
   readonly x: (block: Placed) => number;
-  /** The path from a block to its child. @param next - The top of the line below the parent. */
+  /**
+   * The SVG path from a block to its child.
+   * @param next - The top of the row below the parent.
+   */
   readonly link: (parent: Point, child: Point, next: number) => string;
 }
 
@@ -64,14 +67,14 @@ function inRows(blocks: readonly Placed[]): TreeLayout {
   };
 }
 
-/** For a narrow page: blocks downwards, and branches side by side. */
+/** The layout for narrow screens: chains run downwards, with branches side by side. */
 function inColumns(blocks: readonly Placed[]): TreeLayout {
   const space = (narrowWidth - 2 * margin) / (Math.max(...blocks.map(({ row }) => row)) + 1);
   const boxWidth = Math.min(170, space - 14);
   return {
     width: narrowWidth,
     boxWidth,
-    // Lines run down beside the notes.
+    // Leaves room for the links, which run down beside the notes.
     noteWidth: boxWidth - 36,
     lineOf: ({ column }) => column,
     x: ({ row }) => margin + row * space,
@@ -140,7 +143,7 @@ function drawBlock(block: Placed, blocks: readonly Placed[], { x, y }: Point, lo
 type Sign = "lock" | "executed";
 
 interface Note {
-  /** Only the first line of a note has one. */
+  /** Only the first line of a note has an icon. */
   readonly sign: Sign | null;
   readonly words: string;
 }

@@ -5,13 +5,13 @@ import type { Run } from "../../../engine/sim/index.ts";
 import { formatValue } from "../words.ts";
 import { formatCount } from "../../../text/index.ts";
 
-/** What the nodes of a run have made of one block. */
+/** A block and its status at the end of a run. */
 export interface TreeBlock {
   readonly digest: Digest;
   readonly view: number;
-  /** The commands in it, in words; empty if it has none. */
+  /** The block's commands, formatted for display; empty if it has none. */
   readonly content: string;
-  /** Null for the first block of all. */
+  /** Null for the genesis block. */
   readonly parent: Digest | null;
   readonly isCertified: boolean;
   /** The names of the nodes that voted for it, that are locked on it, and that have executed it. */
@@ -22,7 +22,7 @@ export interface TreeBlock {
 
 const firstBlock = "genesis";
 
-/** All blocks that somebody has proposed up to this view, by view. A parent comes before its children. */
+/** All blocks proposed up to view `to`, sorted by view, so that a parent precedes its children. */
 export function blocksOf(run: Pick<Run<HotStuff>, "trace" | "states">, to: number): readonly TreeBlock[] {
   const { names, events } = run.trace;
   const name = (node: number): string => names[node] ?? `node ${node}`;
@@ -44,7 +44,7 @@ export function blocksOf(run: Pick<Run<HotStuff>, "trace" | "states">, to: numbe
     message.blocks.forEach(add);
     certified.add(message.certificate.block);
   }
-  // A faulty node may have a state of another kind.
+  // A Byzantine node's state may have a different shape.
   const states = run.states.map((state): Partial<HotStuff["state"]> => state ?? {});
   const whose = (isMeant: (state: Partial<HotStuff["state"]>) => boolean): readonly string[] =>
     states.flatMap((state, node) => (isMeant(state) ? [name(node)] : []));
@@ -73,7 +73,7 @@ export function blocksOf(run: Pick<Run<HotStuff>, "trace" | "states">, to: numbe
   return [genesis, ...proposed.filter(({ view }) => view <= to).sort((a, b) => a.view - b.view)];
 }
 
-/** A block with its place: a column for each view, and a row for each branch. */
+/** A block with its position in a grid that has a column for each view and a row for each branch. */
 export interface Placed extends TreeBlock {
   readonly column: number;
   readonly row: number;
@@ -104,7 +104,7 @@ export function placed(blocks: readonly TreeBlock[]): readonly Placed[] {
   });
 }
 
-/** One line, for tips and for readers who do not see the drawing. */
+/** Describes a block in one line, for tooltips and alt text. */
 export function tellBlock(block: Placed, blocks: readonly Placed[]): string {
   const { view, content, parent, isCertified, votes, locked, executed } = block;
   if (parent === null) return "Genesis: the block that all have from the start.";

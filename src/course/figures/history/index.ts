@@ -27,7 +27,7 @@ export function historyTimeline<Operation, Result>(
 
 export type { HistoryFault, HistoryOptions } from "./view.ts";
 
-/** One line for each call and fault; a cross marks those that fit no order. */
+/** The history as text, with a line for each call and fault. Calls that cannot be linearized are marked with an x. */
 function tellHistory(view: HistoryView): string {
   const sign: Readonly<Record<Bar["role"], string>> = { plain: " ", source: "·", part: "x", blamed: "X" };
   const calls = view.bars.map((bar) => {
@@ -96,7 +96,7 @@ function drawBar(placed: PlacedBar, view: HistoryView): string {
   const { bar, left, right, y, roomFrom, roomTo, pointX } = placed;
   const told = view.isNarrow ? `${view.nameOf(bar.client)}: ${bar.words}` : bar.words;
   const words = fitCall(told, roomTo - roomFrom);
-  // Above its bar, or as near as there is room for it.
+  // Place the label above its bar, or as close to it as space allows.
   const start = Math.max(roomFrom, Math.min(left, roomTo - textWidth(words, 11)));
   const parts = [
     tip(tellBar(placed, view)),
@@ -108,7 +108,7 @@ function drawBar(placed: PlacedBar, view: HistoryView): string {
   return element("g", { class: `m call ${bar.role}` }, parts);
 }
 
-/** Shortens the operation, and not its result, which readers compare. */
+/** Fits a label by truncating the operation rather than its result, since readers compare the results. */
 function fitCall(words: string, width: number): string {
   const arrow = words.lastIndexOf(" → ");
   if (arrow === -1 || textWidth(words, 11) <= width) return fitText(words, 11, width);

@@ -9,7 +9,7 @@ export interface PlacedBar {
   readonly right: number;
   /** The vertical centre. */
   readonly y: number;
-  /** The space for its label. */
+  /** The horizontal range available for its label. */
   readonly roomFrom: number;
   readonly roomTo: number;
   /** The position of its linearization point, if it has one. */
@@ -21,7 +21,7 @@ export interface PlacedFault {
   readonly fault: HistoryFault;
   readonly left: number;
   readonly right: number;
-  /** The base line of its words, which have this much space. */
+  /** The baseline of its label. `room` is the width available for the label. */
   readonly y: number;
   readonly room: number;
 }
@@ -60,7 +60,7 @@ export function layOut(view: HistoryView, below: number): Layout {
       return {
         bar,
         left: x(bar.from),
-        // A call that returns at once fills its step, so that the moment when it takes effect is within it.
+        // An instantaneous call is widened so that its linearization point lies inside the bar.
         right: bar.to === null ? right : Math.max(x(bar.to), x(bar.from) + 0.85 * step),
         y: yOf(index),
         roomFrom: view.isNarrow ? left + 6 : x(bar.from),
@@ -87,14 +87,14 @@ export function layOut(view: HistoryView, below: number): Layout {
 
 interface Scale {
   readonly x: (moment: number) => number;
-  /** The width of a call that returns at once. */
+  /** The width of an instantaneous call. */
   readonly step: number;
 }
 
 function scaleOf(moments: readonly number[], from: number, to: number, isLinear: boolean): Scale {
   if (isLinear) {
     const [first = 0, last = first] = [moments[0], moments.at(-1)];
-    // The label of a call that begins at the last moment needs space, too.
+    // Reserve 70 pixels for the label of a call that starts at the very end.
     const perUnit = (to - from - 70) / Math.max(1e-9, last - first);
     return { x: (moment) => from + perUnit * (moment - first), step: 18 };
   }
@@ -103,7 +103,7 @@ function scaleOf(moments: readonly number[], from: number, to: number, isLinear:
   return { x: (moment) => from + step * (stepOf.get(moment) ?? 0), step };
 }
 
-/** Only ticks whose labels have space. */
+/** Drops ticks whose labels would overlap the previous one. */
 function apart(ticks: Layout["ticks"]): Layout["ticks"] {
   const kept: Layout["ticks"][number][] = [];
   for (const tick of ticks) {
@@ -121,7 +121,7 @@ interface Row {
   readonly bars: Bar[];
 }
 
-/** A client's calls in one row; overlapping ones get rows of their own, and on a narrow page all do. */
+/** Gives each client a row, plus extra rows for overlapping calls. On a narrow screen, every call has its own row. */
 function rowsOf({ clients, bars, isNarrow }: HistoryView): readonly Row[] {
   if (isNarrow) return bars.map((bar) => ({ client: bar.client, bars: [bar] }));
   return clients.flatMap((client) => {

@@ -8,7 +8,10 @@ import {
 import { formatValue } from "../words.ts";
 import { formatCount } from "../../../text/index.ts";
 
-/** The role of a call in the verdict. */
+/**
+ * A call's role in the verdict: `part` of the counterexample, `blamed` for its impossible result, the `source` of that
+ * result, or `plain` if it has none.
+ */
 export type Role = "plain" | "part" | "blamed" | "source";
 
 /** One call as a bar. */
@@ -20,11 +23,11 @@ export interface Bar {
   readonly from: number;
   /** Null if it never returned. */
   readonly to: number | null;
-  /** Its linearization point and its position in the order, if the verdict has them. */
+  /** Its linearization point and its 1-based position in the linearization, if the verdict provides them. */
   readonly point: { readonly at: number; readonly rank: number } | null;
 }
 
-/** What went wrong with the system while its clients used it. */
+/** A fault that was injected while the history was recorded. */
 export interface HistoryFault {
   readonly words: string;
   readonly from: number;
@@ -42,12 +45,12 @@ export interface HistoryView {
   readonly nameOf: (client: number) => string;
   /** In order of their start. */
   readonly bars: readonly Bar[];
-  /** Those that struck while these calls were under way. */
+  /** The faults that overlap these calls in time. */
   readonly faults: readonly HistoryFault[];
   readonly axis: string;
   readonly isLinear: boolean;
   readonly width: number;
-  /** Each call has a row, and names its client. */
+  /** Selects the layout for narrow screens, where each call has its own row and is labelled with its client. */
   readonly isNarrow: boolean;
 }
 
@@ -60,7 +63,7 @@ const titles = {
 /** The default limit on drawn calls. */
 const mostCalls = 40;
 
-/** @throws RangeError if the options name a call that the history does not have. */
+/** @throws RangeError if the options refer to a call that is not in the history. */
 export function viewOf<Operation, Result>(
   history: History<Operation, Result>,
   options: HistoryOptions<Operation, Result>,
@@ -105,7 +108,10 @@ export function viewOf<Operation, Result>(
   };
 }
 
-/** One sentence. The whole explanation is too long to read above a drawing, so only the text alternative has it. */
+/**
+ * A one-sentence explanation of the violation. The full one is too long for a subtitle and appears only in the alt
+ * text.
+ */
 function captionOf<Operation, Result>(
   history: History<Operation, Result>,
   options: HistoryOptions<Operation, Result>,
@@ -123,7 +129,7 @@ function captionOf<Operation, Result>(
   return `The answer to ${nameOf(call.client)} was ${words(call.result)}, but a single copy ${right}.`;
 }
 
-/** Without what they lasted before the first of these calls, and after the last. */
+/** The faults that overlap these calls, clipped to the period that the calls span. */
 function faultsDuring(bars: readonly Bar[], faults: readonly HistoryFault[]): readonly HistoryFault[] {
   const first = Math.min(...bars.map(({ from }) => from));
   const last = Math.max(...bars.map(({ from, to }) => to ?? from));
@@ -167,9 +173,9 @@ function barOf<Operation, Result>(
 }
 
 export interface HistoryOptions<Operation, Result> {
-  /** By default the result of the verdict. */
+  /** Default: a statement of the verdict. */
   readonly title?: string;
-  /** A line below the title; by default one sentence on the answer that fits no order, if there is one. */
+  /** A line below the title. Default: a sentence about the result that cannot be linearized, if there is one. */
   readonly subtitle?: string;
   /** Determines which calls are marked; without it, none are. */
   readonly verdict?: LinearizabilityVerdict<Result>;
@@ -180,17 +186,17 @@ export interface HistoryOptions<Operation, Result> {
   /** The label of a client. Default: `client 3`. */
   readonly nameOf?: (client: number) => string;
   /**
-   * The calls to draw, by their index in the history. By default all of a short history; of a long one the
-   * calls that fit no order and the source of their result, or else the first calls.
+   * The indices of the calls to draw. By default a short history is drawn in full. For a long one, the default is the
+   * counterexample with the calls that produced its result or, if there is none, the first 40 calls.
    */
   readonly calls?: readonly number[];
   /** Drawn as bands behind the calls. */
   readonly faults?: readonly HistoryFault[];
-  /** What the times are. */
+  /** The title of the time axis. */
   readonly axis?: string;
   /**
-   * `linear` draws a call as long as it took. Default: `events`, where each event is one step, so that calls far apart in
-   * time fit on one page.
+   * With `linear`, the length of a bar is proportional to the call's duration. The default, `events`, spaces events
+   * evenly, so that calls far apart in time fit in one figure.
    */
   readonly scale?: "linear" | "events";
   /** In pixels; on narrower pages the drawing scrolls. Default: 780. */

@@ -3,13 +3,13 @@ import { knobMime, tellKnob, valueOf, type Knob, type KnobValue, type KnobValues
 
 export interface KnobRange {
   readonly from: number;
-  /** Without it, the page shows a button that counts on, as for a seed. */
+  /** The maximum. Without one, the lab shows a button that increments the value, which suits a seed. */
   readonly to?: number;
-  /** By default the lowest value. */
+  /** The initial value. Default: `from`. */
   readonly start?: number;
-  /** By default 1. */
+  /** Default: 1. */
   readonly step?: number;
-  /** Follows the number on the page: `%`, `ms`, `of 5`. */
+  /** Displayed after the number: `%`, `ms`, `of 5`. */
   readonly unit?: string;
 }
 
@@ -25,7 +25,7 @@ export interface KnobRange {
  */
 export function knob(label: string, range: KnobRange): number;
 export function knob(label: string, start: boolean): boolean;
-/** @param choices - The first is the start. */
+/** @param choices - The options, of which the first is the initial value. */
 export function knob<const Choice extends string>(label: string, choices: readonly Choice[]): Choice;
 export function knob(label: string, values: KnobRange | boolean | readonly string[]): KnobValue {
   const made = knobOf(label, values);
@@ -33,7 +33,7 @@ export function knob(label: string, values: KnobRange | boolean | readonly strin
   return valueOf(made, turnedKnobs());
 }
 
-/** The lab's page stores here what its reader has turned. */
+/** The global under which the lab stores the values that the reader has set. */
 const turnedKey = Symbol.for("paxoslab.knobs");
 
 function turnedKnobs(): KnobValues {

@@ -1,4 +1,4 @@
-/** A value of a cell that its reader can change beside the figure, as plain data. */
+/** A parameter of a cell that the reader can adjust with a control beside the figure. */
 export type Knob = NumberKnob | SwitchKnob | ChoiceKnob;
 
 export interface NumberKnob {
@@ -6,10 +6,10 @@ export interface NumberKnob {
   readonly label: string;
   readonly start: number;
   readonly from: number;
-  /** Null if there is no highest value, as for a seed. */
+  /** Null if there is no maximum, as for a seed. */
   readonly to: number | null;
   readonly step: number;
-  /** Follows the number: `%`, `ms`, `of 5`. */
+  /** Displayed after the number: `%`, `ms`, `of 5`. */
   readonly unit: string;
 }
 
@@ -28,18 +28,18 @@ export interface ChoiceKnob {
 
 export type KnobValue = number | boolean | string;
 
-/** The values of knobs that have been turned, by label. */
+/** The values that the reader has set, by the knob's label. */
 export type KnobValues = Readonly<Record<string, KnobValue>>;
 
 export const knobMime = "application/vnd.paxoslab.knob+json";
 
-/** The value of a knob: as it was turned, or as it starts if it was not, or if the value does not fit it. */
+/** The value that the reader has set, or the initial value if none is set or it is not valid for this knob. */
 export function valueOf(knob: Knob, turned: KnobValues): KnobValue {
   const value = Object.hasOwn(turned, knob.label) ? turned[knob.label] : undefined;
   return value !== undefined && fits(knob, value) ? value : knob.start;
 }
 
-/** The knob's label and value in words: `wards down: 3 of 5`. */
+/** Formats a knob's label and value: `crashed nodes: 3 of 5`. */
 export function tellKnob(knob: Knob, value: KnobValue = knob.start): string {
   if (knob.kind === "switch") return `${knob.label}: ${value === true ? "yes" : "no"}`;
   const unit = knob.kind === "number" && knob.unit !== "" ? ` ${knob.unit}` : "";

@@ -4,10 +4,10 @@ import type { LogEntry, LogTerms } from "./options.ts";
 import { conflictsIn, slotsOf, type LogCell, type LogDrawing, type LogPanel, type LogRow } from "./view.ts";
 
 export const cellHeight = 31;
-/** As many as the style has for ballots. */
+/** The number of ballot colours in the style sheet. */
 export const colours = 8;
 
-/** The place of a cell, in pixels. */
+/** The bounds of a cell, in pixels. */
 export interface Box {
   readonly x: number;
   readonly y: number;
@@ -15,7 +15,7 @@ export interface Box {
   readonly height: number;
 }
 
-/** Draws the cells of a panel, wherever they stand. */
+/** Returns functions that draw a panel's cells at given positions, for use by both the wide and the narrow layout. */
 export function cellsOf<Command>(
   panel: LogPanel<Command>,
   { words, speech }: LogDrawing<Command>,
@@ -34,7 +34,7 @@ export function cellsOf<Command>(
       const content = "entry" in seen ? [contentOf(seen.entry, words)] : [];
       return drawCell(seen, place, { isBad, ballots, content, told, speech });
     },
-    /** What is chosen in a slot, whoever knows it. */
+    /** Draws the entry chosen in a slot, whether or not any node has learned it. */
     chosenAt: (slot: number, place: Box): string => {
       const [entry, ...others] = panel.chosen.get(slot) ?? [];
       const cell: LogCell<Command> = entry === undefined ? { kind: "empty" } : { kind: "applied", entry };
@@ -51,7 +51,7 @@ export function cellsOf<Command>(
 interface Look {
   readonly isBad: boolean;
   readonly ballots: readonly Ballot[];
-  /** What is in the cell, and its tooltip. A slot in which agreement is broken has several entries. */
+  /** The labels of the cell's entries. There are several only if agreement is violated in this slot. */
   readonly content: readonly string[];
   readonly told: string;
   readonly speech: LogTerms;
@@ -81,7 +81,7 @@ function drawCell<Command>(cell: LogCell<Command>, place: Box, look: Look): stri
   ]);
 }
 
-/** A text that is only a little too long is squeezed, not cut. */
+/** Draws a label, compressing it if it is slightly too long and truncating it otherwise. */
 function drawContent(content: string, { x, y, width }: Box): string {
   const needed = textWidth(content, 11);
   if (needed <= width - 2 || needed > 1.25 * width)
@@ -101,7 +101,7 @@ export function hatch({ x, y, width, height }: Box): string {
   }).join("");
 }
 
-/** The logs at one moment, in a sentence. */
+/** Summarises the logs at one point in time, for the alt text. */
 export function tellMoment<Command>(panel: LogPanel<Command>, { place, first }: LogTerms): string {
   const rows = panel.rows.map(({ name, applied, isUp }) =>
     isUp ? `${name} has applied ${applied}` : `${name} is down`,
@@ -130,7 +130,7 @@ function tellCell<Command>(
   return cell.kind === "accepted" ? `(${told})` : told;
 }
 
-/** One line for each node; an entry in brackets is accepted and not known to be chosen. */
+/** The logs as text, one line per node. An entry in brackets is accepted but not known to be chosen. */
 export function tellLogs<Command>(drawing: LogDrawing<Command>): string {
   const { title, panels, from, to, words, speech, hasChosen, spans } = drawing;
   const slots = slotsOf(drawing);

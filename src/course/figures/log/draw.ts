@@ -22,17 +22,17 @@ import {
 } from "./view.ts";
 
 const [usualLeft, right, rowHeight] = [104, 20, 36] as const;
-/** No narrower than this, in pixels: the width of a phone, which its title and legend may use. */
+/** The minimum width in pixels, so that the title and the legend can use the full width of a phone. */
 const narrowest = 340;
 
-/** Where the parts of a panel are. */
+/** The dimensions of a panel, in pixels. */
 interface Layout {
-  /** Of one panel. */
+  /** The width of one panel. */
   readonly width: number;
-  /** The room for names. */
+  /** The width of the column of node names. */
   readonly left: number;
   readonly cellWidth: number;
-  /** The lines of the longest label of a moment: panels side by side begin at one height. */
+  /** The number of lines in the longest panel title, so that panels side by side stay aligned. */
   readonly lines: number;
 }
 
@@ -76,7 +76,7 @@ function layoutOf<Command>(drawing: LogDrawing<Command>): Layout {
 const labelOf = <Command>({ at, words }: LogPanel<Command>, width: number): readonly string[] =>
   wrapText(`${formatDuration(at)}${words === undefined ? "" : `: ${words}`}`, 13, width - 32);
 
-/** What the longest entry needs, within bounds. */
+/** The cell width that fits the longest entry, clamped to between 56 and 112 pixels. */
 function cellWidthFor<Command>(drawing: LogDrawing<Command>): number {
   const cells = drawing.panels.flatMap(({ rows }) => rows.flatMap(({ cell }) => slotsOf(drawing).map(cell)));
   const widths = cells.map((seen) =>
@@ -146,7 +146,7 @@ function drawSpans<Command>(
   return drawn.join("");
 }
 
-/** For a narrow page: a column for each node, and slots downwards. */
+/** The layout for narrow screens, with a column for each node and a row for each slot. */
 function drawNarrowPanel<Command>(
   panel: LogPanel<Command>,
   above: number,

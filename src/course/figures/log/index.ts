@@ -22,7 +22,7 @@ export {
   zabLogTerms,
 } from "./options.ts";
 
-/** How many slots fit next to each other. */
+/** The number of slots drawn by default. */
 const mostSlots = 24;
 
 /**

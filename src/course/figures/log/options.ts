@@ -9,9 +9,9 @@ import type { LogLens } from "../../../protocols/properties/index.ts";
 
 /** How to read a protocol's log from a trace. */
 export interface LogReader<V extends Vocabulary, Command> {
-  /** The log on a node's disk. */
+  /** Extracts the log from a node's persisted state. */
   readonly disk: (persisted: V["persisted"]) => LogOnDisk<Command>;
-  /** The log event in a decision of a node. */
+  /** Extracts the log event, if any, from a node's `decide` effect. */
   readonly event: LogLens<V>;
 }
 
@@ -25,7 +25,7 @@ export interface LogEntry<Command> {
   readonly slot: number;
   readonly ballot: Ballot;
   readonly commands: readonly Command[];
-  /** The label of an entry that is neither commands nor a no-op: "members 2". */
+  /** The label of an entry that holds neither commands nor a no-op, such as the reconfiguration "members 2". */
   readonly other?: string;
 }
 
@@ -35,7 +35,7 @@ export interface LogOptions<V extends Vocabulary, Command> {
   readonly title?: string;
   /** A line below the title. */
   readonly subtitle?: string;
-  /** The moments to show, one below the other. By default the end of the trace. */
+  /** The points in time to show, each in its own panel. Default: the end of the trace. */
   readonly at?: readonly Moment[];
   /** The label of a command in a cell. By default it is printed as data. */
   readonly words?: (command: Command) => string;
@@ -43,14 +43,14 @@ export interface LogOptions<V extends Vocabulary, Command> {
   readonly speech?: LogTerms;
   /** If given, the last row shows what is chosen, even if no node knows it. */
   readonly quorums?: QuorumSystem;
-  /** Labels above the slots, such as who decides them. Each holds from its slot up to the next label's. */
+  /** Labels for ranges of slots, such as the configuration in force. Each extends to the start of the next. */
   readonly spans?: readonly SlotSpan[];
   /** The first and the last slot to draw. By default the last 24 slots. */
   readonly from?: number;
   readonly to?: number;
   /** In pixels; narrower pages shrink the drawing. Default: 960. */
   readonly width?: number;
-  /** How many moments stand side by side, for logs of a few slots. Default: 1. */
+  /** How many panels to draw side by side, which suits short logs. Default: 1. */
   readonly columns?: number;
 }
 
@@ -67,18 +67,18 @@ export interface Moment {
 
 /** A protocol's terms for its log. */
 export interface LogTerms {
-  /** The word for a column, in singular and plural. */
+  /** The term for a position in the log ("slot", "index"), in the singular and the plural. */
   readonly place: string;
   readonly places: string;
   /** The number of the first column, which is slot 0 in the data. */
   readonly first: 0 | 1;
-  /** The ballot or term of an entry, short enough for a cell. */
+  /** Formats an entry's ballot or term briefly enough for a cell. */
   readonly number: (ballot: Ballot) => string;
-  /** The ballot or term in the legend, with the name of its leader. */
+  /** Formats a ballot or term for the legend, given the name of its leader. */
   readonly attempt: (ballot: Ballot, by: string) => string;
-  /** Entries have one colour if this gives the same for their ballots. By default each ballot has its own. */
+  /** Maps ballots that should share a colour to the same ballot. By default each ballot has its own colour. */
   readonly colouredAs?: (ballot: Ballot) => Ballot;
-  /** The words for an entry that is stored, and for one that is chosen. */
+  /** The legend's labels for an entry that is merely stored (`kept`) and for one that is committed (`settled`). */
   readonly kept: string;
   readonly settled: string;
 }

@@ -32,9 +32,9 @@ export interface LogRow<Command> {
 /** The logs of all nodes at one moment. */
 export interface LogPanel<Command> extends Moment {
   readonly rows: readonly LogRow<Command>[];
-  /** By slot, the entries that a quorum has accepted at one ballot; two different ones break agreement. */
+  /** For each slot, the entries that a quorum accepted in a single ballot. More than one violates agreement. */
   readonly chosen: ReadonlyMap<number, readonly LogEntry<Command>[]>;
-  /** The slot after the last one of any node. */
+  /** One past the highest slot in any node's log. */
   readonly end: number;
 }
 
@@ -143,7 +143,7 @@ export function ballotsIn<Command>(drawing: LogDrawing<Command>): readonly Ballo
   );
 }
 
-/** Of all slots, drawn or not. */
+/** Every cell of every panel, including the slots outside the drawn range. */
 export const cellsIn = <Command>({ panels }: LogDrawing<Command>): readonly LogCell<Command>[] =>
   panels.flatMap(({ rows, end }) => rows.flatMap(({ cell }) => slotsOf({ from: 0, to: end - 1 }).map(cell)));
 

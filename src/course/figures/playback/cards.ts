@@ -3,15 +3,15 @@ import { inWords, type Name, type Phrasebook, type Vocabulary } from "../../../p
 import { isRecord, shortened } from "../words.ts";
 import type { Fact, PlayerCard } from "./data.ts";
 
-/** A node between two steps, as the simulator and the checker know it. */
+/** A snapshot of a node between two steps. */
 export interface NodeSeen<V extends Vocabulary> {
   readonly isUp: boolean;
-  /** Null while it is down, or if only its disk is known. */
+  /** Null while the node is down, or if only its persisted state is known. */
   readonly state: V["state"] | null;
   readonly disk: V["persisted"] | null;
 }
 
-/** What a node knows, in the words of its protocol. */
+/** Builds the card that shows a node's state, using the protocol's own labels where it provides them. */
 export function cardOf<V extends Vocabulary>(
   { isUp, state, disk }: NodeSeen<V>,
   { card }: Partial<Phrasebook<V>>,
@@ -35,12 +35,12 @@ function knownTo<V extends Vocabulary>(
   try {
     return card?.memory(state, name) ?? factsIn(state);
   } catch {
-    // A protocol that wraps another has states of its own, and perhaps the words of the inner one.
+    // A wrapper protocol may inherit the inner protocol's phrases although its state has a different shape.
     return factsIn(state);
   }
 }
 
-/** Data for which the protocol has no words: a line for each key. */
+/** The fallback for data that the protocol has no labels for: one line for each key. */
 function factsIn(data: unknown): Readonly<Record<string, string>> & { readonly role?: string } {
   if (data === null || data === undefined) return {};
   if (!isRecord(data)) return { knows: told(data) };

@@ -1,94 +1,97 @@
 /**
- * A run as plain data, to be stepped through. The page needs neither a kernel nor a network for it: all that can follow a
- * choice has been run before.
+ * A run, serialised for the player as a graph of situations (states) connected by moves (steps). Every branch that the
+ * learner can choose has been simulated in advance, so the player needs neither a kernel nor a network.
+ *
+ * Invariant: cards, messages and values are stored once, and every number that refers to one is an index into `cards`,
+ * `letters` or `values`. Nodes are referred to by their index in `lanes`, not by their node id.
  */
 export interface Playback {
-  /** What is at stake, or what went wrong, in one sentence. */
+  /** One sentence that says what the run shows or what goes wrong in it. */
   readonly title: string;
-  /** The nodes that have a lane. */
+  /** The names of the nodes that are drawn. */
   readonly lanes: readonly string[];
-  /** How many more nodes take part. */
+  /** The number of nodes that take part but are not drawn. */
   readonly others: number;
-  /** The lane of the node whose part the learner takes. */
+  /** The lane of the node that the learner plays. */
   readonly you: number | null;
-  /** All different cards. Whatever is many times the same is stored once, and named by its place. */
+  /** The distinct node states. `letters` holds the distinct messages. */
   readonly cards: readonly PlayerCard[];
   readonly letters: readonly Letter[];
   /** The values that nodes agree on, in the order of their colours. */
   readonly values: readonly string[];
-  /** For each lane, its card before the first step. */
+  /** For each lane, the index of its initial card. */
   readonly beginning: readonly number[];
-  /** The run begins in the first. */
+  /** The run starts in situation 0. */
   readonly situations: readonly Situation[];
   /**
-   * For a state space to explore: how many steps the run takes that is shown first. From there on, and wherever the learner
-   * leaves it, each event is chosen.
+   * Set when exploring a state space: the length of the run that is shown first. Beyond its end, or after leaving it,
+   * the learner selects every event.
    */
   readonly mainSteps?: number;
-  /** Which move the run takes in each of these steps; by default the first. */
+  /** The index of the move that this run takes at each step. Default: 0. */
   readonly main?: readonly number[];
-  /** Only what the node `you` has seen: nothing is known of the others. */
+  /** Marks a local view, which contains only what the node `you` has observed ("fog of war"). */
   readonly isFog?: true;
-  /** Whether the learner is to find the step in which a node breaks a rule. */
+  /** Marks a puzzle in which the learner must find the step that deviates from the protocol. */
   readonly isRiddle?: true;
-  /** What is to be said of the whole, such as that no shorter run goes wrong. */
+  /** A remark about the whole run, for example that there is no shorter counterexample. */
   readonly note?: string;
 }
 
-/** A moment between two steps. */
+/** The state of a run between two steps. */
 export interface Situation {
-  /** What can happen next. The first is what the run takes, unless the learner chooses. None: the run ends here. */
+  /** The possible next steps; empty at the end of the run. The first is taken unless the learner chooses. */
   readonly moves: readonly Move[];
-  /** The learner has to choose one of the moves. */
+  /** If set, the learner must choose one of the moves. */
   readonly question?: string;
-  /** What a node does here by the protocol, and why. Said after the answer. */
+  /** What the protocol prescribes here and why, shown after the learner has answered. */
   readonly rule?: string;
-  /** All that the learner may see while the question is open: the run as this node has seen it. */
+  /** The local view of the learner's node, which is all that is shown until the question is answered. */
   readonly seen?: Playback;
   readonly ending?: Ending;
-  /** There is more, which has not been run. */
+  /** Marks a state whose successors were not explored. */
   readonly isOpen?: true;
 }
 
 export interface Ending {
   readonly verdict: "broken" | "good" | "undecided";
   readonly text: string;
-  /** With the protocol's answer, it would have been quicker. */
+  /** The run would have finished sooner if the learner had followed the protocol. */
   readonly isSlow?: true;
 }
 
-/** One step: a message arrives, a timer rings, a client asks, or something breaks. */
+/** One step of a run: a message delivery, a timeout, a client request or a fault. */
 export interface Move {
-  /** The situation after it. */
+  /** The index of the resulting situation. */
   readonly to: number;
   readonly text: string;
-  /** Where it happens; null if it happens to the network. */
+  /** The lane of the node that takes the step; null for a network event. */
   readonly lane: number | null;
   readonly kind: "message" | "request" | "timer" | "crash" | "restart" | "loss" | "network";
-  /** The message that arrives, and where it comes from; null for a node without a lane. */
+  /** The message that is delivered. `from` is null if its sender is not drawn. */
   readonly hears?: { readonly from: number | null; readonly letter: number };
   readonly sends?: readonly Sent[];
-  /** Which of the messages that are sent here are lost, in words. */
+  /** Describes which of the messages sent in this step are lost. */
   readonly loss?: string;
   /** The message that is lost. */
   readonly loses?: Sent & { readonly from: number };
-  /** What the node does that outlasts the run, in a few words: `decides drains`. */
+  /** A short label for a notable event at the node: `decides drains`. */
   readonly mark?: string;
-  /** What has become true by it though no node can see it: `chosen: drains`. */
+  /** A global fact that becomes true in this step, although no node may know it: `chosen: drains`. */
   readonly milestone?: string;
-  /** What nodes know after it, where that has changed. */
+  /** The new card of each node whose state changed. */
   readonly cards?: readonly (readonly [lane: number, card: number])[];
-  /** What the clock of the learner's node shows, in microseconds. */
+  /** The local time at the learner's node, in microseconds. */
   readonly clock?: number;
-  /** The line of the learner's text, from 1, that sent what is sent here. */
+  /** The 1-based line of the learner's code that created the messages sent in this step. */
   readonly line?: number;
-  /** From here on, the run goes wrong in whatever order the messages arrive. */
+  /** Marks the point of no return, after which every delivery order leads to a violation. */
   readonly isTooLate?: true;
-  /** What the learner chooses by this move. */
+  /** The label of the button that selects this move. */
   readonly choice?: string;
-  /** Whether the protocol does the same. */
+  /** Whether this choice is the one that the protocol prescribes. */
   readonly isRule?: true;
-  /** What is wrong with this step, and what a right node does. */
+  /** How this step deviates from the protocol, and what a correct node would do. */
   readonly mistake?: string;
 }
 
@@ -98,15 +101,15 @@ export interface Sent {
   readonly isLost?: true;
 }
 
-/** A message as its arrow shows it. */
+/** A message, as displayed on its arrow. */
 export interface Letter {
   readonly text: string;
-  /** Which of the values it carries. */
+  /** The index in `values` of the value that it carries. */
   readonly value?: number;
   readonly isRefusal?: true;
 }
 
-/** What a node knows: each fact with its name. */
+/** A node's state, as labelled fields on its disk and in its memory. */
 export interface PlayerCard {
   readonly role: string;
   readonly isUp: boolean;

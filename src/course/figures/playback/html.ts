@@ -3,9 +3,8 @@ import { installedText } from "../mime.ts";
 import { escapeXml } from "../../../text/index.ts";
 
 /**
- * The player as HTML that needs nothing else. Where no script runs, the steps are a list.
- *
- * A page that has the player itself finds the data in it, and leaves the script out.
+ * Renders the player as self-contained HTML, which falls back to a list of steps if scripts are disabled. The lab
+ * extracts the embedded JSON and uses its own copy of the player instead of the script.
  */
 export function playbackHtml(playback: Playback): string {
   // A script element ends at the first "</script", even inside a string.
@@ -35,7 +34,10 @@ interface Told {
   readonly note?: string | undefined;
 }
 
-/** The run as the protocol goes. If the learner has to decide, only what their node has seen until then. */
+/**
+ * Narrates the default run. If the run reaches a question, it narrates only what the learner's node has observed so
+ * far.
+ */
 function told({ title, note, situations }: Playback): Told {
   const steps: string[] = [];
   let at = situations[0];
@@ -48,7 +50,7 @@ function told({ title, note, situations }: Playback): Told {
   return { title, steps, ending: at?.question ?? at?.ending?.text, note };
 }
 
-/** The player's own script, for pages that do not have it. In a browser, the lab's page draws the player. */
+/** The standalone player bundle. It is omitted when this code runs in a browser, where the lab supplies the player. */
 function playerScript(): string {
   const text = installedText("paxoslab/package.json", "../dist/programs/lab/player/player.js");
   return text === null ? "" : `<script data-player>${text.replaceAll("</script", "<\\/script")}</script>`;

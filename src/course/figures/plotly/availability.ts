@@ -17,7 +17,7 @@ export interface AvailabilityOptions {
 
 type Watched = Pick<Metrics, "answers" | "leaders" | "until">;
 
-/** Answers to clients over time, with the leaders and the longest time without an answer. */
+/** Charts the rate of responses to clients over time, marking leader changes and the longest outage. */
 export function availability(metrics: Watched, options: AvailabilityOptions = {}): PlotlyFigure {
   const { answers, until } = metrics;
   const { window, perWindow } = answers;
@@ -49,7 +49,7 @@ export function availability(metrics: Watched, options: AvailabilityOptions = {}
   });
 }
 
-/** The longest time without an answer as a shaded band, with its length. */
+/** Shades the longest period without a response and labels it with its duration. */
 function gapMark({ answers }: Watched, unit: number, leastGap: number): readonly Ruler[] {
   const { longestSilence: gap, window } = answers;
   if (gap === null || gap.to - gap.from < leastGap * window) return [];
@@ -73,7 +73,7 @@ function gapMark({ answers }: Watched, unit: number, leastGap: number): readonly
 /** Marks elections and crashes of leaders, but not the end of a leader's term for other reasons. */
 function leaderMarks({ leaders }: Watched, unit: number, { names }: AvailabilityOptions): readonly Ruler[] {
   const name = (node: NodeId): string => names?.[node] ?? `node ${node}`;
-  // The labels are in three lines in turn: on a phone, those of a crash and of the next election would collide.
+  // Stagger the labels over three lines, or those of a crash and the next election would collide on a phone.
   let labels = 0;
   const lift = (): number => 0.02 + 0.07 * (labels++ % 3);
   return leaders.reigns.flatMap(({ node, from, to, ended }) => {
@@ -107,19 +107,19 @@ function tellAnswers({ answers, leaders, until }: Watched, { names }: Availabili
   );
 }
 
-/** A rate for each window of time, and 0 after the last. */
+/** A stepped area with one rate for each time window, dropping to 0 after the last. */
 function rateArea(series: object, rates: readonly number[], window: number, unit: number, colour: string) {
   const y = [...rates, 0];
   return steppedArea({ ...series, x: y.map((_, nth) => (nth * window) / unit), y }, colour, 1.8);
 }
 
-/** A run of a real cluster, as plain data. All times are in milliseconds since its clients began. */
+/** The record of a run on a real cluster. All times are in milliseconds since the clients started. */
 export interface ClusterRecord {
-  /** Whose code the nodes ran. */
+  /** Describes the implementation that the nodes ran. */
   readonly words: string;
   readonly nodes: number;
   readonly duration: number;
-  /** When clients were answered. */
+  /** The times at which clients received responses. */
   readonly answeredAt: readonly number[];
   readonly faults: readonly {
     readonly kind: string;
@@ -129,7 +129,7 @@ export interface ClusterRecord {
     readonly words: string;
   }[];
   readonly verdict: string;
-  /** When a client was told what fits no order; null if none was. */
+  /** The time of the first response that cannot be linearized; null if there was none. */
   readonly violationAt: number | null;
 }
 
@@ -141,7 +141,7 @@ const looks = {
   fill: { name: "disk full", color: okabeIto.reddishPurple, shape: "-" },
 } as const;
 
-/** Answers a second above, and below, in a lane for each node, what the nemesis did to it. */
+/** Charts the response rate above a lane for each node, which shows the faults that the nemesis injected there. */
 export function clusterTimeline(run: ClusterRecord, { title = run.verdict } = {}): PlotlyFigure {
   const last = Math.max(run.duration, ...run.answeredAt.slice(-1));
   const window = windowFor(last);
@@ -198,7 +198,7 @@ function barsOf(
   ];
 }
 
-/** In milliseconds: about 60 windows, each at least 100 ms long. */
+/** A window length in milliseconds that gives about 60 windows, and is at least 100. */
 function windowFor(duration: number): number {
   return Math.max(100, Math.ceil(duration / 60 / 100) * 100);
 }

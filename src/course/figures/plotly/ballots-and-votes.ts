@@ -14,7 +14,7 @@ import { ballotOf, formatValue, kindOf, period, unitFor, valueIn } from "../word
 import { formatCount } from "../../../text/index.ts";
 import { chart, ruler, steppedArea, timeBars } from "./chart.ts";
 
-/** When each ballot was in its first and second phase, and the first decision; gives an overview of a duel. */
+/** Charts when each ballot was in phase 1 and phase 2, and marks the first decision. Useful for duelling proposers. */
 export function ballotTimeline(
   trace: Trace,
   options: { readonly title?: string; readonly roles?: MessageRoles } = {},
@@ -98,9 +98,9 @@ function ballotsOf({ events, names }: Trace, roles: MessageRoles): readonly Ball
 }
 
 /**
- * How many nodes know the decision over time, with a line at the quorum.
+ * Charts how many nodes have learned the decision over time, with a line at the quorum size.
  *
- * @param options.quorum - The size of the quorum; by default a majority of the nodes. Null draws no line.
+ * @param options.quorum - The quorum size, or null for no line. Default: a majority.
  */
 export function decisionsOverTime(
   trace: Trace,
@@ -170,9 +170,9 @@ const patterns = ["", "/", "x", ".", "-", "+"];
 const nothing = "nothing";
 
 /**
- * Stacked bars, one for each ward: how many of its nodes chose which value.
+ * Draws a stacked bar for each group, showing how many of its nodes hold each value.
  *
- * @param choices - By node, its value; a missing node has none.
+ * @param choices - The value of each node that has one.
  */
 function stackByWard(
   trace: Trace,
@@ -213,12 +213,12 @@ function stackByWard(
 }
 
 export interface DecisionsByWardOptions {
-  /** The ward, or any other group, of a node. */
+  /** Returns the name of a node's group. */
   readonly groupBy: (node: NodeId) => string;
   readonly title?: string;
 }
 
-/** The first decision of the nodes in each ward. Two colours mean that agreement is broken. */
+/** Charts the first decision of the nodes in each group. More than one value means that agreement is violated. */
 export function decisionsByWard(trace: Trace, options: DecisionsByWardOptions): PlotlyFigure {
   const choices = firstDecisions(trace).map(
     ({ node, decision }) => [node, valueIn(decision) ?? formatValue(decision)] as const,
@@ -231,7 +231,7 @@ export interface VotesOptions extends DecisionsByWardOptions {
   readonly kind?: string;
 }
 
-/** What the nodes of each ward accepted last. */
+/** Charts the value that the nodes of each group accepted most recently. */
 export function votesByWard(trace: Trace, options: VotesOptions): PlotlyFigure {
   const votes = trace.events
     .filter((event) => event.kind === "send")

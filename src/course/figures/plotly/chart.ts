@@ -19,11 +19,11 @@ export interface Chart {
   readonly trace?: Pick<Trace, "explanation">;
 }
 
-/** A chart in the lab's style. Text and grid take the colours of the page if it defines any. */
+/** Builds a chart in the lab's style. Text and grid lines inherit the host page's colours if it defines any. */
 export function chart(content: Chart): PlotlyFigure {
   const { title, alt, data, xTitle, yTitle, layout = {}, rulers, trace = {} } = content;
   const why = trace.explanation?.text;
-  // Plotly cuts off what does not fit. A phone has space for this width.
+  // Plotly clips titles instead of wrapping them, so wrap to the width of a phone.
   const titleLines = wrapText(title, 15, 340);
   const lower = 20 * (titleLines.length - 1);
   const { height = 400, margin = { l: 64, r: 24, t: 56, b: 56 } } = layout;
@@ -51,7 +51,7 @@ export function chart(content: Chart): PlotlyFigure {
         y: 1,
         yref: "container",
         yanchor: "top",
-        // Plotly puts the first of several lines higher than a single one.
+        // Plotly positions a multi-line title higher than a single-line one.
         pad: { l: 4, t: titleLines.length === 1 ? 12 : 23 },
         font: { size: 15 },
         ...(why === undefined ? {} : { subtitle: { text: why, font: { size: 13 } } }),
@@ -81,7 +81,7 @@ export function withNote(title: string, note: string): string {
 
 const eitherGrid = { gridcolor: gridOnEither, zerolinecolor: gridOnEither, linecolor: gridOnEither };
 
-/** For hosts that define no colours, such as VS Code: readable on light and dark pages. */
+/** A template that is readable on both light and dark pages, for hosts such as VS Code that define no colours. */
 const eitherPage: NonNullable<Layout["template"]> = {
   layout: {
     font: { family: "system-ui, sans-serif", size: 13, color: inkOnEither },
@@ -96,7 +96,7 @@ export interface Ruler {
   readonly annotation: Partial<Layout["annotations"][number]>;
 }
 
-/** A line across the chart with a label at its end: a quorum, a percentile. */
+/** A labelled reference line across the chart, such as a quorum size or a percentile. */
 export function ruler(
   orientation: "vertical" | "horizontal",
   value: number,
@@ -118,13 +118,13 @@ export function ruler(
   };
 }
 
-/** Shades a time without answers, behind the curves. */
+/** Shades an outage, behind the curves. */
 export function shade(x0: number, x1: number, yref: "paper" | "y", opacity: number): Ruler["shape"] {
   const fillcolor = translucent(okabeIto.vermillion, opacity);
   return { type: "rect", x0, x1, yref, y0: 0, y1: 1, fillcolor, line: { width: 0 }, layer: "below" };
 }
 
-/** An axis with these rows, the first at the top. */
+/** A category axis that lists these rows from top to bottom. */
 export const rowAxis = (rows: string[]) =>
   ({
     type: "category",
@@ -144,11 +144,11 @@ const legendBelow: Partial<Layout["legend"]> = {
   traceorder: "normal",
 };
 
-/** In pixels: the space above each panel, and around all of them. */
+/** The gap above each panel and the outer margins, in pixels. */
 const [heading, top, bottom, left] = [44, 76, 100, 56];
 
 /**
- * Panels below each other with a common axis, each with its title above it, where there is space on any page.
+ * Lays out stacked panels with a shared x axis. Each title goes above its panel, where it fits on any screen.
  *
  * @param height - The height of each panel, in pixels.
  */
@@ -172,7 +172,7 @@ export function panels(
     layout: {
       height: top + all + bottom,
       margin: { l: left, r: 24, t: top, b: bottom },
-      // From the left edge, because a narrow page has no space to spare; below the toolbar.
+      // Align the title with the left edge to save space on narrow screens, and keep it below the toolbar.
       title: { xref: "container", x: 0, yref: "container", y: 1, yanchor: "top", pad: { l: 4, t: 30 } },
       legend: legendBelow,
       annotations: titles.map((text, nth) => ({
@@ -201,7 +201,10 @@ interface TimeBar {
   readonly words: string;
 }
 
-/** Horizontal bars over time. @param unit - The time that is 1 on the axis. */
+/**
+ * Horizontal bars on a time axis.
+ * @param unit - The duration of one axis unit.
+ */
 export function timeBars<Series extends object, Look extends object>(
   series: Series,
   bars: readonly TimeBar[],

@@ -8,13 +8,13 @@ import { chart, ruler } from "./chart.ts";
 
 export interface CurvesOptions {
   readonly title?: string;
-  /** `log` fits milliseconds and minutes on one axis, and adds to each name how many runs were still undecided. */
+  /** With `log`, milliseconds and minutes fit on one axis, and the legend gives the share of undecided runs. */
   readonly timeAxis?: "linear" | "log";
-  /** The names in an earlier chart, in its order: they keep their colours. */
+  /** The series names of an earlier chart, in order. Series with the same names keep their colours. */
   readonly sameColoursAs?: readonly string[];
 }
 
-/** Named sets of runs as cumulative curves. A curve ends below the top if some runs had not decided when they were ended. */
+/** Draws a cumulative distribution for each set of runs. A curve ends below 100% if some runs never decided. */
 function curves(sets: readonly Measured[], options: CurvesOptions): PlotlyFigure {
   const all = sets.flatMap(({ durations }) => durations);
   const placeOf = placesOf(
@@ -68,7 +68,7 @@ export function readableTicks(
   return { tickmode: "array", tickvals, ticktext: tickvals.map((tick) => tick.toLocaleString("en")) };
 }
 
-/** Added to a name: the share of runs that are not drawn because they had not decided when they were ended. */
+/** A suffix for a series name that gives the share of runs which ended without a decision. */
 export const neverWords = (decided: number, undecided: number, word = "undecided"): string =>
   undecided === 0 ? "" : `: ${percent(undecided / (undecided + decided))} ${word}`;
 
@@ -93,13 +93,13 @@ function cumulative(
   };
 }
 
-/** The durations of runs; null for a run that had not decided when it was ended. */
+/** Runs, each given as a trace, as its time to decide, or as null if it ended without a decision. */
 export type TimesToDecide = readonly (Trace | Duration | null)[];
 
 /** A named set of runs with their durations. */
 interface Measured {
   readonly name: string;
-  /** Sorted. */
+  /** In ascending order. */
   readonly durations: readonly Duration[];
   readonly undecided: number;
 }
@@ -112,14 +112,14 @@ function measure(name: string, runs: TimesToDecide): Measured {
   return { name, durations, undecided: runs.length - durations.length };
 }
 
-/** From the first request, or the start, to the first decision. */
+/** The time from the first request (or from the start, if there is none) to the first decision. */
 function firstDecision({ events }: Trace): Duration | null {
   const decision = events.find(({ kind }) => kind === "decide");
   const request = events.find(({ kind }) => kind === "request");
   return decision === undefined ? null : decision.at - (request?.at ?? 0);
 }
 
-/** The set in a sentence. */
+/** Summarises a set of runs for the alt text. */
 function tell({ name, durations, undecided }: Measured): string {
   if (durations.length === 0) return `${name}: none of ${undecided} decided.`;
   const [half, most, nearlyAll] = shares.map((share) => formatDuration(percentile(durations, share)));
@@ -153,7 +153,7 @@ export function timeToDecide(
   return curves(sets, options);
 }
 
-/** Some sets may have no decision at all, but not every one. */
+/** Requires at least one decision overall. Individual sets may have none. */
 function requireSome(sets: readonly Measured[]): void {
   if (sets.length === 0) throw new RangeError("timeToDecide: give at least one named set of runs.");
   if (sets.some(({ durations }) => durations.length > 0)) return;

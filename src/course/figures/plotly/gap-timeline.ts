@@ -19,8 +19,8 @@ export interface GapTimelineOptions {
 export type ComparedRun = Pick<Comparison, "protocol" | "answers" | "schedule">;
 
 /**
- * Answers to clients over time, with a panel for each protocol, all under the same schedule of faults: shows
- * when faults begin and end, and how long clients get no answers after each.
+ * Charts responses to clients over time, with a panel for each protocol under the same fault schedule. It marks when
+ * each fault starts and ends, and how long the resulting outage lasts.
  *
  * @throws RangeError if there is nothing to draw, or if the schedules differ.
  */
@@ -79,7 +79,7 @@ export function gapTimeline(runs: readonly ComparedRun[], options: GapTimelineOp
         ),
       ],
       annotations: [
-        // Above the labels of the gaps, so that no long name covers them.
+        // Raise the panel titles so that a long one does not cover the labels of the outages.
         ...(layout.annotations ?? []).map((title) => ({ ...title, yshift: 15 })),
         ...troubles.map((trouble, nth) => troubleWords(trouble, nth, unit.size)),
         ...gaps.flatMap((some, nth) => {
@@ -93,7 +93,9 @@ export function gapTimeline(runs: readonly ComparedRun[], options: GapTimelineOp
 
 const wordsAbove = 34;
 
-/** After a gap all waiting clients are answered at once; drawn in full, these peaks would hide the rest. */
+/**
+ * The upper limit of the y axis. It clips the burst of responses after an outage, which would dwarf everything else.
+ */
 function ceilingOf(counts: readonly number[]): number {
   const usual = counts.filter((count) => count > 0).toSorted((a, b) => a - b);
   const median = usual[Math.floor(usual.length / 2)] ?? 1;
@@ -114,7 +116,7 @@ interface Span {
   readonly to: Time;
 }
 
-/** Only gaps that are too long to come from the clients' own pauses. */
+/** The gaps between responses that exceed two windows, and so are too long to be the clients' think time. */
 function gapsIn({ answers }: ComparedRun, window: Duration): readonly Span[] {
   return answers.flatMap(({ at }, nth) => {
     const before = answers[nth - 1]?.at ?? at;
@@ -132,7 +134,7 @@ function countedIn(answers: ComparedRun["answers"], window: Duration, from: Time
 
 type Trouble = ComparedRun["schedule"]["troubles"][number];
 
-/** The start and the end of a fault. */
+/** The labels for the start and the end of each kind of fault. */
 const words: Readonly<Record<Trouble["kind"], readonly [string, string]>> = {
   crash: ["crash", "restart"],
   "cut off": ["cut off", "healed"],
@@ -141,7 +143,9 @@ const words: Readonly<Record<Trouble["kind"], readonly [string, string]>> = {
   "bad links": ["bad links", "repaired"],
 };
 
-/** In one panel only: the labels of the gaps are between the panels. */
+/**
+ * Marks the start and the end of a fault within one panel, so that the lines do not cross the labels between panels.
+ */
 function edges({ from, to }: Trouble, axis: "y", unit: number): Partial<Layout["shapes"][number]>[] {
   const edge = (at: Time, dash: "dash" | "dot") => ({
     type: "line" as const,
@@ -155,7 +159,7 @@ function edges({ from, to }: Trouble, axis: "y", unit: number): Partial<Layout["
   return [edge(from, "dash"), edge(to, "dot")];
 }
 
-/** Where a fault begins; in two lines in turn, because a phone has no space for all in one. */
+/** Labels the start of a fault. Labels alternate between two lines so that they fit on a phone. */
 function troubleWords(trouble: Trouble, nth: number, unit: number): Partial<Layout["annotations"][number]> {
   return {
     x: trouble.from / unit,
@@ -169,7 +173,7 @@ function troubleWords(trouble: Trouble, nth: number, unit: number): Partial<Layo
   };
 }
 
-/** The line for the label of each gap, 0 or 1: a label would collide with one on the same line that is `near`. */
+/** Assigns each gap's label to line 0 or 1, moving it up if it is within `near` of the previous label on line 0. */
 function linesOf(gaps: readonly Span[], near: Duration): readonly number[] {
   const lines: number[] = [];
   for (const [nth, gap] of gaps.entries()) {

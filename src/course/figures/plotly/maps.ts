@@ -5,7 +5,7 @@ import { wrapText } from "../space-time/svg.ts";
 import { formatCount } from "../../../text/index.ts";
 import { chart } from "./chart.ts";
 
-/** The outcome of one run, with the two settings of that run. */
+/** The outcome of one run, at the parameter values `x` and `y`. */
 export interface MappedOutcome {
   readonly x: number;
   readonly y: number;
@@ -22,8 +22,7 @@ export interface MapOptions {
 }
 
 /**
- * The outcomes for two settings, with a square for each run: which runs never end, and the value of those
- * that do.
+ * Draws a heat map of outcomes over two parameters, with a cell for each run and a cross where it never terminated.
  *
  * @throws RangeError if there is nothing to draw.
  */
@@ -95,9 +94,9 @@ function tell(outcomes: readonly MappedOutcome[], { xTitle, yTitle, unit }: MapO
 }
 
 /**
- * Groups as rows, and below them who is in all of them. Each member that is missing in a row is missing from the last one, too.
+ * Draws the membership of each group as a row, followed by a row for their intersection.
  *
- * @param groups by their names, the members of each.
+ * @param groups - The members of each group, by the group's name.
  */
 export function commonMembers(
   members: readonly string[],
@@ -152,12 +151,12 @@ export function commonMembers(
 
 const inLines = (name: string): string => wrapText(name, 13, 120).join("<br>");
 
-/** With more acceptors, the numbers do not fit into their squares. */
+/** The largest number of acceptors for which the numbers fit into their cells. */
 const mostWritten = 15;
 
 /**
- * How many acceptors a phase-1 quorum and a phase-2 quorum share at least, for each pair of sizes. If it is
- * 0, two values can be chosen.
+ * Draws the minimum intersection of a phase-1 and a phase-2 quorum for each pair of quorum sizes. Where it is 0, two
+ * different values can be chosen.
  *
  * @param acceptors - From 1 to 300.
  * @throws RangeError for any other number.

@@ -73,11 +73,11 @@ function fateOf({ end }: Flight): string {
 export interface Workload {
   readonly name: string;
   readonly commands: number;
-  /** One run, or one for each command. Messages of a node to itself are not counted. */
+  /** A single run, or one run for each command. Messages from a node to itself are not counted. */
   readonly traces: readonly Trace[];
 }
 
-/** The number of messages for each command: a bar for each workload, divided by the kind of message. */
+/** Charts messages per command, with a bar for each workload that is split by message kind. */
 export function messagesPerCommand(
   workloads: readonly Workload[],
   options: MessageChartOptions = {},

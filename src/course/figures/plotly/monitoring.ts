@@ -36,8 +36,8 @@ export function latencyHistogram(
       okabeIto.vermillion,
       index * 0.08,
     );
-    // On a logarithmic axis, Plotly expects shapes at their value, but annotations at its logarithm.
-    // The first label stands at the left of its line, where the other lines do not cross it.
+    // On a logarithmic axis, Plotly positions shapes by their value but annotations by its logarithm. The first label
+    // goes to the left of its line, where the other lines do not cross it.
     const side = index === 0 && { xanchor: "right" as const, xshift: -4 };
     return { shape, annotation: { ...annotation, ...side, x: Math.log10(distribution[name] / unit.size) } };
   });
@@ -77,7 +77,7 @@ interface Bin {
   count: number;
 }
 
-/** Bins between whole powers of `10 ** (1 / binsADecade)`, from the first that is not empty to the last. */
+/** Regroups a distribution into `binsADecade` logarithmic bins per decade, from the first non-empty bin to the last. */
 function logarithmic({ buckets }: Distribution): readonly Bin[] {
   const placeOf = (duration: number): number => Math.floor(Math.log10(Math.max(1, duration)) * binsADecade);
   const places = buckets.map(({ upTo }) => placeOf(upTo));
@@ -107,7 +107,7 @@ interface Bar {
   readonly look: keyof typeof looks;
 }
 
-/** What is so and what an alarm says have the same colours. */
+/** The actual state and the alarms share colours, so that they are easy to compare. */
 const looks = {
   risk: { name: "the next failure stops it", color: okabeIto.orange, pattern: "/" },
   stopped: { name: "no quorum", color: okabeIto.vermillion, pattern: "x" },
@@ -124,9 +124,8 @@ export interface AlarmTimelineOptions {
 }
 
 /**
- * When each node was at risk, when each rule raised an alarm, and when the node contacted others at all, in
- * lanes. An alarm may also end because its node no longer contacts others, which does not mean that the risk
- * is over.
+ * Charts, for each node, when its quorum was actually at risk, when each rule raised an alarm, and when the node was
+ * contacting its peers. An alarm also clears when the node stops contacting them, even if the risk remains.
  */
 export function alarmTimeline(
   { alarms, watches }: AlarmReport,
@@ -190,7 +189,7 @@ function series(look: keyof typeof looks, all: readonly Bar[], unit: number) {
       return { row: lane, from, length: Math.max(to - from, 1), words: `${words}<br>${period(from, to)}` };
     });
   return {
-    // Its row has its name.
+    // Its row label makes a legend entry redundant.
     ...timeBars({ name, showlegend: look !== "asks" }, bars, unit, {
       width: look === "asks" ? 0.2 : 0.8,
       marker: hatched(color, pattern, { opacity: 0.6 }),

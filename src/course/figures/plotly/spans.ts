@@ -5,7 +5,7 @@ import { period, unitFor } from "../words.ts";
 import { formatCount } from "../../../text/index.ts";
 import { chart, timeBars } from "./chart.ts";
 
-/** Something with a start and an end: a promise, a lease, a leader's term. */
+/** A time interval, such as a lease or a leader's term. */
 export interface Span {
   /** The row in which it is drawn. */
   readonly row: string;
@@ -27,7 +27,7 @@ export interface SpanMark {
 export interface SpansOptions {
   readonly title: string;
   readonly marks?: readonly SpanMark[];
-  /** The kinds that should not happen; drawn in the colour of faults. */
+  /** The kinds to draw in the colour of faults. */
   readonly faults?: readonly string[];
   /** The period to draw. By default all. */
   readonly from?: Time;
@@ -60,7 +60,7 @@ export function spanChart(spans: readonly Span[], options: SpansOptions): Plotly
   const from = options.from ?? Math.min(...moments);
   const to = options.to ?? Math.max(...moments);
   const unit = unitFor(to);
-  // So that no mark at the edge covers the names of the rows.
+  // Pad the axis so that a marker at the edge does not cover the row labels.
   const edge = 0.02 * (to - from);
   const rows = [...new Set([...spans, ...marks].map(({ row }) => row))];
   const seen = spans
@@ -90,7 +90,7 @@ export function spanChart(spans: readonly Span[], options: SpansOptions): Plotly
         categoryarray: rows.toReversed(),
         range: [-0.6, rows.length - 0.4],
         title: { text: "" },
-        // Names every row, however low.
+        // Label every row, however little height it has.
         dtick: 1,
         // Keeps the names of the rows clear of marks at the axis.
         ticks: "outside",
@@ -125,7 +125,7 @@ function barsOf(kind: string, spans: readonly Span[], marker: ReturnType<typeof 
   };
 }
 
-/** Marks that are less than `near` apart are a crowd. */
+/** Builds the markers of one kind. Markers less than `near` apart count as crowded. */
 function marksOf(
   kind: string,
   nth: number,
@@ -143,7 +143,8 @@ function marksOf(
     x: some.map(({ at }) => at / unit),
     marker: {
       size: 10,
-      // Without a rim, a mark could not be seen on a bar of a similar colour; in a crowd, rims would cover the marks.
+      // An outline makes a marker visible on a bar of a similar colour, but would hide its neighbours if they are
+      // crowded.
       line: { color: "#ffffff", width: some.map((mark) => (isAlone(mark) ? 1.5 : 0)) },
       symbol: faults.includes(kind) ? "x" : inTurn(symbols, nth),
       color: faults.includes(kind) ? okabeIto.vermillion : inTurn(markColours, nth),

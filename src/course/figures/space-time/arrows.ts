@@ -29,19 +29,19 @@ export interface Placement {
   readonly y: (node: number) => number;
   /** The right edge of the drawing. */
   readonly right: number;
-  /** The median latency: gives the slope for messages that were lost immediately. */
+  /** The median latency, which sets the slope of messages that were dropped as they were sent. */
   readonly usualLatency: Duration;
-  /** How many messages of its sender to itself lie between the moment of a message and the message. */
+  /** The causal order of zero-latency messages from nodes to themselves. */
   readonly steps: Steps;
 }
 
-/** The width of a message of a node to itself, which takes no time. */
+/** The maximum width, in pixels, given to a zero-latency message from a node to itself. */
 const stepWidth = 18;
 
 export function placeArrow(flight: Flight, placement: Placement): Arrow {
   const { x, y, right, usualLatency, steps } = placement;
   const [y1, yTo] = [y(flight.from), y(flight.to)];
-  // What a node sends because of its own message leaves after that one: otherwise the answer would hide the question.
+  // Shift a message to the right of the self-message that caused it, or it would hide that message.
   const step = Math.min(stepWidth, (x(flight.sentAt + usualLatency) - x(flight.sentAt)) / 4);
   const x1 = x(flight.sentAt) + step * (steps.before.get(flight.id) ?? 0);
   const towards = (share: number): number => y1 + (yTo - y1) * share;
@@ -71,15 +71,15 @@ export function placeArrow(flight: Flight, placement: Placement): Arrow {
   }
 }
 
-/** Whether a node tells itself something, which takes no time. */
+/** Whether a node sent the message to itself and received it instantly. */
 const isAtOnce = ({ from, to, sentAt, end }: Flight): boolean =>
   from === to && end.kind === "delivered" && end.at === sentAt;
 
-/** What nodes tell themselves takes no time, and still one thing comes after the other. */
+/** Orders the events that share a timestamp because messages from a node to itself take no time. */
 export interface Steps {
-  /** For each message, how many messages its sender had from itself in the same moment before it sent this one. */
+  /** For each message id, the length of the chain of self-messages that led to it at the same instant. */
   readonly before: ReadonlyMap<number, number>;
-  /** Those messages of nodes to themselves from which others follow in the same moment. */
+  /** The ids of the self-messages that caused further messages at the same instant. */
   readonly causes: ReadonlySet<number>;
 }
 
@@ -102,7 +102,7 @@ export function stepsOf(trace: Trace): Steps {
   return { before, causes };
 }
 
-/** An arrow as SVG: the line, its end, a wide invisible line for the pointer, and the tooltip. */
+/** Draws an arrow: its line, its tip, its tooltip, and a wide invisible line that is easier to hover over. */
 export function drawArrow(arrow: Arrow, view: Colouring, tipWords: string, isNew = false): string {
   const { x1, y1, x2, y2 } = arrow;
   const path = arrow.flight.from === arrow.flight.to ? loopPath(arrow) : null;
@@ -134,7 +134,7 @@ function arrowClass({ flight, end }: Arrow, view: Colouring): string {
     .join(" ");
 }
 
-/** The message, its sender, its receiver and its times, in lines. */
+/** The tooltip of a message, with its sender, receiver and timing. */
 export function tellFlight(flight: Flight, names: readonly string[], words: Words): string {
   const ballot = ballotOf(flight.message);
   const { end, sentAt } = flight;
@@ -158,13 +158,13 @@ export function tellFlight(flight: Flight, names: readonly string[], words: Word
 const drawEnd = ({ x1, y1, x2, y2, end }: Arrow): string =>
   end === "head" ? drawHead(x1, y1, x2, y2) : end === "cross" ? drawCross(x2, y2) : "";
 
-/** A message of a node to itself: a small arc on its lane. */
+/** A small arc on the node's lane, for a message to itself. */
 function loopPath({ x1, x2, y1 }: Arrow): string {
   const reach = Math.max(5, (x2 - x1) / 2);
   const middle = (x1 + x2) / 2;
   return `M${round(middle - reach)} ${round(y1)}a${round(reach)} ${round(Math.min(reach, 14))} 0 0 1 ${round(2 * reach)} 0`;
 }
 
-/** Where there is space for it, the arc has a head. */
+/** Draws the arc's arrowhead if there is room for one. */
 const drawLoopEnd = ({ x1, x2, y2, end }: Arrow): string =>
   end === "head" && x2 - x1 > 12 ? drawHead(x2 - 1, y2 - 6, x2, y2, 6) : "";

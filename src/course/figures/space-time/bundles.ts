@@ -20,7 +20,7 @@ export interface Bundle {
   readonly to: readonly string[];
   readonly kind: string;
   readonly ballot: string;
-  /** `delivered`, or the reason of the loss. */
+  /** `delivered`, `under way` (still in flight), or the reason why the messages were dropped. */
   readonly fate: string;
   readonly count: number;
   readonly sent: Spread;
@@ -131,7 +131,7 @@ export interface BundlePlace {
   readonly right: number;
   /** The distance between two lanes. */
   readonly gap: number;
-  /** The size of the largest bundle. */
+  /** The number of messages in the largest bundle. */
   readonly most: number;
 }
 
@@ -201,7 +201,7 @@ function ear(from: number, to: number, y: number): string {
   return `M${round(from)} ${round(y)}Q${round((from + end) / 2)} ${round(y - 16)} ${round(end)} ${round(y)}`;
 }
 
-/** A cross near the sender's lane, for all messages that were lost there at about the same time. */
+/** A cross near the sender's lane that represents all of its messages lost at about the same time. */
 export interface Loss {
   readonly x: number;
   readonly y: number;
@@ -244,7 +244,7 @@ export const drawLosses = (losses: readonly Loss[], flow: Flow): string =>
     }),
   );
 
-/** The space that a cross and its number take. */
+/** The bounding box of a cross and its count. */
 export function spaceOf({ x, y, bundles }: Loss, flow: Flow): Box {
   const place = pointOnPage(flow, { x, y });
   const width = textWidth(String(countIn(bundles)), fontSize);

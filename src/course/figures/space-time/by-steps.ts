@@ -1,8 +1,8 @@
-/** The player's diagram: a place for each step, where the others have one for each moment. Its style is in player.css. */
+/** The player's space-time diagram, whose horizontal axis counts steps instead of time. It is styled by player.css. */
 import type { Letter, Move, Playback } from "../playback/data.ts";
 import { drawCross, drawHead, element, group, LabelPlacer, line, text, textWidth, tip } from "./svg.ts";
 
-/** A run as far as it is known, and where its reader is. */
+/** The known part of a run, and the reader's position in it. */
 export interface SteppedRun {
   readonly playback: Playback;
   readonly moves: readonly Move[];
@@ -10,14 +10,14 @@ export interface SteppedRun {
   readonly isAsking: boolean;
   /** How many steps have happened. */
   readonly step: number;
-  /** Before which step the learner has decided last. */
+  /** The index of the step that the learner chose most recently. */
   readonly answered: number | undefined;
 }
 
-/** Steps are never closer than this, in pixels: only runs of more than about 28 steps are scrolled on a phone. */
+/** The minimum distance between steps in pixels, at which about 28 steps fit on a phone without scrolling. */
 const narrowest = 10;
 const widest = 76;
-/** Below this width, lanes are closer, so that a phone has room for what the learner decides. */
+/** Below this width in pixels, lanes move closer together to leave room for the learner's choices. */
 const phone = 420;
 
 function planSteps({ playback: { lanes, isFog }, moves, isAsking, step }: SteppedRun, width: number) {
@@ -34,8 +34,8 @@ function planSteps({ playback: { lanes, isFog }, moves, isAsking, step }: Steppe
 type StepPlan = ReturnType<typeof planSteps>;
 
 /**
- * Each node a lane, each message an arrow; what lies ahead is faint. The names stand apart, because the lanes scroll.
- * `nowAt` is the position of the latest step.
+ * Draws a lane for each node and an arrow for each message, with future steps faded. The node names are a separate SVG
+ * because the lanes scroll. `nowAt` is the x position of the current step.
  */
 export function drawSteps(run: SteppedRun, width: number) {
   const { playback, moves, isAsking, step, answered = -1 } = run;
@@ -77,7 +77,7 @@ export function drawSteps(run: SteppedRun, width: number) {
   };
 }
 
-/** Covers the lanes that the learner's node cannot see, or did not see up to `width`. */
+/** Hatches the lanes that are hidden from the learner's node, from the left edge up to `width`. */
 function drawFog({ lanes, you, isFog }: Playback, width: number, { y, laneHeight }: StepPlan): string {
   const tile = {
     id: "fog",
@@ -97,7 +97,7 @@ function drawFog({ lanes, you, isFog }: Playback, width: number, { y, laneHeight
   return element("pattern", tile, line("", 0, 0, 0, 8)) + bands.join("");
 }
 
-/** Lines across all lanes, for what has happened though no node can see it. */
+/** Draws a vertical line at each milestone, and at the point of no return. */
 function drawMilestones(past: readonly Move[], { x, stride, bottom }: StepPlan): string {
   const after = (at: number): number => x(at) + stride / 2;
   const across = (at: number): string => line("", after(at), 6, after(at), bottom - 4);
@@ -115,7 +115,7 @@ function drawMessage(
   { x, y, now }: StepPlan,
 ): string {
   const end = arrives ?? sent + 1.2;
-  // What is on its way shows how far it has come; what is lost ends half way.
+  // A message in flight is drawn as far as it has travelled, and a lost one stops about halfway.
   const way = sent > now ? 1 : Math.max(0.35, Math.min(1, (now - sent) / (end - sent)));
   const part = betweenLanes(isLost || arrives === null ? 0.55 : way, Math.max(1, Math.abs(to - from)));
   const [x1, y1] = [x(sent), y(from)];
@@ -129,7 +129,7 @@ function drawMessage(
   ]);
 }
 
-/** An arrow that ended at the lane of a third node would seem to be for that node. */
+/** Adjusts the drawn fraction of an arrow so that it does not end on a third node's lane and seem addressed to it. */
 function betweenLanes(part: number, lanes: number): number {
   const passed = Math.round(part * lanes);
   const isAtThird = passed > 0 && passed < lanes && Math.abs(part * lanes - passed) < 0.25;
@@ -139,7 +139,7 @@ function betweenLanes(part: number, lanes: number): number {
 /** The size at which `textWidth` measures the player's narrow font. */
 const labelSize = 11.8;
 
-/** What is said in this step: one label for each text, beside the shortest of its arrows. */
+/** Labels the messages sent or received in the current step. A broadcast gets one label, beside its shortest arrow. */
 function drawSaid(
   arrows: readonly Arrow[],
   letters: readonly Letter[],
@@ -159,7 +159,8 @@ function drawSaid(
     const isNearEnd = isArriving || at + width > right;
     const endsThere = isNearEnd && at > width;
     const start = endsThere ? at - width : isNearEnd ? 4 : at;
-    // Before the step stands what has arrived, after it what is sent; near the end, on the other side of the lane.
+    // Received messages are labelled left of the step and sent ones right of it. Near the right edge, a sent message's
+    // label moves to the other side of the lane.
     const heights = (isArriving ? from > to : to > from !== isNearEnd) ? [18, -10, 33] : [-10, 18, -25];
     const places = heights.map((height) => ({ x: start, y: y(isArriving ? to : from) + height }));
     const place = placer.place(words, labelSize, places) ?? places[0]!;
@@ -168,7 +169,7 @@ function drawSaid(
   });
 }
 
-/** What happens at a node, besides messages. */
+/** Draws the marker for a local event, such as a timeout, a crash or a decision. */
 function drawMark({ kind, lane, mark }: Move, at: number, { x, y, now }: StepPlan): string {
   if (lane === null || (mark === undefined && kind !== "timer")) return "";
   const [cx, cy] = [x(at), y(lane)];
@@ -178,7 +179,7 @@ function drawMark({ kind, lane, mark }: Move, at: number, { x, y, now }: StepPla
   ]);
 }
 
-/** The first six values have colours that everybody can tell apart. */
+/** The CSS class that colours a message. There are six value colours, after which they repeat. */
 const colourOf = ({ value, isRefusal }: Letter): string =>
   isRefusal ? "refusal" : value === undefined ? "" : `value-${value % 6}`;
 
@@ -187,17 +188,17 @@ interface Arrow {
   readonly from: number;
   readonly to: number;
   readonly letter: number;
-  /** −1: before the first step. */
+  /** The step that sent it, or −1 if it was sent before the first step. */
   readonly sent: number;
-  /** Null while it is on its way when the run ends. */
+  /** The step that delivered it, or null if it is still in flight when the run ends. */
   arrives: number | null;
   isLost: boolean;
 }
 
 /**
- * Pairs each message with its arrival. Of equal ones, the oldest arrives first.
+ * Matches each send with its delivery or loss. Identical messages are matched in FIFO order.
  *
- * @param isFog nobody knows when the messages of other nodes were sent.
+ * @param isFog - Whether this is a local view, in which the send times of other nodes' messages are unknown.
  */
 function arrowsIn(moves: readonly Move[], isFog: boolean): readonly Arrow[] {
   const arrows: Arrow[] = [];
@@ -216,7 +217,7 @@ function arrowsIn(moves: readonly Move[], isFog: boolean): readonly Arrow[] {
       const arrow = find(from, lane, letter, true);
       if (arrow !== undefined) arrow.arrives = step;
       else {
-        // From the fog, a copy, or what a node said when it started.
+        // No send matches: it is hidden from the local view, the message is a duplicate, or it was sent on startup.
         const sent = isFog ? step - 0.6 : (find(from, lane, letter, false)?.sent ?? -1);
         arrows.push({ from, to: lane, letter, sent, arrives: step, isLost: false });
       }

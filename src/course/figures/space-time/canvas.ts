@@ -5,7 +5,7 @@ import { style as sharedStyle } from "../styles.ts";
 import { element, fitText, group, line, text, textWidth, wrapText } from "./svg.ts";
 import type { TimeScale } from "./time-scale.ts";
 
-/** An entry of the legend: a sample that is 30 pixels wide, with its origin on the left, and its meaning. */
+/** A legend entry: an SVG sample that is 30 pixels wide with its origin on the left, and a label. */
 export interface LegendEntry {
   readonly sample: string;
   readonly words: string;
@@ -93,7 +93,7 @@ export function drawBreaks(scale: TimeScale, rows: readonly number[]): string {
   );
 }
 
-/** How the run came out, if it has no result, and a line about the drawing. */
+/** Draws the lines below a diagram: the reason why the run stalled, if it did, and the caption. */
 export function drawCaption(
   [outcome, caption]: readonly [string | undefined, string | undefined],
   y: number,
@@ -136,7 +136,7 @@ export function drawPage({ title, alt, width, height, style = "", content }: Pag
 }
 
 const fontSize = 12;
-/** How far names lean that are wider than their columns, in degrees. */
+/** The angle, in degrees, by which names are rotated if they are wider than their columns. */
 const lean = 42;
 const climb = Math.sin((lean * Math.PI) / 180);
 
@@ -146,13 +146,16 @@ const fit = (names: readonly string[], columnWidth: number): boolean =>
 
 const shorten = (name: string): string => fitText(name, fontSize, 110);
 
-/** The room for names above columns, in pixels. */
+/** The height needed for column headings, in pixels. */
 export function namesHeight(names: readonly string[], columnWidth: number): number {
   if (fit(names, columnWidth)) return 16;
   return 8 + climb * Math.max(...names.map((name) => textWidth(shorten(name), fontSize)));
 }
 
-/** Names above columns. @param y - Where they end. */
+/**
+ * Draws column headings.
+ * @param y - Their baseline.
+ */
 export function drawNames(
   names: readonly string[],
   columns: readonly number[],
@@ -174,21 +177,21 @@ export function drawNames(
   );
 }
 
-/** What the times beside lanes mean that run down. */
+/** Draws the title of a vertical time axis. */
 export const drawMeaning = ({ scale }: Plan, above: number): string =>
   text("subtitle", 16, above + 14, `↓ ${scale.title}`);
 
-/** The room that it takes, with some space below, in pixels. */
+/** The height of that title including the space below it, in pixels. */
 export const meaningHeight = 24;
 
-/** The times beside lanes that run down. */
+/** Draws the tick labels of a vertical time axis. */
 export const drawTimes = ({ top, scale }: Plan): string =>
   group(
     "axis",
     scale.ticks.map(({ x, label }) => text("time", top - 5, x + 4, label)),
   );
 
-/** Words below lanes that run down. */
+/** Draws a label below each vertical lane, followed by a line that explains the labels. */
 export function drawFeet(
   words: readonly string[],
   lanes: readonly number[],

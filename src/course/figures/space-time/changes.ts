@@ -5,7 +5,7 @@ import { formatList } from "../../../text/index.ts";
 
 type ChangedMessage = Extract<Changed<Vocabulary>, { message: unknown }>;
 
-/** What somebody has changed in a run, as it is at last: one sentence for each message. */
+/** Describes the reader's edits to a run, one sentence each. Only the last edit of each message counts. */
 export function tellChanges(
   changed: readonly Changed<Vocabulary>[],
   names: readonly string[],
@@ -28,8 +28,8 @@ export function tellChanges(
 }
 
 /**
- * What has come of it: who decides what, beside the run before. Null if nobody decides, which the run itself explains, or if
- * nodes decide again and again, as those do that share a log.
+ * Says which nodes decide which value after the edits, compared with the original run. Returns null if no node decides
+ * (the trace then has its own explanation) or if a node decides several values, as in a replicated log.
  */
 export function tellResult(before: Trace, after: Trace, words: Words): string | null {
   const [earlier, now] = [decisionsIn(before, words), decisionsIn(after, words)];
@@ -53,7 +53,7 @@ export function tellResult(before: Trace, after: Trace, words: Words): string | 
   return `${sentence[0]!.toUpperCase()}${sentence.slice(1)}.`;
 }
 
-/** The value that each node decides; null if one decides several. */
+/** The value that each node decides, or null if any node decides more than one. */
 function decisionsIn({ events }: Trace, words: Words): ReadonlyMap<NodeId, string> | null {
   const decisions = new Map<NodeId, string>();
   for (const event of events) {

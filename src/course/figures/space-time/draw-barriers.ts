@@ -8,16 +8,16 @@ import type { View } from "./view.ts";
 const islandHeight = 20;
 
 interface Lanes {
-  /** The space of a lane, above and below its line. */
+  /** The extent of a lane above and below its line, in pixels. */
   readonly above: number;
   readonly below: number;
-  /** Whether each lane is one node, so that its side can be marked on it. */
+  /** Whether each lane is a single node, in which case its side of the partition can be marked on it. */
   readonly areNodes: boolean;
 }
 
 /**
- * Each partition as a shaded period, and its groups of nodes marked on the lanes. If a few nodes are cut off from all others,
- * only their lanes are shaded.
+ * Draws each partition as a shaded period and marks the side that each node is on. If a small minority is isolated,
+ * only its lanes are shaded.
  */
 export function drawBarriers(barriers: readonly BarrierSpan[], plan: Plan, view: View, lanes: Lanes): string {
   return group(
@@ -26,7 +26,7 @@ export function drawBarriers(barriers: readonly BarrierSpan[], plan: Plan, view:
   );
 }
 
-/** The name of each partition, at its beginning. */
+/** Labels each partition where it begins. */
 export const notesOfBarriers = (
   barriers: readonly BarrierSpan[],
   { scale }: Plan,
@@ -70,7 +70,7 @@ function drawBarrier(barrier: BarrierSpan, plan: Plan, view: View, lanes: Lanes)
   ]);
 }
 
-/** The whole height, or the lanes of those who are cut off from a much larger part. */
+/** The vertical ranges to shade: the lanes of groups at most half the size of the largest, or else the full height. */
 function shadedRows(
   { groups, oneWay }: BarrierSpan,
   { top, bottom, laneOf }: Plan,
@@ -81,7 +81,7 @@ function shadedRows(
   const cutOff = new Set(groups.filter((members) => 2 * members.length <= largest).flat());
   const yOf = (isCutOff: boolean): ReadonlySet<number> =>
     new Set(nodes.filter((node) => cutOff.has(node) === isCutOff).map(laneOf));
-  // Groups of nodes that share a lane may be on both sides.
+  // A lane that is shared by several nodes may be on both sides of the partition.
   const rows = [...yOf(true)].filter((y) => !yOf(false).has(y));
   if (oneWay || rows.length === 0) return [{ top, bottom }];
   return rows.map((y) => ({ top: y - above, bottom: y + below }));
@@ -98,8 +98,7 @@ function tellBarrier({ label, groups, oneWay, from, to, healed }: BarrierSpan, {
 export interface BarrierSpan {
   readonly label: string;
   /**
-   * Nodes that can reach each other; for a one-way partition, first the senders and then the receivers that
-   * are cut off.
+   * The sides of the partition. A one-way partition has two: the senders, then the receivers that they cannot reach.
    */
   readonly groups: readonly (readonly NodeId[])[];
   readonly oneWay: boolean;

@@ -7,19 +7,19 @@ import { type Box, type Point, fitText, group, text, textWidth, LabelPlacer } fr
 import { colourOf, type View } from "./view.ts";
 
 const fontSize = 11;
-/** With more arrows, labels along them would be unreadable. */
+/** The largest number of arrows that are labelled by default. More labels would be unreadable. */
 const mostLabelled = 40;
 
 interface LabelOptions {
   /** Whether arrows have labels. By default they do if there are few enough to read. */
   readonly wanted?: boolean | undefined;
-  /** Other things that labels must not cover, as they stand on the page. */
+  /** Areas that labels must not cover, in page coordinates. */
   readonly taken?: readonly Box[];
-  /** What is said of whole moments, where it has no rows of its own. */
+  /** Notes to place among the labels, for layouts that have no separate rows for them. */
   readonly notes?: readonly Note[];
 }
 
-/** Labels for moments and marks first, then for arrows, where there is space. The others appear only in tooltips. */
+/** Places labels greedily: notes first, then marks, then arrows. Whatever does not fit appears only in a tooltip. */
 export function drawLabels(
   view: View,
   plan: Plan,
@@ -32,7 +32,7 @@ export function drawLabels(
     const y = plan.laneOf(node);
     return { x1: plan.left, y1: y, x2: plan.right, y2: y };
   });
-  // Between lanes that stand side by side, there is no room for a word.
+  // Vertical lanes are too close together for a label to fit between them, so labels may cross them.
   const placer = new LabelPlacer(boxOnPage(flow, plan), flow === "right" ? [...lanes, ...onPage] : onPage);
   for (const { at, node } of view.marks) {
     const { x, y } = pointOnPage(flow, { x: plan.scale.x(at), y: plan.laneOf(node) });
@@ -40,7 +40,7 @@ export function drawLabels(
   }
   for (const box of [...taken, ...loopsIn(arrows).map((loop) => boxOnPage(flow, loop))]) placer.block(box);
   if (flow === "right") {
-    // Below the last lane, the breaks of the scale say how long nothing happened.
+    // Keep clear of the idle-time labels at the axis breaks.
     for (const { x } of plan.scale.breaks) {
       placer.block({ left: x - 32, right: x + 32, top: plan.bottom - 16, bottom: plan.bottom });
     }
@@ -52,13 +52,13 @@ export function drawLabels(
   ]);
 }
 
-/** The space of messages of nodes to themselves. */
+/** The bounding boxes of messages from nodes to themselves. */
 const loopsIn = (arrows: readonly Arrow[]): readonly Box[] =>
   arrows
     .filter(({ flight }) => flight.from === flight.to)
     .map(({ x1, x2, y1 }) => ({ left: x1, right: x2, top: y1 - 14, bottom: y1 }));
 
-/** Of equal messages that a node sends at one moment, the one with the most space. */
+/** Picks the longest arrow of each broadcast to carry its label. */
 function firstOfEach(arrows: readonly Arrow[], view: View): readonly Arrow[] {
   const broadcasts = groupedBy(
     arrows.filter(({ flight }) => flight.from !== flight.to),
@@ -68,7 +68,7 @@ function firstOfEach(arrows: readonly Arrow[], view: View): readonly Arrow[] {
   return [...broadcasts.values()].map((all) => all.toSorted((a, b) => length(b) - length(a))[0] as Arrow);
 }
 
-/** If all decide the same, the beginning of a long value is enough from the second decision on. */
+/** If all nodes decide the same value, truncates its label on every decision but the first. */
 function shortenDecisions(marks: readonly Mark[]): readonly Mark[] {
   const decisions = marks.filter(({ kind, label }) => kind === "decide" && label !== "");
   const [first] = decisions;
@@ -80,7 +80,7 @@ function shortenDecisions(marks: readonly Mark[]): readonly Mark[] {
   );
 }
 
-/** Right below the line of its moment, at either edge. */
+/** Places a note next to the line that marks its time, at the left or the right edge. */
 function drawNoteLabel({ x: y, words, className }: Note, { top, bottom }: Plan, placer: LabelPlacer): string {
   const label = fitText(words, fontSize, bottom - top - 8);
   const edges = [top + 4, bottom - 4 - textWidth(label, fontSize)];
@@ -110,13 +110,13 @@ function drawArrowLabel(arrow: Arrow, view: View, flow: Flow, placer: LabelPlace
   const { flight, x1, y1, x2, y2 } = arrow;
   const full = view.words.message(flight.message);
   const ballot = ballotOf(flight.message);
-  // The tip has the rest.
+  // The tooltip has the full text.
   const short = ballot === null ? flight.kind : `${flight.kind} ${formatBallot(ballot)}`;
   const [fits, most] = flow === "right" ? [130, 170] : [75, 100];
   const words = textWidth(full, fontSize) <= fits ? full : fitText(short, fontSize, most);
   const width = textWidth(words, fontSize);
   const falls = y2 > y1 === x2 >= x1;
-  // A label that began before its message would seem to be sent earlier.
+  // A label that starts before its arrow would suggest that the message was sent earlier.
   const isTooEarly = ({ x, y }: Point): boolean => (flow === "right" ? x < x1 - 2 : y < y1);
   const candidates = [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82].flatMap((share): Point[] => {
     const [x, y] = [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share];

@@ -6,7 +6,7 @@ import type { LegendEntry } from "./canvas.ts";
 import type { Plan } from "./plan.ts";
 import { element, group, line, round } from "./svg.ts";
 
-/** Nodes that share a lane. */
+/** A group of nodes that share a lane. */
 export interface Ward {
   readonly name: string;
   readonly nodes: readonly number[];
@@ -76,7 +76,7 @@ export function progressLegend(progress: ReadonlyMap<string, Progress>): readonl
 /** When each node of a group first promised, first accepted and first learned a decision; sorted. */
 type Progress = Readonly<Record<"promised" | "accepted" | "decided", Time[]>>;
 
-/** The progress of each group: a node has promised or accepted when it first sends such an answer. */
+/** The progress of each group. A node counts as having promised or accepted when it first sends that response. */
 export function progressOf(
   trace: Trace,
   groupOf: (node: NodeId) => string,

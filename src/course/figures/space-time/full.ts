@@ -20,7 +20,7 @@ import { clip, columnWidthOf, drawNote, planColumns, planLanes, type Flow } from
 import { drawCross, drawHead, element, fitText, group, line, text } from "./svg.ts";
 import { colourOf, type Colouring, type SpaceTimeOptions, type View } from "./view.ts";
 
-/** A lane for every node, an arrow for every message. */
+/** Draws the detailed diagram, with a lane for every node and an arrow for every message. */
 export function drawFull(view: View, options: SpaceTimeOptions, alt: string, flow: Flow): string {
   const { title, width } = view;
   const changed = { sample: element("g", { class: "m new" }, line("hit", 8, 0, 26, 0)), words: "changed" };
@@ -52,7 +52,7 @@ function drawRows(view: View, options: SpaceTimeOptions, above: number): Drawn {
   return { svg: group("", view.nodes.map(name)) + inside + axis.svg, bottom: axis.bottom };
 }
 
-/** For a narrow page: nodes side by side, and time downwards, as in a sequence chart. */
+/** The layout for narrow screens, in which time runs downwards as in a sequence diagram. */
 function drawColumns(view: View, options: SpaceTimeOptions, above: number): Drawn {
   const names = view.nodes.map((node) => view.trace.names[node] ?? String(node));
   const columnWidth = columnWidthOf(view, names.length);
@@ -69,7 +69,9 @@ function drawColumns(view: View, options: SpaceTimeOptions, above: number): Draw
   };
 }
 
-/** Enough for a label at each moment at which something is said or happens, within bounds, in pixels. */
+/**
+ * The length of the vertical lanes: enough for a label per broadcast and mark, clamped to between 320 and 640 pixels.
+ */
 function lengthOf({ flights, marks }: View): number {
   const said = new Set(flights.map(({ from, sentAt, kind }) => `${from} ${sentAt} ${kind}`));
   return Math.min(640, Math.max(320, 80 + 26 * (said.size + marks.length)));
@@ -86,7 +88,7 @@ const markWords: Readonly<Record<MarkKind, string>> = {
   resume: "resume",
 };
 
-/** Only entries for what the diagram contains. */
+/** Builds a legend of the message kinds and marks that actually occur in the diagram. */
 export function legendOf(
   view: Pick<View, "flights" | "marks" | "words"> & Colouring,
 ): readonly LegendEntry[] {
@@ -103,7 +105,7 @@ export function legendOf(
   return [...entries, ...markKinds.map((kind) => ({ sample: markSample(kind), words: words[kind] }))];
 }
 
-/** One for each colour that messages of this kind have. */
+/** A legend entry for each colour in which this kind of message is drawn. */
 function messageEntries(kind: string, view: Pick<View, "flights"> & Colouring): readonly LegendEntry[] {
   const { part, name = kind } = roleOf(kind, view.roles);
   const colours = new Map(
@@ -123,7 +125,7 @@ function messageSample(colour: string, part: "question" | "answer"): string {
 }
 
 function markSample(kind: MarkKind): string {
-  // In the drawing, requests stand above their lane, and writes to disk below it.
+  // Centre the symbols that the diagram draws above the lane (requests) or below it (disk writes).
   const y = kind === "request" ? 4 : kind === "persist" ? -7 : 0;
   return element("g", { class: `mark ${markClass[kind]}` }, drawSign(kind, 24, y));
 }

@@ -37,7 +37,7 @@ const mostBundles = 900;
 /** Messages closer than this on the page belong to one band. */
 const bundlePixels = 16;
 
-/** A lane for every group of nodes, a band for similar messages between two groups. */
+/** Draws the diagram for large clusters, with a lane for each group of nodes and a band for each bundle of messages. */
 export function drawGrouped(
   view: View,
   options: SpaceTimeOptions,
@@ -108,11 +108,11 @@ export function drawGrouped(
 
 function wardsOf(view: View, groupOf: GroupOf): readonly Ward[] {
   const wards = [...groupedBy(view.nodes, (node) => groupOf(node))].map(([name, nodes]) => ({ name, nodes }));
-  // Those that share a lane come last.
+  // The catch-all lane, such as "12 others", goes last.
   return wards.toSorted((a, b) => Number(/^\d+ others$/.test(a.name)) - Number(/^\d+ others$/.test(b.name)));
 }
 
-/** Only the first decision in each group, and no timers: with hundreds of nodes there would be too many. */
+/** Keeps only each group's first decision of a value, and drops minor events, which would swamp a large diagram. */
 function marksForGroups(view: View, groupOf: GroupOf): readonly Mark[] {
   const decided = new Set<string>();
   return view.marks
@@ -169,13 +169,13 @@ function planColumnsOfGroups(
     groups: wards.map(({ nodes }) => nodes),
     below: above + meaningHeight + namesHeight(names, columnWidthOf(view, wards.length)),
     length: 520,
-    // The areas lie before their lanes.
+    // The progress areas extend to the left of their lanes.
     laneAt: 0.8,
   });
   return { plan, gap: Math.min(64, (plan.bottom - plan.top) / wards.length) };
 }
 
-/** How far each ward has come at the end. */
+/** How many nodes of each group have reached `step` by the end of the diagram. */
 interface Reached {
   /** Protocols without an accept phase show how many nodes have decided. */
   readonly step: "accepted" | "decided";
@@ -204,7 +204,7 @@ function drawNames(
   return { svg: group("", [...rows, text("note", right + 76, top + 8, step)]), bottom: 0 };
 }
 
-/** What stands around lanes that run down. */
+/** Draws the headings, time labels and final counts around vertical lanes. */
 function drawAround(
   wards: readonly Ward[],
   { step, counts }: Reached,

@@ -40,7 +40,7 @@ export function spaceTime(trace: Trace, options: SpaceTimeOptions = {}): SpaceTi
       svg: draw(view, "right"),
       text: sequenceOf(view),
       ...(outcome === undefined ? {} : { outcome }),
-      // The run of a script has no seed to repeat it.
+      // A scripted run has no seed, so it cannot be replayed with edits.
       isChangeable: groupBy === undefined && trace.seed !== null,
     },
     () => draw({ ...view, width: narrowWidth }, "down"),
@@ -49,7 +49,7 @@ export function spaceTime(trace: Trace, options: SpaceTimeOptions = {}): SpaceTi
 
 export type { SpaceTimeOptions } from "./view.ts";
 
-/** The diagram in words. */
+/** The diagram's alt text. */
 function tellView(view: View, lanes: string): string {
   const { trace, flights, marks, range } = view;
   const kinds = inProtocolOrder(new Set(flights.map(({ kind }) => kind)), view.roles);
@@ -77,7 +77,7 @@ function tellDecisions({ marks, trace, words: { decided } }: View): string {
   const first = decisions[0];
   if (first === undefined) return "";
   const what = [...words].join(" and ");
-  // A deed without a value, such as “closes its gate”, is the whole label.
+  // For a decision without a value, such as “closes its gate”, the verb phrase is the whole label.
   const who =
     what === decided
       ? `${formatCount(deciders.size, "node", "nodes")}: each ${what}`
@@ -88,8 +88,8 @@ function tellDecisions({ marks, trace, words: { decided } }: View): string {
 type GroupOf = (node: NodeId) => string;
 
 /**
- * At most `most` groups: those in which something happens that does not happen everywhere (requests, crashes, a partition,
- * messages that do not arrive), and one for all others.
+ * Limits the number of lanes. The groups most involved in requests, crashes, partitions and lost messages, in that
+ * order of priority, keep their own lanes, and the rest are merged into one.
  */
 function foldGroups(view: View, groupOf: GroupOf, most: number): GroupOf {
   const names = [...new Set(view.nodes.map((node) => groupOf(node)))];

@@ -9,7 +9,7 @@ import { flowingText, type Note, type Plan } from "./plan.ts";
 import { element, group, line, round, tip, type Attributes } from "./svg.ts";
 import type { Milestone, SpaceTimeOptions, View } from "./view.ts";
 
-/** A line for every node, which shows when it was down, and which a page lets its reader click. */
+/** Draws each node's lifeline, showing when it was down or paused, with a hit area that the lab makes clickable. */
 function drawLanes(view: View, { scale, laneOf, left, right }: Plan): string {
   const classes = { up: "lane", down: "down", paused: "paused" } as const;
   return group(
@@ -40,7 +40,7 @@ interface LifeSpan {
   readonly to: Time;
 }
 
-/** The condition of a node from its start to the end of the trace, without gaps. */
+/** Splits the time up to `end` into consecutive periods in which the node was up, down or paused. */
 function lifelineOf(trace: Trace, node: NodeId, end: Time): readonly LifeSpan[] {
   const spans: LifeSpan[] = [];
   let condition: LifeSpan["condition"] | null = null;
@@ -53,7 +53,7 @@ function lifelineOf(trace: Trace, node: NodeId, end: Time): readonly LifeSpan[] 
   for (const event of trace.events) {
     if (!("node" in event) || event.node !== node) continue;
     const next = conditionAfter[event.kind];
-    // A trace may begin after the start of its nodes: a node with any event is up.
+    // A trace may omit the start event, so a node is assumed to be up until an event says otherwise.
     if (next !== undefined) become(next, event.at);
     else if (condition === null) become("up", 0);
   }
@@ -103,7 +103,7 @@ export function drawLines(view: View, { before, loop, milestones = [] }: SpaceTi
 export const barriersIn = ({ trace, range }: View): ReturnType<typeof barriersOf> =>
   barriersOf(trace, range.to).filter(({ from, to }) => to >= range.from && from <= range.to);
 
-/** The time at some positions, for pages in which a click changes the run. */
+/** Encodes the time scale in an attribute, so that the lab can convert a click position to a time. */
 export function timesOf({ scale }: Plan): Attributes {
   return { "data-times": scale.points.map(({ x, time }) => `${Math.round(x)}:${time}`).join(" ") };
 }
@@ -120,7 +120,7 @@ export function drawMarks(marks: readonly Mark[], { scale, laneOf }: Plan): stri
   );
 }
 
-/** The part of a run that repeats for ever, with an arrow from its end back to its beginning. */
+/** Draws the cycle of a non-terminating run, with an arrow from its end back to its start. */
 function drawLoop(
   loop: NonNullable<SpaceTimeOptions["loop"]>,
   { flow, scale, top, bottom, right }: Plan,
@@ -141,7 +141,7 @@ function drawLoop(
   ]);
 }
 
-/** A line across all lanes at each moment. */
+/** Draws a line across all lanes at each milestone. */
 const drawMilestones = (milestones: readonly Milestone[], { scale, top, bottom }: Plan): string =>
   group(
     "milestones",
@@ -155,13 +155,13 @@ const noteOf = ({ at, words }: Milestone, { scale }: Plan): Note => ({
   isPeriod: false,
 });
 
-/** Those messages that the run before a change did not have, or that fared otherwise there. */
+/** The messages that are new compared with the run before an edit, or that now have a different fate. */
 function newsSince(before: Trace, flights: readonly Flight[]): ReadonlySet<Flight> {
   const known = groupedBy(flightsOf(before), fateOf);
   return new Set(
     flights.filter((flight) => {
       const usual = known.get(fateOf(flight))?.shift();
-      // Chance gives the others other latencies too, but not so much longer ones.
+      // An edit perturbs all random latencies, so only a much longer one counts as a change.
       return usual === undefined || latencyOf(flight) > 4 * latencyOf(usual);
     }),
   );

@@ -11,9 +11,9 @@ import {
 import type { TimeScale } from "./time-scale.ts";
 import { scaleOf, type SpaceTimeOptions, type View } from "./view.ts";
 
-/** The position of the drawing, with time to the right, and its lanes. */
+/** The layout of a diagram. Its coordinates always assume that time runs to the right; see {@link Flow}. */
 export interface Plan extends Box {
-  /** Where time runs on the page. */
+  /** The direction in which time runs on the page. */
   readonly flow: Flow;
   readonly scale: TimeScale;
   /** The position of a node's lane, between top and bottom. */
@@ -23,7 +23,7 @@ export interface Plan extends Box {
 /** The height of a row for the labels of partitions. */
 const barrierRow = 14;
 
-/** The plan for a drawing with a lane for every node, below pixel `below` and the labels of partitions. */
+/** Lays out a horizontal lane for every node, starting at y = `below` and leaving `labelRows` rows for notes. */
 export function planLanes(view: View, options: SpaceTimeOptions, below: number, labelRows: number): Plan {
   const longest = Math.max(...view.nodes.map((node) => textWidth(view.trace.names[node] ?? "", 12)));
   const left = Math.min(170, longest + 38);
@@ -40,10 +40,10 @@ export function planLanes(view: View, options: SpaceTimeOptions, below: number, 
 
 const laneGap = (lanes: number): number => (lanes <= 3 ? 108 : lanes <= 5 ? 84 : lanes <= 9 ? 64 : 44);
 
-/** The width of a phone's page, in pixels. */
+/** The width of a figure on a phone, in pixels. */
 export const narrowWidth = 350;
 
-/** About how wide a column is, before the times beside it are known. */
+/** Estimates the width of a column before the width of the time labels is known. */
 export const columnWidthOf = ({ width }: View, columns: number): number => (width - 48) / columns;
 
 interface Columns {
@@ -52,18 +52,18 @@ interface Columns {
   /** Where the lanes begin, and how long they are, in pixels. */
   readonly below: number;
   readonly length: number;
-  /** The place of a lane in its column, as a share of the width. Default: its middle. */
+  /** The position of a lane within its column, as a fraction of the width. Default: 0.5. */
   readonly laneAt?: number;
 }
 
-/** The plan for a narrow page: lanes side by side, and time downwards. */
+/** Lays out vertical lanes for narrow screens. */
 export function planColumns(
   view: View,
   options: SpaceTimeOptions,
   { groups, below, length, laneAt = 0.5 }: Columns,
 ): Plan {
   const [left, right] = [below, below + length];
-  // Above the first moment there is room for what is said of it.
+  // Leave room for labels above the first event.
   const scale = scaleOf(view, { scale: "compressed", ...options }, { left: left + 24, right: right - 14 });
   const times = scale.ticks.map(({ label }) => textWidth(label, 11));
   const [top, bottom] = [10 + Math.max(...times), view.width - 6];
@@ -74,7 +74,7 @@ export function planColumns(
   return { flow: "down", left, right, top, bottom, scale, laneOf: (node) => lanes.get(node) ?? top };
 }
 
-/** Clips lines, and the texts among them, with a nested SVG, which needs no id that could occur twice in a page. */
+/** Clips content to the plot area. It uses a nested SVG because a `clipPath` needs an id that is unique in the page. */
 export function clip(
   { flow, ...plan }: Box & { readonly flow: Flow },
   lines: readonly string[],
@@ -89,17 +89,23 @@ export function clip(
     : element("svg", frame, [flowing(flow, lines, attributes), ...texts]);
 }
 
-/** Where time runs: to the right or, on narrow pages, down. */
+/**
+ * The direction of time: to the right or, on narrow screens, downwards.
+ *
+ * Invariant: shapes are always computed with time running to the right, and the vertical layout transposes them as a
+ * whole. Text must not be mirrored, so it is positioned in page coordinates, using the `…OnPage` functions. For
+ * example, the point (x = 200, y = 50) appears at (50, 200) when time runs downwards.
+ */
 export type Flow = "right" | "down";
 
-/** Swaps x and y: lines that were drawn with time to the right have time downwards. Done twice, it changes nothing. */
+/** The transform that swaps x and y. It is its own inverse. */
 const swap = "matrix(0 1 1 0 0 0)";
 
-/** Lines are always drawn with time to the right. This puts them on the page. */
+/** Wraps shapes in a group that transposes them if time runs downwards. */
 const flowing = (flow: Flow, content: readonly string[], attributes: Attributes = {}): string =>
   element("g", { ...attributes, transform: flow === "down" ? swap : undefined }, content);
 
-/** A text among such lines, so far to the right of a point on the page, and so far below it. It stays upright. */
+/** Draws upright text inside a transposed group, offset from `point` by `right` and `below` pixels on the page. */
 export function flowingText(
   flow: Flow,
   className: string,
@@ -123,23 +129,23 @@ export const segmentOnPage = <S extends Segment>(flow: Flow, segment: S): S => {
 export const boxOnPage = (flow: Flow, { left, top, right, bottom }: Box): Box =>
   flow === "right" ? { left, top, right, bottom } : { left: top, top: left, right: bottom, bottom: right };
 
-/** What is said of a moment or a period, and concerns all lanes. */
+/** A label for an instant or a period that concerns all lanes. */
 export interface Note {
   /** The position of the moment, or of the beginning of the period. */
   readonly x: number;
   readonly words: string;
   readonly className: "fault" | "decision";
-  /** A period's note stays within it. */
+  /** Whether it labels a period, in which case it is not moved to the left of its start to make it fit. */
   readonly isPeriod: boolean;
 }
 
 interface DrawnNote {
   readonly svg: string;
-  /** The space that it takes. */
+  /** Its bounding box. */
   readonly box: Box;
 }
 
-/** Above the lanes, in a row of its own: notes of one moment do not meet. */
+/** Draws a note above the lanes. Each note has its own row, so that simultaneous ones do not overlap. */
 export function drawNote(
   { x, words, className, isPeriod }: Note,
   { left, right, top }: Plan,

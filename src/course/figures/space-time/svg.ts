@@ -1,4 +1,4 @@
-/** What all diagrams and the player draw with: SVG elements as strings, the ends of arrows, and places for labels. */
+/** Drawing primitives for diagrams and the player: SVG elements as strings, arrowheads and label placement. */
 
 import { escapeXml } from "../../../text/index.ts";
 
@@ -28,7 +28,7 @@ export const text = (
 export const line = (className: string, x1: number, y1: number, x2: number, y2: number): string =>
   element("path", { class: className, d: `M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}` });
 
-/** A tooltip; the page's script shows it faster and larger than the browser does. */
+/** A native SVG tooltip, which the diagram's script replaces with a larger one that appears at once. */
 export const tip = (words: string): string => `<title>${escapeXml(words)}</title>`;
 
 export { escapeXml };
@@ -36,7 +36,7 @@ export { escapeXml };
 /** Tenths of a pixel are enough. */
 export const round = (value: number): number => Math.round(value * 10) / 10;
 
-/** The approximate width of a text, in pixels; fonts differ between pages. */
+/** Estimates the width of a string in pixels. It cannot be measured, because fonts differ between hosts. */
 export function textWidth(words: string, fontSize: number): number {
   return words.length * fontSize * 0.56;
 }
@@ -104,7 +104,7 @@ export interface Box {
   readonly bottom: number;
 }
 
-/** Finds space for labels without overlaps, in the order of the calls. */
+/** Places labels greedily, in the order of the calls, so that they do not overlap. */
 export class LabelPlacer {
   readonly #bounds: Box;
   readonly #obstacles: readonly Segment[];
@@ -122,8 +122,8 @@ export class LabelPlacer {
   }
 
   /**
-   * The candidate that crosses the fewest lines, the earlier one if there are several; null if all are taken
-   * or cross more than `patience` lines. A candidate is the left end of the text's baseline.
+   * Reserves and returns the free candidate position that crosses the fewest lines, preferring earlier candidates.
+   * Returns null if each is occupied or crosses more than `patience` lines. A position is the left end of the baseline.
    */
   place(words: string, fontSize: number, candidates: readonly Point[], patience = Infinity): Point | null {
     let best: Point | null = null;

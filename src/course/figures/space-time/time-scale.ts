@@ -14,7 +14,7 @@ export interface TimeScale {
   readonly ticks: readonly Tick[];
   /** Idle periods that a compressed scale leaves out. */
   readonly breaks: readonly Break[];
-  /** Positions and their times; between two of them, time passes evenly. */
+  /** The breakpoints of the scale, which is linear between them. */
   readonly points: readonly { readonly x: number; readonly time: Time }[];
   /** The title of the axis, with its unit. */
   readonly title: string;
@@ -57,7 +57,7 @@ export function linearScale(range: TimeRange, extent: Extent): TimeScale {
   };
 }
 
-/** Far from the beginning, times count from a round moment: 300 ms after 10 min, not 10.005 min. */
+/** The origin for tick labels. Late in a run they count from a round time: "300 ms after 10 min", not "10.005 min". */
 function originOf({ from, to }: TimeRange): Time {
   if (from < 10 * (to - from)) return 0;
   const rounds = [minutes(1), seconds(1), milliseconds(100), milliseconds(10), milliseconds(1)];
@@ -77,7 +77,7 @@ export function compressedScale(
 ): TimeScale {
   const busy = busyRanges(range, moments, idle);
   if (busy.length === 1) return linearScale(range, extent);
-  // So many breaks leave no space for what lies between them.
+  // The breaks would take up over half of the axis, so try again with a higher threshold.
   if (2 * breakWidth * (busy.length - 1) > extent.right - extent.left) {
     return compressedScale(range, moments, 2 * Math.max(1, idle), extent);
   }

@@ -26,14 +26,14 @@ export interface SpaceTimeOptions {
    * bands. Meant for more than a dozen nodes.
    */
   readonly groupBy?: (node: NodeId) => string;
-  /** With `groupBy`, the most lanes: groups in which nothing special happens share one. By default 10. */
+  /** The maximum number of lanes with `groupBy`. The least eventful groups are merged to fit. Default: 10. */
   readonly lanes?: number;
   /** The period to draw. By default the whole trace. */
   readonly from?: Time;
   readonly to?: Time;
-  /** Moments that nobody in the run sees, such as the one when a value is chosen. */
+  /** Global events that no node observes, such as the moment when a value is chosen. */
   readonly milestones?: readonly Milestone[];
-  /** The part of the run that repeats for ever. */
+  /** The cycle of a non-terminating run. */
   readonly loop?: { readonly from: Time; readonly to: Time };
   /** Only these messages are drawn. */
   readonly filter?: (flight: Flight) => boolean;
@@ -44,24 +44,24 @@ export interface SpaceTimeOptions {
   readonly scale?: "linear" | "compressed";
   /** The shortest idle period that a compressed scale leaves out. Default: five times the median latency. */
   readonly idle?: Duration;
-  /** In pixels. On a phone, the lab's page has a drawing of its own; elsewhere, this one scrolls. Default: 780. */
+  /** The width in pixels. On a phone the lab uses a separate layout, while other hosts scroll. Default: 780. */
   readonly width?: number;
   /** Whether arrows have labels. By default they do if there are few enough to read. */
   readonly messageLabels?: boolean;
   /** Whether writes to disk are marked. Default: false. */
   readonly persists?: boolean;
-  /** The run before somebody changed something: what has become different is marked. */
+  /** The original run, if this one is an edited replay of it. Messages that differ are highlighted. */
   readonly before?: Trace;
   /** The role of each kind of message. By default those of Paxos. */
   readonly roles?: MessageRoles;
   /**
-   * What the colour of a message means: its phase, or the value that it carries. A promise carries the value that it
-   * reports. Default: `value` if messages outside of phases, such as proposals, carry several values; else `phase`.
+   * Whether messages are coloured by their phase or by the value that they carry (for a promise, the value that it
+   * reports). The default is `value` if messages that belong to no phase carry several values, and `phase` otherwise.
    */
   readonly colourBy?: "phase" | "value";
   /**
-   * The phrases of the protocol, as sentences have them. Default: its own, if its messages have no `kind`. A label in
-   * `words` takes precedence.
+   * The phrasebook from which labels are derived. If the messages have no `kind`, it defaults to the protocol's own.
+   * Functions in `words` take precedence.
    */
   readonly phrases?: AnyPhrases;
   readonly words?: Partial<Words>;
@@ -136,7 +136,7 @@ export function viewOf(trace: Trace, options: SpaceTimeOptions): View {
   };
 }
 
-/** The usual labels name a message by its `kind`. Where messages have none, only their protocol can name them. */
+/** The protocol's phrasebook, if it is needed because some messages have no `kind` for the default labels to show. */
 function ownPhrases(trace: Trace): AnyPhrases | undefined {
   const hasKind = (message: unknown): boolean => isRecord(message) && typeof message["kind"] === "string";
   const isNameless = trace.events.some((event) => event.kind === "send" && !hasKind(event.message));
@@ -144,7 +144,7 @@ function ownPhrases(trace: Trace): AnyPhrases | undefined {
 }
 
 export function scaleOf(view: View, options: SpaceTimeOptions, extent: Extent): TimeScale {
-  // A run without a result consists mostly of waiting, and so does one in which somebody has lost a message.
+  // Stalled runs, and edited runs in which a message was dropped, consist mostly of waiting.
   const isMostlyIdle = view.trace.explanation !== undefined || options.before !== undefined;
   const usual = isMostlyIdle ? "compressed" : "linear";
   if ((options.scale ?? usual) !== "compressed") return linearScale(view.range, extent);
@@ -152,8 +152,8 @@ export function scaleOf(view: View, options: SpaceTimeOptions, extent: Extent): 
 }
 
 /**
- * Messages that belong to no phase, such as proposals, have the colours of their values if there are several. Then all other
- * messages have them too, so that a colour means one thing.
+ * Colours by value if the messages that belong to no phase, such as proposals, carry several values. The choice applies
+ * to all messages, so that a colour has only one meaning in a diagram.
  */
 function usualColours(flights: readonly Flight[], roles: MessageRoles): View["colourBy"] {
   const proposals = flights.filter(({ kind }) => roleOf(kind, roles).phase === "other");
@@ -164,7 +164,7 @@ const valuesOf = (flights: readonly Flight[]): readonly string[] => [
   ...new Set(flights.flatMap(({ message }) => carriedValue(message) ?? [])),
 ];
 
-/** What decides the colours of messages. */
+/** The settings that determine the colours of messages. */
 export type Colouring = Pick<View, "roles" | "values" | "colourBy">;
 
 /** The class that colours a message. */
@@ -181,7 +181,7 @@ function overlaps(flight: Flight, { from, to }: TimeRange): boolean {
   return flight.sentAt <= to && endsAt >= from;
 }
 
-/** Without messages of a node to itself. */
+/** The median latency of delivered messages, excluding those from a node to itself. It is 10 ms if there are none. */
 function medianLatency(flights: readonly Flight[]): Duration {
   const latencies = flights
     .flatMap(({ from, to, sentAt, end }) =>

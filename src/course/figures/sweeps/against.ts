@@ -24,14 +24,14 @@ export type AgainstOptions<P extends string, M extends string> = Omit<
   /** One measure, or several in panels below each other. */
   readonly y: M | readonly M[];
   readonly title?: string;
-  /** The parameter whose values have a line each; by default, all others that vary. */
+  /** The parameter that gets a line for each of its values. Default: all other parameters that vary. */
   readonly by?: P;
-  /** The name of a line, by its value of that parameter. */
+  /** Returns the name of the line for a value of `by`. */
   readonly names?: (value: Value) => string;
   readonly xTitle?: string;
-  /** A theoretical value of the first measure; drawn dashed. Null where there is none. */
+  /** A theoretical curve for the first measure, drawn dashed. It returns null where it is undefined. */
   readonly expected?: Expected;
-  /** The names of lines or bars in an earlier chart, in its order: they keep their colours. */
+  /** The series names of an earlier chart, in order. Series with the same names keep their colours. */
   readonly sameColoursAs?: readonly string[];
 };
 
@@ -125,7 +125,7 @@ function against(sweep: Sweep, options: AgainstOptions<string, string>, kind: Ag
   });
 }
 
-/** Moves a line by a hundredth of the axis for each step from the middle line. */
+/** Offsets a series by `steps` percent of the x axis, so that the error bars of different series do not overlap. */
 function besideEachOther(values: readonly Value[], steps: number, isLog: boolean): (x: number) => number {
   const numbers = values.map(Number);
   const [least, most] = [Math.min(...numbers), Math.max(...numbers)];
@@ -147,7 +147,7 @@ function whatIsDrawn({ summary }: Sweep, estimate: EstimateName): string {
 function xAxis({ parameters }: Sweep, x: string, kind: Against["kind"], isLog: boolean): object {
   if (kind === "bars") {
     const labels = parameters[x]!.map(String);
-    // Long names in several lines: on a phone, a long line turns and takes the space of the bars.
+    // Wrap long labels, which Plotly would otherwise rotate on a phone at the expense of the bars.
     const ticktext = labels.map((label) => wrapText(label, 13, 90).join("<br>"));
     return { type: "category", tickmode: "array", tickvals: labels, ticktext };
   }

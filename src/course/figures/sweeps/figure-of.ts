@@ -57,7 +57,9 @@ function plotFor(sweep: Sweep): Plot {
   return { kind, title, x, y, ...(plot?.words === undefined ? {} : { words: plot.words }) };
 }
 
-/** Without the measures that make no sense in any of these runs; all of them if none does, so that the error names one. */
+/**
+ * Drops the measures for which no run has a value. If that leaves none, it keeps all so that the error can name one.
+ */
 function measuredOf({ summary }: Sweep, names: readonly string[]): readonly string[] {
   const measured = names.filter((name) => summary.some(({ measures }) => measures[name]!.count > 0));
   return measured.length === 0 ? names : measured;
@@ -86,7 +88,7 @@ export function sweepTable<P extends Point, M extends Measures>(
   );
 }
 
-/** No digits after the third one, except those of a whole number. */
+/** Rounds to three significant digits, or to an integer from 100 upwards. */
 const threeDigits = (value: number): number =>
   value >= 100 ? Math.round(value) : Number(value.toPrecision(3));
 
@@ -130,7 +132,7 @@ export function sweepDistribution(sweep: Sweep, options: SpreadOptions<string, s
 
 interface Set {
   readonly name: string;
-  /** Sorted. */
+  /** In ascending order. */
   readonly values: readonly number[];
   readonly absent: number;
 }
@@ -173,7 +175,7 @@ function curve(set: Set, nth: number, from: number, to: number, unit: string): r
   ];
 }
 
-/** More steps would only make the figure larger. */
+/** The maximum number of steps in a curve. More would enlarge the figure's data without visible effect. */
 const mostSteps = 400;
 
 function stepsOf(

@@ -26,7 +26,7 @@ export interface SeriesPoint {
 /** The statistic of the runs at a point. */
 export type EstimateName = "mean" | "median" | "p95" | "p99";
 
-/** A measure that says yes or no has no quantiles: the share of runs is its mean. */
+/** The statistic to plot. A yes/no measure has no quantiles, so it always uses the mean, which is its proportion. */
 export function estimateOf(
   { measures }: Pick<Sweep, "measures">,
   name: string,
@@ -67,7 +67,7 @@ export function varyingIn(parameters: Grid<Point>): readonly string[] {
   return Object.entries(parameters).flatMap(([name, values]) => (values.length > 1 ? [name] : []));
 }
 
-/** `patience 200 ms`; a text without a title stands alone. */
+/** Formats a parameter value for a legend: `election timeout 200 ms`. A string without a title is shown by itself. */
 export function valueInWords(name: string, value: Value, words: WordsOf): string {
   const said = words[name];
   const title = said?.title ?? (typeof value === "string" ? "" : name);
@@ -108,7 +108,7 @@ function requireOne(lack: string, name: string, known: object): void {
   throw new RangeError(`${lack} "${name}"; there is ${Object.keys(known).join(", ") || "none"}.`);
 }
 
-/** A description of the series: the first, the last and the highest value of each. */
+/** The chart's alt text. It lists every bar, or the first, last and highest point of each line. */
 export function tellSeries(
   sweep: Sweep,
   series: readonly Series[],
@@ -152,7 +152,7 @@ const short = (number: number | null): string =>
 /** With more points, a line has a confidence band instead of error bars, which would overlap. */
 export const mostErrorBars = 12;
 
-/** What to draw of a series, and where. */
+/** Selects the measure (`name`) and statistic to plot for a series, its style (`nth`) and its panel. */
 export interface Drawn {
   readonly estimate: EstimateName;
   readonly isAlone: boolean;
@@ -160,7 +160,7 @@ export interface Drawn {
   readonly nth: number;
   readonly axis: string;
   readonly panel: number;
-  /** Where to draw a value of x: lines stand a little beside each other, so that each error bar can be seen. */
+  /** Maps an x value to its drawn position, which is slightly offset so that error bars do not overlap. */
   readonly placeOf?: (x: number) => number;
 }
 
@@ -246,12 +246,12 @@ function errorBars({ points }: Series, { name, estimate }: Drawn, color: string)
   };
 }
 
-/** An estimate with its interval; an unknown end of the interval is the estimate itself. */
+/** An estimate with its confidence interval. A missing bound is replaced by the estimate itself. */
 function reachOf(summary: MeasureSummary, which: EstimateName) {
   const estimate = summary[which];
   if (estimate === null) return null;
   const { value, low, high } = estimate;
-  // Student's interval may go below 0 even if no value can.
+  // The t interval may extend below 0 even if the measure cannot be negative.
   const floor = (summary.least ?? 0) >= 0 ? 0 : -Infinity;
   return { value, low: Math.max(floor, low ?? value), high: high ?? value };
 }

@@ -3,20 +3,22 @@ import { milliseconds } from "../../../protocols/core/index.ts";
 import { element } from "../../../course/figures/index.ts";
 import { plans, wards, type Meeting, type MeetingEvent, type Plan } from "./meeting.ts";
 
-/** The lanes, in pixels. Times are shares of the width, so that the drawing fits any page and its texts keep their size. */
+/**
+ * Lane positions in pixels. Horizontal positions are percentages, so the drawing stretches without scaling its text.
+ */
 const laneGap = 44;
 const firstLane = 26;
 export const drawingHeight = firstLane + laneGap * (wards.length - 1) + 26;
 
-/** So much of the meeting is in sight. */
+/** The length of the visible time window. */
 const windowSpan = milliseconds(7_600);
-/** How far to the right the present may be, as a share of the width. */
+/** The rightmost position of the current time, as a fraction of the width. */
 const presentAtMost = 0.86;
 const letterWidth = 7;
-/** How far a lost call gets. */
+/** The fraction of the way at which a lost message disappears. */
 const lostAfter = 0.55;
 
-/** The meeting up to `now`, as the inside of an SVG of about this width in pixels. */
+/** Draws the demo up to `now`, as the content of an SVG that is about `width` pixels wide. */
 export function drawMeeting({ trace, interventions }: Meeting, now: Time, width = 560): string {
   const from = Math.max(0, now - windowSpan * presentAtMost);
   const x = (at: Time): number => ((at - from) / windowSpan) * 100;
@@ -26,7 +28,7 @@ export function drawMeeting({ trace, interventions }: Meeting, now: Time, width 
   );
   const recent = seen.filter(({ at }) => at > from - windowSpan);
   const labels = recent.flatMap((event) => labelsOf(event, seen, x));
-  // Of two labels in one place, the later one stays.
+  // Where two labels overlap, the later one wins.
   const isCovered = ({ left, y, words }: Label, nth: number): boolean =>
     labels
       .slice(nth + 1)
@@ -59,7 +61,7 @@ const percent = (share: number): string => `${share.toFixed(2)}%`;
 const line = (className: string, x1: number, y1: number, x2: number, y2: number): string =>
   element("line", { class: className, x1: percent(x1), y1, x2: percent(x2), y2 });
 
-/** Dotted while the ward is down. */
+/** Draws a node's lifeline, which is dotted while the node is down. */
 function drawLane(seen: readonly MeetingEvent[], node: NodeId, x: Scale): string {
   const y = laneOf(node);
   const turns = seen.filter(
@@ -83,14 +85,14 @@ function drawCut(x: number, [a, b]: readonly [NodeId, NodeId]): string {
 const drawCross = (x: number, y: number): string =>
   element("text", { class: "cross", x: percent(x), y: y + 5 }, "×");
 
-/** A call from one ward to another. */
+/** A message between two different nodes. */
 interface Flight {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly sentAt: Time;
   readonly arrivesAt: Time;
   readonly isLost: boolean;
-  /** Lost on the way, rather than at a ward that is down or behind a cut line. */
+  /** Whether the network lost it, as opposed to a crashed receiver or a cut link. */
   readonly isLostEarly: boolean;
   readonly plan: Plan;
 }
@@ -141,18 +143,18 @@ function drawCall(flight: Flight, now: Time, x: Scale): string {
 
 const colourOf = (plan: Plan): string => `plan-${plans.indexOf(plan)}`;
 
-/** Where words stand, in pixels from their lane. */
+/** The vertical offsets of labels from their lane, in pixels. */
 const [aboveLane, belowLane] = [-9, 19];
 
 interface Label {
-  /** In percent of the width. */
+  /** A percentage of the width. */
   readonly left: number;
   readonly y: number;
   readonly words: string;
   readonly look: string;
 }
 
-/** What is said beside the lanes: few words, or nobody reads them. */
+/** The label for an event, if it has one. Labels are kept very short so that they can be read in motion. */
 function labelsOf(event: MeetingEvent, seen: readonly MeetingEvent[], x: Scale): readonly Label[] {
   const say = (node: NodeId, words: string, plan: Plan, place = aboveLane, more = ""): readonly Label[] => [
     { left: x(event.at), y: laneOf(node) + place, words, look: colourOf(plan) + more },
@@ -180,7 +182,7 @@ function labelsOf(event: MeetingEvent, seen: readonly MeetingEvent[], x: Scale):
   }
 }
 
-/** Of the same words to or from several wards, the first are written down. */
+/** Whether this is the first message of its kind and ballot. Only that one is labelled. */
 function isFirst(event: Extract<MeetingEvent, { kind: "send" }>, seen: readonly MeetingEvent[]): boolean {
   const { kind, ballot } = event.message;
   const first = seen.find(

@@ -22,19 +22,19 @@ import {
   type TraceEvent,
 } from "../../../engine/sim/index.ts";
 
-/** What the wards of the front page vote on: the first one's plan, and those of its rivals. */
+/** The values proposed in the front page's live Paxos demo (the "meeting"), in order. */
 export const plans = ["drains", "pumps", "buses", "lamps", "trees"] as const;
 export type Plan = (typeof plans)[number];
 
 export const wards = ["Bandra", "Kurla", "Andheri", "Dadar", "Colaba"] as const;
 export const majorityOfWards = 3;
 
-/** What a visitor does to the meeting. */
+/** A visitor's action on the demo. */
 export type Intervention =
   | { readonly kind: "crash" | "restart"; readonly node: NodeId }
   | { readonly kind: "cut"; readonly wards: readonly [NodeId, NodeId] }
   | { readonly kind: "propose"; readonly node: NodeId; readonly plan: Plan }
-  /** From here on one call in three is lost, or none. */
+  /** Switches the loss of one message in three on or off. */
   | { readonly kind: "weather"; readonly isBad: boolean };
 
 export interface TimedIntervention {
@@ -47,17 +47,17 @@ export type MeetingEvent = TraceEvent<SingleDecree<Plan>>;
 export interface Meeting {
   readonly interventions: readonly TimedIntervention[];
   readonly trace: Trace<SingleDecree<Plan>>;
-  /** When the last thing happens. */
+  /** The time of the last event. */
   readonly endsAt: Time;
 }
 
-/** Bandra asks for the drains as soon as the meeting begins. */
+/** Bandra proposes drains as soon as the demo starts. */
 const opening: TimedIntervention = {
   at: milliseconds(150),
   intervention: { kind: "propose", node: 0, plan: "drains" },
 };
 
-/** A call takes about half a second, so that one can watch it. */
+/** Messages take about half a second, which is slow enough to watch. */
 const roundTrip = milliseconds(1_500);
 const network = {
   latency: { kind: "uniform", min: milliseconds(350), max: milliseconds(850) },
@@ -66,7 +66,7 @@ const network = {
   ordering: "any",
 } as const;
 
-/** Acceptors answer the ward that asked: a diagram with reports to everybody would be a knot of lines. */
+/** Acceptors reply only to the proposer, since broadcasting to all learners would clutter the diagram. */
 const acceptor: AcceptorRole<Plan> = {
   ...acceptorRole<Plan>(),
   onAccept: (state, from, message) => acceptorRole<Plan>().onAccept(state, from, message, [from]),
@@ -75,9 +75,9 @@ const acceptor: AcceptorRole<Plan> = {
 const retry = randomisedBackoff({ roundTrip, cap: roundTrip });
 
 /**
- * The whole meeting with what the visitor has done so far. A later intervention changes nothing that happened before it.
+ * Simulates the whole demo with the visitor's actions so far. Adding an action never changes the events before it.
  *
- * @param roles other code for a role, such as one with a planted bug.
+ * @param roles - Replacements for the protocol's roles, such as one with a deliberate bug.
  */
 export function simulateMeeting(
   interventions: readonly TimedIntervention[],
@@ -134,29 +134,29 @@ function badSpells(interventions: readonly TimedIntervention[]) {
   });
 }
 
-/** The meeting has been going on for so long when somebody comes to the page. */
+/** The simulated time at which the animation starts when the page loads. */
 export const arrivalAt: Time = milliseconds(1_350);
 
-/** How a meeting stands at some time. */
+/** The state of the demo at one point in time. */
 export interface MeetingState {
   readonly isUp: readonly boolean[];
-  /** Plans that a majority has accepted at one ballot, whether or not anybody knows. */
+  /** The values that a majority has accepted in a single ballot, whether or not any node has learned them. */
   readonly chosen: readonly Plan[];
-  /** Every plan that a ward was asked to propose, in order. */
+  /** Every proposal requested so far, in order. */
   readonly proposals: readonly Proposal[];
-  /** How many wards each ward can talk to, itself included; 0 if it is down. */
+  /** For each node, how many nodes it can reach, including itself; 0 if it is down. */
   readonly reach: readonly number[];
 }
 
 export interface Proposal {
   readonly node: NodeId;
   readonly plan: Plan;
-  /** The ward crashed after it was asked, and has forgotten. */
+  /** Whether the proposer has since crashed and so forgotten the proposal. */
   readonly isLost: boolean;
-  /** `answered`: it knows what was chosen. */
+  /** `answered` means that the proposer has learned the chosen value. */
   readonly phase: "preparing" | "accepting" | "waiting" | "answered";
   readonly ballot: Ballot | null;
-  /** What it last asked the others to accept, which may be another ward's plan. */
+  /** The value in its latest accept request, which it may have adopted from another proposer. */
   readonly asked: Plan | null;
 }
 
@@ -226,14 +226,14 @@ function phaseAfter(events: readonly MeetingEvent[]): Proposal["phase"] {
   return last?.kind === "send" && last.message.kind === "accept" ? "accepting" : "preparing";
 }
 
-/** What the buttons below the meeting do, each time to another ward or line. */
+/** The buttons below the demo. Each press picks another node or link. */
 export type InterventionName = "crash" | "cut" | "propose" | "weather";
 
-/** Bandra, which asks first, crashes last. */
+/** Bandra, the first proposer, crashes last. */
 const crashOrder: readonly NodeId[] = [2, 3, 1, 4, 0];
 const rivalOrder: readonly NodeId[] = [4, 1, 3, 2, 0];
 
-/** What a button would do now; null if there is nothing left to do. */
+/** The action that a button would perform now; null if it has no target left. */
 export function possibleIntervention(
   name: InterventionName,
   meeting: Meeting,
@@ -257,18 +257,18 @@ export function possibleIntervention(
   }
 }
 
-/** One call in three is being lost. */
+/** Whether message loss is switched on. */
 export const isBadWeather = ({ interventions }: Pick<Meeting, "interventions">): boolean =>
   interventions.reduce(
     (isBad, { intervention }) => (intervention.kind === "weather" ? intervention.isBad : isBad),
     false,
   );
 
-/** The ward proposes a plan, or knows what was chosen. */
+/** Whether the node is proposing a value or has learned the chosen one. */
 const hasPlan = (node: NodeId, { proposals }: MeetingState): boolean =>
   proposals.some((one) => one.node === node && (!one.isLost || one.phase === "answered"));
 
-/** The next line of the ward that asked last. */
+/** Cuts the next intact link of the most recent proposer. */
 function nextCut({ interventions }: Meeting, { proposals }: MeetingState): Intervention | null {
   const node = proposals.at(-1)?.node ?? 0;
   const isCut = (other: NodeId): boolean =>

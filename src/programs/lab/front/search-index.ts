@@ -28,9 +28,9 @@ interface Searched {
 }
 
 /**
- * The index that the start page searches in, as the JSON of MiniSearch.
+ * Builds the start page's search index as serialised MiniSearch JSON.
  *
- * @param glossary Markdown with a table of words, each in bold and followed by its meaning.
+ * @param glossary - Markdown with a table of terms in bold and their definitions.
  */
 export function searchIndex({ lessons, exercises }: Searched, glossary: string): string {
   const words = wordsIn(glossary).map(([title, about]): Entry => ({
@@ -47,7 +47,7 @@ export function searchIndex({ lessons, exercises }: Searched, glossary: string):
   return JSON.stringify(index);
 }
 
-/** The lesson, and each of its sections with the text below its heading. */
+/** An index entry for the lesson and one for each of its sections. */
 function entriesOf({ slug, title, summary, notebook }: SearchedLesson): readonly Entry[] {
   const entries: Entry[] = [{ kind: "lesson", slug, section: "", title, about: summary ?? "", text: slug }];
   const slugFor = slugger();
@@ -69,6 +69,6 @@ function exerciseEntry({ slug, title, task, introduction }: SearchedExercise): E
   return { kind: "exercise", slug, section: "", title, about: task, text };
 }
 
-/** Without the signs of Markdown, links and HTML. */
+/** Strips Markdown syntax, link targets and HTML tags. */
 const plainText = (markdown: string): string =>
   markdown.replaceAll(/\]\([^)]*\)|<[^>]*>|[*_`#|[\]]/g, " ").replaceAll(/\s+/g, " ");

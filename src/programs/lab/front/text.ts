@@ -14,9 +14,9 @@ import {
 } from "./meeting.ts";
 import type { Time } from "../../../protocols/core/index.ts";
 
-/** What the start page says of the course. */
+/** The course data shown on the start page. */
 export interface CourseFacts {
-  /** What the first button leads to; null if all is done. */
+  /** The target of the main button; null if the learner has finished everything. */
   readonly start: Start | null;
   readonly lessons: readonly TimedLesson[];
 }
@@ -33,15 +33,15 @@ interface TimedLesson extends Pick<Timed, "slug"> {
 
 export interface Start {
   readonly address: string;
-  /** On the button. */
+  /** The button's label. */
   readonly words: string;
-  /** Beside it. */
+  /** The text beside the button. */
   readonly note: string;
-  /** Who has begun knows what the course is, and wants to go on. */
+  /** Whether the learner has already started, and so needs no introduction to the course. */
   readonly hasBegun: boolean;
 }
 
-/** The upper part of the start page as HTML, to be read before any script has run. */
+/** The top of the start page as static HTML, readable before any script has run. */
 export const storyHtml = ({ start, lessons }: CourseFacts): string => `<div class="hero">
 <div class="pitch">${pitchHtml(start)}</div>
 <div>${meetingHtml()}</div>
@@ -57,7 +57,7 @@ const startHtml = ({ address, words, note }: Start): string =>
   `<p class="start"><a class="button primary" href="${escapeXml(address)}">${escapeXml(words)}</a>
 <small>${escapeXml(note)}</small></p>`;
 
-/** What the course is, for people who see it for the first time. */
+/** An introduction to the course for first-time visitors. */
 export function aboutHtml(lessons: readonly TimedLesson[]): string {
   const exercises = lessons.flatMap((lesson) => lesson.exercises);
   const both = [countOf(lessons.length, "lesson"), countOf(exercises.length, "exercise")].filter(Boolean);
@@ -73,7 +73,7 @@ ${both.join(" and ")} ${lessons.length + exercises.length === 1 ? "takes" : "tak
 
 const countOf = (count: number, what: string): string => (count === 0 ? "" : formatCount(count, what));
 
-/** A meeting that is going on. When the page's script is there, it goes on from this point. */
+/** A still frame of the demo, from which the animation continues once the page's script has loaded. */
 export function meetingHtml(): string {
   const meeting = simulateMeeting([]);
   const { head, why, tone } = describeMeeting(meeting, arrivalAt);
@@ -103,9 +103,9 @@ export function meetingHtml(): string {
 }
 
 /**
- * For those who want the course on their own machine.
+ * Instructions for installing the course locally.
  *
- * @param source the address of the repository with the code of the course, if it is known.
+ * @param source - The URL of the course's repository, if known.
  */
 const installHtml = (source: string | null): string => `<section id="run-it-yourself">
 <h2>Run it yourself</h2>
@@ -126,7 +126,7 @@ npx paxoslab grade submissions --exercise acceptor</code></pre>
 <p>With <code>--plan 20-minutes</code>, each phone in the room is a ward. <a href="${escapeXml(evening)}">Be a ward yourself</a>, among machines.</p>
 </section>`;
 
-/** What comes after the lessons on a site, and the links to the parts of its page. */
+/** The closing sections and navigation links of the static site's start page. */
 export const siteParts = {
   afterword: (source: string | null, evening: string): string =>
     `${installHtml(source)}\n${teachingHtml("the same folder", evening)}`,
@@ -134,14 +134,14 @@ export const siteParts = {
 <a href="#instructors">For instructors</a>`,
 };
 
-/** The parts of the start page in the lab, whose reader has installed the course. */
+/** The same for the lab, whose user has already installed the course. */
 export const labParts = {
   afterword: (_source: string | null, evening: string): string =>
     teachingHtml("the folder of the course", evening),
   links: `<a href="#lab:lessons">Lessons</a> <a href="#instructors">For instructors</a>`,
 };
 
-/** What has just happened at a meeting, and why, in a few words and a sentence. */
+/** The demo's status line: a short headline and an explanation. */
 interface MeetingStatus {
   readonly head: string;
   readonly why: string;
@@ -158,7 +158,7 @@ export function describeMeeting(meeting: Meeting, now: Time): MeetingStatus {
   );
 }
 
-/** Too few wards, or too few lines between them; null if there are enough. */
+/** The status when no node can reach a majority; null if one can. */
 function tellShortage(
   { isUp, reach, proposals }: MeetingState,
   plan: Plan | undefined,
@@ -170,14 +170,14 @@ function tellShortage(
       ? `${howManyUp(up)}, and a plan needs three votes.`
       : "With these lines cut, no ward can talk to two others, and a plan needs three votes.";
   if (plan === undefined) return bad("Nobody can decide.", why);
-  // Who had the answer before the crash has told it all.
+  // If a rival had already adopted the chosen value, that is the more instructive fact to report.
   const rival = proposals.findLast((one) => one.plan !== plan);
   const last =
     rival?.asked === plan ? `${wards[rival.node]} had to propose ${plan}, too.` : `The plan stays: ${plan}.`;
   return bad("Nobody can decide anything more.", `${why} ${last}`);
 }
 
-/** Nothing is chosen yet. */
+/** The status while no value is chosen. */
 function tellOpen({ reach, proposals }: MeetingState): MeetingStatus {
   const open = proposals.filter(({ isLost }) => !isLost);
   const last = open.at(-1);
@@ -213,7 +213,7 @@ function tellPhase({ node, plan, phase, ballot, asked }: Proposal): MeetingStatu
   }
 }
 
-/** One plan is chosen, and must stay so. */
+/** The status once a value is chosen. */
 function tellChosen(plan: Plan, { isUp, reach, proposals }: MeetingState): MeetingStatus {
   const rival = proposals.findLast((one) => one.plan !== plan);
   const name = wards[rival?.node ?? 0];

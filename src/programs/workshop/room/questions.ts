@@ -1,4 +1,4 @@
-/** What people have answered: all of it for the instructor, and less for the room. Too long to join views.ts. */
+/** Summarises the answers to the current question: in full for the instructor, and filtered for everyone else. */
 import type { AskedQuestion, ChoiceCount, QuestionSummary } from "../../lab/host/room.ts";
 import { withoutCase } from "../../lab/shared/room-links.ts";
 import type { CourseQuestions } from "../plan.ts";
@@ -6,7 +6,7 @@ import { questionKey, type RoomState } from "./state.ts";
 
 const isFree = ({ own }: AskedQuestion): boolean => own?.choices === null;
 
-/** For the instructor. */
+/** The instructor's summary. */
 export function questionSummary(
   questions: CourseQuestions,
   { question, participants }: RoomState,
@@ -32,7 +32,9 @@ export function questionSummary(
   };
 }
 
-/** For the projector and the participants: no right answer and no free answer until the instructor shows it. */
+/**
+ * The summary for the projector and participants, which hides the correct answer and free text until they are revealed.
+ */
 export function questionForRoom(questions: CourseQuestions, state: RoomState): QuestionSummary | null {
   const summary = questionSummary(questions, state);
   if (!summary?.choices) return summary;
@@ -44,10 +46,10 @@ export function questionForRoom(questions: CourseQuestions, state: RoomState): Q
   return { ...summary, choices: choices.filter(({ choice }) => shown.has(withoutCase(choice))) };
 }
 
-/** As many characters as the page lets people type. */
+/** Matches the `maxLength` of the answer field. */
 const longestAnswer = 200;
 
-/** The most frequent first, each as the first of its authors wrote it. */
+/** Groups free-text answers case-insensitively, most frequent first, using the spelling of the first in each group. */
 function freeAnswers(given: readonly string[]): readonly ChoiceCount[] {
   const short = given.map((text) => text.slice(0, longestAnswer).toWellFormed());
   return [...Map.groupBy(short, withoutCase).values()]

@@ -4,12 +4,12 @@ import { sameSecret } from "../../lab/server/access.ts";
 import { joinLink } from "../../lab/shared/room-links.ts";
 import type { RoomStore } from "../store.ts";
 
-/** The codes that let people join, and the keys of instructor and projector. They are the same after a restart. */
+/** The join codes and the instructor's and projector's keys, all of which survive a restart. */
 export class RoomSecrets {
   readonly instructorKey: string;
   /** What participants type in to join. */
   code: string;
-  /** Until when wrong codes shut out a network. */
+  /** The time until which the long code is displayed instead of the short one. */
   #shutOutUntil = 0;
   readonly #address: () => string;
   readonly #clock: () => number;
@@ -21,7 +21,7 @@ export class RoomSecrets {
     this.#clock = clock;
   }
 
-  /** The code and eight more digits. Nobody can guess it, so it needs no limit on attempts. */
+  /** The code plus eight digits, which is too long to guess and therefore not rate-limited. */
   get #longCode(): string {
     const digest = digestOf(`long code ${this.instructorKey} ${this.code}`);
     const digits = `${Number.parseInt(digest.slice(0, 12), 16) % 1e8}`.padStart(8, "0");
@@ -34,7 +34,7 @@ export class RoomSecrets {
     return { address, code, link: joinLink(address, this.#longCode) };
   }
 
-  /** A network is shut out for wrong codes: the projector shows the long code, long enough to type it. */
+  /** Displays the long code for five minutes, so that people on a rate-limited network can still join. */
   offerLongCode(): void {
     this.#shutOutUntil = this.#clock() + 5 * 60_000;
   }
@@ -43,7 +43,7 @@ export class RoomSecrets {
     return sameSecret(key, this.instructorKey);
   }
 
-  /** Opens the projector's page alone. Nobody finds the instructor's key by it. */
+  /** Grants access to the projector page only. It is a one-way hash, so it does not reveal the instructor's key. */
   get projectorKey(): string {
     return digestOf(`projector ${this.instructorKey}`);
   }
@@ -52,7 +52,7 @@ export class RoomSecrets {
     return sameSecret(key, this.projectorKey);
   }
 
-  /** Capitals and blanks do not matter. */
+  /** Ignores case, spaces and punctuation. */
   isCode(text: string): boolean {
     return sameSecret(bareCode(text), bareCode(this.code));
   }
@@ -64,7 +64,7 @@ export class RoomSecrets {
 
 export const digestOf = (key: string): string => createHash("sha256").update(key).digest("hex");
 
-/** Words that are easy to read from a projector and to type on a telephone. */
+/** Words that are easy to read from a projector and to type on a phone. */
 const words = "MONSOON DRAINS LEDGER QUORUM BALLOT HARBOUR BRIDGE TIDE MAIDAN LOCAL".split(" ");
 
 /** A code such as `MONSOON-4827`. */

@@ -10,7 +10,10 @@ import type {
 } from "../../lab/host/room.ts";
 import { withoutCase } from "../../lab/shared/room-links.ts";
 
-/** What happened in a room, in the order in which it was written to the disk. `at` is in milliseconds since 1970. */
+/**
+ * An entry in the room's event log: a participant joined, a participant reported activity, or the instructor acted
+ * ("moved"). `at` is a Unix time in milliseconds.
+ */
 export type RoomEvent =
   | { readonly kind: "joined"; readonly at: number; readonly participant: number; readonly name: string }
   | {
@@ -26,7 +29,7 @@ export interface LastCheck {
   readonly points: number;
   readonly of: number;
   readonly failing: string | null;
-  /** Since when this same case has been the first that fails. */
+  /** The time since which the same check has been the first to fail. */
   readonly failingSince: number;
   readonly idea: string | null;
   readonly text: string;
@@ -37,40 +40,40 @@ export interface Participant {
   readonly name: string;
   readonly joinedAt: number;
   readonly place: Place | null;
-  /** When they last did something that brings them on: to move, to answer, or to get more points. */
+  /** When they last made progress by navigating, answering a question or improving their score. */
   readonly progressAt: number;
   readonly hand: { readonly question: string; readonly since: number } | null;
-  /** The latest report of each page that has sent any: what comes again counts once. */
+  /** The highest sequence number received from each of their pages, used to deduplicate reports. */
   readonly seen: ReadonlyMap<string, number>;
   readonly answers: ReadonlyMap<string, string>;
   readonly checks: ReadonlyMap<string, LastCheck>;
 }
 
-/** All that the room knows. It follows from the events alone. */
+/** The state of a room. Invariant: it is a pure function of the event log. */
 export interface RoomState {
   readonly participants: ReadonlyMap<number, Participant>;
-  /** How many have ever joined: numbers are not given twice. */
+  /** The number of participants who have ever joined. Ids are never reused. */
   readonly joined: number;
   readonly question: AskedQuestion | null;
-  /** When the time is up. */
+  /** When the timer expires. */
   readonly endsAt: number | null;
-  /** How many there have been: numbers are not given twice. */
+  /** The number of invitations so far, which is used to number them. */
   readonly calls: number;
-  /** Where everybody is asked to come. A call ends with its step. */
+  /** The instructor's current invitation to a section or exercise. It expires when the step changes. */
   readonly call: { readonly number: number; readonly place: Place } | null;
   readonly released: Released;
   readonly step: number;
-  /** When the present step began, and when the first one did; null before. */
+  /** When the current step and the first step began; null until the plan starts. */
   readonly began: { readonly step: number; readonly plan: number } | null;
   /** When each step of the plan was last left. */
   readonly stepsLeftAt: ReadonlyMap<number, number>;
-  /** On the projector. */
+  /** The participant's solution that is shown on the projector. */
   readonly shown: ShownSolution | null;
   readonly isCodeShown: boolean;
-  /** Whether the code lets people in. */
+  /** Whether new participants may join. */
   readonly isDoorOpen: boolean;
   readonly isOver: boolean;
-  /** What the instructor has asked in their own words. The first one has the name 1. */
+  /** The instructor's custom questions, whose ids are their 1-based positions in this list. */
   readonly ownQuestions: readonly OwnQuestion[];
 }
 
@@ -92,10 +95,10 @@ export const emptyRoom: RoomState = {
   ownQuestions: [],
 };
 
-/** Names a question in the whole course. */
+/** Identifies a question within the course. */
 export const questionKey = (lesson: string, question: string): string => `${lesson}#${question}`;
 
-/** Whether a report is there already. Pages send again what was not confirmed, so each sends in order. */
+/** Whether a report is a duplicate. Each page sends its reports in order, so the highest sequence number suffices. */
 export function isKnown(state: RoomState, participant: number, { page, number }: SentDeed): boolean {
   return (state.participants.get(participant)?.seen.get(page) ?? 0) >= number;
 }
@@ -138,7 +141,7 @@ function withChange(state: RoomState, id: number, change: Partial<Participant>):
   return participant === undefined ? state : withParticipant(state, { ...participant, ...change });
 }
 
-/** Where both have done something, the first one counts; of an exercise, the better check. */
+/** Merges two entries. Conflicts go to the first, except that the better score and the more recent location win. */
 function mergedParticipants(one: Participant, other: Participant): Participant {
   const checks = new Map(other.checks);
   for (const [exercise, check] of one.checks)
@@ -153,7 +156,10 @@ function mergedParticipants(one: Participant, other: Participant): Participant {
   };
 }
 
-/** @param openKey of the question that the room is asked; null if none is open. */
+/**
+ * Applies a participant's report.
+ * @param openKey - The key of the open question, whose answer may still be changed; null if there is none.
+ */
 function afterDeed(before: Participant, deed: Deed, at: number, openKey: string | null): Participant {
   switch (deed.kind) {
     case "moved":
@@ -192,7 +198,7 @@ function afterMove(state: RoomState, move: Move, at: number): RoomState {
         own: null,
       });
     case "ask own": {
-      // The same words asked again are another question.
+      // Asking the same text again creates a new question.
       const ownQuestions = [...state.ownQuestions, move.own];
       const question = { lesson: "", question: `${ownQuestions.length}`, isOpen: true, own: move.own };
       return { ...withNewQuestion(state, question), ownQuestions };
@@ -212,7 +218,7 @@ function afterMove(state: RoomState, move: Move, at: number): RoomState {
     case "show code":
       return { ...state, isCodeShown: move.isShown };
     case "new code":
-      // The code is a secret, and is kept beside the events.
+      // The code is secret, so it is stored outside the event log.
       return state;
     case "door":
       return { ...state, isDoorOpen: move.isOpen };
@@ -248,7 +254,7 @@ function afterMove(state: RoomState, move: Move, at: number): RoomState {
   }
 }
 
-/** What was on the projector gives way to something else. */
+/** Clears whatever is overlaid on the projector. */
 const withProjectorCleared = (state: RoomState): RoomState => ({
   ...state,
   shown: null,
@@ -268,7 +274,7 @@ const withQuestion = (state: RoomState, change: Partial<AskedQuestion>): RoomSta
 
 function withCall(state: RoomState, place: Place): RoomState {
   const number = state.calls + 1;
-  // Nobody is called to a closed exercise.
+  // Inviting the class to an exercise also releases it.
   const opened = place.kind === "exercise" ? withReleased(state, "exercises", place.slug) : state;
   return { ...opened, calls: number, call: { number, place }, isOver: false };
 }
@@ -276,9 +282,9 @@ function withCall(state: RoomState, place: Place): RoomState {
 const atStep = (state: RoomState, step: number, at: number): RoomState => ({
   ...withProjectorCleared(state),
   step,
-  // People may still be answering.
+  // An open question stays open, since participants may still be answering.
   question: state.question?.isOpen ? state.question : null,
-  // The clock of another step says nothing of this one.
+  // The timer belongs to the step that started it.
   endsAt: step === state.step ? state.endsAt : null,
   call: step === state.step ? state.call : null,
   began: { step: at, plan: step === 0 || state.began === null ? at : state.began.plan },

@@ -15,37 +15,37 @@ import type { Plan, CourseQuestions } from "../plan.ts";
 import { questionForRoom, questionSummary } from "./questions.ts";
 import { questionKey, type Participant, type RoomState } from "./state.ts";
 
-/** What does not change while the room is open. */
+/** Settings that are fixed while the server runs. */
 export interface RoomSettings {
   readonly room: string;
-  /** Where participants go. */
+  /** The URL for participants. */
   readonly address: () => string;
   readonly plan: Plan | null;
   readonly questions: CourseQuestions;
-  /** The stubs of all exercises that the room has, by their slugs. */
+  /** The starter code of each exercise, by slug. */
   readonly exercises: ReadonlyMap<string, string>;
 }
 
-/** The room at one moment: all that its views are made from. */
+/** The inputs from which all views of the room are computed. */
 export interface Snapshot {
   readonly settings: RoomSettings;
   readonly state: RoomState;
   readonly version: number;
   readonly now: number;
-  /** When each page last asked for news, since the room has been open. */
+  /** When each participant last polled since the server started. */
   readonly lastHeard: ReadonlyMap<number, number>;
-  /** Since when the room has been open: before that, it has missed nobody. */
+  /** When the server started. Nobody counts as offline for the time before that. */
   readonly openedAt: number;
 }
 
 const timeLeft = ({ endsAt }: RoomState, now: number): number | null =>
   endsAt === null ? null : Math.max(0, endsAt - now);
 
-/** With a plan, exercises and solutions are released one by one. */
+/** What has been released so far; null if everything is open because the plan does not use releases. */
 const released = ({ plan }: RoomSettings, state: RoomState): Released | null =>
   plan?.releases === true ? state.released : null;
 
-/** Who has solved an exercise need not wait for the others: all those that the plan leaves out are open to them. */
+/** The exercises outside the plan, which are unlocked for participants who have solved one and would otherwise wait. */
 function furtherExercises({ plan, exercises }: RoomSettings, participant: Participant): readonly string[] {
   const hasSolved = [...participant.checks.values()].some(({ failing }) => failing === null);
   if (plan === null || !hasSolved) return [];
@@ -54,8 +54,8 @@ function furtherExercises({ plan, exercises }: RoomSettings, participant: Partic
 }
 
 /**
- * Where the room is now: at the plan's present step or, without a plan, where everybody was called last. Who comes in a
- * break finds what was before it, or what comes first.
+ * The class's current position: the plan's current step or, without a plan, the target of the last invitation. During a
+ * break it is the preceding position, or the first one if there is none.
  */
 export function presentPlace({ plan }: RoomSettings, { step, call }: RoomState): Place | null {
   if (plan === null) return call?.place ?? null;
@@ -85,7 +85,7 @@ export function roomView({ settings, state, version, now }: Snapshot, participan
     left: timeLeft(state, now),
     question,
     answer: (question && participant.answers.get(questionKey(question.lesson, question.question))) ?? null,
-    // Everybody sees what the others think, and not yet who is right: the next run shows that.
+    // Participants see the counts but not the correct answer, which running the next cell reveals.
     answers: choices?.map(({ choice, count }) => ({ choice, count })) ?? null,
     call: state.call,
     present: presentPlace(settings, state),
@@ -106,7 +106,7 @@ function overallView(snapshot: Snapshot): Omit<OverallView, "question" | keyof E
   return { version, room: settings.room, left: timeLeft(state, now), present, shown, isCodeShown, isOver };
 }
 
-/** The place of the present step; null in a break. */
+/** The section or exercise of the current step; null during a break. */
 const placeOfStep = (settings: RoomSettings, state: RoomState): Place | null =>
   settings.plan === null ? presentPlace(settings, state) : (settings.plan.steps[state.step]?.place ?? null);
 
@@ -159,14 +159,14 @@ export function instructorView(snapshot: Snapshot): Omit<InstructorView, "projec
 
 const minute = 60_000;
 
-/** When the last break or talk ended; null during one, and after the end. */
+/** When the last break or talk ended; null during one and after the workshop. */
 function workingSince({ plan }: RoomSettings, { step, stepsLeftAt, isOver }: RoomState): number | null {
   const isBreak = (nth: number): boolean => plan?.steps[nth]?.place === null;
   if (isOver || isBreak(step)) return null;
   return Math.max(0, ...[...stepsLeftAt].filter(([nth]) => isBreak(nth)).map(([, at]) => at));
 }
 
-/** A room that is later than this has begun on another day. */
+/** A longer delay is taken to mean that the room was started on another day, and is not reported. */
 const maxMinutesLate = 120;
 
 function minutesLate({ steps }: Plan, { step, began }: RoomState, now: number): number {
@@ -177,7 +177,7 @@ function minutesLate({ steps }: Plan, { step, began }: RoomState, now: number): 
   return late > maxMinutesLate ? 0 : Math.max(0, late);
 }
 
-/** Those of the plan in its order, also if nobody is there, and then the others. */
+/** The participants at each location: first the plan's locations in order, even if empty, and then any others. */
 function placesOf(everybody: readonly Participant[], plan: Plan | null): InstructorView["places"] {
   const names = new Map<string, string[]>();
   for (const { place } of plan?.steps ?? []) if (place !== null) names.set(place.title, []);
@@ -202,18 +202,18 @@ export function projectorView(snapshot: Snapshot): Omit<ProjectorView, keyof Ent
   };
 }
 
-/** The wrong ideas of at least this many people are shown: an example of a single one would have a name. */
+/** A mistake is listed only if this many people made it, so that a projected example does not single anyone out. */
 const minPeoplePerIdea = 2;
 
 const withoutBlanks = (text: string): string => text.replaceAll(/\s/g, "");
 
-/** Solutions that fail now, by the mistake that they behave like, or else by the first case that fails. */
+/** Groups failing solutions by the known mistake that they match, or else by their first failing check. */
 function wrongIdeas({ exercises }: RoomSettings, everybody: readonly Participant[]): readonly WrongIdea[] {
   const stubs = new Map([...exercises].map(([slug, stub]) => [slug, withoutBlanks(stub)]));
   const groups = new Map<string, { exercise: string; idea: string; texts: string[] }>();
   for (const { checks } of everybody) {
     for (const [exercise, { failing, idea, text }] of checks) {
-      // Who has checked the stub as it is has no idea yet.
+      // Unchanged starter code does not reflect a misconception.
       if (failing === null || withoutBlanks(text) === stubs.get(exercise)) continue;
       const words = idea ?? `does not hold: ${failing}`;
       const key = `${exercise} ${words}`;
@@ -228,14 +228,14 @@ function wrongIdeas({ exercises }: RoomSettings, everybody: readonly Participant
     .map(({ exercise, idea, texts }) => ({ exercise, idea, count: texts.length, example: texts[0]! }));
 }
 
-/** After how many minutes somebody counts as stuck. */
+/** The thresholds, in minutes, after which a participant counts as stuck. */
 const stuckAfter = { sameCheck: 4, noProgress: 8, offline: 1 } as const;
 
 /**
- * Why somebody may need the instructor; null if nothing says so. Participants who ask for help come first.
+ * Why a participant may need help, or null if there is no sign of it. A raised hand takes precedence.
  *
- * @param lastHeard when their page last asked for news.
- * @param since before this, nobody expected work of them.
+ * @param lastHeard - When their page last polled.
+ * @param since - When the current working period began. Earlier inactivity does not count.
  */
 function needOf(participant: Participant, lastHeard: number, since: number, now: number): Need | null {
   const minutesSince = (moment: number): number => Math.floor((now - Math.max(moment, since)) / minute);

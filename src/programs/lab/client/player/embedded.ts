@@ -1,4 +1,6 @@
-/** The script of a player in pages that know nothing of it: JupyterLab, exported lessons. */
+/**
+ * The entry point of the standalone player, for hosts that do not include it, such as JupyterLab and exported lessons.
+ */
 import { mountAll } from "./mount.tsx";
 
 mountAll(document);

@@ -3,7 +3,7 @@ import type { Playback } from "../../../../course/figures/index.ts";
 import { Player, type PlayerProps } from "./player.tsx";
 import css from "./player.css?inline";
 
-/** Draws the player into an element, apart from the styles of the page around it. */
+/** Renders the player in a shadow root, which isolates it from the styles of the surrounding page. */
 export function mountPlayer(host: HTMLElement, props: PlayerProps): void {
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   if (root.childNodes.length === 0) {
@@ -12,13 +12,13 @@ export function mountPlayer(host: HTMLElement, props: PlayerProps): void {
     root.append(style, document.createElement("div"));
   }
   const place = root.lastElementChild!;
-  // Another run begins at its beginning.
+  // Unmount first, so that a different run starts at step 0.
   if (shown.get(host) !== props.playback) render(null, place);
   shown.set(host, props.playback);
   render(<Player {...props} />, place);
 }
 
-/** As if the learner had pressed the arrow in the player, which has the focus from then on. */
+/** Focuses the player and advances it by one step, as the right arrow key would. */
 export function stepForward(host: HTMLElement): void {
   const turn = host.shadowRoot?.querySelector<HTMLElement>(".turn");
   turn?.focus({ preventScroll: true });
@@ -27,7 +27,7 @@ export function stepForward(host: HTMLElement): void {
 
 const shown = new WeakMap<HTMLElement, Playback>();
 
-/** Puts a player in the place of the plain list of steps, in every output that has none yet. */
+/** Replaces the static list of steps with a live player in every output that does not have one yet. */
 export function mountAll(scope: ParentNode): void {
   for (const element of scope.querySelectorAll<HTMLElement>(".paxoslab-player:not([data-live])")) {
     const json = element.querySelector('script[type="application/json"]')?.textContent;

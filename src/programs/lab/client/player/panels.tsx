@@ -1,4 +1,4 @@
-/** What stands beside the diagram: what the learner decides, what has come of it, and what each node knows. */
+/** The panels around the player's diagram: the learner's choices, the outcome and the state of each node. */
 import { useState } from "preact/hooks";
 import type { Ending, Move, Playback, Fact, PlayerCard } from "../../../../course/figures/index.ts";
 import { formatCount } from "../../../../text/index.ts";
@@ -6,7 +6,7 @@ import { cardAt, type Walk } from "./walk.ts";
 
 const signs = { broken: "✗", good: "✓", undecided: "…" } as const;
 
-/** What has come of a run. */
+/** Shows the outcome of a run. */
 export function Outcome({
   ending: { verdict, text },
   values,
@@ -29,7 +29,7 @@ interface QuestionProps {
   readonly choose: (choice: number) => void;
 }
 
-/** The learner decides what the node does. What came of an earlier try stands beside it. */
+/** Asks the learner what the node does. Choices that were tried before are marked with their outcome. */
 export function Question({ playback, question, moves, tried, choose }: QuestionProps) {
   return (
     <fieldset>
@@ -51,13 +51,13 @@ export function Question({ playback, question, moves, tried, choose }: QuestionP
 interface EventsProps {
   readonly playback: Playback;
   readonly moves: readonly Move[];
-  /** What follows has not been worked out. */
+  /** Whether the successors of this state are unexplored. */
   readonly isOpen: boolean;
   readonly next: Move | undefined;
   readonly choose: (choice: number) => void;
 }
 
-/** All that can happen next: who explores a state space takes another event than the run. */
+/** Lists the enabled events, so that the reader can leave the run and explore the state space. */
 export function Events({ playback, moves, isOpen, next, choose }: EventsProps) {
   if (isOpen)
     return (
@@ -80,7 +80,7 @@ export function Events({ playback, moves, isOpen, next, choose }: EventsProps) {
   );
 }
 
-/** The learner says that this is the wrong step. */
+/** Lets the learner accuse the current step of violating the protocol, and says whether it does. */
 export function Riddle({ move, name }: { readonly move: Move; readonly name: string }) {
   const [isAsked, setIsAsked] = useState(false);
   if (!isAsked)
@@ -106,7 +106,7 @@ interface Props {
   readonly step: number;
 }
 
-/** What each node knows. What the step has changed is marked. */
+/** Shows the state of each node, highlighting what the current step changed. */
 export function Cards({ playback, walk, step }: Props) {
   const { lanes, others, you } = playback;
   const acting = walk.moves[step - 1]?.lane;
@@ -161,7 +161,7 @@ function Facts({ facts, before, part, values }: FactsProps) {
   );
 }
 
-/** A text in which the values of the run have their colours. */
+/** Renders a string with each of the run's values in its colour. */
 export function Coloured({ text, values }: { readonly text: string; readonly values: readonly string[] }) {
   const place = values.findIndex((value) => value !== "" && text.includes(value));
   if (place === -1) return <>{text}</>;

@@ -14,18 +14,18 @@ import { useWidth } from "../ui/use-width.ts";
 
 export interface PlayerProps {
   readonly playback: Playback;
-  /** Called with the step that is shown: an editor marks the line that sent its message. */
+  /** Called with the current step, so that an editor can highlight the line that sent its message. */
   readonly onStep?: (move: Move | null, step: number) => void;
-  /** The page has said above the player what is at stake. */
+  /** Hides the title, because the page already shows it above the player. */
   readonly isTold?: boolean;
 }
 
-/** The event by which the page around a player learns that the learner has decided something. */
+/** The DOM event that notifies the surrounding page when the learner makes a choice. */
 export const answerEvent = "paxoslab-answered";
 
 /**
- * Steps through a run, message by message. While the learner has to decide, all that is drawn or said comes from what their
- * node has seen.
+ * Steps through a run message by message. While a question is open, everything that is drawn or announced comes from
+ * the local view of the learner's node.
  */
 export function Player({ playback: whole, onStep, isTold = false }: PlayerProps) {
   const position = usePosition(whole);
@@ -111,7 +111,7 @@ function Diagram({ go, ...run }: SteppedRun & Pick<Position, "go">) {
   );
 }
 
-/** Where in a run the learner is, and what they have chosen on the way there. */
+/** Tracks the learner's position in the run and the choices that led there. */
 function usePosition(whole: Playback) {
   const [choices, setChoices] = useState<Choices>(new Map());
   const full = useMemo(() => walkThrough(whole, choices), [whole, choices]);
@@ -120,10 +120,10 @@ function usePosition(whole: Playback) {
   const { moves } = walk;
   const [step, setStep] = useState(playback.isFog ? moves.length : 0);
   const here = playback.isFog ? full.end : situationAt(playback, walk, step);
-  /** The ends of the runs that the learner has seen, by the choice that led there. */
+  /** The outcome of each choice that the learner has tried. */
   const tried = useRef(new Map<Move, Ending | undefined>());
   const go = (to: number): void => setStep(Math.max(0, Math.min(moves.length, to)));
-  /** Goes on with these choices: up to the next question, or with the whole run in sight. */
+  /** Continues with these choices, up to the next question or, if there is none, with the whole run revealed. */
   const decide = (next: Choices, to: number): void => {
     const { moves: all, end } = walkThrough(whole, next);
     setChoices(next);
@@ -148,16 +148,16 @@ function usePosition(whole: Playback) {
 
 type Position = ReturnType<typeof usePosition>;
 
-/** The arrow keys step through the run, and the focus stays in the player when its button goes away. */
+/** Steps through the run with the arrow keys, and keeps the focus in the player when the focused button disappears. */
 function useKeyboard({ step, moves, choices, go }: Position) {
   const text = useRef<HTMLDivElement>(null);
-  /** What in here has changed the step: what had the focus may be gone then. */
+  /** The kind of input that changed the step, which may have removed the focused element. */
   const usedBy = useRef<"key" | "pointer" | null>(null);
-  // Before the next key comes.
+  // A layout effect restores the focus before the next key event arrives.
   useLayoutEffect(() => {
     const root = text.current?.getRootNode() as ShadowRoot | undefined;
     const focused = root?.activeElement ?? null;
-    // At the end of the steps, what can be done follows the text.
+    // At the last step, focus the text so that Tab reaches the buttons after it.
     const isElsewhere = focused === null || (usedBy.current === "key" && step === moves.length);
     if (usedBy.current !== null && isElsewhere) text.current?.focus({ preventScroll: true });
     if (usedBy.current === "key") text.current?.scrollIntoView({ block: "nearest" });
@@ -167,21 +167,21 @@ function useKeyboard({ step, moves, choices, go }: Position) {
     const to = { ArrowRight: step + 1, ArrowLeft: step - 1, Home: 0, End: moves.length }[event.key];
     if (to === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
     usedBy.current = "key";
-    // A slider moves by the same keys, and says so itself.
+    // The slider handles these keys itself and reports them through its input event.
     if ((event.target as Element).localName !== "input") {
       event.preventDefault();
       go(to);
     }
     event.stopPropagation();
   };
-  // A key that presses a button makes a click without a count.
+  // A click that was triggered from the keyboard has a `detail` of 0.
   const onClickCapture = ({ detail }: MouseEvent): void => {
     usedBy.current = detail === 0 ? "key" : "pointer";
   };
   return { text, onKeyDown, onClickCapture };
 }
 
-/** The buttons that take a choice back. */
+/** The buttons for reviewing the run and undoing choices. */
 function WaysBack(props: Position & { readonly mainSteps: number | undefined }) {
   const { playback, moves, step, choices, answers, answered, isExplored, mainSteps, go, decide } = props;
   return (

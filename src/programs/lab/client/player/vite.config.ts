@@ -3,7 +3,7 @@ import { inlineLicences } from "../../../../../dev/licences.ts";
 import { treeshake } from "../../../../../dev/side-effects.ts";
 import { browserTargets } from "../../host/browsers.ts";
 
-/** The player as one script, which outputs of notebooks bring along for pages that do not have it. */
+/** Builds the player as a single script, which notebook outputs embed for hosts that do not include it. */
 export default defineConfig({
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   plugins: [inlineLicences],

@@ -1,16 +1,16 @@
 import type { Ending, Move, Playback, PlayerCard, Situation } from "../../../../course/figures/index.ts";
 
-/** Which move was taken after so many steps, where it was not the first. */
+/** The index of the move that the learner chose, by the number of steps before it. */
 export type Choices = ReadonlyMap<number, number>;
 
-/** The steps of a run as far as it is known: up to its end, or to the next question. */
+/** A path through a playback, up to the end of the run or the next unanswered question. */
 export interface Walk {
   readonly moves: readonly Move[];
-  /** What comes after them. */
+  /** The situation that the moves lead to. */
   readonly end: Situation;
 }
 
-/** No run of the course has so many steps; a state space may go in a circle. */
+/** Guards against cycles in a state space. No run in the course is this long. */
 const most = 1_000;
 
 export function walkThrough(
@@ -22,7 +22,7 @@ export function walkThrough(
   let isMain = true;
   while (moves.length < most) {
     const chosen = choices.get(moves.length);
-    // Who goes their own way through a state space chooses each step.
+    // Off the main run of a state space, the reader chooses every step.
     const isOver = mainSteps !== undefined && (!isMain || moves.length >= mainSteps);
     if (chosen === undefined && (here.question !== undefined || isOver)) break;
     const usual = main[moves.length] ?? 0;
@@ -35,11 +35,11 @@ export function walkThrough(
   return { moves, end: here };
 }
 
-/** The situation after so many steps. */
+/** The situation after `step` steps. */
 export const situationAt = ({ situations }: Playback, { moves }: Walk, step: number): Situation =>
   situations[step === 0 ? 0 : moves[step - 1]!.to]!;
 
-/** A node's card after so many steps, and the one that it had one step earlier. */
+/** A node's card after `step` steps, and its card one step earlier. */
 export function cardAt(
   { cards, beginning }: Playback,
   { moves }: Walk,
@@ -56,19 +56,19 @@ export function cardAt(
   return { card: cards[latest(step)]!, before: cards[latest(Math.max(0, step - 1))]! };
 }
 
-/** What the learner was asked, and chose. */
+/** A question and the learner's choice. */
 export interface Answer {
   readonly asked: Situation;
   readonly chosen: Move;
 }
 
-/** Which rule the last answer kept or broke; of a run that went wrong, the answer that caused it. */
+/** Feedback on whether the last answer followed the protocol or, after a violation, on the answer that caused it. */
 export function ruleText(
   answers: readonly Answer[],
   ending: Ending | undefined,
   letters: Playback["letters"],
 ): string {
-  // To refuse, or to say nothing, breaks no rule of safety, but others may have to wait.
+  // Rejecting or ignoring a request never violates safety, although it may delay progress.
   const isSafe = ({ chosen: { mark, sends = [] } }: Answer): boolean =>
     mark === undefined && sends.every(({ letter }) => letters[letter]!.isRefusal);
   const others = answers.filter(({ chosen }) => !chosen.isRule);

@@ -20,7 +20,7 @@ interface Props {
   readonly host: PageHost;
 }
 
-/** What a participant sees of the room, at the lower edge of each page. */
+/** The participant's workshop toolbar, at the bottom of every page. */
 export function RoomBar({ member, work, host }: Props) {
   const view = member.view.value;
   if (!member.hasJoined.value) return <Join member={member} />;
@@ -62,7 +62,7 @@ export function RoomBar({ member, work, host }: Props) {
   );
 }
 
-/** The site goes away with the instructor's laptop. */
+/** Prompts participants to save their work, because the site disappears when the instructor stops the server. */
 function TakeHome({ host }: Pick<Props, "host">) {
   const [said, setSaid] = useState("The workshop is over. Take your work home:");
   const save = async () =>
@@ -112,7 +112,7 @@ function Hand({ member, isUp }: { readonly member: Member; readonly isUp: boolea
         maxLength={300}
         value={text}
         onInput={({ currentTarget }) => setText(currentTarget.value)}
-        // The form opens because its reader wants to write.
+        // Focus the field, since the participant opened the form in order to type.
         ref={(input) => input?.focus()}
       />
       <Button type="submit" class="strong">
@@ -122,9 +122,9 @@ function Hand({ member, isUp }: { readonly member: Member; readonly isUp: boolea
   );
 }
 
-/** The instructor asks everybody to come somewhere. People may stay where they are. */
+/** Shows the instructor's invitation to go to a section or exercise, which the participant may decline. */
 function InstructorCall({ view: { call, id } }: { readonly view: RoomView }) {
-  // No page repeats a call that another one has answered.
+  // Stored in the browser, so that an invitation dismissed on one page does not reappear on the next.
   const name = `paxoslab:room:answered-call:${id}`;
   const [answered, setAnswered] = useState(() => kept(name, number()) ?? 0);
   const done = () => {
@@ -159,7 +159,7 @@ const isAt = (place: Place | null): boolean => {
   return place !== null && here?.slug === place.slug && here.section === place.section;
 };
 
-/** Where the room is, for those who are elsewhere. */
+/** Shows the current break, or links to the class's current position if the participant is elsewhere. */
 function RoomLocation({
   view: { present, pause, left, isOver, question, clusterStep },
 }: {
@@ -187,13 +187,16 @@ interface OpenedSolutionProps {
   readonly host: PageHost;
 }
 
-/** The instructor has opened the solution of the exercise on this page: it is for those who have not solved it, too. */
+/**
+ * Offers the solution of the current exercise once the instructor has released it, even if the participant has not
+ * passed.
+ */
 function OpenedSolution({ view: { released, present, pause, isOver }, host }: OpenedSolutionProps) {
   const [isShown, setIsShown] = useState(false);
   const [seen, setSeen] = useState<string | null>(null);
   const here = currentPlace.value;
   if (here?.kind !== "exercise" || released?.solutions.includes(here.slug) !== true) return null;
-  // The solution is news only while the room is at this exercise.
+  // Announce the solution only while the class is on this exercise.
   const isNew = seen !== here.slug && present?.slug === here.slug && pause === null && !isOver;
   const show = () => {
     setSeen(here.slug);

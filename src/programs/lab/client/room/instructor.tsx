@@ -27,7 +27,7 @@ import "../style/code.css";
 import "../style/room.css";
 import "../style/instructor.css";
 
-/** What the instructor sees while people work. */
+/** The instructor's dashboard. */
 function InstructorPage() {
   const [view, problem] = [instructor.view.value, instructor.problem.value];
   return (
@@ -91,10 +91,10 @@ function Bar({ view }: InstructorProps) {
   );
 }
 
-/** How long the button says that it has been pressed, in milliseconds. */
+/** How long the button shows its confirmation, in milliseconds. */
 const saidForMs = 4_000;
 
-/** Calls everybody to a place. */
+/** Invites all participants to a section or exercise. */
 function CallButton({ place }: { readonly place: Place }) {
   const [calledAt, setCalledAt] = useState<number | null>(null);
   useEffect(() => {
@@ -129,7 +129,7 @@ function End() {
   );
 }
 
-/** Who has solved the exercise that the room is at. A click on a number shows the names. */
+/** Shows the class's progress on the current exercise. Clicking a count lists the names. */
 function Progress({ view: { participants } }: InstructorProps) {
   if (participants.every(({ progress }) => progress === null)) return null;
   return (
@@ -149,7 +149,7 @@ function Progress({ view: { participants } }: InstructorProps) {
   );
 }
 
-/** The step of the plan that the room is at, with the instructor's notes, and the way to the next one. */
+/** Shows the current step of the plan, with the instructor's notes and a button for the next step. */
 function PresentStep({ view, plan }: PlanProps) {
   const { steps, at } = plan;
   const step = steps[at];
@@ -177,7 +177,7 @@ function PresentStep({ view, plan }: PlanProps) {
   );
 }
 
-/** More than this many minutes behind the plan are worth a word. */
+/** How many minutes the workshop may run behind schedule before the instructor is warned. */
 const tolerance = 4;
 
 function Late({ plan: { steps, at, late } }: Pick<PlanProps, "plan">) {
@@ -192,12 +192,12 @@ function Late({ plan: { steps, at, late } }: Pick<PlanProps, "plan">) {
   );
 }
 
-/** One clock for everybody. A step begins with its own minutes. */
+/** Controls the shared countdown, which defaults to the length of the current step. */
 function Timer({ view }: InstructorProps) {
   const minutes = view.plan?.steps[view.plan.at]?.minutes ?? 5;
   return (
     <>
-      {/* In this order, the first button stays under the pointer when the second appears. */}
+      {/* In this order, the Start button stays under the pointer when the other one appears. */}
       {view.left !== null && <MoveButton does={{ kind: "more time", minutes: 2 }}>+2 min</MoveButton>}
       <MoveButton does={{ kind: "timer", minutes }}>Start {minutes} min</MoveButton>
     </>

@@ -4,10 +4,12 @@ import { navigate, Button } from "../ui/controls.tsx";
 import type { Member } from "./member.ts";
 import { formValues } from "./widgets.tsx";
 
-/** A section on the projector has no reader of its own. */
+/** Whether the page is embedded in the projector, where there is nobody to join. */
 const isPresented = (): boolean => new URLSearchParams(location.search).has("present");
 
-/** A name is all that somebody needs who has scanned the code. The course can be read without it, too. */
+/**
+ * Prompts a visitor to join, which needs only a name after scanning the QR code. They may also read without joining.
+ */
 export function Join({ member }: { readonly member: Member }) {
   const [isLater, setIsLater] = useState(isPresented);
   if (isLater) {
@@ -35,12 +37,12 @@ function JoinPage({ member, close }: { readonly member: Member; readonly close: 
     try {
       const present = await member.join({ ...given, onlyIfFree });
       if (present === "taken") setTaken(given);
-      // Who has opened a certain page stays there.
+      // Go to the class's current position, unless the participant opened a specific page.
       else if (present && location.pathname === homeAddress) navigate(addressOf(present));
     } catch (error) {
       setProblem((error as Error).message);
       setTaken(null);
-      // The link may be yesterday's.
+      // The code in the link may be out of date, so ask for one.
       setCode(null);
     }
   };
@@ -81,7 +83,7 @@ interface IsThatYouProps {
   readonly join: () => Promise<void>;
 }
 
-/** Only the instructor can give somebody their earlier work: anybody may type a name. */
+/** Handles a duplicate name. Anyone can type any name, so only the instructor can restore access to earlier work. */
 function IsThatYou({ member, name, join }: IsThatYouProps) {
   const joinAgain = async (): Promise<void> => {
     await join();
@@ -100,7 +102,7 @@ function IsThatYou({ member, name, join }: IsThatYouProps) {
 
 const isPhone = matchMedia("(pointer: coarse) and (max-width: 40rem)").matches;
 
-/** For the instructor who tries the address before anybody has joined. */
+/** Confirms that the room is reachable, for an instructor who tests the URL before anyone has joined. */
 const Reached = () => (
   <div class="reached" role="status">
     <strong>This {isPhone ? "phone" : "device"} reaches the workshop.</strong>

@@ -17,7 +17,7 @@ import { Member } from "./member.ts";
 import { SharedWork } from "./shared-work.ts";
 import "../style/room.css";
 
-/** The static site of the course with a room around it. */
+/** The entry point for participants: the static course site, connected to the workshop room. */
 const member = new Member();
 const work = new SharedWork(member, siteHost.work);
 const host = inRoom(siteHost, member, work);
@@ -34,7 +34,7 @@ const bar = document.createElement("div");
 document.body.append(bar);
 render(<RoomBar member={member} work={work} host={host} />, bar);
 
-/** Somebody who scrolls passes many sections: only where they stay is news. */
+/** Debounces location reports, since scrolling passes through many sections. */
 const stayMs = 2_000;
 let staying: ReturnType<typeof setTimeout> | undefined;
 effect(() => {
@@ -43,7 +43,7 @@ effect(() => {
   if (place !== null) staying = setTimeout(() => member.report({ kind: "moved", place }), stayMs);
 });
 effect(() => {
-  // Another device may have gone on meanwhile. Until the room answers, this browser goes on with what it has.
+  // Pull changes made on other devices. If that fails, keep the local copy and retry on the next update.
   if (member.view.value !== null) work.bring().catch(() => undefined);
 });
 effect(() => {
@@ -59,7 +59,7 @@ effect(() => {
   };
 });
 if (member.code !== null && member.hasJoined.value) {
-  // Who scans the code once more wants to be where the room is.
+  // Scanning the QR code again takes a participant to the class's current position.
   const stop = effect(() => {
     const place = member.view.value?.present;
     if (!place) return;
@@ -67,7 +67,7 @@ if (member.code !== null && member.hasJoined.value) {
     queueMicrotask(() => stop());
   });
 }
-/** Without its server, a page cannot open others whose program has not come. The first one comes first, in milliseconds. */
+/** The delay before prefetching the code of the other pages, so that they still open if the server goes down. */
 const othersAfterMs = 3_000;
 setTimeout(() => {
   const others = [
@@ -76,13 +76,13 @@ setTimeout(() => {
     import("../front/parts.tsx"),
     import("../home/recall-panel.tsx"),
   ];
-  // Who opens one of them hears what is wrong.
+  // Ignore failures here. They are reported when the page in question is opened.
   void Promise.allSettled(others);
 }, othersAfterMs);
 void member.follow();
 void member.send();
 
-/** Holds people before an exercise until the instructor opens it. Then it is there by itself. */
+/** Shows a placeholder for an exercise until the instructor releases it. */
 function gateOf(member: Member): Gate {
   return ({ exercise, children }) => {
     const isOpen = member.mayOpen("exercises", exercise);
@@ -128,7 +128,7 @@ function ClosedExercise({ slug, member }: { readonly slug: string; readonly memb
   );
 }
 
-/** The site's own host, which also tells the room what the participant does. */
+/** Wraps the site's host so that it also reports the participant's activity and syncs their work. */
 function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
   const told = new Set<string>();
   const tellAnswers = (lesson: string, cells: readonly LessonCell[]): void => {

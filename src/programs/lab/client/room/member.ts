@@ -15,10 +15,10 @@ import { codeIn, keyIn, personalLink } from "../../shared/room-links.ts";
 import { keep, kept } from "../model/browser-store.ts";
 import { isUnauthorized, Server } from "../server.ts";
 
-/** Where the browser keeps who it is in this room, and what the room has not confirmed yet. */
+/** The localStorage keys for the participant's access key and for the reports that await acknowledgement. */
 const keyName = "paxoslab:room:key";
 const outboxName = "paxoslab:room:outbox";
-/** What was open when the room was heard last. */
+/** The localStorage key for the last known list of released exercises and solutions. */
 const openName = "paxoslab:room:open";
 const openSchema = object({
   key: string(),
@@ -26,28 +26,34 @@ const openSchema = object({
   further: array(string()),
 });
 
-/** How long to wait after a failure, in milliseconds: a room that starts again must not be asked by everybody at once. */
+/** The bounds of the jittered exponential backoff, in milliseconds, which avoids a stampede after a server restart. */
 const pauses = { first: 1_000, longest: 10_000 } as const;
 
 const guestPollMs = 10_000;
 
 /**
- * A room that has not answered the first question for so long is said not to be reached; it may only be slow, so the page
- * goes on waiting. Who waits for news is kept for 20 seconds, and asks again after `longestMs`.
+ * The room is shown as unreachable if the first request takes longer than `saidAfterMs`, although the request
+ * continues. The server holds a long poll for 20 seconds, and the client abandons it after `longestMs`.
  */
 const timeouts = { saidAfterMs: 5_000, longestMs: 30_000 } as const;
 
-/** This browser as a participant of the room. It goes on without the room when the network fails. */
+/**
+ * The participant's connection to the room. It long-polls for the room's view and queues reports in localStorage, so
+ * the course keeps working offline.
+ *
+ * Invariant: a report leaves the outbox only when the server acknowledges it. Delivery is therefore at least once, and
+ * the server deduplicates reports by page id and sequence number.
+ */
 export class Member {
   /** Null until the participant has joined, and until the room has answered. */
   readonly view = signal<RoomView | null>(null);
   readonly hasJoined = signal(false);
-  /** What somebody may know who has not joined; null until the room has answered. */
+  /** The public view, for visitors who have not joined; null until the room has responded. */
   readonly front = signal<RoomFront | null>(null);
-  /** The code in the link that people scan. */
+  /** The join code from the URL, if the page was opened through the QR code. */
   readonly code: string | null;
   readonly isOnline = signal(true);
-  /** How many reports wait for the network. */
+  /** The number of reports in the outbox. */
   readonly unsent = signal(0);
   readonly #page = crypto.getRandomValues(new Uint32Array(3)).join("-");
   #count = 0;
@@ -75,7 +81,11 @@ export class Member {
     return personalLink(`${location.origin}/`, this.key ?? "");
   }
 
-  /** @returns where the room is; "taken" if somebody may have joined with this name before. @throws Error in a sentence */
+  /**
+   * Joins the room.
+   * @returns the class's current position, or "taken" if the name is already in use.
+   * @throws Error with a message for the participant.
+   */
   async join(request: JoinRequest): Promise<Place | null | "taken"> {
     const answer = await room.request<Joined | NameTaken>("POST", "/room/join", { body: request });
     if ("isTaken" in answer) return "taken";
@@ -85,16 +95,16 @@ export class Member {
     return present;
   }
 
-  /** Whether an exercise or a solution is open to this participant; undefined until the room has said so. */
+  /** Whether this participant may open an exercise or a solution; undefined while that is unknown. */
   mayOpen(what: keyof Released, slug: string): boolean | undefined {
     const now = this.view.value ?? (this.hasJoined.value ? null : this.front.value);
     if (now !== null) return isOpen({ further: [], ...now }, what, slug);
-    // What was open is open still, also without a network.
+    // Offline, anything that was released earlier remains available.
     const before = kept(openName, openSchema);
     return (before !== null && before.key === this.key && isOpen(before, what, slug)) || undefined;
   }
 
-  /** Tells the room, now or when it can be reached again. */
+  /** Queues a report and tries to send it. */
   report(deed: Deed): void {
     if (!this.hasJoined.peek()) return;
     const report: SentDeed = { page: this.#page, number: ++this.#count, deed };
@@ -121,7 +131,7 @@ export class Member {
     }
   }
 
-  /** Follows the room for as long as the page is open. */
+  /** Long-polls the room for as long as the page is open. */
   async follow(): Promise<never> {
     let pause: number = pauses.first;
     for (;;) {
@@ -129,10 +139,10 @@ export class Member {
       const asking = new AbortController();
       const giveUp = (): void => asking.abort(new Error("The room has not answered."));
       const timeout = setTimeout(giveUp, timeouts.longestMs);
-      // A question that waits for news would not notice.
+      // A pending long poll would not notice that the network is gone.
       addEventListener("offline", giveUp);
       try {
-        // Who was cut off hears at once that the room is back.
+        // After a disconnection, ask for version 0 so that the server responds immediately.
         const after = this.isOnline.peek() ? (this.view.peek()?.version ?? 0) : 0;
         const answer = room.request<RoomView>("GET", `/room/view?after=${after}`, {
           key: this.key,
@@ -140,7 +150,7 @@ export class Member {
         });
         const late = setTimeout(() => after === 0 && (this.isOnline.value = false), timeouts.saidAfterMs);
         const view = await answer.finally(() => clearTimeout(late));
-        // Two entries are one person now: the page begins again with the work of both.
+        // The instructor merged this entry into another, so reload to fetch the combined work.
         if (view.id !== (this.view.peek()?.id ?? view.id)) location.reload();
         this.view.value = view;
         keep(openName, { key: this.key, released: view.released, further: view.further });
@@ -158,7 +168,7 @@ export class Member {
     }
   }
 
-  /** Until then, the page of a stranger learns what the instructor opens. */
+  /** Resolves when the visitor has joined, polling the public view in the meantime. */
   async #joined(): Promise<void> {
     while (!this.hasJoined.peek()) {
       const front = await room.request<RoomFront>("GET", "/room/front").catch(() => null);
@@ -201,5 +211,5 @@ const outbox = (): readonly SentDeed[] =>
 const saveOutbox = (reports: readonly SentDeed[]): void =>
   localStorage.setItem(outboxName, JSON.stringify(reports));
 
-/** The server of the workshop. The pages of the course do not need it. */
+/** The workshop server. Lessons and exercises work without it. */
 export const room = new Server("The room");

@@ -12,7 +12,7 @@ export function QrCode({ link, label }: { readonly link: string; readonly label?
   );
 }
 
-/** Large enough for the last row. */
+/** Shows the URL, the code and a QR code large enough for the back of the room. */
 export function HowToJoin({ address, code, link }: Entrance) {
   return (
     <section class="how-to-join" aria-label="How to join">
@@ -27,15 +27,16 @@ export function HowToJoin({ address, code, link }: Entrance) {
 interface Followed<View> {
   readonly key: string;
   readonly view: Signal<View | null>;
-  /** Why the view may be out of date, in a sentence. */
+  /** An error message if the view may be out of date. */
   readonly problem: Signal<string | null>;
 }
 
 /**
- * Follows the room for as long as the page is open. The page's key is in the part of its address that no server sees.
+ * Long-polls the room for as long as the page is open. The access key comes from the URL fragment, which browsers do
+ * not send to servers.
  *
- * @param restMs the pause between two requests, because a busy room changes all the time.
- * @param sent resolves when the room has received all moves of this page.
+ * @param restMs - The delay between requests, which throttles updates from a busy room.
+ * @param sent - Resolves when the room has received all of this page's moves.
  */
 export function follow<View extends OverallView>(
   page: string,
@@ -46,7 +47,7 @@ export function follow<View extends OverallView>(
   const keyName = `paxoslab:room:${page}`;
   const key = location.hash.slice(1) || (sessionStorage.getItem(keyName) ?? "");
   sessionStorage.setItem(keyName, key);
-  // Who films the screen shall not be able to read it.
+  // Remove the key from the address bar, where it could be photographed.
   history.replaceState(null, "", location.pathname);
   const view = signal<View | null>(null);
   const problem = signal<string | null>(null);
@@ -55,7 +56,7 @@ export function follow<View extends OverallView>(
       const shown = view.value;
       await sent?.();
       const latest = await room.request<View>("GET", `${path}?after=${shown?.version ?? 0}`, { key });
-      // If the page has shown a move of its own meanwhile, this answer may predate the move and would undo it.
+      // Discard a response that may predate an optimistic update, because it would undo that update.
       if (view.value !== shown) return await ask();
       view.value = latest;
       problem.value = null;

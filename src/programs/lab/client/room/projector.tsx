@@ -14,7 +14,7 @@ import "../style/code.css";
 import "../style/room.css";
 import "../style/instructor.css";
 
-/** The page for the projector follows the instructor by itself. Its key opens nothing else. */
+/** The projector page follows the instructor automatically. Its key grants access to nothing else. */
 const { key, view, problem } = follow<ProjectorView>("projector", "/room/projector", 250);
 
 function Page() {
@@ -32,7 +32,7 @@ function Page() {
   );
 }
 
-/** For those who come late, and for everybody the clock. */
+/** Shows the timer, and how to join for latecomers. */
 function ProjectorHeader({ view }: { readonly view: ProjectorView }) {
   const { room: name, address, code, link, left, present, place, solved } = view;
   return (
@@ -51,7 +51,7 @@ function ProjectorHeader({ view }: { readonly view: ProjectorView }) {
   );
 }
 
-/** One thing at a time. The section stays below the others: what has run there is there again afterwards. */
+/** Shows the current step or an overlay. The lesson stays mounted while hidden, so that its outputs are preserved. */
 function Stage({ view }: { readonly view: ProjectorView }) {
   const { place } = view;
   const overlay = overlayOf(view);
@@ -64,7 +64,7 @@ function Stage({ view }: { readonly view: ProjectorView }) {
   );
 }
 
-/** What stands in the place of the step; null if nothing does. */
+/** The content that temporarily replaces the current step; null if there is none. */
 function overlayOf(view: ProjectorView) {
   const { question, shown } = view;
   if (view.isCodeShown) {

@@ -10,7 +10,7 @@ interface Props {
   readonly member: Member;
 }
 
-/** The question that the room is asked: it is in its lesson, or here if it is the instructor's own. */
+/** Shows the current poll. A lesson's question is answered in the lesson, and the instructor's own question here. */
 export function RoomQuestion({ view: { question: asked, answers, answer }, member }: Props) {
   const [read, setRead] = useState("");
   if (asked === null) return null;
@@ -62,7 +62,7 @@ function invitation(own: OwnQuestion | null): string {
 
 interface OwnAnswerProps {
   readonly own: OwnQuestion;
-  /** What the room has heard. */
+  /** The answer that the server has recorded. */
   readonly answer: string | null;
   readonly choose: (choice: string) => void;
 }

@@ -8,23 +8,23 @@ import { announceArrival } from "../model/tabs.ts";
 import { RefusedError } from "../server.ts";
 import { type Member, room } from "./member.ts";
 
-/** How long to wait for more changes, in milliseconds. */
+/** The debounce delay for uploads, in milliseconds. */
 const quietMs = 5_000;
-/** The status of an answer to somebody who sends too much. */
+/** HTTP 413 Content Too Large. */
 const tooLarge = 413;
 
-/** Where the browser keeps a fingerprint of each text that the room had when they last spoke. */
+/** The localStorage key for the hash of each file as of the last sync. */
 const agreedName = "paxoslab:room:agreed";
 
-/** Keeps the participant's work in the room too, so that another device can go on with it. */
+/** Syncs the participant's work with the room, so that they can continue on another device. */
 export class SharedWork {
-  /** Another device has changed something since this one was here last. */
+  /** Whether changes from another device were pulled in. */
   readonly hasArrived = signal(false);
-  /** The room cannot keep so much: this browser alone has it. */
+  /** Whether the work exceeds the room's quota, and so is stored only in this browser. */
   readonly isTooLarge = signal(false);
   readonly #member: Member;
   readonly #work: WorkFiles;
-  /** What the room has; null until it has said so: nothing may be replaced there before. */
+  /** The server's copy. Invariant: nothing is uploaded while it is null, so unseen changes are never overwritten. */
   #there: Work | null = null;
   #isAsking = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -34,7 +34,7 @@ export class SharedWork {
     this.#work = work;
   }
 
-  /** Takes in what another device has changed, once in the life of the page. What it replaces is kept beside it. */
+  /** Pulls changes made on other devices, once per page load. Local files that they replace are kept as copies. */
   async bring(): Promise<void> {
     const { key } = this.#member;
     if (key === undefined || this.#there || this.#isAsking) return;
@@ -54,7 +54,7 @@ export class SharedWork {
     }
   }
 
-  /** Something has changed here. */
+  /** Schedules an upload after a local change. */
   changed(): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.#send(), quietMs);
@@ -88,10 +88,10 @@ export class SharedWork {
       this.#agreeOn(here, key);
       this.isTooLarge.value = false;
     } catch (error) {
-      // The same work would be refused again. The next change may make it smaller.
+      // Retrying would fail again, so wait for the next change, which may shrink the work.
       this.isTooLarge.value = error instanceof RefusedError && error.status === tooLarge;
       if (this.isTooLarge.value) return;
-      // It stays in this browser, and goes with the next change or when the room is back.
+      // The work is safe in this browser. Retry after the debounce delay.
       this.changed();
     }
   }
@@ -100,7 +100,7 @@ export class SharedWork {
 type Fingerprints = Readonly<Record<string, number>>;
 
 interface Agreed {
-  /** The participant's. */
+  /** The participant's access key. */
   readonly key: string;
   readonly prints: Fingerprints;
 }
@@ -114,6 +114,6 @@ function agreedWith(key: string): Fingerprints {
   return agreed?.key === key ? agreed.prints : {};
 }
 
-/** What the room did not have when this browser last spoke to it: the rest can only be newer here. */
+/** The files that changed on the server since the last sync. For all others, the local copy is at least as new. */
 const changedSince = (before: Fingerprints, there: Work): Work =>
   new Map([...there].filter(([path, text]) => before[path] !== fingerprint(text)));

@@ -1,4 +1,4 @@
-/** What the pages of participants, the instructor and the projector all show: answers, the clock, and forms. */
+/** Components shared by the participant, instructor and projector pages: answers, the timer and form helpers. */
 import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
@@ -6,10 +6,10 @@ import type { OwnQuestion, QuestionSummary } from "../../host/room.ts";
 
 type Render = (text: string) => string;
 
-/** Formulas and code need much of the page's program, which comes when there is something to draw. */
+/** The Markdown renderer, which is large and therefore loaded on first use. */
 const renderLine = signal<Render | null>(null);
 
-/** A text of the course, with its code and its formulas. What participants write is never drawn so. */
+/** Renders a line of course Markdown, with code and formulas. Never use it for participants' input. */
 export function Marked({ text }: { readonly text: string }) {
   useEffect(() => {
     void import("../lesson/prose.ts").then((prose) => (renderLine.value = prose.renderLine));
@@ -19,7 +19,7 @@ export function Marked({ text }: { readonly text: string }) {
   return <span class="marked" dangerouslySetInnerHTML={{ __html: render(text) }} />;
 }
 
-/** An answer as people read it: a scale has words at its ends. */
+/** Displays an answer, adding the labels at the two ends of a rating scale. */
 export function Choice({ own, choice }: { readonly own: OwnQuestion | null; readonly choice: string }) {
   if (own === null) return <Marked text={choice} />;
   const end = own.ends?.[[own.choices?.[0], own.choices?.at(-1)].indexOf(choice)];
@@ -28,11 +28,11 @@ export function Choice({ own, choice }: { readonly own: OwnQuestion | null; read
 
 interface ChartProps {
   readonly question: QuestionSummary;
-  /** What stands at the end of an answer's row. */
+  /** Renders extra content at the end of an answer's row. */
   readonly beside?: ((choice: string) => ComponentChildren) | undefined;
 }
 
-/** How many gave which answer. */
+/** A bar chart of the answers to a question. */
 export function Chart({ question: { choices, own, average }, beside }: ChartProps) {
   const most = Math.max(1, ...(choices ?? []).map(({ count }) => count));
   return (
@@ -59,7 +59,10 @@ export function Chart({ question: { choices, own, average }, beside }: ChartProp
   );
 }
 
-/** A clock that counts down by itself. @param left in milliseconds, when the room said so. */
+/**
+ * A countdown that ticks locally between updates.
+ * @param left - The remaining milliseconds at the last update.
+ */
 export function TimeLeft({ left }: { readonly left: number | null }) {
   const [now, setNow] = useState(left);
   useEffect(() => {
@@ -79,15 +82,15 @@ export function TimeLeft({ left }: { readonly left: number | null }) {
   );
 }
 
-/** For those who leave the room in a break, and see no clock there. */
+/** Shows the time at which a break ends, for those who leave the room and cannot see the countdown. */
 export function GoOnAt({ left }: { readonly left: number | null }) {
-  // The page is drawn again when the room says nothing, too.
+  // Memoised because `left` is stale on renders that no update caused.
   const at = useMemo(() => Date.now() + (left ?? 0), [left]);
   if (!left) return null;
   return <span> We go on at {new Date(at).toLocaleTimeString([], { timeStyle: "short" })}.</span>;
 }
 
-/** What somebody has typed into the form that they send, by the names of its fields. */
+/** The values of a submitted form, by field name. */
 export const formValues = <Name extends string>({
   currentTarget,
 }: SubmitEvent): Readonly<Record<Name, string>> =>

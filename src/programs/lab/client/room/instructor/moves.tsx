@@ -1,11 +1,11 @@
-/** The instructor's page follows one room, and sends it moves. */
+/** Connects the instructor's page to the room: it polls for the view and sends the instructor's actions ("moves"). */
 import type { InstructorView, Move, NewKey } from "../../../host/room.ts";
 import { download, Button } from "../../ui/controls.tsx";
 import { room } from "../member.ts";
 import { follow } from "../parts.tsx";
 import type { ComponentChildren } from "preact";
 
-/** Moves go to the room in the order of the clicks. */
+/** A promise chain that sends moves one at a time, in the order of the clicks. */
 let moves: Promise<unknown> = Promise.resolve();
 
 export const instructor = follow<InstructorView>(
@@ -20,14 +20,14 @@ const showProblem = ({ message }: Error): string => (problem.value = message);
 
 export function move(body: Move): void {
   const { value } = view;
-  // The next click may be about this step, before the room has answered.
+  // Update optimistically, because the next click may refer to this step before the server has responded.
   if (body.kind === "step" && value?.plan) view.value = { ...value, plan: { ...value.plan, at: body.step } };
   moves = moves
     .then(async () => room.request("POST", "/room/instructor/moves", { key, body }))
     .catch(showProblem);
 }
 
-/** Makes a further key for somebody's work. */
+/** Issues an additional access key for a participant's work. */
 export const newKey = async (participant: number): Promise<NewKey> =>
   room.request("POST", "/room/instructor/link", { key, body: { participant } });
 

@@ -1,10 +1,15 @@
-// Apart from its panel, so that tests need no page.
+// Ranks and groups the participants who may need help.
 import type { Need, ParticipantSummary } from "../../../host/room.ts";
 
-/** More people than this with the same trouble are one line: it is the network, or something to explain to all. */
+/**
+ * Larger groups with the same problem share one line, since the cause is probably the network or a common
+ * misconception.
+ */
 const mostAlike = 2;
 
-/** Who may be stuck: those who ask come first, then those who have waited longest. Groups come last. */
+/**
+ * Sorts participants who may be stuck by urgency (raised hands first), then by waiting time, and separates out groups.
+ */
 export function groupedNeeds(participants: readonly Pick<ParticipantSummary, "id" | "name" | "need">[]) {
   const all = participants
     .flatMap(({ id, name, need }) => (need === null ? [] : [{ id, name, need, words: needText(need) }]))

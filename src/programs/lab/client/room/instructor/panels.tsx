@@ -9,7 +9,7 @@ export interface InstructorProps {
   readonly view: InstructorView;
 }
 
-/** With `releases: true` in the plan, exercises and solutions open when the instructor says so. */
+/** The buttons that release an exercise and its solution, shown if the plan has `releases: true`. */
 export function Release({
   step: { place },
   view: { released },
@@ -66,7 +66,7 @@ export function Needs({ view }: InstructorProps) {
   );
 }
 
-/** Who joined first goes on, with their own name. */
+/** Merges two entries into the one that joined first, which keeps its name. */
 export const mergeParticipants = (one: number, other: number): Move => ({
   kind: "unite",
   participant: Math.min(one, other),
@@ -78,7 +78,7 @@ interface SamePersonProps extends InstructorProps {
   readonly name: string;
 }
 
-/** The room calls a second Asha “Asha (2)”. Often it is the first one, with another browser. */
+/** Offers to merge “Asha (2)” into “Asha”, since a duplicate name is often the same person in another browser. */
 function SamePerson({ id, name, view: { participants } }: SamePersonProps) {
   const first = participants.find(
     (one) => withoutCase(one.name) === withoutCase(name.replace(/ \(\d+\)$/, "")),
@@ -91,7 +91,7 @@ export interface PlanProps extends InstructorProps {
   readonly plan: NonNullable<InstructorView["plan"]>;
 }
 
-/** All steps. A click goes to one of them, also back. */
+/** Lists the steps of the plan. Clicking one jumps to it. */
 export function PlanSteps({ view, plan }: PlanProps) {
   return (
     <section class="card">
@@ -113,7 +113,10 @@ export function PlanSteps({ view, plan }: PlanProps) {
   );
 }
 
-/** A dot for each participant, where they are: of the steps without anybody, only the present one and the next. */
+/**
+ * Shows a dot for each participant at their location. Empty locations are listed only for the current and the next
+ * step.
+ */
 export function Places({ view: { places, plan } }: InstructorProps) {
   const near = new Set(plan?.steps.slice(plan.at, plan.at + 2).map(({ place }) => place?.title));
   const shown = places.filter(({ title, names }) => names.length > 0 || near.has(title));
@@ -145,7 +148,7 @@ export function Places({ view: { places, plan } }: InstructorProps) {
   );
 }
 
-/** Solutions that fail in the same way. One of them can be shown to all, without its author's name. */
+/** Lists groups of solutions that fail in the same way, and lets the instructor project an anonymous example. */
 export function Ideas({ view: { ideas, shown } }: InstructorProps) {
   if (ideas.length === 0 && shown === null) return null;
   return (
@@ -172,7 +175,7 @@ export function Ideas({ view: { ideas, shown } }: InstructorProps) {
 }
 
 function Idea({ exercise, idea, count, example }: WrongIdea) {
-  // Its author may go on meanwhile: the text stays the one that the instructor looks at.
+  // Keep a copy, so that the example does not change under the instructor when its author resubmits.
   const [shown, setShown] = useState<string | null>(null);
   return (
     <li>

@@ -7,7 +7,7 @@ import { mergeParticipants, type InstructorProps } from "./panels.tsx";
 import { Button } from "../../ui/controls.tsx";
 import { MoveButton, move, newKey } from "./moves.tsx";
 
-/** Ways to find the entries that one person has made in numbers. */
+/** Filters that help to find bogus entries created in bulk. */
 const filters: Readonly<Record<string, (one: ParticipantSummary) => boolean>> = {
   everybody: () => true,
   "who has done nothing": ({ isIdle }) => isIdle,
@@ -15,7 +15,7 @@ const filters: Readonly<Record<string, (one: ParticipantSummary) => boolean>> = 
   "who joined in the last 10 minutes": ({ joinedMinutesAgo }) => joinedMinutesAgo < 10,
 };
 
-/** Everybody by name: who has lost their page gets it back here, and who disturbs is removed. */
+/** The participant list, where the instructor can restore someone's access, and rename, merge or remove entries. */
 export function People({ view }: InstructorProps) {
   const { participants, address } = view;
   const [shown, setShown] = useState<{ readonly name: string; readonly link: string } | null>(null);
@@ -76,7 +76,7 @@ export function People({ view }: InstructorProps) {
   );
 }
 
-/** Asks once more. Who joins between the two clicks stays. */
+/** Removes participants after a confirming click. Anyone who joins between the two clicks is unaffected. */
 function Remove({ people }: { readonly people: readonly ParticipantSummary[] }) {
   const [chosen, setChosen] = useState<readonly ParticipantSummary[] | null>(null);
   if (chosen === null)
@@ -102,7 +102,7 @@ interface PersonProps extends InstructorProps {
 }
 
 function Person(props: PersonProps) {
-  // Each person has a list of all others: for 500 people, these would be 250,000 lines.
+  // Render the actions lazily: each lists all other participants, which would be 250,000 options for 500 people.
   const [isOpen, setIsOpen] = useState(false);
   const { name, place } = props.one;
   return (

@@ -6,7 +6,10 @@ import type { InstructorProps } from "./panels.tsx";
 import { Button } from "../../ui/controls.tsx";
 import { MoveButton, move } from "./moves.tsx";
 
-/** The question that everybody answers. The chart appears when the instructor closes it: first everyone commits. */
+/**
+ * Controls the current poll. Results of a multiple-choice question appear only once it is closed, so that all commit
+ * first.
+ */
 export function QuestionPanel({ view }: InstructorProps) {
   const { question, plan, present } = view;
   if (question === null) {
@@ -74,7 +77,10 @@ const CloseOrReopen = () => (
   </>
 );
 
-/** The instructor reads them first. What arrives after they are shown stays hidden until it is ticked. */
+/**
+ * Lets the instructor moderate free-text answers. Those that arrive after publication stay hidden until they are
+ * ticked.
+ */
 function FreeAnswers({ question }: AnswersProps) {
   const { isOpen, choices, shownAnswers } = question;
   const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map());
@@ -125,7 +131,7 @@ const askIn = ({ place, question, own }: PlannedStep) =>
     ? ({ kind: "ask", lesson: place.slug, question } as const)
     : own && ({ kind: "ask own", own } as const);
 
-/** A question that comes up while people talk. */
+/** A form for asking an ad hoc question. */
 function AskOwn() {
   const submit = (event: SubmitEvent) => {
     event.preventDefault();

@@ -5,9 +5,9 @@ export const eveningKinds = ["free", "rules", "liar"] as const;
 export type EveningKind = (typeof eveningKinds)[number];
 
 const rules = [
-  "Promise a ballot, unless you have promised a higher one. Tell your last vote with it.",
-  "Vote for a ballot, unless you have promised a higher one.",
-  "If you call, and hear of votes: go on with the plan of the highest.",
+  "Promise a ballot unless you have promised a higher one, and report your last vote.",
+  "Vote in a ballot unless you have promised a higher one.",
+  "As a proposer, adopt the value of the highest-ballot vote that is reported to you.",
 ];
 
 interface Script {
@@ -22,19 +22,19 @@ interface Script {
 export const scripts: Readonly<Record<EveningKind, Script>> = {
   free: {
     title: "Vote as you like",
-    task: "There is money for one plan. Each plan would help your ward, and you may change your mind.",
+    task: "The city can fund only one project. Vote for any value you like; you may change your mind.",
     rules: [],
     callers: ["rival"],
   },
   rules: {
     title: "Three rules",
-    task: "There is money for one plan. Keep to the three rules on your card.",
+    task: "The city can fund only one project. Follow the three rules below to agree on a value.",
     rules,
     callers: ["rival", "rival"],
   },
   liar: {
-    title: "One ward lies",
-    task: "There is money for one plan. Keep to the three rules. One ward has other orders.",
+    title: "One node lies",
+    task: "The city can fund only one project. Follow the three rules, but beware: one node has been told to lie.",
     rules,
     callers: ["liar"],
   },
@@ -42,17 +42,17 @@ export const scripts: Readonly<Record<EveningKind, Script>> = {
 
 /** The instructor's actions, with their button labels. */
 export const presses = {
-  flood: "Flood between two halves",
-  crash: "Crash a ward",
-  forget: "A ward loses its notebook",
-  lose: "Lose every third call",
-  rival: "Send a rival plan",
-  liar: "Send a rival who lies",
-  mend: "Mend lines and wards",
-  retry: "Callers try again",
-  hurry: "Machines answer for the slow",
-  ask: "End the evening, and ask",
-  tell: "Tell what is decided",
+  flood: "Partition the network",
+  crash: "Crash a node",
+  forget: "Wipe a node’s disk",
+  lose: "Drop every third request",
+  rival: "Add a rival proposer",
+  liar: "Add a lying proposer",
+  mend: "Heal links and restart nodes",
+  retry: "Make proposers retry",
+  hurry: "Let bots answer for slow players",
+  ask: "End the game and collect guesses",
+  tell: "Reveal the result",
 } as const;
 export type Press = keyof typeof presses;
 

@@ -31,8 +31,8 @@ const mostLanes = 5;
 
 /** Short descriptions of partitions. The default narration would list every node. */
 const weather: Partial<Record<TraceEvent["kind"], string>> = {
-  partition: "A flood parts the two halves of the city.",
-  heal: "The flood is over.",
+  partition: "A partition splits the network into two halves.",
+  heal: "The partition heals.",
 };
 
 export function review(saved: SavedEvening): Review {
@@ -73,7 +73,7 @@ export function review(saved: SavedEvening): Review {
   const late = tooLateIn(wards);
   return {
     playback: {
-      title: late ? "Where was it too late?" : "Did each ward keep to the rules?",
+      title: late ? "At which step did it go wrong?" : "Did every node follow the protocol?",
       lanes: shown.map((ward) => names[ward]!),
       others: names.length - shown.length,
       you: null,
@@ -110,7 +110,7 @@ function mistakesIn({ steps, protocol, names }: Wards): readonly Mistake[] {
   for (const step of steps) {
     const { node, event, input, transition } = step;
     if (input.kind === "start" && input.persisted === null && hasWritten.delete(node))
-      found.push({ node, event, text: "Paxos needs a notebook that outlasts a crash.", isHarmless: false });
+      found.push({ node, event, text: "Paxos requires storage that survives a crash.", isHarmless: false });
     if (transition.effects.some(({ kind }) => kind === "persist")) hasWritten.add(node);
     // Not replying is indistinguishable from message loss, which the protocol tolerates.
     if (transition.effects.length === 0) continue;
@@ -125,9 +125,9 @@ function tooLateIn({ chosen, names }: Wards): { readonly at: Time; readonly text
   const [low, high] = chosen.slice(0, 2).toSorted((a, b) => compareBallots(a.ballot, b.ballot));
   if (low === undefined || high === undefined) return null;
   const first = `A majority has voted for the ${low.plan} at ballot ${formatBallot(low.ballot)}`;
-  const second = `${names[high.ballot.node]} asks for the ${high.plan} at ${formatBallot(high.ballot)}`;
+  const second = `${names[high.ballot.node]} proposes the ${high.plan} at ballot ${formatBallot(high.ballot)}`;
   return {
     at: Math.max(low.chosenAt!, high.askedAt),
-    text: `${first}, and ${second}. Wards compare ballots and never plans, so the rules let them vote again.`,
+    text: `${first}, and ${second}. Acceptors compare only ballots, never values, so the protocol lets them vote again.`,
   };
 }

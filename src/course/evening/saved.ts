@@ -17,7 +17,7 @@ const stampSchema = v.object({
 /** Validates the JSON of a saved game and replays it. @throws EveningError */
 export function openEvening(data: unknown): Evening {
   const stamp = v.safeParse(stampSchema, data);
-  if (!stamp.success) throw new EveningError("it is not a saved evening; choose a file from “Save the game”");
+  if (!stamp.success) throw new EveningError("it is not a saved game; choose a file from “Save the game”");
   const { format, paxoslab, moves } = stamp.output;
   requireFormat(format, paxoslab);
   if (moves.length > eveningLimits.moves) throw tooLong(eveningLimits.moves, "moves");
@@ -40,12 +40,12 @@ export function replayed({ moves, chosen, ...setup }: SavedEvening): Evening {
   if (evening.isFull && (misfit >= 0 || chosen === undefined))
     throw tooLong(eveningLimits.events, "events and moves");
   if (misfit >= 0)
-    throw new EveningError(`move ${misfit + 1} of ${moves.length} does not fit the moves before it`);
+    throw new EveningError(`move ${misfit + 1} of ${moves.length} is not valid after the preceding moves`);
   const outcome = evening.saved.chosen;
   if (chosen !== undefined && JSON.stringify(chosen) !== JSON.stringify(outcome))
-    throw new EveningError("its moves lead to another result than the one that it records");
+    throw new EveningError("replaying its moves gives a different result from the recorded one");
   return evening;
 }
 
 const tooLong = (limit: number, things: string): EveningError =>
-  new EveningError(`it has more than ${limit.toLocaleString("en")} ${things}, which is the limit`);
+  new EveningError(`it exceeds the limit of ${limit.toLocaleString("en")} ${things}`);

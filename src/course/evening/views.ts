@@ -63,9 +63,9 @@ function common(evening: Evening): Common {
 export function endingOf({ wards }: Evening): Ending {
   const chosen = wards.chosen.map(({ plan }) => `the ${plan}`);
   const list = formatList(chosen);
-  if (chosen.length === 0) return { verdict: "undecided", text: "No plan is decided." };
-  if (chosen.length === 1) return { verdict: "good", text: `One plan is decided: ${list}.` };
-  return { verdict: "broken", text: `${chosen.length === 2 ? "Two" : "Three"} plans are decided: ${list}.` };
+  if (chosen.length === 0) return { verdict: "undecided", text: "No value was chosen." };
+  if (chosen.length === 1) return { verdict: "good", text: `One value was chosen: ${list}.` };
+  return { verdict: "broken", text: `${chosen.length === 2 ? "Two" : "Three"} values were chosen: ${list}.` };
 }
 
 export function wardView(evening: Evening, seat: number): WardView {
@@ -93,7 +93,7 @@ function notebookOf({ wards, setup }: Evening, ward: NodeId): readonly Fact[] {
     "voted for": accepted
       ? `${accepted.value}${hasBallots ? ` at ${formatBallot(accepted.ballot)}` : ""}`
       : "nothing",
-    "you call for": state?.proposer.task?.value,
+    "you propose": state?.proposer.task?.value,
     "a majority voted for": state?.learner.learned?.value,
   };
   return Object.entries(facts).flatMap(([name, value]) => (value ? [[name, value] as const] : []));
@@ -105,26 +105,26 @@ function asked(evening: Evening, { number, sent }: Call): AskedCall {
   const possible = evening.answersTo(sent);
   const ballot = formatBallot(message.ballot);
   const call = (from: string, text: string, words: Partial<Record<Answer, string>>): AskedCall => {
-    const all = { yes: "", hide: "", no: "Refuse", silent: "Say nothing", ...words };
+    const all = { yes: "", hide: "", no: "Reject", silent: "Ignore", ...words };
     return { number, from, text, answers: [...possible.keys()].map((answer) => [answer, all[answer]]) };
   };
-  const caller = `${evening.wards.names[node]} calls`;
+  const caller = `From ${evening.wards.names[node]}`;
   if (message.kind === "accept") {
     const at = evening.setup.kind === "free" ? "" : `, ballot ${ballot}`;
     return call(caller, `“Vote for the ${message.value}${at}.”`, { yes: "Vote for it" });
   }
   if (message.kind === "prepare") {
     return call(caller, `“Do you promise ballot ${ballot}? What have you voted for?”`, {
-      yes: possible.has("hide") ? "Promise, and tell my vote" : "Promise: I have not voted",
+      yes: possible.has("hide") ? "Promise, and report my vote" : "Promise: I have not voted",
       hide: "Promise, and hide my vote",
     });
   }
   const { phase, task } = possible.get("yes")!.state.proposer;
   const heard = phase.kind === "accepting" ? phase.value : "";
   return call(
-    "You are the caller",
-    `A majority has promised your ballot ${ballot}. The highest vote that you heard of is for the ${heard}.`,
-    { yes: `Ask for votes for the ${heard}`, hide: `Ask for votes for my ${task!.value}` },
+    "You are the proposer",
+    `A majority has promised your ballot ${ballot}. The highest-ballot vote reported to you is for the ${heard}.`,
+    { yes: `Propose the ${heard}`, hide: `Propose my own value, the ${task!.value}` },
   );
 }
 

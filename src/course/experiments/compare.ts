@@ -123,10 +123,10 @@ export function compareSweeps<P extends Point, M extends Measures>(
   { experiment, measures, runs }: Pick<Sweep<P, M>, "experiment" | "measures" | "runs">,
 ): readonly Comparison<P, M>[] {
   if (earlier.experiment !== experiment)
-    throw new SweepError(`It is of the experiment ${earlier.experiment}, and not of ${experiment}.`);
+    throw new SweepError(`The earlier results are from the experiment ${earlier.experiment}, not ${experiment}.`);
   const comparisons = compared(measures, earlier.runs, runs);
   if (comparisons.length > 0) return comparisons;
-  throw new SweepError("It has no run in common with this sweep: other parameters, or other seeds.");
+  throw new SweepError("The two sweeps have no run in common, because their parameters or seeds differ.");
 }
 
 function without<P extends Point>(parameters: P, name: string): P {

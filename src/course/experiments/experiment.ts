@@ -172,6 +172,6 @@ function requireKnown(name: string, what: "parameter" | "measure", key: unknown,
   if (typeof key === "string" && Object.hasOwn(has, key)) return;
   const all = Object.keys(has).join(", ") || "none";
   throw new SweepError(
-    `The plot of ${name} draws the ${what} ${JSON.stringify(key)}, which there is not; there are ${all}.`,
+    `The plot of ${name} refers to the unknown ${what} ${JSON.stringify(key)}. Available: ${all}.`,
   );
 }

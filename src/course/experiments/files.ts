@@ -54,7 +54,7 @@ export function parseCsv<P extends Point, M extends Measures>(
   const fields = [...Object.keys(parameters), "seed", ...Object.keys(measures), "error"];
   const lacking = fields.find((field) => meta.fields?.includes(field) !== true);
   if (lacking !== undefined)
-    throw new SweepError(`The CSV has no column ${lacking}; its first line must name it.`);
+    throw new SweepError(`The CSV header has no column ${lacking}.`);
   return data.map((row, nth) => {
     const cell = (field: string): string => row[field] ?? "";
     const number = (field: string): number => numberIn(cell(field), `${field} in line ${nth + 2}`);
@@ -72,7 +72,7 @@ export function parseCsv<P extends Point, M extends Measures>(
 function numberIn(text: string, where: string): number {
   const number = Number(text);
   if (text !== "" && Number.isFinite(number)) return number;
-  throw new SweepError(`The CSV has ${JSON.stringify(text)} as ${where}, which is no number.`);
+  throw new SweepError(`The CSV value of ${where} is not a number: ${JSON.stringify(text)}.`);
 }
 
 const format = "paxoslab-experiment";
@@ -102,10 +102,10 @@ function listed(items: readonly unknown[]): string {
  */
 export function parseJson(text: string): Sweep {
   const read = parsed(text);
-  if (read.format !== format) throw new SweepError(`it does not say that its format is ${format}.`);
+  if (read.format !== format) throw new SweepError(`its "format" field is not ${format}.`);
   if (read.version !== version) {
     throw new SweepError(
-      `it is of version ${String(read.version)} of the format; this paxoslab knows ${version}.`,
+      `it uses format version ${String(read.version)}, but this release of paxoslab supports only version ${version}.`,
     );
   }
   const { experiment, question, parameters, measures, seeds, plot, code, shard, runs } = read;
@@ -133,9 +133,9 @@ function parsed(text: string): Written {
     const read: unknown = JSON.parse(text);
     if (typeof read === "object" && read !== null) return read as Written;
   } catch (error) {
-    throw new SweepError(`it is no JSON (${(error as Error).message}).`, { cause: error });
+    throw new SweepError(`it is not valid JSON (${(error as Error).message}).`, { cause: error });
   }
-  throw new SweepError("it is JSON, but no object.");
+  throw new SweepError("it is not a JSON object.");
 }
 
 /** The maximum length of a JavaScript string, which limits the size of a result file. */
@@ -150,7 +150,7 @@ function requireWritable({ parameters, seeds }: Heading): void {
     0,
   );
   if (runs * perRun > maxMegabytes * 2 ** 20)
-    throw new SweepError(`its whole sweep would be larger than ${maxMegabytes} MB, which is the limit.`);
+    throw new SweepError(`the complete sweep would exceed the limit of ${maxMegabytes} MB.`);
 }
 
 /**
@@ -167,7 +167,7 @@ function requireOwnRuns({ parameters, measures, seeds }: Heading, runs: Sweep["r
         `its run ${index + 1} needs parameters, and either an error or a number or null for each measure.`,
       );
     if (expected.delete(keyOf(run))) continue;
-    throw new SweepError(`it has a run twice, or one that is not of its sweep: ${JSON.stringify(run)}.`);
+    throw new SweepError(`it has a run that is a duplicate or does not belong to the sweep: ${JSON.stringify(run)}.`);
   }
 }
 

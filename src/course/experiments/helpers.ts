@@ -7,21 +7,21 @@ export function firstOf(...problems: readonly (string | null)[]): string | null 
 }
 
 export const wholeFrom = (least: number, named: Named) =>
-  firstUnsound(named, `a whole number of at least ${least}`, (x) => Number.isInteger(x) && x >= least);
+  firstUnsound(named, `an integer of at least ${least}`, (x) => Number.isInteger(x) && x >= least);
 
 export const wholeBetween = (least: number, most: number, named: Named) =>
   firstUnsound(
     named,
-    `a whole number from ${least} to ${most}`,
+    `an integer from ${least} to ${most}`,
     (x) => Number.isInteger(x) && x >= least && x <= most,
   );
 
-/** @param unit - A phrase such as "in milliseconds". */
+/** @param unit - Follows the bound in the message, such as "ms". */
 export const above = (bound: number, unit: string, named: Named) =>
-  firstUnsound(named, `${unit} and above ${bound}`, (x) => x > bound);
+  firstUnsound(named, `greater than ${bound} ${unit}`, (x) => x > bound);
 
 export const notBelow = (bound: number, unit: string, named: Named) =>
-  firstUnsound(named, `${unit} and not below ${bound}`, (x) => x >= bound);
+  firstUnsound(named, `at least ${bound} ${unit}`, (x) => x >= bound);
 
 /** Parameters with their values: `{ nodes }`. */
 type Named = Readonly<Record<string, Value>>;

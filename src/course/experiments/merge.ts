@@ -1,4 +1,5 @@
 import { sameData } from "../../protocols/core/index.ts";
+import { pluralise } from "../../text/index.ts";
 import { catalogue } from "./catalogue/index.ts";
 import { SweepError } from "./experiment.ts";
 import { keyOf, type Seeds } from "./plan.ts";
@@ -18,13 +19,13 @@ export interface NamedSweep {
  */
 export function mergeShards(parts: readonly NamedSweep[]): Sweep {
   const [first] = parts;
-  if (first === undefined) throw new SweepError("There is nothing to merge; name the files of all shards.");
+  if (first === undefined) throw new SweepError("There is nothing to merge. Pass the files of all shards.");
   const areWhole = parts.length > 1 && parts.every(({ sweep }) => sweep.shard === null);
   requireSameCode(parts);
   for (const part of parts) {
     requireSameSweep(first, part, areWhole);
     if (!areWhole && part.sweep.shard === null)
-      throw new SweepError(`${part.name} is a whole sweep and no shard of one; leave it out.`);
+      throw new SweepError(`${part.name} is a complete sweep, not a shard. Leave it out.`);
     requireComplete(part);
   }
   if (!areWhole) requireEachShardOnce(parts);
@@ -46,7 +47,7 @@ function joinedSeeds(sweeps: readonly NamedSweep[]): Seeds {
     const next = before.sweep.seeds.first + before.sweep.seeds.count;
     if (sweep.seeds.first === next) continue;
     throw new SweepError(
-      `Between ${before.name} and ${name}, the seeds ${next} to ${sweep.seeds.first - 1} are missing: run them too, with ` +
+      `Between ${before.name} and ${name}, the seeds ${next} to ${sweep.seeds.first - 1} are missing. Run them with ` +
         `--first-seed ${next} --seeds ${sweep.seeds.first - next}.`,
     );
   }
@@ -75,7 +76,7 @@ const common: readonly (readonly [part: keyof Heading, difference: string])[] = 
   ["measures", "come from different versions of the experiment: they measure different things"],
   ["parameters", "were run with different parameters"],
   ["seeds", "were run with different seeds"],
-  ["plot", "are to be drawn in different ways"],
+  ["plot", "specify different plots"],
 ];
 
 function requireSameSweep(first: NamedSweep, other: NamedSweep, mayHaveOtherSeeds: boolean): void {
@@ -106,8 +107,8 @@ function requireSameCode(parts: readonly NamedSweep[]): void {
   throw new SweepError(
     `${others.map(({ name }) => name).join(", ")} and ${newest.name} were run with different code` +
       (areOlder
-        ? `: paxoslab ${versions}, which is older, and ${versionOf(newest)}. Run again:`
-        : ". Run again what is older, such as:") +
+        ? `: paxoslab ${versions}, which is older, and ${versionOf(newest)}. Rerun the older parts:`
+        : ". Rerun whichever parts are older, for example:") +
       others.map((part) => `\n    ${commandFor(part, newest)}`).join(""),
   );
 }
@@ -132,8 +133,8 @@ function commandFor({ name, sweep: { shard, seeds } }: NamedSweep, { sweep }: Na
 function requireComplete({ name, sweep: { missing, runs } }: NamedSweep): void {
   if (missing === 0) return;
   throw new SweepError(
-    `${name} is not complete: ${missing} of its ${runs.length + missing} runs are missing. ` +
-      "Give the command that wrote it once more; it goes on where it stopped.",
+    `${name} is incomplete: ${missing} of its ${runs.length + missing} runs are missing. ` +
+      "Rerun the command that wrote it, which will resume where it stopped.",
   );
 }
 
@@ -153,6 +154,6 @@ function requireEachShardOnce(shards: readonly NamedSweep[]): void {
   if (missing.length === 0) return;
   const names = missing.map((index) => `${index}/${count}`).join(", ");
   throw new SweepError(
-    `${missing.length === 1 ? "Shard" : "Shards"} ${names} ${missing.length === 1 ? "is" : "are"} missing.`,
+    `${pluralise(missing.length, "Shard")} ${names} ${pluralise(missing.length, "is", "are")} missing.`,
   );
 }

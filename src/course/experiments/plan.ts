@@ -94,7 +94,7 @@ export function keyOf({ parameters, seed }: PlannedRun): string {
 
 function requireAccepted<P extends Point>(experiment: Experiment<P>, point: P): void {
   const problem = experiment.refuses?.(point) ?? null;
-  if (problem !== null) throw new SweepError(`${experiment.name} cannot run like this: ${problem}`);
+  if (problem !== null) throw new SweepError(`Invalid parameters for ${experiment.name}: ${problem}`);
 }
 
 /** @throws SweepError for the first option that is invalid or does not fit the experiment. */
@@ -125,7 +125,7 @@ function requireSeeds({ first, count }: Seeds): void {
   // Seeds are truncated to 32 bits (core/random.ts): larger ones could be equal.
   if (!Number.isInteger(first) || first < 0 || first + count > 2 ** 32) {
     throw new SweepError(
-      `Seeds are whole numbers from 0 to ${2 ** 32 - 1}; got ${first} to ${first + count - 1}.`,
+      `Seeds must be integers from 0 to ${2 ** 32 - 1}; got ${first} to ${first + count - 1}.`,
     );
   }
 }
@@ -137,15 +137,15 @@ function requireFeasible(parameters: Grid<Point>, { count }: Seeds): void {
   const runs = Object.values(parameters).reduce((product, values) => product * values.length, count);
   if (runs <= mostRuns) return;
   throw new SweepError(
-    `That would be ${runs.toLocaleString("en")} runs, and a sweep has at most ${mostRuns.toLocaleString("en")}; ` +
-      "try fewer values or seeds, or other seeds in a sweep of their own.",
+    `This sweep has ${runs.toLocaleString("en")} runs, but the limit is ${mostRuns.toLocaleString("en")}. ` +
+      "Use fewer values or seeds, or split the seeds across several sweeps.",
   );
 }
 
 function requireShard({ index, count }: Shard): void {
   if (Number.isInteger(count) && count >= 1 && Number.isInteger(index) && index >= 0 && index < count) return;
   throw new SweepError(
-    `There is no shard ${index}/${count}: shards count from 0, so of 4 they are 0/4 to 3/4.`,
+    `There is no shard ${index}/${count}: shards are numbered from 0, so four shards are 0/4 to 3/4.`,
   );
 }
 
@@ -160,13 +160,13 @@ function requireKnown({ name, parameters }: Experiment, set: Grid<Point>): void 
 
 function requireDistinctValues(name: string, values: readonly Value[]): void {
   if (values.length === 0)
-    throw new SweepError(`The parameter ${name} has no value to try; give at least one.`);
+    throw new SweepError(`The parameter ${name} needs at least one value.`);
   const odd = values.find((value) => typeof value === "number" && !Number.isFinite(value));
   if (odd !== undefined)
     throw new SweepError(`The parameter ${name} cannot be ${odd}; give a finite number.`);
   const twice = firstRepeated(values);
   if (twice !== undefined)
-    throw new SweepError(`The parameter ${name} is given the value ${twice} twice; once is enough.`);
+    throw new SweepError(`The parameter ${name} lists the value ${twice} twice. Remove the duplicate.`);
 }
 
 function firstRepeated<T>(values: readonly T[]): T | undefined {
@@ -184,30 +184,30 @@ const reserved = ["seed", "error"];
  */
 export function requireSoundExperiment(candidate: unknown): Experiment {
   if (!isObject(candidate))
-    throw new SweepError("An experiment is an object with a name, parameters and a run.");
+    throw new SweepError("An experiment must be an object with `name`, `parameters` and `run`.");
   const { name, question, parameters, measures, seeds, plot, run } = candidate;
   if (typeof name !== "string" || !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) {
     throw new SweepError(
-      `An experiment needs a name in small letters and hyphens, such as leader-crash; got ${JSON.stringify(name)}.`,
+      `An experiment needs a name made of lowercase letters, digits and hyphens, such as leader-crash; got ${JSON.stringify(name)}.`,
     );
   }
   if (typeof question !== "string")
-    throw new SweepError(`${name} has no \`question\`, a sentence that says what it finds out.`);
-  if (typeof run !== "function") throw new SweepError(`${name} has no function \`run\`.`);
+    throw new SweepError(`${name} needs a \`question\`, a sentence that says what it investigates.`);
+  if (typeof run !== "function") throw new SweepError(`${name} needs a \`run\` function.`);
   if (!Number.isSafeInteger(seeds) || Number(seeds) < 1) {
     throw new SweepError(
-      `${name} needs \`seeds\`, a whole number of at least 1; got ${JSON.stringify(seeds)}.`,
+      `${name} needs \`seeds\`, an integer of at least 1; got ${JSON.stringify(seeds)}.`,
     );
   }
   if (!isObject(parameters))
-    throw new SweepError(`${name} has no \`parameters\`, a list of values for each name.`);
+    throw new SweepError(`${name} needs \`parameters\`, with a list of values for each parameter.`);
   if (!isObject(measures) || Object.keys(measures).length === 0) {
-    throw new SweepError(`${name} measures nothing: give it \`measures\`, a title and a unit for each name.`);
+    throw new SweepError(`${name} needs \`measures\`, with a title and a unit for at least one measure.`);
   }
   for (const [parameter, values] of Object.entries(parameters)) requireValues(name, parameter, values);
   for (const [measure, { title, unit }] of Object.entries(measures as Experiment["measures"])) {
     if (typeof title === "string" && typeof unit === "string") continue;
-    throw new SweepError(`The measure ${measure} of ${name} needs a \`title\` and a \`unit\`, both texts.`);
+    throw new SweepError(`The measure ${measure} of ${name} needs a \`title\` and a \`unit\`, both strings.`);
   }
   requireDistinctNames(name, [...reserved, ...Object.keys(parameters), ...Object.keys(measures)]);
   if (plot !== undefined) requireSoundPlot(name, plot, { parameters, measures });
@@ -219,7 +219,7 @@ function requireValues(experiment: string, parameter: string, values: unknown): 
   const [kind] = kinds;
   if (kinds.size === 1 && (kind === "number" || kind === "string" || kind === "boolean")) return;
   throw new SweepError(
-    `The parameter ${parameter} of ${experiment} needs a list of numbers, of texts, or of true and false.`,
+    `The parameter ${parameter} of ${experiment} must be a list of numbers, of strings or of booleans.`,
   );
 }
 
@@ -228,7 +228,7 @@ function requireDistinctNames(experiment: string, names: readonly string[]): voi
   if (twice === undefined) return;
   throw new SweepError(
     reserved.includes(twice)
-      ? `${experiment} cannot call a parameter or measure ${JSON.stringify(twice)}: the result has a column of that name.`
+      ? `${experiment} cannot have a parameter or measure called ${JSON.stringify(twice)}, which is a reserved column name.`
       : `${experiment} has both a parameter and a measure called ${JSON.stringify(twice)}; rename one.`,
   );
 }
@@ -258,7 +258,7 @@ export function measureRun<P extends Point, M extends Measures>(
     return checked(experiment.measures, experiment.run({ ...parameters }, seed));
   } catch (error) {
     return {
-      error: error instanceof Error ? `${error.name}: ${error.message}` : `It threw ${String(error)}`,
+      error: error instanceof Error ? `${error.name}: ${error.message}` : `The run threw ${String(error)}`,
     };
   }
 }
@@ -269,11 +269,11 @@ function checked<M extends Measures>(measures: M, measured: Measured<M>): Outcom
     const value: unknown = (measured as Partial<Measured<M>> | undefined)?.[name];
     if (value !== null && !Number.isFinite(value)) {
       return {
-        error: `It measured ${name} as ${formatted(value)}, which is neither a finite number nor null.`,
+        error: `The run measured ${name} as ${formatted(value)}, which is neither a finite number nor null.`,
       };
     }
     if (measures[name]!.isYesOrNo === true && value !== null && value !== 0 && value !== 100) {
-      return { error: `It measured ${name}, which says yes (100) or no (0), as ${formatted(value)}.` };
+      return { error: `The run measured ${name} as ${formatted(value)}, but it must be 100 (yes) or 0 (no).` };
     }
     // JSON has no -0: a fresh result must equal the same one read from a file.
     numbers[name] = value === null ? null : Number(value) + 0;

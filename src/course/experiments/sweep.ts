@@ -69,7 +69,7 @@ export function assemble<P extends Point, M extends Measures>(
     return result === undefined ? [] : [{ ...result, parameters: run.parameters }];
   });
   if (runs.length !== results.length)
-    throw new Error("A result belongs to no run of its sweep, or two to one.");
+    throw new Error("A result is a duplicate, or does not belong to any run of the sweep.");
   return {
     ...heading,
     shard,

@@ -36,7 +36,7 @@ interface Rung extends Required<LadderBallot> {
 export function ballotLadder(
   wards: readonly string[],
   ballots: readonly LadderBallot[],
-  { title = "Ballot after ballot" }: { readonly title?: string } = {},
+  { title = "Promises and votes in each ballot" }: { readonly title?: string } = {},
 ): TimelineFigure {
   const rungs = climb(wards, ballots);
   const lines = rungs.map((rung) => `${rung.name}: ${tellRung(rung)}`);
@@ -53,9 +53,9 @@ function climb(wards: readonly string[], ballots: readonly LadderBallot[]): read
   for (const [place, { by, wants, answers, votes = [] }] of ballots.entries()) {
     const unknownWard = [by, ...answers, ...votes].find((ward) => !wards.includes(ward));
     if (unknownWard !== undefined)
-      throw new RangeError(`There is no ward ${unknownWard}: ${wards.join(", ")}.`);
+      throw new RangeError(`Unknown node ${unknownWard}. The nodes are ${wards.join(", ")}.`);
     if (2 * new Set(answers).size <= wards.length) {
-      throw new RangeError(`A ballot needs answers of a majority; ${by}’s has ${answers.length}.`);
+      throw new RangeError(`A ballot needs promises from a majority, but ${by}’s has ${answers.length}.`);
     }
     const ballot = rungs.findLastIndex((earlier) => earlier.votes.some((ward) => answers.includes(ward)));
     const ward = rungs[ballot]?.votes.find((voter) => answers.includes(voter));
@@ -76,10 +76,10 @@ function climb(wards: readonly string[], ballots: readonly LadderBallot[]): read
 function tellRung({ by, wants, value, answers, report, votes, isChosen }: Rung): string {
   const why =
     report === null
-      ? `${by} proposes ${value}, because nobody reports a vote.`
-      : `${by} wants ${wants}, and must propose ${value}, because of the report from ${report.ward}.`;
+      ? `${by} proposes ${value}, because no acceptor reports a vote.`
+      : `${by} wants ${wants} but must propose ${value}, which ${report.ward} reported.`;
   const voted = votes.length === 0 ? "" : ` ${nameSome(votes)} voted${isChosen ? `: ${value} chosen` : ""}.`;
-  return `${nameSome(answers)} answered. ${why}${voted}`;
+  return `${nameSome(answers)} promised. ${why}${voted}`;
 }
 
 /** The margins beside the acceptors' columns and the height of a rung, in pixels. */
@@ -102,7 +102,7 @@ const dot = (className: string, cx: number, cy: number, r: number): string =>
 const legend = [
   { sample: dot("asked", 15, 0, 10), words: "promises" },
   { sample: dot("vote key", 15, 0, 6), words: "votes" },
-  { sample: line("report key", 0, 0, 30, 0), words: "the report that counts" },
+  { sample: line("report key", 0, 0, 30, 0), words: "highest reported vote" },
 ];
 
 /** A frame around the rung in which a value is chosen. */

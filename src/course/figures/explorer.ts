@@ -65,7 +65,7 @@ export function explorerText({ title, states, sentences, run }: ExplorerData): s
     state = states[event?.to ?? 0];
     return `${index + 1}. ${sentences[event?.sentence ?? 0]}`;
   });
-  return [title, ...lines, "(To step through it, open this notebook in a page.)"].join("\n");
+  return [title, ...lines, "(To step through this run, open the notebook in the lab.)"].join("\n");
 }
 
 /** Converts part of a state space to the player's format, in which any enabled event can be selected in any state. */

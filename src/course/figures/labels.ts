@@ -63,7 +63,7 @@ function hotStuffMessage(message: unknown): string {
   const view = formatValue(message["view"]);
   switch (message["kind"]) {
     case "forward":
-      return `asks for ${commandsIn(message)}`;
+      return `request ${commandsIn(message)}`;
     case "generic": {
       const block = isRecord(message["block"]) ? message["block"] : {};
       return `block ${formatValue(block["view"])} ${commandsIn(block)}`.trim();
@@ -80,7 +80,7 @@ function hotStuffMessage(message: unknown): string {
 }
 
 function request(request: unknown): string {
-  return isRecord(request) ? `wants ${formatValue(request["command"])}` : kindOf(request);
+  return isRecord(request) ? `requests ${formatValue(request["command"])}` : kindOf(request);
 }
 
 function hotStuffDecision(decision: unknown): string {

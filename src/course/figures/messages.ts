@@ -73,7 +73,7 @@ export function endOf(trace: Trace): Time {
 
 export const dropWords: Readonly<Record<DropReason, string>> = {
   loss: "lost by the network",
-  partition: "cut off by a partition",
+  partition: "dropped by a partition",
   crashed: "receiver was down",
 };
 

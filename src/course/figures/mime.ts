@@ -158,8 +158,8 @@ function embeddable(library: string): string {
 }
 
 const missing =
-  "This figure is drawn by plotly.js, which the first Plotly figure of the notebook carries in its output, and that " +
-  "output is gone. Run the cell of the first Plotly figure again, then this one; or restart the kernel and run all cells.";
+  "This figure needs plotly.js, which is embedded in the output of the notebook’s first Plotly figure, but that " +
+  "output is missing. Run the cell of the first Plotly figure again, then this one; or restart the kernel and run all cells.";
 
 const drawScript = `
 (()=>{

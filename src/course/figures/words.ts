@@ -151,7 +151,7 @@ export function roundStep(rough: number): number {
 
 /** The value below which the given share (0 to 1) of the sorted values lies, by the nearest-rank method. */
 export function percentile(sorted: readonly number[], share: number): number {
-  if (sorted.length === 0) throw new RangeError("There is no percentile of an empty list.");
+  if (sorted.length === 0) throw new RangeError("Cannot compute a percentile of an empty list.");
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] as number;
 }
 

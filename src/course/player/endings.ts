@@ -17,7 +17,7 @@ export function endingOf<V extends Vocabulary>(run: Run<V>, phrases: object, usu
   if (log !== null) return log;
   const [first] = decisions;
   if (first === undefined) {
-    return { verdict: "undecided", text: explanation?.text ?? "Nobody has decided anything." };
+    return { verdict: "undecided", text: explanation?.text ?? "No node has decided." };
   }
   // The same value may be decided in several ballots.
   const what = (decision: V["decision"]): unknown => valueIn(decision) ?? decision;
@@ -30,7 +30,7 @@ export function endingOf<V extends Vocabulary>(run: Run<V>, phrases: object, usu
   const [time, before] = [decisions.at(place)!.at, usual?.decisions.at(place)?.at];
   const isLater = before !== undefined && time > before * 1.1;
   const cost = isLater
-    ? ` It took ${formatDuration(time)}; with the protocol’s answer it takes ${formatDuration(before)}.`
+    ? ` It took ${formatDuration(time)}, whereas following the protocol takes ${formatDuration(before)}.`
     : "";
   return { verdict: "good", text: `${sentence(text)}${cost}`, ...(isLater && { isSlow: true as const }) };
 }
@@ -43,16 +43,16 @@ function endingOfLog<V extends Vocabulary>(
   const [answers, expected] = [answersIn(decisions), answersIn(usual)];
   const missing = expected.find(({ client }) => answers.every((answer) => answer.client !== client));
   if (missing !== undefined)
-    return { verdict: "undecided", text: `Client ${missing.client} never gets an answer.` };
+    return { verdict: "undecided", text: `Client ${missing.client} never gets a response.` };
   const [last, before] = [answers.at(-1), expected.at(-1)];
   if (last === undefined || before === undefined) return null;
   const waiting = trace.events
     .flatMap((event) => (event.kind === "request" ? (clientOf(event.request) ?? []) : []))
     .find((client) => answers.every((answer) => answer.client !== client));
   const isAll = answers.length > 1 && waiting === undefined;
-  const who = isAll ? "Every client has an answer, the last one" : `Client ${last.client} has its answer`;
+  const who = isAll ? "Every client gets a response, the last one" : `Client ${last.client} gets its response`;
   const isLater = last.at > before.at * 1.02;
-  const cost = isLater ? `; with the protocol’s answer after ${formatDuration(before.at)}` : "";
+  const cost = isLater ? `, compared with ${formatDuration(before.at)} when following the protocol` : "";
   const text = `${who} after ${formatDuration(last.at)}${cost}.${waiting === undefined ? "" : ` Client ${waiting} is still waiting.`}`;
   return { verdict: "good", text, ...(isLater && { isSlow: true as const }) };
 }

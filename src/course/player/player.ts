@@ -90,6 +90,12 @@ interface Performance<V extends Vocabulary> extends SeenRun<V> {
   readonly protocol: Protocol<V> | null;
 }
 
+/**
+ * Builds a playback from a baseline run. For each question, it reruns the simulation once per alternative answer, with
+ * that one transition replaced, and adds the result as a branch. A question with three choices thus yields three endings.
+ *
+ * Invariant: the simulator is deterministic, so a branch shares the baseline's events up to the step in question.
+ */
 class Playing<V extends Vocabulary> {
   readonly #options: PlayerOptions<V>;
   readonly #origin: Origin<V> | null;
@@ -116,7 +122,7 @@ class Playing<V extends Vocabulary> {
     const asked = [...(options.nodes ?? []), ...(options.you === undefined ? [] : [options.you])];
     const unknown = asked.find((name) => !names.includes(name));
     if (unknown !== undefined)
-      throw new RangeError(`No node of this run is called ${unknown}: ${names.join(", ")}.`);
+      throw new RangeError(`Unknown node ${unknown}. The nodes are ${names.join(", ")}.`);
     this.#lanes =
       options.nodes === undefined
         ? lanesOf(this.#usual.trace, options.you !== undefined && names.length <= most ? names : asked)
@@ -176,9 +182,9 @@ class Playing<V extends Vocabulary> {
     const { ask = [], you } = this.#options;
     if (ask.length === 0) return [];
     if (you === undefined)
-      throw new RangeError("`ask` needs `you`: the name of the node whose part the learner takes.");
+      throw new RangeError("`ask` needs `you`: the name of the node that the learner plays.");
     if (this.#origin === null)
-      throw new RangeError("`ask` needs a run of the simulator, and not one from a file.");
+      throw new RangeError("`ask` needs a run from the simulator, not one loaded from a file.");
     const node = this.#usual.trace.names.indexOf(you);
     const turns = ask.map((turn) => {
       const { on, nth = 1 } = turn;
@@ -186,7 +192,7 @@ class Playing<V extends Vocabulary> {
       if (taken === undefined) {
         const what = typeof on === "string" ? `timer ${on}` : JSON.stringify(on);
         throw new RangeError(
-          `${you} never gets ${what}${nth === 1 ? "" : ` so often as ${nth} times`} in this run.`,
+          `${you} does not receive ${what}${nth === 1 ? "" : ` ${nth} times`} in this run.`,
         );
       }
       return { turn, taken };

@@ -261,7 +261,7 @@ class Steps<V extends Vocabulary> {
     if (decisions.length > 1) return formatCount(decisions.length, "decision");
     if (decisions.length === 1) return decisions[0];
     if (first.kind === "crash") return "crashes";
-    if (first.kind === "start") return this.#steps.length === 0 ? undefined : "comes back";
+    if (first.kind === "start") return this.#steps.length === 0 ? undefined : "restarts";
     return first.kind === "request" ? `asked ${shortWish(first.request)}` : undefined;
   }
 }

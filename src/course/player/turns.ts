@@ -22,10 +22,10 @@ export function mistakeIn<V extends Vocabulary>(
   const right = rules.step(before, input, context);
   if (sameData(right, transition)) return null;
   if (sameData(right.effects, transition.effects))
-    return "A node that keeps to the rules sends the same here, but remembers something else.";
+    return "A correct node sends the same messages here, but ends up in a different state.";
   const deeds = deedsOf(node, right.effects, name, phrases);
   const does = deeds.length === 0 ? "does nothing here" : deeds.join(", and ");
-  return `A node that keeps to the rules ${does}${writesInstead(right, transition, phrases, name)}.`;
+  return `A correct node ${does}${writesInstead(right, transition, phrases, name)}.`;
 }
 
 /** A clause that says how a correct node's disk write would differ; empty if it would not. */
@@ -40,7 +40,7 @@ function writesInstead<V extends Vocabulary>(
   if (does === undefined) return ", and writes that to its disk";
   const [facts, wrong] = [should, does].map((disk) => card?.disk(disk.value, name) ?? {});
   const lines = Object.entries(facts!).filter(([fact, value]) => wrong![fact] !== value);
-  return lines.length === 0 ? "" : `, and its disk says: ${lines.map((line) => line.join(" ")).join(", ")}`;
+  return lines.length === 0 ? "" : `, and its disk then holds: ${lines.map((line) => line.join(" ")).join(", ")}`;
 }
 
 /** The last write of a step. */
@@ -99,7 +99,7 @@ const isSame = <V extends Vocabulary>(one: Transition<V>, other: Transition<V>):
  */
 function asOrder(deeds: readonly string[]): string {
   const told = deeds.filter((deed) => deed !== "writes to disk");
-  if (told.length === 0) return deeds.length === 0 ? doNothing : "Write to disk, and say nothing";
+  if (told.length === 0) return deeds.length === 0 ? doNothing : "Write to disk and send nothing";
   const orders = told.map((deed) => deed.replace(/^\w+/, baseForm)).join(", and ");
   return orders.charAt(0).toUpperCase() + orders.slice(1);
 }

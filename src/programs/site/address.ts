@@ -19,10 +19,10 @@ export function readAddress(text: string, source: string | null = null): SiteAdd
   const isWhole = /^https?:\/\//i.test(text);
   const url = URL.parse(isWhole ? text : `/${text.replace(/^\/+/, "")}`, "https://nowhere.invalid");
   if (url === null || url.search !== "" || url.hash !== "") {
-    throw new SiteError(`"${text}" is no place for a site: give a path such as /paxos/, or an address.`);
+    throw new SiteError(`"${text}" is not a valid location for a site. Use a path such as /paxos/, or a URL.`);
   }
   if (source !== null && !/^https?:$/.test(URL.parse(source)?.protocol ?? "")) {
-    throw new SiteError(`"${source}" is no address of a repository: give one that begins with https://.`);
+    throw new SiteError(`"${source}" is not a valid repository URL. It must begin with https://.`);
   }
   return { base: url.pathname.replace(/\/*$/, "/"), origin: isWhole ? url.origin : null, source };
 }

@@ -47,7 +47,7 @@ export async function readClient(program: keyof typeof programs = "site"): Promi
   const page = await readPage();
   const manifest = JSON.parse(page.get(".vite/manifest.json")?.toString() ?? "{}") as Manifest;
   const entry = manifest[programs[program]];
-  if (!entry) throw new SiteError(`The course's page in ${pageFolder} is not built: run \`npm run build\`.`);
+  if (!entry) throw new SiteError(`The web UI in ${pageFolder} has not been built. Run \`npm run build\`.`);
   const unused = [
     "index.html",
     ...(program === "site" ? [programs.participant, programs.instructor, programs.projector] : []),

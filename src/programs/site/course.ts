@@ -44,7 +44,7 @@ export async function readCourse(notebooks: string): Promise<SiteCourse> {
       throw new SiteError(error.message, { cause: error });
     }
   }
-  if (lessons.length === 0) throw new SiteError(`There is no notebook (*.ipynb) in ${notebooks}.`);
+  if (lessons.length === 0) throw new SiteError(`No notebooks (*.ipynb) found in ${notebooks}.`);
   return { lessons, exercises: await Promise.all(allExercises.map(readExercise)) };
 }
 
@@ -54,7 +54,7 @@ async function readExercise(entry: CatalogueEntry): Promise<SiteExercise> {
   const stub = await stubText(slug);
   if (packed === undefined && !isOfCourse(stub))
     throw new SiteError(
-      `exercises/${slug}/${slug}.ts is not the stub of the course, and the site would show it to everybody: put the stub back, or let git find it ("git fetch --unshallow", then "npm run build").`,
+      `exercises/${slug}/${slug}.ts differs from the original stub, and the site would publish it. Restore the stub, or fetch the history so that git can find it ("git fetch --unshallow", then "npm run build").`,
     );
   return {
     slug,

@@ -115,7 +115,7 @@ async function roomPage(
   const page = {
     path: `${name}/`,
     title: "Workshop · Paxos Lab",
-    description: `For the ${name}.`,
+    description: `The workshop’s ${name} page.`,
     text: () => "",
   };
   return [`${name}/index.html`, renderPage(page, address, await readClient(name))];
@@ -140,9 +140,9 @@ function pagesOf(course: SiteCourse, address: SiteAddress): readonly SitePage[] 
     frontPage(course, address),
     {
       path: "evening/",
-      title: "Be a ward · Paxos Lab",
+      title: "Play a node · Paxos Lab",
       description: "Play one node of Paxos: without rules, with three rules, and with a liar.",
-      text: () => `<div class="home">${header(base, "")}<main><h1>Be a ward</h1></main></div>`,
+      text: () => `<div class="home">${header(base, "")}<main><h1>Play a node</h1></main></div>`,
     },
     // Old links use the lessons' former slugs, and a static host cannot redirect, so those get pages too.
     ...[...names, ...formerNames(course.lessons)].map(([name, lesson]) => ({
@@ -207,9 +207,9 @@ function lessonList({ lessons, exercises }: SiteCourse, base: string): string {
 /** The 404 page. */
 const missingPage = (course: SiteCourse, base: string): SitePage => ({
   path: "404.html",
-  title: "No such page · Paxos Lab",
-  description: "This address is no page of the course.",
-  text: () => `<div class="home">${header(base, "")}<main><h1>There is no such page</h1>
+  title: "Page not found · Paxos Lab",
+  description: "The course has no page at this address.",
+  text: () => `<div class="home">${header(base, "")}<main><h1>Page not found</h1>
 <p>Choose a lesson below, or <a href="${base}#lab:lessons">search the course</a>.</p>${lessonList(course, base)}</main></div>`,
 });
 

@@ -22,7 +22,7 @@ export async function judgeForBrowsers({ slug, folder }: PackedExercise): Promis
   return script;
 }
 
-const whyInBrowser = "On a site and in a workshop, the browser of each learner judges.";
+const whyInBrowser = "On a site and in a workshop, the judge runs in each learner’s browser.";
 
 async function bundled(slug: string, file: string): Promise<string> {
   const { outputFiles, metafile } = await build({
@@ -39,7 +39,7 @@ async function bundled(slug: string, file: string): Promise<string> {
     tsconfigRaw: "{}",
     plugins: [resolvePaxoslab],
   }).catch((cause: Error) => {
-    throw new SiteError(`${slug}/judge.ts cannot be prepared for browsers: ${cause.message}`, { cause });
+    throw new SiteError(`${slug}/judge.ts cannot be bundled for browsers: ${cause.message}`, { cause });
   });
   const [missing] = Object.values(metafile.outputs).flatMap(({ imports }) => imports);
   if (missing !== undefined)
@@ -51,7 +51,7 @@ async function bundled(slug: string, file: string): Promise<string> {
 }
 
 const resolvePaxoslab: Plugin = {
-  name: "with the package",
+  name: "resolve-paxoslab",
   setup(building) {
     building.onResolve({ filter: /^paxoslab\// }, ({ path }) => ({
       path: fileURLToPath(import.meta.resolve(path)),

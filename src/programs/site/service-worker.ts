@@ -111,7 +111,7 @@ async function keepFile(worker: Scope, cache: Cache, path: string, digest: strin
   if (known && (await isWhole(known))) return cache.put(address, known);
   const response = await fetch(address, { cache: "no-cache" });
   // During a deployment, the server may return a mix of old and new files.
-  if (!response.ok || !(await isWhole(response))) throw new Error(`${address} is not of this version.`);
+  if (!response.ok || !(await isWhole(response))) throw new Error(`${address} does not match this version of the site.`);
   // Copy the response, because browsers refuse a redirected one for a navigation.
   const { headers } = response;
   return cache.put(address, new Response(await response.arrayBuffer(), { headers }));

@@ -135,7 +135,7 @@ export interface SitePage {
 }
 
 /** A notice that CSS reveals after a few seconds. It is removed with the static HTML once the scripts run. */
-const lateScriptNotice = `<aside class="corner-notice late">The part of this page that runs code has not come yet. <a href="">Load the page again</a></aside>`;
+const lateScriptNotice = `<aside class="corner-notice late">The interactive part of this page has not loaded yet. <a href="">Reload the page</a></aside>`;
 
 export function renderPage(
   { path, title, description, part, data = [], text }: SitePage,

@@ -35,7 +35,7 @@ async function earlierFiles(folder: string): Promise<readonly string[]> {
   if (existsSync(list)) return listedIn(list);
   const names = (await readdir(folder)).filter((name) => !name.startsWith(".") && name !== "CNAME");
   if (names.length === 0) return [];
-  throw new SiteError(`${folder} holds other files (${names[0]}): choose an empty folder with --out.`);
+  throw new SiteError(`${folder} contains other files, such as ${names[0]}. Choose an empty folder with --out.`);
 }
 
 /** Listed files may be deleted, so paths that escape the folder are rejected. */
@@ -51,7 +51,7 @@ async function listedIn(list: string): Promise<readonly string[]> {
     return v.parse(fileList, JSON.parse(await readText(list)));
   } catch {
     process.stderr.write(
-      `paxoslab: ${list} is damaged, so it is written again. Files that only the earlier site had stay in the folder.\n`,
+      `paxoslab: ${list} is damaged, so it will be regenerated. Files left over from the previous build will not be removed.\n`,
     );
     return [];
   }

@@ -101,8 +101,8 @@ class Evenings {
       const counts = this.#take(entry);
       const played = this.byStep.get(entry.step);
       if (played?.evening.isFull && (played.wasUnlimited || !counts))
-        throw new EveningError("it is longer than the limit");
-      if (!counts) throw new EveningError("one of its moves does not fit");
+        throw new EveningError("it exceeds the length limit");
+      if (!counts) throw new EveningError("one of its moves is not valid");
     } catch (error) {
       if (!(error instanceof EveningError)) throw error;
       this.byStep.delete(entry.step);
@@ -206,7 +206,7 @@ export function addEveningRoutes(
 
   return Array.from(
     evenings.rejected,
-    ([step, why]) => `The evening of step ${step + 1} cannot be opened: ${why}. You can play it again.`,
+    ([step, why]) => `The game of step ${step + 1} cannot be opened: ${why}. You can play it again.`,
   );
 }
 

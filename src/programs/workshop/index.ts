@@ -20,6 +20,7 @@ import { keepPlan, keptPlan, planText, type PlanText } from "./plan-file.ts";
 import { Room } from "./room.ts";
 import { addRoomRoutes } from "./routes.ts";
 import { RoomStore, rememberedIn, storeIn } from "./store.ts";
+import { notFoundMessage } from "../../text/index.ts";
 
 /** Network options. If none is given, those of the previous start are reused, so that open pages can reconnect. */
 interface Network {
@@ -113,7 +114,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
       ...eveningWarnings,
       ...(reuseNotice === null ? [] : [reuseNotice]),
       ...(hasMoved
-        ? [`Port ${lastPort} of the last start is taken: open pages do not find the room on ${found}.`]
+        ? [`The previous port, ${lastPort}, is in use, so pages that are already open will not find the room on ${found}.`]
         : []),
     ],
     close: async () => app.close(),
@@ -134,7 +135,7 @@ function networkOf({ folder, host, port, tls, address }: WorkshopOptions): {
   const flags = Object.entries({ host: before.host, address: before.address, ...before.tls })
     .filter(([, value]) => value !== undefined && value !== "0.0.0.0")
     .map(([flag, value]) => `--${flag} ${value}`);
-  const reuseNotice = `As at the last start: ${flags.join(" ")}. For the local network alone, give --host 0.0.0.0.`;
+  const reuseNotice = `Reusing the previous options: ${flags.join(" ")}. To use just the local network, pass --host 0.0.0.0.`;
   return { network: before, lastPort, reuseNotice: flags.length === 0 ? null : reuseNotice };
 }
 
@@ -142,7 +143,7 @@ function networkOf({ folder, host, port, tls, address }: WorkshopOptions): {
 async function addExercisesOf(file: string): Promise<void> {
   if (!existsSync(file))
     throw new RangeError(
-      `There is no course file ${file}. Name the one that adds your exercises with --course.`,
+      `${notFoundMessage("File", file)}\nUse --course to specify the course file that adds your exercises.`,
     );
   // Import the grader lazily, since only rooms with a course file need it.
   const {
@@ -188,7 +189,7 @@ function shortSteps({ steps }: Plan, course: PlannedCourse): readonly string[] {
   return steps.flatMap((step) => {
     const needed = minutesNeeded(step, course);
     if (step.minutes >= Math.floor(needed)) return [];
-    return `“${step.title}” has ${step.minutes} minutes in the plan; a room needs about ${Math.ceil(needed)}.`;
+    return `“${step.title}” has ${step.minutes} minutes in the plan, but a class needs about ${Math.ceil(needed)}.`;
   });
 }
 
@@ -197,7 +198,7 @@ export function publicAddress(text: string): string {
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || !/^https?:$/.test(url.protocol) || url.href !== `${url.origin}/`)
     throw new RangeError(
-      `“${text}” is not an address that people can open. Give it like https://lab.example.org, with nothing after the name or the port.`,
+      `“${text}” is not a valid public address. Use a URL such as https://lab.example.org, with nothing after the host or port.`,
     );
   return url.href;
 }

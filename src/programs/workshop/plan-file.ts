@@ -78,19 +78,19 @@ export function readPlanFile(source: string): ReadPlanFile {
 
 /** The expected value of each key and an example, for error messages. */
 const keys: Readonly<Record<string, readonly [wanted: string, example: string]>> = {
-  title: ["a text; put it in quotes", "An evening about quorums"],
+  title: ["a string (put it in quotes)", "An evening about quorums"],
   steps: ["a list with at least one step, each with a dash", "- { title: Welcome, minutes: 10 }"],
   releases: ["true or false", "true"],
   minutes: ["a number from 1 to 600", "10"],
   lesson: ["the name of a lesson", "01-bmc-meeting"],
-  section: ["the end of a section’s address", "more-than-half"],
+  section: ["the anchor at the end of a section’s URL", "more-than-half"],
   question: [
     "the id of a question’s cell, or a question of your own",
     "{ ask: How clear was that?, scale: 5, ends: [foggy, clear], anonymous: true }",
   ],
   exercise: ["the name of an exercise", "quorum"],
-  cluster: ["free, rules or liar, with 3 to 227 wards if you like", "{ evening: rules, wards: 31 }"],
-  notes: ["a text; put it in quotes", "Ask who would bet on it."],
+  cluster: ["free, rules or liar, optionally with the number of nodes (“wards”) from 3 to 227", "{ evening: rules, wards: 31 }"],
+  notes: ["a string (put it in quotes)", "Ask who would bet on it."],
   optional: ["true or false", "true"],
 };
 const keysOfPlan = Object.keys(file.entries);
@@ -104,11 +104,11 @@ function sentenceFor(issue: v.BaseIssue<unknown>): string {
   const known = nth === null ? keysOfPlan : keysOfStep;
   if (!known.includes(key)) {
     const meant = nearest(key, known);
-    return `${place}there is no “${key}”; ${meant === null ? `there are ${known.join(", ")}` : `did you mean “${meant}”?`}`;
+    return `${place}unknown key “${key}”; ${meant === null ? `the valid keys are ${known.join(", ")}` : `did you mean “${meant}”?`}`;
   }
   const [wanted, example] = keys[key]!;
   if (issue.received === "undefined")
-    return `${place}it has no ${key}. Write, for example, “${key}: ${example}”.`;
+    return `${place}“${key}” is missing. Add, for example, “${key}: ${example}”.`;
   return `${place}${key} must be ${wanted}, for example “${key}: ${example}”.`;
 }
 
@@ -159,7 +159,7 @@ export async function planText(wanted: string): Promise<PlanText> {
   const names = plans.map(({ name }) => name);
   const meant = nearest(wanted, names);
   throw new RangeError(
-    `There is no plan ${wanted}.${meant === null ? "" : ` Did you mean ${meant}?`} Plans: ${names.join(", ")}, or a file of your own.`,
+    `Unknown plan ${wanted}.${meant === null ? "" : ` Did you mean ${meant}?`} Use one of ${names.join(", ")}, or the path of your own plan.`,
   );
 }
 

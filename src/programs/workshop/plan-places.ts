@@ -63,7 +63,7 @@ export function findPlace(
   const ids = lesson.notebook.cells.flatMap(({ id }) => (id?.startsWith("ask-") ? [id] : []));
   warn(
     `${lesson.slug} has no cell "${wanted.question}".${didYouMean(wanted.question, ids)} The step asks no question. ` +
-      "For one of your own, write “question: { ask: … }”.",
+      "To ask your own, write “question: { ask: … }”.",
   );
   return { lesson, section, question: null };
 }
@@ -77,7 +77,7 @@ export function requireSlug<T extends { readonly slug: string }>(
   const found = known.find((one) => one.slug === slug);
   if (found !== undefined) return found;
   const names = known.map((one) => one.slug);
-  const isOwn = what === "exercise" ? " If it is your own, name its course file with --course." : "";
+  const isOwn = what === "exercise" ? " If it is a custom exercise, pass its course file with --course." : "";
   throw new RangeError(`there is no ${what} "${slug}".${didYouMean(slug, names) || isOwn}`);
 }
 

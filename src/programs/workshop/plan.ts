@@ -72,9 +72,9 @@ function plannedStep(step: StepInFile, course: PlannedCourse, warn: Warn): Plann
   const isOfLesson = step.lesson !== undefined && questionCellOf(step.question) !== null;
   const own = isOfLesson ? null : ownQuestionOf(step.question);
   const { cluster } = step;
-  if (cluster && (place || own)) throw new RangeError("a cluster needs a step of its own.");
+  if (cluster && (place || own)) throw new RangeError("“cluster” cannot be combined with a lesson, an exercise or a question.");
   const title = step.title ?? place?.title ?? own?.text ?? (cluster && scripts[cluster.evening].title);
-  if (title === undefined) throw new RangeError("give it a title, a lesson or an exercise.");
+  if (title === undefined) throw new RangeError("a step needs a title, a lesson or an exercise.");
   return { title, minutes, place, question, own, notes, isOptional, ...(cluster && { cluster }) };
 }
 
@@ -85,12 +85,12 @@ function placeOf(
   warn: Warn,
 ): Pick<PlannedStep, "place" | "question"> {
   if (step.exercise !== undefined) {
-    if (step.lesson !== undefined) throw new RangeError("name a lesson or an exercise, not both.");
+    if (step.lesson !== undefined) throw new RangeError("a step can have a lesson or an exercise, but not both.");
     const { slug, title } = requireSlug(step.exercise, exercises, "exercise");
     return { place: { kind: "exercise", slug, section: "", title }, question: null };
   }
   if (step.lesson === undefined) {
-    if (step.section !== undefined) throw new RangeError(`name the lesson that has “${step.section}”.`);
+    if (step.section !== undefined) throw new RangeError(`add the lesson that contains the section “${step.section}”.`);
     return { place: null, question: null };
   }
   const wanted = { lesson: step.lesson, section: step.section, question: questionCellOf(step.question) };
@@ -112,9 +112,9 @@ function ownQuestionOf(question: StepInFile["question"]): OwnQuestion | null {
   if (typeof question === "string") return { text: question, choices: null };
   const { ask: text, choices = null, scale, ends, anonymous: isAnonymous } = question;
   if (scale === undefined && ends !== undefined)
-    throw new RangeError("only a scale has ends: add “scale: 5”.");
+    throw new RangeError("“ends” requires a scale, such as “scale: 5”.");
   if (scale === undefined) return { text, choices, isAnonymous };
-  if (choices !== null) throw new RangeError("a question has choices or a scale, not both.");
+  if (choices !== null) throw new RangeError("a question can have choices or a scale, but not both.");
   const numbers = Array.from({ length: scale }, (_, nth) => String(nth + 1));
   return { text, choices: numbers, ends: ends ?? ["least", "most"], isAnonymous };
 }

@@ -89,10 +89,10 @@ async function addEntryRoutes(app: FastifyInstance, room: Room, limits: Limits):
         const advice = `Wait for ${limit.ttlInSeconds} seconds, scan the QR code, or type the longer code that the projector shows.`;
         throw new HttpError(429, `Too many wrong codes came from your network. ${advice}`);
       }
-      if (!isRight) throw new HttpError(403, "This is not the code of this room.");
+      if (!isRight) throw new HttpError(403, "That code is not correct.");
     }
     if (!room.state.isDoorOpen)
-      throw new HttpError(403, "The instructor has closed the room to newcomers: ask them to open it.");
+      throw new HttpError(403, "The instructor has locked the room. Ask them to unlock it.");
     if (onlyIfFree && room.hasName(name)) return { isTaken: true } satisfies NameTaken;
     if (room.state.participants.size + joining >= limits.people) {
       // Evicted entries remain in the event log, so evictions are rate-limited as well.
@@ -113,7 +113,7 @@ async function whyImpossible({ deed }: SentDeed, room: Room): Promise<string | n
   const most = (await loadExercise(exercise)).cases.reduce((sum, one) => sum + one.points, 0);
   return points <= of && of <= most
     ? null
-    : `${exercise} has ${most} points, so nobody has ${points} of ${of}.`;
+    : `${exercise} is worth ${most} points, so a score of ${points} of ${of} is impossible.`;
 }
 
 function addParticipantRoutes(app: FastifyInstance, room: Room, limits: Limits): void {
@@ -132,11 +132,11 @@ function addParticipantRoutes(app: FastifyInstance, room: Room, limits: Limits):
     // Drop impossible reports instead of failing the request, which the page would retry forever, blocking its outbox.
     const sent = all.filter((_, nth) => doubts[nth] === null);
     if (room.sizeWith(who, sent) > limits.reports)
-      throw new HttpError(413, "You have sent more than a room can keep. Your work stays in this browser.");
+      throw new HttpError(413, "You have exceeded the room’s quota. Your work is still saved in this browser.");
     if (!room.hasSpaceFor(sent))
       throw new HttpError(
         413,
-        "This room is full, and takes no more answers. Your work stays in this browser.",
+        "The room’s storage is full, so it cannot record more answers. Your work is still saved in this browser.",
       );
     await room.report(who, sent);
     return { ok: true, leftOut: doubts.filter((doubt) => doubt !== null) };
@@ -156,7 +156,7 @@ function addParticipantRoutes(app: FastifyInstance, room: Room, limits: Limits):
     const sizes = new Map([...room.workSizes(who), ...changed]);
     const size = [...sizes.values()].reduce((sum, one) => sum + one, 0);
     if (size > limits.work)
-      throw new HttpError(413, "Your work is larger than a room can keep. It stays in this browser.");
+      throw new HttpError(413, "Your work exceeds the room’s size limit, so it is saved only in this browser.");
     await room.changeWork(who, files);
     return { ok: true };
   });
@@ -201,14 +201,14 @@ export const keyOf = ({ headers }: FastifyRequest): string | undefined =>
 /** @throws HttpError 401 */
 export function participantOf(room: Room, request: FastifyRequest): Participant {
   const found = room.participantWith(keyOf(request));
-  if (found === undefined) throw new HttpError(401, "This room does not know you: join it with its code.");
+  if (found === undefined) throw new HttpError(401, "You have not joined this room. Join it with its code.");
   return found;
 }
 
 /** @throws HttpError 401 */
 export function requireInstructor(room: Room, request: FastifyRequest): void {
   if (room.secrets.isInstructor(keyOf(request))) return;
-  throw new HttpError(401, "Only the instructor may do this: open the address that the terminal shows.");
+  throw new HttpError(401, "Only the instructor may do this. Open the instructor’s link that is printed in the terminal.");
 }
 
 const csvColumns = [

@@ -11,7 +11,7 @@ import { remembered, wholeBetween } from "../helpers.ts";
  */
 export default experiment({
   name: "alarms",
-  question: "Which rule tells in time that a quorum is at stake, and only then?",
+  question: "Which rule warns in time that the quorum is at risk, without false alarms?",
   parameters: {
     nodes: [5, 7, 10, 15, 25],
     rule: ["fewer than 60 % answer", "distance from quorum"],
@@ -19,7 +19,7 @@ export default experiment({
   measures: {
     falseAlarms: { title: "false alarms, two failures before quorum loss", unit: "alarms" },
     missed: { title: "missed alarms, one failure before quorum loss", unit: "% of dangers" },
-    delay: { title: "delay of the alarm, if the quorum is lost", unit: "ms" },
+    delay: { title: "alarm delay after quorum loss", unit: "ms" },
   },
   seeds: 20,
   plot: {

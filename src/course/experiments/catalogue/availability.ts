@@ -16,18 +16,18 @@ const moments = Array.from({ length: 24 }, (_, nth) => (nth - 4) * step);
  */
 export default experiment({
   name: "availability",
-  question: "How many clients get answers before and after the leader crashes?",
+  question: "How does the response rate change when the leader crashes?",
   parameters: {
     /** In milliseconds: the minimum election timeout; the maximum is twice as long. */
     patience: [100, 300],
     /** The start of a 50 ms window, in milliseconds after the crash. */
     since: moments,
   },
-  measures: { answers: { title: "answers", unit: "per second" } },
+  measures: { answers: { title: "responses", unit: "per second" } },
   seeds: 30,
   plot: {
     kind: "lines",
-    title: "Answers around the crash of the leader",
+    title: "Responses before and after a leader crash",
     x: "since",
     y: ["answers"],
     words: {
@@ -37,7 +37,7 @@ export default experiment({
   },
   refuses: ({ patience, since }) =>
     firstOf(
-      above(99, "in milliseconds, of which two heartbeats take 100,", { patience }),
+      above(99, "ms (two heartbeat intervals)", { patience }),
       wholeBetween(-500, 1_150, { since }),
       since % step === 0 ? null : `since must be a multiple of ${step}; got ${since}.`,
     ),

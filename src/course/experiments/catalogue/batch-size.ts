@@ -20,7 +20,7 @@ export default experiment({
   measures: {
     throughput: { title: "commands answered", unit: "thousands per second" },
     latency: { title: "median latency", unit: "ms" },
-    busy: { title: "utilisation of the leader", unit: "% of the time" },
+    busy: { title: "leader utilisation", unit: "% of the time" },
   },
   seeds: 20,
   plot: {
@@ -35,7 +35,7 @@ export default experiment({
     },
   },
   refuses: ({ batch, message }) =>
-    firstOf(wholeFrom(1, { batch }), notBelow(0, "in microseconds", { message })),
+    firstOf(wholeFrom(1, { batch }), notBelow(0, "µs", { message })),
   run({ batch, message }, seed) {
     const { perSecond, latency, utilisation } = saturate({
       seed,

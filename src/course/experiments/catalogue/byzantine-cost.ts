@@ -38,7 +38,7 @@ export default experiment({
       check: { title: "time to check a signature", unit: "µs" },
     },
   },
-  refuses: ({ f, check }) => firstOf(wholeBetween(1, 6, { f }), notBelow(0, "in microseconds", { check })),
+  refuses: ({ f, check }) => firstOf(wholeBetween(1, 6, { f }), notBelow(0, "µs", { check })),
   run({ protocol, f, check }, seed) {
     const { replicas, delays, messages, bytes, signaturesChecked } = aloneCosts(protocol, f);
     const signatures = { sign: 0.4 * check, check };

@@ -7,7 +7,7 @@ import { firstOf, notBelow, wholeBetween } from "../helpers.ts";
 export default experiment({
   name: "collisions",
   question:
-    "How often does a fast round collide, by the time between proposals and the jitter of the network?",
+    "How often does a fast round collide, depending on the time between proposals and the network jitter?",
   parameters: {
     /** In milliseconds: the mean time between two proposals. */
     gap: [0.5, 1, 2, 4, 8, 16],
@@ -36,7 +36,7 @@ export default experiment({
     firstOf(
       wholeBetween(1, maxProposers, { proposers }),
       wholeBetween(1, maxAcceptors, { acceptors }),
-      notBelow(0, "in milliseconds", { gap, jitter }),
+      notBelow(0, "ms", { gap, jitter }),
     ),
   run({ gap, jitter, proposers, acceptors }, seed) {
     const { collided, votes } = contention.run({

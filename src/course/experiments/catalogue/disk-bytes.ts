@@ -37,7 +37,7 @@ export default experiment({
   refuses: ({ after }) =>
     after > 0 && after < length && after % every === 0
       ? null
-      : `after is in seconds, a multiple of ${every} above 0 and below ${length}; got ${after}.`,
+      : `after must be a multiple of ${every} s, greater than 0 and less than ${length}; got ${after}.`,
   run({ keeps, after }, seed) {
     const samples = keeps === "one promise and snapshots" ? cut(seed) : whole(seed);
     const sample = samples[after / every - 1];

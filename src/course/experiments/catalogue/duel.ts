@@ -27,7 +27,7 @@ type Strategy = keyof typeof strategies;
 /** Proposers start at random moments within one phase, 20 ms, and all follow the same retry strategy. */
 export default experiment({
   name: "duel",
-  question: "How long do competing proposers take to decide, by their retry strategy?",
+  question: "How long do competing proposers take to decide, depending on their retry strategy?",
   parameters: {
     strategy: Object.keys(strategies) as Strategy[],
     proposers: [3],
@@ -42,7 +42,7 @@ export default experiment({
   seeds: 2_000,
   plot: {
     kind: "distribution",
-    title: "Duels of three proposers that have ended",
+    title: "Time to decide with three duelling proposers",
     measure: "time",
     by: "strategy",
     xScale: "log",
@@ -51,8 +51,8 @@ export default experiment({
   refuses: ({ proposers, jitter }) =>
     firstOf(
       wholeBetween(1, maxDuelProposers, { proposers }),
-      notBelow(0, "a share", { jitter }),
-      jitter <= 1 ? null : `jitter is a share of at most 1; got ${jitter}.`,
+      notBelow(0, "(a fraction of the latency)", { jitter }),
+      jitter <= 1 ? null : `jitter must be at most 1 (a fraction of the latency); got ${jitter}.`,
     ),
   run({ strategy, proposers, jitter }, seed) {
     const { timeToDecide, rounds } = bmcDuel.run({

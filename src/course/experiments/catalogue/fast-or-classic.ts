@@ -49,7 +49,7 @@ export default experiment({
     firstOf(
       wholeBetween(1, maxProposers, { proposers }),
       wholeBetween(1, maxAcceptors, { acceptors }),
-      notBelow(0, "in milliseconds", { gap, jitter }),
+      notBelow(0, "ms", { gap, jitter }),
     ),
   run({ protocol, gap, proposers, acceptors, jitter }, seed) {
     const { timeToDecide, delays, collided, messages } = contention.run({

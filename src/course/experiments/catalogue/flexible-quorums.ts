@@ -24,8 +24,8 @@ export default experiment({
   },
   measures: {
     typical: { title: "median latency, no crash", unit: "ms" },
-    slow: { title: "99th percentile of the latency, no crash", unit: "ms" },
-    gap: { title: "longest time without an answer, leader down for 1 s", unit: "ms" },
+    slow: { title: "99th percentile latency, no crash", unit: "ms" },
+    gap: { title: "longest time without a response, leader down for 1 s", unit: "ms" },
   },
   seeds: 20,
   plot: {
@@ -39,7 +39,7 @@ export default experiment({
     },
   },
   refuses: ({ phase2, jitter }) =>
-    firstOf(wholeBetween(1, nodes, { phase2 }), notBelow(0, "in milliseconds", { jitter })),
+    firstOf(wholeBetween(1, nodes, { phase2 }), notBelow(0, "ms", { jitter })),
   run({ phase2, jitter }, seed) {
     const run = (crashes: "leader" | "nobody"): LeaderCrashSummary => {
       const { summary } = leaderCrash.run({

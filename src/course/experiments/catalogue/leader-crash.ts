@@ -18,14 +18,14 @@ export default experiment({
     heartbeat: [25, 50],
   },
   measures: {
-    gap: { title: "longest time without an answer", unit: "ms" },
+    gap: { title: "longest time without a response", unit: "ms" },
     leaderless: { title: "time without a leader", unit: "ms" },
     unanswered: { title: "unanswered", unit: "commands" },
   },
   seeds: 50,
   plot: {
     kind: "lines",
-    title: "A leader crashes: time without answers",
+    title: "A leader crashes: time without responses",
     x: "patience",
     y: ["gap"],
     words: {
@@ -37,7 +37,7 @@ export default experiment({
   refuses: ({ nodes, patience, heartbeat }) =>
     firstOf(
       wholeFrom(3, { nodes }),
-      above(0, "in milliseconds", { heartbeat }),
+      above(0, "ms", { heartbeat }),
       // Otherwise followers would suspect a leader that is up.
       patience >= 2 * heartbeat
         ? null

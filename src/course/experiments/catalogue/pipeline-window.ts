@@ -22,7 +22,7 @@ export default experiment({
   measures: {
     latency: { title: "median latency", unit: "ms" },
     throughput: { title: "commands answered", unit: "thousands per second" },
-    busy: { title: "utilisation of the leader", unit: "% of the time" },
+    busy: { title: "leader utilisation", unit: "% of the time" },
   },
   seeds: 20,
   plot: {
@@ -38,7 +38,7 @@ export default experiment({
     },
   },
   refuses: ({ window, distance }) =>
-    firstOf(wholeFrom(1, { window }), above(0, "in milliseconds", { distance })),
+    firstOf(wholeFrom(1, { window }), above(0, "ms", { distance })),
   run({ window, distance }, seed) {
     const latency = milliseconds(distance);
     // The time to answer all clients once, one slot after the other.

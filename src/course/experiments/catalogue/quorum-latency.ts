@@ -41,12 +41,12 @@ export default experiment({
   },
   refuses({ nodes, phase2, jitter }) {
     if (!Number.isInteger(nodes) || nodes < 1 || nodes > 100) {
-      return `nodes must be a whole number from 1 to 100; got ${nodes}.`;
+      return `nodes must be an integer from 1 to 100; got ${nodes}.`;
     }
     if (!Number.isInteger(phase2) || phase2 < 1 || phase2 > nodes) {
-      return `phase2 must be a whole number from 1 to the number of nodes, ${nodes}; got ${phase2}.`;
+      return `phase2 must be an integer from 1 to the number of nodes, ${nodes}; got ${phase2}.`;
     }
-    return jitter >= 0 ? null : `jitter is in milliseconds and not below 0; got ${jitter}.`;
+    return jitter >= 0 ? null : `jitter must be at least 0 ms; got ${jitter}.`;
   },
   run({ nodes: count, phase2, jitter }, seed) {
     const acceptors = nodes(count);

@@ -8,7 +8,7 @@ import { wholeFrom } from "../helpers.ts";
  */
 export default experiment({
   name: "reads",
-  question: "What does a read cost through the log, by a leader's lease, or by a quorum?",
+  question: "What does a read cost through the log, with a leader lease, or from a quorum?",
   parameters: {
     by: ["log", "lease", "quorum"],
     /** The node that clients read from. */
@@ -17,7 +17,7 @@ export default experiment({
   },
   measures: {
     latency: { title: "median latency", unit: "ms" },
-    slow: { title: "99th percentile of the latency", unit: "ms" },
+    slow: { title: "99th percentile latency", unit: "ms" },
     messages: { title: "messages, without heartbeats", unit: "for a read" },
   },
   seeds: 20,

@@ -8,14 +8,14 @@ import { remembered, wholeBetween } from "../helpers.ts";
  */
 export default experiment({
   name: "relatives",
-  question: "What does a replicated log cost, by protocol, and how long does it stop when f nodes crash?",
+  question: "What does each replicated log protocol cost, and how long is it unavailable when f nodes crash?",
   parameters: {
     protocol: comparedProtocols.map(({ name }) => name),
     /** The number of crashes, which is also the number that the cluster is sized to tolerate. */
     f: [1, 2],
   },
   measures: {
-    gap: { title: "longest time without an answer", unit: "ms" },
+    gap: { title: "longest time without a response", unit: "ms" },
     delays: { title: "latency at the leader", unit: "message delays" },
     messages: { title: "messages", unit: "for a command" },
     delaysAtFollower: { title: "latency at another node", unit: "message delays" },
@@ -23,7 +23,7 @@ export default experiment({
     idle: { title: "messages when idle", unit: "messages per second" },
     nodes: { title: "nodes needed", unit: "nodes" },
     median: { title: "median latency", unit: "ms" },
-    p99: { title: "99th percentile of the latency", unit: "ms" },
+    p99: { title: "99th percentile latency", unit: "ms" },
     unanswered: { title: "unanswered", unit: "commands" },
     lost: { title: "lost", unit: "commands" },
     doubled: { title: "executed twice", unit: "commands" },

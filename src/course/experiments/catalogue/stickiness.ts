@@ -16,20 +16,20 @@ export default experiment({
     deaf: [0.5, 1, 2, 4],
   },
   measures: {
-    changes: { title: "changes of leader", unit: "per minute" },
+    changes: { title: "leader changes", unit: "per minute" },
     without: { title: "time without a leader", unit: "% of the time" },
-    silence: { title: "longest time without an answer", unit: "ms" },
+    silence: { title: "longest time without a response", unit: "ms" },
   },
   seeds: 20,
   plot: {
     kind: "lines",
-    title: "Loyal followers: fewer changes of leader",
+    title: "Leader stickiness reduces leader changes",
     x: "deaf",
     y: ["changes", "without"],
     xScale: "log",
-    words: { deaf: { title: "receives nothing for, then everything for", unit: "s" } },
+    words: { deaf: { title: "length of each one-way outage", unit: "s" } },
   },
-  refuses: ({ deaf }) => above(0, "in seconds", { deaf }),
+  refuses: ({ deaf }) => above(0, "s", { deaf }),
   run({ followers, deaf }, seed) {
     const { changesPerMinute, shareWithoutLeader, longestSilence, problem } = flappingNode.run({
       seed,

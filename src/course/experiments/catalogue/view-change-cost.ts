@@ -9,7 +9,7 @@ import { experiment } from "../experiment.ts";
  */
 export default experiment({
   name: "view-change-cost",
-  question: "How much communication does a view change take, by the number of replicas?",
+  question: "How much communication does a view change take, depending on the number of replicas?",
   parameters: {
     protocol: Object.keys(viewChangeCosts) as (keyof typeof viewChangeCosts)[],
     /** n = 3f + 1. */
@@ -43,7 +43,7 @@ export default experiment({
   refuses: ({ nodes }) =>
     Number.isInteger(nodes) && nodes >= 4 && nodes % 3 === 1
       ? null
-      : `nodes must be 3f + 1 for some whole f from 1 on; got ${nodes}.`,
+      : `nodes must be 3f + 1 for an integer f of at least 1; got ${nodes}.`,
   run({ protocol, nodes }, seed) {
     const { change, toCommit, time } = viewChangeCosts[protocol]({ replicas: nodes, seed });
     return {

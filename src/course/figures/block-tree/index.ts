@@ -6,7 +6,7 @@ import { drawHeading, drawPage, type LegendEntry } from "../space-time/canvas.ts
 import { narrowWidth } from "../space-time/plan.ts";
 import { element, fitText, group, text, tip, wrapText, type Point } from "../space-time/svg.ts";
 import { treeStyle } from "../styles.ts";
-import { formatCount } from "../../../text/index.ts";
+import { formatCount, pluralise } from "../../../text/index.ts";
 import { blocksOf, placed, tellBlock, type Placed } from "./view.ts";
 
 export interface BlockTreeOptions {
@@ -20,7 +20,7 @@ export interface BlockTreeOptions {
  * and which replicas are locked on each block or have executed it. Each branch has its own colour.
  */
 export function blockTree<S, C, R>(run: Run<HotStuff<S, C, R>>, options: BlockTreeOptions = {}): TreeFigure {
-  const { title = "The tree of blocks", to = Infinity } = options;
+  const { title = "The block tree", to = Infinity } = options;
   const blocks = placed(blocksOf(run, to));
   const lines = blocks.slice(1).map((block) => tellBlock(block, blocks));
   const branches = new Set(blocks.map(({ row }) => row)).size;
@@ -157,7 +157,7 @@ function notesOf({ isCertified, votes, locked, executed }: Placed, { noteWidth }
           words,
         }));
   return [
-    ...(isCertified ? [] : note(null, votes, votes.length === 1 ? "vote: " : "votes: ")),
+    ...(isCertified ? [] : note(null, votes, `${pluralise(votes.length, "vote")}: `)),
     ...note("lock", locked),
     ...note("executed", executed),
   ];
@@ -178,7 +178,7 @@ function legendOf(blocks: readonly Placed[]): readonly LegendEntry[] {
   const entries = [
     [blocks.some(({ isCertified }) => isCertified), drawSeal, "has a certificate"],
     [blocks.some(({ locked }) => locked.length > 0), signs.lock, "locked on this block"],
-    [blocks.some(({ executed }) => executed.length > 0), signs.executed, "has executed it"],
+    [blocks.some(({ executed }) => executed.length > 0), signs.executed, "executed this block"],
   ] as const;
   return entries.flatMap(([isThere, draw, words]) =>
     isThere ? { sample: group("block trunk", [draw(16, 0)]), words } : [],

@@ -107,10 +107,10 @@ export function placed(blocks: readonly TreeBlock[]): readonly Placed[] {
 /** Describes a block in one line, for tooltips and alt text. */
 export function tellBlock(block: Placed, blocks: readonly Placed[]): string {
   const { view, content, parent, isCertified, votes, locked, executed } = block;
-  if (parent === null) return "Genesis: the block that all have from the start.";
+  if (parent === null) return "Genesis: the block that every replica starts with.";
   const before = blocks.find(({ digest }) => digest === parent);
   const facts = [
-    `after ${before === undefined || before.view === 0 ? "genesis" : `block ${before.view}`}`,
+    `extends ${before === undefined || before.view === 0 ? "genesis" : `block ${before.view}`}`,
     isCertified ? "with a certificate" : `with ${formatCount(votes.length, "vote")} and no certificate`,
     ...(locked.length === 0 ? [] : [`locked: ${locked.join(", ")}`]),
     ...(executed.length === 0 ? [] : [`executed by ${executed.join(", ")}`]),

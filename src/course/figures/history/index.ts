@@ -138,16 +138,16 @@ function drawPoint(x: number, y: number, rank: number): string {
 function tellBar({ bar }: PlacedBar, { nameOf }: HistoryView): string {
   const roles: Readonly<Record<Role, string>> = {
     plain: "",
-    part: "belongs to the part that fits no order",
-    blamed: "its result fits no order",
-    source: "where the result came from",
+    part: "part of the counterexample",
+    blamed: "result cannot be linearized",
+    source: "source of that result",
   };
   return [
     bar.words,
     `${nameOf(bar.client)}, call ${bar.place} of the history`,
     `from ${formatMoment(bar.from)} ${bar.to === null ? "on; never returned" : `to ${formatMoment(bar.to)}`}`,
     roles[bar.role],
-    bar.point === null ? "" : `takes effect as number ${bar.point.rank}`,
+    bar.point === null ? "" : `position ${bar.point.rank} in the linearization`,
   ]
     .filter((row) => row !== "")
     .join("\n");
@@ -156,9 +156,9 @@ function tellBar({ bar }: PlacedBar, { nameOf }: HistoryView): string {
 function legendOf({ bars, faults }: HistoryView): readonly LegendEntry[] {
   const words: Readonly<Record<Role, string>> = {
     plain: "call, from invocation to return",
-    part: "the part that fits no order",
-    blamed: "its result fits no order",
-    source: "where that result came from",
+    part: "part of the counterexample",
+    blamed: "result cannot be linearized",
+    source: "source of that result",
   };
   const sample = (role: Role, isOpen = false): string => {
     const end = role === "blamed" ? 20 : 30;
@@ -179,7 +179,7 @@ function legendOf({ bars, faults }: HistoryView): readonly LegendEntry[] {
     const point = element("path", { class: "point", d: "M16 -5l5 5l-5 5l-5 -5Z" });
     entries.push({
       sample: element("g", { class: "m call plain" }, point),
-      words: "takes effect, in this order",
+      words: "linearization point",
     });
   }
   return entries;

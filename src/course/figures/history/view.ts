@@ -6,7 +6,7 @@ import {
   describeResult,
 } from "../../../protocols/properties/index.ts";
 import { formatValue } from "../words.ts";
-import { formatCount } from "../../../text/index.ts";
+import { formatCount, formatList } from "../../../text/index.ts";
 
 /**
  * A call's role in the verdict: `part` of the counterexample, `blamed` for its impossible result, the `source` of that
@@ -55,9 +55,9 @@ export interface HistoryView {
 }
 
 const titles = {
-  linearizable: "Linearizable: every call took effect at one moment of its time",
-  "not linearizable": "Not linearizable: no order explains what the clients were told",
-  unknown: "Calls of each client, and their results",
+  linearizable: "Linearizable: each call takes effect between its invocation and its return",
+  "not linearizable": "Not linearizable: no order of the calls explains their results",
+  unknown: "Each client’s calls and their results",
 };
 
 /** The default limit on drawn calls. */
@@ -72,7 +72,7 @@ export function viewOf<Operation, Result>(
   const unknownCall = places.find((place) => history[place] === undefined);
   if (unknownCall !== undefined) {
     throw new RangeError(
-      `historyTimeline: options.calls names call ${unknownCall}; the history has calls 0 to ${history.length - 1}.`,
+      `historyTimeline: options.calls refers to call ${unknownCall}, but the history has calls 0 to ${history.length - 1}.`,
     );
   }
   const order = options.verdict?.kind === "linearizable" ? options.verdict.order : [];
@@ -101,7 +101,7 @@ export function viewOf<Operation, Result>(
     nameOf,
     bars,
     faults: faultsDuring(bars, options.faults ?? []),
-    axis: options.axis ?? (isLinear ? "time" : "time, one step an event (not to scale)"),
+    axis: options.axis ?? (isLinear ? "time" : "time (events evenly spaced, not to scale)"),
     isLinear,
     width: options.width ?? 780,
     isNarrow: false,
@@ -124,9 +124,9 @@ function captionOf<Operation, Result>(
   if (call === undefined || call.returnedAt === null) return undefined;
   const words = (result: Result): string => describeResult(specification, call.operation, result);
   const right = couldReturn?.length
-    ? `would have said ${couldReturn.map(words).join(" or ")}`
-    : "could not have said that";
-  return `The answer to ${nameOf(call.client)} was ${words(call.result)}, but a single copy ${right}.`;
+    ? `would have returned ${formatList(couldReturn.map(words), "or")}`
+    : "could not have returned that";
+  return `The response to ${nameOf(call.client)} was ${words(call.result)}, but a single server ${right}.`;
 }
 
 /** The faults that overlap these calls, clipped to the period that the calls span. */

@@ -51,9 +51,9 @@ function knobOf(label: string, values: KnobRange | boolean | readonly string[]):
   const { from, to = null, start = from, step = 1, unit = "" } = values;
   if (!(start >= from && start <= (to ?? Infinity))) {
     const range = to === null ? `${from} or more` : `from ${from} to ${to}`;
-    throw new RangeError(`The knob "${label}" starts at ${start}, but its values are ${range}.`);
+    throw new RangeError(`The knob "${label}" starts at ${start}, but its value must be ${range}.`);
   }
-  if (!(step > 0)) throw new RangeError(`The knob "${label}" has the step ${step}; a step is above 0.`);
+  if (!(step > 0)) throw new RangeError(`The step of the knob "${label}" must be greater than 0; got ${step}.`);
   return { kind: "number", label, start, from, to, step, unit };
 }
 

@@ -108,7 +108,7 @@ export function tellMoment<Command>(panel: LogPanel<Command>, { place, first }: 
   );
   const conflicts = [...conflictsIn(panel)].map((slot) => slot + first);
   const problem =
-    conflicts.length === 0 ? "" : ` They contradict each other in ${place} ${conflicts.join(", ")}.`;
+    conflicts.length === 0 ? "" : ` The logs conflict at ${place} ${conflicts.join(", ")}.`;
   return `At ${formatDuration(panel.at)}: ${rows.join(", ")}.${problem}`;
 }
 
@@ -125,7 +125,7 @@ function tellCell<Command>(
   words: (command: Command) => string,
   { number }: LogTerms,
 ): string {
-  if (!("entry" in cell)) return cell.kind === "cut" ? "cut" : "–";
+  if (!("entry" in cell)) return cell.kind === "cut" ? "compacted" : "–";
   const told = `${contentOf(cell.entry, words)} ${number(cell.entry.ballot)}`;
   return cell.kind === "accepted" ? `(${told})` : told;
 }

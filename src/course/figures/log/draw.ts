@@ -202,8 +202,8 @@ function legendOf<Command>(drawing: LogDrawing<Command>, ballots: readonly Ballo
     [has("accepted"), box("accepted key"), speech.kept],
     [has("applied"), box("applied key"), speech.settled],
     [cells.some((cell) => "entry" in cell && isNoOp(cell.entry)), box("accepted key", hatched), "no-op"],
-    [panels.some((panel) => conflictsIn(panel).size > 0), box("applied key bad"), "contradiction"],
-    [has("cut"), box("cut"), "cut: in the snapshot"],
+    [panels.some((panel) => conflictsIn(panel).size > 0), box("applied key bad"), "conflict"],
+    [has("cut"), box("cut"), "compacted into a snapshot"],
   ] as const;
   return [
     ...entries.flatMap(([isThere, sample, words]) => (isThere ? { sample, words } : [])),

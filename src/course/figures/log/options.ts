@@ -105,8 +105,8 @@ export const raftLogTerms: LogTerms = {
 };
 
 export const zabLogTerms: LogTerms = {
-  place: "place",
-  places: "places",
+  place: "position",
+  places: "positions",
   first: 1,
   number: formatBallot,
   attempt: ({ round }) => `epoch ${round}`,

@@ -31,7 +31,7 @@ function knownTo<V extends Vocabulary>(
   card: Phrasebook<V>["card"],
   name: Name,
 ): ReturnType<typeof factsIn> {
-  if (isFaultyState(state)) return { role: "lies" };
+  if (isFaultyState(state)) return { role: "Byzantine" };
   try {
     return card?.memory(state, name) ?? factsIn(state);
   } catch {
@@ -43,7 +43,7 @@ function knownTo<V extends Vocabulary>(
 /** The fallback for data that the protocol has no labels for: one line for each key. */
 function factsIn(data: unknown): Readonly<Record<string, string>> & { readonly role?: string } {
   if (data === null || data === undefined) return {};
-  if (!isRecord(data)) return { knows: told(data) };
+  if (!isRecord(data)) return { state: told(data) };
   return Object.fromEntries(Object.entries(data).map(([key, value]): Fact => [spaced(key), told(value)]));
 }
 

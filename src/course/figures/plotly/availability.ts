@@ -29,17 +29,17 @@ export function availability(metrics: Watched, options: AvailabilityOptions = {}
     ...leaderMarks(metrics, unit.size, options),
   ];
   return chart({
-    title: options.title ?? "Answers to clients over time",
+    title: options.title ?? "Responses to clients over time",
     alt: tellAnswers(metrics, options),
     data: [
       {
-        ...rateArea({ name: "answers" }, perSecond, window, unit.size, okabeIto.blue),
-        hovertemplate: `%{y:.0f} answers a second from %{x:.4~f} ${unit.name} on<extra></extra>`,
+        ...rateArea({ name: "responses" }, perSecond, window, unit.size, okabeIto.blue),
+        hovertemplate: `%{y:.0f} responses per second from %{x:.4~f} ${unit.name} on<extra></extra>`,
         showlegend: false,
       },
     ],
     xTitle: `virtual time (${unit.name})`,
-    yTitle: `answers a second, in windows of ${formatDuration(window)}`,
+    yTitle: `responses per second, in windows of ${formatDuration(window)}`,
     rulers: marks,
     layout: {
       xaxis: { range: [0, until / unit.size] },
@@ -60,7 +60,7 @@ function gapMark({ answers }: Watched, unit: number, leastGap: number): readonly
         x: gap.to / unit,
         yref: "paper",
         y: 0.72,
-        text: `no answer for ${formatDuration(gap.to - gap.from)}`,
+        text: `no response for ${formatDuration(gap.to - gap.from)}`,
         showarrow: false,
         xanchor: "left",
         xshift: 6,
@@ -97,12 +97,12 @@ function tellAnswers({ answers, leaders, until }: Watched, { names }: Availabili
   const silence =
     gap === null
       ? ""
-      : ` The longest silence lasts ${formatDuration(gap.to - gap.from)}, from ${formatDuration(gap.from)} on.`;
+      : ` The longest outage lasts ${formatDuration(gap.to - gap.from)} and starts at ${formatDuration(gap.from)}.`;
   const reigns = leaders.reigns.map(
     ({ node, from }) => `${names?.[node] ?? `node ${node}`} from ${formatDuration(from)} on`,
   );
   return (
-    `A line of how many of ${total} answers fall into each ${formatDuration(window)} of ${formatDuration(until)}.` +
+    `Line chart of ${formatCount(total, "response")} over ${formatDuration(until)}, in windows of ${formatDuration(window)}.` +
     `${silence}${reigns.length === 0 ? "" : ` Leaders: ${reigns.join(", ")}.`}`
   );
 }
@@ -137,7 +137,7 @@ const looks = {
   kill: { name: "killed", color: okabeIto.vermillion, shape: "" },
   pause: { name: "paused", color: okabeIto.orange, shape: "/" },
   cut: { name: "cut off", color: okabeIto.blue, shape: "x" },
-  delay: { name: "slow messages", color: okabeIto.skyBlue, shape: "." },
+  delay: { name: "delayed messages", color: okabeIto.skyBlue, shape: "." },
   fill: { name: "disk full", color: okabeIto.reddishPurple, shape: "-" },
 } as const;
 
@@ -154,13 +154,13 @@ export function clusterTimeline(run: ClusterRecord, { title = run.verdict } = {}
     data: [
       {
         ...rateArea({}, rates, window, 1_000, okabeIto.bluishGreen),
-        hovertemplate: "%{y:.0f} answers a second at %{x:.1f} s<extra></extra>",
+        hovertemplate: "%{y:.0f} responses per second at %{x:.1f} s<extra></extra>",
         showlegend: false,
       },
       ...Object.entries(looks).flatMap(([kind, look]) => barsOf(run, kind, look)),
     ],
     xTitle: "time (s)",
-    yTitle: "answers a second",
+    yTitle: "responses per second",
     rulers,
     layout: {
       height: 330 + 26 * run.nodes,
@@ -173,7 +173,7 @@ export function clusterTimeline(run: ClusterRecord, { title = run.verdict } = {}
 }
 
 function violationMark(at: number, last: number): Ruler {
-  const { shape, annotation } = ruler("vertical", at / 1_000, "fits no order", okabeIto.vermillion);
+  const { shape, annotation } = ruler("vertical", at / 1_000, "not linearizable", okabeIto.vermillion);
   return { shape, annotation: { ...annotation, xanchor: at > last / 2 ? "right" : "left" } };
 }
 
@@ -219,7 +219,7 @@ function tellCluster(
   const silent = rates.filter((rate) => rate === 0).length;
   return (
     `${verdict}. ${nodes} nodes run ${words} and answer ${formatCount(answeredAt.length, "command")} in ${time(duration)}; ` +
-    `${formatCount(silent, "window")} of ${time(window)} without an answer. ` +
-    (happened.length === 0 ? "Nothing goes wrong." : `What goes wrong: ${happened.join("; ")}.`)
+    `${formatCount(silent, "window")} of ${time(window)} without a response. ` +
+    (happened.length === 0 ? "No faults are injected." : `Faults: ${happened.join("; ")}.`)
   );
 }

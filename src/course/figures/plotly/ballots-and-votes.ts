@@ -40,7 +40,7 @@ export function ballotTimeline(
   return chart({
     trace,
     title: options.title ?? "Phases of each ballot over time",
-    alt: `Bars over virtual time, one a ballot: ${formatCount(ballots.length, "ballot")}, of which ${reached} came to phase 2.`,
+    alt: `Timeline of ${formatCount(ballots.length, "ballot")}, of which ${reached} reached phase 2.`,
     data: [
       bars("phase1", "phase 1 (prepare, promise)", okabeIto.blue, ""),
       bars("phase2", "phase 2 (accept, accepted)", okabeIto.vermillion, "/"),
@@ -119,13 +119,13 @@ export function decisionsOverTime(
   const known = [0, ...learned.map((_, index) => index + 1), learned.length];
   return chart({
     trace,
-    title: options.title ?? `How many of ${total} nodes know the decision`,
+    title: options.title ?? `How many of ${total} nodes have learned the decision`,
     alt: tellLearned(learned, total),
     data: [
       {
         ...steppedArea(
           {
-            name: "nodes that know",
+            name: "nodes that have learned",
             x: moments.map((at) => at / unit.size),
             y: known,
             text: ["", ...learned.map(({ name }) => name), ""],
@@ -133,12 +133,12 @@ export function decisionsOverTime(
           okabeIto.bluishGreen,
           2.4,
         ),
-        hovertemplate: `%{y} of ${total} know at %{x:.4~f} ${unit.name}<br>%{text}<extra></extra>`,
+        hovertemplate: `%{y} of ${total} have learned at %{x:.4~f} ${unit.name}<br>%{text}<extra></extra>`,
         showlegend: false,
       },
     ],
     xTitle: `virtual time (${unit.name})`,
-    yTitle: "nodes that know",
+    yTitle: "nodes that have learned",
     rulers,
     layout: { yaxis: { range: [0, total * 1.06] } },
   });
@@ -152,7 +152,7 @@ function tellLearned(
   if (first === undefined || last === undefined)
     return `A line that stays at 0: none of ${total} nodes learns a decision.`;
   return (
-    `A line that climbs from 0 to ${learned.length} of ${total} nodes: ${first.name} knows first, at ` +
+    `A line that climbs from 0 to ${learned.length} of ${total} nodes: ${first.name} learns first, at ` +
     `${formatDuration(first.at)}; ${last.name} last, at ${formatDuration(last.at)}.`
   );
 }
@@ -203,10 +203,10 @@ function stackByWard(
     trace,
     title:
       title ??
-      `What the ${nodes.length} nodes of ${wards.length} wards ${verb}${verb === "accepted" ? " last" : ""}`,
-    alt: `Stacked bars, one a ward. In all, ${totals.join(", ")}.`,
+      `Values ${verb === "accepted" ? "last " : ""}${verb} by ${nodes.length} nodes in ${wards.length} groups`,
+    alt: `A stacked bar for each group. In total, ${totals.join(", ")}.`,
     data,
-    xTitle: "ward",
+    xTitle: "group",
     yTitle: "nodes",
     layout: { barmode: "stack" },
   });

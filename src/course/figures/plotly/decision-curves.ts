@@ -158,7 +158,7 @@ function requireSome(sets: readonly Measured[]): void {
   if (sets.length === 0) throw new RangeError("timeToDecide: give at least one named set of runs.");
   if (sets.some(({ durations }) => durations.length > 0)) return;
   const all = sets.reduce((total, { undecided }) => total + undecided, 0);
-  throw new RangeError(`timeToDecide: none of the runs (${all}) decided; there is no time to draw.`);
+  throw new RangeError(`timeToDecide: there is nothing to draw, because none of the runs (${all}) reached a decision.`);
 }
 
 function histogram({ durations, undecided }: Measured, title?: string): PlotlyFigure {

@@ -38,7 +38,7 @@ export function gapTimeline(runs: readonly ComparedRun[], options: GapTimelineOp
   );
   const troubles = schedule.troubles.filter((trouble) => trouble.to > from && trouble.from < to);
   return chart({
-    title: options.title ?? "Answers under the same faults",
+    title: options.title ?? "Responses under the same faults",
     alt: tell(runs, gaps, schedule.troubles),
     data: runs.map(({ protocol }, nth): Data => {
       const { starts, counts } = counted[nth]!;
@@ -55,12 +55,12 @@ export function gapTimeline(runs: readonly ComparedRun[], options: GapTimelineOp
           0.2,
         ),
         showlegend: false,
-        hovertemplate: `%{y} answers from %{x:.4~f} ${unit.name} on<extra>${protocol}</extra>`,
+        hovertemplate: `%{y} responses from %{x:.4~f} ${unit.name} on<extra>${protocol}</extra>`,
       };
     }),
     xTitle: withNote(
       `virtual time (${unit.name})`,
-      `answers per ${formatDuration(window)}, cut off above ${most}; shaded: nobody gets an answer; ` +
+      `responses per ${formatDuration(window)}, clipped at ${most}; shaded: no responses; ` +
         "dashed: a fault begins; dotted: it ends",
     ),
     yTitle: "",
@@ -139,7 +139,7 @@ const words: Readonly<Record<Trouble["kind"], readonly [string, string]>> = {
   crash: ["crash", "restart"],
   "cut off": ["cut off", "healed"],
   standstill: ["pause", "resume"],
-  slow: ["slow", "fast again"],
+  slow: ["slowdown", "recovery"],
   "bad links": ["bad links", "repaired"],
 };
 
@@ -215,7 +215,7 @@ function tell(
     const silences = gaps[nth]!.map(
       ({ from, to }) => `${formatDuration(to - from)} from ${formatDuration(from)} on`,
     );
-    return `${protocol}: ${silences.length === 0 ? "no unusual gap" : `no answers for ${silences.join(", for ")}`}.`;
+    return `${protocol}: ${silences.length === 0 ? "no unusual gap" : `no responses for ${silences.join(", for ")}`}.`;
   });
-  return `Answers to clients over time, a panel for each protocol. The same for all: ${schedule.join("; ")}. ${told.join(" ")}`;
+  return `Responses to clients over time, with a panel for each protocol. Fault schedule: ${schedule.join("; ")}. ${told.join(" ")}`;
 }

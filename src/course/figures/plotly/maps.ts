@@ -85,10 +85,10 @@ function tell(outcomes: readonly MappedOutcome[], { xTitle, yTitle, unit }: MapO
   const ended = outcomes.flatMap(({ value }) => (value === null ? [] : [value]));
   const range = (values: readonly number[]): string => `${Math.min(...values)} to ${Math.max(...values)}`;
   return [
-    `A map of ${formatCount(outcomes.length, "run")}: ${xTitle} across, ${yTitle} upwards.`,
+    `A map of ${formatCount(outcomes.length, "run")}: ${xTitle} on the x axis, ${yTitle} on the y axis.`,
     endless.length === 0
       ? "All of them end."
-      : `${endless.length} never end: at ${range(endless.map(({ x }) => x))} across and ${range(endless.map(({ y }) => y))} upwards.`,
+      : `${endless.length} never end: at x = ${range(endless.map(({ x }) => x))} and y = ${range(endless.map(({ y }) => y))}.`,
     ended.length === 0 ? "" : `The others need ${range(ended)} ${unit}.`,
   ].join(" ");
 }
@@ -107,7 +107,7 @@ export function commonMembers(
   const common = members.filter((one) => rows.every(([, group]) => group.includes(one)));
   const told = rows.map(([name, group]) => `${name}: ${group.join(", ")}`).join("; ");
   return chart({
-    title: options.title ?? "Who is in all groups",
+    title: options.title ?? "Members common to all groups",
     alt: `${told}. In all of them: ${common.join(", ") || "nobody"}.`,
     data: [
       {
@@ -173,9 +173,9 @@ export function quorumIntersection(
   const majority = majoritySize(acceptors);
   const isWritten = acceptors <= mostWritten;
   return chart({
-    title: options.title ?? `Acceptors that two quorums share, of ${acceptors}`,
+    title: options.title ?? `Minimum quorum intersection with ${formatCount(acceptors, "acceptor")}`,
     alt:
-      `Heat map: sizes of a phase-1 quorum across, of a phase-2 quorum upwards. Quorums must meet where the sizes add up ` +
+      `Heat map over the sizes of phase-1 (x) and phase-2 (y) quorums. Quorums always intersect if their sizes add up ` +
       `to ${acceptors + 1} or more; two majorities of ${majority} share at least ${2 * majority - acceptors}.`,
     data: [
       {

@@ -52,7 +52,7 @@ export function messagesByKind(trace: Trace, options: MessageChartOptions = {}):
   return chart({
     trace,
     title: options.title ?? "Messages by kind, delivered and lost",
-    alt: `Bars of ${formatCount(messages.length, "message")}: ${perKind.join(", ")}; ${lost} of them lost.`,
+    alt: `Bar chart of ${formatCount(messages.length, "message")}: ${perKind.join(", ")}; ${lost} of them lost.`,
     data,
     xTitle: "messages sent",
     yTitle: "",
@@ -82,7 +82,7 @@ export function messagesPerCommand(
   workloads: readonly Workload[],
   options: MessageChartOptions = {},
 ): PlotlyFigure {
-  const { title = "Messages for each command", roles = paxosRoles } = options;
+  const { title = "Messages per command", roles = paxosRoles } = options;
   const counted = workloads.map(({ name, commands, traces }) => {
     const sent = traces.flatMap((trace) => messagesOf(trace)).filter(({ from, to }) => from !== to);
     return { name, commands, tally: groupedBy(sent, ({ kind }) => kind), total: sent.length };
@@ -98,7 +98,7 @@ export function messagesPerCommand(
           const number = tally.get(kind)?.length ?? 0;
           return number === 0 ? [] : [`${round(number / commands)} ${kind}`];
         });
-        return `${name}: ${round(total / commands)} messages for each command (${parts.join(", ")}).`;
+        return `${name}: ${round(total / commands)} messages per command (${parts.join(", ")}).`;
       })
       .join(" "),
     data: kinds.map((kind, nth) => ({

@@ -42,8 +42,8 @@ export function latencyHistogram(
     return { shape, annotation: { ...annotation, ...side, x: Math.log10(distribution[name] / unit.size) } };
   });
   return chart({
-    title: options.title ?? `How long ${formatCount(distribution.count, "command")} took`,
-    alt: `Histogram with a logarithmic axis of time. ${tellLatencies("All commands", distribution)}`,
+    title: options.title ?? `Latency of ${formatCount(distribution.count, "command")}`,
+    alt: `Histogram with a logarithmic time axis. ${tellLatencies("All commands", distribution)}`,
     data: [
       {
         type: "bar",
@@ -109,9 +109,9 @@ interface Bar {
 
 /** The actual state and the alarms share colours, so that they are easy to compare. */
 const looks = {
-  risk: { name: "the next failure stops it", color: okabeIto.orange, pattern: "/" },
+  risk: { name: "one failure from losing the quorum", color: okabeIto.orange, pattern: "/" },
   stopped: { name: "no quorum", color: okabeIto.vermillion, pattern: "x" },
-  asks: { name: "asks others", color: "#999999", pattern: "" },
+  asks: { name: "contacting peers", color: "#999999", pattern: "" },
 } as const;
 
 const lookOf = { warn: "risk", error: "stopped" } as const;
@@ -139,20 +139,20 @@ export function alarmTimeline(
     [...new Set([...dangers, ...alarms].map(({ observer }) => observer))].sort((a, b) => a - b);
   const lane = (node: NodeId, what: string): string =>
     observers.length === 1 ? what : `${options.names?.[node] ?? `node ${node}`}: ${what}`;
-  const kinds = ["really", ...rules.map(alarmBy), "asks others"];
+  const kinds = ["actual state", ...rules.map(alarmBy), "contacting peers"];
   const lanes = observers.flatMap((node) => kinds.map((what) => lane(node, what)));
   const unit = unitFor(Math.max(1, until));
   const isShown = ({ observer }: { readonly observer: NodeId }): boolean => observers.includes(observer);
   const truth = dangers
     .filter(isShown)
-    .flatMap(({ observer, to, findings }) => segments(lane(observer, "really"), findings, to ?? until));
+    .flatMap(({ observer, to, findings }) => segments(lane(observer, "actual state"), findings, to ?? until));
   const raised = alarms
     .filter(isShown)
     .flatMap(({ observer, rule, clearedAt, findings }) =>
       segments(lane(observer, alarmBy(rule)), findings, clearedAt ?? until),
     );
   const asking = watches.filter(isShown).map(({ observer, from, to }): Bar => {
-    return { lane: lane(observer, "asks others"), from, to: to ?? until, words: "asks others", look: "asks" };
+    return { lane: lane(observer, "contacting peers"), from, to: to ?? until, words: "contacting peers", look: "asks" };
   });
   const bars = [...truth, ...raised, ...asking].filter((bar) => lanes.includes(bar.lane));
   return chart({
@@ -204,5 +204,5 @@ function tell(bars: readonly Bar[], lanes: readonly string[]): string {
     const times = own.map(({ from, to }) => period(from, to));
     return `${lane}: ${own.length === 0 ? "nothing" : times.join(", ")}`;
   });
-  return `Bars over virtual time in ${formatCount(lanes.length, "lane")}. ${perLane.join("; ")}.`;
+  return `Timeline with ${formatCount(lanes.length, "lane")}. ${perLane.join("; ")}.`;
 }

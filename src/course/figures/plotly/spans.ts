@@ -168,9 +168,9 @@ function tell(spans: readonly Span[], marks: readonly SpanMark[], rows: readonly
     );
     const told = [...happening].map(
       ([kind, some]) =>
-        `${formatCount(some.length, "time")} ${kind}, last at ${formatDuration(some.at(-1)!.at)}`,
+        `${kind} ${formatCount(some.length, "time")}, last at ${formatDuration(some.at(-1)!.at)}`,
     );
     return `${row}: ${[...lasting, ...told].join(", ")}.`;
   });
-  return `Bars over virtual time. ${lines.join(" ")}`;
+  return `Timeline. ${lines.join(" ")}`;
 }

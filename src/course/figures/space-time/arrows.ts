@@ -146,11 +146,11 @@ export function tellFlight(flight: Flight, names: readonly string[], words: Word
   ];
   if (end.kind === "delivered") {
     lines.push(`delivered at ${formatDuration(end.at)}, after ${formatDuration(end.at - sentAt)}`);
-    if (end.duplicate) lines.push("a duplicate: delivered before under the same id");
+    if (end.duplicate) lines.push("duplicate of a message that was already delivered");
   } else if (end.kind === "dropped") {
     lines.push(`${dropWords[end.why]} at ${formatDuration(end.at)}`);
   } else {
-    lines.push("still on its way at the end of the trace");
+    lines.push("still in flight at the end of the trace");
   }
   return lines.filter(Boolean).join("\n");
 }

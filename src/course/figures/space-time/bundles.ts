@@ -67,7 +67,7 @@ function tellBundle({ from, to, kind, ballot, fate, count, sent, ended, latency 
     min === max ? formatDuration(min) : `${formatDuration(min)} to ${formatDuration(max)}`;
   const lines = [
     `${from} → ${nameSome(to.map((name) => (name === from ? "its own nodes" : name)))}: ${count} ${kind}${ballot && ` at ballot ${ballot}`}`,
-    fate !== "delivered" && fate,
+    fate !== "delivered" && (ended === null ? "still in flight" : fate),
     `sent at ${range(sent)}`,
     latency && `delivered after ${range(latency)}`,
     fate !== "delivered" && ended && `at ${range(ended)}`,

@@ -90,7 +90,7 @@ function shadedRows(
 function tellBarrier({ label, groups, oneWay, from, to, healed }: BarrierSpan, { trace }: View): string {
   const named = groups.map((members) => nameSome(members.map((node) => trace.names[node] ?? String(node))));
   const until = healed ? `to ${formatDuration(to)}` : "and not healed by the end";
-  const who = oneWay ? `nothing gets from ${named.join(" to ")}` : named.join(" | ");
+  const who = oneWay ? `messages are dropped from ${named.join(" to ")}` : named.join(" | ");
   return `${label}\n${who}\nfrom ${formatDuration(from)} ${until}`;
 }
 

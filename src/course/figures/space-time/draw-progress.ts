@@ -68,7 +68,7 @@ export function progressLegend(progress: ReadonlyMap<string, Progress>): readonl
   const entries = [
     { step: "promised", sample: swatch("phase1"), words: "share that promised" },
     { step: "accepted", sample: swatch("phase2"), words: "share that accepted" },
-    { step: "decided", sample: rim, words: "share that knows the decision" },
+    { step: "decided", sample: rim, words: "share that learned the decision" },
   ] as const;
   return entries.filter(({ step }) => [...progress.values()].some((group) => group[step].length > 0));
 }

@@ -128,7 +128,7 @@ function marksForGroups(view: View, groupOf: GroupOf): readonly Mark[] {
 function captionOf(caption: string | undefined, left: readonly Bundle[]): string | undefined {
   if (left.length === 0) return caption;
   const messages = left.reduce((sum, { count }) => sum + count, 0);
-  return [caption, `Not drawn: the ${left.length} smallest of the bands, ${messages} messages.`]
+  return [caption, `Not drawn: the ${left.length} smallest bands, with ${messages} messages.`]
     .filter(Boolean)
     .join(" ");
 }

@@ -171,13 +171,13 @@ function tellEvent(event: TraceEvent, broadcast: readonly TraceEvent[], view: Vi
     case "decide":
       return `${name(event.node)} ${words.decision(event.decision)}`;
     case "timer":
-      return `${name(event.node)}: timer ${event.timer} rings`;
+      return `${name(event.node)}: the ${event.timer} timer fires`;
     case "start":
       return event.at === 0 ? null : `${name(event.node)} restarts`;
     case "crash":
     case "pause":
     case "resume":
-      return `${name(event.node)} ${{ crash: "crashes", pause: "pauses", resume: "goes on" }[event.kind]}`;
+      return `${name(event.node)} ${{ crash: "crashes", pause: "pauses", resume: "resumes" }[event.kind]}`;
     case "partition":
     case "cut":
       return `— ${event.label} begins`;

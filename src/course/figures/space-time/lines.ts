@@ -131,13 +131,13 @@ function drawLoop(
   const back = `M${round(x2)} ${round(y + 14)}V${round(y + 6)}Q${round(x2)} ${round(y)} ${round(x2 - 6)} ${round(y)}H${round(x1 + 6)}Q${round(x1)} ${round(y)} ${round(x1)} ${round(y + 6)}V${round(y + 12)}`;
   const head = `M${round(x1 - 4)} ${round(y + 7)}L${round(x1)} ${round(y + 14)}L${round(x1 + 4)} ${round(y + 7)}`;
   return group("loop", [
-    tip("This part of the run repeats for ever."),
+    tip("This part of the run repeats forever."),
     element("rect", { class: "round", x: x1, y: top, width: x2 - x1, height: bottom - top }),
     line("turn", x1, y + 14, x1, bottom),
     line("turn", x2, y + 14, x2, bottom),
     element("path", { class: "back", d: back }),
     element("path", { class: "back", d: head }),
-    flowingText(flow, "label halo", { x: (x1 + x2) / 2 - 42, y }, [0, 4], "again and again"),
+    flowingText(flow, "label halo", { x: (x1 + x2) / 2 - 42, y }, [0, 4], "repeats forever"),
   ]);
 }
 

@@ -35,21 +35,21 @@ export function marksOf(trace: Trace, words: Words, withPersists: boolean): read
         return told("decide", isNews ? what : "", what);
       }
       case "timer":
-        return told("timer", "", `timer ${event.timer} rings`);
+        return told("timer", "", `the ${event.timer} timer fires`);
       case "persist":
         return withPersists ? told("persist", "", `writes to disk: ${formatValue(event.value, 160)}`) : [];
       case "crash":
-        return told("crash", "crash", "crashes: what it had not written is lost");
+        return told("crash", "crash", "crashes and loses its volatile state");
       case "pause":
-        return told("pause", "pause", "pauses: what reaches it has to wait");
+        return told("pause", "pause", "pauses, so its inputs are queued");
       case "resume":
-        return told("resume", "", "goes on after a pause");
+        return told("resume", "", "resumes after a pause");
       case "start":
         if (event.at === 0) return [];
         return told(
           "restart",
           "restart",
-          `restarts with ${event.persisted === null ? "an empty disk" : "what its disk held"}`,
+          `restarts with ${event.persisted === null ? "an empty disk" : "the state on its disk"}`,
         );
       default:
         return [];

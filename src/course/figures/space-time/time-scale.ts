@@ -93,7 +93,7 @@ export function compressedScale(
       return { x: (before.right + stretch.left) / 2, skipped: stretch.from - before.to };
     }),
     points: stretches.flatMap(endsOf),
-    title: `virtual time (idle times are left out at //)`,
+    title: `virtual time (// marks omitted idle time)`,
   };
 }
 

@@ -101,7 +101,7 @@ export function viewOf(trace: Trace, options: SpaceTimeOptions): View {
   const unknownNode = nodes.find((node) => trace.names[node] === undefined);
   if (unknownNode !== undefined) {
     throw new RangeError(
-      `spaceTime: options.nodes names node ${unknownNode}; the trace has nodes 0 to ${trace.names.length - 1}.`,
+      `spaceTime: options.nodes refers to node ${unknownNode}, but the trace has nodes 0 to ${trace.names.length - 1}.`,
     );
   }
   const shown = new Set(nodes);

@@ -140,8 +140,8 @@ function whatIsDrawn({ summary }: Sweep, estimate: EstimateName): string {
     count.toLocaleString("en"),
   );
   if (Math.max(...counts) === 1) return "one run at each point";
-  const what = estimate === "p95" || estimate === "p99" ? `${estimate.slice(1)} % quantile` : estimate;
-  return `${what} of ${runs.join(" to ")} runs at each point, with its 95 % interval`;
+  const what = estimate === "p95" || estimate === "p99" ? `${estimate.slice(1)}th percentile` : estimate;
+  return `${what} of ${runs.join(" to ")} runs at each point, with 95 % confidence intervals`;
 }
 
 function xAxis({ parameters }: Sweep, x: string, kind: Against["kind"], isLog: boolean): object {

@@ -43,7 +43,7 @@ function plotFor(sweep: Sweep): Plot {
   const x = varying[0];
   if (x === undefined) {
     throw new RangeError(
-      `There is nothing to draw ${experiment} against: give a parameter at least two values, by \`set\` or --set.`,
+      `Cannot plot ${experiment}, because no parameter varies. Give one at least two values with \`set\` or --set.`,
     );
   }
   const y =
@@ -193,10 +193,10 @@ function stepsOf(
 }
 
 function tell({ name, values, absent }: Set, unit: string): string {
-  if (values.length === 0) return `${name}: in none of ${formatCount(absent, "run")}.`;
+  if (values.length === 0) return `${name}: no value in any of ${formatCount(absent, "run")}.`;
   const [half, most] = [0.5, 0.9].map((share) =>
     percentile(values, share).toLocaleString("en", { maximumSignificantDigits: 3 }),
   );
-  const never = absent === 0 ? "" : ` (${absent} more never)`;
+  const never = absent === 0 ? "" : ` (and ${absent} without a value)`;
   return `${name}: ${formatCount(values.length, "run")}${never}, half of them within ${half} ${unit}, 90 % within ${most} ${unit}.`;
 }

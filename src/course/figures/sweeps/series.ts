@@ -92,20 +92,20 @@ export function drawable(
     const text = parameters[name]!.find((value) => typeof value !== "number");
     if (!onlyNumbers || text === undefined) continue;
     throw new RangeError(
-      `Lines need a parameter that is a number, and ${name} can be ${JSON.stringify(text)}; draw bars.`,
+      `A line chart needs a numeric parameter, but ${name} has the value ${JSON.stringify(text)}. Use a bar chart.`,
     );
   }
   for (const name of drawnMeasures) {
-    requireOne(`${experiment} measures no`, name, measures);
+    requireOne(`${experiment} has no measure`, name, measures);
     if (summary.some(({ measures }) => measures[name]!.count > 0)) continue;
     throw new RangeError(`There is nothing to draw: no run of ${experiment} has measured ${name}.`);
   }
-  if (drawnMeasures.length === 0) throw new RangeError(`Name at least one measure of ${experiment} to draw.`);
+  if (drawnMeasures.length === 0) throw new RangeError(`Specify at least one measure of ${experiment} to draw.`);
 }
 
 function requireOne(lack: string, name: string, known: object): void {
   if (Object.hasOwn(known, name)) return;
-  throw new RangeError(`${lack} "${name}"; there is ${Object.keys(known).join(", ") || "none"}.`);
+  throw new RangeError(`${lack} "${name}". Available: ${Object.keys(known).join(", ") || "none"}.`);
 }
 
 /** The chart's alt text. It lists every bar, or the first, last and highest point of each line. */
@@ -129,7 +129,7 @@ export function tellSeries(
       return `${withUnit(measures[name]!)}${whose}: ${at === "" ? "never measured" : at}.`;
     }),
   );
-  const what = kind === "lines" ? "Lines" : "Bars";
+  const what = kind === "lines" ? "Line chart" : "Bar chart";
   return (
     `${what} of the ${estimate} of ${seeds.count} runs against ${x}, with 95 % confidence intervals in brackets. ` +
     sentences.join(" ")
@@ -260,7 +260,7 @@ function hover({ measures }: SeriesPoint, name: string, which: EstimateName): st
   const summary = measures[name] as MeasureSummary;
   const estimate = summary[which];
   const runs = summary.count + summary.absent;
-  if (estimate === null) return `in none of ${runs} runs`;
+  if (estimate === null) return `no value in any of ${runs} runs`;
   const some = summary.absent === 0 ? "" : `, in ${summary.count} of ${runs} runs`;
   return `${inWords(estimate)}${some}`;
 }

@@ -1,5 +1,5 @@
 import { minutesOf, timeText } from "../shared/paths.ts";
-import { escapeXml, formatCount } from "../../../text/index.ts";
+import { escapeXml, formatCount, formatList, pluralise } from "../../../text/index.ts";
 import { drawingHeight, drawMeeting } from "./draw.ts";
 import {
   arrivalAt,
@@ -49,9 +49,9 @@ export const storyHtml = ({ start, lessons }: CourseFacts): string => `<div clas
 <div>${aboutHtml(lessons)}</div>`;
 
 export const pitchHtml = (start: Start | null): string => `<h1>Learn consensus by breaking it</h1>
-<p class="lead">Five wards of Mumbai vote by telephone, in the monsoon. Crash a ward. Cut a line. Send a rival plan.</p>
-<p class="dare">Can you get two plans chosen?</p>
-${start ? startHtml(start) : `<p class="start">You have done all lessons and exercises.</p>`}`;
+<p class="lead">Five nodes, named after wards of Mumbai, must agree on one value. Crash a node, cut a link or add a rival proposer.</p>
+<p class="dare">Can you get two values chosen?</p>
+${start ? startHtml(start) : `<p class="start">You have completed all lessons and exercises.</p>`}`;
 
 const startHtml = ({ address, words, note }: Start): string =>
   `<p class="start"><a class="button primary" href="${escapeXml(address)}">${escapeXml(words)}</a>
@@ -63,12 +63,12 @@ export function aboutHtml(lessons: readonly TimedLesson[]): string {
   const both = [countOf(lessons.length, "lesson"), countOf(exercises.length, "exercise")].filter(Boolean);
   return `<ul class="ways">
 <li><strong>Break</strong> a protocol in a simulator, with knobs instead of a manual</li>
-<li><strong>Prove</strong> it right: every run there is within bounds, searched in seconds</li>
+<li><strong>Verify</strong> it with a model checker that searches every run within bounds</li>
 <li><strong>Write</strong> your own, and see the shortest run in which it fails</li>
 <li><strong>Run</strong> it on real sockets and disks, and kill its processes</li>
 </ul>
-<p class="facts-of-course">For engineers and students who read TypeScript. You need to know nothing about distributed systems.
-${both.join(" and ")} ${lessons.length + exercises.length === 1 ? "takes" : "take"} about ${timeText(minutesOf(lessons))}. Each lesson stands for itself: stop when you like.</p>`;
+<p class="facts-of-course">For engineers and students who read TypeScript. No knowledge of distributed systems is required.
+${formatList(both)} ${pluralise(lessons.length + exercises.length, "takes", "take")} about ${timeText(minutesOf(lessons))}. Each lesson is self-contained, so you can stop whenever you like.</p>`;
 }
 
 const countOf = (count: number, what: string): string => (count === 0 ? "" : formatCount(count, what));
@@ -82,20 +82,20 @@ export function meetingHtml(): string {
     (name, node) => `<button type="button" data-ward="${node}" disabled>${name}</button>`,
   );
   const interventions = [
-    ["crash", "Crash a ward"],
-    ["cut", "Cut a line"],
-    ["propose", "Send a rival plan"],
-    ["weather", "Lose calls"],
+    ["crash", "Crash a node"],
+    ["cut", "Cut a link"],
+    ["propose", "Add a rival"],
+    ["weather", "Drop messages"],
     ["again", "Again"],
   ].map(
     ([name, words]) =>
       `<button type="button" class="button" data-intervention="${name}" disabled>${words}</button>`,
   );
-  return `<section class="meeting" aria-label="A meeting of five wards">
-<p class="standing"><strong>Live: five wards vote</strong> <span>chosen so far: <b data-chosen>${chosen}</b></span></p>
+  return `<section class="meeting" aria-label="Live Paxos demo with five nodes">
+<p class="standing"><strong>Live: five nodes run Paxos</strong> <span>chosen so far: <b data-chosen>${chosen}</b></span></p>
 <div class="board">
 <div class="wards">${names.join("")}</div>
-<svg height="${drawingHeight}" role="img" aria-label="A line for each ward, and the calls between them. Time goes to the right.">${drawMeeting(meeting, arrivalAt)}</svg>
+<svg height="${drawingHeight}" role="img" aria-label="A lane for each node, with the messages between them. Time runs from left to right.">${drawMeeting(meeting, arrivalAt)}</svg>
 </div>
 <div class="interventions">${interventions.join("")}</div>
 <p class="told" role="status" data-tone="${tone}"><strong>${head}</strong> <span>${why}</span></p>
@@ -109,9 +109,9 @@ export function meetingHtml(): string {
  */
 const installHtml = (source: string | null): string => `<section id="run-it-yourself">
 <h2>Run it yourself</h2>
-<p>On your own machine, the course has types and completion while you write, and a kernel for JupyterLab and VS Code. ${
+<p>On your own machine, you also get type checking and completion as you write, and a kernel for JupyterLab and VS Code. ${
   source === null
-    ? "You need Node 20.19 or later. In the folder with its code:"
+    ? "You need Node 20.19 or later. In the source folder, run:"
     : "You need Node 20.19 or later, and git:"
 }</p>
 <pre><code>${source === null ? "" : `git clone ${escapeXml(source)} paxoslab\ncd paxoslab\n`}npm ci
@@ -120,10 +120,10 @@ npm start</code></pre>
 
 const teachingHtml = (folder: string, evening: string): string => `<section id="instructors">
 <h2>For instructors</h2>
-<p>In a workshop, people open an address and install nothing. You see who needs help, and everybody answers before anybody sees the run. A judge grades a class’s solutions, and shows each wrong one a run in which it fails. In ${folder}:</p>
+<p>In a workshop, participants open a URL and have nothing to install. You see who needs help, and everybody answers before anybody sees the run. A judge grades a class’s solutions, and shows a failing run for each incorrect one. In ${folder}:</p>
 <pre><code>npx paxoslab workshop --plan 90-minutes
 npx paxoslab grade submissions --exercise acceptor</code></pre>
-<p>With <code>--plan 20-minutes</code>, each phone in the room is a ward. <a href="${escapeXml(evening)}">Be a ward yourself</a>, among machines.</p>
+<p>With <code>--plan 20-minutes</code>, each phone in the room plays a Paxos node. <a href="${escapeXml(evening)}">Play a node yourself</a>, with bots as the others.</p>
 </section>`;
 
 /** The closing sections and navigation links of the static site's start page. */
@@ -137,7 +137,7 @@ export const siteParts = {
 /** The same for the lab, whose user has already installed the course. */
 export const labParts = {
   afterword: (_source: string | null, evening: string): string =>
-    teachingHtml("the folder of the course", evening),
+    teachingHtml("the course folder", evening),
   links: `<a href="#lab:lessons">Lessons</a> <a href="#instructors">For instructors</a>`,
 };
 
@@ -152,7 +152,7 @@ export function describeMeeting(meeting: Meeting, now: Time): MeetingStatus {
   const standing = stateAt(meeting, now);
   const [plan, second] = standing.chosen;
   if (second !== undefined)
-    return bad("Two plans are chosen.", `Both ${plan} and ${second}: Paxos is broken.`);
+    return bad("Two values are chosen.", `Both ${plan} and ${second}: Paxos is broken.`);
   return (
     tellShortage(standing, plan) ?? (plan === undefined ? tellOpen(standing) : tellChosen(plan, standing))
   );
@@ -167,14 +167,14 @@ function tellShortage(
   if (Math.max(...reach) >= majorityOfWards) return null;
   const why =
     up < majorityOfWards
-      ? `${howManyUp(up)}, and a plan needs three votes.`
-      : "With these lines cut, no ward can talk to two others, and a plan needs three votes.";
-  if (plan === undefined) return bad("Nobody can decide.", why);
+      ? `${howManyUp(up)}, but a value needs three votes.`
+      : "With these links cut, no node can reach two others, but a value needs three votes.";
+  if (plan === undefined) return bad("No value can be chosen.", why);
   // If a rival had already adopted the chosen value, that is the more instructive fact to report.
   const rival = proposals.findLast((one) => one.plan !== plan);
   const last =
-    rival?.asked === plan ? `${wards[rival.node]} had to propose ${plan}, too.` : `The plan stays: ${plan}.`;
-  return bad("Nobody can decide anything more.", `${why} ${last}`);
+    rival?.asked === plan ? `${wards[rival.node]} had to propose ${plan}, too.` : `The chosen value is still ${plan}.`;
+  return bad("No further ballot can succeed.", `${why} ${last}`);
 }
 
 /** The status while no value is chosen. */
@@ -182,14 +182,14 @@ function tellOpen({ reach, proposals }: MeetingState): MeetingStatus {
   const open = proposals.filter(({ isLost }) => !isLost);
   const last = open.at(-1);
   if (last === undefined) {
-    const names = [...new Set(proposals.map(({ node }) => wards[node]))].join(" and ");
-    return plain("Nobody asks any more.", `${names} crashed before a plan was chosen. Send a rival plan.`);
+    const names = formatList(new Set(proposals.map(({ node }) => wards[node]!)));
+    return plain("No proposer is left.", `${names} crashed before a value was chosen. Add a rival.`);
   }
   const able = open.findLast(({ node }) => reach[node]! >= majorityOfWards);
   if (able) return tellPhase(able);
   return plain(
     `${wards[last.node]} is cut off.`,
-    "It can talk to too few wards for three votes. Another ward could: send a rival plan.",
+    "It cannot reach enough nodes to get three votes, but another node could. Add a rival.",
   );
 }
 
@@ -200,16 +200,16 @@ function tellPhase({ node, plan, phase, ballot, asked }: Proposal): MeetingStatu
     case "preparing":
       return plain(
         `${name} wants ${plan}.`,
-        `First it asks everybody to follow its ballot${number}, and to say what they have accepted.`,
+        `First it asks the acceptors to promise its ballot${number} and to report what they have accepted.`,
       );
     case "accepting":
       return plain(
         `${name} proposes ${asked}.`,
-        "Three wards follow its ballot. The plan is chosen when three accept it.",
+        "Three acceptors have promised its ballot. The value is chosen once three accept it.",
       );
     case "waiting":
     case "answered":
-      return plain(`${name} has to wait.`, "Another ward has a higher ballot. Soon it tries one above that.");
+      return plain(`${name} has to wait.`, "Another proposer has a higher ballot, so it will retry with one above that.");
   }
 }
 
@@ -219,21 +219,21 @@ function tellChosen(plan: Plan, { isUp, reach, proposals }: MeetingState): Meeti
   const name = wards[rival?.node ?? 0];
   if (rival?.asked === plan) {
     const why = `${name} wanted ${rival.plan}, heard that ${plan} had been accepted, and had to propose ${plan}.`;
-    return good("Still one plan.", why);
+    return good("Still only one value.", why);
   }
   if (rival && !rival.isLost && reach[rival.node]! < majorityOfWards)
     return good(
       `The ${plan} are chosen.`,
-      `${name} is cut off: it cannot know, and can get no other plan chosen.`,
+      `${name} is cut off: it cannot learn that, nor get another value chosen.`,
     );
   if (rival && !rival.isLost && rival.phase !== "answered") {
-    const why = `It must ask three wards first. At least one of them has accepted ${plan}, and will say so.`;
+    const why = `It needs three promises first, and at least one of them will report ${plan}.`;
     return plain(`${name} wants ${rival.plan}.`, why);
   }
   const up = isUp.filter(Boolean).length;
   const why =
-    up === wards.length ? "Three of five wards have accepted them." : `${howManyUp(up)}: still a majority.`;
-  return good(`The ${plan} are chosen.`, `${why} Can you get a second plan chosen?`);
+    up === wards.length ? "Three of five nodes have accepted them." : `${howManyUp(up)}: still a majority.`;
+  return good(`The ${plan} are chosen.`, `${why} Can you get a second value chosen?`);
 }
 
 const told =
@@ -244,4 +244,4 @@ const [plain, good, bad] = [told("plain"), told("good"), told("bad")];
 const numbers = ["", "One", "Two", "Three", "Four", "Five"];
 
 const howManyUp = (up: number): string =>
-  up === 0 ? "No ward is up" : `${numbers[up]} of five wards ${up === 1 ? "is" : "are"} up`;
+  up === 0 ? "No node is up" : `${numbers[up]} of five nodes ${pluralise(up, "is", "are")} up`;

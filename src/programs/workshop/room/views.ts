@@ -215,7 +215,7 @@ function wrongIdeas({ exercises }: RoomSettings, everybody: readonly Participant
     for (const [exercise, { failing, idea, text }] of checks) {
       // Unchanged starter code does not reflect a misconception.
       if (failing === null || withoutBlanks(text) === stubs.get(exercise)) continue;
-      const words = idea ?? `does not hold: ${failing}`;
+      const words = idea ?? `fails the check: ${failing}`;
       const key = `${exercise} ${words}`;
       const group = groups.get(key) ?? { exercise, idea: words, texts: [] };
       group.texts.push(text);

@@ -61,12 +61,12 @@ interface EventsProps {
 export function Events({ playback, moves, isOpen, next, choose }: EventsProps) {
   if (isOpen)
     return (
-      <p class="soft">What can follow from here has not been worked out: go back, and take another event.</p>
+      <p class="soft">The search did not go beyond this state. Step back and choose another event.</p>
     );
   if (moves.length === 0) return <p class="soft">Nothing more can happen.</p>;
   return (
     <details class="events" open={next === undefined}>
-      <summary>{moves.length === 1 ? "One event" : `${moves.length} events`} can happen next</summary>
+      <summary>{formatCount(moves.length, "event")} can happen next</summary>
       <ul>
         {moves.map((move, place) => (
           <li key={place}>
@@ -92,7 +92,7 @@ export function Riddle({ move, name }: { readonly move: Move; readonly name: str
       </p>
     );
   return move.mistake === undefined ? (
-    <p role="status">No: {name} keeps to the rules in this step. Go on looking.</p>
+    <p role="status">No: {name} follows the protocol in this step. Keep looking.</p>
   ) : (
     <p role="status" class="found">
       <strong>Yes.</strong> {move.mistake}
@@ -148,7 +148,7 @@ function Facts({ facts, before, part, values }: FactsProps) {
   if (facts.length === 0) return null;
   const old = new Map(before[part]);
   return (
-    <dl class={part} title={part === "disk" ? "on its disk" : "in its memory: lost in a crash"}>
+    <dl class={part} title={part === "disk" ? "on disk: survives a crash" : "in memory: lost in a crash"}>
       {facts.map(([name, value]) => (
         <div key={name} class={old.get(name) === value ? "" : "changed"}>
           <dt>{name}</dt>

@@ -212,7 +212,7 @@ function WaysBack(props: Position & { readonly mainSteps: number | undefined }) 
 
 function StepText({ playback, moves, step, answered = -1 }: Position) {
   const move = moves[step - 1];
-  if (move === undefined) return <p class="soft">Go forward with ▶ or the right arrow key.</p>;
+  if (move === undefined) return <p class="soft">Step forward with ▶ or the right arrow key.</p>;
   const ago = (moves.at(-1)!.clock ?? 0) - (move.clock ?? 0);
   const isUnseen = !playback.isFog && step <= answered && move.lane !== playback.you;
   return (
@@ -227,10 +227,10 @@ function StepText({ playback, moves, step, answered = -1 }: Position) {
       {move.isTooLate && (
         <strong class="warning">
           {" "}
-          From here on it is too late: with this code, every order of the other messages ends badly.
+          From here on it is too late: with this code, every delivery order of the remaining messages ends in a violation.
         </strong>
       )}
-      {move.line !== undefined && <span class="soft"> Sent by line {move.line} of your text.</span>}
+      {move.line !== undefined && <span class="soft"> Sent by line {move.line} of your code.</span>}
     </p>
   );
 }

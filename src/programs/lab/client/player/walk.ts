@@ -77,8 +77,8 @@ export function ruleText(
   const right = answer.asked.moves.find(({ isRule }) => isRule)?.choice ?? "";
   const rule = answer.asked.rule ?? `here the protocol’s answer is “${right}”.`;
   if (cause) return `${cause === answers.at(-1) ? "You" : "An earlier answer"} broke the rule: ${rule}`;
-  if (answer.chosen.isRule) return `You kept the rule: ${rule}`;
+  if (answer.chosen.isRule) return `You followed the rule: ${rule}`;
   if (isSafe(answer))
     return `Safe${ending?.isSlow || ending?.verdict === "undecided" ? ", but slow" : ""}. The rule: ${rule}`;
-  return `${ending?.verdict === "good" ? "It went well this time. The" : "You did not keep the"} rule: ${rule}`;
+  return `${ending?.verdict === "good" ? "It worked out this time. The" : "You did not follow the"} rule: ${rule}`;
 }

@@ -13,6 +13,7 @@ import type { Member } from "./member.ts";
 import { RoomQuestion } from "./question.tsx";
 import type { SharedWork } from "./shared-work.ts";
 import { TimeLeft, GoOnAt } from "./widgets.tsx";
+import { formatCount } from "../../../../text/index.ts";
 
 interface Props {
   readonly member: Member;
@@ -35,16 +36,16 @@ export function RoomBar({ member, work, host }: Props) {
         {view && <RoomLocation view={view} />}
         {!member.isOnline.value && (
           <span role="status">
-            The room cannot be reached. Go on: your work is here
+            The room cannot be reached. Keep going: your work is saved in this browser
             {member.unsent.value > 0 && `, and ${waiting(member.unsent.value)}`}.
           </span>
         )}
         {work.isTooLarge.value && (
-          <span role="status">Your work is larger than the room can keep: it stays in this browser.</span>
+          <span role="status">Your work exceeds the room’s size limit, so it is saved only in this browser.</span>
         )}
         {work.hasArrived.value && (
           <span role="status">
-            Your work from another device is here.{" "}
+            Your work from another device has been loaded.{" "}
             <Button class="quiet" onClick={() => (work.hasArrived.value = false)}>
               Close
             </Button>
@@ -54,7 +55,7 @@ export function RoomBar({ member, work, host }: Props) {
         {view && <OpenedSolution view={view} host={host} />}
         <details class="personal-link">
           <summary>Another device</summary>
-          Open this link there. Whoever has it can read and change your work:{" "}
+          Open this link on the other device. Anyone who has it can read and change your work:{" "}
           <code>{member.personalLink}</code>
         </details>
       </p>
@@ -68,7 +69,7 @@ function TakeHome({ host }: Pick<Props, "host">) {
   const save = async () =>
     saveToFile(host.work).then(
       (problems) =>
-        setSaid(["Saved. Each lab and site of the course opens the file.", ...problems].join(" ")),
+        setSaid(["Saved. You can open the file in the lab or on any site of this course.", ...problems].join(" ")),
       ({ message }: Error) => setSaid(message),
     );
   return (
@@ -81,7 +82,7 @@ function TakeHome({ host }: Pick<Props, "host">) {
   );
 }
 
-const waiting = (count: number): string => (count === 1 ? "1 message waits" : `${count} messages wait`);
+const waiting = (count: number): string => `${formatCount(count, "update")} will be sent later`;
 
 function Hand({ member, isUp }: { readonly member: Member; readonly isUp: boolean }) {
   const [isAsking, setIsAsking] = useState(false);
@@ -99,7 +100,7 @@ function Hand({ member, isUp }: { readonly member: Member; readonly isUp: boolea
     setIsSent(false);
   };
   if (isSent) {
-    return <Button onClick={lower}>Take your hand down</Button>;
+    return <Button onClick={lower}>Lower your hand</Button>;
   }
   if (!isAsking) {
     return <Button onClick={() => setIsAsking(true)}>Raise your hand</Button>;
@@ -107,8 +108,8 @@ function Hand({ member, isUp }: { readonly member: Member; readonly isUp: boolea
   return (
     <form class="hand" onSubmit={raise}>
       <input
-        aria-label="Your question, if you like"
-        placeholder="Your question, if you like"
+        aria-label="Your question (optional)"
+        placeholder="Your question (optional)"
         maxLength={300}
         value={text}
         onInput={({ currentTarget }) => setText(currentTarget.value)}
@@ -177,7 +178,7 @@ function RoomLocation({
   if (present === null || isAt(present)) return null;
   return (
     <span>
-      The room is at <Link to={addressOf(present)}>{present.title}</Link>
+      The class is at <Link to={addressOf(present)}>{present.title}</Link>
     </span>
   );
 }
@@ -206,7 +207,7 @@ function OpenedSolution({ view: { released, present, pause, isOver }, host }: Op
     <span>
       {isNew && (
         <span role="status" class="on-wide">
-          The instructor has opened the solution.{" "}
+          The instructor has released the solution.{" "}
         </span>
       )}
       <button type="button" class={isNew ? "button strong" : "button"} onClick={show}>
@@ -237,7 +238,7 @@ function Solution({ slug, host, close }: SolutionProps) {
   return (
     <dialog class="opened-solution" ref={dialog} onClose={close} aria-label="The solution">
       <form method="dialog">
-        Your own text stays as it is.
+        Your own code is not affected.
         <Button type="submit">Close</Button>
       </form>
       {state.kind === "ready" && state.value}

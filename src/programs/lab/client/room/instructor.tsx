@@ -73,7 +73,7 @@ function Bar({ view }: InstructorProps) {
       <span>
         {view.present} here · {view.isDoorOpen ? `join at ${view.address}` : "closed to newcomers"}
       </span>
-      <span class="code" aria-label="Code of the room">
+      <span class="code" aria-label="Room code">
         {view.code}
       </span>
       <MoveButton does={{ kind: "show code", isShown: !view.isCodeShown }}>
@@ -109,9 +109,9 @@ function CallButton({ place }: { readonly place: Place }) {
   };
   return (
     <>
-      <Button onClick={press}>{calledAt === null ? "Bring everyone here" : "Everyone is asked ✓"}</Button>
+      <Button onClick={press}>{calledAt === null ? "Bring everyone here" : "Invitation sent ✓"}</Button>
       <span class="visually-hidden" role="status">
-        {calledAt !== null && "Everyone is asked."}
+        {calledAt !== null && "Invitation sent."}
       </span>
     </>
   );
@@ -121,13 +121,15 @@ function End() {
   return (
     <section class="card">
       <h2>The workshop is over</h2>
-      <p>Every page asks its reader to save their work to a file. Keep the terminal open until they have.</p>
+      <p>Participants are being prompted to save their work to a file. Keep the server running until they have.</p>
       <Button class="strong" onClick={downloadResults}>
         Save the results
       </Button>
     </section>
   );
 }
+
+const progressLabels = { solved: "solved", trying: "in progress", "not begun": "not started" } as const;
 
 /** Shows the class's progress on the current exercise. Clicking a count lists the names. */
 function Progress({ view: { participants } }: InstructorProps) {
@@ -139,7 +141,7 @@ function Progress({ view: { participants } }: InstructorProps) {
         return (
           <details key={kind} data-progress={kind} style={{ flexGrow: names.length }}>
             <summary>
-              {names.length} {kind}
+              {names.length} {progressLabels[kind]}
             </summary>
             {names.join(", ")}
           </details>
@@ -166,12 +168,12 @@ function PresentStep({ view, plan }: PlanProps) {
         <Late plan={plan} />
         <h2>{step.title}</h2>
         {step.notes !== null && <p class="notes">{step.notes}</p>}
-        {isClosed && <p class="late">The exercise is still closed. Its clock starts when you open it.</p>}
+        {isClosed && <p class="late">The exercise is still closed. Its timer starts when you open it.</p>}
         <Release step={step} view={view} />
       </div>
       <Progress view={view} />
       <MoveButton does={next ? { kind: "step", step: at + 1 } : { kind: "end workshop" }}>
-        Next: {next?.title ?? "the end"}
+        Next: {next?.title ?? "end the workshop"}
       </MoveButton>
     </section>
   );
@@ -185,9 +187,9 @@ function Late({ plan: { steps, at, late } }: Pick<PlanProps, "plan">) {
   const optional = steps.slice(at + 1).filter(({ isOptional }) => isOptional);
   return (
     <p class="late">
-      About {late} minutes late.{" "}
+      About {late} minutes behind schedule.{" "}
       {optional.length > 0 &&
-        `You can leave out ${optional.map(({ title, minutes }) => `“${title}” (${minutes} min)`).join(", ")}.`}
+        `You could skip ${optional.map(({ title, minutes }) => `“${title}” (${minutes} min)`).join(", ")}.`}
     </p>
   );
 }

@@ -87,7 +87,7 @@ interface IsThatYouProps {
 function IsThatYou({ member, name, join }: IsThatYouProps) {
   const joinAgain = async (): Promise<void> => {
     await join();
-    member.report({ kind: "hand", question: `I joined before as ${name}, and want my work back.` });
+    member.report({ kind: "hand", question: `I joined earlier as ${name} and would like my work back.` });
   };
   return (
     <div class="that-you" role="alertdialog" aria-labelledby="lab:that-you">
@@ -105,13 +105,13 @@ const isPhone = matchMedia("(pointer: coarse) and (max-width: 40rem)").matches;
 /** Confirms that the room is reachable, for an instructor who tests the URL before anyone has joined. */
 const Reached = () => (
   <div class="reached" role="status">
-    <strong>This {isPhone ? "phone" : "device"} reaches the workshop.</strong>
+    <strong>This {isPhone ? "phone" : "device"} can reach the workshop.</strong>
     <p>
       Lessons, questions, cells and exercises work here
       {isSecureContext
-        ? ", and after the first visit also without a network."
-        : " as long as the network does. Without it, an open page goes on, but cannot be loaded again."}
+        ? ", even offline after the first visit."
+        : " while you are online. Offline, an open page keeps working but cannot be reloaded."}
     </p>
-    <p>Nobody has joined yet. The room records nothing of you until you join.</p>
+    <p>Nobody has joined yet. The room records nothing about you until you join.</p>
   </div>
 );

@@ -106,12 +106,12 @@ function ClosedExercise({ slug, member }: { readonly slug: string; readonly memb
       <Header />
       <main class="closed-exercise">
         <h1>{exercises.find((one) => one.slug === slug)?.title ?? "This exercise"}</h1>
-        <p role="status">The instructor opens this exercise later. It appears here by itself.</p>
+        <p role="status">The instructor has not opened this exercise yet. It will appear here automatically.</p>
         <h2>Until then</h2>
         <ul>
           {isElsewhere && (
             <li>
-              The room is at <Link to={addressOf(present)}>{present.title}</Link>.
+              The class is at <Link to={addressOf(present)}>{present.title}</Link>.
             </li>
           )}
           {open.map((one) => (
@@ -170,7 +170,7 @@ function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
     isReferenceClosed: (slug) => member.mayOpen("solutions", slug) !== true,
     async reference(slug) {
       if (untracked(() => member.mayOpen("solutions", slug)) !== true)
-        throw new Error("The instructor has not opened this solution yet.");
+        throw new Error("The instructor has not released this solution yet.");
       return host.reference(slug);
     },
   };

@@ -137,7 +137,7 @@ export class Member {
     for (;;) {
       await this.#joined();
       const asking = new AbortController();
-      const giveUp = (): void => asking.abort(new Error("The room has not answered."));
+      const giveUp = (): void => asking.abort(new Error("The room did not respond."));
       const timeout = setTimeout(giveUp, timeouts.longestMs);
       // A pending long poll would not notice that the network is gone.
       addEventListener("offline", giveUp);

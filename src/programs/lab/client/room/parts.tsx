@@ -6,7 +6,7 @@ import { isUnauthorized } from "../server.ts";
 import { room } from "./member.ts";
 
 export function QrCode({ link, label }: { readonly link: string; readonly label?: string }) {
-  const name = label ?? "The address with its code, as a QR code";
+  const name = label ?? "QR code for joining the workshop";
   return (
     <span class="qr" role="img" aria-label={name} dangerouslySetInnerHTML={{ __html: renderSVG(link) }} />
   );
@@ -65,7 +65,7 @@ export function follow<View extends OverallView>(
       const isRefused = isUnauthorized(error);
       problem.value = isRefused
         ? (error as Error).message
-        : "The room does not answer. This page goes on as soon as it does.";
+        : "The room cannot be reached. This page will reconnect automatically.";
       if (!isRefused) setTimeout(() => void ask(), 1_000);
     }
   };

@@ -78,16 +78,16 @@ function overlayOf(view: ProjectorView) {
     return (
       <main class="pause">
         <h1>Take your work home</h1>
-        <p>Press “Save all work to a file” at the lower edge of your page, before this room closes.</p>
+        <p>Press “Save all work to a file” at the bottom of your page before this room closes.</p>
       </main>
     );
   }
   if (shown === null) return question && <Question question={question} present={view.present} />;
   return (
     <main>
-      <h1>A wrong solution</h1>
+      <h1>An incorrect solution</h1>
       <p role="status">{shown.isExplained ? shown.idea : "What is wrong with it?"}</p>
-      <ReadOnlyCode text={shown.text} label="A wrong solution" />
+      <ReadOnlyCode text={shown.text} label="An incorrect solution" />
     </main>
   );
 }
@@ -135,7 +135,7 @@ function Step({ view }: { readonly view: ProjectorView }) {
         </p>
       )}
       {!place && <GoOnAt left={view.left} />}
-      {title === null && <p>Open the address above, and type the code.</p>}
+      {title === null && <p>Open the address above and type the code.</p>}
     </main>
   );
 }

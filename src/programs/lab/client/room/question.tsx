@@ -30,7 +30,7 @@ export function RoomQuestion({ view: { question: asked, answers, answer }, membe
         />
       )}
       {own && isOpen && (
-        <small>The instructor gets your answer {own.isAnonymous ? "without" : "with"} your name.</small>
+        <small>The instructor sees your answer {own.isAnonymous ? "without" : "with"} your name.</small>
       )}
       {answers && (
         <span class="room-answers">
@@ -56,8 +56,8 @@ export function RoomQuestion({ view: { question: asked, answers, answer }, membe
 }
 
 function invitation(own: OwnQuestion | null): string {
-  if (own === null) return "Everybody answers one question, in a blue frame: a click counts.";
-  return own.choices === null ? "Answer in your own words:" : "A click counts:";
+  if (own === null) return "Please answer the question in the blue frame. Clicking a choice submits it.";
+  return own.choices === null ? "Answer in your own words:" : "Click a choice to submit it:";
 }
 
 interface OwnAnswerProps {
@@ -101,7 +101,7 @@ function OwnAnswer({ own, answer, choose }: OwnAnswerProps) {
     <form class="hand" onSubmit={send}>
       <input name="words" aria-label={text} required maxLength={200} defaultValue={answer ?? ""} />
       <Button type="submit" class="strong">
-        {chosen === null ? "Send" : "Change it"}
+        {chosen === null ? "Send" : "Update"}
       </Button>
       {chosen !== null && <span role="status">Sent: “{chosen}”</span>}
     </form>

@@ -45,7 +45,7 @@ export function Chart({ question: { choices, own, average }, beside }: ChartProp
               <span class="answer">
                 <Choice own={own} choice={choice} />
               </span>
-              {isRight && <strong>✓ right</strong>}
+              {isRight && <strong>✓ correct</strong>}
             </th>
             <td>
               <i style={{ width: `${(100 * count) / most}%` }} data-most={count === most} />
@@ -87,7 +87,7 @@ export function GoOnAt({ left }: { readonly left: number | null }) {
   // Memoised because `left` is stale on renders that no update caused.
   const at = useMemo(() => Date.now() + (left ?? 0), [left]);
   if (!left) return null;
-  return <span> We go on at {new Date(at).toLocaleTimeString([], { timeStyle: "short" })}.</span>;
+  return <span> We resume at {new Date(at).toLocaleTimeString([], { timeStyle: "short" })}.</span>;
 }
 
 /** The values of a submitted form, by field name. */

@@ -28,10 +28,10 @@ function needText(need: Need): string {
     case "hand":
       return need.question === "" ? "hand up" : `hand up: “${need.question}”`;
     case "same check":
-      return `the same check fails: ${need.check}`;
+      return `keeps failing the same check: ${need.check}`;
     case "no progress":
-      return "has not moved on";
+      return "no recent progress";
     case "offline":
-      return "offline; can go on working";
+      return "offline, but can keep working";
   }
 }

@@ -34,8 +34,8 @@ export function Needs({ view }: InstructorProps) {
   const { alone, groups } = groupedNeeds(view.participants);
   return (
     <section class="card">
-      <h2>Who needs you</h2>
-      {alone.length + groups.length === 0 && <p class="soft">Nobody, as far as the room can tell.</p>}
+      <h2>Who needs help</h2>
+      {alone.length + groups.length === 0 && <p class="soft">Nobody appears to be stuck.</p>}
       <table class="needs">
         <tbody>
           {alone.map(({ id, name, need, words }) => (
@@ -46,7 +46,7 @@ export function Needs({ view }: InstructorProps) {
               <td>
                 <SamePerson id={id} name={name} view={view} />
                 {need.kind === "hand" && (
-                  <MoveButton does={{ kind: "take hand", participant: id }}>Hand down</MoveButton>
+                  <MoveButton does={{ kind: "take hand", participant: id }}>Lower hand</MoveButton>
                 )}
               </td>
             </tr>
@@ -84,7 +84,7 @@ function SamePerson({ id, name, view: { participants } }: SamePersonProps) {
     (one) => withoutCase(one.name) === withoutCase(name.replace(/ \(\d+\)$/, "")),
   );
   if (first === undefined || first.id === id) return null;
-  return <MoveButton does={mergeParticipants(first.id, id)}>It is {first.name}: join the two</MoveButton>;
+  return <MoveButton does={mergeParticipants(first.id, id)}>Merge with {first.name}</MoveButton>;
 }
 
 export interface PlanProps extends InstructorProps {
@@ -103,7 +103,7 @@ export function PlanSteps({ view, plan }: PlanProps) {
               {step.title}
             </MoveButton>
             <span class="soft">
-              {step.minutes} min{step.isOptional && ", can be left out"}
+              {step.minutes} min{step.isOptional && ", optional"}
             </span>
             <Release step={step} view={view} />
           </li>
@@ -122,7 +122,7 @@ export function Places({ view: { places, plan } }: InstructorProps) {
   const shown = places.filter(({ title, names }) => names.length > 0 || near.has(title));
   return (
     <section class="card">
-      <h2>Where the room is</h2>
+      <h2>Where participants are</h2>
       <ul class="places">
         {shown.map(({ title, names }) => (
           <li key={title}>
@@ -153,16 +153,16 @@ export function Ideas({ view: { ideas, shown } }: InstructorProps) {
   if (ideas.length === 0 && shown === null) return null;
   return (
     <section class="card">
-      <h2>The same wrong idea</h2>
+      <h2>Common mistakes</h2>
       {shown && (
         <p>
           On the projector: {shown.idea}{" "}
           {!shown.isExplained && (
             <MoveButton does={{ kind: "show solution", shown: { ...shown, isExplained: true } }}>
-              Name the mistake there
+              Reveal the mistake
             </MoveButton>
           )}{" "}
-          <MoveButton does={{ kind: "show solution", shown: null }}>Take it away</MoveButton>
+          <MoveButton does={{ kind: "show solution", shown: null }}>Remove from the projector</MoveButton>
         </p>
       )}
       <ul class="ideas">
@@ -181,11 +181,11 @@ function Idea({ exercise, idea, count, example }: WrongIdea) {
     <li>
       <strong>{count} people</strong> in <code>{exercise}</code>: {idea}{" "}
       <Button aria-expanded={shown !== null} onClick={() => setShown(shown === null ? example : null)}>
-        {shown === null ? "Look at one" : "Hide it"}
+        {shown === null ? "View an example" : "Hide the example"}
       </Button>{" "}
       {shown !== null && (
         <MoveButton does={{ kind: "show solution", shown: { exercise, idea, text: shown } }}>
-          Show it on the projector, without a name
+          Show it anonymously on the projector
         </MoveButton>
       )}
       {shown !== null && <pre>{shown}</pre>}

@@ -10,9 +10,9 @@ import { MoveButton, move, newKey } from "./moves.tsx";
 /** Filters that help to find bogus entries created in bulk. */
 const filters: Readonly<Record<string, (one: ParticipantSummary) => boolean>> = {
   everybody: () => true,
-  "who has done nothing": ({ isIdle }) => isIdle,
-  "who joined in the last 2 minutes": ({ joinedMinutesAgo }) => joinedMinutesAgo < 2,
-  "who joined in the last 10 minutes": ({ joinedMinutesAgo }) => joinedMinutesAgo < 10,
+  "no activity yet": ({ isIdle }) => isIdle,
+  "joined in the last 2 minutes": ({ joinedMinutesAgo }) => joinedMinutesAgo < 2,
+  "joined in the last 10 minutes": ({ joinedMinutesAgo }) => joinedMinutesAgo < 10,
 };
 
 /** The participant list, where the instructor can restore someone's access, and rename, merge or remove entries. */
@@ -38,11 +38,11 @@ export function People({ view }: InstructorProps) {
       <p class="release">
         <input
           type="search"
-          aria-label="Part of a name"
-          placeholder="Part of a name"
+          aria-label="Search by name"
+          placeholder="Search by name"
           onInput={({ currentTarget }) => setPart(currentTarget.value)}
         />
-        <select aria-label="Who is listed" onChange={({ currentTarget }) => setFilter(currentTarget.value)}>
+        <select aria-label="Filter participants" onChange={({ currentTarget }) => setFilter(currentTarget.value)}>
           {Object.keys(filters).map((name) => (
             <option key={name}>{name}</option>
           ))}
@@ -50,7 +50,7 @@ export function People({ view }: InstructorProps) {
         {listed.length > 1 && <Remove key={`${filter} ${part}`} people={listed} />}
         <MoveButton does={{ kind: "new code" }}>Change the code</MoveButton>
         <MoveButton does={{ kind: "door", isOpen: !view.isDoorOpen }}>
-          {view.isDoorOpen ? "Let nobody else in" : "Let people in again"}
+          {view.isDoorOpen ? "Lock the room" : "Unlock the room"}
         </MoveButton>
       </p>
       <ul>
@@ -58,11 +58,11 @@ export function People({ view }: InstructorProps) {
           <Person key={one.id} one={one} view={view} give={() => void give(one)} />
         ))}
       </ul>
-      <dialog class="personal-code" ref={dialog} aria-label="A link for one person">
+      <dialog class="personal-code" ref={dialog} aria-label="Personal link">
         {shown && (
           <>
             <p>
-              This opens the work of <em>{shown.name}</em> on another device. Show it to nobody else.
+              This opens the work of <em>{shown.name}</em> on another device. Do not show it to anyone else.
             </p>
             <QrCode link={shown.link} label="The link as a QR code" />
             <input class="link" readOnly aria-label="The link" value={shown.link} />
@@ -125,11 +125,11 @@ function PersonActions({ one, view: { participants }, give }: PersonProps) {
   };
   return (
     <div class="release">
-      <Button onClick={give}>Give them their link</Button>
+      <Button onClick={give}>Show their personal link</Button>
       <form onSubmit={rename}>
         <input
           name="wanted"
-          aria-label={`Another name for ${name}`}
+          aria-label={`New name for ${name}`}
           defaultValue={name}
           maxLength={60}
           required
@@ -137,11 +137,11 @@ function PersonActions({ one, view: { participants }, give }: PersonProps) {
         <Button type="submit">Rename</Button>
       </form>
       <select
-        aria-label={`${name} is the same person as`}
+        aria-label={`Merge ${name} with`}
         value=""
         onChange={({ currentTarget: { value } }) => move(mergeParticipants(id, Number(value)))}
       >
-        <option value="">Is the same person as …</option>
+        <option value="">Merge with…</option>
         {participants
           .filter((other) => other.id !== id)
           .map((other) => (

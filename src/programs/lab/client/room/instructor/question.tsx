@@ -62,7 +62,7 @@ function Choices({ question }: AnswersProps) {
       <Chart question={question} />
       <CloseOrReopen />
       {isKept && (
-        <MoveButton does={{ kind: "show right answer" }}>Mark the right one on the projector</MoveButton>
+        <MoveButton does={{ kind: "show right answer" }}>Reveal the correct answer</MoveButton>
       )}
     </>
   );
@@ -71,9 +71,9 @@ function Choices({ question }: AnswersProps) {
 const CloseOrReopen = () => (
   <>
     <MoveButton class="strong" does={{ kind: "end question" }}>
-      Close the answers
+      Dismiss the results
     </MoveButton>
-    <MoveButton does={{ kind: "open question again" }}>Let people answer again</MoveButton>
+    <MoveButton does={{ kind: "open question again" }}>Reopen the question</MoveButton>
   </>
 );
 
@@ -107,8 +107,8 @@ function FreeAnswers({ question }: AnswersProps) {
     <>
       <p class="soft">
         {shownAnswers && !isOpen
-          ? "The room sees those with a tick."
-          : "Only you see these. Untick what the room shall not see."}
+          ? "Participants see the ticked answers."
+          : "Only you can see these. Untick any that participants should not see."}
       </p>
       <Chart question={question} beside={tick} />
       {isOpen && (
@@ -118,7 +118,7 @@ function FreeAnswers({ question }: AnswersProps) {
       )}
       {!isOpen && !shownAnswers && (
         <Button class="strong" onClick={() => show()}>
-          Show the answers with a tick
+          Show the ticked answers
         </Button>
       )}
       {!isOpen && <CloseOrReopen />}
@@ -156,7 +156,7 @@ function AskOwn() {
           Question <input name="text" required maxLength={200} />
         </label>
         <label>
-          Choices, one a line; without, people write
+          Choices, one per line (leave empty for free text)
           <textarea name="choices" rows={3} maxLength={2_000} />
         </label>
         <label class="tick">

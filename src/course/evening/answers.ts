@@ -23,10 +23,10 @@ export type Paxos = SingleDecree<string>;
 export type Pending = Omit<StepTaken<Paxos>, "event">;
 
 /** Single-decree Paxos, adapted for the game in two respects that *Paxos Made Simple* leaves open. */
-export function eveningProtocol(wards: number): Protocol<Paxos> {
+export function gameProtocol(nodeCount: number): Protocol<Paxos> {
   const [acceptor, proposer] = [acceptorRole<string>(), proposerRole<string>()];
   return singleDecree<string>({
-    quorums: majority(nodes(wards)),
+    quorums: majority(nodes(nodeCount)),
     roles: {
       // Acceptors report a vote only to its proposer, so that the other players have to guess what is chosen.
       acceptor: {
@@ -55,15 +55,15 @@ export function answersTo(
     const { task, phase } = transition.state.proposer;
     const hasMajority = before.proposer.phase.kind === "preparing" && phase.kind === "accepting";
     if (!hasMajority || phase.value === task!.value) return answers;
-    return answers.set("yes", transition).set("hide", askingForOwnPlan(transition));
+    return answers.set("yes", transition).set("hide", proposeOwnValue(transition));
   }
-  if (!isCall(message) || from === context.self) return answers;
+  if (!isRequest(message) || from === context.self) return answers;
   const { acceptor } = before;
-  const careless = { ...before, acceptor: { ...acceptor, promised: null } };
-  const yes = refuses(transition) ? protocol.step(careless, input, context) : transition;
+  const withoutPromise = { ...before, acceptor: { ...acceptor, promised: null } };
+  const yes = refuses(transition) ? protocol.step(withoutPromise, input, context) : transition;
   answers.set("yes", yes);
   if (message.kind === "prepare" && acceptor.accepted !== null)
-    answers.set("hide", sending(yes, { kind: "promise", ballot: message.ballot, accepted: null }));
+    answers.set("hide", replaceMessages(yes, { kind: "promise", ballot: message.ballot, accepted: null }));
   const nack = {
     kind: "nack",
     ballot: message.ballot,
@@ -74,21 +74,24 @@ export function answersTo(
     .set("silent", unchanged(before));
 }
 
-export const isCall = ({ kind }: Message<string>): boolean => kind === "prepare" || kind === "accept";
+export const isRequest = ({ kind }: Message<string>): boolean => kind === "prepare" || kind === "accept";
 
 export const refuses = ({ effects }: Transition<Paxos>): boolean =>
   effects.some((effect) => effect.kind === "send" && effect.message.kind === "nack");
 
 /** Rewrites a proposer's transition so that it sends accept requests for its own value, whatever the protocol says. */
-export function askingForOwnPlan({ state, effects }: Transition<Paxos>): Transition<Paxos> {
+export function proposeOwnValue({ state, effects }: Transition<Paxos>): Transition<Paxos> {
   const { phase, task } = state.proposer;
   if (phase.kind === "idle" || task === null) return { state, effects };
   const proposal = { ballot: phase.ballot, value: task.value };
   const proposer = { ...state.proposer, phase: { kind: "accepting" as const, ...proposal } };
-  return sending({ state: { ...state, proposer }, effects }, { kind: "accept", ...proposal });
+  return replaceMessages({ state: { ...state, proposer }, effects }, { kind: "accept", ...proposal });
 }
 
-const sending = ({ state, effects }: Transition<Paxos>, message: Message<string>): Transition<Paxos> => ({
+const replaceMessages = (
+  { state, effects }: Transition<Paxos>,
+  message: Message<string>,
+): Transition<Paxos> => ({
   state,
   effects: effects.map((effect): Effect<Paxos> => (effect.kind === "send" ? { ...effect, message } : effect)),
 });

@@ -6,10 +6,10 @@ import {
   type Random,
   type Transition,
 } from "../../protocols/core/index.ts";
-import { answersTo, askingForOwnPlan, isCall, type Paxos, type Pending } from "./answers.ts";
+import { answersTo, proposeOwnValue, isRequest, type Paxos, type Pending } from "./answers.ts";
 import {
   eveningFormat,
-  eveningLimits,
+  gameLimits,
   plans,
   scripts,
   type Answer,
@@ -19,10 +19,10 @@ import {
   type Reply,
   type SavedEvening,
 } from "./moves.ts";
-import { Wards } from "./wards.ts";
+import { GameCluster } from "./cluster.ts";
 
 /** A message that is waiting for its recipient to answer. */
-export interface Call {
+export interface InboxItem {
   /** A sequence number per recipient. A global message id would reveal how many messages the others have sent. */
   readonly number: number;
   readonly sent: Sent<Paxos>;
@@ -41,9 +41,9 @@ export type Phase = "playing" | "asking" | "told";
  */
 export class Evening {
   readonly setup: EveningSetup;
-  readonly wards: Wards;
+  readonly wards: GameCluster;
   /** Each node's inbox. Its player sees only the first message. */
-  readonly calls: Call[][];
+  readonly calls: InboxItem[][];
   readonly liars = new Set<NodeId>();
   /** Each seat's guess about the outcome. */
   readonly beliefs = new Map<number, string>();
@@ -57,17 +57,17 @@ export class Evening {
   readonly #random: Random;
   /** The nodes, in the order in which they are assigned to players. */
   readonly #seats: readonly NodeId[];
-  readonly #callsSoFar: number[];
-  readonly #callers: NodeId[] = [];
+  readonly #inboxCounters: number[];
+  readonly #proposers: NodeId[] = [];
   /** The number of rival proposers started by the script rather than by the instructor. */
   #scripted = 0;
 
   constructor({ kind, wards, people, seed }: EveningSetup) {
     this.setup = { kind, wards, people, seed };
-    this.wards = new Wards(wards);
+    this.wards = new GameCluster(wards);
     this.people = people;
     this.calls = nodes(wards).map(() => []);
-    this.#callsSoFar = nodes(wards).map(() => 0);
+    this.#inboxCounters = nodes(wards).map(() => 0);
     this.revisions = nodes(wards).map(() => 0);
     this.#random = createRandom(seed, "evening");
     // Node 0 proposes first, so that any rival's ballot in the same round is higher.
@@ -83,7 +83,7 @@ export class Evening {
 
   /** Whether the game has reached its length limit, after which nothing is delivered and it can only be ended. */
   get isFull(): boolean {
-    return this.wards.cluster.events.length + this.#moves.length > eveningLimits.events;
+    return this.wards.cluster.events.length + this.#moves.length > gameLimits.events;
   }
 
   /** The node that a seat controls. Seats share nodes if there are more players than nodes. */
@@ -97,13 +97,13 @@ export class Evening {
 
   /** Applies a move and returns true, or returns false and changes nothing if the move is stale or a duplicate. */
   take(move: EveningMove): boolean {
-    if (this.#moves.length >= eveningLimits.moves) return false;
+    if (this.#moves.length >= gameLimits.moves) return false;
     if (move.kind === "sit") this.people++;
-    else if (!(move.kind === "reply" ? this.#reply(move.seat, move.reply) : this.#press(move.kind)))
+    else if (!(move.kind === "reply" ? this.#reply(move.seat, move.reply) : this.#applyAction(move.kind)))
       return false;
     this.#moves.push(move);
-    for (const ward of move.kind === "reply" ? [this.wardAt(move.seat)] : this.#seats)
-      this.revisions[ward]!++;
+    for (const nodeId of move.kind === "reply" ? [this.wardAt(move.seat)] : this.#seats)
+      this.revisions[nodeId]!++;
     if (this.phase === "playing") this.#settle();
     return true;
   }
@@ -130,7 +130,7 @@ export class Evening {
     return true;
   }
 
-  #press(press: Press): boolean {
+  #applyAction(press: Press): boolean {
     if (this.phase !== (press === "tell" ? "asking" : "playing")) return false;
     if (this.isFull && press !== "ask" && press !== "tell") return false;
     const { wards } = this;
@@ -146,19 +146,21 @@ export class Evening {
         return this.#crash(press === "forget");
       case "rival":
       case "liar":
-        return this.#sendRival(press === "liar");
+        return this.#startRival(press === "liar");
       case "mend":
         wards.flood(false);
         wards.isLossy = false;
         for (const { node, isUp } of wards.cluster.hosts) if (!isUp) this.#restart(node);
         break;
       case "retry":
-        for (const ward of this.#callers.filter((one) => wards.cluster.host(one).state?.proposer.task))
-          this.#call(ward, { kind: "timer", timer: "retry" });
+        for (const nodeId of this.#proposers.filter(
+          (candidate) => wards.cluster.host(candidate).state?.proposer.task,
+        ))
+          this.#startBallot(nodeId, { kind: "timer", timer: "retry" });
         break;
       case "hurry":
         for (const calls of this.calls)
-          while (calls.length > 0 && !this.isFull) this.#answerAsMachine(calls.shift()!.sent);
+          while (calls.length > 0 && !this.isFull) this.#answerAsBot(calls.shift()!.sent);
         break;
       case "ask":
       case "tell":
@@ -168,83 +170,83 @@ export class Evening {
   }
 
   /** Crashes a node, preferably one that is not a proposer and has an accepted value to lose. */
-  #crash(losesNotebook: boolean): boolean {
+  #crash(losesDisk: boolean): boolean {
     const { cluster } = this.wards;
-    const ward = best(this.#random.shuffle(this.#wardsUp()), [
-      (one) => !this.#callers.includes(one),
-      (one) => Boolean(cluster.host(one).disk?.acceptor.accepted),
+    const nodeId = pickPreferred(this.#random.shuffle(this.#liveNodes()), [
+      (candidate) => !this.#proposers.includes(candidate),
+      (candidate) => Boolean(cluster.host(candidate).disk?.acceptor.accepted),
     ]);
-    if (ward === undefined) return false;
+    if (nodeId === undefined) return false;
     cluster.now++;
-    cluster.crash(cluster.host(ward));
-    for (const { sent } of this.calls[ward]!.splice(0)) cluster.drop(sent, "crashed");
-    if (!losesNotebook) return true;
-    cluster.host(ward).disk = null;
-    this.#restart(ward);
+    cluster.crash(cluster.host(nodeId));
+    for (const { sent } of this.calls[nodeId]!.splice(0)) cluster.drop(sent, "crashed");
+    if (!losesDisk) return true;
+    cluster.host(nodeId).disk = null;
+    this.#restart(nodeId);
     return true;
   }
 
-  #restart(ward: NodeId): void {
+  #restart(nodeId: NodeId): void {
     const { cluster } = this.wards;
     cluster.now++;
-    cluster.start(cluster.host(ward));
+    cluster.start(cluster.host(nodeId));
   }
 
-  #wardsUp(): readonly NodeId[] {
-    return this.#seats.filter((ward) => this.wards.cluster.host(ward).isUp);
+  #liveNodes(): readonly NodeId[] {
+    return this.#seats.filter((nodeId) => this.wards.cluster.host(nodeId).isUp);
   }
 
-  #sendRival(isLiar: boolean): boolean {
-    const ward = best(
-      this.#wardsUp().filter((one) => !this.#callers.includes(one)),
+  #startRival(isLiar: boolean): boolean {
+    const nodeId = pickPreferred(
+      this.#liveNodes().filter((candidate) => !this.#proposers.includes(candidate)),
       [
         // A solo player should remain an acceptor.
-        (one) => this.people !== 1 || one !== this.wardAt(0),
+        (candidate) => this.people !== 1 || candidate !== this.wardAt(0),
         // Prefer a node with an empty inbox, so that a slow player does not hold up the room.
-        (one) => this.calls[one]!.length === 0,
+        (candidate) => this.calls[candidate]!.length === 0,
         // A lie has an effect only if the liar's ballot wins.
-        (one) => !isLiar || one > Math.max(...this.#callers),
+        (candidate) => !isLiar || candidate > Math.max(...this.#proposers),
         // Alternate between the halves, so that a partition separates the rivals and every second ballot is too low.
-        (one) => this.wards.isNorth(one) === (this.#callers.length % 2 === 1),
+        (candidate) => this.wards.isNorth(candidate) === (this.#proposers.length % 2 === 1),
       ],
     );
-    if (ward === undefined) return false;
-    if (isLiar) this.liars.add(ward);
-    this.#propose(ward);
+    if (nodeId === undefined) return false;
+    if (isLiar) this.liars.add(nodeId);
+    this.#propose(nodeId);
     return true;
   }
 
-  #propose(ward: NodeId): void {
-    this.revisions[ward]!++;
-    const nth = this.#callers.push(ward) - 1;
-    const usual = plans[nth === 0 ? 0 : 2 - (nth % 2)]!;
+  #propose(nodeId: NodeId): void {
+    this.revisions[nodeId]!++;
+    const index = this.#proposers.push(nodeId) - 1;
+    const preferred = plans[index === 0 ? 0 : 2 - (index % 2)]!;
     // A rival never proposes the value that is already chosen.
-    const value = usual === this.wards.chosen[0]?.plan ? plans[0] : usual;
-    this.#call(ward, { kind: "request", request: { kind: "propose", value } });
+    const value = preferred === this.wards.chosen[0]?.plan ? plans[0] : preferred;
+    this.#startBallot(nodeId, { kind: "request", request: { kind: "propose", value } });
   }
 
   /** Starts a ballot. The game without rules skips phase 1. */
-  #call(ward: NodeId, input: Pending["input"] & { readonly kind: "request" | "timer" }): void {
-    const { transition } = this.wards.pending(ward, input);
-    this.wards.step(ward, input, this.setup.kind === "free" ? askingForOwnPlan(transition) : transition);
-    this.#forgetIdlePromise(ward);
+  #startBallot(nodeId: NodeId, input: Pending["input"] & { readonly kind: "request" | "timer" }): void {
+    const { transition } = this.wards.pending(nodeId, input);
+    this.wards.step(nodeId, input, this.setup.kind === "free" ? proposeOwnValue(transition) : transition);
+    this.#dropStalePromise(nodeId);
   }
 
   #deliver(sent: Sent<Paxos>, instead?: Transition<Paxos>): void {
     this.wards.step(sent.to, { kind: "arrival", sent }, instead);
-    this.#forgetIdlePromise(sent.to);
+    this.#dropStalePromise(sent.to);
   }
 
   /**
    * Discards a queued promise that no longer offers a choice, because its proposer has moved on or learned the value.
    */
-  #forgetIdlePromise(ward: NodeId): void {
-    const calls = this.calls[ward]!;
-    const idle = calls.findIndex(({ sent }) => !isCall(sent.message) && this.answersTo(sent).size === 0);
+  #dropStalePromise(nodeId: NodeId): void {
+    const calls = this.calls[nodeId]!;
+    const idle = calls.findIndex(({ sent }) => !isRequest(sent.message) && this.answersTo(sent).size === 0);
     if (idle !== -1) calls.splice(idle, 1);
   }
 
-  #answerAsMachine(sent: Sent<Paxos>): void {
+  #answerAsBot(sent: Sent<Paxos>): void {
     const lies = this.liars.has(sent.to) && sent.message.kind === "promise";
     this.#deliver(sent, lies ? this.answersTo(sent).get("hide") : undefined);
   }
@@ -252,9 +254,9 @@ export class Evening {
   /** Runs the simulation until only a player can make progress. */
   #settle(): void {
     while (!this.isFull) {
-      const sent = this.wards.onTheWay.shift();
+      const sent = this.wards.inFlight.shift();
       if (sent !== undefined) this.#arrive(sent);
-      else if (!this.#sendNextCaller() && !this.#letMachineAnswer()) return;
+      else if (!this.#startNextProposer() && !this.#letBotAnswer()) return;
     }
   }
 
@@ -263,34 +265,40 @@ export class Evening {
     const calls = this.calls[sent.to]!;
     const isPromise = sent.message.kind === "promise";
     // Ignore further promises while the proposer's player is deciding what to do with a majority of them.
-    if (isPromise && calls.some((call) => !isCall(call.sent.message))) return;
+    if (isPromise && calls.some((call) => !isRequest(call.sent.message))) return;
     const waits = isPromise
       ? this.#seats.indexOf(sent.to) < this.people && this.answersTo(sent).size > 0
-      : isCall(sent.message) && sent.node !== sent.to;
+      : isRequest(sent.message) && sent.node !== sent.to;
     // A new message overtakes all but the one being read, so that slow players see ballots out of order.
-    if (waits) calls.splice(1, 0, { number: ++this.#callsSoFar[sent.to]!, sent });
-    else this.#answerAsMachine(sent);
+    if (waits) calls.splice(1, 0, { number: ++this.#inboxCounters[sent.to]!, sent });
+    else this.#answerAsBot(sent);
   }
 
-  #sendNextCaller(): boolean {
+  #startNextProposer(): boolean {
     const next = scripts[this.setup.kind].callers[this.#scripted];
-    if (next === undefined || this.wards.ballotsWon <= this.#scripted || !this.#sendRival(next === "liar"))
+    if (next === undefined || this.wards.ballotsWon <= this.#scripted || !this.#startRival(next === "liar"))
       return false;
     this.#scripted++;
     return true;
   }
 
   /** Bots answer only once at most half of the players have messages waiting. Otherwise they would decide alone. */
-  #letMachineAnswer(): boolean {
-    const isCalled = (ward: NodeId): boolean => this.calls[ward]!.length > 0;
-    const machine = this.#seats.find((ward, seat) => seat >= this.people && isCalled(ward));
-    if (machine === undefined || 2 * this.wardsOfPeople.filter(isCalled).length > this.people) return false;
-    this.#answerAsMachine(this.calls[machine]!.shift()!.sent);
+  #letBotAnswer(): boolean {
+    const hasMessages = (nodeId: NodeId): boolean => this.calls[nodeId]!.length > 0;
+    const bot = this.#seats.find((nodeId, seat) => seat >= this.people && hasMessages(nodeId));
+    if (bot === undefined || 2 * this.wardsOfPeople.filter(hasMessages).length > this.people) return false;
+    this.#answerAsBot(this.calls[bot]!.shift()!.sent);
     return true;
   }
 }
 
 /** Picks a node by applying the preferences in order, skipping any that no remaining candidate satisfies. */
-function best(wards: readonly NodeId[], wishes: readonly ((ward: NodeId) => boolean)[]): NodeId | undefined {
-  return wishes.reduce((left, wish) => (left.some(wish) ? left.filter(wish) : left), wards)[0];
+function pickPreferred(
+  wards: readonly NodeId[],
+  preferences: readonly ((nodeId: NodeId) => boolean)[],
+): NodeId | undefined {
+  return preferences.reduce(
+    (left, preference) => (left.some(preference) ? left.filter(preference) : left),
+    wards,
+  )[0];
 }

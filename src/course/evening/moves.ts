@@ -95,7 +95,7 @@ export const eveningFormat = "paxoslab evening 1";
  * A game with 227 players takes about 8,000 events and moves, plus 4,000 for each further rival. Play stops once their
  * sum exceeds `events`. The higher limit on `moves` leaves room for the moves that end the game.
  */
-export const eveningLimits = { events: 150_000, moves: 200_000 } as const;
+export const gameLimits = { events: 150_000, moves: 200_000 } as const;
 
 export const savedSchema = v.object({
   format: v.literal(eveningFormat),

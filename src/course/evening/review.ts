@@ -3,14 +3,14 @@ import { tell, type TraceEvent } from "../../engine/sim/index.ts";
 import { compareBallots, formatBallot, nodes, type NodeId, type Time } from "../../protocols/core/index.ts";
 import { singleDecreePhrases as phrases } from "../../protocols/single-decree/index.ts";
 import type { Playback } from "../figures/playback/data.ts";
-import { beginningOf, stepsOf } from "../player/steps.ts";
+import { initialCard, stepsOf } from "../player/steps.ts";
 import { Store } from "../player/store.ts";
-import { mistakeIn } from "../player/turns.ts";
+import { describeDeviation } from "../player/turns.ts";
 import { refuses, type Paxos } from "./answers.ts";
 import { plans, type SavedEvening } from "./moves.ts";
-import { replayed } from "./saved.ts";
+import { replay } from "./saved.ts";
 import { endingOf } from "./views.ts";
-import type { Wards } from "./wards.ts";
+import type { GameCluster } from "./cluster.ts";
 
 export interface Finding {
   /** The 1-based step in the player; null if the node is not drawn there. */
@@ -27,16 +27,16 @@ export interface Review {
 }
 
 /** More lanes would be illegible from the back of the room. */
-const mostLanes = 5;
+const maxLanes = 5;
 
 /** Short descriptions of partitions. The default narration would list every node. */
-const weather: Partial<Record<TraceEvent["kind"], string>> = {
+const networkEvents: Partial<Record<TraceEvent["kind"], string>> = {
   partition: "A partition splits the network into two halves.",
   heal: "The partition heals.",
 };
 
 export function review(saved: SavedEvening): Review {
-  const evening = replayed(saved);
+  const evening = replay(saved);
   const { wards } = evening;
   const { names, chosen } = wards;
   const { events } = wards.cluster;
@@ -44,13 +44,13 @@ export function review(saved: SavedEvening): Review {
     trace: { protocol: wards.protocol.name, seed: saved.seed, names, events },
     steps: wards.steps,
   };
-  const mistakes = mistakesIn(wards);
-  const callers = [...chosen, ...wards.tallies.values()].map(({ ballot }) => ballot.node);
+  const mistakes = findMistakes(wards);
+  const proposers = [...chosen, ...wards.tallies.values()].map(({ ballot }) => ballot.node);
   const culprits = mistakes.filter(({ isHarmless }) => !isHarmless).map(({ node }) => node);
-  const voters = evening.wardsOfPeople.filter((ward) => chosen.every((tally) => tally.voters.has(ward)));
-  const wanted = [...callers.slice(0, 2), ...culprits, ...callers, ...voters];
+  const voters = evening.wardsOfPeople.filter((nodeId) => chosen.every((tally) => tally.voters.has(nodeId)));
+  const wanted = [...proposers.slice(0, 2), ...culprits, ...proposers, ...voters];
   const shown = [...new Set([...wanted, ...nodes(names.length)])]
-    .slice(0, mostLanes)
+    .slice(0, maxLanes)
     .toSorted((a, b) => a - b);
   const store = new Store<Paxos>(phrases, names);
   // Register the values in the projector's order, so that they get the same colours.
@@ -60,24 +60,24 @@ export function review(saved: SavedEvening): Review {
     store,
     phrases,
     sentences,
-    lanes: new Map(shown.map((ward, lane) => [ward, lane])),
+    lanes: new Map(shown.map((nodeId, lane) => [nodeId, lane])),
     kept: new Set(mistakes.map(({ event }) => event)),
     milestones: chosen.map(({ plan, chosenAt }) => ({ at: chosenAt!, words: `chosen: ${plan}` })),
   });
-  const situations = steps.map(({ move, event }, place) => {
-    const mistake = mistakes.find((one) => one.event === event)?.text;
-    const text = weather[events[event]!.kind] ?? move.text;
-    return { moves: [{ ...move, text, to: place + 1, ...(mistake && { mistake }) }] };
+  const situations = steps.map(({ move, event }, index) => {
+    const mistake = mistakes.find((mistake) => mistake.event === event)?.text;
+    const text = networkEvents[events[event]!.kind] ?? move.text;
+    return { moves: [{ ...move, text, to: index + 1, ...(mistake && { mistake }) }] };
   });
 
-  const late = tooLateIn(wards);
+  const late = findPointOfNoReturn(wards);
   return {
     playback: {
       title: late ? "At which step did it go wrong?" : "Did every node follow the protocol?",
-      lanes: shown.map((ward) => names[ward]!),
+      lanes: shown.map((nodeId) => names[nodeId]!),
       others: names.length - shown.length,
       you: null,
-      beginning: shown.map((ward) => beginningOf(run, ward, store)),
+      beginning: shown.map((nodeId) => initialCard(run, nodeId, store)),
       situations: [...situations, { moves: [], ending: endingOf(evening) }],
       cards: store.cards,
       letters: store.letters,
@@ -104,7 +104,7 @@ interface Mistake {
 }
 
 /** The deviations from the protocol in chronological order, except that harmless ones come last. */
-function mistakesIn({ steps, protocol, names }: Wards): readonly Mistake[] {
+function findMistakes({ steps, protocol, names }: GameCluster): readonly Mistake[] {
   const found: Mistake[] = [];
   const hasWritten = new Set<NodeId>();
   for (const step of steps) {
@@ -114,14 +114,17 @@ function mistakesIn({ steps, protocol, names }: Wards): readonly Mistake[] {
     if (transition.effects.some(({ kind }) => kind === "persist")) hasWritten.add(node);
     // Not replying is indistinguishable from message loss, which the protocol tolerates.
     if (transition.effects.length === 0) continue;
-    const text = mistakeIn(step, protocol, phrases, (ward) => names[ward]!);
+    const text = describeDeviation(step, protocol, phrases, (nodeId) => names[nodeId]!);
     if (text !== null) found.push({ node, event, text, isHarmless: refuses(transition) });
   }
   return found.toSorted((a, b) => Number(a.isHarmless) - Number(b.isHarmless));
 }
 
 /** The first moment at which one value is chosen and a higher ballot proposes a different one. */
-function tooLateIn({ chosen, names }: Wards): { readonly at: Time; readonly text: string } | null {
+function findPointOfNoReturn({
+  chosen,
+  names,
+}: GameCluster): { readonly at: Time; readonly text: string } | null {
   const [low, high] = chosen.slice(0, 2).toSorted((a, b) => compareBallots(a.ballot, b.ballot));
   if (low === undefined || high === undefined) return null;
   const first = `A majority has voted for the ${low.plan} at ballot ${formatBallot(low.ballot)}`;

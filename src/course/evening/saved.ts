@@ -1,7 +1,7 @@
 /** Opens saved games. A file holds only a seed and moves, so a replay must reproduce the game exactly or fail. */
 import * as v from "valibot";
 import { Evening } from "./evening.ts";
-import { eveningFormat, eveningLimits, savedSchema, type SavedEvening } from "./moves.ts";
+import { eveningFormat, gameLimits, savedSchema, type SavedEvening } from "./moves.ts";
 
 /** The message is a clause that follows "FILE cannot be opened:". */
 export class EveningError extends Error {
@@ -20,10 +20,10 @@ export function openEvening(data: unknown): Evening {
   if (!stamp.success) throw new EveningError("it is not a saved game; choose a file from “Save the game”");
   const { format, paxoslab, moves } = stamp.output;
   requireFormat(format, paxoslab);
-  if (moves.length > eveningLimits.moves) throw tooLong(eveningLimits.moves, "moves");
+  if (moves.length > gameLimits.moves) throw tooLong(gameLimits.moves, "moves");
   const read = v.safeParse(savedSchema, data, { abortEarly: true });
   if (!read.success) throw new EveningError(`it is damaged at "${v.getDotPath(read.issues[0])}"`);
-  return replayed(read.output);
+  return replay(read.output);
 }
 
 /** @throws EveningError unless this release implements the rules of that format. */
@@ -33,19 +33,21 @@ export function requireFormat(format: string, release = "a later version"): void
 }
 
 /** @throws EveningError if a move is invalid, or if the outcome differs from the recorded one. */
-export function replayed({ moves, chosen, ...setup }: SavedEvening): Evening {
+export function replay({ moves, chosen, ...setup }: SavedEvening): Evening {
   const evening = new Evening(setup);
-  const misfit = moves.findIndex((move) => !evening.take(move));
+  const invalidMove = moves.findIndex((move) => !evening.take(move));
   // Files without `chosen` predate the length limit, so the original game may have continued beyond it.
-  if (evening.isFull && (misfit >= 0 || chosen === undefined))
-    throw tooLong(eveningLimits.events, "events and moves");
-  if (misfit >= 0)
-    throw new EveningError(`move ${misfit + 1} of ${moves.length} is not valid after the preceding moves`);
+  if (evening.isFull && (invalidMove >= 0 || chosen === undefined))
+    throw tooLong(gameLimits.events, "events and moves");
+  if (invalidMove >= 0)
+    throw new EveningError(
+      `move ${invalidMove + 1} of ${moves.length} is not valid after the preceding moves`,
+    );
   const outcome = evening.saved.chosen;
   if (chosen !== undefined && JSON.stringify(chosen) !== JSON.stringify(outcome))
     throw new EveningError("replaying its moves gives a different result from the recorded one");
   return evening;
 }
 
-const tooLong = (limit: number, things: string): EveningError =>
-  new EveningError(`it exceeds the limit of ${limit.toLocaleString("en")} ${things}`);
+const tooLong = (limit: number, unit: string): EveningError =>
+  new EveningError(`it exceeds the limit of ${limit.toLocaleString("en")} ${unit}`);

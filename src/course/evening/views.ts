@@ -2,7 +2,7 @@
 import { formatBallot, type NodeId } from "../../protocols/core/index.ts";
 import type { Ending, Fact } from "../figures/playback/data.ts";
 import { formatList } from "../../text/index.ts";
-import type { Call, Evening, Phase } from "./evening.ts";
+import type { InboxItem, Evening, Phase } from "./evening.ts";
 import { beliefs, type Answer, type EveningKind, type SavedEvening } from "./moves.ts";
 
 interface Common {
@@ -69,23 +69,23 @@ export function endingOf({ wards }: Evening): Ending {
 }
 
 export function wardView(evening: Evening, seat: number): WardView {
-  const ward = evening.wardAt(seat);
-  const [call, ...more] = evening.phase === "playing" ? evening.calls[ward]! : [];
+  const nodeId = evening.wardAt(seat);
+  const [call, ...more] = evening.phase === "playing" ? evening.calls[nodeId]! : [];
   return {
     ...common(evening),
-    name: evening.wards.names[ward]!,
+    name: evening.wards.names[nodeId]!,
     wards: evening.setup.wards,
-    isDown: !evening.wards.cluster.host(ward).isUp,
-    isLiar: evening.liars.has(ward),
-    notebook: notebookOf(evening, ward),
-    call: call === undefined ? null : asked(evening, call),
+    isDown: !evening.wards.cluster.host(nodeId).isUp,
+    isLiar: evening.liars.has(nodeId),
+    notebook: nodeFacts(evening, nodeId),
+    call: call === undefined ? null : describeRequest(evening, call),
     waiting: more.length,
     belief: evening.beliefs.get(seat) ?? null,
   };
 }
 
-function notebookOf({ wards, setup }: Evening, ward: NodeId): readonly Fact[] {
-  const { disk, state } = wards.cluster.host(ward);
+function nodeFacts({ wards, setup }: Evening, nodeId: NodeId): readonly Fact[] {
+  const { disk, state } = wards.cluster.host(nodeId);
   const { promised = null, accepted = null } = disk?.acceptor ?? {};
   const hasBallots = setup.kind !== "free";
   const facts = {
@@ -100,7 +100,7 @@ function notebookOf({ wards, setup }: Evening, ward: NodeId): readonly Fact[] {
 }
 
 /** Words a message and its answers for the player, without giving away which answer is correct. */
-function asked(evening: Evening, { number, sent }: Call): AskedCall {
+function describeRequest(evening: Evening, { number, sent }: InboxItem): AskedCall {
   const { message, node } = sent;
   const possible = evening.answersTo(sent);
   const ballot = formatBallot(message.ballot);
@@ -108,53 +108,53 @@ function asked(evening: Evening, { number, sent }: Call): AskedCall {
     const all = { yes: "", hide: "", no: "Reject", silent: "Ignore", ...words };
     return { number, from, text, answers: [...possible.keys()].map((answer) => [answer, all[answer]]) };
   };
-  const caller = `From ${evening.wards.names[node]}`;
+  const sender = `From ${evening.wards.names[node]}`;
   if (message.kind === "accept") {
     const at = evening.setup.kind === "free" ? "" : `, ballot ${ballot}`;
-    return call(caller, `“Vote for the ${message.value}${at}.”`, { yes: "Vote for it" });
+    return call(sender, `“Vote for the ${message.value}${at}.”`, { yes: "Vote for it" });
   }
   if (message.kind === "prepare") {
-    return call(caller, `“Do you promise ballot ${ballot}? What have you voted for?”`, {
+    return call(sender, `“Do you promise ballot ${ballot}? What have you voted for?”`, {
       yes: possible.has("hide") ? "Promise, and report my vote" : "Promise: I have not voted",
       hide: "Promise, and hide my vote",
     });
   }
   const { phase, task } = possible.get("yes")!.state.proposer;
-  const heard = phase.kind === "accepting" ? phase.value : "";
+  const reported = phase.kind === "accepting" ? phase.value : "";
   return call(
     "You are the proposer",
-    `A majority has promised your ballot ${ballot}. The highest-ballot vote reported to you is for the ${heard}.`,
-    { yes: `Propose the ${heard}`, hide: `Propose my own value, the ${task!.value}` },
+    `A majority has promised your ballot ${ballot}. The highest-ballot vote reported to you is for the ${reported}.`,
+    { yes: `Propose the ${reported}`, hide: `Propose my own value, the ${task!.value}` },
   );
 }
 
 export function boardView(evening: Evening, viewer: "projector" | "instructor"): BoardView {
   const { wards, people, answered } = evening;
-  const isOpen = viewer === "instructor" || evening.phase === "told";
-  const ofPeople = new Set(evening.wardsOfPeople);
-  const said = [...evening.beliefs.values()];
+  const isRevealed = viewer === "instructor" || evening.phase === "told";
+  const playerNodes = new Set(evening.wardsOfPeople);
+  const guesses = [...evening.beliefs.values()];
   return {
     ...common(evening),
     people,
     answered,
-    believers: said.length,
+    believers: guesses.length,
     isFlooded: wards.isFlooded,
     isLossy: wards.isLossy,
     isFull: evening.isFull,
     wards: wards.cluster.hosts.map(({ node, isUp, disk }) => ({
       name: wards.names[node]!,
-      hasPerson: ofPeople.has(node),
+      hasPerson: playerNodes.has(node),
       isDown: !isUp,
       isCalled: evening.phase === "playing" && evening.calls[node]!.length > 0,
-      vote: (isOpen && disk?.acceptor.accepted?.value) || null,
+      vote: (isRevealed && disk?.acceptor.accepted?.value) || null,
     })),
-    tallies: [...(isOpen ? wards.tallies.values() : [])].map(({ ballot, plan, voters }) => ({
+    tallies: [...(isRevealed ? wards.tallies.values() : [])].map(({ ballot, plan, voters }) => ({
       ballot: formatBallot(ballot),
       plan,
       votes: voters.size,
     })),
     beliefs: beliefs
-      .filter((belief) => isOpen && said.includes(belief))
-      .map((belief) => [belief, said.filter((one) => one === belief).length]),
+      .filter((belief) => isRevealed && guesses.includes(belief))
+      .map((belief) => [belief, guesses.filter((guess) => guess === belief).length]),
   };
 }

@@ -51,21 +51,21 @@ export function estimateRatio(pairs: readonly Pair[]): Estimate | null {
   const [first, second] = [pairs.map(([one]) => one), pairs.map(([, other]) => other)];
   const count = pairs.length;
   if (count === 0) return null;
-  const [below, above] = [jStat.mean(first), jStat.mean(second)];
-  if (below === 0) return null;
-  const value = above / below;
+  const [firstMean, secondMean] = [jStat.mean(first), jStat.mean(second)];
+  if (firstMean === 0) return null;
+  const value = secondMean / firstMean;
   if (count === 1) return { value, low: null, high: null };
   const covariance = (one: readonly number[], other: readonly number[]): number => {
     const [left, right] = [jStat.mean(one), jStat.mean(other)];
-    const sum = one.reduce((total, each, nth) => total + (each - left) * (other[nth]! - right), 0);
+    const sum = one.reduce((total, each, index) => total + (each - left) * (other[index]! - right), 0);
     return sum / (count - 1);
   };
   const t = jStat.studentt.inv((1 + confidence) / 2, count - 1);
   const reduced = (product: number, shared: number): number => product - (t ** 2 * shared) / count;
   // Solve a·r² − 2·b·r + c ≤ 0, the ratios r for which a t-test cannot distinguish mean(second − r·first) from zero.
-  const a = reduced(below ** 2, covariance(first, first));
-  const b = reduced(below * above, covariance(first, second));
-  const c = reduced(above ** 2, covariance(second, second));
+  const a = reduced(firstMean ** 2, covariance(first, first));
+  const b = reduced(firstMean * secondMean, covariance(first, second));
+  const c = reduced(secondMean ** 2, covariance(second, second));
   if (a <= 0) return { value, low: null, high: null };
   const width = Math.sqrt(Math.max(0, b ** 2 - a * c));
   return { value, low: (b - width) / a, high: (b + width) / a };
@@ -101,16 +101,16 @@ export function compareDesigns<P extends Point, M extends Measures>(
   [first, second]: readonly [Value, Value],
 ): readonly Comparison<P, M>[] {
   const values: readonly Value[] = Object.hasOwn(parameters, by) ? parameters[by] : [];
-  const stranger = [first, second].find((value) => !values.includes(value));
-  if (stranger !== undefined)
+  const unknownValue = [first, second].find((value) => !values.includes(value));
+  if (unknownValue !== undefined)
     throw new SweepError(
-      `The sweep has no runs with ${by} = ${stranger}; it has ${values.join(", ") || "none"}.`,
+      `The sweep has no runs with ${by} = ${unknownValue}; it has ${values.join(", ") || "none"}.`,
     );
   const of = (design: Value): readonly RunResult<P, M>[] =>
     runs
       .filter((run) => run.parameters[by] === design)
       .map((run) => ({ ...run, parameters: without(run.parameters, by) }));
-  return compared(measures, of(first), of(second));
+  return compareRuns(measures, of(first), of(second));
 }
 
 /**
@@ -123,8 +123,10 @@ export function compareSweeps<P extends Point, M extends Measures>(
   { experiment, measures, runs }: Pick<Sweep<P, M>, "experiment" | "measures" | "runs">,
 ): readonly Comparison<P, M>[] {
   if (earlier.experiment !== experiment)
-    throw new SweepError(`The earlier results are from the experiment ${earlier.experiment}, not ${experiment}.`);
-  const comparisons = compared(measures, earlier.runs, runs);
+    throw new SweepError(
+      `The earlier results are from the experiment ${earlier.experiment}, not ${experiment}.`,
+    );
+  const comparisons = compareRuns(measures, earlier.runs, runs);
   if (comparisons.length > 0) return comparisons;
   throw new SweepError("The two sweeps have no run in common, because their parameters or seeds differ.");
 }
@@ -133,17 +135,17 @@ function without<P extends Point>(parameters: P, name: string): P {
   return Object.fromEntries(Object.entries(parameters).filter(([other]) => other !== name)) as P;
 }
 
-const placeOf = ({ parameters }: RunResult): string =>
+const pointKey = ({ parameters }: RunResult): string =>
   JSON.stringify(Object.entries(parameters).sort(([a], [b]) => (a < b ? -1 : 1)));
 
-function compared<P extends Point, M extends Measures>(
+function compareRuns<P extends Point, M extends Measures>(
   measures: M,
   first: readonly RunResult<P, M>[],
   second: readonly RunResult<P, M>[],
 ): readonly Comparison<P, M>[] {
-  const others = groupedBy(second, placeOf);
-  return [...groupedBy(first, placeOf)].flatMap(([place, runs]) => {
-    const bySeed = new Map(others.get(place)?.map((run) => [run.seed, run]));
+  const others = groupedBy(second, pointKey);
+  return [...groupedBy(first, pointKey)].flatMap(([key, runs]) => {
+    const bySeed = new Map(others.get(key)?.map((run) => [run.seed, run]));
     const both = runs.flatMap((run) => {
       const other = bySeed.get(run.seed);
       return other === undefined ? [] : [[run, other] as const];

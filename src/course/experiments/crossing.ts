@@ -25,7 +25,7 @@ export interface Crossings extends Crossing {
 
 /** The paired difference between the two curves at one x value, with its confidence interval. */
 interface Difference {
-  readonly place: number;
+  readonly x: number;
   readonly value: number;
   readonly low: number;
   readonly high: number;
@@ -41,9 +41,11 @@ export function crossing<P extends Point, M extends Measures>(
   options: CrossingOptions<P, M>,
 ): Crossings | null {
   const differences = differencesOf(sweep, options);
-  const sure = differences.flatMap((one, nth) => (one.low > 0 || one.high < 0 ? [nth] : []));
-  const [first, ...later] = sure.flatMap((left, nth) => {
-    const right = sure[nth + 1];
+  const significant = differences.flatMap((difference, i) =>
+    difference.low > 0 || difference.high < 0 ? [i] : [],
+  );
+  const [first, ...later] = significant.flatMap((left, i) => {
+    const right = significant[i + 1];
     const between = right === undefined ? [] : differences.slice(left, right + 1);
     return between.length > 0 && between[0]!.value < 0 !== between.at(-1)!.value < 0
       ? [crossingIn(between)]
@@ -56,9 +58,9 @@ function differencesOf<P extends Point, M extends Measures>(
   { parameters, runs }: Sweep<P, M>,
   { x, y, by, between }: CrossingOptions<P, M>,
 ): readonly Difference[] {
-  const places = [...new Set(parameters[x] as readonly number[])].sort((a, b) => a - b);
-  return places.flatMap((place) => {
-    const here = runs.filter((run) => run.parameters[x] === place);
+  const xValues = [...new Set(parameters[x] as readonly number[])].sort((a, b) => a - b);
+  return xValues.flatMap((xValue) => {
+    const here = runs.filter((run) => run.parameters[x] === xValue);
     const measured = (line: Value): ReadonlyMap<number, number> =>
       new Map(
         here.flatMap((run) => {
@@ -70,10 +72,10 @@ function differencesOf<P extends Point, M extends Measures>(
     const paired = [...first].flatMap(([seed, value]) =>
       second.has(seed) ? [value - second.get(seed)!] : [],
     );
-    const mean = estimateMean(paired, 0.05 / places.length);
+    const mean = estimateMean(paired, 0.05 / xValues.length);
     return mean === null || mean.low === null || mean.high === null
       ? []
-      : [{ place, value: mean.value, low: mean.low, high: mean.high }];
+      : [{ x: xValue, value: mean.value, low: mean.low, high: mean.high }];
   });
 }
 
@@ -83,7 +85,7 @@ function differencesOf<P extends Point, M extends Measures>(
 function crossingIn(between: readonly Difference[]): Crossing {
   const isRising = between[0]!.value < 0;
   const zeros = (height: (of: Difference) => number): readonly Zero[] =>
-    zerosOf(between.map((one) => ({ place: one.place, height: height(one) })));
+    zerosOf(between.map((difference) => ({ x: difference.x, height: height(difference) })));
   const all = zeros(({ value }) => value);
   // Noise can make the difference change sign several times. The count is odd, so take the middle one.
   const { from, to } = all[(all.length - 1) / 2]!;
@@ -100,13 +102,13 @@ interface Zero {
   readonly to: number;
 }
 
-function zerosOf(points: readonly { readonly place: number; readonly height: number }[]): readonly Zero[] {
-  const others = points.flatMap((point, nth) => (point.height === 0 ? [] : [{ ...point, nth }]));
-  return others.flatMap(({ place, height, nth }, index) => {
+function zerosOf(points: readonly { readonly x: number; readonly height: number }[]): readonly Zero[] {
+  const others = points.flatMap((point, i) => (point.height === 0 ? [] : [{ ...point, nth: i }]));
+  return others.flatMap(({ x: xValue, height, nth: i }, index) => {
     const next = others[index + 1];
     if (next === undefined || height < 0 === next.height < 0) return [];
-    if (next.nth > nth + 1) return [{ from: points[nth + 1]!.place, to: points[next.nth - 1]!.place }];
-    const zero = place + ((next.place - place) * height) / (height - next.height);
+    if (next.nth > i + 1) return [{ from: points[i + 1]!.x, to: points[next.nth - 1]!.x }];
+    const zero = xValue + ((next.x - xValue) * height) / (height - next.height);
     return [{ from: zero, to: zero }];
   });
 }

@@ -146,10 +146,10 @@ export interface ParameterWords {
  * @throws SweepError if its kind is unknown, or if it names a parameter or measure that the experiment does
  *   not have.
  */
-export function requireSoundPlot(
+export function validatePlot(
   name: string,
   plot: unknown,
-  has: { readonly parameters: object; readonly measures: object },
+  available: { readonly parameters: object; readonly measures: object },
 ): void {
   const { kind, title, x, y, by, measure, words, laws } = (plot ?? {}) as Readonly<Record<string, unknown>>;
   if (kind !== "lines" && kind !== "bars" && kind !== "distribution") {
@@ -161,16 +161,16 @@ export function requireSoundPlot(
     throw new SweepError(`The plot of ${name} needs \`y\`, a list of measures.`);
   }
   for (const known of [parameter, ...Object.keys(words ?? {})])
-    requireKnown(name, "parameter", known, has.parameters);
+    requireKnown(name, "parameter", known, available.parameters);
   const drawn = Array.isArray(laws)
     ? [...measures, ...laws.map((law) => (law as PowerLaw).measure)]
     : measures;
-  for (const known of drawn) requireKnown(name, "measure", known, has.measures);
+  for (const known of drawn) requireKnown(name, "measure", known, available.measures);
 }
 
-function requireKnown(name: string, what: "parameter" | "measure", key: unknown, has: object): void {
-  if (typeof key === "string" && Object.hasOwn(has, key)) return;
-  const all = Object.keys(has).join(", ") || "none";
+function requireKnown(name: string, what: "parameter" | "measure", key: unknown, available: object): void {
+  if (typeof key === "string" && Object.hasOwn(available, key)) return;
+  const all = Object.keys(available).join(", ") || "none";
   throw new SweepError(
     `The plot of ${name} refers to the unknown ${what} ${JSON.stringify(key)}. Available: ${all}.`,
   );

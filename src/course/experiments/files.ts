@@ -1,12 +1,5 @@
 import { SweepError, type Experiment, type Measures, type Point, type Value } from "./experiment.ts";
-import {
-  isMeasured,
-  keyOf,
-  requireSoundExperiment,
-  requireSoundGrid,
-  runsOf,
-  type RunResult,
-} from "./plan.ts";
+import { isMeasured, keyOf, requireSoundExperiment, validateGrid, runsOf, type RunResult } from "./plan.ts";
 import { assemble, type Heading, type Sweep } from "./sweep.ts";
 import Papa from "papaparse";
 
@@ -52,15 +45,14 @@ export function parseCsv<P extends Point, M extends Measures>(
     transformHeader: (heading) => withoutUnit.get(heading) ?? heading,
   });
   const fields = [...Object.keys(parameters), "seed", ...Object.keys(measures), "error"];
-  const lacking = fields.find((field) => meta.fields?.includes(field) !== true);
-  if (lacking !== undefined)
-    throw new SweepError(`The CSV header has no column ${lacking}.`);
-  return data.map((row, nth) => {
+  const missingField = fields.find((field) => meta.fields?.includes(field) !== true);
+  if (missingField !== undefined) throw new SweepError(`The CSV header has no column ${missingField}.`);
+  return data.map((row, index) => {
     const cell = (field: string): string => row[field] ?? "";
-    const number = (field: string): number => numberIn(cell(field), `${field} in line ${nth + 2}`);
-    const point = Object.entries<readonly Value[]>(parameters).map(([name, [like]]) => {
-      if (typeof like === "number") return [name, number(name)];
-      return [name, typeof like === "boolean" ? cell(name) === "true" : cell(name)];
+    const number = (field: string): number => parseNumber(cell(field), `${field} in line ${index + 2}`);
+    const point = Object.entries<readonly Value[]>(parameters).map(([name, [sample]]) => {
+      if (typeof sample === "number") return [name, number(name)];
+      return [name, typeof sample === "boolean" ? cell(name) === "true" : cell(name)];
     });
     const run = { parameters: Object.fromEntries(point) as P, seed: number("seed") };
     if (cell("error") !== "") return { ...run, error: cell("error") };
@@ -69,7 +61,7 @@ export function parseCsv<P extends Point, M extends Measures>(
   });
 }
 
-function numberIn(text: string, where: string): number {
+function parseNumber(text: string, where: string): number {
   const number = Number(text);
   if (text !== "" && Number.isFinite(number)) return number;
   throw new SweepError(`The CSV value of ${where} is not a number: ${JSON.stringify(text)}.`);
@@ -85,12 +77,12 @@ const version = 1;
 export function formatJson(sweep: Sweep): string {
   const fields = Object.entries({ format, version, ...sweep }).map(
     ([name, value]) =>
-      `  ${JSON.stringify(name)}: ${Array.isArray(value) ? listed(value) : JSON.stringify(value)}`,
+      `  ${JSON.stringify(name)}: ${Array.isArray(value) ? formatArray(value) : JSON.stringify(value)}`,
   );
   return `{\n${fields.join(",\n")}\n}\n`;
 }
 
-function listed(items: readonly unknown[]): string {
+function formatArray(items: readonly unknown[]): string {
   if (items.length === 0) return "[]";
   return `[\n${items.map((item) => `    ${JSON.stringify(item)}`).join(",\n")}\n  ]`;
 }
@@ -101,7 +93,7 @@ function listed(items: readonly unknown[]): string {
  * @throws SweepError if the string is not the result of an experiment. The message gives only the reason.
  */
 export function parseJson(text: string): Sweep {
-  const read = parsed(text);
+  const read = parseObject(text);
   if (read.format !== format) throw new SweepError(`its "format" field is not ${format}.`);
   if (read.version !== version) {
     throw new SweepError(
@@ -120,18 +112,18 @@ export function parseJson(text: string): Sweep {
   });
   if (!Array.isArray(runs)) throw new SweepError("it has no list of runs.");
   const heading: Heading = { experiment, question, parameters, measures, seeds, plot, code };
-  requireSoundGrid({ parameters, seeds, shard: shard ?? null });
+  validateGrid({ parameters, seeds, shard: shard ?? null });
   requireWritable(heading);
-  requireOwnRuns(heading, runs);
+  validateRuns(heading, runs);
   return assemble(heading, shard, runs);
 }
 
-type Written = Sweep & { readonly format?: unknown; readonly version?: unknown };
+type SweepFile = Sweep & { readonly format?: unknown; readonly version?: unknown };
 
-function parsed(text: string): Written {
+function parseObject(text: string): SweepFile {
   try {
     const read: unknown = JSON.parse(text);
-    if (typeof read === "object" && read !== null) return read as Written;
+    if (typeof read === "object" && read !== null) return read as SweepFile;
   } catch (error) {
     throw new SweepError(`it is not valid JSON (${(error as Error).message}).`, { cause: error });
   }
@@ -158,7 +150,7 @@ function requireWritable({ parameters, seeds }: Heading): void {
  * shard, because that depends on the order of the parameters, which other tools may change when they rewrite the JSON.
  * {@link mergeShards} detects missing runs.
  */
-function requireOwnRuns({ parameters, measures, seeds }: Heading, runs: Sweep["runs"]): void {
+function validateRuns({ parameters, measures, seeds }: Heading, runs: Sweep["runs"]): void {
   const expected = new Set(runsOf(parameters, seeds, null).map(keyOf));
   const names = Object.keys(measures);
   for (const [index, run] of runs.entries()) {
@@ -167,7 +159,9 @@ function requireOwnRuns({ parameters, measures, seeds }: Heading, runs: Sweep["r
         `its run ${index + 1} needs parameters, and either an error or a number or null for each measure.`,
       );
     if (expected.delete(keyOf(run))) continue;
-    throw new SweepError(`it has a run that is a duplicate or does not belong to the sweep: ${JSON.stringify(run)}.`);
+    throw new SweepError(
+      `it has a run that is a duplicate or does not belong to the sweep: ${JSON.stringify(run)}.`,
+    );
   }
 }
 

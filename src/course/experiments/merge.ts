@@ -41,8 +41,8 @@ export function mergeShards(parts: readonly NamedSweep[]): Sweep {
 
 function joinedSeeds(sweeps: readonly NamedSweep[]): Seeds {
   const inOrder = sweeps.toSorted((a, b) => a.sweep.seeds.first - b.sweep.seeds.first);
-  for (const [nth, { name, sweep }] of inOrder.entries()) {
-    const before = inOrder[nth - 1];
+  for (const [index, { name, sweep }] of inOrder.entries()) {
+    const before = inOrder[index - 1];
     if (before === undefined) continue;
     const next = before.sweep.seeds.first + before.sweep.seeds.count;
     if (sweep.seeds.first === next) continue;
@@ -94,8 +94,8 @@ function requireSameSweep(first: NamedSweep, other: NamedSweep, mayHaveOtherSeed
  */
 function requireSameCode(parts: readonly NamedSweep[]): void {
   const versionOf = ({ sweep }: NamedSweep): string => sweep.code?.paxoslab ?? "";
-  const newest = parts.reduce((one, other) =>
-    versionOf(one).localeCompare(versionOf(other), "en", { numeric: true }) < 0 ? other : one,
+  const newest = parts.reduce((latest, other) =>
+    versionOf(latest).localeCompare(versionOf(other), "en", { numeric: true }) < 0 ? other : latest,
   );
   const others = parts.filter(
     ({ sweep }) =>
@@ -116,12 +116,12 @@ function requireSameCode(parts: readonly NamedSweep[]): void {
 /** The command that reruns a part with the settings of the newest one. */
 function commandFor({ name, sweep: { shard, seeds } }: NamedSweep, { sweep }: NamedSweep): string {
   const { experiment, parameters } = sweep;
-  const usual = catalogue.find((entry) => entry.name === experiment);
+  const builtIn = catalogue.find((entry) => entry.name === experiment);
   const { first, count } = shard === null ? seeds : sweep.seeds;
   return [
-    `paxoslab experiment ${usual === undefined ? "FILE" : experiment}`,
+    `paxoslab experiment ${builtIn === undefined ? "FILE" : experiment}`,
     ...Object.entries(parameters)
-      .filter(([parameter, values]) => !sameData(usual?.parameters[parameter], values))
+      .filter(([parameter, values]) => !sameData(builtIn?.parameters[parameter], values))
       .map(([parameter, values]) => `--set ${JSON.stringify(`${parameter}=${values.join(",")}`)}`),
     ...(first === 1 ? [] : [`--first-seed ${first}`]),
     `--seeds ${count}`,

@@ -1,5 +1,5 @@
 import {
-  requireSoundPlot,
+  validatePlot,
   SweepError,
   type Experiment,
   type Grid,
@@ -59,7 +59,7 @@ export function planSweep<P extends Point, M extends Measures>(
   const { shard = null, set = {} } = options;
   const seeds = { first: options.firstSeed ?? 1, count: options.seeds ?? experiment.seeds };
   const parameters: Grid<P> = { ...experiment.parameters, ...set };
-  requireSoundOptions(experiment, { parameters, seeds, shard });
+  validateOptions(experiment, { parameters, seeds, shard });
   for (const point of pointsOf(parameters)) requireAccepted(experiment, point);
   const runs = runsOf(parameters, seeds, shard);
   return { experiment, parameters, seeds, shard, runs };
@@ -72,9 +72,9 @@ export function runsOf<P extends Point>(
   shard: Shard | null,
 ): readonly PlannedRun<P>[] {
   const all = pointsOf(parameters).flatMap((parameters) =>
-    Array.from({ length: count }, (_, nth) => ({ parameters, seed: first + nth })),
+    Array.from({ length: count }, (_, index) => ({ parameters, seed: first + index })),
   );
-  return shard === null ? all : all.filter((_, nth) => nth % shard.count === shard.index);
+  return shard === null ? all : all.filter((_, index) => index % shard.count === shard.index);
 }
 
 /** Every combination of parameter values; the last parameter changes fastest. */
@@ -98,16 +98,16 @@ function requireAccepted<P extends Point>(experiment: Experiment<P>, point: P): 
 }
 
 /** @throws SweepError for the first option that is invalid or does not fit the experiment. */
-function requireSoundOptions(
+function validateOptions(
   experiment: Experiment,
   { parameters, seeds, shard }: Pick<Plan, "parameters" | "seeds" | "shard">,
 ): void {
   requireKnown(experiment, parameters);
-  requireSoundGrid({ parameters, seeds, shard });
+  validateGrid({ parameters, seeds, shard });
 }
 
 /** Validates a grid before its runs are enumerated. @throws SweepError if it is invalid or too large. */
-export function requireSoundGrid({
+export function validateGrid({
   parameters,
   seeds,
   shard,
@@ -131,13 +131,13 @@ function requireSeeds({ first, count }: Seeds): void {
 }
 
 /** More results would not fit into the memory of one process. */
-const mostRuns = 1_000_000;
+const maxRuns = 1_000_000;
 
 function requireFeasible(parameters: Grid<Point>, { count }: Seeds): void {
   const runs = Object.values(parameters).reduce((product, values) => product * values.length, count);
-  if (runs <= mostRuns) return;
+  if (runs <= maxRuns) return;
   throw new SweepError(
-    `This sweep has ${runs.toLocaleString("en")} runs, but the limit is ${mostRuns.toLocaleString("en")}. ` +
+    `This sweep has ${runs.toLocaleString("en")} runs, but the limit is ${maxRuns.toLocaleString("en")}. ` +
       "Use fewer values or seeds, or split the seeds across several sweeps.",
   );
 }
@@ -150,23 +150,22 @@ function requireShard({ index, count }: Shard): void {
 }
 
 function requireKnown({ name, parameters }: Experiment, set: Grid<Point>): void {
-  const stranger = Object.keys(set).find((key) => !Object.hasOwn(parameters, key));
-  if (stranger === undefined) return;
+  const unknownName = Object.keys(set).find((key) => !Object.hasOwn(parameters, key));
+  if (unknownName === undefined) return;
   const known = Object.keys(parameters).join(", ");
   throw new SweepError(
-    `${name} has no parameter ${stranger}; ${known === "" ? "it has none" : `it has ${known}`}.`,
+    `${name} has no parameter ${unknownName}; ${known === "" ? "it has none" : `it has ${known}`}.`,
   );
 }
 
 function requireDistinctValues(name: string, values: readonly Value[]): void {
-  if (values.length === 0)
-    throw new SweepError(`The parameter ${name} needs at least one value.`);
-  const odd = values.find((value) => typeof value === "number" && !Number.isFinite(value));
-  if (odd !== undefined)
-    throw new SweepError(`The parameter ${name} cannot be ${odd}; give a finite number.`);
-  const twice = firstRepeated(values);
-  if (twice !== undefined)
-    throw new SweepError(`The parameter ${name} lists the value ${twice} twice. Remove the duplicate.`);
+  if (values.length === 0) throw new SweepError(`The parameter ${name} needs at least one value.`);
+  const nonFinite = values.find((value) => typeof value === "number" && !Number.isFinite(value));
+  if (nonFinite !== undefined)
+    throw new SweepError(`The parameter ${name} cannot be ${nonFinite}; give a finite number.`);
+  const duplicate = firstRepeated(values);
+  if (duplicate !== undefined)
+    throw new SweepError(`The parameter ${name} lists the value ${duplicate} twice. Remove the duplicate.`);
 }
 
 function firstRepeated<T>(values: readonly T[]): T | undefined {
@@ -195,9 +194,7 @@ export function requireSoundExperiment(candidate: unknown): Experiment {
     throw new SweepError(`${name} needs a \`question\`, a sentence that says what it investigates.`);
   if (typeof run !== "function") throw new SweepError(`${name} needs a \`run\` function.`);
   if (!Number.isSafeInteger(seeds) || Number(seeds) < 1) {
-    throw new SweepError(
-      `${name} needs \`seeds\`, an integer of at least 1; got ${JSON.stringify(seeds)}.`,
-    );
+    throw new SweepError(`${name} needs \`seeds\`, an integer of at least 1; got ${JSON.stringify(seeds)}.`);
   }
   if (!isObject(parameters))
     throw new SweepError(`${name} needs \`parameters\`, with a list of values for each parameter.`);
@@ -210,7 +207,7 @@ export function requireSoundExperiment(candidate: unknown): Experiment {
     throw new SweepError(`The measure ${measure} of ${name} needs a \`title\` and a \`unit\`, both strings.`);
   }
   requireDistinctNames(name, [...reserved, ...Object.keys(parameters), ...Object.keys(measures)]);
-  if (plot !== undefined) requireSoundPlot(name, plot, { parameters, measures });
+  if (plot !== undefined) validatePlot(name, plot, { parameters, measures });
   return candidate as unknown as Experiment;
 }
 
@@ -224,12 +221,12 @@ function requireValues(experiment: string, parameter: string, values: unknown): 
 }
 
 function requireDistinctNames(experiment: string, names: readonly string[]): void {
-  const twice = firstRepeated(names);
-  if (twice === undefined) return;
+  const duplicate = firstRepeated(names);
+  if (duplicate === undefined) return;
   throw new SweepError(
-    reserved.includes(twice)
-      ? `${experiment} cannot have a parameter or measure called ${JSON.stringify(twice)}, which is a reserved column name.`
-      : `${experiment} has both a parameter and a measure called ${JSON.stringify(twice)}; rename one.`,
+    reserved.includes(duplicate)
+      ? `${experiment} cannot have a parameter or measure called ${JSON.stringify(duplicate)}, which is a reserved column name.`
+      : `${experiment} has both a parameter and a measure called ${JSON.stringify(duplicate)}; rename one.`,
   );
 }
 
@@ -255,7 +252,7 @@ export function measureRun<P extends Point, M extends Measures>(
   { parameters, seed }: PlannedRun<P>,
 ): Outcome<M> {
   try {
-    return checked(experiment.measures, experiment.run({ ...parameters }, seed));
+    return validateMeasurements(experiment.measures, experiment.run({ ...parameters }, seed));
   } catch (error) {
     return {
       error: error instanceof Error ? `${error.name}: ${error.message}` : `The run threw ${String(error)}`,
@@ -263,17 +260,19 @@ export function measureRun<P extends Point, M extends Measures>(
   }
 }
 
-function checked<M extends Measures>(measures: M, measured: Measured<M>): Outcome<M> {
+function validateMeasurements<M extends Measures>(measures: M, measured: Measured<M>): Outcome<M> {
   const numbers: Record<string, number | null> = {};
   for (const name of Object.keys(measures)) {
     const value: unknown = (measured as Partial<Measured<M>> | undefined)?.[name];
     if (value !== null && !Number.isFinite(value)) {
       return {
-        error: `The run measured ${name} as ${formatted(value)}, which is neither a finite number nor null.`,
+        error: `The run measured ${name} as ${formatValue(value)}, which is neither a finite number nor null.`,
       };
     }
     if (measures[name]!.isYesOrNo === true && value !== null && value !== 0 && value !== 100) {
-      return { error: `The run measured ${name} as ${formatted(value)}, but it must be 100 (yes) or 0 (no).` };
+      return {
+        error: `The run measured ${name} as ${formatValue(value)}, but it must be 100 (yes) or 0 (no).`,
+      };
     }
     // JSON has no -0: a fresh result must equal the same one read from a file.
     numbers[name] = value === null ? null : Number(value) + 0;
@@ -281,5 +280,5 @@ function checked<M extends Measures>(measures: M, measured: Measured<M>): Outcom
   return { measures: numbers as Measured<M> };
 }
 
-const formatted = (value: unknown): string =>
+const formatValue = (value: unknown): string =>
   typeof value === "number" ? String(value) : (JSON.stringify(value) ?? typeof value);

@@ -2,10 +2,10 @@ import { formatBallot } from "../../protocols/core/index.ts";
 import type { TimelineFigure } from "./figure.ts";
 import { displayable } from "./mime.ts";
 import { drawHeading, drawPage } from "./space-time/canvas.ts";
-import { narrowWidth } from "./space-time/plan.ts";
+import { narrowWidth } from "./space-time/layout.ts";
 import { element, fitText, group, line, text, tip } from "./space-time/svg.ts";
 import { ladderStyle } from "./styles.ts";
-import { nameSome } from "./words.ts";
+import { abbreviateList } from "./words.ts";
 
 /** One ballot of a ladder. Nodes are identified by name, and `by` is the proposer. */
 export interface LadderBallot {
@@ -23,7 +23,7 @@ interface Rung extends Required<LadderBallot> {
   readonly name: string;
   readonly value: string;
   /** The highest-ballot vote reported in phase 1: its acceptor and the index of its ballot. Null if there is none. */
-  readonly report: { readonly ward: string; readonly ballot: number } | null;
+  readonly report: { readonly acceptor: string; readonly ballot: number } | null;
   readonly isChosen: boolean;
 }
 
@@ -34,56 +34,59 @@ interface Rung extends Required<LadderBallot> {
  * @throws RangeError if a ballot refers to an unknown node, or was not promised by a majority.
  */
 export function ballotLadder(
-  wards: readonly string[],
+  acceptors: readonly string[],
   ballots: readonly LadderBallot[],
   { title = "Promises and votes in each ballot" }: { readonly title?: string } = {},
 ): TimelineFigure {
-  const rungs = climb(wards, ballots);
-  const lines = rungs.map((rung) => `${rung.name}: ${tellRung(rung)}`);
+  const rungs = buildRungs(acceptors, ballots);
+  const lines = rungs.map((rung) => `${rung.name}: ${describeRung(rung)}`);
   const alt = lines.join(" ");
-  const draw = (shape: Shape): string => drawLadder(title, alt, wards, rungs, shape);
+  const draw = (shape: LadderLayout): string => drawLadder(title, alt, acceptors, rungs, shape);
   return displayable(
     { kind: "timeline", title, alt, svg: draw(wide), text: [title, ...lines].join("\n") },
     () => draw(narrow),
   );
 }
 
-function climb(wards: readonly string[], ballots: readonly LadderBallot[]): readonly Rung[] {
+function buildRungs(acceptors: readonly string[], ballots: readonly LadderBallot[]): readonly Rung[] {
   const rungs: Rung[] = [];
-  for (const [place, { by, wants, answers, votes = [] }] of ballots.entries()) {
-    const unknownWard = [by, ...answers, ...votes].find((ward) => !wards.includes(ward));
-    if (unknownWard !== undefined)
-      throw new RangeError(`Unknown node ${unknownWard}. The nodes are ${wards.join(", ")}.`);
-    if (2 * new Set(answers).size <= wards.length) {
+  for (const [index, { by, wants, answers, votes = [] }] of ballots.entries()) {
+    const unknownNode = [by, ...answers, ...votes].find((acceptor) => !acceptors.includes(acceptor));
+    if (unknownNode !== undefined)
+      throw new RangeError(`Unknown node ${unknownNode}. The nodes are ${acceptors.join(", ")}.`);
+    if (2 * new Set(answers).size <= acceptors.length) {
       throw new RangeError(`A ballot needs promises from a majority, but ${by}’s has ${answers.length}.`);
     }
-    const ballot = rungs.findLastIndex((earlier) => earlier.votes.some((ward) => answers.includes(ward)));
-    const ward = rungs[ballot]?.votes.find((voter) => answers.includes(voter));
+    const ballot = rungs.findLastIndex((earlier) =>
+      earlier.votes.some((acceptor) => answers.includes(acceptor)),
+    );
+    const acceptor = rungs[ballot]?.votes.find((voter) => answers.includes(voter));
     rungs.push({
       by,
       wants,
       answers,
       votes,
-      name: formatBallot({ round: place + 1, node: wards.indexOf(by) }),
+      name: formatBallot({ round: index + 1, node: acceptors.indexOf(by) }),
       value: rungs[ballot]?.value ?? wants,
-      report: ward === undefined ? null : { ward, ballot },
-      isChosen: 2 * new Set(votes).size > wards.length,
+      report: acceptor === undefined ? null : { acceptor, ballot },
+      isChosen: 2 * new Set(votes).size > acceptors.length,
     });
   }
   return rungs;
 }
 
-function tellRung({ by, wants, value, answers, report, votes, isChosen }: Rung): string {
+function describeRung({ by, wants, value, answers, report, votes, isChosen }: Rung): string {
   const why =
     report === null
       ? `${by} proposes ${value}, because no acceptor reports a vote.`
-      : `${by} wants ${wants} but must propose ${value}, which ${report.ward} reported.`;
-  const voted = votes.length === 0 ? "" : ` ${nameSome(votes)} voted${isChosen ? `: ${value} chosen` : ""}.`;
-  return `${nameSome(answers)} promised. ${why}${voted}`;
+      : `${by} wants ${wants} but must propose ${value}, which ${report.acceptor} reported.`;
+  const voted =
+    votes.length === 0 ? "" : ` ${abbreviateList(votes)} voted${isChosen ? `: ${value} chosen` : ""}.`;
+  return `${abbreviateList(answers)} promised. ${why}${voted}`;
 }
 
 /** The margins beside the acceptors' columns and the height of a rung, in pixels. */
-interface Shape {
+interface LadderLayout {
   readonly left: number;
   readonly right: number;
   readonly rowHeight: number;
@@ -93,8 +96,8 @@ interface Shape {
   readonly isNarrow: boolean;
 }
 
-const wide: Shape = { left: 118, right: 168, rowHeight: 54, isNarrow: false };
-const narrow: Shape = { left: 8, right: 8, rowHeight: 74, middle: narrowWidth - 16, isNarrow: true };
+const wide: LadderLayout = { left: 118, right: 168, rowHeight: 54, isNarrow: false };
+const narrow: LadderLayout = { left: 8, right: 8, rowHeight: 74, middle: narrowWidth - 16, isNarrow: true };
 
 const dot = (className: string, cx: number, cy: number, r: number): string =>
   element("circle", { class: className, cx, cy, r });
@@ -114,30 +117,30 @@ function drawFrame(y: number, width: number, isNarrow: boolean): string {
 function drawLadder(
   title: string,
   alt: string,
-  wards: readonly string[],
+  acceptors: readonly string[],
   rungs: readonly Rung[],
-  { left, right, rowHeight, middle = 76 * wards.length, isNarrow }: Shape,
+  { left, right, rowHeight, middle = 76 * acceptors.length, isNarrow }: LadderLayout,
 ): string {
   const width = left + middle + right;
-  const columnWidth = middle / wards.length;
+  const columnWidth = middle / acceptors.length;
   const values = [...new Set(rungs.flatMap(({ wants }) => wants))];
   const colourOf = (value: string): string => `value${values.indexOf(value) % 4}`;
 
   const heading = drawHeading({ title, subtitle: undefined, legend }, width);
-  const x = (ward: string): number => left + (wards.indexOf(ward) + 0.5) * columnWidth;
+  const x = (acceptor: string): number => left + (acceptors.indexOf(acceptor) + 0.5) * columnWidth;
   const y = (row: number): number => heading.bottom + (isNarrow ? 82 : 62) + row * rowHeight;
-  const names = wards.map((ward) => text("ward-name", x(ward), heading.bottom + 24, ward));
+  const names = acceptors.map((acceptor) => text("ward-name", x(acceptor), heading.bottom + 24, acceptor));
   const reports = rungs.flatMap(({ report, value }, row) =>
     report === null
       ? []
-      : [line(`report ${colourOf(value)}`, x(report.ward), y(report.ballot), x(report.ward), y(row))],
+      : [line(`report ${colourOf(value)}`, x(report.acceptor), y(report.ballot), x(report.acceptor), y(row))],
   );
-  const proposed = ({ isChosen, value }: Rung, x: number, y: number, room: number): string =>
+  const proposed = ({ isChosen, value }: Rung, x: number, y: number, maxWidth: number): string =>
     text(
       `proposed ${colourOf(value)}${isNarrow ? " halo" : ""}`,
       x,
       y,
-      fitText(`${isChosen ? "chosen: " : "must propose "}${value}`, 12, room),
+      fitText(`${isChosen ? "chosen: " : "must propose "}${value}`, 12, maxWidth),
     );
   const wanted = ({ name, wants }: Rung, y: number): readonly string[] =>
     isNarrow
@@ -148,14 +151,14 @@ function drawLadder(
         ];
   const rows = rungs.map((rung, row) =>
     group("", [
-      tip(tellRung(rung)),
+      tip(describeRung(rung)),
       rung.isChosen ? drawFrame(y(row), width, isNarrow) : "",
       ...wanted(rung, y(row)),
-      ...wards.map((ward) =>
+      ...acceptors.map((acceptor) =>
         group(colourOf(rung.value), [
-          dot("nobody", x(ward), y(row), 2),
-          rung.answers.includes(ward) ? dot("asked", x(ward), y(row), 14) : "",
-          rung.votes.includes(ward) ? dot("vote", x(ward), y(row), 8) : "",
+          dot("nobody", x(acceptor), y(row), 2),
+          rung.answers.includes(acceptor) ? dot("asked", x(acceptor), y(row), 14) : "",
+          rung.votes.includes(acceptor) ? dot("vote", x(acceptor), y(row), 8) : "",
         ]),
       ),
       isNarrow

@@ -111,21 +111,24 @@ function moveOf(
 ): Move {
   const after = states[event.to]!;
   const changed = after.nodes.flatMap((view, node) => (view === before.nodes[node] ? [] : [node]));
-  const [sent, gone] = [without(after.inFlight, before.inFlight), without(before.inFlight, after.inFlight)];
-  const arrived = gone[0] === undefined ? undefined : letters[gone[0]];
+  const [sent, removed] = [
+    multisetDifference(after.inFlight, before.inFlight),
+    multisetDifference(before.inFlight, after.inFlight),
+  ];
+  const arrived = removed[0] === undefined ? undefined : letters[removed[0]];
   const isLoss = event.isFault && changed.length === 0 && arrived !== undefined;
   const lane = isLoss ? null : (changed[0] ?? arrived?.to ?? sentBy(sent, letters) ?? null);
   // Messages from a node to itself are not drawn.
-  const others = sent.filter((letter) => letters[letter]!.from !== letters[letter]!.to);
-  const sends = others.map((letter): Sent => ({ to: letters[letter]!.to, letter }));
+  const others = sent.filter((messageIndex) => letters[messageIndex]!.from !== letters[messageIndex]!.to);
+  const sends = others.map((messageIndex): Sent => ({ to: letters[messageIndex]!.to, letter: messageIndex }));
   return {
     to: event.to,
     text: sentences[event.sentence]!,
     lane,
     kind: isLoss ? "loss" : event.isFault ? "crash" : arrived === undefined ? "request" : "message",
-    ...(arrived !== undefined && !isLoss && { hears: { from: arrived.from, letter: gone[0]! } }),
+    ...(arrived !== undefined && !isLoss && { hears: { from: arrived.from, letter: removed[0]! } }),
     ...(arrived !== undefined &&
-      isLoss && { loses: { from: arrived.from, to: arrived.to, letter: gone[0]! } }),
+      isLoss && { loses: { from: arrived.from, to: arrived.to, letter: removed[0]! } }),
     ...(sends.length > 0 && { sends }),
     ...(changed.length > 0 && { cards: changed.map((node) => [node, after.nodes[node]!] as const) }),
   };
@@ -135,11 +138,11 @@ const sentBy = (sent: readonly number[], letters: ExplorerData["letters"]): numb
   sent[0] === undefined ? undefined : letters[sent[0]]!.from;
 
 /** The multiset difference of two lists. */
-function without(some: readonly number[], others: readonly number[]): readonly number[] {
-  const left = new Map([...groupedBy(others, (one) => one)].map(([one, all]) => [one, all.length]));
-  return some.filter((one) => {
-    const count = left.get(one) ?? 0;
-    left.set(one, count - 1);
+function multisetDifference(items: readonly number[], others: readonly number[]): readonly number[] {
+  const left = new Map([...groupedBy(others, (item) => item)].map(([item, all]) => [item, all.length]));
+  return items.filter((item) => {
+    const count = left.get(item) ?? 0;
+    left.set(item, count - 1);
     return count <= 0;
   });
 }

@@ -14,10 +14,10 @@ export const fastPaxosLabels: Pick<SpaceTimeOptions, "words"> = { words: { messa
 /** Puts the round after the kind: `2b (1) drains`, `2a (1) any`. */
 function fastPaxosMessage(message: unknown): string {
   if (!isRecord(message) || typeof message["round"] !== "number") return defaultLabels.message(message);
-  return [kindOf(message), `(${message["round"]})`, what(message)].join(" ").trim();
+  return [kindOf(message), `(${message["round"]})`, fastPaxosPayload(message)].join(" ").trim();
 }
 
-function what(message: Readonly<Record<string, unknown>>): string {
+function fastPaxosPayload(message: Readonly<Record<string, unknown>>): string {
   const { kind, ask, value, vrnd, vval } = message;
   if (kind === "1b") return vrnd === 0 ? "never voted" : `last: ${formatValue(vval)} (${formatValue(vrnd)})`;
   if (kind === "2a" && isRecord(ask)) return ask["kind"] === "any" ? "any" : formatValue(ask["value"]);
@@ -28,20 +28,20 @@ function what(message: Readonly<Record<string, unknown>>): string {
 export const multiPaxosLabels: Pick<SpaceTimeOptions, "words" | "filter"> = {
   filter: ({ kind }) => kind !== "heartbeat" && kind !== "alive",
   words: {
-    message: (message) => inSlot(message, kindOf(message)),
+    message: (message) => withSlot(message, kindOf(message)),
     request: (request) =>
       isRecord(request) && typeof request["client"] === "number"
         ? `client ${request["client"]}`
         : defaultLabels.request(request),
     decision: (decision) => {
       const kind = kindOf(decision);
-      return kind === "applied" ? inSlot(decision, "applies") : kind;
+      return kind === "applied" ? withSlot(decision, "applies") : kind;
     },
   },
 };
 
 /** Appends the slot number to a label, if the data has one: `accept 3`. */
-const inSlot = (data: unknown, words: string): string =>
+const withSlot = (data: unknown, words: string): string =>
   isRecord(data) && typeof data["slot"] === "number" ? `${words} ${data["slot"]}` : words;
 
 /** Options for space-time diagrams of Chained HotStuff. */
@@ -63,10 +63,10 @@ function hotStuffMessage(message: unknown): string {
   const view = formatValue(message["view"]);
   switch (message["kind"]) {
     case "forward":
-      return `request ${commandsIn(message)}`;
+      return `request ${formatCommands(message)}`;
     case "generic": {
       const block = isRecord(message["block"]) ? message["block"] : {};
-      return `block ${formatValue(block["view"])} ${commandsIn(block)}`.trim();
+      return `block ${formatValue(block["view"])} ${formatCommands(block)}`.trim();
     }
     case "vote":
       return `vote ${view}`;
@@ -87,10 +87,10 @@ function hotStuffDecision(decision: unknown): string {
   if (!isRecord(decision)) return kindOf(decision);
   return decision["kind"] === "answered"
     ? `its client gets “${formatValue(decision["result"])}”`
-    : `executes ${commandsIn(decision) || "an empty block"}`;
+    : `executes ${formatCommands(decision) || "an empty block"}`;
 }
 
-function commandsIn({ commands }: Readonly<Record<string, unknown>>): string {
+function formatCommands({ commands }: Readonly<Record<string, unknown>>): string {
   const list: readonly unknown[] = Array.isArray(commands) ? commands : [];
   return list.map((command) => (isRecord(command) ? formatValue(command["command"]) : "")).join(" and ");
 }
@@ -123,8 +123,8 @@ function rolesOf(
 /** Labels a log event with its index: `applied 2`. */
 function logDecision(decision: unknown): string {
   if (!isRecord(decision)) return kindOf(decision);
-  const place = decision["index"] ?? decision["opNumber"];
-  return typeof place === "number" ? `${kindOf(decision)} ${place}` : kindOf(decision);
+  const position = decision["index"] ?? decision["opNumber"];
+  return typeof position === "number" ? `${kindOf(decision)} ${position}` : kindOf(decision);
 }
 
 /** Options for space-time diagrams of PBFT. */
@@ -145,22 +145,22 @@ export const pbftLabels: Pick<SpaceTimeOptions, "roles" | "words"> = {
 function pbftMessage(message: unknown): string {
   if (!isRecord(message)) return kindOf(message);
   const kind = kindOf(message);
-  const place = `${formatValue(message["view"])}·${formatValue(message["sequence"])}`;
+  const position = `${formatValue(message["view"])}·${formatValue(message["sequence"])}`;
   switch (kind) {
     case "request":
       return `${kind} ${formatValue(message["operation"])}`;
     case "pre-prepare":
-      return `${kind} ${place} ${batchIn(message)}`;
+      return `${kind} ${position} ${formatBatch(message)}`;
     case "prepare":
     case "commit":
-      return `${kind} ${place} ${formatValue(message["digest"]).slice(0, 4)}`;
+      return `${kind} ${position} ${formatValue(message["digest"]).slice(0, 4)}`;
     case "reply":
       return `${kind} ${formatValue(message["result"])}`;
     case "view-change":
-      return `to view ${formatValue(message["view"])}${reported(message)}`;
+      return `to view ${formatValue(message["view"])}${formatPrepared(message)}`;
     case "new-view": {
-      const orders = listIn(message["prePrepares"]).map((order) => batchIn(order));
-      return `view ${formatValue(message["view"])} begins${orders.length > 0 ? `: ${orders.join(", ")}` : ""}`;
+      const batches = asRecords(message["prePrepares"]).map((prePrepare) => formatBatch(prePrepare));
+      return `view ${formatValue(message["view"])} begins${batches.length > 0 ? `: ${batches.join(", ")}` : ""}`;
     }
     case "checkpoint":
       return `${kind} ${formatValue(message["sequence"])}`;
@@ -169,8 +169,10 @@ function pbftMessage(message: unknown): string {
   }
 }
 
-function reported(viewChange: Readonly<Record<string, unknown>>): string {
-  const prepared = listIn(viewChange["prepared"]).map((certificate) => batchIn(certificate["prePrepare"]));
+function formatPrepared(viewChange: Readonly<Record<string, unknown>>): string {
+  const prepared = asRecords(viewChange["prepared"]).map((certificate) =>
+    formatBatch(certificate["prePrepare"]),
+  );
   return prepared.length === 0 ? "" : ` (${prepared.join(", ")} prepared)`;
 }
 
@@ -178,7 +180,7 @@ function pbftDecision(decision: unknown): string {
   if (!isRecord(decision)) return kindOf(decision);
   switch (decision["kind"]) {
     case "executed": {
-      const commands = listIn(decision["executed"]).map((command) => formatValue(command["command"]));
+      const commands = asRecords(decision["executed"]).map((command) => formatValue(command["command"]));
       return `executes ${formatValue(decision["sequence"])}: ${commands.join(", ") || "nothing"}`;
     }
     case "answered":
@@ -188,11 +190,11 @@ function pbftDecision(decision: unknown): string {
   }
 }
 
-function batchIn(prePrepare: unknown): string {
-  const batch = isRecord(prePrepare) ? listIn(prePrepare["batch"]) : [];
+function formatBatch(prePrepare: unknown): string {
+  const batch = isRecord(prePrepare) ? asRecords(prePrepare["batch"]) : [];
   return batch.map((request) => formatValue(request["operation"])).join(" and ") || "nothing";
 }
 
-function listIn(list: unknown): readonly Readonly<Record<string, unknown>>[] {
+function asRecords(list: unknown): readonly Readonly<Record<string, unknown>>[] {
   return Array.isArray(list) ? list.filter((item) => isRecord(item)) : [];
 }

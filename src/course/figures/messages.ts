@@ -48,7 +48,7 @@ export function flightsOf(trace: Trace): readonly Flight[] {
     }
   }
   return [...sent.values()].flatMap(({ flight, ends }) =>
-    (ends.length === 0 ? [underWay] : ends).map((end) => ({ ...flight, end })),
+    (ends.length === 0 ? [inFlight] : ends).map((end) => ({ ...flight, end })),
   );
 }
 
@@ -64,14 +64,14 @@ export function messagesOf(trace: Trace): readonly Flight[] {
   return [...best.values()];
 }
 
-const underWay: FlightEnd = { kind: "under way" };
+const inFlight: FlightEnd = { kind: "under way" };
 
 /** The time of the last event; 0 for an empty trace. */
 export function endOf(trace: Trace): Time {
   return trace.events.at(-1)?.at ?? 0;
 }
 
-export const dropWords: Readonly<Record<DropReason, string>> = {
+export const dropLabels: Readonly<Record<DropReason, string>> = {
   loss: "lost by the network",
   partition: "dropped by a partition",
   crashed: "receiver was down",

@@ -58,7 +58,7 @@ function diagramOf(figure: Figure, narrow: string | undefined): Diagram {
  * because modules may be reloaded.
  */
 interface Session {
-  carrier: string | null;
+  embeddedIn: string | null;
 }
 
 const sessionKey = Symbol.for("paxoslab.figures.session");
@@ -70,12 +70,12 @@ const sessionKey = Symbol.for("paxoslab.figures.session");
  * library again.
  */
 function libraryFor(figure: PlotlyFigure): string | null {
-  const session = ((globalThis as { [sessionKey]?: Session })[sessionKey] ??= { carrier: null });
-  if (session.carrier !== null && session.carrier !== figure.title) return null;
+  const session = ((globalThis as { [sessionKey]?: Session })[sessionKey] ??= { embeddedIn: null });
+  if (session.embeddedIn !== null && session.embeddedIn !== figure.title) return null;
   // The cartesian build is a third of the size of the full one, which matters because every saved notebook embeds it.
   const library = installedText("plotly.js-cartesian-dist-min");
   if (library === null) return null;
-  session.carrier = figure.title;
+  session.embeddedIn = figure.title;
   return `/*!\n${installedText("plotly.js-cartesian-dist-min", "../LICENSE")}*/\n${library}`;
 }
 
@@ -96,7 +96,7 @@ export function installedText(specifier: string, path = ""): string | null {
 
 /** Makes the next Plotly figure contain the library again, for a notebook whose first output was lost. */
 export function embedPlotlyAgain(): void {
-  (globalThis as { [sessionKey]?: Session })[sessionKey] = { carrier: null };
+  (globalThis as { [sessionKey]?: Session })[sessionKey] = { embeddedIn: null };
 }
 
 /**
@@ -157,7 +157,7 @@ function embeddable(library: string): string {
   return `if(!window.Plotly)(function(module,exports,define){${source}\n}).call(window);`;
 }
 
-const missing =
+const missingLibraryMessage =
   "This figure needs plotly.js, which is embedded in the output of the notebook’s first Plotly figure, but that " +
   "output is missing. Run the cell of the first Plotly figure again, then this one; or restart the kernel and run all cells.";
 
@@ -175,7 +175,7 @@ const draw=()=>{
 if(window.Plotly){window.Plotly.newPlot(target,data,layout,config);return}
 waited+=100;
 if(waited<=5000){setTimeout(draw,100);return}
-target.textContent=${JSON.stringify(missing)};
+target.textContent=${JSON.stringify(missingLibraryMessage)};
 target.style.minHeight="0";
 };
 draw();
@@ -185,7 +185,7 @@ draw();
 
 function tableHtml({ title, columns, rows }: TableFigure): string {
   const cell = (value: Cell): string =>
-    `<td style="text-align:${typeof value === "number" ? "right" : "left"}">${escapeXml(withItsUnit(formatCell(value)))}</td>`;
+    `<td style="text-align:${typeof value === "number" ? "right" : "left"}">${escapeXml(bindUnit(formatCell(value)))}</td>`;
   const caption =
     title === "" ? "" : `<caption style="text-align:left;font-weight:600">${escapeXml(title)}</caption>`;
   const head = columns
@@ -216,4 +216,4 @@ export function tableText({ title, columns, rows }: TableFigure): string {
 const formatCell = (value: Cell): string => (typeof value === "number" ? value.toLocaleString("en") : value);
 
 /** Joins a number and its unit with a no-break space. */
-const withItsUnit = (words: string): string => words.replace(/^([\d.,]+) (%|µs|ms|s|min|h)$/, "$1\u00a0$2");
+const bindUnit = (words: string): string => words.replace(/^([\d.,]+) (%|µs|ms|s|min|h)$/, "$1\u00a0$2");

@@ -64,7 +64,7 @@ export const darkTheme: Theme = {
 /** Text on a transparent chart; readable on light and dark pages. */
 export const inkOnEither = "#7d7d7d";
 /** Grid lines on a transparent chart. */
-export const gridOnEither = "rgba(128, 128, 128, 0.28)";
+export const neutralGrid = "rgba(128, 128, 128, 0.28)";
 
 const dashes = ["solid", "dash", "dot", "dashdot", "longdash", "longdashdot", "2px,6px"] as const;
 
@@ -89,12 +89,12 @@ export interface SeriesStyle {
   readonly pattern: (typeof patterns)[number];
 }
 
-export function seriesStyle(nth: number): SeriesStyle {
-  const place = nth % colours.length;
+export function seriesStyle(index: number): SeriesStyle {
+  const colourIndex = index % colours.length;
   // From the eighth series on, colours repeat with different dashes.
-  const shifted = (nth + Math.floor(nth / colours.length)) % colours.length;
+  const shifted = (index + Math.floor(index / colours.length)) % colours.length;
   return {
-    color: colours[place]!,
+    color: colours[colourIndex]!,
     dash: dashes[shifted]!,
     symbol: symbols[shifted]!,
     pattern: patterns[shifted]!,
@@ -108,8 +108,8 @@ export function translucent(colour: string, opacity: number): string {
 }
 
 /** The style of a line without markers. */
-export function lineStyle(nth: number): { readonly color: string; readonly dash: "solid" } {
-  const { color, dash } = seriesStyle(nth);
+export function lineStyle(index: number): { readonly color: string; readonly dash: "solid" } {
+  const { color, dash } = seriesStyle(index);
   // The plotly.js typings omit some valid dash styles.
   return { color, dash: dash as "solid" };
 }
@@ -120,7 +120,7 @@ export function lineStyle(nth: number): { readonly color: string; readonly dash:
  * @param known - The series of an earlier chart, in order.
  * @param drawn - The series of this chart. New ones get the next unused styles.
  */
-export function placesOf(known: readonly string[], drawn: readonly string[]): (name: string) => number {
+export function styleIndices(known: readonly string[], drawn: readonly string[]): (name: string) => number {
   const order = [...new Set([...known, ...drawn])];
   return (name) => order.indexOf(name);
 }

@@ -26,16 +26,16 @@ export const defaultLabels: Words = {
   message: describeMessage,
   request: (request) => {
     const kind = kindOf(request);
-    return sentence([kind === "propose" ? "proposes" : kind, valueIn(request)]);
+    return joinWords([kind === "propose" ? "proposes" : kind, valueIn(request)]);
   },
-  decision: (decision) => sentence(["decides", valueIn(decision) ?? formatValue(decision)]),
+  decision: (decision) => joinWords(["decides", valueIn(decision) ?? formatValue(decision)]),
 };
 
 /** A phrasebook with its protocol types erased. */
 export type AnyPhrases = Partial<Phrasebook<never>>;
 
 /** Derives diagram labels from a phrasebook. Messages and requests are covered only if it defines `label`. */
-export function wordsOf(phrases: AnyPhrases, names: readonly string[]): Partial<Words> {
+export function labelsFromPhrases(phrases: AnyPhrases, names: readonly string[]): Partial<Words> {
   const name: Name = (node) => names[node] ?? `node ${node}`;
   const { label, wish, decision } = phrases as Partial<Phrasebook<Vocabulary>>;
   return {
@@ -51,13 +51,13 @@ export function kindOf(data: unknown): string {
 }
 
 /** A value in one short line. */
-export function formatValue(value: unknown, longest?: number): string {
-  return shortened(typeof value === "string" ? value : inWords(value), longest);
+export function formatValue(value: unknown, maxLength?: number): string {
+  return shortened(typeof value === "string" ? value : inWords(value), maxLength);
 }
 
-/** Shortens a text to at most `longest` characters. */
-export function shortened(text: string, longest = 40): string {
-  return text.length <= longest ? text : `${text.slice(0, longest - 1)}…`;
+/** Shortens a text to at most `maxLength` characters. */
+export function shortened(text: string, maxLength = 40): string {
+  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
 }
 
 export function ballotOf(data: unknown): Ballot | null {
@@ -81,14 +81,14 @@ export function isRecord(data: unknown): data is Readonly<Record<string, unknown
 }
 
 /** `Bandra, Kurla`, or `Bandra, Kurla and 4 more`. */
-export function nameSome(names: readonly string[], most = 8): string {
-  const some = names.slice(0, most).join(", ");
-  return names.length > most ? `${some} and ${names.length - most} more` : some;
+export function abbreviateList(names: readonly string[], max = 8): string {
+  const some = names.slice(0, max).join(", ");
+  return names.length > max ? `${some} and ${names.length - max} more` : some;
 }
 
 function describeMessage(message: unknown): string {
   const ballot = ballotOf(message);
-  return sentence([
+  return joinWords([
     kindOf(message),
     ballot && formatBallot(ballot),
     valueIn(message),
@@ -106,10 +106,10 @@ function askedFor(message: unknown): string | undefined {
 function alreadyAccepted(message: unknown): string | undefined {
   const accepted = isRecord(message) ? message["accepted"] : undefined;
   if (!isRecord(accepted)) return undefined;
-  return `(had ${sentence([valueIn(accepted), "at", formatBallot(ballotOf(accepted))])})`;
+  return `(had ${joinWords([valueIn(accepted), "at", formatBallot(ballotOf(accepted))])})`;
 }
 
-const sentence = (words: readonly (string | null | undefined)[]): string =>
+const joinWords = (words: readonly (string | null | undefined)[]): string =>
   words.filter((word) => word !== null && word !== undefined && word !== "").join(" ");
 
 function isBallot(data: unknown): data is Ballot {
@@ -122,7 +122,10 @@ export function outcomeOf({ explanation }: Pick<Trace, "explanation">): string |
 }
 
 /** Appends the reason why the run stalled, if it did. */
-export function explained({ explanation }: Pick<Trace, "explanation">, words?: string): string | undefined {
+export function withExplanation(
+  { explanation }: Pick<Trace, "explanation">,
+  words?: string,
+): string | undefined {
   if (explanation === undefined) return words;
   return words === undefined ? explanation.text : `${words} ${explanation.text}`;
 }

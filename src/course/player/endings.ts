@@ -1,19 +1,19 @@
 import { formatDuration, sameData, type Vocabulary } from "../../protocols/core/index.ts";
 import { problemIn, type Decided, type Run } from "../../engine/sim/index.ts";
-import { defaultLabels, nameSome, valueIn, wordsOf } from "../figures/words.ts";
+import { defaultLabels, abbreviateList, valueIn, labelsFromPhrases } from "../figures/words.ts";
 import type { Ending } from "../figures/playback/data.ts";
 import { formatList } from "../../text/index.ts";
 
 /**
  * Summarises the outcome of a run.
  *
- * @param usual - The run in which every node follows the protocol, used to report what the learner's choice cost.
+ * @param baseline - The run in which every node follows the protocol, used to report what the learner's choice cost.
  */
-export function endingOf<V extends Vocabulary>(run: Run<V>, phrases: object, usual?: Run<V>): Ending {
+export function endingOf<V extends Vocabulary>(run: Run<V>, phrases: object, baseline?: Run<V>): Ending {
   const { decisions, trace, explanation } = run;
   const problem = problemIn(run);
-  if (problem !== null) return { verdict: "broken", text: sentence(problem) };
-  const log = endingOfLog(run, usual?.decisions ?? decisions);
+  if (problem !== null) return { verdict: "broken", text: asSentence(problem) };
+  const log = endingOfLog(run, baseline?.decisions ?? decisions);
   if (log !== null) return log;
   const [first] = decisions;
   if (first === undefined) {
@@ -26,21 +26,21 @@ export function endingOf<V extends Vocabulary>(run: Run<V>, phrases: object, usu
     ? oneDecision(decisions, trace.names, phrases)
     : severalDecisions(decisions, trace.names, phrases);
   // Time the first decision if all decide one value, and the last decision otherwise.
-  const place = isOne ? 0 : -1;
-  const [time, before] = [decisions.at(place)!.at, usual?.decisions.at(place)?.at];
+  const index = isOne ? 0 : -1;
+  const [time, before] = [decisions.at(index)!.at, baseline?.decisions.at(index)?.at];
   const isLater = before !== undefined && time > before * 1.1;
   const cost = isLater
     ? ` It took ${formatDuration(time)}, whereas following the protocol takes ${formatDuration(before)}.`
     : "";
-  return { verdict: "good", text: `${sentence(text)}${cost}`, ...(isLater && { isSlow: true as const }) };
+  return { verdict: "good", text: `${asSentence(text)}${cost}`, ...(isLater && { isSlow: true as const }) };
 }
 
 /** Summarises a replicated log by whether and when its clients got responses. Null if no responses are expected. */
 function endingOfLog<V extends Vocabulary>(
   { decisions, trace }: Run<V>,
-  usual: readonly Decided<V>[],
+  baseline: readonly Decided<V>[],
 ): Ending | null {
-  const [answers, expected] = [answersIn(decisions), answersIn(usual)];
+  const [answers, expected] = [responsesIn(decisions), responsesIn(baseline)];
   const missing = expected.find(({ client }) => answers.every((answer) => answer.client !== client));
   if (missing !== undefined)
     return { verdict: "undecided", text: `Client ${missing.client} never gets a response.` };
@@ -50,15 +50,17 @@ function endingOfLog<V extends Vocabulary>(
     .flatMap((event) => (event.kind === "request" ? (clientOf(event.request) ?? []) : []))
     .find((client) => answers.every((answer) => answer.client !== client));
   const isAll = answers.length > 1 && waiting === undefined;
-  const who = isAll ? "Every client gets a response, the last one" : `Client ${last.client} gets its response`;
+  const subject = isAll
+    ? "Every client gets a response, the last one"
+    : `Client ${last.client} gets its response`;
   const isLater = last.at > before.at * 1.02;
   const cost = isLater ? `, compared with ${formatDuration(before.at)} when following the protocol` : "";
-  const text = `${who} after ${formatDuration(last.at)}${cost}.${waiting === undefined ? "" : ` Client ${waiting} is still waiting.`}`;
+  const text = `${subject} after ${formatDuration(last.at)}${cost}.${waiting === undefined ? "" : ` Client ${waiting} is still waiting.`}`;
   return { verdict: "good", text, ...(isLater && { isSlow: true as const }) };
 }
 
 /** The responses to clients' commands and reads, which all replicated logs report as `decide` effects. */
-const answersIn = <V extends Vocabulary>(decisions: readonly Decided<V>[]) =>
+const responsesIn = <V extends Vocabulary>(decisions: readonly Decided<V>[]) =>
   decisions.flatMap(({ at, decision }) => {
     const [{ kind }, client] = [Object(decision) as { readonly kind?: unknown }, clientOf(decision)];
     return (kind === "answered" || kind === "read") && client !== undefined ? [{ at, client }] : [];
@@ -75,23 +77,26 @@ function oneDecision<V extends Vocabulary>(
   names: readonly string[],
   phrases: object,
 ): string {
-  const who = [...new Set(decisions.map(({ node }) => names[node] ?? `node ${node}`))];
+  const subject = [...new Set(decisions.map(({ node }) => names[node] ?? `node ${node}`))];
   const { decision } = decisions[0]!;
   // A decision with an `outcome`, such as an abort, mentions a value without choosing it.
-  const isFor = !(typeof decision === "object" && decision !== null && "outcome" in decision);
-  const value = isFor ? valueIn(decision) : undefined;
+  const choosesValue = !(typeof decision === "object" && decision !== null && "outcome" in decision);
+  const value = choosesValue ? valueIn(decision) : undefined;
   if (value !== undefined) {
-    const list = who.length === names.length && who.length > 1 ? `All ${who.length}` : listOf(who);
-    return `${list} ${who.length === 1 ? "decides" : "decide"}: ${value}.`;
+    const list =
+      subject.length === names.length && subject.length > 1 ? `All ${subject.length}` : listOf(subject);
+    return `${list} ${subject.length === 1 ? "decides" : "decide"}: ${value}.`;
   }
-  const say = { ...defaultLabels, ...wordsOf(phrases, names) }.decision;
+  const describe = { ...defaultLabels, ...labelsFromPhrases(phrases, names) }.decision;
   const others =
-    who.length === 1 ? "" : `, and so ${who.length === 2 ? "does" : "do"} ${listOf(who.slice(1))}`;
-  return `${who[0]} ${say(decision)}${others}.`;
+    subject.length === 1
+      ? ""
+      : `, and so ${subject.length === 2 ? "does" : "do"} ${listOf(subject.slice(1))}`;
+  return `${subject[0]} ${describe(decision)}${others}.`;
 }
 
 const listOf = (names: readonly string[]): string =>
-  names.length > 4 ? nameSome(names, 4) : formatList(names);
+  names.length > 4 ? abbreviateList(names, 4) : formatList(names);
 
 /** Lists up to three decisions: `Bandra answers its client: paid; Kurla answers its client: refused.` */
 function severalDecisions<V extends Vocabulary>(
@@ -99,10 +104,14 @@ function severalDecisions<V extends Vocabulary>(
   names: readonly string[],
   phrases: object,
 ): string {
-  const say = { ...defaultLabels, ...wordsOf(phrases, names) }.decision;
-  const told = decisions.map(({ node, decision }) => `${names[node] ?? `node ${node}`} ${say(decision)}`);
-  return told.length > 3 ? `No two nodes disagree. In the end, ${told.at(-1)}.` : `${told.join("; ")}.`;
+  const describe = { ...defaultLabels, ...labelsFromPhrases(phrases, names) }.decision;
+  const descriptions = decisions.map(
+    ({ node, decision }) => `${names[node] ?? `node ${node}`} ${describe(decision)}`,
+  );
+  return descriptions.length > 3
+    ? `No two nodes disagree. In the end, ${descriptions.at(-1)}.`
+    : `${descriptions.join("; ")}.`;
 }
 
-const sentence = (text: string): string =>
+const asSentence = (text: string): string =>
   `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.!?]$/.test(text) ? "" : "."}`;

@@ -6,11 +6,11 @@ import { playbackHtml, playbackText } from "../figures/playback/html.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
 import type { Turn } from "../scenarios/scene.ts";
 import { endingOf } from "./endings.ts";
-import { lanesOf, most, playbackInFog, seenBy } from "./fog.ts";
-import { beginningOf, stepsOf, type SeenRun, type Step, type StepOptions } from "./steps.ts";
+import { selectLanes, maxLanes, localPlayback, localView } from "./local-view.ts";
+import { initialCard, stepsOf, type TracedRun, type Step, type StepOptions } from "./steps.ts";
 import { Store } from "./store.ts";
-import { tooLateIn } from "./too-late.ts";
-import { choicesFor, deviating, isOn, mistakeIn, type Choice } from "./turns.ts";
+import { findPointOfNoReturn } from "./too-late.ts";
+import { choicesFor, withDeviation, matchesInput, describeDeviation, type Choice } from "./turns.ts";
 
 export interface PlayerOptions<V extends Vocabulary> {
   /** One sentence that says what the run shows or what goes wrong in it. */
@@ -64,11 +64,11 @@ export function player<V extends Vocabulary>(
 
 /** Builds the player's data without attaching display hooks. */
 export function playbackOf<V extends Vocabulary>(trace: Trace<V>, options: PlayerOptions<V>): Playback {
-  return new Playing(trace, options).build();
+  return new PlaybackBuilder(trace, options).build();
 }
 
 /** A situation under construction. */
-interface Building {
+interface DraftSituation {
   moves: Move[];
   question?: string;
   rule?: string;
@@ -77,15 +77,15 @@ interface Building {
 }
 
 /** A step at which the learner is asked to choose. */
-interface Asked<V extends Vocabulary> {
-  readonly situation: Building;
+interface Question<V extends Vocabulary> {
+  readonly situation: DraftSituation;
   readonly seen: Playback;
   readonly taken: StepTaken<V>;
   readonly turn: Turn<V>;
 }
 
 /** A run with the state transitions of its nodes. `run` and `protocol` are null if only a trace is available. */
-interface Performance<V extends Vocabulary> extends SeenRun<V> {
+interface RecordedRun<V extends Vocabulary> extends TracedRun<V> {
   readonly run: Run<V> | null;
   readonly protocol: Protocol<V> | null;
 }
@@ -96,26 +96,26 @@ interface Performance<V extends Vocabulary> extends SeenRun<V> {
  *
  * Invariant: the simulator is deterministic, so a branch shares the baseline's events up to the step in question.
  */
-class Playing<V extends Vocabulary> {
+class PlaybackBuilder<V extends Vocabulary> {
   readonly #options: PlayerOptions<V>;
   readonly #origin: Origin<V> | null;
-  readonly #usual: Performance<V>;
+  readonly #baseline: RecordedRun<V>;
   readonly #phrases: Partial<Phrasebook<V>>;
   readonly #name: Name;
   readonly #lanes: readonly NodeId[];
   readonly #store: Store<V>;
   /** For each lane, the node's card before the first step that is shown. */
-  readonly #known = new Map<number, number>();
-  readonly #situations: Building[] = [{ moves: [] }];
+  readonly #initialCards = new Map<number, number>();
+  readonly #situations: DraftSituation[] = [{ moves: [] }];
 
   constructor(trace: Trace<V>, options: PlayerOptions<V>) {
     this.#options = options;
     this.#origin = originOf(trace);
-    this.#usual =
+    this.#baseline =
       this.#origin === null
         ? { trace, steps: [], run: null, protocol: null }
-        : performed(this.#origin, this.#origin.protocol);
-    const { names } = this.#usual.trace;
+        : recordRun(this.#origin, this.#origin.protocol);
+    const { names } = this.#baseline.trace;
     this.#phrases =
       options.phrases ?? (this.#origin?.protocol.phrases as Partial<Phrasebook<V>> | undefined) ?? {};
     this.#name = (node) => names[node] ?? `node ${node}`;
@@ -125,23 +125,26 @@ class Playing<V extends Vocabulary> {
       throw new RangeError(`Unknown node ${unknown}. The nodes are ${names.join(", ")}.`);
     this.#lanes =
       options.nodes === undefined
-        ? lanesOf(this.#usual.trace, options.you !== undefined && names.length <= most ? names : asked)
+        ? selectLanes(
+            this.#baseline.trace,
+            options.you !== undefined && names.length <= maxLanes ? names : asked,
+          )
         : [...new Set(asked.map((name) => names.indexOf(name)))].toSorted((a, b) => a - b);
     this.#store = new Store(this.#phrases, names);
   }
 
   build(): Playback {
     const { title, you, diagnose, note } = this.#options;
-    const { names } = this.#usual.trace;
+    const { names } = this.#baseline.trace;
     const turns = this.#turns().map((turn) => {
       const { taken } = turn;
-      return { ...turn, seen: playbackInFog(seenBy(this.#usual, taken), taken.node, this.#phrases) };
+      return { ...turn, seen: localPlayback(localView(this.#baseline, taken), taken.node, this.#phrases) };
     });
     // Values keep the colours that they had in the local view when the whole run is revealed.
     for (const value of turns.at(-1)?.seen.values ?? []) this.#store.value(value);
     const kept = new Set(turns.map(({ taken }) => taken.event));
-    const steps = this.#stepsOf(this.#usual, kept);
-    this.#addRun(this.#usual, steps, 0);
+    const steps = this.#stepsOf(this.#baseline, kept);
+    this.#addRun(this.#baseline, steps, 0);
     for (const { taken, turn, seen } of turns) {
       // The baseline run was added first, so its step indices are also situation indices.
       const at = steps.findIndex(({ event }) => event === taken.event);
@@ -156,7 +159,7 @@ class Playing<V extends Vocabulary> {
       letters: this.#store.letters,
       values: this.#store.values,
       beginning: this.#lanes.map(
-        (node, lane) => this.#known.get(lane) ?? beginningOf(this.#usual, node, this.#store),
+        (node, lane) => this.#initialCards.get(lane) ?? initialCard(this.#baseline, node, this.#store),
       ),
       situations: this.#situations,
       ...(diagnose && { isRiddle: true as const }),
@@ -164,7 +167,7 @@ class Playing<V extends Vocabulary> {
     };
   }
 
-  #stepsOf(seen: SeenRun<V>, kept: ReadonlySet<number>): readonly Step[] {
+  #stepsOf(seen: TracedRun<V>, kept: ReadonlySet<number>): readonly Step[] {
     const lanes = new Map(this.#lanes.map((node, lane) => [node, lane]));
     const { from = 0, until = Infinity, milestones = [] } = this.#options;
     const options: StepOptions<V> = { store: this.#store, phrases: this.#phrases, lanes, kept, milestones };
@@ -173,7 +176,7 @@ class Playing<V extends Vocabulary> {
     const steps = stepsOf(seen, options);
     // Steps before the shown period determine the initial cards.
     for (const step of steps.filter(({ event }) => events[event]!.at < from))
-      for (const [lane, card] of step.move.cards ?? []) this.#known.set(lane, card);
+      for (const [lane, card] of step.move.cards ?? []) this.#initialCards.set(lane, card);
     return steps.filter(isShown);
   }
 
@@ -185,14 +188,16 @@ class Playing<V extends Vocabulary> {
       throw new RangeError("`ask` needs `you`: the name of the node that the learner plays.");
     if (this.#origin === null)
       throw new RangeError("`ask` needs a run from the simulator, not one loaded from a file.");
-    const node = this.#usual.trace.names.indexOf(you);
+    const node = this.#baseline.trace.names.indexOf(you);
     const turns = ask.map((turn) => {
       const { on, nth = 1 } = turn;
-      const taken = this.#usual.steps.filter((step) => step.node === node && isOn(step.input, on))[nth - 1];
+      const taken = this.#baseline.steps.filter((step) => step.node === node && matchesInput(step.input, on))[
+        nth - 1
+      ];
       if (taken === undefined) {
-        const what = typeof on === "string" ? `timer ${on}` : JSON.stringify(on);
+        const description = typeof on === "string" ? `timer ${on}` : JSON.stringify(on);
         throw new RangeError(
-          `${you} does not receive ${what}${nth === 1 ? "" : ` ${nth} times`} in this run.`,
+          `${you} does not receive ${description}${nth === 1 ? "" : ` ${nth} times`} in this run.`,
         );
       }
       return { turn, taken };
@@ -202,13 +207,13 @@ class Playing<V extends Vocabulary> {
 
   /** Appends a run's steps and its ending as a chain of situations, starting at the situation `from`. */
   #addRun(
-    { run, trace, protocol, steps: taken }: Performance<V>,
+    { run, trace, protocol, steps: taken }: RecordedRun<V>,
     steps: readonly Step[],
     from: number,
   ): void {
     const tooLate =
       run?.violation && protocol && this.#origin && !this.#options.diagnose
-        ? tooLateIn(trace, { protocol, properties: this.#origin.properties })
+        ? findPointOfNoReturn(trace, { protocol, properties: this.#origin.properties })
         : null;
     // Do not mark the last step, whose ending already reports the violation.
     const isMarked = steps.slice(0, -1).some(({ event }) => event === tooLate);
@@ -226,9 +231,9 @@ class Playing<V extends Vocabulary> {
       at = to;
     }
     if (run !== null) {
-      const usual = run === this.#usual.run ? undefined : (this.#usual.run ?? undefined);
+      const baseline = run === this.#baseline.run ? undefined : (this.#baseline.run ?? undefined);
       const { you, undecided } = this.#options;
-      const ending = endingOf(run, this.#phrases, usual);
+      const ending = endingOf(run, this.#phrases, baseline);
       const isOpen =
         ending.verdict === "good" && !run.decisions.some(({ node }) => trace.names[node] === you);
       this.#situations[at]!.ending = isOpen && undecided ? { verdict: "undecided", text: undecided } : ending;
@@ -247,7 +252,7 @@ class Playing<V extends Vocabulary> {
   }
 
   /** Turns a situation into a question, with a branch for each choice. */
-  #addTurn({ situation, seen, taken, turn }: Asked<V>, kept: ReadonlySet<number>): void {
+  #addTurn({ situation, seen, taken, turn }: Question<V>, kept: ReadonlySet<number>): void {
     const [rule] = situation.moves;
     const protocol = this.#origin!.protocol;
     const choices = choicesFor(taken, turn, protocol, this.#phrases, this.#name);
@@ -268,7 +273,7 @@ class Playing<V extends Vocabulary> {
     kept: ReadonlySet<number>,
     protocol: Protocol<V>,
   ): Move {
-    const branch = performed(this.#origin!, deviating(protocol, taken, transition));
+    const branch = recordRun(this.#origin!, withDeviation(protocol, taken, transition));
     const steps = this.#stepsOf(branch, kept);
     const from = this.#situations.push({ moves: [] }) - 1;
     this.#addRun(branch, steps.slice(steps.findIndex(({ event }) => event === taken.event)), from);
@@ -277,13 +282,13 @@ class Playing<V extends Vocabulary> {
 
   #mistakeIn(taken: readonly StepTaken<V>[], event: number): string | null {
     const { diagnose } = this.#options;
-    const step = diagnose && taken.find((one) => one.event === event);
-    return diagnose && step ? mistakeIn(step, diagnose, this.#phrases, this.#name) : null;
+    const step = diagnose && taken.find((candidate) => candidate.event === event);
+    return diagnose && step ? describeDeviation(step, diagnose, this.#phrases, this.#name) : null;
   }
 }
 
 /** Reruns a simulation with the given protocol and records every state transition. */
-function performed<V extends Vocabulary>(origin: Origin<V>, protocol: Protocol<V>): Performance<V> {
+function recordRun<V extends Vocabulary>(origin: Origin<V>, protocol: Protocol<V>): RecordedRun<V> {
   const steps: StepTaken<V>[] = [];
   const change = { onStep: (step: StepTaken<V>): void => void steps.push(step) };
   const run = origin.repeat(protocol === origin.protocol ? change : { ...change, protocol });

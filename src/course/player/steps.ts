@@ -9,13 +9,13 @@ import { tell, type StepTaken, type Trace, type TraceEvent } from "../../engine/
 import type { NodeSeen } from "../figures/playback/cards.ts";
 import type { Move, Sent } from "../figures/playback/data.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
-import { defaultLabels, kindOf, wordsOf } from "../figures/words.ts";
+import { defaultLabels, kindOf, labelsFromPhrases } from "../figures/words.ts";
 import { formatCount } from "../../text/index.ts";
 import type { Store } from "./store.ts";
-import { writeIn } from "./turns.ts";
+import { lastWrite } from "./turns.ts";
 
 /** A trace with the state transitions of its nodes. `steps` is empty if only the trace is available. */
-export interface SeenRun<V extends Vocabulary> {
+export interface TracedRun<V extends Vocabulary> {
   readonly trace: Trace<V>;
   readonly steps: readonly StepTaken<V>[];
 }
@@ -47,13 +47,13 @@ export interface StepOptions<V extends Vocabulary> {
  * Invariant: skipped events still update the node states, and the change appears on the card of a step that is shown.
  * For example, a proposer's prepare request to itself gets no step, but the step that sent it shows the promise.
  */
-export function stepsOf<V extends Vocabulary>(run: SeenRun<V>, options: StepOptions<V>): readonly Step[] {
-  return new Steps(run, options).all();
+export function stepsOf<V extends Vocabulary>(run: TracedRun<V>, options: StepOptions<V>): readonly Step[] {
+  return new StepBuilder(run, options).all();
 }
 
 /** The card of a node before its first step. */
-export function beginningOf<V extends Vocabulary>(
-  { steps }: SeenRun<V>,
+export function initialCard<V extends Vocabulary>(
+  { steps }: TracedRun<V>,
   node: NodeId,
   store: Store<V>,
 ): number {
@@ -61,11 +61,11 @@ export function beginningOf<V extends Vocabulary>(
   if (start === undefined) return store.card({ isUp: true, state: null, disk: null });
   const { input, transition } = start;
   const found = input.kind === "start" ? input.persisted : null;
-  return store.card({ isUp: true, state: transition.state, disk: writeIn(transition)?.value ?? found });
+  return store.card({ isUp: true, state: transition.state, disk: lastWrite(transition)?.value ?? found });
 }
 
-class Steps<V extends Vocabulary> {
-  readonly #run: SeenRun<V>;
+class StepBuilder<V extends Vocabulary> {
+  readonly #run: TracedRun<V>;
   readonly #options: StepOptions<V>;
   readonly #taken: ReadonlyMap<number, StepTaken<V>>;
   readonly #nodes: NodeSeen<V>[];
@@ -75,9 +75,9 @@ class Steps<V extends Vocabulary> {
   /** The cards that changed since the last shown step, by lane. */
   readonly #changed = new Map<number, number>();
   /** For each lane, counts by kind of the messages received from undrawn nodes since its last step. */
-  readonly #heard = new Map<number, Map<string, number>>();
+  readonly #skippedDeliveries = new Map<number, Map<string, number>>();
 
-  constructor(run: SeenRun<V>, options: StepOptions<V>) {
+  constructor(run: TracedRun<V>, options: StepOptions<V>) {
     this.#run = run;
     this.#options = options;
     this.#taken = new Map(run.steps.map((step) => [step.event, step]));
@@ -91,7 +91,7 @@ class Steps<V extends Vocabulary> {
       // A stalled run ends with an explanation that covers no event.
       if (from >= trace.events.length) break;
       // Events that the narration skips may still change a node's state.
-      this.#follow(end, from);
+      this.#applyEvents(end, from);
       end = Math.max(end, to);
       const first = trace.events[from]!;
       if (first.kind === "drop" && from < this.#lastEnd) this.#addLoss(text, first);
@@ -102,22 +102,22 @@ class Steps<V extends Vocabulary> {
   }
 
   #addMilestone(at: Time, words: string): void {
-    const place = this.#steps.findLastIndex(({ event }) => this.#run.trace.events[event]!.at <= at);
-    const step = this.#steps[place];
-    if (step !== undefined) this.#steps[place] = { ...step, move: { ...step.move, milestone: words } };
+    const index = this.#steps.findLastIndex(({ event }) => this.#run.trace.events[event]!.at <= at);
+    const step = this.#steps[index];
+    if (step !== undefined) this.#steps[index] = { ...step, move: { ...step.move, milestone: words } };
   }
 
   #add(first: TraceEvent<V>, text: string, from: number, to: number): void {
     this.#lastEnd = to;
-    this.#follow(from, to);
+    this.#applyEvents(from, to);
     const lane = this.#laneOf(first);
     if (lane === undefined) return;
     const effects = this.#run.trace.events.slice(from + 1, to);
     const sends = this.#sendsIn(effects);
     const mark = this.#markOf(first, effects);
     const isKept = this.#options.kept.has(from) || isBindingAnswer(first, effects);
-    if (!isKept && sends.length === 0 && mark === undefined && this.#isOfNoNote(first, from)) {
-      this.#note(first, lane);
+    if (!isKept && sends.length === 0 && mark === undefined && this.#isSkippable(first, from)) {
+      this.#countSkipped(first, lane);
       if (first.kind === "deliver" && first.from === first.node) this.#joinToLast(lane);
       return;
     }
@@ -126,11 +126,11 @@ class Steps<V extends Vocabulary> {
     this.#steps.push({
       event: from,
       move: {
-        text: this.#heardBefore(lane) + text,
+        text: this.#describeSkipped(lane) + text,
         lane,
         kind: kinds[first.kind] ?? "network",
         ...(first.kind === "deliver" && {
-          hears: { from: this.#options.lanes.get(first.from) ?? null, letter: this.#letter(first) },
+          hears: { from: this.#options.lanes.get(first.from) ?? null, letter: this.#messageIndex(first) },
         }),
         ...(first.kind === "drop" && this.#loss(first)),
         ...(sends.length > 0 && { sends }),
@@ -147,31 +147,31 @@ class Steps<V extends Vocabulary> {
       return;
     // The step's own text already describes the message's content.
     const loss = text.replace(/^.* is lost/, `The message to ${this.#run.trace.names[drop.to]} is lost`);
-    const told = last.move.loss === undefined ? loss : `${last.move.loss} ${loss}`;
-    this.#steps[this.#steps.length - 1] = { ...last, move: { ...last.move, loss: told } };
+    const losses = last.move.loss === undefined ? loss : `${last.move.loss} ${loss}`;
+    this.#steps[this.#steps.length - 1] = { ...last, move: { ...last.move, loss: losses } };
   }
 
   /** Applies a range of events to the node states. */
-  #follow(from: number, to: number): void {
+  #applyEvents(from: number, to: number): void {
     for (let event = from; event < to; event++) {
-      const one = this.#run.trace.events[event]!;
-      if (!("node" in one)) continue;
-      const before = this.#nodes[one.node]!;
-      const after = this.#after(before, one, event);
+      const traceEvent = this.#run.trace.events[event]!;
+      if (!("node" in traceEvent)) continue;
+      const before = this.#nodes[traceEvent.node]!;
+      const after = this.#after(before, traceEvent, event);
       if (after === before) continue;
-      this.#nodes[one.node] = after;
-      const lane = this.#options.lanes.get(one.node);
+      this.#nodes[traceEvent.node] = after;
+      const lane = this.#options.lanes.get(traceEvent.node);
       if (lane !== undefined) this.#changed.set(lane, this.#options.store.card(after));
     }
   }
 
-  #after(before: NodeSeen<V>, event: TraceEvent<V>, place: number): NodeSeen<V> {
+  #after(before: NodeSeen<V>, event: TraceEvent<V>, index: number): NodeSeen<V> {
     switch (event.kind) {
       case "start":
       case "deliver":
       case "timer":
       case "request": {
-        const step = this.#taken.get(place);
+        const step = this.#taken.get(index);
         const disk = event.kind === "start" ? event.persisted : before.disk;
         return { isUp: true, state: step?.transition.state ?? before.state, disk };
       }
@@ -192,7 +192,7 @@ class Steps<V extends Vocabulary> {
   /**
    * Whether an event can be skipped, such as a self-message, an input without effect or a message from an undrawn node.
    */
-  #isOfNoNote(first: TraceEvent<V>, from: number): boolean {
+  #isSkippable(first: TraceEvent<V>, from: number): boolean {
     if (first.kind === "drop") return !this.#options.lanes.has(first.to);
     if (first.kind === "start")
       return !this.#run.trace.events.slice(0, from).some(({ kind }) => kind === "crash");
@@ -209,27 +209,27 @@ class Steps<V extends Vocabulary> {
 
   /** Merges the effect of a self-message into the node's previous step. */
   #joinToLast(lane: number | null): void {
-    const place = this.#steps.findLastIndex(({ move }) => move.lane === lane);
+    const index = this.#steps.findLastIndex(({ move }) => move.lane === lane);
     const card = lane === null ? undefined : this.#changed.get(lane);
-    if (lane === null || card === undefined || place === -1) return;
+    if (lane === null || card === undefined || index === -1) return;
     this.#changed.delete(lane);
-    const step = this.#steps[place]!;
+    const step = this.#steps[index]!;
     const others = (step.move.cards ?? []).filter(([of]) => of !== lane);
-    this.#steps[place] = { ...step, move: { ...step.move, cards: [...others, [lane, card]] } };
+    this.#steps[index] = { ...step, move: { ...step.move, cards: [...others, [lane, card]] } };
   }
 
-  #note(first: TraceEvent<V>, lane: number | null): void {
+  #countSkipped(first: TraceEvent<V>, lane: number | null): void {
     if (first.kind !== "deliver" || lane === null || this.#options.lanes.has(first.from)) return;
-    const heard = this.#heard.get(lane) ?? new Map<string, number>();
+    const counts = this.#skippedDeliveries.get(lane) ?? new Map<string, number>();
     const kind = kindOf(first.message);
-    this.#heard.set(lane, heard.set(kind, (heard.get(kind) ?? 0) + 1));
+    this.#skippedDeliveries.set(lane, counts.set(kind, (counts.get(kind) ?? 0) + 1));
   }
 
-  #heardBefore(lane: number | null): string {
-    const heard = lane === null ? undefined : this.#heard.get(lane);
-    if (heard === undefined) return "";
-    this.#heard.delete(lane!);
-    const list = [...heard].map(([kind, times]) => `${times.toLocaleString("en")} × ${kind}`);
+  #describeSkipped(lane: number | null): string {
+    const counts = lane === null ? undefined : this.#skippedDeliveries.get(lane);
+    if (counts === undefined) return "";
+    this.#skippedDeliveries.delete(lane!);
+    const list = [...counts].map(([kind, times]) => `${times.toLocaleString("en")} × ${kind}`);
     return `After ${list.join(", ")} from other nodes: `;
   }
 
@@ -239,22 +239,26 @@ class Steps<V extends Vocabulary> {
       if (event.kind !== "send" || event.to === event.node) return [];
       const to = this.#options.lanes.get(event.to);
       if (to === undefined) return [];
-      return [{ to, letter: this.#letter(event), ...(lost.has(event.id) && { isLost: true as const }) }];
+      return [
+        { to, letter: this.#messageIndex(event), ...(lost.has(event.id) && { isLost: true as const }) },
+      ];
     });
   }
 
-  #letter({ message }: { readonly message: V["message"] }): number {
+  #messageIndex({ message }: { readonly message: V["message"] }): number {
     return this.#options.store.letter(message);
   }
 
   #loss(drop: TraceEvent<V> & { readonly kind: "drop" }): Pick<Move, "loses"> {
     const [from, to] = [this.#options.lanes.get(drop.node), this.#options.lanes.get(drop.to)];
-    return from === undefined || to === undefined ? {} : { loses: { from, to, letter: this.#letter(drop) } };
+    return from === undefined || to === undefined
+      ? {}
+      : { loses: { from, to, letter: this.#messageIndex(drop) } };
   }
 
   #markOf(first: TraceEvent<V>, effects: readonly TraceEvent<V>[]): string | undefined {
     const { names } = this.#run.trace;
-    const words = { ...defaultLabels, ...wordsOf(this.#options.phrases, names) };
+    const words = { ...defaultLabels, ...labelsFromPhrases(this.#options.phrases, names) };
     const decisions = effects.flatMap((event) =>
       event.kind === "decide" ? [words.decision(event.decision)] : [],
     );
@@ -262,7 +266,7 @@ class Steps<V extends Vocabulary> {
     if (decisions.length === 1) return decisions[0];
     if (first.kind === "crash") return "crashes";
     if (first.kind === "start") return this.#steps.length === 0 ? undefined : "restarts";
-    return first.kind === "request" ? `asked ${shortWish(first.request)}` : undefined;
+    return first.kind === "request" ? `asked ${formatRequest(first.request)}` : undefined;
   }
 }
 
@@ -275,7 +279,7 @@ const isBindingAnswer = <V extends Vocabulary>(first: TraceEvent<V>, effects: re
   effects.some(({ kind }) => kind === "persist") &&
   effects.some((event) => event.kind === "send" && event.to === first.from);
 
-const shortWish = (request: unknown): string => {
+const formatRequest = (request: unknown): string => {
   const value = Object(request) as Readonly<Record<string, unknown>>;
   return typeof value["value"] === "string" ? `for ${value["value"]}` : inWords(request).slice(0, 30);
 };

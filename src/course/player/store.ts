@@ -1,17 +1,17 @@
 import type { Name, Phrasebook, Vocabulary } from "../../protocols/core/index.ts";
-import { carriedValue, defaultLabels, kindOf, shortened, wordsOf } from "../figures/words.ts";
+import { carriedValue, defaultLabels, kindOf, shortened, labelsFromPhrases } from "../figures/words.ts";
 import { cardOf, type NodeSeen } from "../figures/playback/cards.ts";
 import type { Letter, PlayerCard } from "../figures/playback/data.ts";
 
 /** Longer values get no colour, since readers would not scan the text for them. */
-const longestValue = 24;
+const maxValueLength = 24;
 
 /** Interns the cards, messages and values of a playback: each is stored once and referred to by its index. */
 export class Store<V extends Vocabulary> {
   readonly cards: PlayerCard[] = [];
   readonly letters: Letter[] = [];
   readonly values: string[] = [];
-  readonly #places = new Map<string, number>();
+  readonly #indices = new Map<string, number>();
   readonly #phrases: Partial<Phrasebook<V>>;
   readonly #name: Name;
   readonly #label: (message: unknown) => string;
@@ -20,22 +20,22 @@ export class Store<V extends Vocabulary> {
     this.#phrases = phrases;
     this.#name = (node) => names[node] ?? `node ${node}`;
     const { label, letter } = phrases;
-    const usual = { ...defaultLabels, ...wordsOf(phrases, names) }.message;
+    const defaultLabel = { ...defaultLabels, ...labelsFromPhrases(phrases, names) }.message;
     // For a message without a `kind`, take its name from the narration (“the tick”) and strip the article.
     this.#label = (message) =>
       label === undefined && letter !== undefined && kindOf(message) === "message"
         ? letter(message, this.#name).replace(/^(?:the|an?) /, "")
-        : usual(message);
+        : defaultLabel(message);
   }
 
-  card(seen: NodeSeen<V>): number {
-    return this.#place(this.cards, cardOf(seen, this.#phrases, this.#name));
+  card(snapshot: NodeSeen<V>): number {
+    return this.#intern(this.cards, cardOf(snapshot, this.#phrases, this.#name));
   }
 
   letter(message: V["message"]): number {
     const carried = carriedValue(message);
-    const hasColour = carried !== undefined && carried.length <= longestValue;
-    return this.#place(this.letters, {
+    const hasColour = carried !== undefined && carried.length <= maxValueLength;
+    return this.#intern(this.letters, {
       text: shortened(this.#label(message), 48),
       ...(hasColour && { value: this.value(carried) }),
       ...(kindOf(message) === "nack" && { isRefusal: true as const }),
@@ -43,13 +43,13 @@ export class Store<V extends Vocabulary> {
   }
 
   value(carried: string): number {
-    return this.#place(this.values, carried);
+    return this.#intern(this.values, carried);
   }
 
-  #place<Item>(list: Item[], item: Item): number {
+  #intern<Item>(list: Item[], item: Item): number {
     const key = JSON.stringify([list === (this.cards as unknown[]), item]);
-    let place = this.#places.get(key);
-    if (place === undefined) this.#places.set(key, (place = list.push(item) - 1));
-    return place;
+    let index = this.#indices.get(key);
+    if (index === undefined) this.#indices.set(key, (index = list.push(item) - 1));
+    return index;
   }
 }

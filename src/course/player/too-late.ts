@@ -11,10 +11,10 @@ import type { Origin, Trace, TraceEvent } from "../../engine/sim/index.ts";
 import { sameData, type ScriptAction, type Vocabulary } from "../../protocols/core/index.ts";
 
 /** Larger clusters have too many delivery orders to search. */
-const mostNodes = 7;
+const maxNodes = 7;
 
 /** The budget of deliveries for the whole search. */
-const mostTries = 3_000;
+const maxDeliveries = 3_000;
 
 /**
  * Finds the point of no return in a run that violates a property: the event after which every order of delivering the
@@ -27,11 +27,11 @@ const mostTries = 3_000;
  *
  * @returns the event's index in the trace, or null if it cannot be determined or the run is doomed from the start.
  */
-export function tooLateIn<V extends Vocabulary>(
+export function findPointOfNoReturn<V extends Vocabulary>(
   trace: Trace<V>,
   { protocol, properties }: Pick<Origin<V>, "protocol" | "properties">,
 ): number | null {
-  if (trace.names.length > mostNodes) return null;
+  if (trace.names.length > maxNodes) return null;
   const actions = actionsIn(trace);
   const model: Model<V> = {
     protocol,
@@ -45,43 +45,43 @@ export function tooLateIn<V extends Vocabulary>(
   if (states === null || states.at(-1)!.broken === null) return null;
   const search = new Continuations(model);
   // Binary search, on the assumption that a doomed run stays doomed.
-  let [saved, lost] = [0, states.length - 1];
+  let [safe, doomed] = [0, states.length - 1];
   if (!search.canEndWell(states[0]!)) return null;
-  while (lost - saved > 1) {
-    const middle = (saved + lost) >> 1;
-    if (search.canEndWell(states[middle]!)) saved = middle;
-    else lost = middle;
+  while (doomed - safe > 1) {
+    const middle = (safe + doomed) >> 1;
+    if (search.canEndWell(states[middle]!)) safe = middle;
+    else doomed = middle;
   }
-  return actions[lost - 1]!.event;
+  return actions[doomed - 1]!.event;
 }
 
-interface Taken<V extends Vocabulary> {
+interface TracedAction<V extends Vocabulary> {
   readonly event: number;
   readonly action: ScriptAction<V>;
 }
 
 /** Translates the events of a trace into actions of the model checker. */
-function actionsIn<V extends Vocabulary>({ events }: Trace<V>): readonly Taken<V>[] {
+function actionsIn<V extends Vocabulary>({ events }: Trace<V>): readonly TracedAction<V>[] {
   const lastDelivery = new Map(
     events.flatMap((event, at) => (event.kind === "deliver" ? [[event.id, at]] : [])),
   );
   const crashed = new Set<number>();
-  return events.flatMap((event, place): readonly Taken<V>[] => {
-    const action = actionFor(event, place, lastDelivery, crashed);
-    return action === null ? [] : [{ event: place, action }];
+  return events.flatMap((event, index): readonly TracedAction<V>[] => {
+    const action = actionFor(event, index, lastDelivery, crashed);
+    return action === null ? [] : [{ event: index, action }];
   });
 }
 
 function actionFor<V extends Vocabulary>(
   event: TraceEvent<V>,
-  place: number,
+  index: number,
   lastDelivery: ReadonlyMap<number, number>,
   crashed: Set<number>,
 ): ScriptAction<V> | null {
   switch (event.kind) {
     case "deliver": {
       const { from, node: to, message, id } = event;
-      return { kind: lastDelivery.get(id) === place ? "deliver" : "duplicate", from, to, message };
+      return { kind: lastDelivery.get(id) === index ? "deliver" : "duplicate", from, to, message };
     }
     case "drop":
       return { kind: "drop", from: event.node, to: event.to, message: event.message };
@@ -103,7 +103,7 @@ function actionFor<V extends Vocabulary>(
 /** The initial state and the state after each action; null if the checker cannot replay the run, as with clocks. */
 function statesAfter<V extends Vocabulary>(
   model: Model<V>,
-  actions: readonly Taken<V>[],
+  actions: readonly TracedAction<V>[],
 ): readonly Outcome<V>[] | null {
   const outcomes = [initialOutcome(model)];
   for (const { action } of actions) {
@@ -140,8 +140,8 @@ export function isPossible<V extends Vocabulary>(
 /** A depth-first search over the delivery orders of the messages in flight, which memoises doomed states. */
 class Continuations<V extends Vocabulary> {
   readonly #model: Model<V>;
-  readonly #lost = new Set<string>();
-  #triesLeft = mostTries;
+  readonly #doomed = new Set<string>();
+  #budget = maxDeliveries;
 
   constructor(model: Model<V>) {
     this.#model = model;
@@ -153,21 +153,21 @@ class Continuations<V extends Vocabulary> {
     const next: Outcome<V>[] = [];
     const waiting: Envelope<V>[] = [];
     for (const sent of state.inFlight.filter(({ to }) => state.nodes[to]!.isUp)) {
-      if (this.#triesLeft-- <= 0) return true;
+      if (this.#budget-- <= 0) return true;
       const after = apply(this.#model, state, { kind: "deliver", ...sent });
       // A delivery without any effect need not be interleaved with the others.
-      if (after.broken === null && isIdle(state, after)) continue;
+      if (after.broken === null && isNoOp(state, after)) continue;
       next.push(after);
       waiting.push(sent);
     }
     if (next.length === 0) return true;
     const key = canonicalText([state.nodes, waiting, state.memories]);
-    if (this.#lost.has(key)) return false;
+    if (this.#doomed.has(key)) return false;
     if (next.some((after) => this.canEndWell(after))) return true;
-    this.#lost.add(key);
+    this.#doomed.add(key);
     return false;
   }
 }
 
-const isIdle = <V extends Vocabulary>(before: SystemState<V>, { state, effects }: Outcome<V>): boolean =>
+const isNoOp = <V extends Vocabulary>(before: SystemState<V>, { state, effects }: Outcome<V>): boolean =>
   effects === 0 && sameData(state.nodes, before.nodes) && sameData(state.memories, before.memories);

@@ -13,7 +13,7 @@ import { deedsOf, isLike, type Like, type StepTaken } from "../../engine/sim/ind
 import type { Turn } from "../scenarios/scene.ts";
 
 /** Describes what a correct node would have done in this step, or returns null if the node did exactly that. */
-export function mistakeIn<V extends Vocabulary>(
+export function describeDeviation<V extends Vocabulary>(
   { node, before, input, context, transition }: StepTaken<V>,
   rules: Protocol<V>,
   phrases: Partial<Phrasebook<V>>,
@@ -23,8 +23,8 @@ export function mistakeIn<V extends Vocabulary>(
   if (sameData(right, transition)) return null;
   if (sameData(right.effects, transition.effects))
     return "A correct node sends the same messages here, but ends up in a different state.";
-  const deeds = deedsOf(node, right.effects, name, phrases);
-  const does = deeds.length === 0 ? "does nothing here" : deeds.join(", and ");
+  const actions = deedsOf(node, right.effects, name, phrases);
+  const does = actions.length === 0 ? "does nothing here" : actions.join(", and ");
   return `A correct node ${does}${writesInstead(right, transition, phrases, name)}.`;
 }
 
@@ -35,16 +35,18 @@ function writesInstead<V extends Vocabulary>(
   { card }: Partial<Phrasebook<V>>,
   name: Name,
 ): string {
-  const [should, does] = [writeIn(right), writeIn(done)];
+  const [should, does] = [lastWrite(right), lastWrite(done)];
   if (should === undefined || sameData(should, does)) return "";
   if (does === undefined) return ", and writes that to its disk";
   const [facts, wrong] = [should, does].map((disk) => card?.disk(disk.value, name) ?? {});
   const lines = Object.entries(facts!).filter(([fact, value]) => wrong![fact] !== value);
-  return lines.length === 0 ? "" : `, and its disk then holds: ${lines.map((line) => line.join(" ")).join(", ")}`;
+  return lines.length === 0
+    ? ""
+    : `, and its disk then holds: ${lines.map((line) => line.join(" ")).join(", ")}`;
 }
 
 /** The last write of a step. */
-export const writeIn = <V extends Vocabulary>({ effects }: Transition<V>) =>
+export const lastWrite = <V extends Vocabulary>({ effects }: Transition<V>) =>
   effects.findLast((effect) => effect.kind === "persist");
 
 /** An option offered to the learner. `isRule` marks the one that the protocol prescribes. */
@@ -64,7 +66,7 @@ export function choicesFor<V extends Vocabulary>(
 ): readonly Choice<V>[] {
   const step = (otherState = state, otherInput = input): Transition<V> =>
     protocol.step(otherState, otherInput, context);
-  const label = right ?? asOrder(deedsOf(node, transition.effects, name, phrases));
+  const label = right ?? toImperative(deedsOf(node, transition.effects, name, phrases));
   const all: Choice<V>[] = [{ label, transition, isRule: true }];
   for (const [words, other] of Object.entries(choices)) {
     const done =
@@ -76,32 +78,34 @@ export function choicesFor<V extends Vocabulary>(
   const isSilent =
     right !== undefined && transition.effects.every(({ kind }) => kind !== "send" && kind !== "decide");
   // Offer "Do nothing" only if no other option is already free of effects.
-  if (!isSilent && all.every((one) => one.label !== doNothing && one.transition.effects.length > 0))
+  if (!isSilent && all.every((choice) => choice.label !== doNothing && choice.transition.effects.length > 0))
     all.push({ label: doNothing, transition: nothing, isRule: false });
-  for (const [place, one] of all.entries()) {
-    const twin = all
-      .slice(0, place)
-      .find((other) => other.label === one.label || isSame(other.transition, one.transition));
-    if (twin !== undefined)
-      throw new RangeError(`Two choices of ${name(node)} are the same: “${twin.label}” and “${one.label}”.`);
+  for (const [index, choice] of all.entries()) {
+    const duplicate = all
+      .slice(0, index)
+      .find((other) => other.label === choice.label || isSame(other.transition, choice.transition));
+    if (duplicate !== undefined)
+      throw new RangeError(
+        `Two choices of ${name(node)} are the same: “${duplicate.label}” and “${choice.label}”.`,
+      );
   }
-  return mixed(all);
+  return shuffleByLabel(all);
 }
 
 const doNothing = "Do nothing";
 
-const isSame = <V extends Vocabulary>(one: Transition<V>, other: Transition<V>): boolean =>
-  sameData(one.state, other.state) && sameData(one.effects, other.effects);
+const isSame = <V extends Vocabulary>(choice: Transition<V>, other: Transition<V>): boolean =>
+  sameData(choice.state, other.state) && sameData(choice.effects, other.effects);
 
 /**
  * Turns narration into an imperative button label: `promises ballot 1:0 → Bandra` becomes `Promise ballot 1:0 →
  * Bandra`.
  */
-function asOrder(deeds: readonly string[]): string {
-  const told = deeds.filter((deed) => deed !== "writes to disk");
-  if (told.length === 0) return deeds.length === 0 ? doNothing : "Write to disk and send nothing";
-  const orders = told.map((deed) => deed.replace(/^\w+/, baseForm)).join(", and ");
-  return orders.charAt(0).toUpperCase() + orders.slice(1);
+function toImperative(actions: readonly string[]): string {
+  const visible = actions.filter((action) => action !== "writes to disk");
+  if (visible.length === 0) return actions.length === 0 ? doNothing : "Write to disk and send nothing";
+  const label = visible.map((action) => action.replace(/^\w+/, baseForm)).join(", and ");
+  return label.charAt(0).toUpperCase() + label.slice(1);
 }
 
 /** `promises` → `promise`, `passes` → `pass`, `replies` → `reply`. */
@@ -112,7 +116,7 @@ const baseForm = (verb: string): string =>
     .replace(/(?<=[^s])s$/, "");
 
 /** Shuffles choices by the FNV-1a hash of their labels, so that the order is stable but does not reveal the answer. */
-function mixed<V extends Vocabulary>(choices: readonly Choice<V>[]): readonly Choice<V>[] {
+function shuffleByLabel<V extends Vocabulary>(choices: readonly Choice<V>[]): readonly Choice<V>[] {
   const weight = ({ label }: Choice<V>): number => {
     let hash = 2166136261;
     for (const letter of label) hash = Math.imul(hash ^ letter.codePointAt(0)!, 16777619);
@@ -122,7 +126,7 @@ function mixed<V extends Vocabulary>(choices: readonly Choice<V>[]): readonly Ch
 }
 
 /** Wraps a protocol so that one node takes a different transition in one step. */
-export function deviating<V extends Vocabulary>(
+export function withDeviation<V extends Vocabulary>(
   protocol: Protocol<V>,
   { node, before, input }: StepTaken<V>,
   transition: Transition<V>,
@@ -138,7 +142,7 @@ export function deviating<V extends Vocabulary>(
 }
 
 /** Whether an input matches a turn's `on` pattern. */
-export function isOn(input: Input<Vocabulary>, on: Like | string): boolean {
+export function matchesInput(input: Input<Vocabulary>, on: Like | string): boolean {
   switch (input.kind) {
     case "timer":
       return input.timer === on;

@@ -16,15 +16,17 @@ export interface SiteAddress {
  * @throws SiteError if either is invalid.
  */
 export function readAddress(text: string, source: string | null = null): SiteAddress {
-  const isWhole = /^https?:\/\//i.test(text);
-  const url = URL.parse(isWhole ? text : `/${text.replace(/^\/+/, "")}`, "https://nowhere.invalid");
+  const isFullUrl = /^https?:\/\//i.test(text);
+  const url = URL.parse(isFullUrl ? text : `/${text.replace(/^\/+/, "")}`, "https://nowhere.invalid");
   if (url === null || url.search !== "" || url.hash !== "") {
-    throw new SiteError(`"${text}" is not a valid location for a site. Use a path such as /paxos/, or a URL.`);
+    throw new SiteError(
+      `"${text}" is not a valid location for a site. Use a path such as /paxos/, or a URL.`,
+    );
   }
   if (source !== null && !/^https?:$/.test(URL.parse(source)?.protocol ?? "")) {
     throw new SiteError(`"${source}" is not a valid repository URL. It must begin with https://.`);
   }
-  return { base: url.pathname.replace(/\/*$/, "/"), origin: isWhole ? url.origin : null, source };
+  return { base: url.pathname.replace(/\/*$/, "/"), origin: isFullUrl ? url.origin : null, source };
 }
 
 /** The path of a lesson's page, relative to the base path. */

@@ -52,9 +52,11 @@ export async function readClient(program: keyof typeof programs = "site"): Promi
     "index.html",
     ...(program === "site" ? [programs.participant, programs.instructor, programs.projector] : []),
   ];
-  const ofOthers = new Set(unused.map((name) => manifest[name]?.file));
+  const unusedFiles = new Set(unused.map((name) => manifest[name]?.file));
   // Leave out unused entry points, notably the lab's, which includes the Jupyter client.
-  const names = [...page.keys()].filter((name) => name.startsWith("assets/") && !ofOthers.has(name)).sort();
+  const names = [...page.keys()]
+    .filter((name) => name.startsWith("assets/") && !unusedFiles.has(name))
+    .sort();
   const files = new Map([...names, ...Object.values(licenceFiles)].map((name) => [name, page.get(name)!]));
   const chunks = chunksOf(entry, manifest);
   return {
@@ -77,18 +79,18 @@ const filesOf = (chunks: readonly (Chunk | undefined)[], manifest: Manifest): re
 /** A chunk and its transitive static imports. */
 function chunksOf(chunk: Chunk, manifest: Manifest): readonly Chunk[] {
   const imported = (chunk.imports ?? []).flatMap((name) => manifest[name] ?? []);
-  return [...imported.flatMap((one) => chunksOf(one, manifest)), chunk];
+  return [...imported.flatMap((dependency) => chunksOf(dependency, manifest)), chunk];
 }
 
 const distFolder = join(packageRoot, "dist");
 const cellGlobals = join(distFolder, "notebook", "kernel", "language", "cell-globals.d.ts");
 
 /** The globals that cells have in addition to those of JavaScript and of a web worker. */
-const namesOfCells = ["display", "progress", "prompt", "confirm", "clearOutput", "html", "md", "svg"];
+const cellGlobalNames = ["display", "progress", "prompt", "confirm", "clearOutput", "html", "md", "svg"];
 
 const cellDeclarations = `import * as cells from "/course/notebook/kernel/language/cell-globals";
 declare global {
-${namesOfCells.map((name) => `  const ${name}: typeof cells.${name};`).join("\n")}
+${cellGlobalNames.map((name) => `  const ${name}: typeof cells.${name};`).join("\n")}
 }`;
 
 /** Untyped declarations for the few Node APIs that cells can use in a browser. */

@@ -87,7 +87,7 @@ export function filesOf(
   const pages = pagesOf(course, address);
   const sitemap = pages.map(({ path }) => `${address.origin}${address.base}${path}\n`).join("");
   return new Map<string, () => FileContent | Promise<FileContent>>([
-    ["404.html", () => renderPage(missingPage(course, address.base), address, { ...client, scripts: [] })],
+    ["404.html", () => renderPage(notFoundPage(course, address.base), address, { ...client, scripts: [] })],
     ...(address.origin === null ? [] : [["sitemap.txt", () => sitemap] as const]),
     ...pages.map(
       (page) =>
@@ -123,14 +123,14 @@ async function roomPage(
 
 /** The manifest of files that the service worker caches for offline use. */
 function offlineFiles(files: SiteFiles): OfflineFiles {
-  const kept = [...files]
+  const hashes = [...files]
     .filter(([path]) => path !== "picture.png" && !path.startsWith("."))
     .map(([path, content]) => {
       const digest = createHash("sha256").update(content).digest("hex").slice(0, 16);
       return [path.replace(/(^|\/)index\.html$/, "$1"), digest] as const;
     });
-  const version = createHash("sha256").update(JSON.stringify(kept)).digest("hex").slice(0, 16);
-  return { version, files: Object.fromEntries(kept) };
+  const version = createHash("sha256").update(JSON.stringify(hashes)).digest("hex").slice(0, 16);
+  return { version, files: Object.fromEntries(hashes) };
 }
 
 function pagesOf(course: SiteCourse, address: SiteAddress): readonly SitePage[] {
@@ -205,7 +205,7 @@ function lessonList({ lessons, exercises }: SiteCourse, base: string): string {
 }
 
 /** The 404 page. */
-const missingPage = (course: SiteCourse, base: string): SitePage => ({
+const notFoundPage = (course: SiteCourse, base: string): SitePage => ({
   path: "404.html",
   title: "Page not found · Paxos Lab",
   description: "The course has no page at this address.",

@@ -15,16 +15,16 @@ import { SiteError } from "./address.ts";
  * @throws SiteError if the judge depends on something that browsers lack.
  */
 export async function judgeForBrowsers({ slug, folder }: PackedExercise): Promise<string> {
-  const script = await bundled(slug, join(folder, "judge.ts"));
-  const trouble = await failureInBrowser(script);
-  if (trouble !== null)
-    throw new SiteError(`${slug}/judge.ts does not run in a browser: ${trouble}. ${whyInBrowser}`);
+  const script = await bundleJudge(slug, join(folder, "judge.ts"));
+  const failure = await failureInBrowser(script);
+  if (failure !== null)
+    throw new SiteError(`${slug}/judge.ts does not run in a browser: ${failure}. ${whyInBrowser}`);
   return script;
 }
 
 const whyInBrowser = "On a site and in a workshop, the judge runs in each learner’s browser.";
 
-async function bundled(slug: string, file: string): Promise<string> {
+async function bundleJudge(slug: string, file: string): Promise<string> {
   const { outputFiles, metafile } = await build({
     entryPoints: [file],
     bundle: true,
@@ -52,12 +52,12 @@ async function bundled(slug: string, file: string): Promise<string> {
 
 const resolvePaxoslab: Plugin = {
   name: "resolve-paxoslab",
-  setup(building) {
-    building.onResolve({ filter: /^paxoslab\// }, ({ path }) => ({
+  setup(builder) {
+    builder.onResolve({ filter: /^paxoslab\// }, ({ path }) => ({
       path: fileURLToPath(import.meta.resolve(path)),
     }));
     // Mark Node built-ins as free of side effects, so that unused imports of them are dropped.
-    building.onResolve({ filter: /./ }, ({ path }) =>
+    builder.onResolve({ filter: /./ }, ({ path }) =>
       isBuiltin(path) ? { path, external: true, sideEffects: false } : undefined,
     );
   },

@@ -14,7 +14,7 @@ interface Scope {
     open(name: string): Promise<Cache>;
     keys(): Promise<readonly string[]>;
     delete(name: string): Promise<boolean>;
-    match(address: string): Promise<Response | undefined>;
+    match(url: string): Promise<Response | undefined>;
   };
   readonly crypto: { readonly subtle: { digest(name: string, data: ArrayBuffer): Promise<ArrayBuffer> } };
   addEventListener(type: string, listener: (event: WorkerEvent) => void): void;
@@ -22,8 +22,8 @@ interface Scope {
 }
 
 interface Cache {
-  match(address: string): Promise<Response | undefined>;
-  put(address: string, response: Response): Promise<void>;
+  match(url: string): Promise<Response | undefined>;
+  put(url: string, response: Response): Promise<void>;
 }
 
 interface WorkerEvent {
@@ -33,8 +33,8 @@ interface WorkerEvent {
   respondWith(response: Promise<Response>): void;
 }
 
-export const serviceWorkerScript = (kept: OfflineFiles): string =>
-  `(${serviceWorker.toString()})(${JSON.stringify(kept)}, ${keepFile.toString()});\n`;
+export const serviceWorkerScript = (cached: OfflineFiles): string =>
+  `(${serviceWorker.toString()})(${JSON.stringify(cached)}, ${cacheFile.toString()});\n`;
 
 /**
  * The service worker. It is serialised with `toString`, so it cannot refer to anything else in this file.
@@ -42,13 +42,13 @@ export const serviceWorkerScript = (kept: OfflineFiles): string =>
  * Invariant: each cache holds the files of exactly one version, verified by their hashes. A new version is downloaded
  * into a separate cache and waits until the learner accepts the update.
  */
-function serviceWorker({ version, files }: OfflineFiles, keep: typeof keepFile): void {
+function serviceWorker({ version, files }: OfflineFiles, store: typeof cacheFile): void {
   const worker = globalThis as unknown as Scope;
   const { scope } = worker.registration;
   const prefix = `paxoslab ${scope} `;
   const name = `${prefix}${version}`;
   /** The number of concurrent downloads. */
-  const atOnce = 6;
+  const concurrency = 6;
   /** How long a page's "wait" message pauses downloads. It expires so that they resume if the tab is closed. */
   const waitMs = 2_500;
   let waitsUntil = 0;
@@ -59,60 +59,61 @@ function serviceWorker({ version, files }: OfflineFiles, keep: typeof keepFile):
       await new Promise((resolve) => setTimeout(resolve, ms));
     }
   };
-  const keepAll = async (): Promise<void> => {
+  const cacheAll = async (): Promise<void> => {
     const cache = await worker.caches.open(name);
     const waiting = Object.entries(files);
-    const fetchOn = async (): Promise<void> => {
+    const downloadRemaining = async (): Promise<void> => {
       for (let next = waiting.pop(); next; next = waiting.pop()) {
         await waitWhilePageIsBusy();
-        await keep(worker, cache, ...next);
+        await store(worker, cache, ...next);
       }
     };
-    await Promise.all(Array.from({ length: atOnce }, fetchOn));
+    await Promise.all(Array.from({ length: concurrency }, downloadRemaining));
   };
   /** Deletes old caches except the most recent, from which pages that are still open may load chunks. */
-  const dropOld = async (): Promise<void> => {
-    const versions = (await worker.caches.keys()).filter((one) => one.startsWith(prefix) && one !== name);
+  const deleteOldCaches = async (): Promise<void> => {
+    const versions = (await worker.caches.keys()).filter(
+      (cacheName) => cacheName.startsWith(prefix) && cacheName !== name,
+    );
     for (const old of versions.slice(0, -1)) await worker.caches.delete(old);
     await worker.clients.claim();
   };
-  const answer = async (request: Request): Promise<Response> => {
+  const respond = async (request: Request): Promise<Response> => {
     const { origin, pathname } = new URL(request.url);
-    const address = `${origin}${pathname.replace(/index\.html$/, "")}`;
+    const url = `${origin}${pathname.replace(/index\.html$/, "")}`;
     const cache = await worker.caches.open(name);
-    const kept =
-      (await cache.match(address)) ??
-      (await cache.match(`${address}/`)) ??
-      (await worker.caches.match(address));
-    return kept ?? fetch(request);
+    const cached =
+      (await cache.match(url)) ?? (await cache.match(`${url}/`)) ?? (await worker.caches.match(url));
+    return cached ?? fetch(request);
   };
 
-  worker.addEventListener("install", (event) => event.waitUntil(keepAll()));
-  worker.addEventListener("activate", (event) => event.waitUntil(dropOld()));
+  worker.addEventListener("install", (event) => event.waitUntil(cacheAll()));
+  worker.addEventListener("activate", (event) => event.waitUntil(deleteOldCaches()));
   worker.addEventListener("message", ({ data }) => {
     if (data === "take over") void worker.skipWaiting();
     if (data === "wait") waitsUntil = Date.now() + waitMs;
   });
   worker.addEventListener("fetch", (event) => {
     const { request } = event;
-    if (request.method === "GET" && request.url.startsWith(scope)) event.respondWith(answer(request));
+    if (request.method === "GET" && request.url.startsWith(scope)) event.respondWith(respond(request));
   });
 }
 
 /** Caches one file, reusing an unchanged copy from an earlier version if possible. Serialised like the worker. */
-async function keepFile(worker: Scope, cache: Cache, path: string, digest: string): Promise<void> {
-  const isWhole = async (response: Response): Promise<boolean> => {
+async function cacheFile(worker: Scope, cache: Cache, path: string, digest: string): Promise<void> {
+  const matchesDigest = async (response: Response): Promise<boolean> => {
     const bytes = await worker.crypto.subtle.digest("SHA-256", await response.clone().arrayBuffer());
     const found = [...new Uint8Array(bytes)].map((byte) => byte.toString(16).padStart(2, "0")).join("");
     return found.startsWith(digest);
   };
-  const address = new URL(path, worker.registration.scope).href;
-  const known = await worker.caches.match(address);
-  if (known && (await isWhole(known))) return cache.put(address, known);
-  const response = await fetch(address, { cache: "no-cache" });
+  const url = new URL(path, worker.registration.scope).href;
+  const known = await worker.caches.match(url);
+  if (known && (await matchesDigest(known))) return cache.put(url, known);
+  const response = await fetch(url, { cache: "no-cache" });
   // During a deployment, the server may return a mix of old and new files.
-  if (!response.ok || !(await isWhole(response))) throw new Error(`${address} does not match this version of the site.`);
+  if (!response.ok || !(await matchesDigest(response)))
+    throw new Error(`${url} does not match this version of the site.`);
   // Copy the response, because browsers refuse a redirected one for a navigation.
   const { headers } = response;
-  return cache.put(address, new Response(await response.arrayBuffer(), { headers }));
+  return cache.put(url, new Response(await response.arrayBuffer(), { headers }));
 }

@@ -21,10 +21,10 @@ export function lessonText(lesson: SiteLesson, course: SiteCourse, base: string)
   const cells = withIds(lesson.notebook.cells).map(
     (cell) => `<div class="cell" data-cell="${escapeHtml(cell.id)}">${cellText(cell, markdown)}</div>`,
   );
-  const place = course.lessons.indexOf(lesson);
+  const index = course.lessons.indexOf(lesson);
   const neighbours = [
-    neighbour(course.lessons[place - 1], "previous", base),
-    neighbour(course.lessons[place + 1], "next", base),
+    neighbour(course.lessons[index - 1], "previous", base),
+    neighbour(course.lessons[index + 1], "next", base),
   ];
   const exercises = course.exercises.filter((exercise) => exercise.lesson === lesson.slug);
   return `<div class="lesson-page">

@@ -35,7 +35,9 @@ async function earlierFiles(folder: string): Promise<readonly string[]> {
   if (existsSync(list)) return listedIn(list);
   const names = (await readdir(folder)).filter((name) => !name.startsWith(".") && name !== "CNAME");
   if (names.length === 0) return [];
-  throw new SiteError(`${folder} contains other files, such as ${names[0]}. Choose an empty folder with --out.`);
+  throw new SiteError(
+    `${folder} contains other files, such as ${names[0]}. Choose an empty folder with --out.`,
+  );
 }
 
 /** Listed files may be deleted, so paths that escape the folder are rejected. */

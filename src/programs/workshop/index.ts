@@ -14,12 +14,12 @@ import type { SiteCourse } from "../site/course.ts";
 import { courseNotebooks, readCourse, writeCourse } from "../site/index.ts";
 import { hideSolutions } from "../study/stubs.ts";
 import { packageRoot } from "../study/package-root.ts";
-import { addEveningRoutes } from "./evenings.ts";
+import { addGameRoutes } from "./games.ts";
 import { readPlan, type Plan, type PlannedCourse, questionsIn, minutesNeeded } from "./plan.ts";
-import { keepPlan, keptPlan, planText, type PlanText } from "./plan-file.ts";
+import { storePlan, loadStoredPlan, planText, type PlanText } from "./plan-file.ts";
 import { Room } from "./room.ts";
 import { addRoomRoutes } from "./routes.ts";
-import { RoomStore, rememberedIn, storeIn } from "./store.ts";
+import { RoomStore, readSetting, storeIn } from "./store.ts";
 import { notFoundMessage } from "../../text/index.ts";
 
 /** Network options. If none is given, those of the previous start are reused, so that open pages can reconnect. */
@@ -56,19 +56,19 @@ export interface Workshop {
   close(): Promise<void>;
 }
 
-export const usualPort = 8270;
-const usualName = "Paxos Lab workshop";
+export const defaultPort = 8270;
+const defaultName = "Paxos Lab workshop";
 
 /** Starts the server. @throws LabStartError, SiteError or RangeError with a message for the instructor. */
 export async function startWorkshop(options: WorkshopOptions): Promise<Workshop> {
   const { folder } = options;
-  const { network, lastPort, reuseNotice } = networkOf(options);
+  const { network, lastPort, reuseNotice } = resolveNetwork(options);
   const { host = "0.0.0.0", port, tls } = network;
   const ownAddress = network.address === undefined ? null : publicAddress(network.address);
   const https = tls && (await readCertificate(tls));
   const given = options.plan === undefined ? null : await planText(options.plan);
-  const courseFile = options.course === undefined ? rememberedIn(folder, "course") : resolve(options.course);
-  if (courseFile !== undefined) await addExercisesOf(courseFile);
+  const courseFile = options.course === undefined ? readSetting(folder, "course") : resolve(options.course);
+  if (courseFile !== undefined) await loadCourseFile(courseFile);
   const course = await readCourse(courseNotebooks);
   const { lessons } = course;
   const read = ({ text, name: file }: PlanText): Plan => readPlan(text, file, { lessons, exercises });
@@ -76,17 +76,17 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   const givenPlan = given && read(given);
   makeFolder(folder);
   const store = new RoomStore(storeIn(folder));
-  if (options.name !== undefined) store.remember("name", options.name);
-  if (courseFile !== undefined) store.remember("course", courseFile);
-  if (given) keepPlan(store, given);
-  const before = givenPlan ? null : await keptPlan(store);
+  if (options.name !== undefined) store.setSetting("name", options.name);
+  if (courseFile !== undefined) store.setSetting("course", courseFile);
+  if (given) storePlan(store, given);
+  const before = givenPlan ? null : await loadStoredPlan(store);
   const plan = givenPlan ?? (before && read(before));
   await prepareSite(course, folder);
 
   // Earlier versions also stored the default name, which must not override the plan's title.
-  const ownName = options.name ?? [store.remembered("name")].find((name) => name !== usualName);
+  const ownName = options.name ?? [store.getSetting("name")].find((name) => name !== defaultName);
   const settings = {
-    room: ownName ?? plan?.title ?? usualName,
+    room: ownName ?? plan?.title ?? defaultName,
     plan,
     questions: questionsIn(lessons),
     exercises: new Map(course.exercises.map(({ slug, stub }) => [slug, stub])),
@@ -94,27 +94,31 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   // The URL includes the port, which is known only once the server is listening.
   let address = "";
   const room = new Room(store, { ...settings, address: () => address });
-  const app = await serverOf(folder, https);
+  const app = await createServer(folder, https);
   await addRoomRoutes(app, room);
-  const eveningWarnings = addEveningRoutes(app, room, store, plan);
+  const gameWarnings = addGameRoutes(app, room, store, plan);
   app.addHook("onClose", async () => room.close());
-  const found = await listen(app, { host, port, last: lastPort }, usualPort).catch(async (error: unknown) => {
-    await app.close();
-    if (error instanceof LabStartError && reuseNotice !== null) error.message += ` ${reuseNotice}`;
-    throw error;
-  });
-  store.remember("network", JSON.stringify({ ...network, port: found }));
+  const found = await listen(app, { host, port, last: lastPort }, defaultPort).catch(
+    async (error: unknown) => {
+      await app.close();
+      if (error instanceof LabStartError && reuseNotice !== null) error.message += ` ${reuseNotice}`;
+      throw error;
+    },
+  );
+  store.setSetting("network", JSON.stringify({ ...network, port: found }));
   address = ownAddress ?? addressFor(host, found, tls !== undefined);
   const hasMoved = port === undefined && lastPort !== undefined && lastPort !== found;
   return {
     ...room.secrets.entrance,
     instructorAddress: `${address}instructor/#${room.secrets.instructorKey}`,
     warnings: [
-      ...(plan ? [...plan.warnings, ...shortSteps(plan, { lessons, exercises })] : []),
-      ...eveningWarnings,
+      ...(plan ? [...plan.warnings, ...warnAboutShortSteps(plan, { lessons, exercises })] : []),
+      ...gameWarnings,
       ...(reuseNotice === null ? [] : [reuseNotice]),
       ...(hasMoved
-        ? [`The previous port, ${lastPort}, is in use, so pages that are already open will not find the room on ${found}.`]
+        ? [
+            `The previous port, ${lastPort}, is in use, so pages that are already open will not find the room on ${found}.`,
+          ]
         : []),
     ],
     close: async () => app.close(),
@@ -122,12 +126,12 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
 }
 
 /** Resolves the network options. Also returns the previous port, and a notice that lists any reused options. */
-function networkOf({ folder, host, port, tls, address }: WorkshopOptions): {
+function resolveNetwork({ folder, host, port, tls, address }: WorkshopOptions): {
   readonly network: Network;
   readonly lastPort: number | undefined;
   readonly reuseNotice: string | null;
 } {
-  const { port: lastPort, ...before } = JSON.parse(rememberedIn(folder, "network") ?? "{}") as Network;
+  const { port: lastPort, ...before } = JSON.parse(readSetting(folder, "network") ?? "{}") as Network;
   if ([host, port, tls, address].some((option) => option !== undefined)) {
     const files = tls && { cert: resolve(tls.cert), key: resolve(tls.key) };
     return { network: { host, port, tls: files, address }, lastPort, reuseNotice: null };
@@ -140,7 +144,7 @@ function networkOf({ folder, host, port, tls, address }: WorkshopOptions): {
 }
 
 /** Registers the custom exercises of a course file. @throws RangeError if the file is missing or invalid. */
-async function addExercisesOf(file: string): Promise<void> {
+async function loadCourseFile(file: string): Promise<void> {
   if (!existsSync(file))
     throw new RangeError(
       `${notFoundMessage("File", file)}\nUse --course to specify the course file that adds your exercises.`,
@@ -170,7 +174,7 @@ const readCertificate = async ({ cert, key }: NonNullable<Network["tls"]>): Prom
 });
 
 /** Creates the HTTP server and serves the static pages. */
-async function serverOf(folder: string, https: Certificate | undefined) {
+async function createServer(folder: string, https: Certificate | undefined) {
   const app = Fastify({ forceCloseConnections: true, logger: { level: "error" }, ...(https && { https }) });
   answerErrors(app);
   app.addHook("onRequest", async (request, reply) => {
@@ -185,7 +189,7 @@ async function serverOf(folder: string, https: Certificate | undefined) {
 }
 
 /** A warning for each step that is allotted less time than a class is likely to need. */
-function shortSteps({ steps }: Plan, course: PlannedCourse): readonly string[] {
+function warnAboutShortSteps({ steps }: Plan, course: PlannedCourse): readonly string[] {
   return steps.flatMap((step) => {
     const needed = minutesNeeded(step, course);
     if (step.minutes >= Math.floor(needed)) return [];
@@ -223,19 +227,19 @@ const sources = ["notebooks", "exercises", "solutions", "docs", "dist"];
 async function prepareSite(course: SiteCourse, folder: string): Promise<void> {
   const site = join(folder, "site");
   // The stamp is inside the site folder, so deleting the site also invalidates it.
-  const mark = join(site, ".prepared-from");
+  const stamp = join(site, ".prepared-from");
   const wanted = await fingerprint(course);
-  const found = await readText(mark).catch(() => null);
+  const found = await readText(stamp).catch(() => null);
   if (found === wanted) return;
-  await rm(mark, { force: true });
+  await rm(stamp, { force: true });
   await writeCourse(course, { out: site, base: "/", isWorkshop: true });
-  await writeFile(mark, wanted);
+  await writeFile(stamp, wanted);
 }
 
 /** A hash that changes whenever a source file is modified, or the custom exercises or hidden solutions change. */
 async function fingerprint({ exercises }: SiteCourse): Promise<string> {
-  const ofCourse = exercises.filter(({ judge, reference }) => judge !== undefined || reference === null);
-  const hash = createHash("sha256").update(JSON.stringify(ofCourse));
+  const customised = exercises.filter(({ judge, reference }) => judge !== undefined || reference === null);
+  const hash = createHash("sha256").update(JSON.stringify(customised));
   for (const source of sources) {
     const files = await readdir(join(packageRoot, source), { recursive: true });
     const lines = files.map(async (file) => {

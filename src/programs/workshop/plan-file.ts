@@ -71,8 +71,10 @@ export function readPlanFile(source: string): ReadPlanFile {
   return {
     title,
     releases,
-    steps: Array.isArray(steps) ? steps.map((one: StepInFile, nth) => (broken.has(nth) ? null : one)) : [],
-    faults: issues.map(sentenceFor),
+    steps: Array.isArray(steps)
+      ? steps.map((entry: StepInFile, index) => (broken.has(index) ? null : entry))
+      : [],
+    faults: issues.map(describeIssue),
   };
 }
 
@@ -89,27 +91,30 @@ const keys: Readonly<Record<string, readonly [wanted: string, example: string]>>
     "{ ask: How clear was that?, scale: 5, ends: [foggy, clear], anonymous: true }",
   ],
   exercise: ["the name of an exercise", "quorum"],
-  cluster: ["free, rules or liar, optionally with the number of nodes (“wards”) from 3 to 227", "{ evening: rules, wards: 31 }"],
+  cluster: [
+    "free, rules or liar, optionally with the number of nodes (“wards”) from 3 to 227",
+    "{ evening: rules, wards: 31 }",
+  ],
   notes: ["a string (put it in quotes)", "Ask who would bet on it."],
   optional: ["true or false", "true"],
 };
 const keysOfPlan = Object.keys(file.entries);
 const keysOfStep = Object.keys(step.entries);
 
-function sentenceFor(issue: v.BaseIssue<unknown>): string {
+function describeIssue(issue: v.BaseIssue<unknown>): string {
   const path = (issue.path ?? []).map(({ key }) => key as string | number);
-  const nth = path[0] === "steps" && typeof path[1] === "number" ? path[1] : null;
-  const key = `${path[nth === null ? 0 : 2] ?? "steps"}`;
-  const place = nth === null ? "" : `step ${nth + 1}: `;
-  const known = nth === null ? keysOfPlan : keysOfStep;
+  const index = path[0] === "steps" && typeof path[1] === "number" ? path[1] : null;
+  const key = `${path[index === null ? 0 : 2] ?? "steps"}`;
+  const prefix = index === null ? "" : `step ${index + 1}: `;
+  const known = index === null ? keysOfPlan : keysOfStep;
   if (!known.includes(key)) {
-    const meant = nearest(key, known);
-    return `${place}unknown key “${key}”; ${meant === null ? `the valid keys are ${known.join(", ")}` : `did you mean “${meant}”?`}`;
+    const suggestion = nearest(key, known);
+    return `${prefix}unknown key “${key}”; ${suggestion === null ? `the valid keys are ${known.join(", ")}` : `did you mean “${suggestion}”?`}`;
   }
   const [wanted, example] = keys[key]!;
   if (issue.received === "undefined")
-    return `${place}“${key}” is missing. Add, for example, “${key}: ${example}”.`;
-  return `${place}${key} must be ${wanted}, for example “${key}: ${example}”.`;
+    return `${prefix}“${key}” is missing. Add, for example, “${key}: ${example}”.`;
+  return `${prefix}${key} must be ${wanted}, for example “${key}: ${example}”.`;
 }
 
 /** The folder of built-in plans. */
@@ -157,23 +162,23 @@ export async function planText(wanted: string): Promise<PlanText> {
     return { name: basename(wanted), text: await readText(wanted, fileLimits.plan), path: resolve(wanted) };
   if (!isName) throw new RangeError(notFoundMessage("File", wanted));
   const names = plans.map(({ name }) => name);
-  const meant = nearest(wanted, names);
+  const suggestion = nearest(wanted, names);
   throw new RangeError(
-    `Unknown plan ${wanted}.${meant === null ? "" : ` Did you mean ${meant}?`} Use one of ${names.join(", ")}, or the path of your own plan.`,
+    `Unknown plan ${wanted}.${suggestion === null ? "" : ` Did you mean ${suggestion}?`} Use one of ${names.join(", ")}, or the path of your own plan.`,
   );
 }
 
 /** The plan stored by the previous start, which is reused if none is given. */
-export async function keptPlan(store: RoomStore): Promise<PlanText | null> {
-  const kept = store.remembered("plan");
-  if (kept === undefined) return null;
-  const plan = JSON.parse(kept) as PlanText;
+export async function loadStoredPlan(store: RoomStore): Promise<PlanText | null> {
+  const stored = store.getSetting("plan");
+  if (stored === undefined) return null;
+  const plan = JSON.parse(stored) as PlanText;
   // Prefer the file to the stored copy, since the instructor may have edited it.
   return plan.path !== null && existsSync(plan.path)
     ? { ...plan, text: await readText(plan.path, fileLimits.plan) }
     : plan;
 }
 
-export function keepPlan(store: RoomStore, { name, text, path }: PlanText): void {
-  store.remember("plan", JSON.stringify({ name, text, path }));
+export function storePlan(store: RoomStore, { name, text, path }: PlanText): void {
+  store.setSetting("plan", JSON.stringify({ name, text, path }));
 }

@@ -5,7 +5,7 @@ import { originsOf } from "../lab/shared/moved.ts";
 import type { LessonCell } from "../lab/host/lessons.ts";
 import type { OwnQuestion, PlannedStep } from "../lab/host/room.ts";
 import { readPlanFile, type ReadPlanFile, type StepInFile } from "./plan-file.ts";
-import { findPlace, requireSlug, type LessonText } from "./plan-places.ts";
+import { resolveReference, requireSlug, type LessonText } from "./plan-references.ts";
 import { questionKey } from "./room/state.ts";
 
 /** The agenda of a workshop. */
@@ -31,32 +31,32 @@ export interface PlannedCourse {
 
 /** Parses a plan in YAML or JSON. @throws RangeError that lists every error with its location. */
 export function readPlan(text: string, name: string, course: PlannedCourse): Plan {
-  const { title, releases, steps, faults } = parsed(text, name);
-  const wrong = [...faults];
+  const { title, releases, steps, faults } = parsePlanFile(text, name);
+  const errors = [...faults];
   const warnings: string[] = [];
-  const read = steps.flatMap((step, nth): readonly PlannedStep[] => {
-    const place = `step ${nth + 1}: `;
+  const read = steps.flatMap((step, index): readonly PlannedStep[] => {
+    const place = `step ${index + 1}: `;
     try {
       return step ? [plannedStep(step, course, (warning) => warnings.push(`${place}${warning}`))] : [];
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
-      wrong.push(`${place}${error.message}`);
+      errors.push(`${place}${error.message}`);
       return [];
     }
   });
-  const named = (sentence: string): string => `${name}: ${sentence}`;
-  const inOrder = (sentences: readonly string[]): readonly string[] =>
-    sentences.toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));
-  if (wrong.length > 0)
+  const named = (message: string): string => `${name}: ${message}`;
+  const inOrder = (messages: readonly string[]): readonly string[] =>
+    messages.toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  if (errors.length > 0)
     throw new RangeError(
-      inOrder([...wrong, ...warnings])
+      inOrder([...errors, ...warnings])
         .map(named)
         .join("\n"),
     );
   return { title, releases, steps: read, warnings: warnings.map(named) };
 }
 
-function parsed(text: string, name: string): ReadPlanFile {
+function parsePlanFile(text: string, name: string): ReadPlanFile {
   try {
     return readPlanFile(text);
   } catch (error) {
@@ -64,37 +64,40 @@ function parsed(text: string, name: string): ReadPlanFile {
   }
 }
 
-type Warn = (sentence: string) => void;
+type Warn = (message: string) => void;
 
 function plannedStep(step: StepInFile, course: PlannedCourse, warn: Warn): PlannedStep {
   const { minutes, notes = null, optional: isOptional } = step;
-  const { place, question } = placeOf(step, course, warn);
+  const { place, question } = resolveStep(step, course, warn);
   const isOfLesson = step.lesson !== undefined && questionCellOf(step.question) !== null;
   const own = isOfLesson ? null : ownQuestionOf(step.question);
   const { cluster } = step;
-  if (cluster && (place || own)) throw new RangeError("“cluster” cannot be combined with a lesson, an exercise or a question.");
+  if (cluster && (place || own))
+    throw new RangeError("“cluster” cannot be combined with a lesson, an exercise or a question.");
   const title = step.title ?? place?.title ?? own?.text ?? (cluster && scripts[cluster.evening].title);
   if (title === undefined) throw new RangeError("a step needs a title, a lesson or an exercise.");
   return { title, minutes, place, question, own, notes, isOptional, ...(cluster && { cluster }) };
 }
 
 /** Resolves a step's lesson section or exercise, and its lesson question. A break has neither. */
-function placeOf(
+function resolveStep(
   step: StepInFile,
   { lessons, exercises }: PlannedCourse,
   warn: Warn,
 ): Pick<PlannedStep, "place" | "question"> {
   if (step.exercise !== undefined) {
-    if (step.lesson !== undefined) throw new RangeError("a step can have a lesson or an exercise, but not both.");
+    if (step.lesson !== undefined)
+      throw new RangeError("a step can have a lesson or an exercise, but not both.");
     const { slug, title } = requireSlug(step.exercise, exercises, "exercise");
     return { place: { kind: "exercise", slug, section: "", title }, question: null };
   }
   if (step.lesson === undefined) {
-    if (step.section !== undefined) throw new RangeError(`add the lesson that contains the section “${step.section}”.`);
+    if (step.section !== undefined)
+      throw new RangeError(`add the lesson that contains the section “${step.section}”.`);
     return { place: null, question: null };
   }
   const wanted = { lesson: step.lesson, section: step.section, question: questionCellOf(step.question) };
-  const { lesson, section, question } = findPlace(wanted, lessons, warn);
+  const { lesson, section, question } = resolveReference(wanted, lessons, warn);
   return {
     place: { kind: "lesson", slug: lesson.slug, section: section.slug, title: section.title },
     question,
@@ -115,7 +118,7 @@ function ownQuestionOf(question: StepInFile["question"]): OwnQuestion | null {
     throw new RangeError("“ends” requires a scale, such as “scale: 5”.");
   if (scale === undefined) return { text, choices, isAnonymous };
   if (choices !== null) throw new RangeError("a question can have choices or a scale, but not both.");
-  const numbers = Array.from({ length: scale }, (_, nth) => String(nth + 1));
+  const numbers = Array.from({ length: scale }, (_, index) => String(index + 1));
   return { text, choices: numbers, ends: ends ?? ["least", "most"], isAnonymous };
 }
 

@@ -12,16 +12,16 @@ import { withoutCase } from "../lab/shared/room-links.ts";
 import { takeIn } from "../lab/shared/work-file.ts";
 import { WriteBatches, type RoomStore } from "./store.ts";
 import {
-  afterEvent,
+  applyEvent,
   emptyRoom,
-  isKnown,
+  isDuplicate,
   type Participant,
   type RoomEvent,
   type RoomState,
 } from "./room/state.ts";
 import {
   instructorView,
-  presentPlace,
+  currentLocation,
   projectorView,
   roomFront,
   roomView,
@@ -46,13 +46,13 @@ export class Room {
   readonly #settings: RoomSettings;
   readonly #clock: () => number;
   readonly #batches: WriteBatches;
-  readonly #lastHeard = new Map<number, number>();
+  readonly #lastSeen = new Map<number, number>();
   readonly #openedAt: number;
   /** Participants who have joined but never polled, oldest first. */
-  readonly #withoutPage = new Set<number>();
+  readonly #neverPolled = new Set<number>();
   readonly #keys: Map<string, number>;
   /** How many bytes of reports each participant has sent. */
-  readonly #reported: Map<number, number>;
+  readonly #reportedBytes: Map<number, number>;
   #state: RoomState;
   /** Incremented on each change that the respective audience can see. */
   #versions = { participants: 1, instructor: 1 };
@@ -64,9 +64,9 @@ export class Room {
     this.#clock = clock;
     this.secrets = new RoomSecrets(store, settings.address, clock);
     this.#settings = settings;
-    this.#state = store.events().reduce(afterEvent, emptyRoom);
+    this.#state = store.events().reduce(applyEvent, emptyRoom);
     this.#keys = new Map(store.keys());
-    this.#reported = new Map(store.eventSizes());
+    this.#reportedBytes = new Map(store.eventSizes());
     this.#openedAt = clock();
     this.#batches = new WriteBatches((write) => {
       const before = [this.#state, this.secrets.code] as const;
@@ -89,9 +89,9 @@ export class Room {
    * @returns false if there is none.
    */
   async evictIdleEntry(): Promise<boolean> {
-    for (const participant of this.#withoutPage) {
-      this.#withoutPage.delete(participant);
-      const isEmpty = !this.#reported.has(participant) && this.#store.workSizes(participant).size === 0;
+    for (const participant of this.#neverPolled) {
+      this.#neverPolled.delete(participant);
+      const isEmpty = !this.#reportedBytes.has(participant) && this.#store.workSizes(participant).size === 0;
       if (!isEmpty || !this.#state.participants.has(participant)) continue;
       await this.move({ kind: "remove", participant });
       return true;
@@ -107,16 +107,16 @@ export class Room {
         kind: "joined" as const,
         at,
         participant: this.#state.joined + 1,
-        name: this.#freeName(wanted),
+        name: this.#uniqueName(wanted),
       };
       this.#store.addKey(digestOf(key), event.participant);
-      this.#lastHeard.set(event.participant, at);
+      this.#lastSeen.set(event.participant, at);
       this.#record([event]);
       return event;
     });
     this.#keys.set(digestOf(key), participant);
-    this.#withoutPage.add(participant);
-    return { key, name, present: presentPlace(this.#settings, this.#state) };
+    this.#neverPolled.add(participant);
+    return { key, name, present: currentLocation(this.#settings, this.#state) };
   }
 
   hasName(name: string): boolean {
@@ -144,7 +144,7 @@ export class Room {
 
   /** The total size of a participant's reports in bytes, if these were added. */
   sizeWith(participant: Participant, reports: readonly SentDeed[]): number {
-    return (this.#reported.get(participant.id) ?? 0) + Buffer.byteLength(JSON.stringify(reports));
+    return (this.#reportedBytes.get(participant.id) ?? 0) + Buffer.byteLength(JSON.stringify(reports));
   }
 
   hasSpaceFor(reports: readonly SentDeed[]): boolean {
@@ -154,10 +154,10 @@ export class Room {
   /** Records reports, ignoring duplicates. */
   async report(participant: Participant, reports: readonly SentDeed[]): Promise<void> {
     const at = this.#clock();
-    this.#reported.set(participant.id, this.sizeWith(participant, reports));
+    this.#reportedBytes.set(participant.id, this.sizeWith(participant, reports));
     await this.#batches.write(() => {
       const fresh = reports
-        .filter((report) => !isKnown(this.#state, participant.id, report))
+        .filter((report) => !isDuplicate(this.#state, participant.id, report))
         .map((report): RoomEvent => ({ kind: "reported", at, participant: participant.id, report }));
       if (fresh.length > 0) this.#record(fresh);
     });
@@ -166,14 +166,14 @@ export class Room {
   async move(move: Move): Promise<void> {
     const at = this.#clock();
     await this.#batches.write(() => {
-      if (move.kind === "unite") this.#uniteWork(move.participant, move.other, new Date(at));
+      if (move.kind === "unite") this.#mergeWork(move.participant, move.other, new Date(at));
       if (move.kind === "new code") {
         this.secrets.code = newCode(this.secrets.code);
-        this.#store.remember("code", this.secrets.code);
+        this.#store.setSetting("code", this.secrets.code);
       }
       const wasClosed = this.#isStepClosed();
       this.#record([{ kind: "moved", at, move }]);
-      if (move.kind === "step" || wasClosed) this.#startClock(at);
+      if (move.kind === "step" || wasClosed) this.#startTimer(at);
     });
     if (move.kind === "unite") for (const [key, id] of this.#store.keys()) this.#keys.set(key, id);
   }
@@ -185,7 +185,7 @@ export class Room {
   }
 
   /** Starts the step's timer once participants can work on it. Must be called inside a write batch. */
-  #startClock(at: number): void {
+  #startTimer(at: number): void {
     const minutes = this.#settings.plan?.steps[this.#state.step]?.minutes;
     if (minutes === undefined || this.#state.endsAt !== null || this.#isStepClosed()) return;
     this.#record([{ kind: "moved", at, move: { kind: "timer", minutes } }]);
@@ -194,7 +194,7 @@ export class Room {
   /**
    * Merges the other participant's work and keys into the first one's. Where files conflict, both versions are kept.
    */
-  #uniteWork(participant: number, other: number, now: Date): void {
+  #mergeWork(participant: number, other: number, now: Date): void {
     const { participants } = this.#state;
     if (participant === other || !participants.has(participant) || !participants.has(other)) return;
     const theirs = this.#store.work(other);
@@ -208,10 +208,10 @@ export class Room {
   }
 
   view(participant: Participant): RoomView {
-    this.#lastHeard.set(participant.id, this.#clock());
-    this.#withoutPage.delete(participant.id);
-    const today = this.#state.participants.get(participant.id) ?? participant;
-    return roomView(this.#snapshot("participants"), today);
+    this.#lastSeen.set(participant.id, this.#clock());
+    this.#neverPolled.delete(participant.id);
+    const current = this.#state.participants.get(participant.id) ?? participant;
+    return roomView(this.#snapshot("participants"), current);
   }
 
   instructorView(): InstructorView {
@@ -224,7 +224,7 @@ export class Room {
   }
 
   #snapshot(viewer: Viewer): Snapshot {
-    const presence = { lastHeard: this.#lastHeard, openedAt: this.#openedAt };
+    const presence = { lastHeard: this.#lastSeen, openedAt: this.#openedAt };
     const moment = { version: this.#versions[viewer], now: this.#clock() };
     return { settings: this.#settings, state: this.#state, ...presence, ...moment };
   }
@@ -245,16 +245,16 @@ export class Room {
   }
 
   /** Waits until the audience's view differs from `version`, or until the timeout in milliseconds expires. */
-  async changed(isFor: Viewer, version: number, most: number): Promise<void> {
-    if (this.#versions[isFor] !== version) return;
+  async changed(audience: Viewer, version: number, timeoutMs: number): Promise<void> {
+    if (this.#versions[audience] !== version) return;
     await new Promise<void>((resolve) => {
       const wake = (): void => {
         clearTimeout(timer);
-        this.#changes.off(isFor, wake);
+        this.#changes.off(audience, wake);
         resolve();
       };
-      const timer = setTimeout(wake, most).unref();
-      this.#changes.on(isFor, wake);
+      const timer = setTimeout(wake, timeoutMs).unref();
+      this.#changes.on(audience, wake);
     });
   }
 
@@ -268,7 +268,7 @@ export class Room {
   /** Appends and applies events, and wakes the long polls. Must be called inside a write batch. */
   #record(events: readonly RoomEvent[]): void {
     for (const event of events) this.#store.append(event);
-    this.#state = events.reduce(afterEvent, this.#state);
+    this.#state = events.reduce(applyEvent, this.#state);
     const isForAll = events.some(concernsParticipants);
     const { participants, instructor } = this.#versions;
     this.#versions = { participants: participants + (isForAll ? 1 : 0), instructor: instructor + 1 };
@@ -281,10 +281,10 @@ export class Room {
   }
 
   /** Makes a name unique by appending a number, so that the instructor can tell namesakes apart. */
-  #freeName(wanted: string): string {
+  #uniqueName(wanted: string): string {
     const taken = this.#names();
-    for (let nth = 1; ; nth++) {
-      const name = nth === 1 ? wanted : `${wanted} (${nth})`;
+    for (let index = 1; ; index++) {
+      const name = index === 1 ? wanted : `${wanted} (${index})`;
       if (!taken.has(withoutCase(name))) return name;
     }
   }

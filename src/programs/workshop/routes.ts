@@ -33,11 +33,11 @@ export function readBody<Schema extends v.GenericSchema>(
 }
 
 /** The long-poll timeout in milliseconds, well below the minute after which proxies tend to close a request. */
-const longestWait = 20_000;
+const longPollMs = 20_000;
 /**
  * The limit on wrong codes per minute and IP address. Correct ones are not counted, since a class may share an address.
  */
-const mostWrongCodes = 60;
+const maxWrongCodes = 60;
 /** Quotas that stop anyone from filling the disk. */
 export interface Limits {
   readonly people: number;
@@ -47,8 +47,8 @@ export interface Limits {
   readonly reports: number;
 }
 
-const usualLimits: Limits = { people: 500, work: 32 * 1024 * 1024, reports: 32 * 1024 * 1024 };
-const largestChange = 16 * 1024 * 1024;
+const defaultLimits: Limits = { people: 500, work: 32 * 1024 * 1024, reports: 32 * 1024 * 1024 };
+const maxReportsBodyBytes = 16 * 1024 * 1024;
 
 interface VersionQuery {
   readonly Querystring: { readonly after?: string };
@@ -62,7 +62,7 @@ const versionIn = ({ query }: FastifyRequest<VersionQuery>): number => Number(qu
 export async function addRoomRoutes(
   app: FastifyInstance,
   room: Room,
-  limits: Limits = usualLimits,
+  limits: Limits = defaultLimits,
 ): Promise<void> {
   await addEntryRoutes(app, room, limits);
   addParticipantRoutes(app, room, limits);
@@ -71,7 +71,7 @@ export async function addRoomRoutes(
 
 async function addEntryRoutes(app: FastifyInstance, room: Room, limits: Limits): Promise<void> {
   await app.register(rateLimit, { global: false });
-  const wrongCodes = app.createRateLimit({ max: mostWrongCodes, timeWindow: "1 minute" });
+  const wrongCodes = app.createRateLimit({ max: maxWrongCodes, timeWindow: "1 minute" });
   const replacements = app.createRateLimit({ max: limits.people, timeWindow: "1 minute" });
   /** The number of joins that have been admitted but not yet committed. */
   let joining = 0;
@@ -110,36 +110,39 @@ async function whyImpossible({ deed }: SentDeed, room: Room): Promise<string | n
   if (deed.kind !== "checked") return null;
   const { exercise, points, of } = deed;
   if (!room.hasExercise(exercise)) return `This room has no exercise “${exercise}”.`;
-  const most = (await loadExercise(exercise)).cases.reduce((sum, one) => sum + one.points, 0);
-  return points <= of && of <= most
+  const maxPoints = (await loadExercise(exercise)).cases.reduce((sum, entry) => sum + entry.points, 0);
+  return points <= of && of <= maxPoints
     ? null
-    : `${exercise} is worth ${most} points, so a score of ${points} of ${of} is impossible.`;
+    : `${exercise} is worth ${maxPoints} points, so a score of ${points} of ${of} is impossible.`;
 }
 
 function addParticipantRoutes(app: FastifyInstance, room: Room, limits: Limits): void {
   app.get<VersionQuery>("/room/view", async (request) => {
-    const who = participantOf(room, request);
+    const participant = participantOf(room, request);
     // Record the participant as present before the long poll begins.
-    room.view(who);
-    await room.changed("participants", versionIn(request), longestWait);
-    return room.view(who);
+    room.view(participant);
+    await room.changed("participants", versionIn(request), longPollMs);
+    return room.view(participant);
   });
 
-  app.post("/room/reports", { bodyLimit: largestChange }, async (request) => {
-    const who = participantOf(room, request);
+  app.post("/room/reports", { bodyLimit: maxReportsBodyBytes }, async (request) => {
+    const participant = participantOf(room, request);
     const all = readBody(reportsRequest, request.body).reports;
-    const doubts = await Promise.all(all.map(async (report) => whyImpossible(report, room)));
+    const problems = await Promise.all(all.map(async (report) => whyImpossible(report, room)));
     // Drop impossible reports instead of failing the request, which the page would retry forever, blocking its outbox.
-    const sent = all.filter((_, nth) => doubts[nth] === null);
-    if (room.sizeWith(who, sent) > limits.reports)
-      throw new HttpError(413, "You have exceeded the room’s quota. Your work is still saved in this browser.");
+    const sent = all.filter((_, index) => problems[index] === null);
+    if (room.sizeWith(participant, sent) > limits.reports)
+      throw new HttpError(
+        413,
+        "You have exceeded the room’s quota. Your work is still saved in this browser.",
+      );
     if (!room.hasSpaceFor(sent))
       throw new HttpError(
         413,
         "The room’s storage is full, so it cannot record more answers. Your work is still saved in this browser.",
       );
-    await room.report(who, sent);
-    return { ok: true, leftOut: doubts.filter((doubt) => doubt !== null) };
+    await room.report(participant, sent);
+    return { ok: true, leftOut: problems.filter((problem) => problem !== null) };
   });
 
   app.get("/room/work", async (request) => ({
@@ -148,16 +151,19 @@ function addParticipantRoutes(app: FastifyInstance, room: Room, limits: Limits):
 
   // JSON escaping can double the size of a file.
   app.put("/room/work", { bodyLimit: 2 * limits.work + 1_000 }, async (request) => {
-    const who = participantOf(room, request);
+    const participant = participantOf(room, request);
     const { files } = readBody(workRequest, request.body);
     const changed = Object.entries(files).map(
       ([path, text]) => [path, Buffer.byteLength(text ?? "")] as const,
     );
-    const sizes = new Map([...room.workSizes(who), ...changed]);
-    const size = [...sizes.values()].reduce((sum, one) => sum + one, 0);
+    const sizes = new Map([...room.workSizes(participant), ...changed]);
+    const size = [...sizes.values()].reduce((sum, entry) => sum + entry, 0);
     if (size > limits.work)
-      throw new HttpError(413, "Your work exceeds the room’s size limit, so it is saved only in this browser.");
-    await room.changeWork(who, files);
+      throw new HttpError(
+        413,
+        "Your work exceeds the room’s size limit, so it is saved only in this browser.",
+      );
+    await room.changeWork(participant, files);
     return { ok: true };
   });
 }
@@ -208,7 +214,10 @@ export function participantOf(room: Room, request: FastifyRequest): Participant 
 /** @throws HttpError 401 */
 export function requireInstructor(room: Room, request: FastifyRequest): void {
   if (room.secrets.isInstructor(keyOf(request))) return;
-  throw new HttpError(401, "Only the instructor may do this. Open the instructor’s link that is printed in the terminal.");
+  throw new HttpError(
+    401,
+    "Only the instructor may do this. Open the instructor’s link that is printed in the terminal.",
+  );
 }
 
 const csvColumns = [
@@ -228,13 +237,13 @@ const csvColumns = [
  */
 export function resultsCsv({ participants, ownQuestions }: RoomState): string {
   const everybody = [...participants.values()];
-  const answers = ownQuestions.flatMap(({ text, isAnonymous }, nth) => {
-    const earlier = ownQuestions.slice(0, nth).filter((one) => one.text === text).length;
+  const answers = ownQuestions.flatMap(({ text, isAnonymous }, index) => {
+    const earlier = ownQuestions.slice(0, index).filter((entry) => entry.text === text).length;
     // Number repeated questions to keep them distinct.
     const question = earlier === 0 ? text : `${text} (${earlier + 1})`;
-    const key = questionKey("", `${nth + 1}`);
+    const key = questionKey("", `${index + 1}`);
     const rows = everybody
-      .filter((one) => one.answers.has(key))
+      .filter((entry) => entry.answers.has(key))
       .map(({ name, answers: given }) => ({ participant: name, question, answer: given.get(key)! }));
     if (isAnonymous !== true) return rows;
     // Sort anonymous answers, because their original order would identify the participants.

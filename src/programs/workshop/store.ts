@@ -33,7 +33,7 @@ export class RoomStore {
 
   /** @throws RangeError if the file is damaged or exceeds the limits. */
   constructor(file: string) {
-    keepPrivate(file);
+    makePrivate(file);
     this.#database = new DatabaseSync(file);
     try {
       this.#createTables();
@@ -76,18 +76,18 @@ export class RoomStore {
   }
 
   /** Reads a setting, or returns undefined if it has never been stored. */
-  remembered(name: string): string | undefined {
+  getSetting(name: string): string | undefined {
     return this.#pairs<string, string>("SELECT name, value FROM settings WHERE name = ?", name).get(name);
   }
 
-  remember(name: string, value: string): void {
+  setSetting(name: string, value: string): void {
     this.#database.prepare("INSERT OR REPLACE INTO settings VALUES (?, ?)").run(name, value);
   }
 
   /** Reads a setting, initialising it to `fresh` if it has never been stored. */
-  rememberOnce(name: string, fresh: string): string {
+  getOrInitSetting(name: string, fresh: string): string {
     this.#database.prepare("INSERT OR IGNORE INTO settings VALUES (?, ?)").run(name, fresh);
-    return this.remembered(name)!;
+    return this.getSetting(name)!;
   }
 
   events(): readonly RoomEvent[] {
@@ -172,12 +172,12 @@ export class RoomStore {
 }
 
 /** Reads a setting without starting the room. Returns undefined if the room or the setting does not exist. */
-export function rememberedIn(folder: string, name: string): string | undefined {
+export function readSetting(folder: string, name: string): string | undefined {
   const file = storeIn(folder);
   if (!existsSync(file)) return undefined;
   const store = new RoomStore(file);
   try {
-    return store.remembered(name);
+    return store.getSetting(name);
   } finally {
     store.close();
   }
@@ -186,7 +186,7 @@ export function rememberedIn(folder: string, name: string): string | undefined {
 /**
  * Makes the database private, as it holds the instructor's key. SQLite creates its WAL files with the same permissions.
  */
-function keepPrivate(file: string): void {
+function makePrivate(file: string): void {
   closeSync(openSync(file, "a", 0o600));
   for (const name of [file, `${file}-wal`, `${file}-shm`]) if (existsSync(name)) chmodSync(name, 0o600);
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { Evening } from "../../../src/course/evening/evening.ts";
-import { eveningLimits } from "../../../src/course/evening/moves.ts";
+import { gameLimits } from "../../../src/course/evening/moves.ts";
 import { openEvening } from "../../../src/course/evening/saved.ts";
 
 const decided = new Evening({ kind: "rules", wards: 3, people: 0, seed: 1 });
@@ -21,7 +21,7 @@ it("says why a file cannot be opened", () => {
     "a later format": { format: "paxoslab evening 2", paxoslab: "9.0.0" },
     "too many moves": {
       ...saved,
-      moves: Array.from({ length: eveningLimits.moves + 1 }, () => ({ kind: "sit" })),
+      moves: Array.from({ length: gameLimits.moves + 1 }, () => ({ kind: "sit" })),
     },
   };
   const reasons = Object.entries(files).map(([name, file]) => {
@@ -50,7 +50,7 @@ it("stops live play at the limit, so that each evening can be opened again", () 
   }));
   for (const move of moves) evening.take(move);
   expect(evening.isFull).toBe(true);
-  expect(evening.wards.cluster.events.length).toBeLessThan(1.1 * eveningLimits.events);
+  expect(evening.wards.cluster.events.length).toBeLessThan(1.1 * gameLimits.events);
   expect([evening.take({ kind: "ask" }), evening.take({ kind: "tell" })]).toEqual([true, true]);
   expect(openEvening(evening.saved).phase).toBe("told");
   expect(() => openEvening({ ...evening.saved, moves })).toThrow(/more than 150,000 events/);

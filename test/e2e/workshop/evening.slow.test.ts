@@ -69,7 +69,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     await writeFile(join(folder, "plan.yaml"), plan);
     // As version 0.1.0 left a room that had no name.
     const store = new RoomStore(storeIn(folder));
-    store.remember("name", "Paxos Lab workshop");
+    store.setSetting("name", "Paxos Lab workshop");
     store.close();
     room = await startWorkshop({ host: "127.0.0.1", port: 0, folder, plan: join(folder, "plan.yaml") });
     browser = await launchBrowser();

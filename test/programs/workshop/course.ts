@@ -3,7 +3,7 @@ import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { catalogue } from "../../../src/course/judge/index.ts";
 import { readNotebook } from "../../../src/notebook/ipynb/index.ts";
-import type { LessonText } from "../../../src/programs/workshop/plan-places.ts";
+import type { LessonText } from "../../../src/programs/workshop/plan-references.ts";
 import { readPlan, type Plan } from "../../../src/programs/workshop/plan.ts";
 import { Room } from "../../../src/programs/workshop/room.ts";
 import type { RoomSettings } from "../../../src/programs/workshop/room/views.ts";

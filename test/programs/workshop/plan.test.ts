@@ -11,7 +11,12 @@ import type { PlannedStep } from "../../../src/programs/lab/host/room.ts";
 import { coursePlan, lessonsOfCourse, planNames } from "./course.ts";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { coursePlans, keepPlan, keptPlan, planText } from "../../../src/programs/workshop/plan-file.ts";
+import {
+  coursePlans,
+  storePlan,
+  loadStoredPlan,
+  planText,
+} from "../../../src/programs/workshop/plan-file.ts";
 import { RoomStore } from "../../../src/programs/workshop/store.ts";
 import { folderOfTest } from "../../folders.ts";
 
@@ -209,17 +214,17 @@ test("a wrong name names the plans, and a missing file is called so", async () =
 test("a room remembers its plan, with what has changed in the file since", async () => {
   const folder = folderOfTest();
   const store = new RoomStore(join(folder, "room.sqlite"));
-  expect(await keptPlan(store)).toBeNull();
+  expect(await loadStoredPlan(store)).toBeNull();
   const [, short] = await coursePlans();
-  keepPlan(store, short!);
-  expect(await keptPlan(store)).toMatchObject({ name: "90-minutes", text: short!.text });
+  storePlan(store, short!);
+  expect(await loadStoredPlan(store)).toMatchObject({ name: "90-minutes", text: short!.text });
 
   const file = join(folder, "evening.yaml");
   writeFileSync(file, "title: Evening");
-  keepPlan(store, await planText(file));
+  storePlan(store, await planText(file));
   writeFileSync(file, "title: Late evening");
-  expect((await keptPlan(store))?.text).toBe("title: Late evening");
+  expect((await loadStoredPlan(store))?.text).toBe("title: Late evening");
   rmSync(file);
-  expect((await keptPlan(store))?.text).toBe("title: Evening");
+  expect((await loadStoredPlan(store))?.text).toBe("title: Evening");
   store.close();
 });

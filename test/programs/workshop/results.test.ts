@@ -2,7 +2,7 @@ import Papa from "papaparse";
 import { expect, test } from "vitest";
 import type { Deed, OwnQuestion } from "../../../src/programs/lab/host/room.ts";
 import { resultsCsv } from "../../../src/programs/workshop/routes.ts";
-import { afterEvent, emptyRoom, type RoomEvent } from "../../../src/programs/workshop/room/state.ts";
+import { applyEvent, emptyRoom, type RoomEvent } from "../../../src/programs/workshop/room/state.ts";
 
 const at = 0;
 const joins = (participant: number, name: string): RoomEvent => ({ kind: "joined", at, participant, name });
@@ -24,7 +24,7 @@ const checks = (participant: number, exercise: string): RoomEvent =>
   does(participant, { kind: "checked", exercise, points: 1, of: 1, failing: null, idea: null, text: "" });
 
 const csvAfter = (...events: readonly RoomEvent[]): string =>
-  resultsCsv(events.reduce(afterEvent, emptyRoom));
+  resultsCsv(events.reduce(applyEvent, emptyRoom));
 const answersIn = (csv: string): readonly unknown[] =>
   Papa.parse<Record<string, string>>(csv.slice(1).trimEnd(), { header: true })
     .data.filter(({ question }) => question !== "")

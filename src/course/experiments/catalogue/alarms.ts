@@ -2,7 +2,7 @@ import { majoritySize, milliseconds } from "../../../protocols/core/index.ts";
 import type { RuleScore } from "../../../engine/monitoring/index.ts";
 import { shrinkingCluster } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { remembered, wholeBetween } from "../helpers.ts";
+import { memoise, integerBetween } from "../helpers.ts";
 
 /**
  * Nodes are disconnected one by one and then reconnected. A warning is due when one more failure would lose the quorum.
@@ -28,11 +28,11 @@ export default experiment({
     x: "nodes",
     y: ["falseAlarms", "missed", "delay"],
   },
-  refuses: ({ nodes }) => wholeBetween(5, 50, { nodes }),
+  refuses: ({ nodes }) => integerBetween(5, 50, { nodes }),
   run({ nodes, rule }, seed) {
-    const judged = (distance: number): RuleScore =>
-      judgements(nodes, distance, seed).find(({ rule: name }) => name === rule)!;
-    const [early, close, late] = [judged(1), judged(0), judged(-1)];
+    const score = (distance: number): RuleScore =>
+      scoreRules(nodes, distance, seed).find(({ rule: name }) => name === rule)!;
+    const [early, close, late] = [score(1), score(0), score(-1)];
     const missed = close.detections.filter(({ delay }) => delay === null).length;
     const delay = late.detections[0]?.delay ?? null;
     return {
@@ -44,7 +44,7 @@ export default experiment({
 });
 
 /** Scores every rule on a run whose reachable nodes, at the worst moment, exceed a majority by `distance`. */
-const judgements = remembered((nodes: number, distance: number, seed: number): readonly RuleScore[] => {
+const scoreRules = memoise((nodes: number, distance: number, seed: number): readonly RuleScore[] => {
   const cutOff = nodes - majoritySize(nodes) - distance;
   return shrinkingCluster.run({ seed, nodes, cutOff, every: milliseconds(500), rate: 10 }).summary.judgements;
 });

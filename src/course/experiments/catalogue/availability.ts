@@ -1,14 +1,14 @@
 import { milliseconds, seconds } from "../../../protocols/core/index.ts";
 import { leaderCrash } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { above, firstOf, remembered, wholeBetween } from "../helpers.ts";
+import { greaterThan, firstProblem, memoise, integerBetween } from "../helpers.ts";
 
-const [rate, crashAt, watched] = [400, seconds(2), milliseconds(1_200)];
+const [rate, crashAt, observedFor] = [400, seconds(2), milliseconds(1_200)];
 
 /** In milliseconds: the length of the windows in which answers are counted. */
 const step = 50;
 
-const moments = Array.from({ length: 24 }, (_, nth) => (nth - 4) * step);
+const offsets = Array.from({ length: 24 }, (_, index) => (index - 4) * step);
 
 /**
  * What clients see when a leader crashes: an outage, then a burst as the new leader answers all waiting clients, then
@@ -21,7 +21,7 @@ export default experiment({
     /** In milliseconds: the minimum election timeout; the maximum is twice as long. */
     patience: [100, 300],
     /** The start of a 50 ms window, in milliseconds after the crash. */
-    since: moments,
+    since: offsets,
   },
   measures: { answers: { title: "responses", unit: "per second" } },
   seeds: 30,
@@ -35,14 +35,14 @@ export default experiment({
       patience: { title: "election timeout", unit: "ms" },
     },
   },
-  refuses: ({ patience, since }) =>
-    firstOf(
-      above(99, "ms (two heartbeat intervals)", { patience }),
-      wholeBetween(-500, 1_150, { since }),
+  refuses: ({ patience: electionTimeout, since }) =>
+    firstProblem(
+      greaterThan(99, "ms (two heartbeat intervals)", { patience: electionTimeout }),
+      integerBetween(-500, 1_150, { since }),
       since % step === 0 ? null : `since must be a multiple of ${step}; got ${since}.`,
     ),
-  run({ patience, since }, seed) {
-    const answers = answersIn(patience, seed);
+  run({ patience: electionTimeout, since }, seed) {
+    const answers = responsesPerWindow(electionTimeout, seed);
     if (answers === null) return { answers: null };
     const window = (crashAt + milliseconds(since)) / milliseconds(step);
     return { answers: (answers[window] ?? 0) * (1_000 / step) };
@@ -50,15 +50,15 @@ export default experiment({
 });
 
 /** The number of responses in each window; null if there was no leader to crash. */
-const answersIn = remembered((patience: number, seed: number): readonly number[] | null => {
+const responsesPerWindow = memoise((electionTimeout: number, seed: number): readonly number[] | null => {
   const { victim, metrics, problem } = leaderCrash.run({
     seed,
     rate,
     crashAt,
     restartAt: null,
-    patience: milliseconds(patience),
-    spread: milliseconds(patience),
-    endsAt: crashAt + watched + seconds(1),
+    patience: milliseconds(electionTimeout),
+    spread: milliseconds(electionTimeout),
+    endsAt: crashAt + observedFor + seconds(1),
     trace: "off",
   }).summary;
   if (problem !== null) throw new Error(problem);

@@ -1,7 +1,7 @@
 import { milliseconds } from "../../../protocols/core/index.ts";
 import { saturate, throughputDefaults } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { firstOf, notBelow, wholeFrom } from "../helpers.ts";
+import { firstProblem, atLeast, integerAtLeast } from "../helpers.ts";
 
 /**
  * A round of phase 2 and a disk write cost the same for one command as for many; only the messages to and from clients are
@@ -34,8 +34,7 @@ export default experiment({
       message: { title: "time to handle a message", unit: "µs" },
     },
   },
-  refuses: ({ batch, message }) =>
-    firstOf(wholeFrom(1, { batch }), notBelow(0, "µs", { message })),
+  refuses: ({ batch, message }) => firstProblem(integerAtLeast(1, { batch }), atLeast(0, "µs", { message })),
   run({ batch, message }, seed) {
     const { perSecond, latency, utilisation } = saturate({
       seed,

@@ -1,6 +1,6 @@
 import { ed25519, faultTolerantProtocols, findFaultTolerantProtocol } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { firstOf, notBelow, remembered, wholeBetween } from "../helpers.ts";
+import { firstProblem, atLeast, memoise, integerBetween } from "../helpers.ts";
 
 /**
  * Compares the cost of tolerating f crash faults and f Byzantine faults, using the same state machine and the same
@@ -38,9 +38,9 @@ export default experiment({
       check: { title: "time to check a signature", unit: "µs" },
     },
   },
-  refuses: ({ f, check }) => firstOf(wholeBetween(1, 6, { f }), notBelow(0, "µs", { check })),
+  refuses: ({ f, check }) => firstProblem(integerBetween(1, 6, { f }), atLeast(0, "µs", { check })),
   run({ protocol, f, check }, seed) {
-    const { replicas, delays, messages, bytes, signaturesChecked } = aloneCosts(protocol, f);
+    const { replicas, delays, messages, bytes, signaturesChecked } = singleCommandCosts(protocol, f);
     const signatures = { sign: 0.4 * check, check };
     const { perSecond, latency, messagesPerCommand } = findFaultTolerantProtocol(protocol).loaded({
       f,
@@ -61,4 +61,6 @@ export default experiment({
 });
 
 /** The cost of a single command in an idle cluster, which does not depend on the seed. */
-const aloneCosts = remembered((protocol: string, f: number) => findFaultTolerantProtocol(protocol).alone(f));
+const singleCommandCosts = memoise((protocol: string, f: number) =>
+  findFaultTolerantProtocol(protocol).alone(f),
+);

@@ -1,7 +1,7 @@
 import { milliseconds } from "../../../protocols/core/index.ts";
 import { contention, maxAcceptors, maxProposers } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { firstOf, notBelow, wholeBetween } from "../helpers.ts";
+import { firstProblem, atLeast, integerBetween } from "../helpers.ts";
 
 /** Proposals at random moments, sent directly to the acceptors; a message takes 10 ms plus a random delay. */
 export default experiment({
@@ -33,10 +33,10 @@ export default experiment({
     },
   },
   refuses: ({ gap, proposers, acceptors, jitter }) =>
-    firstOf(
-      wholeBetween(1, maxProposers, { proposers }),
-      wholeBetween(1, maxAcceptors, { acceptors }),
-      notBelow(0, "ms", { gap, jitter }),
+    firstProblem(
+      integerBetween(1, maxProposers, { proposers }),
+      integerBetween(1, maxAcceptors, { acceptors }),
+      atLeast(0, "ms", { gap, jitter }),
     ),
   run({ gap, jitter, proposers, acceptors }, seed) {
     const { collided, votes } = contention.run({

@@ -1,13 +1,13 @@
 import { milliseconds, seconds } from "../../../protocols/core/index.ts";
 import { storage, type StorageSample } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { remembered } from "../helpers.ts";
+import { memoise } from "../helpers.ts";
 
 /**
  * What an acceptor stores: a promise and a proposal for each slot; one promise for all slots; or only the end
  * of the log.
  */
-const ways = ["a promise for each slot", "one promise", "one promise and snapshots"] as const;
+const layouts = ["a promise for each slot", "one promise", "one promise and snapshots"] as const;
 
 /** The length of a run and the sampling interval, in seconds. */
 const length = 1;
@@ -18,7 +18,7 @@ export default experiment({
   name: "disk-bytes",
   question: "How much does a node store on its disk as the log grows?",
   parameters: {
-    keeps: [...ways],
+    keeps: [...layouts],
     /** In seconds, since the first request. */
     after: [0.125, 0.25, 0.375, 0.5, 0.625, 0.75, 0.875],
   },
@@ -39,7 +39,7 @@ export default experiment({
       ? null
       : `after must be a multiple of ${every} s, greater than 0 and less than ${length}; got ${after}.`,
   run({ keeps, after }, seed) {
-    const samples = keeps === "one promise and snapshots" ? cut(seed) : whole(seed);
+    const samples = keeps === "one promise and snapshots" ? withSnapshots(seed) : withoutSnapshots(seed);
     const sample = samples[after / every - 1];
     if (sample === undefined) return { disk: null, slots: null };
     const bytes = keeps === "a promise for each slot" ? sample.slotBySlot : sample.compact;
@@ -48,9 +48,9 @@ export default experiment({
 });
 
 const samplesOf = (snapshotEvery: number) =>
-  remembered((seed: number): readonly StorageSample[] => {
+  memoise((seed: number): readonly StorageSample[] => {
     const load = { clients: 10, length: seconds(length), every: milliseconds(1_000 * every) };
     return storage({ ...load, seed, snapshotEvery }).samples;
   });
 
-const [cut, whole] = [samplesOf(200), samplesOf(Infinity)];
+const [withSnapshots, withoutSnapshots] = [samplesOf(200), samplesOf(Infinity)];

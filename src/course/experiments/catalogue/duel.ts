@@ -9,7 +9,7 @@ import {
   type DuelStrategy,
 } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { firstOf, notBelow, wholeBetween } from "../helpers.ts";
+import { firstProblem, atLeast, integerBetween } from "../helpers.ts";
 
 const [first, cap] = [milliseconds(2), milliseconds(15)];
 
@@ -49,9 +49,9 @@ export default experiment({
     words: { jitter: { title: "jitter" }, proposers: { title: "proposers" } },
   },
   refuses: ({ proposers, jitter }) =>
-    firstOf(
-      wholeBetween(1, maxDuelProposers, { proposers }),
-      notBelow(0, "(a fraction of the latency)", { jitter }),
+    firstProblem(
+      integerBetween(1, maxDuelProposers, { proposers }),
+      atLeast(0, "(a fraction of the latency)", { jitter }),
       jitter <= 1 ? null : `jitter must be at most 1 (a fraction of the latency); got ${jitter}.`,
     ),
   run({ strategy, proposers, jitter }, seed) {

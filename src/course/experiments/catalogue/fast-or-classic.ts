@@ -1,7 +1,7 @@
 import { milliseconds } from "../../../protocols/core/index.ts";
 import { contention, maxAcceptors, maxProposers, type ContentionOptions } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { firstOf, notBelow, wholeBetween } from "../helpers.ts";
+import { firstProblem, atLeast, integerBetween } from "../helpers.ts";
 
 const protocols = {
   classic: { rounds: "classic" },
@@ -46,10 +46,10 @@ export default experiment({
     },
   },
   refuses: ({ gap, proposers, acceptors, jitter }) =>
-    firstOf(
-      wholeBetween(1, maxProposers, { proposers }),
-      wholeBetween(1, maxAcceptors, { acceptors }),
-      notBelow(0, "ms", { gap, jitter }),
+    firstProblem(
+      integerBetween(1, maxProposers, { proposers }),
+      integerBetween(1, maxAcceptors, { acceptors }),
+      atLeast(0, "ms", { gap, jitter }),
     ),
   run({ protocol, gap, proposers, acceptors, jitter }, seed) {
     const { timeToDecide, delays, collided, messages } = contention.run({

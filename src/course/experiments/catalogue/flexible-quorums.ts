@@ -1,12 +1,12 @@
 import { milliseconds, seconds } from "../../../protocols/core/index.ts";
 import { leaderCrash, type LeaderCrashSummary } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { firstOf, notBelow, wholeBetween } from "../helpers.ts";
+import { firstProblem, atLeast, integerBetween } from "../helpers.ts";
 
 const nodes = 5;
 const crashAt = seconds(1.8);
 /** How long the crashed node is down. */
-const away = seconds(1);
+const downtime = seconds(1);
 
 /**
  * A small phase-2 quorum does not wait for slow nodes, but a new leader then needs more promises, in the
@@ -39,7 +39,7 @@ export default experiment({
     },
   },
   refuses: ({ phase2, jitter }) =>
-    firstOf(wholeBetween(1, nodes, { phase2 }), notBelow(0, "ms", { jitter })),
+    firstProblem(integerBetween(1, nodes, { phase2 }), atLeast(0, "ms", { jitter })),
   run({ phase2, jitter }, seed) {
     const run = (crashes: "leader" | "nobody"): LeaderCrashSummary => {
       const { summary } = leaderCrash.run({
@@ -50,8 +50,8 @@ export default experiment({
         rate: 200,
         crashes,
         crashAt,
-        restartAt: crashAt + away,
-        endsAt: crashAt + away + seconds(2),
+        restartAt: crashAt + downtime,
+        endsAt: crashAt + downtime + seconds(2),
         trace: "off",
       });
       if (summary.problem !== null) throw new Error(summary.problem);

@@ -1,7 +1,7 @@
 import { milliseconds, seconds } from "../../../protocols/core/index.ts";
 import { leaderCrash } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { above, firstOf, wholeFrom } from "../helpers.ts";
+import { greaterThan, firstProblem, integerAtLeast } from "../helpers.ts";
 
 /**
  * The leader crashes under a steady load. There are no answers until the election timeout has passed, a new
@@ -34,28 +34,28 @@ export default experiment({
       heartbeat: { title: "heartbeat every", unit: "ms" },
     },
   },
-  refuses: ({ nodes, patience, heartbeat }) =>
-    firstOf(
-      wholeFrom(3, { nodes }),
-      above(0, "ms", { heartbeat }),
+  refuses: ({ nodes, patience: electionTimeout, heartbeat }) =>
+    firstProblem(
+      integerAtLeast(3, { nodes }),
+      greaterThan(0, "ms", { heartbeat }),
       // Otherwise followers would suspect a leader that is up.
-      patience >= 2 * heartbeat
+      electionTimeout >= 2 * heartbeat
         ? null
-        : `patience must be at least twice the heartbeat; got ${patience} and ${heartbeat}.`,
+        : `patience must be at least twice the heartbeat; got ${electionTimeout} and ${heartbeat}.`,
     ),
-  run({ nodes, patience, heartbeat }, seed) {
-    const wait = milliseconds(patience);
+  run({ nodes, patience: electionTimeout, heartbeat }, seed) {
+    const timeout = milliseconds(electionTimeout);
     // A leader has been elected by then, even if the first elections ended in split votes.
-    const crashAt = seconds(1) + 3 * wait;
+    const crashAt = seconds(1) + 3 * timeout;
     const { victim, gap, leaderless, asked, answered, problem } = leaderCrash.run({
       seed,
       nodes,
-      patience: wait,
-      spread: wait,
+      patience: timeout,
+      spread: timeout,
       heartbeat: milliseconds(heartbeat),
       crashAt,
       restartAt: null,
-      endsAt: crashAt + 4 * wait + seconds(1.2),
+      endsAt: crashAt + 4 * timeout + seconds(1.2),
       trace: "off",
     }).summary;
     if (problem !== null) throw new Error(problem);

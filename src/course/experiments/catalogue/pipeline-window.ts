@@ -1,7 +1,7 @@
 import { milliseconds } from "../../../protocols/core/index.ts";
 import { saturate } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { above, firstOf, wholeFrom } from "../helpers.ts";
+import { greaterThan, firstProblem, integerAtLeast } from "../helpers.ts";
 
 const [clients, batch] = [64, 4];
 
@@ -38,11 +38,11 @@ export default experiment({
     },
   },
   refuses: ({ window, distance }) =>
-    firstOf(wholeFrom(1, { window }), above(0, "ms", { distance })),
+    firstProblem(integerAtLeast(1, { window }), greaterThan(0, "ms", { distance })),
   run({ window, distance }, seed) {
     const latency = milliseconds(distance);
     // The time to answer all clients once, one slot after the other.
-    const turn = 2 * latency * (clients / batch);
+    const cycle = 2 * latency * (clients / batch);
     const {
       perSecond,
       latency: took,
@@ -55,8 +55,8 @@ export default experiment({
       latency,
       jitter: latency / 5,
       // With a wide window, batches keep shrinking for about a dozen cycles, until each slot holds one command.
-      warmUp: 16 * turn,
-      length: 8 * turn,
+      warmUp: 16 * cycle,
+      length: 8 * cycle,
     });
     return { latency: took.p50 / 1_000, throughput: perSecond / 1_000, busy: 100 * utilisation };
   },

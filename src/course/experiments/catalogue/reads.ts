@@ -1,6 +1,6 @@
 import { reading } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { wholeFrom } from "../helpers.ts";
+import { integerAtLeast } from "../helpers.ts";
 
 /**
  * A read through the log costs as much as a write. A leader with a lease answers from its own state; any node
@@ -28,7 +28,7 @@ export default experiment({
     y: ["latency", "messages"],
     words: { by: { title: "reads by" }, at: { title: "sent to the" } },
   },
-  refuses: ({ nodes }) => wholeFrom(2, { nodes }),
+  refuses: ({ nodes }) => integerAtLeast(2, { nodes }),
   run({ by, at, nodes }, seed) {
     const { latency, messagesPerRead, answered, problem } = reading.run({
       seed,

@@ -1,6 +1,6 @@
 import { movingMembers } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { firstOf, wholeBetween, wholeFrom } from "../helpers.ts";
+import { firstProblem, integerBetween, integerAtLeast } from "../helpers.ts";
 
 /**
  * Three nodes are replaced by three others. Each configuration on the way takes a window of slots and needs
@@ -32,7 +32,8 @@ export default experiment({
     y: ["slots", "time", "survived"],
     words: { crashes: { title: "", unit: "of 6 nodes crash" } },
   },
-  refuses: ({ crashes, window }) => firstOf(wholeBetween(0, 6, { crashes }), wholeFrom(1, { window })),
+  refuses: ({ crashes, window }) =>
+    firstProblem(integerBetween(0, 6, { crashes }), integerAtLeast(1, { window })),
   run({ way, crashes, window }, seed) {
     const { took, slots, survived, problem } = movingMembers.run({
       seed,

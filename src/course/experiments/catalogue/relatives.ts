@@ -1,6 +1,6 @@
 import { comparedProtocols, findComparedProtocol, randomOutage } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { remembered, wholeBetween } from "../helpers.ts";
+import { memoise, integerBetween } from "../helpers.ts";
 
 /**
  * Compares protocols under the same commands, crashes and timeouts: the cost of replicating a log, and what
@@ -36,7 +36,7 @@ export default experiment({
     y: ["gap", "delays", "messages"],
     words: { f: { title: "nodes that crash" } },
   },
-  refuses: ({ f }) => wholeBetween(1, 4, { f }),
+  refuses: ({ f }) => integerBetween(1, 4, { f }),
   run({ protocol, f }, seed) {
     const contestant = findComparedProtocol(protocol);
     const { atLeader, atFollower, idleMessages } = costsOf(protocol, f);
@@ -60,6 +60,4 @@ export default experiment({
 });
 
 /** Without faults and with a constant latency, only the first election depends on the seed. */
-const costsOf = remembered((protocol: string, f: number) =>
-  findComparedProtocol(protocol).calm({ f, seed: 1 }),
-);
+const costsOf = memoise((protocol: string, f: number) => findComparedProtocol(protocol).calm({ f, seed: 1 }));

@@ -1,7 +1,7 @@
 import { seconds } from "../../../protocols/core/index.ts";
 import { flappingNode } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { above } from "../helpers.ts";
+import { greaterThan } from "../helpers.ts";
 
 /**
  * A node that can send but not receive keeps suspecting the leader and starting elections. With leader stickiness
@@ -29,7 +29,7 @@ export default experiment({
     xScale: "log",
     words: { deaf: { title: "length of each one-way outage", unit: "s" } },
   },
-  refuses: ({ deaf }) => above(0, "s", { deaf }),
+  refuses: ({ deaf }) => greaterThan(0, "s", { deaf }),
   run({ followers, deaf }, seed) {
     const { changesPerMinute, shareWithoutLeader, longestSilence, problem } = flappingNode.run({
       seed,

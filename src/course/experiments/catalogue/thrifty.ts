@@ -1,7 +1,7 @@
 import { seconds } from "../../../protocols/core/index.ts";
 import { leaderCrash } from "../../scenarios/index.ts";
 import { experiment } from "../experiment.ts";
-import { wholeFrom } from "../helpers.ts";
+import { integerAtLeast } from "../helpers.ts";
 
 /**
  * A leader that sends its proposals only to a quorum saves messages. The other nodes learn what was chosen
@@ -30,7 +30,7 @@ export default experiment({
     y: ["messages", "typical", "slowest"],
     words: { proposals: { title: "the leader sends proposals" }, crashes: { title: "crash of" } },
   },
-  refuses: ({ nodes }) => wholeFrom(3, { nodes }),
+  refuses: ({ nodes }) => integerAtLeast(3, { nodes }),
   run({ proposals, crashes, nodes }, seed) {
     const { metrics, answered, problem } = leaderCrash.run({
       seed,

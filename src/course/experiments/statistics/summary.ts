@@ -94,26 +94,30 @@ const tail = (1 - confidence) / 2;
  *
  * No interval can account for outliers so rare that the sample contains none. Prefer the median in that case.
  *
- * @param outside - The significance level: the probability that the interval misses the true mean.
+ * @param alpha - The significance level: the probability that the interval misses the true mean.
  */
-export function estimateMean(numbers: readonly number[], outside = 1 - confidence): Estimate | null {
+export function estimateMean(numbers: readonly number[], alpha = 1 - confidence): Estimate | null {
   const count = numbers.length;
   if (count === 0) return null;
   const value = jStat.mean(numbers);
   if (count === 1) return { value, low: null, high: null };
   const error = jStat.stdev(numbers, true) / Math.sqrt(count);
-  const furthest = jStat.studentt.inv(1 - outside / 2, count - 1);
+  const criticalValue = jStat.studentt.inv(1 - alpha / 2, count - 1);
   const correct = skewnessCorrection(numbers, value);
-  return { value, low: value - error * correct(furthest), high: value - error * correct(-furthest) };
+  return {
+    value,
+    low: value - error * correct(criticalValue),
+    high: value - error * correct(-criticalValue),
+  };
 }
 
 /** Turns a quantile of Student's distribution into one of the studentised mean of such a skewed sample. */
 function skewnessCorrection(numbers: readonly number[], mean: number): (quantile: number) => number {
   const count = numbers.length;
-  const differences = numbers.map((one) => one - mean);
-  const variance = differences.reduce((sum, one) => sum + one * one, 0) / count;
+  const differences = numbers.map((x) => x - mean);
+  const variance = differences.reduce((sum, x) => sum + x * x, 0) / count;
   const skewness =
-    differences.reduce((sum, one) => sum + one * one * one, 0) / count / (variance * Math.sqrt(variance));
+    differences.reduce((sum, x) => sum + x * x * x, 0) / count / (variance * Math.sqrt(variance));
   const root = Math.sqrt(count);
   // Without skewness there is nothing to correct, and the formula divides by zero.
   if (!(Math.abs(skewness) > 1e-6)) return (quantile) => quantile;

@@ -3,11 +3,11 @@ import type { Run } from "../../../engine/sim/index.ts";
 import type { TreeFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
 import { drawHeading, drawPage, type LegendEntry } from "../space-time/canvas.ts";
-import { narrowWidth } from "../space-time/plan.ts";
+import { narrowWidth } from "../space-time/layout.ts";
 import { element, fitText, group, text, tip, wrapText, type Point } from "../space-time/svg.ts";
 import { treeStyle } from "../styles.ts";
 import { formatCount, pluralise } from "../../../text/index.ts";
-import { blocksOf, placed, tellBlock, type Placed } from "./view.ts";
+import { collectBlocks, placeBlocks, describeBlock, type PlacedBlock } from "./view.ts";
 
 export interface BlockTreeOptions {
   readonly title?: string;
@@ -21,28 +21,28 @@ export interface BlockTreeOptions {
  */
 export function blockTree<S, C, R>(run: Run<HotStuff<S, C, R>>, options: BlockTreeOptions = {}): TreeFigure {
   const { title = "The block tree", to = Infinity } = options;
-  const blocks = placed(blocksOf(run, to));
-  const lines = blocks.slice(1).map((block) => tellBlock(block, blocks));
+  const blocks = placeBlocks(collectBlocks(run, to));
+  const lines = blocks.slice(1).map((block) => describeBlock(block, blocks));
   const branches = new Set(blocks.map(({ row }) => row)).size;
   const alt = `A tree of ${formatCount(blocks.length - 1, "block")} in ${formatCount(branches, "branch", "branches")}. ${lines.join(" ")}`;
   const text = [title, ...lines].join("\n");
   const draw = (layout: TreeLayout): string => drawTree(blocks, title, alt, layout);
-  return displayable({ kind: "tree", title, alt, svg: draw(inRows(blocks)), text }, () =>
-    draw(inColumns(blocks)),
+  return displayable({ kind: "tree", title, alt, svg: draw(horizontalLayout(blocks)), text }, () =>
+    draw(verticalLayout(blocks)),
   );
 }
 
 const [margin, boxHeight, gap, noteHeight] = [16, 44, 28, 18] as const;
 /** The minimum width in pixels, so that the title and the legend can use the full width of a phone. */
-const narrowest = 340;
+const minWidth = 340;
 /** The number of branch colours in the style sheet. */
 const colours = 3;
 
-interface TreeLayout extends Look {
+interface TreeLayout extends BlockSize {
   readonly width: number;
   /** The row of the drawing in which a block appears, counted from the top. */
-  readonly lineOf: (block: Placed) => number;
-  readonly x: (block: Placed) => number;
+  readonly lineOf: (block: PlacedBlock) => number;
+  readonly x: (block: PlacedBlock) => number;
   /**
    * The SVG path from a block to its child.
    * @param next - The top of the row below the parent.
@@ -51,11 +51,11 @@ interface TreeLayout extends Look {
 }
 
 /** Blocks from left to right, and a row for each branch. */
-function inRows(blocks: readonly Placed[]): TreeLayout {
+function horizontalLayout(blocks: readonly PlacedBlock[]): TreeLayout {
   const boxWidth = 92;
   const columns = Math.max(...blocks.map(({ column }) => column)) + 1;
   return {
-    width: Math.max(narrowest, 2 * margin + columns * (boxWidth + gap)),
+    width: Math.max(minWidth, 2 * margin + columns * (boxWidth + gap)),
     boxWidth,
     noteWidth: boxWidth + gap - 20,
     lineOf: ({ row }) => row,
@@ -68,7 +68,7 @@ function inRows(blocks: readonly Placed[]): TreeLayout {
 }
 
 /** The layout for narrow screens: chains run downwards, with branches side by side. */
-function inColumns(blocks: readonly Placed[]): TreeLayout {
+function verticalLayout(blocks: readonly PlacedBlock[]): TreeLayout {
   const space = (narrowWidth - 2 * margin) / (Math.max(...blocks.map(({ row }) => row)) + 1);
   const boxWidth = Math.min(170, space - 14);
   return {
@@ -85,7 +85,7 @@ function inColumns(blocks: readonly Placed[]): TreeLayout {
   };
 }
 
-function drawTree(blocks: readonly Placed[], title: string, alt: string, layout: TreeLayout): string {
+function drawTree(blocks: readonly PlacedBlock[], title: string, alt: string, layout: TreeLayout): string {
   const { width, lineOf } = layout;
   const heading = drawHeading({ title, subtitle: undefined, legend: legendOf(blocks) }, width);
   const tops = [heading.bottom + 12];
@@ -93,67 +93,75 @@ function drawTree(blocks: readonly Placed[], title: string, alt: string, layout:
     const notes = blocks.map((block) => (lineOf(block) === line ? notesOf(block, layout).length : 0));
     tops.push(tops[line]! + boxHeight + noteHeight * Math.max(...notes) + 24);
   }
-  const placeOf = (block: Placed): Point => ({ x: layout.x(block), y: tops[lineOf(block)]! });
+  const positionOf = (block: PlacedBlock): Point => ({ x: layout.x(block), y: tops[lineOf(block)]! });
   const links = blocks.toReversed().map((block) => {
     const parent = blocks.find(({ digest }) => digest === block.parent);
     if (parent === undefined) return "";
-    const d = layout.link(placeOf(parent), placeOf(block), tops[lineOf(parent) + 1]!);
+    const d = layout.link(positionOf(parent), positionOf(block), tops[lineOf(parent) + 1]!);
     return group(`block ${colourOf(block)}`, [element("path", { class: "link", d })]);
   });
-  const drawn = blocks.map((block) => drawBlock(block, blocks, placeOf(block), layout));
+  const drawn = blocks.map((block) => drawBlock(block, blocks, positionOf(block), layout));
   const content = [heading.svg, ...links, ...drawn];
   return drawPage({ title, alt, width, height: tops.at(-1)!, style: treeStyle, content });
 }
 
 /** The widths of a block and of the notes below it. */
-interface Look {
+interface BlockSize {
   readonly boxWidth: number;
   readonly noteWidth: number;
 }
 
-const colourOf = ({ row, isShared }: Placed): string => (isShared ? "trunk" : `branch${row % colours}`);
+const colourOf = ({ row, isShared }: PlacedBlock): string => (isShared ? "trunk" : `branch${row % colours}`);
 
-function drawBlock(block: Placed, blocks: readonly Placed[], { x, y }: Point, look: Look): string {
-  const { boxWidth } = look;
+function drawBlock(
+  block: PlacedBlock,
+  blocks: readonly PlacedBlock[],
+  { x, y }: Point,
+  size: BlockSize,
+): string {
+  const { boxWidth } = size;
   const { view, content, isCertified } = block;
   const middle = x + boxWidth / 2;
-  const isFirst = view === 0;
-  const name = isFirst ? "genesis" : `block ${view}`;
-  const inside = isFirst ? "" : content === "" ? "empty" : content;
+  const isGenesis = view === 0;
+  const name = isGenesis ? "genesis" : `block ${view}`;
+  const inside = isGenesis ? "" : content === "" ? "empty" : content;
   return group(`m block ${colourOf(block)}`, [
-    tip(tellBlock(block, blocks)),
+    tip(describeBlock(block, blocks)),
     element("rect", {
-      class: isCertified || isFirst ? "box" : "box open",
+      class: isCertified || isGenesis ? "box" : "box open",
       x,
       y,
       width: boxWidth,
       height: boxHeight,
       rx: 5,
     }),
-    text("what", middle, y + (isFirst ? 27 : 19), name),
+    text("what", middle, y + (isGenesis ? 27 : 19), name),
     text("inside", middle, y + 36, fitText(inside, 13, boxWidth - 12)),
-    isCertified ? drawSeal(x + boxWidth, y + boxHeight / 2) : "",
-    ...notesOf(block, look).map(({ sign, words }, nth) => {
-      const below = y + boxHeight + noteHeight * (nth + 1);
-      return (sign === null ? "" : signs[sign](x + 6, below - 4)) + text("words", x + 16, below, words);
+    isCertified ? drawCertificate(x + boxWidth, y + boxHeight / 2) : "",
+    ...notesOf(block, size).map(({ icon, words }, index) => {
+      const below = y + boxHeight + noteHeight * (index + 1);
+      return (icon === null ? "" : icons[icon](x + 6, below - 4)) + text("words", x + 16, below, words);
     }),
   ]);
 }
 
-type Sign = "lock" | "executed";
+type Icon = "lock" | "executed";
 
 interface Note {
   /** Only the first line of a note has an icon. */
-  readonly sign: Sign | null;
+  readonly icon: Icon | null;
   readonly words: string;
 }
 
-function notesOf({ isCertified, votes, locked, executed }: Placed, { noteWidth }: Look): readonly Note[] {
-  const note = (sign: Sign | null, names: readonly string[], before = ""): readonly Note[] =>
+function notesOf(
+  { isCertified, votes, locked, executed }: PlacedBlock,
+  { noteWidth }: BlockSize,
+): readonly Note[] {
+  const note = (icon: Icon | null, names: readonly string[], before = ""): readonly Note[] =>
     names.length === 0
       ? []
-      : wrapText(before + names.join(", "), 13, noteWidth).map((words, nth) => ({
-          sign: nth === 0 ? sign : null,
+      : wrapText(before + names.join(", "), 13, noteWidth).map((words, index) => ({
+          icon: index === 0 ? icon : null,
           words,
         }));
   return [
@@ -163,24 +171,24 @@ function notesOf({ isCertified, votes, locked, executed }: Placed, { noteWidth }
   ];
 }
 
-const drawSeal = (x: number, y: number): string =>
+const drawCertificate = (x: number, y: number): string =>
   element("circle", { class: "seal", cx: x, cy: y, r: 7.5 }) +
   element("path", { class: "tick", d: `M${x - 3.5} ${y}l2.5 3l4.5 -5.5` });
 
-const signs: Readonly<Record<Sign, (x: number, y: number) => string>> = {
+const icons: Readonly<Record<Icon, (x: number, y: number) => string>> = {
   lock: (x, y) =>
     element("path", { class: "bow", d: `M${x - 2.5} ${y - 1}v-2a2.5 2.5 0 0 1 5 0v2` }) +
     element("rect", { class: "sign", x: x - 4.5, y: y - 1, width: 9, height: 6, rx: 1 }),
   executed: (x, y) => element("path", { class: "sign", d: `M${x - 4} ${y - 4}l8 4l-8 4Z` }),
 };
 
-function legendOf(blocks: readonly Placed[]): readonly LegendEntry[] {
+function legendOf(blocks: readonly PlacedBlock[]): readonly LegendEntry[] {
   const entries = [
-    [blocks.some(({ isCertified }) => isCertified), drawSeal, "has a certificate"],
-    [blocks.some(({ locked }) => locked.length > 0), signs.lock, "locked on this block"],
-    [blocks.some(({ executed }) => executed.length > 0), signs.executed, "executed this block"],
+    [blocks.some(({ isCertified }) => isCertified), drawCertificate, "has a certificate"],
+    [blocks.some(({ locked }) => locked.length > 0), icons.lock, "locked on this block"],
+    [blocks.some(({ executed }) => executed.length > 0), icons.executed, "executed this block"],
   ] as const;
-  return entries.flatMap(([isThere, draw, words]) =>
-    isThere ? { sample: group("block trunk", [draw(16, 0)]), words } : [],
+  return entries.flatMap(([isPresent, draw, words]) =>
+    isPresent ? { sample: group("block trunk", [draw(16, 0)]), words } : [],
   );
 }

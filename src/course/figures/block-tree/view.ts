@@ -20,14 +20,17 @@ export interface TreeBlock {
   readonly executed: readonly string[];
 }
 
-const firstBlock = "genesis";
+const genesisDigest = "genesis";
 
 /** All blocks proposed up to view `to`, sorted by view, so that a parent precedes its children. */
-export function blocksOf(run: Pick<Run<HotStuff>, "trace" | "states">, to: number): readonly TreeBlock[] {
+export function collectBlocks(
+  run: Pick<Run<HotStuff>, "trace" | "states">,
+  to: number,
+): readonly TreeBlock[] {
   const { names, events } = run.trace;
   const name = (node: number): string => names[node] ?? `node ${node}`;
   const blocks = new Map<Digest, Block>();
-  const certified = new Set<Digest>([firstBlock]);
+  const certified = new Set<Digest>([genesisDigest]);
   const votes = new Map<Digest, Set<string>>();
   const add = (block: Block): void => {
     blocks.set(digestOf(block), block);
@@ -46,10 +49,10 @@ export function blocksOf(run: Pick<Run<HotStuff>, "trace" | "states">, to: numbe
   }
   // A Byzantine node's state may have a different shape.
   const states = run.states.map((state): Partial<HotStuff["state"]> => state ?? {});
-  const whose = (isMeant: (state: Partial<HotStuff["state"]>) => boolean): readonly string[] =>
-    states.flatMap((state, node) => (isMeant(state) ? [name(node)] : []));
+  const nodesWhere = (predicate: (state: Partial<HotStuff["state"]>) => boolean): readonly string[] =>
+    states.flatMap((state, node) => (predicate(state) ? [name(node)] : []));
   const genesis: TreeBlock = {
-    digest: firstBlock,
+    digest: genesisDigest,
     view: 0,
     content: "",
     parent: null,
@@ -65,8 +68,8 @@ export function blocksOf(run: Pick<Run<HotStuff>, "trace" | "states">, to: numbe
     parent: justify.block,
     isCertified: certified.has(digest),
     votes: [...(votes.get(digest) ?? [])],
-    locked: whose(({ lockedQC }) => lockedQC?.block === digest),
-    executed: whose(
+    locked: nodesWhere(({ lockedQC }) => lockedQC?.block === digest),
+    executed: nodesWhere(
       ({ log }) => log !== undefined && itemsFrom(log).some(({ item }) => digestOf(item) === digest),
     ),
   }));
@@ -74,14 +77,14 @@ export function blocksOf(run: Pick<Run<HotStuff>, "trace" | "states">, to: numbe
 }
 
 /** A block with its position in a grid that has a column for each view and a row for each branch. */
-export interface Placed extends TreeBlock {
+export interface PlacedBlock extends TreeBlock {
   readonly column: number;
   readonly row: number;
   /** Whether it belongs to more than one branch. */
   readonly isShared: boolean;
 }
 
-export function placed(blocks: readonly TreeBlock[]): readonly Placed[] {
+export function placeBlocks(blocks: readonly TreeBlock[]): readonly PlacedBlock[] {
   const views = [...new Set(blocks.map(({ view }) => view))];
   const childrenOf = (digest: Digest) => blocks.filter(({ parent }) => parent === digest);
   const rows = new Map<Digest, number>();
@@ -90,7 +93,7 @@ export function placed(blocks: readonly TreeBlock[]): readonly Placed[] {
   const walk = (block: TreeBlock, row: number): void => {
     rows.set(block.digest, row);
     last = Math.max(last, row);
-    childrenOf(block.digest).forEach((child, nth) => walk(child, nth === 0 ? row : last + 1));
+    childrenOf(block.digest).forEach((child, index) => walk(child, index === 0 ? row : last + 1));
   };
   walk(blocks[0]!, 0);
   const hasFork = (digest: Digest): boolean => {
@@ -105,7 +108,7 @@ export function placed(blocks: readonly TreeBlock[]): readonly Placed[] {
 }
 
 /** Describes a block in one line, for tooltips and alt text. */
-export function tellBlock(block: Placed, blocks: readonly Placed[]): string {
+export function describeBlock(block: PlacedBlock, blocks: readonly PlacedBlock[]): string {
   const { view, content, parent, isCertified, votes, locked, executed } = block;
   if (parent === null) return "Genesis: the block that every replica starts with.";
   const before = blocks.find(({ digest }) => digest === parent);

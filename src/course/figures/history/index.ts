@@ -2,10 +2,10 @@ import type { History } from "../../../protocols/properties/index.ts";
 import type { TimelineFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
 import { drawAxis, drawHeading, drawPage, type LegendEntry, drawGrid } from "../space-time/canvas.ts";
-import { clip, narrowWidth } from "../space-time/plan.ts";
+import { clip, narrowWidth } from "../space-time/layout.ts";
 import { element, fitText, group, text, textWidth, tip } from "../space-time/svg.ts";
 import { historyStyle } from "../styles.ts";
-import { formatMoment, layOut, type Layout, type PlacedBar, type PlacedFault } from "./layout.ts";
+import { formatTime, layOut, type Layout, type PlacedBar, type PlacedFault } from "./layout.ts";
 import { viewOf, type Bar, type HistoryOptions, type HistoryView, type Role } from "./view.ts";
 
 /**
@@ -20,18 +20,19 @@ export function historyTimeline<Operation, Result>(
 ): TimelineFigure {
   const view = viewOf(history, options);
   const { title, alt } = view;
-  return displayable({ kind: "timeline", title, alt, svg: drawHistory(view), text: tellHistory(view) }, () =>
-    drawHistory({ ...view, width: narrowWidth, isNarrow: true }),
+  return displayable(
+    { kind: "timeline", title, alt, svg: drawHistory(view), text: formatHistory(view) },
+    () => drawHistory({ ...view, width: narrowWidth, isNarrow: true }),
   );
 }
 
 export type { HistoryFault, HistoryOptions } from "./view.ts";
 
 /** The history as text, with a line for each call and fault. Calls that cannot be linearized are marked with an x. */
-function tellHistory(view: HistoryView): string {
+function formatHistory(view: HistoryView): string {
   const sign: Readonly<Record<Bar["role"], string>> = { plain: " ", source: "·", part: "x", blamed: "X" };
   const calls = view.bars.map((bar) => {
-    const span = `${formatMoment(bar.from)} to ${bar.to === null ? "…" : formatMoment(bar.to)}`;
+    const span = `${formatTime(bar.from)} to ${bar.to === null ? "…" : formatTime(bar.to)}`;
     const effect = bar.point === null ? "" : ` (effect ${bar.point.rank})`;
     return {
       at: bar.from,
@@ -39,14 +40,14 @@ function tellHistory(view: HistoryView): string {
     };
   });
   const faults = view.faults.map(({ words, from, to }) => {
-    const end = to === null ? "…" : formatMoment(to);
-    return { at: from, line: `! fault, ${formatMoment(from)} to ${end}: ${words}` };
+    const end = to === null ? "…" : formatTime(to);
+    return { at: from, line: `! fault, ${formatTime(from)} to ${end}: ${words}` };
   });
   const lines = [...calls, ...faults].sort((a, b) => a.at - b.at).map(({ line }) => line);
   return [view.title, ...lines].join("\n");
 }
 
-const half = 9;
+const halfHeight = 9;
 
 function drawHistory(view: HistoryView): string {
   const { title, subtitle, alt, axis, width } = view;
@@ -84,7 +85,7 @@ function drawNames(view: HistoryView, { lanes, left }: Layout): string {
 
 function drawFault({ fault, left, right, y, room }: PlacedFault, { top, bottom }: Layout): string {
   const { words, from, to } = fault;
-  const span = to === null ? `from ${formatMoment(from)} on` : `${formatMoment(from)} to ${formatMoment(to)}`;
+  const span = to === null ? `from ${formatTime(from)} on` : `${formatTime(from)} to ${formatTime(to)}`;
   return element("g", { class: "m struck" }, [
     tip(`${words}\n${span}`),
     element("path", { class: "outage", d: `M${left} ${top}H${right}V${bottom}H${left}Z` }),
@@ -94,16 +95,16 @@ function drawFault({ fault, left, right, y, room }: PlacedFault, { top, bottom }
 
 function drawBar(placed: PlacedBar, view: HistoryView): string {
   const { bar, left, right, y, roomFrom, roomTo, pointX } = placed;
-  const told = view.isNarrow ? `${view.nameOf(bar.client)}: ${bar.words}` : bar.words;
-  const words = fitCall(told, roomTo - roomFrom);
+  const fullLabel = view.isNarrow ? `${view.nameOf(bar.client)}: ${bar.words}` : bar.words;
+  const words = fitCall(fullLabel, roomTo - roomFrom);
   // Place the label above its bar, or as close to it as space allows.
   const start = Math.max(roomFrom, Math.min(left, roomTo - textWidth(words, 11)));
   const parts = [
-    tip(tellBar(placed, view)),
+    tip(describeBar(placed, view)),
     element("path", { class: "bar", d: outline(left, right, y, bar.to === null) }),
     bar.role === "blamed" ? drawCross(right + 9, y) : "",
     pointX === null ? "" : drawPoint(pointX, y, bar.point!.rank),
-    text("words halo", start, y - half - 5, words),
+    text("words halo", start, y - halfHeight - 5, words),
   ];
   return element("g", { class: `m call ${bar.role}` }, parts);
 }
@@ -119,7 +120,7 @@ function fitCall(words: string, width: number): string {
 
 /** A bar with a closed right end, or an open one if the call never returned. */
 function outline(left: number, right: number, y: number, isOpen: boolean): string {
-  const [top, bottom] = [y - half, y + half];
+  const [top, bottom] = [y - halfHeight, y + halfHeight];
   return isOpen
     ? `M${right} ${top}H${left}V${bottom}H${right}`
     : `M${left} ${top}H${right}V${bottom}H${left}Z`;
@@ -135,7 +136,7 @@ function drawPoint(x: number, y: number, rank: number): string {
   );
 }
 
-function tellBar({ bar }: PlacedBar, { nameOf }: HistoryView): string {
+function describeBar({ bar }: PlacedBar, { nameOf }: HistoryView): string {
   const roles: Readonly<Record<Role, string>> = {
     plain: "",
     part: "part of the counterexample",
@@ -144,8 +145,8 @@ function tellBar({ bar }: PlacedBar, { nameOf }: HistoryView): string {
   };
   return [
     bar.words,
-    `${nameOf(bar.client)}, call ${bar.place} of the history`,
-    `from ${formatMoment(bar.from)} ${bar.to === null ? "on; never returned" : `to ${formatMoment(bar.to)}`}`,
+    `${nameOf(bar.client)}, call ${bar.index} of the history`,
+    `from ${formatTime(bar.from)} ${bar.to === null ? "on; never returned" : `to ${formatTime(bar.to)}`}`,
     roles[bar.role],
     bar.point === null ? "" : `position ${bar.point.rank} in the linearization`,
   ]

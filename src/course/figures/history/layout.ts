@@ -45,18 +45,18 @@ export function layOut(view: HistoryView, below: number): Layout {
   const left = view.isNarrow ? 10 : Math.min(170, longest + 38);
   const right = view.width - (view.isNarrow ? 10 : 28);
   const spans = [...view.bars, ...view.faults];
-  const moments = [...new Set(spans.flatMap(({ from, to }) => (to === null ? [from] : [from, to])))].sort(
+  const times = [...new Set(spans.flatMap(({ from, to }) => (to === null ? [from] : [from, to])))].sort(
     (a, b) => a - b,
   );
-  const { x, step } = scaleOf(moments, left + 14, right - 14, view.isLinear);
+  const { x, step } = scaleOf(times, left + 14, right - 14, view.isLinear);
   const rows = rowsOf(view);
   const top = below + 6;
   const firstRow = top + 36 + faultHeight * view.faults.length;
   const yOf = (row: number): number => firstRow + rowHeight * row;
-  const pointX = pointsAlong(view, x, step);
+  const pointX = placeLinearizationPoints(view, x, step);
   const bars = rows.flatMap((row, index) =>
-    row.bars.map((bar, nth): PlacedBar => {
-      const next = row.bars[nth + 1];
+    row.bars.map((bar, position): PlacedBar => {
+      const next = row.bars[position + 1];
       return {
         bar,
         left: x(bar.from),
@@ -75,36 +75,36 @@ export function layOut(view: HistoryView, below: number): Layout {
     top,
     bottom: yOf(rows.length - 1) + 26,
     bars,
-    faults: view.faults.map((fault, nth) => {
+    faults: view.faults.map((fault, position) => {
       const start = x(fault.from);
       const end = fault.to === null ? right : Math.max(x(fault.to), start + 3);
-      return { fault, left: start, right: end, y: top + 12 + faultHeight * nth, room: right - start };
+      return { fault, left: start, right: end, y: top + 12 + faultHeight * position, room: right - start };
     }),
     lanes: rows.map(({ client }, index) => ({ client, y: yOf(index) })),
-    ticks: apart(moments.map((moment) => ({ x: x(moment), label: formatMoment(moment) }))),
+    ticks: dropOverlappingTicks(times.map((time) => ({ x: x(time), label: formatTime(time) }))),
   };
 }
 
 interface Scale {
-  readonly x: (moment: number) => number;
+  readonly x: (time: number) => number;
   /** The width of an instantaneous call. */
   readonly step: number;
 }
 
-function scaleOf(moments: readonly number[], from: number, to: number, isLinear: boolean): Scale {
+function scaleOf(times: readonly number[], from: number, to: number, isLinear: boolean): Scale {
   if (isLinear) {
-    const [first = 0, last = first] = [moments[0], moments.at(-1)];
+    const [first = 0, last = first] = [times[0], times.at(-1)];
     // Reserve 70 pixels for the label of a call that starts at the very end.
     const perUnit = (to - from - 70) / Math.max(1e-9, last - first);
-    return { x: (moment) => from + perUnit * (moment - first), step: 18 };
+    return { x: (time) => from + perUnit * (time - first), step: 18 };
   }
-  const step = (to - from) / Math.max(1, moments.length);
-  const stepOf = new Map(moments.map((moment, index) => [moment, index]));
-  return { x: (moment) => from + step * (stepOf.get(moment) ?? 0), step };
+  const step = (to - from) / Math.max(1, times.length);
+  const stepOf = new Map(times.map((time, index) => [time, index]));
+  return { x: (time) => from + step * (stepOf.get(time) ?? 0), step };
 }
 
 /** Drops ticks whose labels would overlap the previous one. */
-function apart(ticks: Layout["ticks"]): Layout["ticks"] {
+function dropOverlappingTicks(ticks: Layout["ticks"]): Layout["ticks"] {
   const kept: Layout["ticks"][number][] = [];
   for (const tick of ticks) {
     const room = tick.x - (kept.at(-1)?.x ?? -Infinity);
@@ -114,7 +114,7 @@ function apart(ticks: Layout["ticks"]): Layout["ticks"] {
 }
 
 /** Three decimals are enough in any unit. */
-export const formatMoment = (moment: number): string => String(Math.round(moment * 1_000) / 1_000);
+export const formatTime = (time: number): string => String(Math.round(time * 1_000) / 1_000);
 
 interface Row {
   readonly client: number;
@@ -137,16 +137,18 @@ function rowsOf({ clients, bars, isNarrow }: HistoryView): readonly Row[] {
 }
 
 /** Linearization points at the same moment are drawn side by side, in their order. */
-function pointsAlong(
+function placeLinearizationPoints(
   { bars }: HistoryView,
-  x: (moment: number) => number,
+  x: (time: number) => number,
   step: number,
 ): ReadonlyMap<Bar, number> {
   const inOrder = bars.filter(({ point }) => point !== null).sort((a, b) => a.point!.rank - b.point!.rank);
   const atMoment = groupedBy(inOrder, ({ point }) => point!.at);
   return new Map(
-    [...atMoment].flatMap(([at, some]) =>
-      some.map((bar, index) => [bar, x(at) + (step * (index + 1)) / (some.length + 1)] as const),
+    [...atMoment].flatMap(([at, simultaneous]) =>
+      simultaneous.map(
+        (bar, index) => [bar, x(at) + (step * (index + 1)) / (simultaneous.length + 1)] as const,
+      ),
     ),
   );
 }

@@ -16,7 +16,7 @@ export type Role = "plain" | "part" | "blamed" | "source";
 
 /** One call as a bar. */
 export interface Bar {
-  readonly place: number;
+  readonly index: number;
   readonly client: number;
   readonly words: string;
   readonly role: Role;
@@ -61,15 +61,15 @@ const titles = {
 };
 
 /** The default limit on drawn calls. */
-const mostCalls = 40;
+const maxCalls = 40;
 
 /** @throws RangeError if the options refer to a call that is not in the history. */
 export function viewOf<Operation, Result>(
   history: History<Operation, Result>,
   options: HistoryOptions<Operation, Result>,
 ): HistoryView {
-  const places = options.calls ?? placesOf(history, options);
-  const unknownCall = places.find((place) => history[place] === undefined);
+  const indices = options.calls ?? defaultCalls(history, options);
+  const unknownCall = indices.find((index) => history[index] === undefined);
   if (unknownCall !== undefined) {
     throw new RangeError(
       `historyTimeline: options.calls refers to call ${unknownCall}, but the history has calls 0 to ${history.length - 1}.`,
@@ -77,9 +77,9 @@ export function viewOf<Operation, Result>(
   }
   const order = options.verdict?.kind === "linearizable" ? options.verdict.order : [];
   const points = new Map(order.map(({ call, at }, index) => [call, { at, rank: index + 1 }]));
-  const bars = places
-    .map((place) => barOf(history[place]!, place, options, points.get(place) ?? null))
-    .sort((a, b) => a.from - b.from || a.place - b.place);
+  const bars = indices
+    .map((index) => barOf(history[index]!, index, options, points.get(index) ?? null))
+    .sort((a, b) => a.from - b.from || a.index - b.index);
   const clients = [...new Set(bars.map(({ client }) => client))].sort((a, b) => a - b);
   const shown = bars.length === history.length ? "" : ` of ${history.length.toLocaleString("en")}`;
   const title = options.title ?? titles[options.verdict?.kind ?? "unknown"];
@@ -123,10 +123,10 @@ function captionOf<Operation, Result>(
   const call = history[blamed];
   if (call === undefined || call.returnedAt === null) return undefined;
   const words = (result: Result): string => describeResult(specification, call.operation, result);
-  const right = couldReturn?.length
+  const expected = couldReturn?.length
     ? `would have returned ${formatList(couldReturn.map(words), "or")}`
     : "could not have returned that";
-  return `The response to ${nameOf(call.client)} was ${words(call.result)}, but a single server ${right}.`;
+  return `The response to ${nameOf(call.client)} was ${words(call.result)}, but a single server ${expected}.`;
 }
 
 /** The faults that overlap these calls, clipped to the period that the calls span. */
@@ -142,19 +142,19 @@ function faultsDuring(bars: readonly Bar[], faults: readonly HistoryFault[]): re
     }));
 }
 
-function placesOf<Operation, Result>(
+function defaultCalls<Operation, Result>(
   history: History<Operation, Result>,
   { verdict }: HistoryOptions<Operation, Result>,
 ): readonly number[] {
-  if (history.length <= mostCalls) return [...history.keys()];
-  if (verdict?.kind !== "not linearizable") return [...history.keys()].slice(0, mostCalls);
+  if (history.length <= maxCalls) return [...history.keys()];
+  if (verdict?.kind !== "not linearizable") return [...history.keys()].slice(0, maxCalls);
   const { calls, sources } = verdict.counterexample;
   return [...calls, ...sources];
 }
 
 function barOf<Operation, Result>(
   call: Call<Operation, Result>,
-  place: number,
+  index: number,
   { verdict, specification }: HistoryOptions<Operation, Result>,
   point: Bar["point"],
 ): Bar {
@@ -168,8 +168,9 @@ function barOf<Operation, Result>(
     part: counterexample?.calls,
     source: counterexample?.sources,
   };
-  const role = (["blamed", "part", "source"] as const).find((one) => roles[one]?.includes(place)) ?? "plain";
-  return { place, client, words, role, from, to, point };
+  const role =
+    (["blamed", "part", "source"] as const).find((candidate) => roles[candidate]?.includes(index)) ?? "plain";
+  return { index, client, words, role, from, to, point };
 }
 
 export interface HistoryOptions<Operation, Result> {

@@ -28,19 +28,19 @@ export function knob(label: string, start: boolean): boolean;
 /** @param choices - The options, of which the first is the initial value. */
 export function knob<const Choice extends string>(label: string, choices: readonly Choice[]): Choice;
 export function knob(label: string, values: KnobRange | boolean | readonly string[]): KnobValue {
-  const made = knobOf(label, values);
-  findHost().publish({ [knobMime]: made, "text/plain": tellKnob(made) });
-  return valueOf(made, turnedKnobs());
+  const created = createKnob(label, values);
+  findHost().publish({ [knobMime]: created, "text/plain": tellKnob(created) });
+  return valueOf(created, currentKnobValues());
 }
 
 /** The global under which the lab stores the values that the reader has set. */
-const turnedKey = Symbol.for("paxoslab.knobs");
+const knobValuesKey = Symbol.for("paxoslab.knobs");
 
-function turnedKnobs(): KnobValues {
-  return (globalThis as { [turnedKey]?: KnobValues })[turnedKey] ?? {};
+function currentKnobValues(): KnobValues {
+  return (globalThis as { [knobValuesKey]?: KnobValues })[knobValuesKey] ?? {};
 }
 
-function knobOf(label: string, values: KnobRange | boolean | readonly string[]): Knob {
+function createKnob(label: string, values: KnobRange | boolean | readonly string[]): Knob {
   if (typeof values === "boolean") return { kind: "switch", label, start: values };
   if (isList(values)) {
     const [start] = values;
@@ -53,7 +53,8 @@ function knobOf(label: string, values: KnobRange | boolean | readonly string[]):
     const range = to === null ? `${from} or more` : `from ${from} to ${to}`;
     throw new RangeError(`The knob "${label}" starts at ${start}, but its value must be ${range}.`);
   }
-  if (!(step > 0)) throw new RangeError(`The step of the knob "${label}" must be greater than 0; got ${step}.`);
+  if (!(step > 0))
+    throw new RangeError(`The step of the knob "${label}" must be greater than 0; got ${step}.`);
   return { kind: "number", label, start, from, to, step, unit };
 }
 

@@ -34,9 +34,9 @@ export type KnobValues = Readonly<Record<string, KnobValue>>;
 export const knobMime = "application/vnd.paxoslab.knob+json";
 
 /** The value that the reader has set, or the initial value if none is set or it is not valid for this knob. */
-export function valueOf(knob: Knob, turned: KnobValues): KnobValue {
-  const value = Object.hasOwn(turned, knob.label) ? turned[knob.label] : undefined;
-  return value !== undefined && fits(knob, value) ? value : knob.start;
+export function valueOf(knob: Knob, values: KnobValues): KnobValue {
+  const value = Object.hasOwn(values, knob.label) ? values[knob.label] : undefined;
+  return value !== undefined && isValidValue(knob, value) ? value : knob.start;
 }
 
 /** Formats a knob's label and value: `crashed nodes: 3 of 5`. */
@@ -46,7 +46,7 @@ export function tellKnob(knob: Knob, value: KnobValue = knob.start): string {
   return `${knob.label}: ${value}${unit}`;
 }
 
-function fits(knob: Knob, value: KnobValue): boolean {
+function isValidValue(knob: Knob, value: KnobValue): boolean {
   switch (knob.kind) {
     case "number":
       return typeof value === "number" && value >= knob.from && value <= (knob.to ?? Infinity);

@@ -16,64 +16,64 @@ export interface Box {
 }
 
 /** Returns functions that draw a panel's cells at given positions, for use by both the wide and the narrow layout. */
-export function cellsOf<Command>(
+export function cellRenderer<Command>(
   panel: LogPanel<Command>,
-  { words, speech }: LogDrawing<Command>,
+  { words, speech: terms }: LogDrawing<Command>,
   ballots: readonly Ballot[],
 ) {
   const conflicts = conflictsIn(panel);
   return {
     numberAt: (slot: number, x: number, y: number): string => {
-      const isBad = conflicts.has(slot);
-      return text(isBad ? "slot bad" : "slot", x, y, `${slot + speech.first}${isBad ? " ✗" : ""}`);
+      const isConflict = conflicts.has(slot);
+      return text(isConflict ? "slot bad" : "slot", x, y, `${slot + terms.first}${isConflict ? " ✗" : ""}`);
     },
     cellAt: ({ name, cell }: LogRow<Command>, slot: number, place: Box): string => {
-      const seen = cell(slot);
-      const isBad = conflicts.has(slot) && seen.kind === "applied";
-      const told = `${name}, ${speech.place} ${slot + speech.first}: ${tellCell(seen, words, speech)}`;
-      const content = "entry" in seen ? [contentOf(seen.entry, words)] : [];
-      return drawCell(seen, place, { isBad, ballots, content, told, speech });
+      const logCell = cell(slot);
+      const isConflict = conflicts.has(slot) && logCell.kind === "applied";
+      const tooltip = `${name}, ${terms.place} ${slot + terms.first}: ${formatCell(logCell, words, terms)}`;
+      const content = "entry" in logCell ? [contentOf(logCell.entry, words)] : [];
+      return drawCell(logCell, place, { isConflict, ballots, content, tooltip, speech: terms });
     },
     /** Draws the entry chosen in a slot, whether or not any node has learned it. */
     chosenAt: (slot: number, place: Box): string => {
       const [entry, ...others] = panel.chosen.get(slot) ?? [];
       const cell: LogCell<Command> = entry === undefined ? { kind: "empty" } : { kind: "applied", entry };
-      const content = [...(entry === undefined ? [] : [entry]), ...others].map((one) =>
-        contentOf(one, words),
+      const content = [...(entry === undefined ? [] : [entry]), ...others].map((item) =>
+        contentOf(item, words),
       );
-      const told = `chosen in ${speech.place} ${slot + speech.first}: ${content.join(" and also ") || "nothing yet"}`;
-      const isBad = conflicts.has(slot);
-      return drawCell(cell, place, { isBad, ballots, content, told, speech });
+      const tooltip = `chosen in ${terms.place} ${slot + terms.first}: ${content.join(" and also ") || "nothing yet"}`;
+      const isConflict = conflicts.has(slot);
+      return drawCell(cell, place, { isConflict, ballots, content, tooltip, speech: terms });
     },
   };
 }
 
-interface Look {
-  readonly isBad: boolean;
+interface CellOptions {
+  readonly isConflict: boolean;
   readonly ballots: readonly Ballot[];
   /** The labels of the cell's entries. There are several only if agreement is violated in this slot. */
   readonly content: readonly string[];
-  readonly told: string;
+  readonly tooltip: string;
   readonly speech: LogTerms;
 }
 
-function drawCell<Command>(cell: LogCell<Command>, place: Box, look: Look): string {
+function drawCell<Command>(cell: LogCell<Command>, place: Box, options: CellOptions): string {
   const { x, y, width, height } = place;
   const middle = x + width / 2;
   const box = element("rect", { class: "box", ...place, rx: 3 });
   if (!("entry" in cell)) {
-    return element("g", { class: `m cell ${cell.kind}` }, [tip(look.told), box]);
+    return element("g", { class: `m cell ${cell.kind}` }, [tip(options.tooltip), box]);
   }
   const { ballot } = cell.entry;
-  const coloured = look.speech.colouredAs?.(ballot) ?? ballot;
-  const colour = `b${look.ballots.findIndex((other) => sameBallot(other, coloured)) % colours}`;
-  const [first = "", ...others] = look.content;
+  const coloured = options.speech.colouredAs?.(ballot) ?? ballot;
+  const colour = `b${options.ballots.findIndex((other) => sameBallot(other, coloured)) % colours}`;
+  const [first = "", ...others] = options.content;
   const below =
     others.length > 0
       ? drawContent(`≠ ${others.join(" ≠ ")}`, { ...place, x: middle, y: y + height - 5 })
-      : text("by", middle, y + height - 5, look.speech.number(ballot));
-  return element("g", { class: `m cell ${cell.kind} ${colour}${look.isBad ? " bad" : ""}` }, [
-    tip(look.told),
+      : text("by", middle, y + height - 5, options.speech.number(ballot));
+  return element("g", { class: `m cell ${cell.kind} ${colour}${options.isConflict ? " bad" : ""}` }, [
+    tip(options.tooltip),
     box,
     isNoOp(cell.entry) ? element("path", { class: "hatch", d: hatch(place) }) : "",
     drawContent(first, { ...place, x: middle, y: y + 14 }),
@@ -93,8 +93,8 @@ function drawContent(content: string, { x, y, width }: Box): string {
 export function hatch({ x, y, width, height }: Box): string {
   const step = 7;
   const count = Math.floor((width + height) / step);
-  return Array.from({ length: count }, (_, nth) => {
-    const start = (nth + 1) * step;
+  return Array.from({ length: count }, (_, index) => {
+    const start = (index + 1) * step;
     const [x1, y1] = start <= width ? [x + start, y] : [x + width, y + start - width];
     const [x2, y2] = start <= height ? [x, y + start] : [x + start - height, y + height];
     return `M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}`;
@@ -102,13 +102,12 @@ export function hatch({ x, y, width, height }: Box): string {
 }
 
 /** Summarises the logs at one point in time, for the alt text. */
-export function tellMoment<Command>(panel: LogPanel<Command>, { place, first }: LogTerms): string {
+export function describePanel<Command>(panel: LogPanel<Command>, { place, first }: LogTerms): string {
   const rows = panel.rows.map(({ name, applied, isUp }) =>
     isUp ? `${name} has applied ${applied}` : `${name} is down`,
   );
   const conflicts = [...conflictsIn(panel)].map((slot) => slot + first);
-  const problem =
-    conflicts.length === 0 ? "" : ` The logs conflict at ${place} ${conflicts.join(", ")}.`;
+  const problem = conflicts.length === 0 ? "" : ` The logs conflict at ${place} ${conflicts.join(", ")}.`;
   return `At ${formatDuration(panel.at)}: ${rows.join(", ")}.${problem}`;
 }
 
@@ -120,19 +119,19 @@ export function contentOf<Command>(entry: LogEntry<Command>, words: (command: Co
 }
 
 /** One cell as text; an entry in brackets is only accepted. */
-function tellCell<Command>(
+function formatCell<Command>(
   cell: LogCell<Command>,
   words: (command: Command) => string,
   { number }: LogTerms,
 ): string {
   if (!("entry" in cell)) return cell.kind === "cut" ? "compacted" : "–";
-  const told = `${contentOf(cell.entry, words)} ${number(cell.entry.ballot)}`;
-  return cell.kind === "accepted" ? `(${told})` : told;
+  const tooltip = `${contentOf(cell.entry, words)} ${number(cell.entry.ballot)}`;
+  return cell.kind === "accepted" ? `(${tooltip})` : tooltip;
 }
 
 /** The logs as text, one line per node. An entry in brackets is accepted but not known to be chosen. */
-export function tellLogs<Command>(drawing: LogDrawing<Command>): string {
-  const { title, panels, from, to, words, speech, hasChosen, spans } = drawing;
+export function formatLogs<Command>(drawing: LogDrawing<Command>): string {
+  const { title, panels, from, to, words, speech: terms, hasChosen, spans } = drawing;
   const slots = slotsOf(drawing);
   const chosenIn = ({ chosen }: LogPanel<Command>, slot: number): string =>
     chosen
@@ -140,12 +139,12 @@ export function tellLogs<Command>(drawing: LogDrawing<Command>): string {
       ?.map((entry) => contentOf(entry, words))
       .join(" AND ") ?? "–";
   const row = ({ name, isUp, cell }: LogRow<Command>): string =>
-    `${name}${isUp ? "" : " (down)"}: ${slots.map((slot) => tellCell(cell(slot), words, speech)).join(" | ")}`;
+    `${name}${isUp ? "" : " (down)"}: ${slots.map((slot) => formatCell(cell(slot), words, terms)).join(" | ")}`;
   const lines = panels.flatMap((panel) => [
-    `${formatDuration(panel.at)}${panel.words === undefined ? "" : `: ${panel.words}`} (${speech.places} ${from + speech.first} to ${to + speech.first})`,
-    ...panel.rows.map((one) => `  ${row(one)}`),
+    `${formatDuration(panel.at)}${panel.words === undefined ? "" : `: ${panel.words}`} (${terms.places} ${from + terms.first} to ${to + terms.first})`,
+    ...panel.rows.map((item) => `  ${row(item)}`),
     ...(hasChosen ? [`  chosen: ${slots.map((slot) => chosenIn(panel, slot)).join(" | ")}`] : []),
   ]);
-  const above = spans.map((span) => `From ${speech.place} ${span.from + speech.first} on: ${span.words}.`);
+  const above = spans.map((span) => `From ${terms.place} ${span.from + terms.first} on: ${span.words}.`);
   return [title, ...above, ...lines].join("\n");
 }

@@ -2,11 +2,11 @@ import type { Vocabulary } from "../../../protocols/core/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
 import type { LogFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
-import { explained } from "../words.ts";
+import { withExplanation } from "../words.ts";
 import { formatCount } from "../../../text/index.ts";
 import { drawLogs } from "./draw.ts";
 import { paxosLogTerms, type LogOptions } from "./options.ts";
-import { tellLogs, tellMoment } from "./cells.ts";
+import { formatLogs, describePanel } from "./cells.ts";
 import { panelsOf, type LogDrawing } from "./view.ts";
 
 export {
@@ -23,7 +23,7 @@ export {
 } from "./options.ts";
 
 /** The number of slots drawn by default. */
-const mostSlots = 24;
+const maxSlots = 24;
 
 /**
  * Draws a replicated log with a row for each node and a column for each slot, at one or more moments of a trace.
@@ -37,20 +37,20 @@ export function logFigure<V extends Vocabulary, Command>(
 ): LogFigure {
   const panels = panelsOf(trace, options);
   const to = options.to ?? Math.max(0, ...panels.map(({ end }) => end - 1));
-  const from = options.from ?? Math.max(0, to - mostSlots + 1);
+  const from = options.from ?? Math.max(0, to - maxSlots + 1);
   if (from > to) throw new RangeError(`logFigure: there are no slots from ${from} to ${to}.`);
-  const { speech = paxosLogTerms } = options;
+  const { speech: terms = paxosLogTerms } = options;
   const drawing: LogDrawing<Command> = {
     title: options.title ?? `${trace.protocol}, seed ${trace.seed}: the log of each node`,
-    subtitle: explained(trace, options.subtitle),
+    subtitle: withExplanation(trace, options.subtitle),
     alt:
-      `The logs of ${formatCount(trace.names.length, "node")}, ${speech.places} ${from + speech.first} to ${to + speech.first}, at ${formatCount(panels.length, "moment")}. ` +
-      explained(trace, panels.map((panel) => tellMoment(panel, speech)).join(" ")),
+      `The logs of ${formatCount(trace.names.length, "node")}, ${terms.places} ${from + terms.first} to ${to + terms.first}, at ${formatCount(panels.length, "moment")}. ` +
+      withExplanation(trace, panels.map((panel) => describePanel(panel, terms)).join(" ")),
     panels,
     from,
     to,
     names: trace.names,
-    speech,
+    speech: terms,
     words: options.words ?? ((command) => JSON.stringify(command)),
     hasChosen: options.quorums !== undefined,
     spans: options.spans ?? [],
@@ -58,7 +58,7 @@ export function logFigure<V extends Vocabulary, Command>(
     columns: options.columns ?? 1,
   };
   const { title, alt } = drawing;
-  return displayable({ kind: "log", title, alt, svg: drawLogs(drawing), text: tellLogs(drawing) }, () =>
+  return displayable({ kind: "log", title, alt, svg: drawLogs(drawing), text: formatLogs(drawing) }, () =>
     drawLogs({ ...drawing, columns: 1 }, true),
   );
 }

@@ -44,7 +44,7 @@ export function panelsOf<V extends Vocabulary, Command>(
   options: LogOptions<V, Command>,
 ): readonly LogPanel<Command>[] {
   const { at = [{ at: trace.events.at(-1)?.at ?? 0 }], see } = options;
-  const logs = trace.names.map((): Copy<Command> => ({ disk: blank, applied: 0, isUp: true }));
+  const logs = trace.names.map((): ReplicaLog<Command> => ({ disk: emptyLog, applied: 0, isUp: true }));
   const votes: Votes<Command> = new Map();
   const panels: LogPanel<Command>[] = [];
   let next = 0;
@@ -63,8 +63,8 @@ export function panelsOf<V extends Vocabulary, Command>(
           votes.set(name, { ...known, nodes: withNode(known.nodes, event.node) });
         }
       } else if (event.kind === "decide") {
-        const seen = see.event(event.decision);
-        if (seen !== null) log.applied = seen.kind === "applied" ? seen.slot + 1 : seen.slot;
+        const observed = see.event(event.decision);
+        if (observed !== null) log.applied = observed.kind === "applied" ? observed.slot + 1 : observed.slot;
       }
     }
     panels.push(panel(moment, trace.names, logs, chosenBy(votes, options.quorums)));
@@ -72,18 +72,18 @@ export function panelsOf<V extends Vocabulary, Command>(
   return panels;
 }
 
-interface Copy<Command> {
+interface ReplicaLog<Command> {
   disk: LogOnDisk<Command>;
   applied: number;
   isUp: boolean;
 }
 
-const blank: LogOnDisk<never> = { start: 0, entries: [] };
+const emptyLog: LogOnDisk<never> = { start: 0, entries: [] };
 
 function panel<Command>(
   moment: Moment,
   names: readonly string[],
-  logs: readonly Copy<Command>[],
+  logs: readonly ReplicaLog<Command>[],
   chosen: LogPanel<Command>["chosen"],
 ): LogPanel<Command> {
   const rows = logs.map(({ disk, applied, isUp }, node): LogRow<Command> => {
@@ -124,8 +124,8 @@ export function conflictsIn<Command>({ rows, chosen, end }: LogPanel<Command>): 
   const conflicts = new Set<number>();
   for (let slot = 0; slot < end; slot++) {
     const applied = rows.flatMap(({ cell }) => {
-      const seen = cell(slot);
-      return seen.kind === "applied" ? [seen.entry] : [];
+      const observed = cell(slot);
+      return observed.kind === "applied" ? [observed.entry] : [];
     });
     const settled = [...applied, ...(chosen.get(slot) ?? [])];
     if (settled.some((entry) => !isSame(entry, settled[0]!))) conflicts.add(slot);
@@ -164,4 +164,4 @@ export interface LogDrawing<Command> {
 }
 
 export const slotsOf = ({ from, to }: { readonly from: number; readonly to: number }): readonly number[] =>
-  Array.from({ length: to - from + 1 }, (_, nth) => from + nth);
+  Array.from({ length: to - from + 1 }, (_, index) => from + index);

@@ -17,38 +17,41 @@ export function cardOf<V extends Vocabulary>(
   { card }: Partial<Phrasebook<V>>,
   name: Name,
 ): PlayerCard {
-  const { role = "", ...memory } = state === null ? {} : knownTo(state, card, name);
+  const { role = "", ...memory } = state === null ? {} : memoryFacts(state, card, name);
   return {
     role: isUp ? role : "is down",
     isUp,
-    disk: Object.entries(card?.disk(disk, name) ?? factsIn(disk)),
+    disk: Object.entries(card?.disk(disk, name) ?? defaultFacts(disk)),
     memory: Object.entries(memory),
   };
 }
 
-function knownTo<V extends Vocabulary>(
+function memoryFacts<V extends Vocabulary>(
   state: V["state"],
   card: Phrasebook<V>["card"],
   name: Name,
-): ReturnType<typeof factsIn> {
+): ReturnType<typeof defaultFacts> {
   if (isFaultyState(state)) return { role: "Byzantine" };
   try {
-    return card?.memory(state, name) ?? factsIn(state);
+    return card?.memory(state, name) ?? defaultFacts(state);
   } catch {
     // A wrapper protocol may inherit the inner protocol's phrases although its state has a different shape.
-    return factsIn(state);
+    return defaultFacts(state);
   }
 }
 
 /** The fallback for data that the protocol has no labels for: one line for each key. */
-function factsIn(data: unknown): Readonly<Record<string, string>> & { readonly role?: string } {
+function defaultFacts(data: unknown): Readonly<Record<string, string>> & { readonly role?: string } {
   if (data === null || data === undefined) return {};
-  if (!isRecord(data)) return { state: told(data) };
-  return Object.fromEntries(Object.entries(data).map(([key, value]): Fact => [spaced(key), told(value)]));
+  if (!isRecord(data)) return { state: formatFact(data) };
+  return Object.fromEntries(
+    Object.entries(data).map(([key, value]): Fact => [splitCamelCase(key), formatFact(value)]),
+  );
 }
 
-const told = (value: unknown): string => shortened(typeof value === "string" ? value : inWords(value), 60);
+const formatFact = (value: unknown): string =>
+  shortened(typeof value === "string" ? value : inWords(value), 60);
 
 /** `highestBallot` → `highest ballot`. */
-const spaced = (key: string): string =>
+const splitCamelCase = (key: string): string =>
   key.replaceAll(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);

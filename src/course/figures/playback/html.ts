@@ -9,7 +9,7 @@ import { escapeXml } from "../../../text/index.ts";
 export function playbackHtml(playback: Playback): string {
   // A script element ends at the first "</script", even inside a string.
   const json = JSON.stringify(playback).replaceAll("<", "\\u003c");
-  const { title, steps, ending, note } = told(playback);
+  const { title, steps, ending, note } = narrate(playback);
   const items = steps.map((text) => `<li>${escapeXml(text)}</li>`);
   return (
     `<div class="paxoslab-player"><script type="application/json">${json}</script>` +
@@ -21,13 +21,13 @@ export function playbackHtml(playback: Playback): string {
 
 /** The run as text, for hosts without HTML. */
 export function playbackText(playback: Playback): string {
-  const { title, steps, ending } = told(playback);
+  const { title, steps, ending } = narrate(playback);
   const width = `${steps.length}`.length;
-  const lines = steps.map((text, place) => `${`${place + 1}`.padStart(width)}. ${text}`);
+  const lines = steps.map((text, index) => `${`${index + 1}`.padStart(width)}. ${text}`);
   return [title, "", ...lines, ...(ending === undefined ? [] : ["", ending])].join("\n");
 }
 
-interface Told {
+interface Narration {
   readonly title: string;
   readonly steps: readonly string[];
   readonly ending?: string | undefined;
@@ -38,16 +38,16 @@ interface Told {
  * Narrates the default run. If the run reaches a question, it narrates only what the learner's node has observed so
  * far.
  */
-function told({ title, note, situations }: Playback): Told {
+function narrate({ title, note, situations }: Playback): Narration {
   const steps: string[] = [];
-  let at = situations[0];
-  while (at?.question === undefined && at?.moves[0] !== undefined && steps.length < 400) {
-    const { text, loss, to } = at.moves[0];
+  let situation = situations[0];
+  while (situation?.question === undefined && situation?.moves[0] !== undefined && steps.length < 400) {
+    const { text, loss, to } = situation.moves[0];
     steps.push(loss === undefined ? text : `${text} ${loss}`);
-    at = situations[to];
+    situation = situations[to];
   }
-  if (at?.seen !== undefined) return { ...told(at.seen), ending: at.question };
-  return { title, steps, ending: at?.question ?? at?.ending?.text, note };
+  if (situation?.seen !== undefined) return { ...narrate(situation.seen), ending: situation.question };
+  return { title, steps, ending: situation?.question ?? situation?.ending?.text, note };
 }
 
 /** The standalone player bundle. It is omitted when this code runs in a browser, where the lab supplies the player. */

@@ -15,10 +15,10 @@ export interface AvailabilityOptions {
   readonly leastGap?: number;
 }
 
-type Watched = Pick<Metrics, "answers" | "leaders" | "until">;
+type AvailabilityMetrics = Pick<Metrics, "answers" | "leaders" | "until">;
 
 /** Charts the rate of responses to clients over time, marking leader changes and the longest outage. */
-export function availability(metrics: Watched, options: AvailabilityOptions = {}): PlotlyFigure {
+export function availability(metrics: AvailabilityMetrics, options: AvailabilityOptions = {}): PlotlyFigure {
   const { answers, until } = metrics;
   const { window, perWindow } = answers;
   const unit = unitFor(Math.max(1, until));
@@ -30,7 +30,7 @@ export function availability(metrics: Watched, options: AvailabilityOptions = {}
   ];
   return chart({
     title: options.title ?? "Responses to clients over time",
-    alt: tellAnswers(metrics, options),
+    alt: describeResponses(metrics, options),
     data: [
       {
         ...rateArea({ name: "responses" }, perSecond, window, unit.size, okabeIto.blue),
@@ -50,9 +50,9 @@ export function availability(metrics: Watched, options: AvailabilityOptions = {}
 }
 
 /** Shades the longest period without a response and labels it with its duration. */
-function gapMark({ answers }: Watched, unit: number, leastGap: number): readonly Ruler[] {
+function gapMark({ answers }: AvailabilityMetrics, unit: number, minGap: number): readonly Ruler[] {
   const { longestSilence: gap, window } = answers;
-  if (gap === null || gap.to - gap.from < leastGap * window) return [];
+  if (gap === null || gap.to - gap.from < minGap * window) return [];
   return [
     {
       shape: shade(gap.from / unit, gap.to / unit, "paper", 0.22),
@@ -71,7 +71,11 @@ function gapMark({ answers }: Watched, unit: number, leastGap: number): readonly
 }
 
 /** Marks elections and crashes of leaders, but not the end of a leader's term for other reasons. */
-function leaderMarks({ leaders }: Watched, unit: number, { names }: AvailabilityOptions): readonly Ruler[] {
+function leaderMarks(
+  { leaders }: AvailabilityMetrics,
+  unit: number,
+  { names }: AvailabilityOptions,
+): readonly Ruler[] {
   const name = (node: NodeId): string => names?.[node] ?? `node ${node}`;
   // Stagger the labels over three lines, or those of a crash and the next election would collide on a phone.
   let labels = 0;
@@ -91,26 +95,29 @@ function leaderMarks({ leaders }: Watched, unit: number, { names }: Availability
   });
 }
 
-function tellAnswers({ answers, leaders, until }: Watched, { names }: AvailabilityOptions): string {
+function describeResponses(
+  { answers, leaders, until }: AvailabilityMetrics,
+  { names }: AvailabilityOptions,
+): string {
   const { perWindow, window, longestSilence: gap } = answers;
   const total = perWindow.reduce((sum, count) => sum + count, 0);
-  const silence =
+  const outage =
     gap === null
       ? ""
       : ` The longest outage lasts ${formatDuration(gap.to - gap.from)} and starts at ${formatDuration(gap.from)}.`;
-  const reigns = leaders.reigns.map(
+  const leaderTerms = leaders.reigns.map(
     ({ node, from }) => `${names?.[node] ?? `node ${node}`} from ${formatDuration(from)} on`,
   );
   return (
     `Line chart of ${formatCount(total, "response")} over ${formatDuration(until)}, in windows of ${formatDuration(window)}.` +
-    `${silence}${reigns.length === 0 ? "" : ` Leaders: ${reigns.join(", ")}.`}`
+    `${outage}${leaderTerms.length === 0 ? "" : ` Leaders: ${leaderTerms.join(", ")}.`}`
   );
 }
 
 /** A stepped area with one rate for each time window, dropping to 0 after the last. */
 function rateArea(series: object, rates: readonly number[], window: number, unit: number, colour: string) {
   const y = [...rates, 0];
-  return steppedArea({ ...series, x: y.map((_, nth) => (nth * window) / unit), y }, colour, 1.8);
+  return steppedArea({ ...series, x: y.map((_, index) => (index * window) / unit), y }, colour, 1.8);
 }
 
 /** The record of a run on a real cluster. All times are in milliseconds since the clients started. */
@@ -133,7 +140,7 @@ export interface ClusterRecord {
   readonly violationAt: number | null;
 }
 
-const looks = {
+const faultStyles = {
   kill: { name: "killed", color: okabeIto.vermillion, shape: "" },
   pause: { name: "paused", color: okabeIto.orange, shape: "/" },
   cut: { name: "cut off", color: okabeIto.blue, shape: "x" },
@@ -150,14 +157,14 @@ export function clusterTimeline(run: ClusterRecord, { title = run.verdict } = {}
   const rulers = run.violationAt === null ? [] : [violationMark(run.violationAt, last)];
   return chart({
     title,
-    alt: tellCluster(run, rates, window),
+    alt: describeClusterRun(run, rates, window),
     data: [
       {
         ...rateArea({}, rates, window, 1_000, okabeIto.bluishGreen),
         hovertemplate: "%{y:.0f} responses per second at %{x:.1f} s<extra></extra>",
         showlegend: false,
       },
-      ...Object.entries(looks).flatMap(([kind, look]) => barsOf(run, kind, look)),
+      ...Object.entries(faultStyles).flatMap(([kind, style]) => barsOf(run, kind, style)),
     ],
     xTitle: "time (s)",
     yTitle: "responses per second",
@@ -180,7 +187,7 @@ function violationMark(at: number, last: number): Ruler {
 function barsOf(
   { faults }: ClusterRecord,
   kind: string,
-  { name, color, shape }: (typeof looks)[keyof typeof looks],
+  { name, color, shape }: (typeof faultStyles)[keyof typeof faultStyles],
 ): readonly Data[] {
   const bars = faults
     .filter((fault) => fault.kind === kind)
@@ -209,17 +216,17 @@ function ratesOf(answeredAt: readonly number[], window: number, last: number): r
   return counts.map((answers) => (answers * 1_000) / window);
 }
 
-function tellCluster(
+function describeClusterRun(
   { words, nodes, answeredAt, faults, duration, verdict }: ClusterRecord,
   rates: readonly number[],
   window: number,
 ): string {
   const time = (span: number): string => formatDuration(milliseconds(span));
-  const happened = faults.map(({ words, from, to }) => `${words} from ${time(from)} to ${time(to)}`);
+  const faultDescriptions = faults.map(({ words, from, to }) => `${words} from ${time(from)} to ${time(to)}`);
   const silent = rates.filter((rate) => rate === 0).length;
   return (
     `${verdict}. ${nodes} nodes run ${words} and answer ${formatCount(answeredAt.length, "command")} in ${time(duration)}; ` +
     `${formatCount(silent, "window")} of ${time(window)} without a response. ` +
-    (happened.length === 0 ? "No faults are injected." : `Faults: ${happened.join("; ")}.`)
+    (faultDescriptions.length === 0 ? "No faults are injected." : `Faults: ${faultDescriptions.join("; ")}.`)
   );
 }

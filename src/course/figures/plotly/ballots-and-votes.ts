@@ -115,18 +115,18 @@ export function decisionsOverTime(
     quorum === null
       ? []
       : [ruler("horizontal", quorum, `quorum: ${quorum} of ${total}`, okabeIto.vermillion)];
-  const moments = [0, ...learned.map(({ at }) => at), end];
+  const times = [0, ...learned.map(({ at }) => at), end];
   const known = [0, ...learned.map((_, index) => index + 1), learned.length];
   return chart({
     trace,
     title: options.title ?? `How many of ${total} nodes have learned the decision`,
-    alt: tellLearned(learned, total),
+    alt: describeLearners(learned, total),
     data: [
       {
         ...steppedArea(
           {
             name: "nodes that have learned",
-            x: moments.map((at) => at / unit.size),
+            x: times.map((at) => at / unit.size),
             y: known,
             text: ["", ...learned.map(({ name }) => name), ""],
           },
@@ -144,7 +144,7 @@ export function decisionsOverTime(
   });
 }
 
-function tellLearned(
+function describeLearners(
   learned: readonly { readonly at: Time; readonly name: string }[],
   total: number,
 ): string {
@@ -174,14 +174,14 @@ const nothing = "nothing";
  *
  * @param choices - The value of each node that has one.
  */
-function stackByWard(
+function stackByGroup(
   trace: Trace,
   { groupBy, title }: DecisionsByWardOptions,
   verb: "accepted" | "decided",
   choices: ReadonlyMap<NodeId, string>,
 ): PlotlyFigure {
   const nodes = trace.names.map((_, node) => node);
-  const wards = [...groupedBy(nodes, (node) => groupBy(node))];
+  const groups = [...groupedBy(nodes, (node) => groupBy(node))];
   const values = [...new Set(choices.values()), nothing];
   const tally = (members: readonly NodeId[], value: string): number =>
     members.filter((node) => (choices.get(node) ?? nothing) === value).length;
@@ -192,8 +192,8 @@ function stackByWard(
       return {
         type: "bar" as const,
         name: value,
-        x: wards.map(([ward]) => ward),
-        y: wards.map(([, members]) => tally(members, value)),
+        x: groups.map(([group]) => group),
+        y: groups.map(([, members]) => tally(members, value)),
         marker: hatched(colour, patterns[index % patterns.length]!),
         hovertemplate: `%{x}: %{y} ${verb} ${value}<extra></extra>`,
       };
@@ -203,7 +203,7 @@ function stackByWard(
     trace,
     title:
       title ??
-      `Values ${verb === "accepted" ? "last " : ""}${verb} by ${nodes.length} nodes in ${wards.length} groups`,
+      `Values ${verb === "accepted" ? "last " : ""}${verb} by ${nodes.length} nodes in ${groups.length} groups`,
     alt: `A stacked bar for each group. In total, ${totals.join(", ")}.`,
     data,
     xTitle: "group",
@@ -223,7 +223,7 @@ export function decisionsByWard(trace: Trace, options: DecisionsByWardOptions): 
   const choices = firstDecisions(trace).map(
     ({ node, decision }) => [node, valueIn(decision) ?? formatValue(decision)] as const,
   );
-  return stackByWard(trace, options, "decided", new Map(choices));
+  return stackByGroup(trace, options, "decided", new Map(choices));
 }
 
 export interface VotesOptions extends DecisionsByWardOptions {
@@ -237,5 +237,5 @@ export function votesByWard(trace: Trace, options: VotesOptions): PlotlyFigure {
     .filter((event) => event.kind === "send")
     .filter(({ message }) => kindOf(message) === (options.kind ?? "accepted"));
   const choices = votes.map(({ node, message }) => [node, valueIn(message) ?? "a value"] as const);
-  return stackByWard(trace, options, "accepted", new Map(choices));
+  return stackByGroup(trace, options, "accepted", new Map(choices));
 }

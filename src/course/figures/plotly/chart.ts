@@ -2,9 +2,9 @@ import type { Data, Layout } from "plotly.js";
 import type { Trace } from "../../../engine/sim/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
-import { gridOnEither, inkOnEither, translucent, okabeIto } from "../palette.ts";
+import { neutralGrid, inkOnEither, translucent, okabeIto } from "../palette.ts";
 import { wrapText } from "../space-time/svg.ts";
-import { explained } from "../words.ts";
+import { withExplanation } from "../words.ts";
 
 export interface Chart {
   readonly title: string;
@@ -22,7 +22,7 @@ export interface Chart {
 /** Builds a chart in the lab's style. Text and grid lines inherit the host page's colours if it defines any. */
 export function chart(content: Chart): PlotlyFigure {
   const { title, alt, data, xTitle, yTitle, layout = {}, rulers, trace = {} } = content;
-  const why = trace.explanation?.text;
+  const explanation = trace.explanation?.text;
   // Plotly clips titles instead of wrapping them, so wrap to the width of a phone.
   const titleLines = wrapText(title, 15, 340);
   const lower = 20 * (titleLines.length - 1);
@@ -30,7 +30,7 @@ export function chart(content: Chart): PlotlyFigure {
   return displayable({
     kind: "plotly",
     title,
-    alt: explained(trace, alt) ?? "",
+    alt: withExplanation(trace, alt) ?? "",
     data,
     layout: {
       paper_bgcolor: "rgba(0, 0, 0, 0)",
@@ -42,7 +42,7 @@ export function chart(content: Chart): PlotlyFigure {
         annotations: rulers.map(({ annotation }) => annotation),
       }),
       height: height + (layout.height === undefined ? 0 : lower),
-      margin: { ...margin, t: (margin.t ?? 56) + lower + (why === undefined ? 0 : 24) },
+      margin: { ...margin, t: (margin.t ?? 56) + lower + (explanation === undefined ? 0 : 24) },
       title: {
         text: titleLines.join("<br>"),
         x: 0,
@@ -54,17 +54,17 @@ export function chart(content: Chart): PlotlyFigure {
         // Plotly positions a multi-line title higher than a single-line one.
         pad: { l: 4, t: titleLines.length === 1 ? 12 : 23 },
         font: { size: 15 },
-        ...(why === undefined ? {} : { subtitle: { text: why, font: { size: 13 } } }),
+        ...(explanation === undefined ? {} : { subtitle: { text: explanation, font: { size: 13 } } }),
         ...(typeof layout.title === "object" ? layout.title : {}),
       },
       xaxis: {
-        title: { text: xTitle.includes("<br>") ? xTitle : inLines(xTitle), standoff: 12 },
+        title: { text: xTitle.includes("<br>") ? xTitle : wrapTitle(xTitle), standoff: 12 },
         automargin: true,
         ...layout.xaxis,
       },
       // With a standoff, the title keeps clear of the labels, however long they are.
       yaxis: { title: { text: yTitle, standoff: 12 }, automargin: true, ...layout.yaxis },
-      template: eitherPage,
+      template: neutralTemplate,
       meta: { followsPage: true },
     },
     config: { responsive: true, displaylogo: false, modeBarButtonsToRemove: ["lasso2d", "select2d"] },
@@ -72,22 +72,22 @@ export function chart(content: Chart): PlotlyFigure {
 }
 
 /** The title of a horizontal axis, in lines that fit on a phone. */
-const inLines = (title: string): string => wrapText(title, 14, 360).join("<br>");
+const wrapTitle = (title: string): string => wrapText(title, 14, 360).join("<br>");
 
 /** The title of an axis, with a note below it in lines that fit on a phone. */
 export function withNote(title: string, note: string): string {
-  return `${inLines(title)}<br><span style="font-size: 11px">${wrapText(note, 11, 330).join("<br>")}</span>`;
+  return `${wrapTitle(title)}<br><span style="font-size: 11px">${wrapText(note, 11, 330).join("<br>")}</span>`;
 }
 
-const eitherGrid = { gridcolor: gridOnEither, zerolinecolor: gridOnEither, linecolor: gridOnEither };
+const neutralAxis = { gridcolor: neutralGrid, zerolinecolor: neutralGrid, linecolor: neutralGrid };
 
 /** A template that is readable on both light and dark pages, for hosts such as VS Code that define no colours. */
-const eitherPage: NonNullable<Layout["template"]> = {
+const neutralTemplate: NonNullable<Layout["template"]> = {
   layout: {
     font: { family: "system-ui, sans-serif", size: 13, color: inkOnEither },
     hoverlabel: { bgcolor: "#20262e", bordercolor: "#4a535e", font: { color: "#f3f5f7" } },
-    xaxis: eitherGrid,
-    yaxis: eitherGrid,
+    xaxis: neutralAxis,
+    yaxis: neutralAxis,
   },
 };
 
@@ -158,13 +158,13 @@ export function panels(
   height = 230,
 ): { readonly axes: readonly string[]; readonly layout: Partial<Layout> } {
   const all = titles.length * height + (titles.length - 1) * heading;
-  const edges = titles.map((_, nth) => {
-    const upper = 1 - (nth * (height + heading)) / all;
+  const edges = titles.map((_, index) => {
+    const upper = 1 - (index * (height + heading)) / all;
     return { upper, lower: Math.max(0, upper - height / all) };
   });
-  const axes = titles.map((_, nth) => (nth === 0 ? "y" : `y${nth + 1}`));
-  const axisLayouts = edges.map(({ upper, lower }, nth) => [
-    `yaxis${nth === 0 ? "" : nth + 1}`,
+  const axes = titles.map((_, index) => (index === 0 ? "y" : `y${index + 1}`));
+  const axisLayouts = edges.map(({ upper, lower }, index) => [
+    `yaxis${index === 0 ? "" : index + 1}`,
     { ...yaxis, title: { text: "" }, domain: [lower, upper], automargin: true },
   ]);
   return {
@@ -175,13 +175,13 @@ export function panels(
       // Align the title with the left edge to save space on narrow screens, and keep it below the toolbar.
       title: { xref: "container", x: 0, yref: "container", y: 1, yanchor: "top", pad: { l: 4, t: 30 } },
       legend: legendBelow,
-      annotations: titles.map((text, nth) => ({
+      annotations: titles.map((text, index) => ({
         text,
         xref: "paper",
         x: 0,
         xanchor: "left",
         yref: "paper",
-        y: edges[nth]!.upper,
+        y: edges[index]!.upper,
         yanchor: "bottom",
         yshift: 4,
         xshift: 4 - left,
@@ -205,11 +205,11 @@ interface TimeBar {
  * Horizontal bars on a time axis.
  * @param unit - The duration of one axis unit.
  */
-export function timeBars<Series extends object, Look extends object>(
+export function timeBars<Series extends object, Style extends object>(
   series: Series,
   bars: readonly TimeBar[],
   unit: number,
-  look: Look,
+  style: Style,
 ) {
   return {
     type: "bar" as const,
@@ -218,7 +218,7 @@ export function timeBars<Series extends object, Look extends object>(
     y: bars.map(({ row }) => row),
     base: bars.map(({ from }) => from / unit),
     x: bars.map(({ length }) => length / unit),
-    ...look,
+    ...style,
     text: bars.map(({ words }) => words),
     textposition: "none" as const,
   };

@@ -1,7 +1,7 @@
 import { formatDuration, type Duration } from "../../../protocols/core/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
-import { okabeIto, lineStyle, placesOf } from "../palette.ts";
+import { okabeIto, lineStyle, styleIndices } from "../palette.ts";
 import { percentile, roundStep, unitFor, type TimeUnit } from "../words.ts";
 import { formatCount } from "../../../text/index.ts";
 import { chart, ruler } from "./chart.ts";
@@ -17,28 +17,26 @@ export interface CurvesOptions {
 /** Draws a cumulative distribution for each set of runs. A curve ends below 100% if some runs never decided. */
 function curves(sets: readonly Measured[], options: CurvesOptions): PlotlyFigure {
   const all = sets.flatMap(({ durations }) => durations);
-  const placeOf = placesOf(
+  const styleIndex = styleIndices(
     options.sameColoursAs ?? [],
     sets.map(({ name }) => name),
   );
   const longest = all.reduce((most, duration) => Math.max(most, duration), 1);
   const isLog = options.timeAxis === "log";
   const unit = unitFor(longest);
-  const shortest = isLog
-    ? all.reduce((least, duration) => Math.min(least, Math.max(1, duration)), longest)
-    : 0;
+  const shortest = isLog ? all.reduce((min, duration) => Math.min(min, Math.max(1, duration)), longest) : 0;
   return chart({
     title: options.title ?? "Share of runs that have decided, over time",
-    alt: `Cumulative curves. ${sets.map(tell).join(" ")}`,
+    alt: `Cumulative curves. ${sets.map(describeRuns).join(" ")}`,
     data: sets.map((set) => ({
       type: "scatter",
       mode: "lines",
-      name: isLog ? `${set.name}${neverWords(set.durations.length, set.undecided)}` : set.name,
+      name: isLog ? `${set.name}${undecidedSuffix(set.durations.length, set.undecided)}` : set.name,
       ...cumulative(set, unit, shortest, isLog ? longest : null),
       line: {
         shape: "hv",
         width: 2.4,
-        ...lineStyle(placeOf(set.name)),
+        ...lineStyle(styleIndex(set.name)),
       },
       hovertemplate: `${set.name}: %{y:.0%} within %{x:.4~g} ${unit.name}<extra></extra>`,
     })),
@@ -69,7 +67,7 @@ export function readableTicks(
 }
 
 /** A suffix for a series name that gives the share of runs which ended without a decision. */
-export const neverWords = (decided: number, undecided: number, word = "undecided"): string =>
+export const undecidedSuffix = (decided: number, undecided: number, word = "undecided"): string =>
   undecided === 0 ? "" : `: ${percent(undecided / (undecided + decided))} ${word}`;
 
 /** Writes "> 99 %" and "< 1 %" instead of rounding to 100 % or 0 %. */
@@ -120,16 +118,16 @@ function firstDecision({ events }: Trace): Duration | null {
 }
 
 /** Summarises a set of runs for the alt text. */
-function tell({ name, durations, undecided }: Measured): string {
+function describeRuns({ name, durations, undecided }: Measured): string {
   if (durations.length === 0) return `${name}: none of ${undecided} decided.`;
-  const [half, most, nearlyAll] = shares.map((share) => formatDuration(percentile(durations, share)));
+  const [p50, most, p99] = shares.map((share) => formatDuration(percentile(durations, share)));
   return (
-    `${name}: ${durations.length} decided${undecidedWords(undecided)}; half of them within ${half}, ` +
-    `90 % within ${most}, 99 % within ${nearlyAll}, the slowest after ${formatDuration(durations.at(-1) ?? 0)}.`
+    `${name}: ${durations.length} decided${undecidedNote(undecided)}; half of them within ${p50}, ` +
+    `90 % within ${most}, 99 % within ${p99}, the slowest after ${formatDuration(durations.at(-1) ?? 0)}.`
   );
 }
 
-const undecidedWords = (undecided: number): string =>
+const undecidedNote = (undecided: number): string =>
   undecided === 0 ? "" : ` (${undecided} more were still undecided)`;
 
 /**
@@ -144,21 +142,23 @@ export function timeToDecide(
 ): PlotlyFigure {
   if (Array.isArray(runs)) {
     const measured = measure("the runs", runs as TimesToDecide);
-    requireSome([measured]);
+    requireDecision([measured]);
     return histogram(measured, options.title);
   }
   const named = Object.entries(runs as Readonly<Record<string, TimesToDecide>>);
   const sets = named.map(([name, set]) => measure(name, set));
-  requireSome(sets);
+  requireDecision(sets);
   return curves(sets, options);
 }
 
 /** Requires at least one decision overall. Individual sets may have none. */
-function requireSome(sets: readonly Measured[]): void {
+function requireDecision(sets: readonly Measured[]): void {
   if (sets.length === 0) throw new RangeError("timeToDecide: give at least one named set of runs.");
   if (sets.some(({ durations }) => durations.length > 0)) return;
   const all = sets.reduce((total, { undecided }) => total + undecided, 0);
-  throw new RangeError(`timeToDecide: there is nothing to draw, because none of the runs (${all}) reached a decision.`);
+  throw new RangeError(
+    `timeToDecide: there is nothing to draw, because none of the runs (${all}) reached a decision.`,
+  );
 }
 
 function histogram({ durations, undecided }: Measured, title?: string): PlotlyFigure {
@@ -175,8 +175,8 @@ function histogram({ durations, undecided }: Measured, title?: string): PlotlyFi
   return chart({
     title:
       title ??
-      `Time to the first decision in ${formatCount(durations.length, "run")}${undecidedWords(undecided)}`,
-    alt: `Histogram. ${tell({ name: "All runs", durations, undecided })}`,
+      `Time to the first decision in ${formatCount(durations.length, "run")}${undecidedNote(undecided)}`,
+    alt: `Histogram. ${describeRuns({ name: "All runs", durations, undecided })}`,
     data: [
       {
         type: "bar",

@@ -25,30 +25,30 @@ export type ComparedRun = Pick<Comparison, "protocol" | "answers" | "schedule">;
  * @throws RangeError if there is nothing to draw, or if the schedules differ.
  */
 export function gapTimeline(runs: readonly ComparedRun[], options: GapTimelineOptions = {}): PlotlyFigure {
-  const { schedule } = requireSame(runs);
+  const { schedule } = requireSameSchedule(runs);
   const { window = milliseconds(50), from = 0, to = schedule.until } = options;
   const unit = unitFor(to);
   const gaps = runs.map((run) => gapsIn(run, window).filter((gap) => gap.to > from && gap.from < to));
-  const counted = runs.map(({ answers }) => countedIn(answers, window, from, to));
-  const most = ceilingOf(counted.flatMap(({ counts }) => counts));
+  const histograms = runs.map(({ answers }) => countPerWindow(answers, window, from, to));
+  const yMax = ceilingOf(histograms.flatMap(({ counts }) => counts));
   const { axes, layout } = panels(
     runs.map(({ protocol }) => protocol),
-    { range: [0, most], nticks: 3 },
+    { range: [0, yMax], nticks: 3 },
     92,
   );
-  const troubles = schedule.troubles.filter((trouble) => trouble.to > from && trouble.from < to);
+  const faults = schedule.troubles.filter((fault) => fault.to > from && fault.from < to);
   return chart({
     title: options.title ?? "Responses under the same faults",
-    alt: tell(runs, gaps, schedule.troubles),
-    data: runs.map(({ protocol }, nth): Data => {
-      const { starts, counts } = counted[nth]!;
+    alt: describeOutages(runs, gaps, schedule.troubles),
+    data: runs.map(({ protocol }, position): Data => {
+      const { starts, counts } = histograms[position]!;
       return {
         ...steppedArea(
           {
             name: protocol,
             x: [...starts, to].map((time) => time / unit.size),
             y: [...counts, 0],
-            yaxis: axes[nth] as string,
+            yaxis: axes[position] as string,
           },
           okabeIto.blue,
           1.5,
@@ -60,53 +60,53 @@ export function gapTimeline(runs: readonly ComparedRun[], options: GapTimelineOp
     }),
     xTitle: withNote(
       `virtual time (${unit.name})`,
-      `responses per ${formatDuration(window)}, clipped at ${most}; shaded: no responses; ` +
+      `responses per ${formatDuration(window)}, clipped at ${yMax}; shaded: no responses; ` +
         "dashed: a fault begins; dotted: it ends",
     ),
     yTitle: "",
     layout: {
       ...layout,
       // Space for the labels above the first panel.
-      height: (layout.height ?? 0) + wordsAbove,
-      margin: { ...layout.margin, t: (layout.margin?.t ?? 0) + wordsAbove },
+      height: (layout.height ?? 0) + labelMargin,
+      margin: { ...layout.margin, t: (layout.margin?.t ?? 0) + labelMargin },
       xaxis: { anchor: axes.at(-1) as "y", range: [from / unit.size, to / unit.size], zeroline: false },
       shapes: [
-        ...axes.flatMap((axis) => troubles.flatMap((trouble) => edges(trouble, axis as "y", unit.size))),
-        ...gaps.flatMap((some, nth) =>
-          some.map((gap) =>
-            shade(gap.from / unit.size, gap.to / unit.size, `${axes[nth]} domain` as "y", 0.25),
+        ...axes.flatMap((axis) => faults.flatMap((fault) => edges(fault, axis as "y", unit.size))),
+        ...gaps.flatMap((runGaps, position) =>
+          runGaps.map((gap) =>
+            shade(gap.from / unit.size, gap.to / unit.size, `${axes[position]} domain` as "y", 0.25),
           ),
         ),
       ],
       annotations: [
         // Raise the panel titles so that a long one does not cover the labels of the outages.
         ...(layout.annotations ?? []).map((title) => ({ ...title, yshift: 15 })),
-        ...troubles.map((trouble, nth) => troubleWords(trouble, nth, unit.size)),
-        ...gaps.flatMap((some, nth) => {
-          const lines = linesOf(some, (to - from) / 6);
-          return some.map((gap, index) => gapWords(gap, axes[nth] as "y", unit.size, lines[index]!));
+        ...faults.map((fault, position) => faultLabel(fault, position, unit.size)),
+        ...gaps.flatMap((runGaps, position) => {
+          const lines = linesOf(runGaps, (to - from) / 6);
+          return runGaps.map((gap, index) => gapLabel(gap, axes[position] as "y", unit.size, lines[index]!));
         }),
       ],
     },
   });
 }
 
-const wordsAbove = 34;
+const labelMargin = 34;
 
 /**
  * The upper limit of the y axis. It clips the burst of responses after an outage, which would dwarf everything else.
  */
 function ceilingOf(counts: readonly number[]): number {
-  const usual = counts.filter((count) => count > 0).toSorted((a, b) => a - b);
-  const median = usual[Math.floor(usual.length / 2)] ?? 1;
-  return Math.min(Math.max(1, ...usual), 5 * median);
+  const nonZero = counts.filter((count) => count > 0).toSorted((a, b) => a - b);
+  const median = nonZero[Math.floor(nonZero.length / 2)] ?? 1;
+  return Math.min(Math.max(1, ...nonZero), 5 * median);
 }
 
-function requireSame(runs: readonly ComparedRun[]): ComparedRun {
+function requireSameSchedule(runs: readonly ComparedRun[]): ComparedRun {
   const [first] = runs;
   if (first === undefined) throw new RangeError("gapTimeline: give at least one run.");
-  const troubles = JSON.stringify(first.schedule);
-  const other = runs.find(({ schedule }) => JSON.stringify(schedule) !== troubles);
+  const faults = JSON.stringify(first.schedule);
+  const other = runs.find(({ schedule }) => JSON.stringify(schedule) !== faults);
   if (other === undefined) return first;
   throw new RangeError(`gapTimeline: ${first.protocol} and ${other.protocol} ran under different schedules.`);
 }
@@ -118,24 +118,24 @@ interface Span {
 
 /** The gaps between responses that exceed two windows, and so are too long to be the clients' think time. */
 function gapsIn({ answers }: ComparedRun, window: Duration): readonly Span[] {
-  return answers.flatMap(({ at }, nth) => {
-    const before = answers[nth - 1]?.at ?? at;
+  return answers.flatMap(({ at }, position) => {
+    const before = answers[position - 1]?.at ?? at;
     return at - before > 2 * window ? [{ from: before, to: at }] : [];
   });
 }
 
-function countedIn(answers: ComparedRun["answers"], window: Duration, from: Time, to: Time) {
+function countPerWindow(answers: ComparedRun["answers"], window: Duration, from: Time, to: Time) {
   const counts = Array.from({ length: Math.ceil((to - from) / window) }, () => 0);
   for (const { at } of answers) {
     if (at >= from && at < to) counts[Math.floor((at - from) / window)]!++;
   }
-  return { starts: counts.map((_, nth) => from + nth * window), counts };
+  return { starts: counts.map((_, position) => from + position * window), counts };
 }
 
-type Trouble = ComparedRun["schedule"]["troubles"][number];
+type Fault = ComparedRun["schedule"]["troubles"][number];
 
 /** The labels for the start and the end of each kind of fault. */
-const words: Readonly<Record<Trouble["kind"], readonly [string, string]>> = {
+const faultLabels: Readonly<Record<Fault["kind"], readonly [string, string]>> = {
   crash: ["crash", "restart"],
   "cut off": ["cut off", "healed"],
   standstill: ["pause", "resume"],
@@ -146,7 +146,7 @@ const words: Readonly<Record<Trouble["kind"], readonly [string, string]>> = {
 /**
  * Marks the start and the end of a fault within one panel, so that the lines do not cross the labels between panels.
  */
-function edges({ from, to }: Trouble, axis: "y", unit: number): Partial<Layout["shapes"][number]>[] {
+function edges({ from, to }: Fault, axis: "y", unit: number): Partial<Layout["shapes"][number]>[] {
   const edge = (at: Time, dash: "dash" | "dot") => ({
     type: "line" as const,
     x0: at / unit,
@@ -160,14 +160,14 @@ function edges({ from, to }: Trouble, axis: "y", unit: number): Partial<Layout["
 }
 
 /** Labels the start of a fault. Labels alternate between two lines so that they fit on a phone. */
-function troubleWords(trouble: Trouble, nth: number, unit: number): Partial<Layout["annotations"][number]> {
+function faultLabel(fault: Fault, position: number, unit: number): Partial<Layout["annotations"][number]> {
   return {
-    x: trouble.from / unit,
+    x: fault.from / unit,
     yref: "paper",
     y: 1,
     yanchor: "bottom",
-    yshift: nth % 2 === 0 ? 46 : 33,
-    text: words[trouble.kind][0],
+    yshift: position % 2 === 0 ? 46 : 33,
+    text: faultLabels[fault.kind][0],
     showarrow: false,
     font: { size: 11 },
   };
@@ -176,15 +176,15 @@ function troubleWords(trouble: Trouble, nth: number, unit: number): Partial<Layo
 /** Assigns each gap's label to line 0 or 1, moving it up if it is within `near` of the previous label on line 0. */
 function linesOf(gaps: readonly Span[], near: Duration): readonly number[] {
   const lines: number[] = [];
-  for (const [nth, gap] of gaps.entries()) {
-    const before = gaps[nth - 1];
+  for (const [position, gap] of gaps.entries()) {
+    const before = gaps[position - 1];
     const isNear = before !== undefined && (gap.from + gap.to - before.from - before.to) / 2 < near;
-    lines.push(isNear && lines[nth - 1] === 0 ? 1 : 0);
+    lines.push(isNear && lines[position - 1] === 0 ? 1 : 0);
   }
   return lines;
 }
 
-function gapWords(
+function gapLabel(
   { from, to }: Span,
   axis: "y",
   unit: number,
@@ -202,20 +202,20 @@ function gapWords(
   };
 }
 
-function tell(
+function describeOutages(
   runs: readonly ComparedRun[],
   gaps: readonly (readonly Span[])[],
-  troubles: readonly Trouble[],
+  faults: readonly Fault[],
 ): string {
-  const schedule = troubles.map(
+  const schedule = faults.map(
     ({ kind, from, to }) =>
-      `${words[kind][0]} at ${formatDuration(from)}, ${words[kind][1]} at ${formatDuration(to)}`,
+      `${faultLabels[kind][0]} at ${formatDuration(from)}, ${faultLabels[kind][1]} at ${formatDuration(to)}`,
   );
-  const told = runs.map(({ protocol }, nth) => {
-    const silences = gaps[nth]!.map(
+  const descriptions = runs.map(({ protocol }, position) => {
+    const outages = gaps[position]!.map(
       ({ from, to }) => `${formatDuration(to - from)} from ${formatDuration(from)} on`,
     );
-    return `${protocol}: ${silences.length === 0 ? "no unusual gap" : `no responses for ${silences.join(", for ")}`}.`;
+    return `${protocol}: ${outages.length === 0 ? "no unusual gap" : `no responses for ${outages.join(", for ")}`}.`;
   });
-  return `Responses to clients over time, with a panel for each protocol. Fault schedule: ${schedule.join("; ")}. ${told.join(" ")}`;
+  return `Responses to clients over time, with a panel for each protocol. Fault schedule: ${schedule.join("; ")}. ${descriptions.join(" ")}`;
 }

@@ -29,14 +29,14 @@ export interface MapOptions {
 export function outcomeMap(outcomes: readonly MappedOutcome[], options: MapOptions): PlotlyFigure {
   if (outcomes.length === 0) throw new RangeError("outcomeMap: give at least one outcome.");
   const { title, xTitle, yTitle, unit } = options;
-  const xs = inOrder(outcomes.map(({ x }) => x));
-  const ys = inOrder(outcomes.map(({ y }) => y));
+  const xs = sortedDistinct(outcomes.map(({ x }) => x));
+  const ys = sortedDistinct(outcomes.map(({ y }) => y));
   const ended = outcomes.flatMap(({ value }) => (value === null ? [] : [value]));
   const spread = Math.max(...ended) - Math.min(...ended);
   const endless = outcomes.filter(({ value }) => value === null);
   return chart({
     title,
-    alt: tell(outcomes, options),
+    alt: describeOutcomes(outcomes, options),
     data: [
       {
         type: "heatmap",
@@ -75,12 +75,12 @@ export function outcomeMap(outcomes: readonly MappedOutcome[], options: MapOptio
   });
 }
 
-const inOrder = (values: readonly number[]): number[] => [...new Set(values)].sort((a, b) => a - b);
+const sortedDistinct = (values: readonly number[]): number[] => [...new Set(values)].sort((a, b) => a - b);
 
 const valueAt = (outcomes: readonly MappedOutcome[], x: number, y: number): number | null =>
   outcomes.find((outcome) => outcome.x === x && outcome.y === y)?.value ?? null;
 
-function tell(outcomes: readonly MappedOutcome[], { xTitle, yTitle, unit }: MapOptions): string {
+function describeOutcomes(outcomes: readonly MappedOutcome[], { xTitle, yTitle, unit }: MapOptions): string {
   const endless = outcomes.filter(({ value }) => value === null);
   const ended = outcomes.flatMap(({ value }) => (value === null ? [] : [value]));
   const range = (values: readonly number[]): string => `${Math.min(...values)} to ${Math.max(...values)}`;
@@ -104,23 +104,23 @@ export function commonMembers(
   options: { readonly title?: string } = {},
 ): PlotlyFigure {
   const rows = Object.entries(groups);
-  const common = members.filter((one) => rows.every(([, group]) => group.includes(one)));
-  const told = rows.map(([name, group]) => `${name}: ${group.join(", ")}`).join("; ");
+  const common = members.filter((member) => rows.every(([, group]) => group.includes(member)));
+  const description = rows.map(([name, group]) => `${name}: ${group.join(", ")}`).join("; ");
   return chart({
     title: options.title ?? "Members common to all groups",
-    alt: `${told}. In all of them: ${common.join(", ") || "nobody"}.`,
+    alt: `${description}. In all of them: ${common.join(", ") || "nobody"}.`,
     data: [
       {
         type: "heatmap",
         x: [...members],
-        y: [...rows.map(([name]) => inLines(name)), "in all of them"],
+        y: [...rows.map(([name]) => wrapLabel(name)), "in all of them"],
         z: [
-          ...rows.map(([, group]) => members.map((one) => (group.includes(one) ? 1 : 0))),
-          members.map((one) => (common.includes(one) ? 2 : 0)),
+          ...rows.map(([, group]) => members.map((member) => (group.includes(member) ? 1 : 0))),
+          members.map((member) => (common.includes(member) ? 2 : 0)),
         ],
         text: [
-          ...rows.map(([, group]) => members.map((one) => (group.includes(one) ? "✓" : "–"))),
-          members.map((one) => (common.includes(one) ? "✓" : "")),
+          ...rows.map(([, group]) => members.map((member) => (group.includes(member) ? "✓" : "–"))),
+          members.map((member) => (common.includes(member) ? "✓" : "")),
         ] as unknown as string[],
         texttemplate: "%{text}",
         textfont: { color: "#FFFFFF", size: 16 },
@@ -149,10 +149,10 @@ export function commonMembers(
   });
 }
 
-const inLines = (name: string): string => wrapText(name, 13, 120).join("<br>");
+const wrapLabel = (name: string): string => wrapText(name, 13, 120).join("<br>");
 
 /** The largest number of acceptors for which the numbers fit into their cells. */
-const mostWritten = 15;
+const maxLabelledAcceptors = 15;
 
 /**
  * Draws the minimum intersection of a phase-1 and a phase-2 quorum for each pair of quorum sizes. Where it is 0, two
@@ -171,7 +171,7 @@ export function quorumIntersection(
   const sizes = Array.from({ length: acceptors }, (_, index) => index + 1);
   const shared = sizes.map((phase2) => sizes.map((phase1) => Math.max(0, phase1 + phase2 - acceptors)));
   const majority = majoritySize(acceptors);
-  const isWritten = acceptors <= mostWritten;
+  const isLabelled = acceptors <= maxLabelledAcceptors;
   return chart({
     title: options.title ?? `Minimum quorum intersection with ${formatCount(acceptors, "acceptor")}`,
     alt:
@@ -187,9 +187,9 @@ export function quorumIntersection(
         colorscale: unsafeThenSafe(acceptors),
         zmin: 0,
         zmax: acceptors,
-        xgap: isWritten ? 2 : 0,
-        ygap: isWritten ? 2 : 0,
-        ...(isWritten ? { texttemplate: "%{z}", textfont: { color: "#FFFFFF" } } : {}),
+        xgap: isLabelled ? 2 : 0,
+        ygap: isLabelled ? 2 : 0,
+        ...(isLabelled ? { texttemplate: "%{z}", textfont: { color: "#FFFFFF" } } : {}),
         hovertemplate: "phase 1: %{x}, phase 2: %{y}<br>share at least %{z}<extra></extra>",
         colorbar: { title: { text: "shared" }, thickness: 12 },
       },
@@ -198,23 +198,23 @@ export function quorumIntersection(
         mode: "text+markers",
         x: [majority],
         y: [majority],
-        marker: { symbol: "square-open", size: isWritten ? 26 : 12, color: "#FFFFFF", line: { width: 2.5 } },
+        marker: { symbol: "square-open", size: isLabelled ? 26 : 12, color: "#FFFFFF", line: { width: 2.5 } },
         hovertemplate: `majorities: ${majority} and ${majority}<extra></extra>`,
         showlegend: false,
       },
     ],
     xTitle: "size of a phase-1 quorum (acceptors)",
     yTitle: "size of a phase-2 quorum (acceptors)",
-    layout: { height: 460, ...(isWritten ? { xaxis: { dtick: 1 }, yaxis: { dtick: 1 } } : {}) },
+    layout: { height: 460, ...(isLabelled ? { xaxis: { dtick: 1 }, yaxis: { dtick: 1 } } : {}) },
   });
 }
 
 function unsafeThenSafe(acceptors: number): [number, string][] {
-  const least = 0.5 / acceptors;
+  const threshold = 0.5 / acceptors;
   return [
     [0, "#B45309"],
-    [least, "#B45309"],
-    [least, "#4A7391"],
+    [threshold, "#B45309"],
+    [threshold, "#4A7391"],
     [1, "#0B4A75"],
   ];
 }

@@ -4,7 +4,7 @@ import type { PlotlyFigure } from "../figure.ts";
 import {
   chartColour,
   chartPatterns,
-  dropWords,
+  dropLabels,
   inProtocolOrder,
   messagesOf,
   paxosRoles,
@@ -22,9 +22,9 @@ export interface MessageChartOptions {
 
 const fates: readonly { readonly name: string; readonly colour: string; readonly pattern: string }[] = [
   { name: "delivered", colour: okabeIto.blue, pattern: "" },
-  { name: dropWords.loss, colour: okabeIto.vermillion, pattern: "/" },
-  { name: dropWords.partition, colour: okabeIto.orange, pattern: "x" },
-  { name: dropWords.crashed, colour: okabeIto.reddishPurple, pattern: "." },
+  { name: dropLabels.loss, colour: okabeIto.vermillion, pattern: "/" },
+  { name: dropLabels.partition, colour: okabeIto.orange, pattern: "x" },
+  { name: dropLabels.crashed, colour: okabeIto.reddishPurple, pattern: "." },
   { name: "still in flight", colour: "#999999", pattern: "-" },
 ];
 
@@ -65,7 +65,7 @@ export function messagesByKind(trace: Trace, options: MessageChartOptions = {}):
 }
 
 function fateOf({ end }: Flight): string {
-  if (end.kind === "dropped") return dropWords[end.why];
+  if (end.kind === "dropped") return dropLabels[end.why];
   return end.kind === "delivered" ? "delivered" : "still in flight";
 }
 
@@ -83,16 +83,16 @@ export function messagesPerCommand(
   options: MessageChartOptions = {},
 ): PlotlyFigure {
   const { title = "Messages per command", roles = paxosRoles } = options;
-  const counted = workloads.map(({ name, commands, traces }) => {
+  const tallies = workloads.map(({ name, commands, traces }) => {
     const sent = traces.flatMap((trace) => messagesOf(trace)).filter(({ from, to }) => from !== to);
     return { name, commands, tally: groupedBy(sent, ({ kind }) => kind), total: sent.length };
   });
-  const kinds = inProtocolOrder(new Set(counted.flatMap(({ tally }) => [...tally.keys()])), roles);
+  const kinds = inProtocolOrder(new Set(tallies.flatMap(({ tally }) => [...tally.keys()])), roles);
   const patterns = chartPatterns(kinds, roles);
   const round = (value: number): number => Math.round(value * 100) / 100;
   return chart({
     title,
-    alt: counted
+    alt: tallies
       .map(({ name, commands, tally, total }) => {
         const parts = kinds.flatMap((kind) => {
           const number = tally.get(kind)?.length ?? 0;
@@ -101,13 +101,13 @@ export function messagesPerCommand(
         return `${name}: ${round(total / commands)} messages per command (${parts.join(", ")}).`;
       })
       .join(" "),
-    data: kinds.map((kind, nth) => ({
+    data: kinds.map((kind, index) => ({
       type: "bar" as const,
       orientation: "h" as const,
       name: kind,
-      x: counted.map(({ commands, tally }) => round((tally.get(kind)?.length ?? 0) / commands)),
-      y: counted.map(({ name }) => name),
-      marker: hatched(chartColour(kind, roles), patterns[nth]!),
+      x: tallies.map(({ commands, tally }) => round((tally.get(kind)?.length ?? 0) / commands)),
+      y: tallies.map(({ name }) => name),
+      marker: hatched(chartColour(kind, roles), patterns[index]!),
       hovertemplate: `%{x} ${kind}<extra>%{y}</extra>`,
     })),
     xTitle: "messages per command",

@@ -12,7 +12,7 @@ import { formatCount } from "../../../text/index.ts";
 import { chart, rowAxis, ruler, timeBars } from "./chart.ts";
 import { readableTicks } from "./decision-curves.ts";
 
-const binsADecade = 16;
+const binsPerDecade = 16;
 
 /**
  * Draws a distribution of latencies as a histogram on a logarithmic axis, where each bucket is a sixth wider than
@@ -77,16 +77,18 @@ interface Bin {
   count: number;
 }
 
-/** Regroups a distribution into `binsADecade` logarithmic bins per decade, from the first non-empty bin to the last. */
+/** Regroups a distribution into `binsPerDecade` logarithmic bins per decade, from the first non-empty bin to the last. */
 function logarithmic({ buckets }: Distribution): readonly Bin[] {
-  const placeOf = (duration: number): number => Math.floor(Math.log10(Math.max(1, duration)) * binsADecade);
-  const places = buckets.map(({ upTo }) => placeOf(upTo));
-  const first = places[0] as number;
-  const bins = Array.from({ length: (places.at(-1) as number) - first + 1 }, (_, nth): Bin => {
-    const edge = (place: number): number => 10 ** (place / binsADecade);
-    return { from: edge(first + nth), to: edge(first + nth + 1), count: 0 };
+  const binIndex = (duration: number): number =>
+    Math.floor(Math.log10(Math.max(1, duration)) * binsPerDecade);
+  const indices = buckets.map(({ upTo }) => binIndex(upTo));
+  const first = indices[0] as number;
+  const bins = Array.from({ length: (indices.at(-1) as number) - first + 1 }, (_, position): Bin => {
+    const edge = (bin: number): number => 10 ** (bin / binsPerDecade);
+    return { from: edge(first + position), to: edge(first + position + 1), count: 0 };
   });
-  for (const [index, { count }] of buckets.entries()) bins[(places[index] as number) - first]!.count += count;
+  for (const [index, { count }] of buckets.entries())
+    bins[(indices[index] as number) - first]!.count += count;
   return bins;
 }
 
@@ -94,8 +96,8 @@ export function requireLatencies({ count }: Distribution, name: string): void {
   if (count === 0) throw new RangeError(`There is no latency to draw: ${name} is empty.`);
 }
 
-export const tellLatencies = (name: string, { count: many, p50, p90, p99, max }: Distribution): string =>
-  `${name}: ${formatCount(many, "command")}; half of them within ${formatDuration(p50)}, 90 % within ${formatDuration(p90)}, ` +
+export const tellLatencies = (name: string, { count: total, p50, p90, p99, max }: Distribution): string =>
+  `${name}: ${formatCount(total, "command")}; half of them within ${formatDuration(p50)}, 90 % within ${formatDuration(p90)}, ` +
   `99 % within ${formatDuration(p99)}, the slowest after ${formatDuration(max)}.`;
 
 /** A bar in one lane of the chart. */
@@ -104,17 +106,17 @@ interface Bar {
   readonly from: Time;
   readonly to: Time;
   readonly words: string;
-  readonly look: keyof typeof looks;
+  readonly style: keyof typeof barStyles;
 }
 
 /** The actual state and the alarms share colours, so that they are easy to compare. */
-const looks = {
+const barStyles = {
   risk: { name: "one failure from losing the quorum", color: okabeIto.orange, pattern: "/" },
   stopped: { name: "no quorum", color: okabeIto.vermillion, pattern: "x" },
   asks: { name: "contacting peers", color: "#999999", pattern: "" },
 } as const;
 
-const lookOf = { warn: "risk", error: "stopped" } as const;
+const styleBySeverity = { warn: "risk", error: "stopped" } as const;
 
 export interface AlarmTimelineOptions {
   readonly title?: string;
@@ -129,21 +131,21 @@ export interface AlarmTimelineOptions {
  */
 export function alarmTimeline(
   { alarms, watches }: AlarmReport,
-  dangers: readonly ActualBreach[],
+  breaches: readonly ActualBreach[],
   until: Time,
   rules: readonly string[],
   options: AlarmTimelineOptions = {},
 ): PlotlyFigure {
   const observers =
     options.observers ??
-    [...new Set([...dangers, ...alarms].map(({ observer }) => observer))].sort((a, b) => a - b);
-  const lane = (node: NodeId, what: string): string =>
-    observers.length === 1 ? what : `${options.names?.[node] ?? `node ${node}`}: ${what}`;
+    [...new Set([...breaches, ...alarms].map(({ observer }) => observer))].sort((a, b) => a - b);
+  const lane = (node: NodeId, label: string): string =>
+    observers.length === 1 ? label : `${options.names?.[node] ?? `node ${node}`}: ${label}`;
   const kinds = ["actual state", ...rules.map(alarmBy), "contacting peers"];
-  const lanes = observers.flatMap((node) => kinds.map((what) => lane(node, what)));
+  const lanes = observers.flatMap((node) => kinds.map((label) => lane(node, label)));
   const unit = unitFor(Math.max(1, until));
   const isShown = ({ observer }: { readonly observer: NodeId }): boolean => observers.includes(observer);
-  const truth = dangers
+  const truth = breaches
     .filter(isShown)
     .flatMap(({ observer, to, findings }) => segments(lane(observer, "actual state"), findings, to ?? until));
   const raised = alarms
@@ -152,15 +154,21 @@ export function alarmTimeline(
       segments(lane(observer, alarmBy(rule)), findings, clearedAt ?? until),
     );
   const asking = watches.filter(isShown).map(({ observer, from, to }): Bar => {
-    return { lane: lane(observer, "contacting peers"), from, to: to ?? until, words: "contacting peers", look: "asks" };
+    return {
+      lane: lane(observer, "contacting peers"),
+      from,
+      to: to ?? until,
+      words: "contacting peers",
+      style: "asks",
+    };
   });
   const bars = [...truth, ...raised, ...asking].filter((bar) => lanes.includes(bar.lane));
   return chart({
     title: options.title ?? "Quorum at risk, and alarms",
-    alt: tell(bars, lanes),
-    data: (Object.keys(looks) as (keyof typeof looks)[])
-      .filter((look) => bars.some((bar) => bar.look === look))
-      .map((look) => series(look, bars, unit.size)),
+    alt: describeLanes(bars, lanes),
+    data: (Object.keys(barStyles) as (keyof typeof barStyles)[])
+      .filter((style) => bars.some((bar) => bar.style === style))
+      .map((style) => series(style, bars, unit.size)),
     xTitle: `virtual time (${unit.name})`,
     yTitle: "",
     layout: {
@@ -176,29 +184,29 @@ const alarmBy = (rule: string): string => `alarm: ${rule}`;
 
 /** One bar for each period with the same finding. */
 function segments(lane: string, findings: readonly TimedBreach[], to: Time): readonly Bar[] {
-  return findings.map(({ at: from, severity, words }, nth) => {
-    return { lane, from, to: findings[nth + 1]?.at ?? to, words, look: lookOf[severity] };
+  return findings.map(({ at: from, severity, words }, position) => {
+    return { lane, from, to: findings[position + 1]?.at ?? to, words, style: styleBySeverity[severity] };
   });
 }
 
-function series(look: keyof typeof looks, all: readonly Bar[], unit: number) {
-  const { name, color, pattern } = looks[look];
+function series(style: keyof typeof barStyles, all: readonly Bar[], unit: number) {
+  const { name, color, pattern } = barStyles[style];
   const bars = all
-    .filter((bar) => bar.look === look)
+    .filter((bar) => bar.style === style)
     .map(({ lane, from, to, words }) => {
       return { row: lane, from, length: Math.max(to - from, 1), words: `${words}<br>${period(from, to)}` };
     });
   return {
     // Its row label makes a legend entry redundant.
-    ...timeBars({ name, showlegend: look !== "asks" }, bars, unit, {
-      width: look === "asks" ? 0.2 : 0.8,
+    ...timeBars({ name, showlegend: style !== "asks" }, bars, unit, {
+      width: style === "asks" ? 0.2 : 0.8,
       marker: hatched(color, pattern, { opacity: 0.6 }),
     }),
     hovertemplate: "%{y}<br>%{text}<extra></extra>",
   };
 }
 
-function tell(bars: readonly Bar[], lanes: readonly string[]): string {
+function describeLanes(bars: readonly Bar[], lanes: readonly string[]): string {
   const perLane = lanes.map((lane) => {
     const own = bars.filter((bar) => bar.lane === lane);
     const times = own.map(({ from, to }) => period(from, to));

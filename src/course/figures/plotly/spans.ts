@@ -63,7 +63,7 @@ export function spanChart(spans: readonly Span[], options: SpansOptions): Plotly
   // Pad the axis so that a marker at the edge does not cover the row labels.
   const edge = 0.02 * (to - from);
   const rows = [...new Set([...spans, ...marks].map(({ row }) => row))];
-  const seen = spans
+  const visibleSpans = spans
     .filter((span) => span.until > from && span.from < to)
     .map((span) => ({ ...span, from: Math.max(span.from, from), until: Math.min(span.until, to) }));
   const kinds = [...new Set(spans.map(({ kind }) => kind))];
@@ -72,11 +72,11 @@ export function spanChart(spans: readonly Span[], options: SpansOptions): Plotly
 
   return chart({
     title,
-    alt: tell(seen, marks, rows),
+    alt: describeSpans(visibleSpans, marks, rows),
     data: [
-      ...kinds.map((kind) => barsOf(kind, seen, barLook(kind, kinds, faults), unit.size)),
-      ...markKinds.map((kind, nth) =>
-        marksOf(kind, nth, options, { from, to, near: 2 * edge, unit: unit.size }),
+      ...kinds.map((kind) => barsOf(kind, visibleSpans, barStyle(kind, kinds, faults), unit.size)),
+      ...markKinds.map((kind, index) =>
+        marksOf(kind, index, options, { from, to, near: 2 * edge, unit: unit.size }),
       ),
     ],
     xTitle: `virtual time (${unit.name})`,
@@ -103,15 +103,15 @@ export function spanChart(spans: readonly Span[], options: SpansOptions): Plotly
   });
 }
 
-function barLook(
+function barStyle(
   kind: string,
   kinds: readonly string[],
   faults: readonly string[],
 ): ReturnType<typeof hatched> {
-  const nth = kinds.filter((other) => !faults.includes(other)).indexOf(kind);
+  const index = kinds.filter((other) => !faults.includes(other)).indexOf(kind);
   const [colour, pattern] = faults.includes(kind)
-    ? [okabeIto.vermillion, inTurn(faultPatterns, faults.indexOf(kind))]
-    : [inTurn(colours, nth), inTurn(patterns, nth)];
+    ? [okabeIto.vermillion, cycle(faultPatterns, faults.indexOf(kind))]
+    : [cycle(colours, index), cycle(patterns, index)];
   return hatched(colour, pattern, { opacity: 0.75, size: 7 });
 }
 
@@ -128,49 +128,49 @@ function barsOf(kind: string, spans: readonly Span[], marker: ReturnType<typeof 
 /** Builds the markers of one kind. Markers less than `near` apart count as crowded. */
 function marksOf(
   kind: string,
-  nth: number,
+  index: number,
   { marks = [], faults = [] }: SpansOptions,
   { from, to, near, unit }: Readonly<Record<"from" | "to" | "near" | "unit", number>>,
 ) {
-  const some = marks.filter((mark) => mark.kind === kind && mark.at >= from && mark.at <= to);
+  const visibleMarks = marks.filter((mark) => mark.kind === kind && mark.at >= from && mark.at <= to);
   const isAlone = (mark: SpanMark): boolean =>
     !marks.some((other) => other !== mark && other.row === mark.row && Math.abs(other.at - mark.at) < near);
   return {
     type: "scatter" as const,
     mode: "markers" as const,
     name: kind,
-    y: some.map(({ row }) => row),
-    x: some.map(({ at }) => at / unit),
+    y: visibleMarks.map(({ row }) => row),
+    x: visibleMarks.map(({ at }) => at / unit),
     marker: {
       size: 10,
       // An outline makes a marker visible on a bar of a similar colour, but would hide its neighbours if they are
       // crowded.
-      line: { color: "#ffffff", width: some.map((mark) => (isAlone(mark) ? 1.5 : 0)) },
-      symbol: faults.includes(kind) ? "x" : inTurn(symbols, nth),
-      color: faults.includes(kind) ? okabeIto.vermillion : inTurn(markColours, nth),
+      line: { color: "#ffffff", width: visibleMarks.map((mark) => (isAlone(mark) ? 1.5 : 0)) },
+      symbol: faults.includes(kind) ? "x" : cycle(symbols, index),
+      color: faults.includes(kind) ? okabeIto.vermillion : cycle(markColours, index),
     },
-    text: some.map(({ at, words }) => `${words ?? kind}, at ${formatDuration(at)}`),
+    text: visibleMarks.map(({ at, words }) => `${words ?? kind}, at ${formatDuration(at)}`),
     cliponaxis: false,
     hovertemplate: "%{y}: %{text}<extra></extra>",
   };
 }
 
-const inTurn = (styles: readonly string[], nth: number): string => styles[nth % styles.length]!;
+const cycle = (styles: readonly string[], index: number): string => styles[index % styles.length]!;
 
-function tell(spans: readonly Span[], marks: readonly SpanMark[], rows: readonly string[]): string {
+function describeSpans(spans: readonly Span[], marks: readonly SpanMark[], rows: readonly string[]): string {
   const lines = rows.map((row) => {
-    const lasting = spans
+    const intervals = spans
       .filter((span) => span.row === row)
       .map(({ kind, from, until }) => `${kind} from ${formatDuration(from)} to ${formatDuration(until)}`);
-    const happening = groupedBy(
+    const marksByKind = groupedBy(
       marks.filter((mark) => mark.row === row),
       ({ kind }) => kind,
     );
-    const told = [...happening].map(
-      ([kind, some]) =>
-        `${kind} ${formatCount(some.length, "time")}, last at ${formatDuration(some.at(-1)!.at)}`,
+    const events = [...marksByKind].map(
+      ([kind, visibleMarks]) =>
+        `${kind} ${formatCount(visibleMarks.length, "time")}, last at ${formatDuration(visibleMarks.at(-1)!.at)}`,
     );
-    return `${row}: ${[...lasting, ...told].join(", ")}.`;
+    return `${row}: ${[...intervals, ...events].join(", ")}.`;
   });
   return `Timeline. ${lines.join(" ")}`;
 }

@@ -6,7 +6,7 @@ import {
   type Time,
 } from "../../../protocols/core/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
-import { dropWords, roleOf, type Flight } from "../messages.ts";
+import { dropLabels, roleOf, type Flight } from "../messages.ts";
 import { ballotOf, type Words } from "../words.ts";
 import { drawCross, drawHead, element, round, tip } from "./svg.ts";
 import { colourOf, type Colouring } from "./view.ts";
@@ -30,25 +30,25 @@ export interface Placement {
   /** The right edge of the drawing. */
   readonly right: number;
   /** The median latency, which sets the slope of messages that were dropped as they were sent. */
-  readonly usualLatency: Duration;
+  readonly typicalLatency: Duration;
   /** The causal order of zero-latency messages from nodes to themselves. */
-  readonly steps: Steps;
+  readonly steps: SelfMessageOrder;
 }
 
 /** The maximum width, in pixels, given to a zero-latency message from a node to itself. */
 const stepWidth = 18;
 
 export function placeArrow(flight: Flight, placement: Placement): Arrow {
-  const { x, y, right, usualLatency, steps } = placement;
+  const { x, y, right, typicalLatency, steps } = placement;
   const [y1, yTo] = [y(flight.from), y(flight.to)];
   // Shift a message to the right of the self-message that caused it, or it would hide that message.
-  const step = Math.min(stepWidth, (x(flight.sentAt + usualLatency) - x(flight.sentAt)) / 4);
+  const step = Math.min(stepWidth, (x(flight.sentAt + typicalLatency) - x(flight.sentAt)) / 4);
   const x1 = x(flight.sentAt) + step * (steps.before.get(flight.id) ?? 0);
   const towards = (share: number): number => y1 + (yTo - y1) * share;
   const { end } = flight;
   switch (end.kind) {
     case "delivered":
-      if (isAtOnce(flight))
+      if (isInstantSelfMessage(flight))
         return { flight, x1, y1, x2: steps.causes.has(flight.id) ? x1 + step : x1, y2: yTo, end: "head" };
       return {
         flight,
@@ -61,49 +61,52 @@ export function placeArrow(flight: Flight, placement: Placement): Arrow {
     case "under way":
       return { flight, x1, y1, x2: right, y2: towards(0.5), end: "open" };
     case "dropped": {
-      const sealedAtOnce = end.at === flight.sentAt;
-      const towardsItself = flight.from === flight.to;
-      const nominal = towardsItself ? x1 : (x1 + x(flight.sentAt + usualLatency)) / 2;
-      const x2 = sealedAtOnce ? nominal : x(end.at);
-      const share = sealedAtOnce ? 0.5 : end.why === "crashed" ? 1 : 0.85;
+      const isDroppedOnSend = end.at === flight.sentAt;
+      const isToSelf = flight.from === flight.to;
+      const nominal = isToSelf ? x1 : (x1 + x(flight.sentAt + typicalLatency)) / 2;
+      const x2 = isDroppedOnSend ? nominal : x(end.at);
+      const share = isDroppedOnSend ? 0.5 : end.why === "crashed" ? 1 : 0.85;
       return { flight, x1, y1, x2: Math.min(Math.max(x2, x1 + 6), right), y2: towards(share), end: "cross" };
     }
   }
 }
 
 /** Whether a node sent the message to itself and received it instantly. */
-const isAtOnce = ({ from, to, sentAt, end }: Flight): boolean =>
+const isInstantSelfMessage = ({ from, to, sentAt, end }: Flight): boolean =>
   from === to && end.kind === "delivered" && end.at === sentAt;
 
 /** Orders the events that share a timestamp because messages from a node to itself take no time. */
-export interface Steps {
+export interface SelfMessageOrder {
   /** For each message id, the length of the chain of self-messages that led to it at the same instant. */
   readonly before: ReadonlyMap<number, number>;
   /** The ids of the self-messages that caused further messages at the same instant. */
   readonly causes: ReadonlySet<number>;
 }
 
-export function stepsOf(trace: Trace): Steps {
+export function orderSelfMessages(trace: Trace): SelfMessageOrder {
   const sentAt = new Map<number, Time>();
   const before = new Map<number, number>();
   const causes = new Set<number>();
-  const heard = new Map<NodeId, { readonly at: Time; readonly step: number; readonly id: number }>();
+  const lastSelfDelivery = new Map<
+    NodeId,
+    { readonly at: Time; readonly step: number; readonly id: number }
+  >();
   for (const event of trace.events) {
     if (event.kind === "send") {
-      const own = heard.get(event.node);
+      const own = lastSelfDelivery.get(event.node);
       const isNext = own?.at === event.at;
       sentAt.set(event.id, event.at);
       before.set(event.id, isNext ? own.step : 0);
       if (isNext) causes.add(own.id);
     } else if (event.kind === "deliver" && event.from === event.node && sentAt.get(event.id) === event.at) {
-      heard.set(event.node, { at: event.at, step: before.get(event.id)! + 1, id: event.id });
+      lastSelfDelivery.set(event.node, { at: event.at, step: before.get(event.id)! + 1, id: event.id });
     }
   }
   return { before, causes };
 }
 
 /** Draws an arrow: its line, its tip, its tooltip, and a wide invisible line that is easier to hover over. */
-export function drawArrow(arrow: Arrow, view: Colouring, tipWords: string, isNew = false): string {
+export function drawArrow(arrow: Arrow, view: Colouring, tooltip: string, isNew = false): string {
   const { x1, y1, x2, y2 } = arrow;
   const path = arrow.flight.from === arrow.flight.to ? loopPath(arrow) : null;
   const d = path ?? `M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}`;
@@ -111,7 +114,7 @@ export function drawArrow(arrow: Arrow, view: Colouring, tipWords: string, isNew
     "g",
     { class: arrowClass(arrow, view) + (isNew ? " new" : ""), "data-message": arrow.flight.id },
     [
-      tip(tipWords),
+      tip(tooltip),
       isNew ? element("path", { class: "news", d }) : "",
       element("path", { class: "line", d }),
       path === null || arrow.end === "cross" ? drawEnd(arrow) : drawLoopEnd(arrow),
@@ -135,7 +138,7 @@ function arrowClass({ flight, end }: Arrow, view: Colouring): string {
 }
 
 /** The tooltip of a message, with its sender, receiver and timing. */
-export function tellFlight(flight: Flight, names: readonly string[], words: Words): string {
+export function describeFlight(flight: Flight, names: readonly string[], words: Words): string {
   const ballot = ballotOf(flight.message);
   const { end, sentAt } = flight;
   const lines = [
@@ -148,7 +151,7 @@ export function tellFlight(flight: Flight, names: readonly string[], words: Word
     lines.push(`delivered at ${formatDuration(end.at)}, after ${formatDuration(end.at - sentAt)}`);
     if (end.duplicate) lines.push("duplicate of a message that was already delivered");
   } else if (end.kind === "dropped") {
-    lines.push(`${dropWords[end.why]} at ${formatDuration(end.at)}`);
+    lines.push(`${dropLabels[end.why]} at ${formatDuration(end.at)}`);
   } else {
     lines.push("still in flight at the end of the trace");
   }

@@ -5,9 +5,9 @@ import {
   type Duration,
   type Time,
 } from "../../../protocols/core/index.ts";
-import { dropWords, roleOf, type Flight, type MessageRoles } from "../messages.ts";
-import { ballotOf, nameSome } from "../words.ts";
-import { flowingText, pointOnPage, type Flow } from "./plan.ts";
+import { dropLabels, roleOf, type Flight, type MessageRoles } from "../messages.ts";
+import { ballotOf, abbreviateList } from "../words.ts";
+import { uprightText, pointOnPage, type Flow } from "./layout.ts";
 import { drawCross, element, group, round, textWidth, tip, type Box } from "./svg.ts";
 
 /**
@@ -23,14 +23,14 @@ export interface Bundle {
   /** `delivered`, `under way` (still in flight), or the reason why the messages were dropped. */
   readonly fate: string;
   readonly count: number;
-  readonly sent: Spread;
+  readonly sent: Range;
   /** When they were delivered or lost; null if they are still in flight. */
-  readonly ended: Spread | null;
+  readonly ended: Range | null;
   /** The shortest and the longest latency. */
-  readonly latency: Spread | null;
+  readonly latency: Range | null;
 }
 
-export interface Spread {
+export interface Range {
   readonly min: number;
   readonly max: number;
 }
@@ -45,16 +45,16 @@ export function bundlesOf(
   groupOf: (node: number) => string,
   isApart: (earlier: Time, later: Time) => boolean,
 ): readonly Bundle[] {
-  const alike = groupedBy(flights, (flight) =>
+  const similar = groupedBy(flights, (flight) =>
     [
       groupOf(flight.from),
       flight.end.kind === "dropped" ? "" : groupOf(flight.to),
       flight.kind,
-      ballotWords(flight),
+      ballotLabel(flight),
       fateOf(flight),
     ].join("\n"),
   );
-  return [...alike.values()].flatMap((group) =>
+  return [...similar.values()].flatMap((group) =>
     split(group, (flight) => flight.sentAt, isApart)
       .flatMap((wave) => split(wave, endOf, isApart))
       .map((wave) => bundle(wave, groupOf)),
@@ -62,11 +62,11 @@ export function bundlesOf(
 }
 
 /** A tooltip such as `Bandra → Kurla: 9 promise at ballot 1:2`, with the times in further lines. */
-function tellBundle({ from, to, kind, ballot, fate, count, sent, ended, latency }: Bundle): string {
-  const range = ({ min, max }: Spread): string =>
+function describeBundle({ from, to, kind, ballot, fate, count, sent, ended, latency }: Bundle): string {
+  const range = ({ min, max }: Range): string =>
     min === max ? formatDuration(min) : `${formatDuration(min)} to ${formatDuration(max)}`;
   const lines = [
-    `${from} → ${nameSome(to.map((name) => (name === from ? "its own nodes" : name)))}: ${count} ${kind}${ballot && ` at ballot ${ballot}`}`,
+    `${from} → ${abbreviateList(to.map((name) => (name === from ? "its own nodes" : name)))}: ${count} ${kind}${ballot && ` at ballot ${ballot}`}`,
     fate !== "delivered" && (ended === null ? "still in flight" : fate),
     `sent at ${range(sent)}`,
     latency && `delivered after ${range(latency)}`,
@@ -84,12 +84,12 @@ function bundle(flights: readonly Flight[], groupOf: (node: number) => string): 
     from: groupOf(first.from),
     to: [...new Set(flights.map(({ to }) => groupOf(to)))],
     kind: first.kind,
-    ballot: ballotWords(first),
+    ballot: ballotLabel(first),
     fate: fateOf(first),
     count: flights.length,
-    sent: spread(flights.map(({ sentAt }) => sentAt)),
-    ended: first.end.kind === "under way" ? null : spread(flights.map(endOf)),
-    latency: latencies.length === 0 ? null : spread(latencies),
+    sent: rangeOf(flights.map(({ sentAt }) => sentAt)),
+    ended: first.end.kind === "under way" ? null : rangeOf(flights.map(endOf)),
+    latency: latencies.length === 0 ? null : rangeOf(latencies),
   };
 }
 
@@ -112,19 +112,19 @@ function split(
 
 const endOf = ({ end, sentAt }: Flight): Time => (end.kind === "under way" ? sentAt : end.at);
 
-const fateOf = ({ end }: Flight): string => (end.kind === "dropped" ? dropWords[end.why] : end.kind);
+const fateOf = ({ end }: Flight): string => (end.kind === "dropped" ? dropLabels[end.why] : end.kind);
 
-function ballotWords({ message }: Flight): string {
+function ballotLabel({ message }: Flight): string {
   const ballot = ballotOf(message);
   return ballot === null ? "" : formatBallot(ballot);
 }
 
-function spread(values: readonly number[]): Spread {
+function rangeOf(values: readonly number[]): Range {
   const sorted = values.toSorted((a, b) => a - b);
   return { min: sorted[0] ?? 0, max: sorted.at(-1) ?? 0 };
 }
 
-export interface BundlePlace {
+export interface BundleLayout {
   readonly x: (time: Time) => number;
   /** The vertical position of a group's lane. */
   readonly y: (group: string) => number;
@@ -132,7 +132,7 @@ export interface BundlePlace {
   /** The distance between two lanes. */
   readonly gap: number;
   /** The number of messages in the largest bundle. */
-  readonly most: number;
+  readonly maxCount: number;
 }
 
 /**
@@ -143,18 +143,18 @@ export interface BundlePlace {
  */
 export function drawBundle(
   bundle: Bundle,
-  place: BundlePlace,
+  layout: BundleLayout,
   roles: MessageRoles,
   loss: Loss | undefined,
 ): string {
   const { phase, part } = roleOf(bundle.kind, roles);
-  const { spine, band } = loss === undefined ? flight(bundle, place) : stub(bundle, place, loss);
-  const width = round(0.7 + 1.8 * Math.sqrt(bundle.count / place.most));
+  const { spine, band } = loss === undefined ? flight(bundle, layout) : stub(bundle, layout, loss);
+  const width = round(0.7 + 1.8 * Math.sqrt(bundle.count / layout.maxCount));
   return element(
     "g",
     { class: `m ${phase}${part === "answer" ? " answer" : ""}${loss === undefined ? "" : " lost"}` },
     [
-      tip(tellBundle(bundle)),
+      tip(describeBundle(bundle)),
       band,
       element("path", { class: "line spine", style: `--w:${width}px`, d: spine }),
       element("path", { class: "hit", d: spine }),
@@ -162,9 +162,9 @@ export function drawBundle(
   );
 }
 
-function flight({ from, to, sent, ended }: Bundle, { x, y, right }: BundlePlace) {
+function flight({ from, to, sent, ended }: Bundle, { x, y, right }: BundleLayout) {
   const [y1, yTo] = [y(from), y(to[0] ?? from)];
-  if (to[0] === from) return { spine: ear(x(sent.min), x((ended ?? sent).max), y1), band: "" };
+  if (to[0] === from) return { spine: selfArc(x(sent.min), x((ended ?? sent).max), y1), band: "" };
   // Messages that are still in flight leave at the right edge.
   const y2 = ended === null ? (y1 + yTo) / 2 : yTo;
   const arrival = ended === null ? { min: right, max: right } : { min: x(ended.min), max: x(ended.max) };
@@ -182,7 +182,7 @@ function flight({ from, to, sent, ended }: Bundle, { x, y, right }: BundlePlace)
 }
 
 /** A short line to the cross that the lost messages share with others, so that crosses do not hide the lanes. */
-function stub({ from, sent }: Bundle, { x, y }: BundlePlace, loss: Loss) {
+function stub({ from, sent }: Bundle, { x, y }: BundleLayout, loss: Loss) {
   const spine = path([
     [middle({ min: x(sent.min), max: x(sent.max) }), y(from)],
     [loss.x, loss.y],
@@ -190,13 +190,13 @@ function stub({ from, sent }: Bundle, { x, y }: BundlePlace, loss: Loss) {
   return { spine, band: "" };
 }
 
-const middle = ({ min, max }: Spread): number => (min + max) / 2;
+const middle = ({ min, max }: Range): number => (min + max) / 2;
 
 const path = (points: readonly (readonly number[])[]): string =>
   `M${points.map((point) => point.map(round).join(" ")).join("L")}`;
 
 /** Messages within a group: a small arc above its lane. */
-function ear(from: number, to: number, y: number): string {
+function selfArc(from: number, to: number, y: number): string {
   const end = Math.max(to, from + 8);
   return `M${round(from)} ${round(y)}Q${round((from + end) / 2)} ${round(y - 16)} ${round(end)} ${round(y)}`;
 }
@@ -215,14 +215,14 @@ const crossWidth = 12;
 const isLost = ({ ended, fate }: Bundle): boolean => ended !== null && fate !== "delivered";
 
 /** Places the crosses so that neither they nor their counts overlap. */
-export function lossesOf(bundles: readonly Bundle[], place: BundlePlace): readonly Loss[] {
-  const rows = groupedBy(bundles.filter(isLost), (bundle) => crossHeight(bundle, place));
+export function lossesOf(bundles: readonly Bundle[], layout: BundleLayout): readonly Loss[] {
+  const rows = groupedBy(bundles.filter(isLost), (bundle) => crossHeight(bundle, layout));
   return [...rows].flatMap(([y, row]) => {
     const width = crossWidth + textWidth(String(countIn(row)), fontSize);
     const losses: { x: number; y: number; bundles: Bundle[] }[] = [];
     // From the right, so that the line from each message to its cross leads forward in time.
-    for (const bundle of row.toSorted((a, b) => lostAt(b, place) - lostAt(a, place))) {
-      const x = lostAt(bundle, place);
+    for (const bundle of row.toSorted((a, b) => lostAt(b, layout) - lostAt(a, layout))) {
+      const x = lostAt(bundle, layout);
       const last = losses.at(-1);
       if (last === undefined || last.x - x > width) losses.push({ x, y, bundles: [bundle] });
       else last.bundles.push(bundle);
@@ -239,28 +239,28 @@ export const drawLosses = (losses: readonly Loss[], flow: Flow): string =>
       const count = countIn(bundles);
       return (
         drawCross(x, y, 3) +
-        (count > 1 ? flowingText(flow, "tally halo", { x, y }, [6, 4], String(count)) : "")
+        (count > 1 ? uprightText(flow, "tally halo", { x, y }, [6, 4], String(count)) : "")
       );
     }),
   );
 
 /** The bounding box of a cross and its count. */
-export function spaceOf({ x, y, bundles }: Loss, flow: Flow): Box {
-  const place = pointOnPage(flow, { x, y });
+export function lossBounds({ x, y, bundles }: Loss, flow: Flow): Box {
+  const layout = pointOnPage(flow, { x, y });
   const width = textWidth(String(countIn(bundles)), fontSize);
-  return { left: place.x - 5, right: place.x + 6 + width, top: place.y - 6, bottom: place.y + 6 };
+  return { left: layout.x - 5, right: layout.x + 6 + width, top: layout.y - 6, bottom: layout.y + 6 };
 }
 
 const countIn = (bundles: readonly Bundle[]): number => bundles.reduce((sum, { count }) => sum + count, 0);
 
-function crossHeight({ from, to }: Bundle, { y, gap }: BundlePlace): number {
+function crossHeight({ from, to }: Bundle, { y, gap }: BundleLayout): number {
   const mean = to.reduce((sum, group) => sum + y(group), 0) / to.length;
   // Where lanes are close, the crosses below one lane keep clear of those above the next.
   const height = Math.min(stubHeight, gap / 4);
   return mean > y(from) ? y(from) + height : y(from) - height;
 }
 
-function lostAt({ sent, ended }: Bundle, { x }: BundlePlace): number {
+function lostAt({ sent, ended }: Bundle, { x }: BundleLayout): number {
   const { min, max } = ended ?? sent;
   return Math.max((x(sent.min) + x(sent.max)) / 2 + 6, (x(min) + x(max)) / 2);
 }

@@ -15,23 +15,23 @@ export interface SteppedRun {
 }
 
 /** The minimum distance between steps in pixels, at which about 28 steps fit on a phone without scrolling. */
-const narrowest = 10;
-const widest = 76;
+const minStride = 10;
+const maxStride = 76;
 /** Below this width in pixels, lanes move closer together to leave room for the learner's choices. */
-const phone = 420;
+const phoneWidth = 420;
 
-function planSteps({ playback: { lanes, isFog }, moves, isAsking, step }: SteppedRun, width: number) {
+function layOutSteps({ playback: { lanes, isFog }, moves, isAsking, step }: SteppedRun, width: number) {
   const laneHeight =
-    (lanes.length > 5 ? 38 : lanes.length > 3 || isFog ? 52 : 72) * (width < phone ? 0.8 : 1);
+    (lanes.length > 5 ? 38 : lanes.length > 3 || isFog ? 52 : 72) * (width < phoneWidth ? 0.8 : 1);
   const places = moves.length + (isAsking ? 2.4 : isFog ? 1.4 : 0.4);
-  const stride = Math.min(widest, Math.max(narrowest, width / Math.max(places, 1)));
+  const stride = Math.min(maxStride, Math.max(minStride, width / Math.max(places, 1)));
   const x = (at: number): number => stride * (at + 0.6);
   const y = (lane: number): number => 30 + laneHeight * lane;
   const [right, bottom] = [Math.max(width, stride * places), y(lanes.length - 1) + 26];
   return { x, y, right, bottom, stride, laneHeight, now: step - 1 };
 }
 
-type StepPlan = ReturnType<typeof planSteps>;
+type StepLayout = ReturnType<typeof layOutSteps>;
 
 /**
  * Draws a lane for each node and an arrow for each message, with future steps faded. The node names are a separate SVG
@@ -39,9 +39,9 @@ type StepPlan = ReturnType<typeof planSteps>;
  */
 export function drawSteps(run: SteppedRun, width: number) {
   const { playback, moves, isAsking, step, answered = -1 } = run;
-  const { lanes, letters, you, isFog = false } = playback;
-  const plan = planSteps(run, width);
-  const { x, y, right, bottom, stride, now } = plan;
+  const { lanes, letters: messages, you, isFog = false } = playback;
+  const layout = layOutSteps(run, width);
+  const { x, y, right, bottom, stride, now } = layout;
   const column = (at: number, width: number) => ({ x: x(at) - stride / 2, y: 4, width, height: bottom - 8 });
   const place = (at: number): string =>
     element("rect", {
@@ -66,11 +66,11 @@ export function drawSteps(run: SteppedRun, width: number) {
     lanes: element("svg", { width: right, height: bottom }, [
       ...lanes.map((_, lane) => line("lane", 0, y(lane), right, y(lane))),
       ...moves.map((_, at) => place(at)),
-      drawMilestones(moves.slice(0, step), plan),
-      ...arrows.map((arrow) => drawMessage(arrow, letters[arrow.letter]!, plan)),
-      isFog || answered > 0 ? drawFog(playback, isFog ? right : x(answered) - stride / 2, plan) : "",
-      ...moves.map((move, at) => drawMark(move, at, plan)),
-      ...drawSaid(arrows, letters, plan),
+      drawMilestones(moves.slice(0, step), layout),
+      ...arrows.map((arrow) => drawMessage(arrow, messages[arrow.letter]!, layout)),
+      isFog || answered > 0 ? drawFog(playback, isFog ? right : x(answered) - stride / 2, layout) : "",
+      ...moves.map((move, at) => drawMark(move, at, layout)),
+      ...drawCurrentLabels(arrows, messages, layout),
       isFog ? turn(now) : "",
       isAsking ? group("open", [element("rect", column(moves.length, right)), turn(moves.length)]) : "",
     ]),
@@ -78,7 +78,7 @@ export function drawSteps(run: SteppedRun, width: number) {
 }
 
 /** Hatches the lanes that are hidden from the learner's node, from the left edge up to `width`. */
-function drawFog({ lanes, you, isFog }: Playback, width: number, { y, laneHeight }: StepPlan): string {
+function drawFog({ lanes, you, isFog }: Playback, width: number, { y, laneHeight }: StepLayout): string {
   const tile = {
     id: "fog",
     width: 8,
@@ -98,7 +98,7 @@ function drawFog({ lanes, you, isFog }: Playback, width: number, { y, laneHeight
 }
 
 /** Draws a vertical line at each milestone, and at the point of no return. */
-function drawMilestones(past: readonly Move[], { x, stride, bottom }: StepPlan): string {
+function drawMilestones(past: readonly Move[], { x, stride, bottom }: StepLayout): string {
   const after = (at: number): number => x(at) + stride / 2;
   const across = (at: number): string => line("", after(at), 6, after(at), bottom - 4);
   const tooLate = past.findIndex(({ isTooLate }) => isTooLate);
@@ -111,19 +111,19 @@ function drawMilestones(past: readonly Move[], { x, stride, bottom }: StepPlan):
 
 function drawMessage(
   { from, to, sent, arrives, isLost }: Arrow,
-  letter: Letter,
-  { x, y, now }: StepPlan,
+  message: Letter,
+  { x, y, now }: StepLayout,
 ): string {
   const end = arrives ?? sent + 1.2;
   // A message in flight is drawn as far as it has travelled, and a lost one stops about halfway.
-  const way = sent > now ? 1 : Math.max(0.35, Math.min(1, (now - sent) / (end - sent)));
-  const part = betweenLanes(isLost || arrives === null ? 0.55 : way, Math.max(1, Math.abs(to - from)));
+  const progress = sent > now ? 1 : Math.max(0.35, Math.min(1, (now - sent) / (end - sent)));
+  const part = betweenLanes(isLost || arrives === null ? 0.55 : progress, Math.max(1, Math.abs(to - from)));
   const [x1, y1] = [x(sent), y(from)];
   const [x2, y2] = [x1 + (x(end) - x1) * part, y1 + (y(to) - y1) * part];
   const past = isLost || (arrives !== null && arrives <= now) ? "before" : "under-way";
   const when = sent > now ? "later" : sent === now || arrives === now ? "current" : past;
-  return group(`message ${when} ${colourOf(letter)}`, [
-    tip(letter.text),
+  return group(`message ${when} ${colourOf(message)}`, [
+    tip(message.text),
     line("line", x1, y1, x2, y2),
     isLost && (arrives ?? sent) <= now ? drawCross(x2, y2, 5) : drawHead(x1, y1, x2, y2),
   ]);
@@ -140,21 +140,24 @@ function betweenLanes(part: number, lanes: number): number {
 const labelSize = 11.8;
 
 /** Labels the messages sent or received in the current step. A broadcast gets one label, beside its shortest arrow. */
-function drawSaid(
+function drawCurrentLabels(
   arrows: readonly Arrow[],
-  letters: readonly Letter[],
-  { x, y, right, now }: StepPlan,
+  messages: readonly Letter[],
+  { x, y, right, now }: StepLayout,
 ): readonly string[] {
-  const said = new Map<number, Arrow>();
+  const labelled = new Map<number, Arrow>();
   for (const arrow of arrows.filter(({ sent, arrives }) => sent === now || arrives === now)) {
-    const known = said.get(arrow.letter) ?? arrow;
-    said.set(arrow.letter, Math.abs(arrow.to - arrow.from) < Math.abs(known.to - known.from) ? arrow : known);
+    const known = labelled.get(arrow.letter) ?? arrow;
+    labelled.set(
+      arrow.letter,
+      Math.abs(arrow.to - arrow.from) < Math.abs(known.to - known.from) ? arrow : known,
+    );
   }
   const placer = new LabelPlacer({ left: -Infinity, top: -Infinity, right: Infinity, bottom: Infinity }, []);
-  return [...said].map(([letter, { from, to, sent, arrives }]) => {
+  return [...labelled].map(([message, { from, to, sent, arrives }]) => {
     const isArriving = arrives === now;
     const at = isArriving ? x(now) - 9 : x(sent) + 11;
-    const words = letters[letter]!.text;
+    const words = messages[message]!.text;
     const width = textWidth(words, labelSize);
     const isNearEnd = isArriving || at + width > right;
     const endsThere = isNearEnd && at > width;
@@ -165,12 +168,12 @@ function drawSaid(
     const places = heights.map((height) => ({ x: start, y: y(isArriving ? to : from) + height }));
     const place = placer.place(words, labelSize, places) ?? places[0]!;
     const anchor = { "text-anchor": endsThere ? "end" : "start" };
-    return text(`label ${colourOf(letters[letter]!)}`, endsThere ? at : start, place.y, words, anchor);
+    return text(`label ${colourOf(messages[message]!)}`, endsThere ? at : start, place.y, words, anchor);
   });
 }
 
 /** Draws the marker for a local event, such as a timeout, a crash or a decision. */
-function drawMark({ kind, lane, mark }: Move, at: number, { x, y, now }: StepPlan): string {
+function drawMark({ kind, lane, mark }: Move, at: number, { x, y, now }: StepLayout): string {
   if (lane === null || (mark === undefined && kind !== "timer")) return "";
   const [cx, cy] = [x(at), y(lane)];
   return group(`mark ${kind}${mark === undefined ? "" : " said"}${at > now ? " later" : ""}`, [
@@ -202,24 +205,24 @@ interface Arrow {
  */
 function arrowsIn(moves: readonly Move[], isFog: boolean): readonly Arrow[] {
   const arrows: Arrow[] = [];
-  const find = (from: number, to: number, letter: number, isOpen: boolean): Arrow | undefined =>
+  const find = (from: number, to: number, message: number, isOpen: boolean): Arrow | undefined =>
     arrows.find(
-      (one) =>
-        one.from === from &&
-        one.to === to &&
-        one.letter === letter &&
-        !one.isLost &&
-        (one.arrives === null) === isOpen,
+      (arrow) =>
+        arrow.from === from &&
+        arrow.to === to &&
+        arrow.letter === message &&
+        !arrow.isLost &&
+        (arrow.arrives === null) === isOpen,
     );
   for (const [step, { lane, hears, loses, sends = [] }] of moves.entries()) {
     if (hears !== undefined && hears.from !== null && lane !== null && hears.from !== lane) {
-      const { from, letter } = hears;
-      const arrow = find(from, lane, letter, true);
+      const { from, letter: message } = hears;
+      const arrow = find(from, lane, message, true);
       if (arrow !== undefined) arrow.arrives = step;
       else {
         // No send matches: it is hidden from the local view, the message is a duplicate, or it was sent on startup.
-        const sent = isFog ? step - 0.6 : (find(from, lane, letter, false)?.sent ?? -1);
-        arrows.push({ from, to: lane, letter, sent, arrives: step, isLost: false });
+        const sent = isFog ? step - 0.6 : (find(from, lane, message, false)?.sent ?? -1);
+        arrows.push({ from, to: lane, letter: message, sent, arrives: step, isLost: false });
       }
     }
     if (loses !== undefined) {
@@ -227,8 +230,8 @@ function arrowsIn(moves: readonly Move[], isFog: boolean): readonly Arrow[] {
       if (arrow !== undefined) Object.assign(arrow, { arrives: step, isLost: true });
     }
     if (lane === null) continue;
-    for (const { to, letter, isLost = false } of sends) {
-      arrows.push({ from: lane, to, letter, sent: step, arrives: null, isLost });
+    for (const { to, letter: message, isLost = false } of sends) {
+      arrows.push({ from: lane, to, letter: message, sent: step, arrives: null, isLost });
     }
   }
   return arrows;

@@ -1,6 +1,6 @@
 import { formatDuration } from "../../../protocols/core/index.ts";
 import { escapeXml } from "../../../text/index.ts";
-import type { Plan } from "./plan.ts";
+import type { DiagramLayout } from "./layout.ts";
 import { style as sharedStyle } from "../styles.ts";
 import { element, fitText, group, line, text, textWidth, wrapText } from "./svg.ts";
 import type { TimeScale } from "./time-scale.ts";
@@ -137,19 +137,19 @@ export function drawPage({ title, alt, width, height, style = "", content }: Pag
 
 const fontSize = 12;
 /** The angle, in degrees, by which names are rotated if they are wider than their columns. */
-const lean = 42;
-const climb = Math.sin((lean * Math.PI) / 180);
+const tiltDegrees = 42;
+const tiltSine = Math.sin((tiltDegrees * Math.PI) / 180);
 
 /** Whether each name has room above its column. */
-const fit = (names: readonly string[], columnWidth: number): boolean =>
+const namesFit = (names: readonly string[], columnWidth: number): boolean =>
   Math.max(...names.map((name) => textWidth(name, fontSize))) < columnWidth;
 
 const shorten = (name: string): string => fitText(name, fontSize, 110);
 
 /** The height needed for column headings, in pixels. */
 export function namesHeight(names: readonly string[], columnWidth: number): number {
-  if (fit(names, columnWidth)) return 16;
-  return 8 + climb * Math.max(...names.map((name) => textWidth(shorten(name), fontSize)));
+  if (namesFit(names, columnWidth)) return 16;
+  return 8 + tiltSine * Math.max(...names.map((name) => textWidth(shorten(name), fontSize)));
 }
 
 /**
@@ -162,47 +162,47 @@ export function drawNames(
   y: number,
   columnWidth: number,
 ): string {
-  const isUpright = fit(names, columnWidth);
+  const isUpright = namesFit(names, columnWidth);
   return group(
     "",
-    names.map((name, nth) => {
-      const x = columns[nth]!;
+    names.map((name, index) => {
+      const x = columns[index]!;
       return isUpright
         ? text("head-name", x, y, name, { "text-anchor": "middle" })
         : text("head-name", x + 4, y, shorten(name), {
             "text-anchor": "end",
-            transform: `rotate(${lean} ${x} ${y})`,
+            transform: `rotate(${tiltDegrees} ${x} ${y})`,
           });
     }),
   );
 }
 
 /** Draws the title of a vertical time axis. */
-export const drawMeaning = ({ scale }: Plan, above: number): string =>
+export const drawTimeTitle = ({ scale }: DiagramLayout, above: number): string =>
   text("subtitle", 16, above + 14, `↓ ${scale.title}`);
 
 /** The height of that title including the space below it, in pixels. */
-export const meaningHeight = 24;
+export const timeTitleHeight = 24;
 
 /** Draws the tick labels of a vertical time axis. */
-export const drawTimes = ({ top, scale }: Plan): string =>
+export const drawTimeLabels = ({ top, scale }: DiagramLayout): string =>
   group(
     "axis",
     scale.ticks.map(({ x, label }) => text("time", top - 5, x + 4, label)),
   );
 
 /** Draws a label below each vertical lane, followed by a line that explains the labels. */
-export function drawFeet(
+export function drawFooters(
   words: readonly string[],
   lanes: readonly number[],
-  { right }: Plan,
-  meaning: string,
+  { right }: DiagramLayout,
+  caption: string,
 ): Drawn {
-  const longest = Math.max(...words.map((one) => textWidth(one, 11)));
-  const feet = words.map((one, nth) => {
-    const [x, y] = [lanes[nth]!, right + 12];
-    return text("foot", x + 2, y, one, { transform: `rotate(${-lean} ${x} ${y})` });
+  const longest = Math.max(...words.map((label) => textWidth(label, 11)));
+  const footers = words.map((label, index) => {
+    const [x, y] = [lanes[index]!, right + 12];
+    return text("foot", x + 2, y, label, { transform: `rotate(${-tiltDegrees} ${x} ${y})` });
   });
-  const bottom = right + 28 + longest * climb;
-  return { svg: group("", feet) + text("subtitle", 16, bottom, `↑ ${meaning}`), bottom: bottom + 4 };
+  const bottom = right + 28 + longest * tiltSine;
+  return { svg: group("", footers) + text("subtitle", 16, bottom, `↑ ${caption}`), bottom: bottom + 4 };
 }

@@ -11,19 +11,19 @@ export function tellChanges(
   names: readonly string[],
   words: Words,
 ): readonly string[] {
-  const isSame = (one: Changed<Vocabulary>, other: ChangedMessage): boolean =>
-    "message" in one &&
-    one.from === other.from &&
-    one.to === other.to &&
-    one.nth === other.nth &&
-    sameData(one.message, other.message);
-  return changed.flatMap((one, place) => {
-    if ("node" in one) {
-      return `${names[one.node]} ${one.kind === "crash" ? "crashes" : "restarts"} at ${formatDuration(one.at)}.`;
+  const isSame = (change: Changed<Vocabulary>, other: ChangedMessage): boolean =>
+    "message" in change &&
+    change.from === other.from &&
+    change.to === other.to &&
+    change.nth === other.nth &&
+    sameData(change.message, other.message);
+  return changed.flatMap((change, index) => {
+    if ("node" in change) {
+      return `${names[change.node]} ${change.kind === "crash" ? "crashes" : "restarts"} at ${formatDuration(change.at)}.`;
     }
-    const isOld = changed.slice(place + 1).some((later) => isSame(later, one));
-    if (isOld || one.kind === "as it was") return [];
-    return `“${words.message(one.message)}” from ${names[one.from]} to ${names[one.to]} is ${one.kind}.`;
+    const isSuperseded = changed.slice(index + 1).some((later) => isSame(later, change));
+    if (isSuperseded || change.kind === "as it was") return [];
+    return `“${words.message(change.message)}” from ${names[change.from]} to ${names[change.to]} is ${change.kind}.`;
   });
 }
 
@@ -39,17 +39,17 @@ export function tellResult(before: Trace, after: Trace, words: Words): string | 
   const verb = words.decided ?? "decide";
   const who = (value: string): string => {
     const nodes = names.filter((_, node) => now.get(node) === value);
-    if (nodes.length === names.length) return `all ${inWords(nodes.length)}`;
+    if (nodes.length === names.length) return `all ${spellNumber(nodes.length)}`;
     return nodes.length > 4 ? `${nodes.length} of ${names.length}` : formatList(nodes);
   };
-  const said = values.map((value, place) => {
+  const clauses = values.map((value, index) => {
     const isOne = [...now.values()].filter((decided) => decided === value).length === 1;
     const isAsBefore = values.length === 1 && [...earlier.values()].includes(value);
     const still = isAsBefore && now.size === earlier.size ? "still " : "";
-    const only = isAsBefore && now.size < earlier.size && place === 0 ? "only " : "";
+    const only = isAsBefore && now.size < earlier.size && index === 0 ? "only " : "";
     return `${only}${who(value)} ${still}${verb}${isOne && words.decided === undefined ? "s" : ""} ${value}`;
   });
-  const sentence = said.join(", but ");
+  const sentence = clauses.join(", but ");
   return `${sentence[0]!.toUpperCase()}${sentence.slice(1)}.`;
 }
 
@@ -66,4 +66,4 @@ function decisionsIn({ events }: Trace, words: Words): ReadonlyMap<NodeId, strin
 }
 
 const numbers = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
-const inWords = (number: number): string => numbers[number] ?? String(number);
+const spellNumber = (number: number): string => numbers[number] ?? String(number);

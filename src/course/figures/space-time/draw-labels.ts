@@ -2,13 +2,13 @@ import { formatBallot, groupedBy } from "../../../protocols/core/index.ts";
 import { ballotOf } from "../words.ts";
 import type { Arrow } from "./arrows.ts";
 import { markClass, type Mark } from "./marks.ts";
-import { boxOnPage, pointOnPage, segmentOnPage, type Flow, type Note, type Plan } from "./plan.ts";
+import { boxOnPage, pointOnPage, segmentOnPage, type Flow, type Note, type DiagramLayout } from "./layout.ts";
 import { type Box, type Point, fitText, group, text, textWidth, LabelPlacer } from "./svg.ts";
 import { colourOf, type View } from "./view.ts";
 
 const fontSize = 11;
 /** The largest number of arrows that are labelled by default. More labels would be unreadable. */
-const mostLabelled = 40;
+const maxLabelledArrows = 40;
 
 interface LabelOptions {
   /** Whether arrows have labels. By default they do if there are few enough to read. */
@@ -22,33 +22,35 @@ interface LabelOptions {
 /** Places labels greedily: notes first, then marks, then arrows. Whatever does not fit appears only in a tooltip. */
 export function drawLabels(
   view: View,
-  plan: Plan,
+  layout: DiagramLayout,
   arrows: readonly Arrow[],
-  { wanted = arrows.length <= mostLabelled, taken = [], notes = [] }: LabelOptions = {},
+  { wanted = arrows.length <= maxLabelledArrows, taken = [], notes = [] }: LabelOptions = {},
 ): string {
-  const { flow } = plan;
+  const { flow } = layout;
   const onPage = arrows.map((arrow) => segmentOnPage(flow, arrow));
   const lanes = view.nodes.map((node) => {
-    const y = plan.laneOf(node);
-    return { x1: plan.left, y1: y, x2: plan.right, y2: y };
+    const y = layout.laneOf(node);
+    return { x1: layout.left, y1: y, x2: layout.right, y2: y };
   });
   // Vertical lanes are too close together for a label to fit between them, so labels may cross them.
-  const placer = new LabelPlacer(boxOnPage(flow, plan), flow === "right" ? [...lanes, ...onPage] : onPage);
+  const placer = new LabelPlacer(boxOnPage(flow, layout), flow === "right" ? [...lanes, ...onPage] : onPage);
   for (const { at, node } of view.marks) {
-    const { x, y } = pointOnPage(flow, { x: plan.scale.x(at), y: plan.laneOf(node) });
+    const { x, y } = pointOnPage(flow, { x: layout.scale.x(at), y: layout.laneOf(node) });
     placer.block({ left: x - 7, right: x + 7, top: y - 8, bottom: y + 8 });
   }
   for (const box of [...taken, ...loopsIn(arrows).map((loop) => boxOnPage(flow, loop))]) placer.block(box);
   if (flow === "right") {
     // Keep clear of the idle-time labels at the axis breaks.
-    for (const { x } of plan.scale.breaks) {
-      placer.block({ left: x - 32, right: x + 32, top: plan.bottom - 16, bottom: plan.bottom });
+    for (const { x } of layout.scale.breaks) {
+      placer.block({ left: x - 32, right: x + 32, top: layout.bottom - 16, bottom: layout.bottom });
     }
   }
   return group("", [
-    ...notes.map((note) => drawNoteLabel(note, plan, placer)),
-    ...shortenDecisions(view.marks).map((mark) => drawMarkLabel(mark, plan, placer)),
-    ...(wanted ? firstOfEach(onPage, view).map((arrow) => drawArrowLabel(arrow, view, flow, placer)) : []),
+    ...notes.map((note) => drawNoteLabel(note, layout, placer)),
+    ...shortenDecisions(view.marks).map((mark) => drawMarkLabel(mark, layout, placer)),
+    ...(wanted
+      ? onePerBroadcast(onPage, view).map((arrow) => drawArrowLabel(arrow, view, flow, placer))
+      : []),
   ]);
 }
 
@@ -59,7 +61,7 @@ const loopsIn = (arrows: readonly Arrow[]): readonly Box[] =>
     .map(({ x1, x2, y1 }) => ({ left: x1, right: x2, top: y1 - 14, bottom: y1 }));
 
 /** Picks the longest arrow of each broadcast to carry its label. */
-function firstOfEach(arrows: readonly Arrow[], view: View): readonly Arrow[] {
+function onePerBroadcast(arrows: readonly Arrow[], view: View): readonly Arrow[] {
   const broadcasts = groupedBy(
     arrows.filter(({ flight }) => flight.from !== flight.to),
     ({ flight }) => `${flight.from} ${flight.sentAt} ${view.words.message(flight.message)}`,
@@ -81,15 +83,19 @@ function shortenDecisions(marks: readonly Mark[]): readonly Mark[] {
 }
 
 /** Places a note next to the line that marks its time, at the left or the right edge. */
-function drawNoteLabel({ x: y, words, className }: Note, { top, bottom }: Plan, placer: LabelPlacer): string {
+function drawNoteLabel(
+  { x: y, words, className }: Note,
+  { top, bottom }: DiagramLayout,
+  placer: LabelPlacer,
+): string {
   const label = fitText(words, fontSize, bottom - top - 8);
   const edges = [top + 4, bottom - 4 - textWidth(label, fontSize)];
   const candidates = [13, -5, 26].flatMap((dy) => edges.map((x) => ({ x, y: y + dy })));
-  const place = placer.place(label, fontSize, candidates);
-  return place ? text(`label halo ${className}`, place.x, place.y, label) : "";
+  const position = placer.place(label, fontSize, candidates);
+  return position ? text(`label halo ${className}`, position.x, position.y, label) : "";
 }
 
-function drawMarkLabel(mark: Mark, { flow, scale, laneOf }: Plan, placer: LabelPlacer): string {
+function drawMarkLabel(mark: Mark, { flow, scale, laneOf }: DiagramLayout, placer: LabelPlacer): string {
   if (mark.label === "") return "";
   const words = fitText(mark.label, fontSize, flow === "right" ? 340 : 200);
   const { x, y } = pointOnPage(flow, { x: scale.x(mark.at), y: laneOf(mark.node) });
@@ -102,8 +108,8 @@ function drawMarkLabel(mark: Mark, { flow, scale, laneOf }: Plan, placer: LabelP
       : [4, -8, 17, 30, -21].flatMap((dy) =>
           [x + 10, x - width - 10, x - width / 2].map((left) => ({ x: left, y: y + dy })),
         );
-  const place = placer.place(words, fontSize, candidates);
-  return place ? text(`label halo ${markClass[mark.kind]}`, place.x, place.y, words) : "";
+  const position = placer.place(words, fontSize, candidates);
+  return position ? text(`label halo ${markClass[mark.kind]}`, position.x, position.y, words) : "";
 }
 
 function drawArrowLabel(arrow: Arrow, view: View, flow: Flow, placer: LabelPlacer): string {
@@ -112,8 +118,8 @@ function drawArrowLabel(arrow: Arrow, view: View, flow: Flow, placer: LabelPlace
   const ballot = ballotOf(flight.message);
   // The tooltip has the full text.
   const short = ballot === null ? flight.kind : `${flight.kind} ${formatBallot(ballot)}`;
-  const [fits, most] = flow === "right" ? [130, 170] : [75, 100];
-  const words = textWidth(full, fontSize) <= fits ? full : fitText(short, fontSize, most);
+  const [fits, maxWidth] = flow === "right" ? [130, 170] : [75, 100];
+  const words = textWidth(full, fontSize) <= fits ? full : fitText(short, fontSize, maxWidth);
   const width = textWidth(words, fontSize);
   const falls = y2 > y1 === x2 >= x1;
   // A label that starts before its arrow would suggest that the message was sent earlier.
@@ -126,11 +132,11 @@ function drawArrowLabel(arrow: Arrow, view: View, flow: Flow, placer: LabelPlace
       { x: x - width - 5, y: falls ? y + 10 : y - 1 },
     ];
   });
-  const place = placer.place(
+  const position = placer.place(
     words,
     fontSize,
-    candidates.filter((one) => !isTooEarly(one)),
+    candidates.filter((candidate) => !isTooEarly(candidate)),
     0,
   );
-  return place ? text(`label halo ${colourOf(flight, view)}`, place.x, place.y, words) : "";
+  return position ? text(`label halo ${colourOf(flight, view)}`, position.x, position.y, words) : "";
 }

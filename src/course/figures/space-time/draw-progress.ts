@@ -3,11 +3,11 @@ import type { Trace } from "../../../engine/sim/index.ts";
 import { roleOf, type MessageRole, type MessageRoles } from "../messages.ts";
 import { kindOf } from "../words.ts";
 import type { LegendEntry } from "./canvas.ts";
-import type { Plan } from "./plan.ts";
+import type { DiagramLayout } from "./layout.ts";
 import { element, group, line, round } from "./svg.ts";
 
 /** A group of nodes that share a lane. */
-export interface Ward {
+export interface NodeGroup {
   readonly name: string;
   readonly nodes: readonly number[];
 }
@@ -15,10 +15,15 @@ export interface Ward {
 /**
  * How many nodes of a group have promised, accepted and learned the decision, as areas that grow with time.
  */
-export function drawProgress(ward: Ward, progress: Progress | undefined, plan: Plan, height: number): string {
-  const base = plan.laneOf(ward.nodes[0] ?? 0);
+export function drawProgress(
+  nodeGroup: NodeGroup,
+  progress: Progress | undefined,
+  layout: DiagramLayout,
+  height: number,
+): string {
+  const base = layout.laneOf(nodeGroup.nodes[0] ?? 0);
   const curve = (className: string, times: readonly Time[], filled: boolean): string => {
-    const d = stairs(times, ward.nodes.length, base, height, plan);
+    const d = stairs(times, nodeGroup.nodes.length, base, height, layout);
     if (d === "") return "";
     const outline = `${d}V${round(base)}Z`;
     // An opaque background, so that the colours of overlapping areas do not mix.
@@ -28,7 +33,7 @@ export function drawProgress(ward: Ward, progress: Progress | undefined, plan: P
     return element("g", { class: className }, [...area, element("path", { class: "rim", d })]);
   };
   return group("", [
-    line("lane", plan.left, base, plan.right, base),
+    line("lane", layout.left, base, layout.right, base),
     curve("phase1", progress?.promised ?? [], true),
     curve("phase2", progress?.accepted ?? [], true),
     curve("decision", progress?.decided ?? [], false),
@@ -41,7 +46,7 @@ function stairs(
   total: number,
   base: number,
   height: number,
-  { scale, right }: Plan,
+  { scale, right }: DiagramLayout,
 ): string {
   if (times.length === 0) return "";
   let [d, at] = ["", NaN];

@@ -4,19 +4,19 @@ import {
   drawAxis,
   drawCaption,
   drawHeading,
-  drawMeaning,
+  drawTimeTitle,
   drawNames,
   drawPage,
-  drawTimes,
-  meaningHeight,
+  drawTimeLabels,
+  timeTitleHeight,
   namesHeight,
   type Drawn,
   type LegendEntry,
 } from "./canvas.ts";
 import { drawLabels } from "./draw-labels.ts";
-import { barriersIn, drawLines, timesOf } from "./lines.ts";
-import { drawSign, markClass, type MarkKind } from "./marks.ts";
-import { clip, columnWidthOf, drawNote, planColumns, planLanes, type Flow } from "./plan.ts";
+import { visiblePartitions, drawLines, timesOf } from "./lines.ts";
+import { drawSymbol, markClass, type MarkKind } from "./marks.ts";
+import { clip, columnWidthOf, drawNote, layOutColumns, layOutRows, type Flow } from "./layout.ts";
 import { drawCross, drawHead, element, fitText, group, line, text } from "./svg.ts";
 import { colourOf, type Colouring, type SpaceTimeOptions, type View } from "./view.ts";
 
@@ -33,22 +33,22 @@ export function drawFull(view: View, options: SpaceTimeOptions, alt: string, flo
 }
 
 function drawRows(view: View, options: SpaceTimeOptions, above: number): Drawn {
-  const rowsOfBarriers = barriersIn(view).length;
-  const rowsOfLoop = options.loop === undefined ? 0 : 2;
-  const rows = rowsOfBarriers + rowsOfLoop + (options.milestones?.length ?? 0);
-  const plan = planLanes(view, options, above, rows);
-  const lines = drawLines(view, options, plan);
+  const partitionRows = visiblePartitions(view).length;
+  const loopRows = options.loop === undefined ? 0 : 2;
+  const rows = partitionRows + loopRows + (options.milestones?.length ?? 0);
+  const layout = layOutRows(view, options, above, rows);
+  const lines = drawLines(view, options, layout);
   const notes = lines.notes.map((note, row) =>
-    drawNote(note, plan, row < rowsOfBarriers ? row : row + rowsOfLoop),
+    drawNote(note, layout, row < partitionRows ? row : row + loopRows),
   );
-  const labels = drawLabels(view, plan, lines.arrows, {
+  const labels = drawLabels(view, layout, lines.arrows, {
     wanted: options.messageLabels,
     taken: notes.map(({ box }) => box),
   });
-  const axis = drawAxis(plan.scale, plan.left, plan.right, plan.bottom);
-  const inside = clip(plan, lines.svg, [...notes.map(({ svg }) => svg), labels], timesOf(plan));
+  const axis = drawAxis(layout.scale, layout.left, layout.right, layout.bottom);
+  const inside = clip(layout, lines.svg, [...notes.map(({ svg }) => svg), labels], timesOf(layout));
   const name = (node: number): string =>
-    text("name", plan.left - 10, plan.laneOf(node), fitText(view.trace.names[node]!, 12, 150));
+    text("name", layout.left - 10, layout.laneOf(node), fitText(view.trace.names[node]!, 12, 150));
   return { svg: group("", view.nodes.map(name)) + inside + axis.svg, bottom: axis.bottom };
 }
 
@@ -56,16 +56,19 @@ function drawRows(view: View, options: SpaceTimeOptions, above: number): Drawn {
 function drawColumns(view: View, options: SpaceTimeOptions, above: number): Drawn {
   const names = view.nodes.map((node) => view.trace.names[node] ?? String(node));
   const columnWidth = columnWidthOf(view, names.length);
-  const below = above + meaningHeight + namesHeight(names, columnWidth);
+  const below = above + timeTitleHeight + namesHeight(names, columnWidth);
   const groups = view.nodes.map((node) => [node]);
-  const plan = planColumns(view, options, { groups, below, length: lengthOf(view) });
-  const lines = drawLines(view, options, plan);
-  const labels = drawLabels(view, plan, lines.arrows, { wanted: options.messageLabels, notes: lines.notes });
+  const layout = layOutColumns(view, options, { groups, below, length: lengthOf(view) });
+  const lines = drawLines(view, options, layout);
+  const labels = drawLabels(view, layout, lines.arrows, {
+    wanted: options.messageLabels,
+    notes: lines.notes,
+  });
   const heads =
-    drawMeaning(plan, above) + drawNames(names, view.nodes.map(plan.laneOf), below - 6, columnWidth);
+    drawTimeTitle(layout, above) + drawNames(names, view.nodes.map(layout.laneOf), below - 6, columnWidth);
   return {
-    svg: heads + drawTimes(plan) + clip(plan, lines.svg, [labels], timesOf(plan)),
-    bottom: plan.right,
+    svg: heads + drawTimeLabels(layout) + clip(layout, lines.svg, [labels], timesOf(layout)),
+    bottom: layout.right,
   };
 }
 
@@ -73,11 +76,11 @@ function drawColumns(view: View, options: SpaceTimeOptions, above: number): Draw
  * The length of the vertical lanes: enough for a label per broadcast and mark, clamped to between 320 and 640 pixels.
  */
 function lengthOf({ flights, marks }: View): number {
-  const said = new Set(flights.map(({ from, sentAt, kind }) => `${from} ${sentAt} ${kind}`));
-  return Math.min(640, Math.max(320, 80 + 26 * (said.size + marks.length)));
+  const broadcasts = new Set(flights.map(({ from, sentAt, kind }) => `${from} ${sentAt} ${kind}`));
+  return Math.min(640, Math.max(320, 80 + 26 * (broadcasts.size + marks.length)));
 }
 
-const markWords: Readonly<Record<MarkKind, string>> = {
+const markLabels: Readonly<Record<MarkKind, string>> = {
   request: "request",
   decide: "decision",
   timer: "timer",
@@ -93,13 +96,13 @@ export function legendOf(
   view: Pick<View, "flights" | "marks" | "words"> & Colouring,
 ): readonly LegendEntry[] {
   const { flights, marks, roles } = view;
-  const words = { ...markWords, decide: view.words.decided ?? markWords.decide };
+  const words = { ...markLabels, decide: view.words.decided ?? markLabels.decide };
   const kinds = inProtocolOrder(new Set(flights.map(({ kind }) => kind)), roles);
   const entries = kinds.flatMap((kind) => messageEntries(kind, view));
   if (flights.some(({ end }) => end.kind === "dropped")) {
     entries.push({ sample: line("lane", 6, 0, 24, 0) + drawCross(24, 0), words: "lost" });
   }
-  const markKinds = (Object.keys(markWords) as MarkKind[]).filter((kind) =>
+  const markKinds = (Object.keys(markLabels) as MarkKind[]).filter((kind) =>
     marks.some((mark) => mark.kind === kind),
   );
   return [...entries, ...markKinds.map((kind) => ({ sample: markSample(kind), words: words[kind] }))];
@@ -127,5 +130,5 @@ function messageSample(colour: string, part: "question" | "answer"): string {
 function markSample(kind: MarkKind): string {
   // Centre the symbols that the diagram draws above the lane (requests) or below it (disk writes).
   const y = kind === "request" ? 4 : kind === "persist" ? -7 : 0;
-  return element("g", { class: `mark ${markClass[kind]}` }, drawSign(kind, 24, y));
+  return element("g", { class: `mark ${markClass[kind]}` }, drawSymbol(kind, 24, y));
 }

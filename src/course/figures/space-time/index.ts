@@ -1,14 +1,14 @@
 import { formatDuration, groupedBy, type NodeId } from "../../../protocols/core/index.ts";
 import type { Trace, TraceEvent } from "../../../engine/sim/index.ts";
 import type { SpaceTimeFigure } from "../figure.ts";
-import { dropWords, inProtocolOrder } from "../messages.ts";
+import { dropLabels, inProtocolOrder } from "../messages.ts";
 import { displayable } from "../mime.ts";
 import { outcomeOf } from "../words.ts";
 import { formatCount } from "../../../text/index.ts";
-import { barriersOf } from "./draw-barriers.ts";
+import { findPartitions } from "./draw-partitions.ts";
 import { drawFull } from "./full.ts";
 import { drawGrouped } from "./grouped.ts";
-import { narrowWidth, type Flow } from "./plan.ts";
+import { narrowWidth, type Flow } from "./layout.ts";
 import { viewOf, type SpaceTimeOptions, type View } from "./view.ts";
 
 /**
@@ -27,7 +27,7 @@ export function spaceTime(trace: Trace, options: SpaceTimeOptions = {}): SpaceTi
     groupBy === undefined
       ? formatCount(view.nodes.length, "node")
       : `${formatCount(view.nodes.length, "node")} in ${formatCount(new Set(view.nodes.map((node) => groupBy(node))).size, "group")}`;
-  const alt = tellView(view, lanes);
+  const alt = describeView(view, lanes);
   const groupOf = groupBy && foldGroups(view, groupBy, options.lanes ?? 10);
   const draw = (seen: View, flow: Flow): string =>
     groupOf ? drawGrouped(seen, options, alt, groupOf, flow) : drawFull(seen, options, alt, flow);
@@ -38,7 +38,7 @@ export function spaceTime(trace: Trace, options: SpaceTimeOptions = {}): SpaceTi
       title: view.title,
       alt,
       svg: draw(view, "right"),
-      text: sequenceOf(view),
+      text: formatSequence(view),
       ...(outcome === undefined ? {} : { outcome }),
       // A scripted run has no seed, so it cannot be replayed with edits.
       isChangeable: groupBy === undefined && trace.seed !== null,
@@ -50,27 +50,27 @@ export function spaceTime(trace: Trace, options: SpaceTimeOptions = {}): SpaceTi
 export type { SpaceTimeOptions } from "./view.ts";
 
 /** The diagram's alt text. */
-function tellView(view: View, lanes: string): string {
+function describeView(view: View, lanes: string): string {
   const { trace, flights, marks, range } = view;
   const kinds = inProtocolOrder(new Set(flights.map(({ kind }) => kind)), view.roles);
   const byKind = kinds.map((kind) => `${flights.filter((flight) => flight.kind === kind).length} ${kind}`);
   const lost = flights.filter(({ end }) => end.kind === "dropped").length;
   const crashed = marks.filter(({ kind }) => kind === "crash").map(({ node }) => trace.names[node]);
-  const barriers = barriersOf(trace, range.to).map(({ label }) => label);
+  const partitions = findPartitions(trace, range.to).map(({ label }) => label);
   const decisions = marks.filter(({ kind }) => kind === "decide");
   return [
     `Space-time diagram of ${lanes} from ${formatDuration(range.from)} to ${formatDuration(range.to)}:`,
     `${formatCount(flights.length, "message")}${byKind.length > 0 ? ` (${byKind.join(", ")})` : ""}, ${lost} lost.`,
     crashed.length > 0 && `Crashes: ${crashed.join(", ")}.`,
-    barriers.length > 0 && `Partitions: ${barriers.join(", ")}.`,
-    decisions.length === 0 ? "No node decides." : tellDecisions(view),
+    partitions.length > 0 && `Partitions: ${partitions.join(", ")}.`,
+    decisions.length === 0 ? "No node decides." : describeDecisions(view),
     trace.explanation?.text,
   ]
     .filter(Boolean)
     .join(" ");
 }
 
-function tellDecisions({ marks, trace, words: { decided } }: View): string {
+function describeDecisions({ marks, trace, words: { decided } }: View): string {
   const decisions = marks.filter(({ kind, label }) => kind === "decide" && label !== "");
   const words = new Set(decisions.map(({ label }) => label.replace(`${decided ?? "decides"} `, "")));
   const deciders = new Set(decisions.map(({ node }) => node));
@@ -91,12 +91,12 @@ type GroupOf = (node: NodeId) => string;
  * Limits the number of lanes. The groups most involved in requests, crashes, partitions and lost messages, in that
  * order of priority, keep their own lanes, and the rest are merged into one.
  */
-function foldGroups(view: View, groupOf: GroupOf, most: number): GroupOf {
+function foldGroups(view: View, groupOf: GroupOf, maxLanes: number): GroupOf {
   const names = [...new Set(view.nodes.map((node) => groupOf(node)))];
-  if (names.length <= most) return groupOf;
+  if (names.length <= maxLanes) return groupOf;
   const weights = weightsOf(view, groupOf);
   const byWeight = names.toSorted((a, b) => (weights.get(b) ?? 0) - (weights.get(a) ?? 0));
-  const own = new Set(byWeight.slice(0, most - 1));
+  const own = new Set(byWeight.slice(0, maxLanes - 1));
   const others = `${names.length - own.size} others`;
   return (node) => (own.has(groupOf(node)) ? groupOf(node) : others);
 }
@@ -121,17 +121,17 @@ function weightsOf({ trace, marks, flights, range }: View, groupOf: GroupOf): Re
   return weights;
 }
 
-const mostLines = 60;
+const maxLines = 60;
 
 /** The run as lines of text, for hosts that cannot draw. */
-function sequenceOf(view: View): string {
-  const events = seenEvents(view);
+function formatSequence(view: View): string {
+  const events = visibleEvents(view);
   const broadcasts = groupedBy(events, broadcastOf);
   const moments = events.flatMap((event) => {
-    const told = tellEvent(event, broadcasts.get(broadcastOf(event)) ?? [], view);
-    return told === null ? [] : [{ at: formatDuration(event.at), words: told }];
+    const description = describeEvent(event, broadcasts.get(broadcastOf(event)) ?? [], view);
+    return description === null ? [] : [{ at: formatDuration(event.at), words: description }];
   });
-  const shown = moments.slice(0, mostLines);
+  const shown = moments.slice(0, maxLines);
   const width = Math.max(0, ...shown.map(({ at }) => at.length));
   const rest = moments.length - shown.length;
   return [
@@ -143,7 +143,7 @@ function sequenceOf(view: View): string {
 }
 
 /** The events of the nodes and messages that the diagram shows, in order. */
-function seenEvents({ trace, range, nodes, flights }: View): readonly TraceEvent[] {
+function visibleEvents({ trace, range, nodes, flights }: View): readonly TraceEvent[] {
   const lanes = new Set(nodes);
   const messages = new Set(flights.map(({ id }) => id));
   return trace.events.filter((event) => {
@@ -153,7 +153,7 @@ function seenEvents({ trace, range, nodes, flights }: View): readonly TraceEvent
   });
 }
 
-function tellEvent(event: TraceEvent, broadcast: readonly TraceEvent[], view: View): string | null {
+function describeEvent(event: TraceEvent, broadcast: readonly TraceEvent[], view: View): string | null {
   const { words, trace } = view;
   const name = (node: number): string => trace.names[node] ?? String(node);
   switch (event.kind) {
@@ -165,7 +165,7 @@ function tellEvent(event: TraceEvent, broadcast: readonly TraceEvent[], view: Vi
       if (event.from === event.node) return null;
       return `${name(event.node)} ← ${name(event.from)}: ${words.message(event.message)}`;
     case "drop":
-      return `× ${name(event.node)} → ${name(event.to)}: ${words.message(event.message)}, ${dropWords[event.why]}`;
+      return `× ${name(event.node)} → ${name(event.to)}: ${words.message(event.message)}, ${dropLabels[event.why]}`;
     case "request":
       return `${name(event.node)} ${words.request(event.request)}`;
     case "decide":

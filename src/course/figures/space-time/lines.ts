@@ -1,16 +1,16 @@
 import { groupedBy, type Duration, type NodeId, type Time } from "../../../protocols/core/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
 import { flightsOf, type Flight } from "../messages.ts";
-import { drawArrow, placeArrow, stepsOf, tellFlight, type Arrow } from "./arrows.ts";
+import { drawArrow, placeArrow, orderSelfMessages, describeFlight, type Arrow } from "./arrows.ts";
 import { drawBreaks, drawGrid } from "./canvas.ts";
-import { barriersOf, drawBarriers, notesOfBarriers } from "./draw-barriers.ts";
-import { drawSign, markClass, type Mark } from "./marks.ts";
-import { flowingText, type Note, type Plan } from "./plan.ts";
+import { findPartitions, drawPartitions, partitionNotes } from "./draw-partitions.ts";
+import { drawSymbol, markClass, type Mark } from "./marks.ts";
+import { uprightText, type Note, type DiagramLayout } from "./layout.ts";
 import { element, group, line, round, tip, type Attributes } from "./svg.ts";
 import type { Milestone, SpaceTimeOptions, View } from "./view.ts";
 
 /** Draws each node's lifeline, showing when it was down or paused, with a hit area that the lab makes clickable. */
-function drawLanes(view: View, { scale, laneOf, left, right }: Plan): string {
+function drawLanes(view: View, { scale, laneOf, left, right }: DiagramLayout): string {
   const classes = { up: "lane", down: "down", paused: "paused" } as const;
   return group(
     "",
@@ -69,52 +69,64 @@ const conditionAfter: Readonly<Record<string, LifeSpan["condition"] | undefined>
   pause: "paused",
 };
 
-export function drawLines(view: View, { before, loop, milestones = [] }: SpaceTimeOptions, plan: Plan) {
-  const { right, top, bottom, scale, laneOf } = plan;
+export function drawLines(
+  view: View,
+  { before, loop, milestones = [] }: SpaceTimeOptions,
+  layout: DiagramLayout,
+) {
+  const { right, top, bottom, scale, laneOf } = layout;
   const placement = {
     x: scale.x,
     y: laneOf,
     right,
-    usualLatency: view.usualLatency,
-    steps: stepsOf(view.trace),
+    typicalLatency: view.typicalLatency,
+    steps: orderSelfMessages(view.trace),
   };
   const arrows = view.flights.map((flight) => placeArrow(flight, placement));
-  const news = before && newsSince(before, view.flights);
+  const changedFlights = before && changedSince(before, view.flights);
   const drawMessage = (arrow: Arrow): string =>
-    drawArrow(arrow, view, tellFlight(arrow.flight, view.trace.names, view.words), news?.has(arrow.flight));
-  const barriers = barriersIn(view);
+    drawArrow(
+      arrow,
+      view,
+      describeFlight(arrow.flight, view.trace.names, view.words),
+      changedFlights?.has(arrow.flight),
+    );
+  const partitions = visiblePartitions(view);
   return {
     arrows,
-    notes: [...notesOfBarriers(barriers, plan, view), ...milestones.map((one) => noteOf(one, plan))],
+    notes: [
+      ...partitionNotes(partitions, layout, view),
+      ...milestones.map((milestone) => noteOf(milestone, layout)),
+    ],
     svg: [
       drawGrid(scale, top, bottom),
-      drawBarriers(barriers, plan, view, { above: 24, below: 24, areNodes: true }),
-      loop === undefined ? "" : drawLoop(loop, plan),
-      drawLanes(view, plan),
+      drawPartitions(partitions, layout, view, { above: 24, below: 24, areNodes: true }),
+      loop === undefined ? "" : drawLoop(loop, layout),
+      drawLanes(view, layout),
       group("", arrows.map(drawMessage)),
       drawBreaks(scale, view.nodes.map(laneOf)),
-      drawMilestones(milestones, plan),
-      drawMarks(view.marks, plan),
+      drawMilestones(milestones, layout),
+      drawMarks(view.marks, layout),
     ],
   };
 }
 
 /** The partitions during the period that is drawn. */
-export const barriersIn = ({ trace, range }: View): ReturnType<typeof barriersOf> =>
-  barriersOf(trace, range.to).filter(({ from, to }) => to >= range.from && from <= range.to);
+export const visiblePartitions = ({ trace, range }: View): ReturnType<typeof findPartitions> =>
+  findPartitions(trace, range.to).filter(({ from, to }) => to >= range.from && from <= range.to);
 
 /** Encodes the time scale in an attribute, so that the lab can convert a click position to a time. */
-export function timesOf({ scale }: Plan): Attributes {
+export function timesOf({ scale }: DiagramLayout): Attributes {
   return { "data-times": scale.points.map(({ x, time }) => `${Math.round(x)}:${time}`).join(" ") };
 }
 
-export function drawMarks(marks: readonly Mark[], { scale, laneOf }: Plan): string {
+export function drawMarks(marks: readonly Mark[], { scale, laneOf }: DiagramLayout): string {
   return group(
     "",
     marks.map((mark) =>
       element("g", { class: `mark ${markClass[mark.kind]}` }, [
         tip(mark.tip),
-        drawSign(mark.kind, scale.x(mark.at), laneOf(mark.node)),
+        drawSymbol(mark.kind, scale.x(mark.at), laneOf(mark.node)),
       ]),
     ),
   );
@@ -123,7 +135,7 @@ export function drawMarks(marks: readonly Mark[], { scale, laneOf }: Plan): stri
 /** Draws the cycle of a non-terminating run, with an arrow from its end back to its start. */
 function drawLoop(
   loop: NonNullable<SpaceTimeOptions["loop"]>,
-  { flow, scale, top, bottom, right }: Plan,
+  { flow, scale, top, bottom, right }: DiagramLayout,
 ): string {
   const x1 = scale.x(loop.from);
   const x2 = Math.min(scale.x(loop.to), right - 2);
@@ -137,18 +149,18 @@ function drawLoop(
     line("turn", x2, y + 14, x2, bottom),
     element("path", { class: "back", d: back }),
     element("path", { class: "back", d: head }),
-    flowingText(flow, "label halo", { x: (x1 + x2) / 2 - 42, y }, [0, 4], "repeats forever"),
+    uprightText(flow, "label halo", { x: (x1 + x2) / 2 - 42, y }, [0, 4], "repeats forever"),
   ]);
 }
 
 /** Draws a line across all lanes at each milestone. */
-const drawMilestones = (milestones: readonly Milestone[], { scale, top, bottom }: Plan): string =>
+const drawMilestones = (milestones: readonly Milestone[], { scale, top, bottom }: DiagramLayout): string =>
   group(
     "milestones",
     milestones.map(({ at }) => line("back", scale.x(at), top + 4, scale.x(at), bottom)),
   );
 
-const noteOf = ({ at, words }: Milestone, { scale }: Plan): Note => ({
+const noteOf = ({ at, words }: Milestone, { scale }: DiagramLayout): Note => ({
   x: scale.x(at),
   words,
   className: "decision",
@@ -156,13 +168,13 @@ const noteOf = ({ at, words }: Milestone, { scale }: Plan): Note => ({
 });
 
 /** The messages that are new compared with the run before an edit, or that now have a different fate. */
-function newsSince(before: Trace, flights: readonly Flight[]): ReadonlySet<Flight> {
+function changedSince(before: Trace, flights: readonly Flight[]): ReadonlySet<Flight> {
   const known = groupedBy(flightsOf(before), fateOf);
   return new Set(
     flights.filter((flight) => {
-      const usual = known.get(fateOf(flight))?.shift();
+      const original = known.get(fateOf(flight))?.shift();
       // An edit perturbs all random latencies, so only a much longer one counts as a change.
-      return usual === undefined || latencyOf(flight) > 4 * latencyOf(usual);
+      return original === undefined || latencyOf(flight) > 4 * latencyOf(original);
     }),
   );
 }

@@ -18,35 +18,37 @@ export type MarkKind = "request" | "decide" | "timer" | "persist" | "crash" | "r
 export function marksOf(trace: Trace, words: Words, withPersists: boolean): readonly Mark[] {
   const decided = new Set<string>();
   return trace.events.flatMap((event): Mark | [] => {
-    const told = (kind: MarkKind, label: string, what: string): Mark => {
+    const createMark = (kind: MarkKind, label: string, description: string): Mark => {
       const node = "node" in event ? event.node : 0;
       const where = `${trace.names[node]} at ${formatDuration(event.at)}`;
-      return { kind, node, at: event.at, label, tip: `${what}\n${where}` };
+      return { kind, node, at: event.at, label, tip: `${description}\n${where}` };
     };
     switch (event.kind) {
       case "request": {
-        const what = words.request(event.request);
-        return told("request", what, what);
+        const description = words.request(event.request);
+        return createMark("request", description, description);
       }
       case "decide": {
-        const what = words.decision(event.decision);
-        const isNews = !decided.has(`${event.node} ${what}`);
-        decided.add(`${event.node} ${what}`);
-        return told("decide", isNews ? what : "", what);
+        const description = words.decision(event.decision);
+        const isFirstTime = !decided.has(`${event.node} ${description}`);
+        decided.add(`${event.node} ${description}`);
+        return createMark("decide", isFirstTime ? description : "", description);
       }
       case "timer":
-        return told("timer", "", `the ${event.timer} timer fires`);
+        return createMark("timer", "", `the ${event.timer} timer fires`);
       case "persist":
-        return withPersists ? told("persist", "", `writes to disk: ${formatValue(event.value, 160)}`) : [];
+        return withPersists
+          ? createMark("persist", "", `writes to disk: ${formatValue(event.value, 160)}`)
+          : [];
       case "crash":
-        return told("crash", "crash", "crashes and loses its volatile state");
+        return createMark("crash", "crash", "crashes and loses its volatile state");
       case "pause":
-        return told("pause", "pause", "pauses, so its inputs are queued");
+        return createMark("pause", "pause", "pauses, so its inputs are queued");
       case "resume":
-        return told("resume", "", "resumes after a pause");
+        return createMark("resume", "", "resumes after a pause");
       case "start":
         if (event.at === 0) return [];
-        return told(
+        return createMark(
           "restart",
           "restart",
           `restarts with ${event.persisted === null ? "an empty disk" : "the state on its disk"}`,
@@ -70,7 +72,7 @@ export const markClass: Readonly<Record<MarkKind, string>> = {
 };
 
 /** The symbol of a mark, centred on its position. */
-export function drawSign(kind: MarkKind, x: number, y: number): string {
+export function drawSymbol(kind: MarkKind, x: number, y: number): string {
   const path = (d: string, solid = false): string =>
     element("path", { class: solid ? "solid" : undefined, d: `M${round(x)} ${round(y)}${d}` });
   switch (kind) {

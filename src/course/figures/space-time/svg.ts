@@ -21,15 +21,15 @@ export const text = (
   className: string,
   x: number,
   y: number,
-  words: string,
+  content: string,
   extra: Attributes = {},
-): string => element("text", { class: className, x, y, ...extra }, escapeXml(words));
+): string => element("text", { class: className, x, y, ...extra }, escapeXml(content));
 
 export const line = (className: string, x1: number, y1: number, x2: number, y2: number): string =>
   element("path", { class: className, d: `M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}` });
 
 /** A native SVG tooltip, which the diagram's script replaces with a larger one that appears at once. */
-export const tip = (words: string): string => `<title>${escapeXml(words)}</title>`;
+export const tip = (content: string): string => `<title>${escapeXml(content)}</title>`;
 
 export { escapeXml };
 
@@ -37,14 +37,14 @@ export { escapeXml };
 export const round = (value: number): number => Math.round(value * 10) / 10;
 
 /** Estimates the width of a string in pixels. It cannot be measured, because fonts differ between hosts. */
-export function textWidth(words: string, fontSize: number): number {
-  return words.length * fontSize * 0.56;
+export function textWidth(content: string, fontSize: number): number {
+  return content.length * fontSize * 0.56;
 }
 
 /** Breaks a text into lines of at most `width` pixels. */
-export function wrapText(words: string, fontSize: number, width: number): readonly string[] {
+export function wrapText(content: string, fontSize: number, width: number): readonly string[] {
   const lines: string[] = [];
-  for (const word of words.split(" ")) {
+  for (const word of content.split(" ")) {
     const longer = lines.length === 0 ? word : `${lines.at(-1)} ${word}`;
     if (lines.length > 0 && textWidth(longer, fontSize) <= width) lines[lines.length - 1] = longer;
     else lines.push(word);
@@ -53,9 +53,9 @@ export function wrapText(words: string, fontSize: number, width: number): readon
 }
 
 /** Shortens a text to at most `width` pixels. */
-export function fitText(words: string, fontSize: number, width: number): string {
-  if (textWidth(words, fontSize) <= width) return words;
-  return `${words.slice(0, Math.max(1, Math.floor(width / fontSize / 0.56) - 1))}…`;
+export function fitText(content: string, fontSize: number, width: number): string {
+  if (textWidth(content, fontSize) <= width) return content;
+  return `${content.slice(0, Math.max(1, Math.floor(width / fontSize / 0.56) - 1))}…`;
 }
 
 function formatAttributes(attributes: Attributes): string {
@@ -123,25 +123,30 @@ export class LabelPlacer {
 
   /**
    * Reserves and returns the free candidate position that crosses the fewest lines, preferring earlier candidates.
-   * Returns null if each is occupied or crosses more than `patience` lines. A position is the left end of the baseline.
+   * Returns null if each is occupied or crosses more than `maxCrossings` lines. A position is the left end of the baseline.
    */
-  place(words: string, fontSize: number, candidates: readonly Point[], patience = Infinity): Point | null {
+  place(
+    content: string,
+    fontSize: number,
+    candidates: readonly Point[],
+    maxCrossings = Infinity,
+  ): Point | null {
     let best: Point | null = null;
-    let fewest = patience + 1;
+    let fewest = maxCrossings + 1;
     for (const candidate of candidates) {
-      const box = boxOf(words, fontSize, candidate);
+      const box = boxOf(content, fontSize, candidate);
       if (!within(box, this.#bounds) || this.#taken.some((taken) => overlap(box, taken))) continue;
       const crossings = this.#obstacles.filter((segment) => crosses(segment, box)).length;
       if (crossings < fewest) [best, fewest] = [candidate, crossings];
       if (fewest === 0) break;
     }
-    if (best !== null) this.#taken.push(boxOf(words, fontSize, best));
+    if (best !== null) this.#taken.push(boxOf(content, fontSize, best));
     return best;
   }
 }
 
-function boxOf(words: string, fontSize: number, { x, y }: Point): Box {
-  return { left: x - 2, top: y - fontSize, right: x + textWidth(words, fontSize) + 2, bottom: y + 3 };
+function boxOf(content: string, fontSize: number, { x, y }: Point): Box {
+  return { left: x - 2, top: y - fontSize, right: x + textWidth(content, fontSize) + 2, bottom: y + 3 };
 }
 
 const within = (inner: Box, outer: Box): boolean =>

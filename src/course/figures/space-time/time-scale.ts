@@ -44,15 +44,15 @@ export interface Extent {
 const pixelsPerTick = 80;
 
 export function linearScale(range: TimeRange, extent: Extent): TimeScale {
-  const stretch = stretchOf(range, extent);
+  const segment = createSegment(range, extent);
   const origin = originOf(range);
   const since = { from: range.from - origin, to: range.to - origin };
   const unit = unitFor(Math.max(1, since.to));
   return {
-    x: stretch.x,
-    ticks: absoluteTicks(stretchOf(since, extent), unit),
+    x: segment.x,
+    ticks: absoluteTicks(createSegment(since, extent), unit),
     breaks: [],
-    points: endsOf(stretch),
+    points: endsOf(segment),
     title: `${origin === 0 ? "virtual time" : `time after ${formatDuration(origin)}`} (${unit.name})`,
   };
 }
@@ -61,63 +61,61 @@ export function linearScale(range: TimeRange, extent: Extent): TimeScale {
 function originOf({ from, to }: TimeRange): Time {
   if (from < 10 * (to - from)) return 0;
   const rounds = [minutes(1), seconds(1), milliseconds(100), milliseconds(10), milliseconds(1)];
-  return rounds.map((step) => Math.ceil(from / step) * step).find((moment) => moment <= to) ?? from;
+  return rounds.map((step) => Math.ceil(from / step) * step).find((time) => time <= to) ?? from;
 }
 
 /**
  * A scale without the idle periods longer than `idle`; each is marked by a break.
  *
- * @param moments - The times of all events, sorted.
+ * @param times - The times of all events, sorted.
  */
 export function compressedScale(
   range: TimeRange,
-  moments: readonly Time[],
+  times: readonly Time[],
   idle: Duration,
   extent: Extent,
 ): TimeScale {
-  const busy = busyRanges(range, moments, idle);
+  const busy = busyRanges(range, times, idle);
   if (busy.length === 1) return linearScale(range, extent);
   // The breaks would take up over half of the axis, so try again with a higher threshold.
   if (2 * breakWidth * (busy.length - 1) > extent.right - extent.left) {
-    return compressedScale(range, moments, 2 * Math.max(1, idle), extent);
+    return compressedScale(range, times, 2 * Math.max(1, idle), extent);
   }
-  const stretches = layOut(busy, extent);
+  const segments = layOut(busy, extent);
   const unit = unitFor(Math.max(...busy.map(({ from, to }) => to - from)));
   return {
-    x: (time) => placeIn(stretches, time),
-    ticks: stretches.flatMap((stretch, index) =>
-      relativeTicks(stretch, unit, index === stretches.length - 1),
-    ),
-    breaks: stretches.slice(1).map((stretch, index) => {
-      const before = stretches[index] as Stretch;
-      return { x: (before.right + stretch.left) / 2, skipped: stretch.from - before.to };
+    x: (time) => positionIn(segments, time),
+    ticks: segments.flatMap((segment, index) => relativeTicks(segment, unit, index === segments.length - 1)),
+    breaks: segments.slice(1).map((segment, index) => {
+      const before = segments[index] as AxisSegment;
+      return { x: (before.right + segment.left) / 2, skipped: segment.from - before.to };
     }),
-    points: stretches.flatMap(endsOf),
+    points: segments.flatMap(endsOf),
     title: `virtual time (// marks omitted idle time)`,
   };
 }
 
 /** A part of the axis on which pixels are proportional to time. */
-interface Stretch extends TimeRange, Extent {
+interface AxisSegment extends TimeRange, Extent {
   readonly x: (time: Time) => number;
 }
 
-const endsOf = ({ left, right, from, to }: Stretch): TimeScale["points"] => [
+const endsOf = ({ left, right, from, to }: AxisSegment): TimeScale["points"] => [
   { x: left, time: from },
   { x: right, time: to },
 ];
 
-function stretchOf(range: TimeRange, extent: Extent): Stretch {
+function createSegment(range: TimeRange, extent: Extent): AxisSegment {
   const pixelsPerMicrosecond = (extent.right - extent.left) / Math.max(1, range.to - range.from);
   return { ...range, ...extent, x: (time) => extent.left + (time - range.from) * pixelsPerMicrosecond };
 }
 
-function busyRanges(range: TimeRange, moments: readonly Time[], idle: Duration): readonly TimeRange[] {
+function busyRanges(range: TimeRange, times: readonly Time[], idle: Duration): readonly TimeRange[] {
   const ranges: { from: Time; to: Time }[] = [{ from: range.from, to: range.from }];
-  for (const moment of [...moments, range.to]) {
+  for (const time of [...times, range.to]) {
     const current = ranges.at(-1) as { from: Time; to: Time };
-    if (moment - current.to > idle) ranges.push({ from: moment, to: moment });
-    else current.to = Math.max(current.to, moment);
+    if (time - current.to > idle) ranges.push({ from: time, to: time });
+    else current.to = Math.max(current.to, time);
   }
   return ranges;
 }
@@ -125,56 +123,56 @@ function busyRanges(range: TimeRange, moments: readonly Time[], idle: Duration):
 const breakWidth = 34;
 
 /** Divides the width in proportion to the durations, with a minimum for each part. */
-function layOut(ranges: readonly TimeRange[], extent: Extent): readonly Stretch[] {
+function layOut(ranges: readonly TimeRange[], extent: Extent): readonly AxisSegment[] {
   const available = extent.right - extent.left - breakWidth * (ranges.length - 1);
-  const least = Math.min(56, available / ranges.length / 2);
-  const spare = available - least * ranges.length;
+  const minWidth = Math.min(56, available / ranges.length / 2);
+  const spare = available - minWidth * ranges.length;
   const total = ranges.reduce((sum, { from, to }) => sum + to - from, 0);
   let left = extent.left;
   return ranges.map((range) => {
     const share = total === 0 ? 1 / ranges.length : (range.to - range.from) / total;
-    const right = left + least + spare * share;
-    const stretch = stretchOf(range, { left, right });
+    const right = left + minWidth + spare * share;
+    const segment = createSegment(range, { left, right });
     left = right + breakWidth;
-    return stretch;
+    return segment;
   });
 }
 
-function placeIn(stretches: readonly Stretch[], time: Time): number {
-  const after = stretches.findIndex((stretch) => time <= stretch.to);
-  const stretch = stretches.at(after) as Stretch;
-  if (time >= stretch.from || after === 0) return stretch.x(time);
-  const before = stretches[after - 1] as Stretch;
-  const share = (time - before.to) / (stretch.from - before.to);
-  return before.right + share * (stretch.left - before.right);
+function positionIn(segments: readonly AxisSegment[], time: Time): number {
+  const after = segments.findIndex((segment) => time <= segment.to);
+  const segment = segments.at(after) as AxisSegment;
+  if (time >= segment.from || after === 0) return segment.x(time);
+  const before = segments[after - 1] as AxisSegment;
+  const share = (time - before.to) / (segment.from - before.to);
+  return before.right + share * (segment.left - before.right);
 }
 
-function absoluteTicks(stretch: Stretch, unit: TimeUnit): readonly Tick[] {
-  const span = Math.max(1, stretch.to - stretch.from);
-  const step = roundStep((span * pixelsPerTick) / (stretch.right - stretch.left) / unit.size);
+function absoluteTicks(segment: AxisSegment, unit: TimeUnit): readonly Tick[] {
+  const span = Math.max(1, segment.to - segment.from);
+  const step = roundStep((span * pixelsPerTick) / (segment.right - segment.left) / unit.size);
   const ticks: Tick[] = [];
-  for (let number = Math.ceil(stretch.from / unit.size / step - 1e-9); ; number++) {
+  for (let number = Math.ceil(segment.from / unit.size / step - 1e-9); ; number++) {
     const time = number * step * unit.size;
-    if (time > stretch.to) return ticks;
-    ticks.push({ x: stretch.x(time), label: tidy(number * step) });
+    if (time > segment.to) return ticks;
+    ticks.push({ x: segment.x(time), label: tidy(number * step) });
   }
 }
 
 /** The first tick of a part gives its start time; the others count from there. */
-function relativeTicks(stretch: Stretch, unit: TimeUnit, isLast: boolean): readonly Tick[] {
+function relativeTicks(segment: AxisSegment, unit: TimeUnit, isLast: boolean): readonly Tick[] {
   const first = {
-    x: stretch.x(stretch.from),
-    label: stretch.from === 0 ? "0" : formatDuration(stretch.from),
+    x: segment.x(segment.from),
+    label: segment.from === 0 ? "0" : formatDuration(segment.from),
   };
-  const span = stretch.to - stretch.from;
+  const span = segment.to - segment.from;
   const rest = absoluteTicks(
-    { ...stretch, from: 0, to: span, x: (time) => stretch.x(stretch.from + time) },
+    { ...segment, from: 0, to: span, x: (time) => segment.x(segment.from + time) },
     unit,
   );
   return [
     first,
     ...rest
-      .filter((tick) => tick.x - first.x > 64 && (isLast || stretch.right - tick.x > 24))
+      .filter((tick) => tick.x - first.x > 64 && (isLast || segment.right - tick.x > 24))
       .map((tick) => ({ x: tick.x, label: `+${tick.label} ${unit.name}` })),
   ];
 }

@@ -7,7 +7,14 @@ import {
 } from "../../../protocols/core/index.ts";
 import { originOf, type Trace } from "../../../engine/sim/index.ts";
 import { endOf, flightsOf, paxosRoles, roleOf, type Flight, type MessageRoles } from "../messages.ts";
-import { carriedValue, defaultLabels, isRecord, wordsOf, type AnyPhrases, type Words } from "../words.ts";
+import {
+  carriedValue,
+  defaultLabels,
+  isRecord,
+  labelsFromPhrases,
+  type AnyPhrases,
+  type Words,
+} from "../words.ts";
 import { marksOf, type Mark } from "./marks.ts";
 import { compressedScale, linearScale, type Extent, type TimeRange, type TimeScale } from "./time-scale.ts";
 
@@ -87,7 +94,7 @@ export interface View {
   readonly colourBy: "phase" | "value";
   readonly words: Words;
   readonly width: number;
-  readonly usualLatency: Duration;
+  readonly typicalLatency: Duration;
 }
 
 export function viewOf(trace: Trace, options: SpaceTimeOptions): View {
@@ -107,7 +114,7 @@ export function viewOf(trace: Trace, options: SpaceTimeOptions): View {
   const shown = new Set(nodes);
   const roles = options.roles ?? paxosRoles;
   const phrases = options.phrases ?? ownPhrases(trace);
-  const fromPhrases = phrases && wordsOf(phrases, trace.names);
+  const fromPhrases = phrases && labelsFromPhrases(phrases, trace.names);
   const words = { ...defaultLabels, ...fromPhrases, ...options.words };
   const flights = flightsOf(trace).filter(
     (flight) =>
@@ -116,7 +123,7 @@ export function viewOf(trace: Trace, options: SpaceTimeOptions): View {
       overlaps(flight, range) &&
       (options.filter?.(flight) ?? true),
   );
-  const { colourBy = usualColours(flights, roles) } = options;
+  const { colourBy = defaultColouring(flights, roles) } = options;
   const marks = marksOf(trace, words, options.persists ?? false).filter(
     ({ node, at }) => shown.has(node) && at >= range.from && at <= range.to,
   );
@@ -132,7 +139,7 @@ export function viewOf(trace: Trace, options: SpaceTimeOptions): View {
     colourBy,
     words,
     width: options.width ?? 780,
-    usualLatency: medianLatency(flights),
+    typicalLatency: medianLatency(flights),
   };
 }
 
@@ -146,16 +153,16 @@ function ownPhrases(trace: Trace): AnyPhrases | undefined {
 export function scaleOf(view: View, options: SpaceTimeOptions, extent: Extent): TimeScale {
   // Stalled runs, and edited runs in which a message was dropped, consist mostly of waiting.
   const isMostlyIdle = view.trace.explanation !== undefined || options.before !== undefined;
-  const usual = isMostlyIdle ? "compressed" : "linear";
-  if ((options.scale ?? usual) !== "compressed") return linearScale(view.range, extent);
-  return compressedScale(view.range, moments(view), options.idle ?? 5 * view.usualLatency, extent);
+  const defaultScale = isMostlyIdle ? "compressed" : "linear";
+  if ((options.scale ?? defaultScale) !== "compressed") return linearScale(view.range, extent);
+  return compressedScale(view.range, eventTimes(view), options.idle ?? 5 * view.typicalLatency, extent);
 }
 
 /**
  * Colours by value if the messages that belong to no phase, such as proposals, carry several values. The choice applies
  * to all messages, so that a colour has only one meaning in a diagram.
  */
-function usualColours(flights: readonly Flight[], roles: MessageRoles): View["colourBy"] {
+function defaultColouring(flights: readonly Flight[], roles: MessageRoles): View["colourBy"] {
   const proposals = flights.filter(({ kind }) => roleOf(kind, roles).phase === "other");
   return valuesOf(proposals).length > 1 ? "value" : "phase";
 }
@@ -191,7 +198,7 @@ function medianLatency(flights: readonly Flight[]): Duration {
   return latencies[latencies.length >> 1] ?? milliseconds(10);
 }
 
-function moments({ flights, marks, range, trace }: View): readonly Time[] {
+function eventTimes({ flights, marks, range, trace }: View): readonly Time[] {
   const faults = trace.events.filter(({ kind }) => kind === "partition" || kind === "cut" || kind === "heal");
   return [
     ...flights.flatMap(({ sentAt, end }) => (end.kind === "under way" ? [sentAt] : [sentAt, end.at])),

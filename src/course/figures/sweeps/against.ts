@@ -1,7 +1,7 @@
 import type { Data } from "plotly.js";
 import type { Against, Measures, Point, PowerLaw, Sweep, Value } from "../../experiments/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
-import { inkOnEither, placesOf } from "../palette.ts";
+import { inkOnEither, styleIndices } from "../palette.ts";
 import { chart, withNote, panels } from "../plotly/chart.ts";
 import { wrapText } from "../space-time/svg.ts";
 import {
@@ -14,7 +14,7 @@ import {
   tellSeries,
   bars,
   line,
-  mostErrorBars,
+  maxErrorBars,
 } from "./series.ts";
 
 export type AgainstOptions<P extends string, M extends string> = Omit<
@@ -50,7 +50,7 @@ export function sweepLines<P extends Point, M extends Measures>(
   sweep: Sweep<P, M>,
   options: AgainstOptions<keyof P & string, keyof M & string>,
 ): PlotlyFigure {
-  return against(sweep, options, "lines");
+  return plotAgainst(sweep, options, "lines");
 }
 
 /** Like {@link sweepLines}, but draws the means as bars, so the parameter need not be numeric. */
@@ -58,10 +58,14 @@ export function sweepBars<P extends Point, M extends Measures>(
   sweep: Sweep<P, M>,
   options: AgainstOptions<keyof P & string, keyof M & string>,
 ): PlotlyFigure {
-  return against(sweep, options, "bars");
+  return plotAgainst(sweep, options, "bars");
 }
 
-function against(sweep: Sweep, options: AgainstOptions<string, string>, kind: Against["kind"]): PlotlyFigure {
+function plotAgainst(
+  sweep: Sweep,
+  options: AgainstOptions<string, string>,
+  kind: Against["kind"],
+): PlotlyFigure {
   const { x, y, by, estimate = "mean", words = {}, expected, laws = [] } = options;
   const names = typeof y === "string" ? [y] : y;
   drawable(sweep, by === undefined ? [x] : [x, by], names, kind === "lines");
@@ -71,8 +75,8 @@ function against(sweep: Sweep, options: AgainstOptions<string, string>, kind: Ag
   );
   // Next to the expected values, a single line needs a name too.
   const only = expected === undefined ? "" : sweep.measures[names[0]!]!.title;
-  const lines = series.map((one) => (one.name === "" ? { ...one, name: only } : one));
-  const placeOf = placesOf(
+  const lines = series.map((entry) => (entry.name === "" ? { ...entry, name: only } : entry));
+  const styleIndex = styleIndices(
     options.sameColoursAs ?? [],
     lines.map(({ name }) => name),
   );
@@ -92,30 +96,28 @@ function against(sweep: Sweep, options: AgainstOptions<string, string>, kind: Ag
     alt: tellSeries(sweep, series, names, estimate, { kind, x: xTitle }),
     data: [
       ...names.flatMap((name, panel) =>
-        lines.flatMap((one, index) =>
-          draw(one, {
-            placeOf: besideEachOther(
-              sweep.parameters[x]!,
-              index - (lines.length - 1) / 2,
-              options.xScale === "log",
-            ),
+        lines.flatMap((entry, index) =>
+          draw(entry, {
+            placeOf: dodge(sweep.parameters[x]!, index - (lines.length - 1) / 2, options.xScale === "log"),
             ...shared,
             estimate: estimateOf(sweep, name, estimate),
             name,
-            nth: placeOf(one.name),
+            nth: styleIndex(entry.name),
             axis: axes[panel] as string,
             panel,
           }),
         ),
       ),
       ...(expected === undefined ? [] : [dashed(expected, sweep.parameters[x] as readonly number[])]),
-      ...laws.flatMap((law, nth) => {
+      ...laws.flatMap((law, position) => {
         const panel = names.indexOf(law.measure);
         const values = sweep.parameters[x] as readonly number[];
-        return panel < 0 ? [] : [{ ...dashed(asExpected(law), values, nth), yaxis: axes[panel] as string }];
+        return panel < 0
+          ? []
+          : [{ ...dashed(asExpected(law), values, position), yaxis: axes[panel] as string }];
       }),
     ],
-    xTitle: withNote(xTitle, whatIsDrawn(sweep, estimate)),
+    xTitle: withNote(xTitle, describeEstimate(sweep, estimate)),
     yTitle: "",
     layout: {
       ...layout,
@@ -126,22 +128,22 @@ function against(sweep: Sweep, options: AgainstOptions<string, string>, kind: Ag
 }
 
 /** Offsets a series by `steps` percent of the x axis, so that the error bars of different series do not overlap. */
-function besideEachOther(values: readonly Value[], steps: number, isLog: boolean): (x: number) => number {
+function dodge(values: readonly Value[], steps: number, isLog: boolean): (x: number) => number {
   const numbers = values.map(Number);
-  const [least, most] = [Math.min(...numbers), Math.max(...numbers)];
-  if (isLog) return (x) => x * (most / least) ** (steps / 100);
-  return (x) => x + ((most - least) * steps) / 100;
+  const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
+  if (isLog) return (x) => x * (max / min) ** (steps / 100);
+  return (x) => x + ((max - min) * steps) / 100;
 }
 
-function whatIsDrawn({ summary }: Sweep, estimate: EstimateName): string {
+function describeEstimate({ summary }: Sweep, estimate: EstimateName): string {
   // The number of runs may vary if the sweep was stopped, or for a shard.
   const counts = summary.map(({ runs }) => runs);
   const runs = [...new Set([Math.min(...counts), Math.max(...counts)])].map((count) =>
     count.toLocaleString("en"),
   );
   if (Math.max(...counts) === 1) return "one run at each point";
-  const what = estimate === "p95" || estimate === "p99" ? `${estimate.slice(1)}th percentile` : estimate;
-  return `${what} of ${runs.join(" to ")} runs at each point, with 95 % confidence intervals`;
+  const statistic = estimate === "p95" || estimate === "p99" ? `${estimate.slice(1)}th percentile` : estimate;
+  return `${statistic} of ${runs.join(" to ")} runs at each point, with 95 % confidence intervals`;
 }
 
 function xAxis({ parameters }: Sweep, x: string, kind: Against["kind"], isLog: boolean): object {
@@ -152,7 +154,7 @@ function xAxis({ parameters }: Sweep, x: string, kind: Against["kind"], isLog: b
     return { type: "category", tickmode: "array", tickvals: labels, ticktext };
   }
   const values = parameters[x] as readonly number[];
-  const isSparse = values.length <= mostErrorBars;
+  const isSparse = values.length <= maxErrorBars;
   const ticks = isSparse ? { tickmode: "array", tickvals: values, ticktext: values.map(String) } : {};
   return isLog ? { type: "log", ...ticks } : { zeroline: false, ...ticks };
 }
@@ -164,9 +166,9 @@ function asExpected({ title, factor, power }: PowerLaw): Expected {
 /** The dashes of the expected values. */
 const dashes = ["dash", "dot", "dashdot", "longdash"] as const;
 
-function dashed({ name, at }: Expected, values: readonly number[], nth = 0): Data {
+function dashed({ name, at }: Expected, values: readonly number[], position = 0): Data {
   const x = values.toSorted((a, b) => a - b);
-  const line = { color: inkOnEither, width: 2, dash: dashes[nth % dashes.length]! };
+  const line = { color: inkOnEither, width: 2, dash: dashes[position % dashes.length]! };
   return {
     type: "scatter",
     mode: "lines",

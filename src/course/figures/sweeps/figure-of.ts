@@ -4,12 +4,12 @@ import type { Measures, Plot, Point, Spread, Sweep } from "../../experiments/ind
 import type { Cell, PlotlyFigure, TableFigure } from "../figure.ts";
 import { lineStyle, translucent } from "../palette.ts";
 import { chart, panels } from "../plotly/chart.ts";
-import { neverWords, readableTicks } from "../plotly/decision-curves.ts";
+import { undecidedSuffix, readableTicks } from "../plotly/decision-curves.ts";
 import { table } from "../table.ts";
 import { percentile } from "../words.ts";
 import { formatCount } from "../../../text/index.ts";
 import { sweepBars, sweepLines, type AgainstOptions } from "./against.ts";
-import { drawable, valueInWords, varyingIn, withUnit, type WordsOf } from "./series.ts";
+import { drawable, valueInWords, varyingIn, withUnit, type ParameterLabels } from "./series.ts";
 
 /**
  * Draws a sweep with the plot that its experiment specifies. If there is none, or its parameter has only one value
@@ -110,27 +110,27 @@ export function sweepDistribution<P extends Point, M extends Measures>(
 export function sweepDistribution(sweep: Sweep, options: SpreadOptions<string, string>): PlotlyFigure {
   const { measure, by, xScale, title, words = {} } = options;
   drawable(sweep, [by], [measure], false);
-  const sets = setsOf(sweep, measure, words);
-  const { title: what, unit } = sweep.measures[measure]!;
-  const all = sets.flatMap(({ values }) => values);
-  const [least, most] = [Math.min(...all), Math.max(...all)];
-  const isLog = xScale === "log" && least > 0;
-  const from = isLog ? least : Math.min(0, least);
+  const samples = groupSamples(sweep, measure, words);
+  const { title: measureTitle, unit } = sweep.measures[measure]!;
+  const all = samples.flatMap(({ values }) => values);
+  const [min, upper] = [Math.min(...all), Math.max(...all)];
+  const isLog = xScale === "log" && min > 0;
+  const from = isLog ? min : Math.min(0, min);
   const { layout } = panels(["share of runs, with 95 % confidence bands"], {
     tickformat: ".0%",
     range: [0, 1.02],
   });
   return chart({
-    title: title ?? `${what} by ${words[by]?.title ?? by}`,
-    alt: `Cumulative curves of ${what}. ${sets.map((set) => tell(set, unit)).join(" ")}`,
-    data: sets.flatMap((set, nth) => curve(set, nth, from, most, unit)),
-    xTitle: `${withUnit({ title: what, unit })}${isLog ? ", logarithmic" : ""}`,
+    title: title ?? `${measureTitle} by ${words[by]?.title ?? by}`,
+    alt: `Cumulative curves of ${measureTitle}. ${samples.map((sample) => describeSample(sample, unit)).join(" ")}`,
+    data: samples.flatMap((sample, index) => curve(sample, index, from, upper, unit)),
+    xTitle: `${withUnit({ title: measureTitle, unit })}${isLog ? ", logarithmic" : ""}`,
     yTitle: "",
-    layout: { ...layout, ...(isLog ? { xaxis: { type: "log", ...readableTicks(least, most) } } : {}) },
+    layout: { ...layout, ...(isLog ? { xaxis: { type: "log", ...readableTicks(min, upper) } } : {}) },
   });
 }
 
-interface Set {
+interface Sample {
   readonly name: string;
   /** In ascending order. */
   readonly values: readonly number[];
@@ -138,7 +138,11 @@ interface Set {
 }
 
 /** Groups the runs by all parameters that vary. */
-function setsOf({ parameters, runs }: Sweep, measure: string, words: WordsOf): readonly Set[] {
+function groupSamples(
+  { parameters, runs }: Sweep,
+  measure: string,
+  words: ParameterLabels,
+): readonly Sample[] {
   const varying = varyingIn(parameters);
   const groups = groupedBy(runs, (run) =>
     varying.map((name) => valueInWords(name, run.parameters[name]!, words)).join(", "),
@@ -150,17 +154,17 @@ function setsOf({ parameters, runs }: Sweep, measure: string, words: WordsOf): r
   });
 }
 
-function curve(set: Set, nth: number, from: number, to: number, unit: string): readonly Data[] {
-  const style = lineStyle(nth);
-  const total = set.values.length + set.absent;
+function curve(sample: Sample, index: number, from: number, to: number, unit: string): readonly Data[] {
+  const style = lineStyle(index);
+  const total = sample.values.length + sample.absent;
   // The true curve leaves a band of this half-width with a probability of at most 5 %.
   const margin = Math.sqrt(Math.log(2 / 0.05) / (2 * total));
-  const steps = stepsOf(set.values, total, from, to);
+  const steps = stepsOf(sample.values, total, from, to);
   const x = steps.map(({ x }) => x);
   const edge = (by: number): number[] => steps.map(({ share }) => Math.min(1, Math.max(0, share + by)));
-  const shared = { type: "scatter", mode: "lines", x, legendgroup: String(nth) } as const;
+  const shared = { type: "scatter", mode: "lines", x, legendgroup: String(index) } as const;
   const hidden = { line: { width: 0, shape: "hv" }, showlegend: false, hoverinfo: "skip" } as const;
-  const name = `${set.name}${neverWords(set.values.length, set.absent, "never")}`;
+  const name = `${sample.name}${undecidedSuffix(sample.values.length, sample.absent, "never")}`;
   return [
     { ...shared, ...hidden, y: edge(margin) },
     { ...shared, ...hidden, y: edge(-margin), fill: "tonexty", fillcolor: translucent(style.color, 0.22) },
@@ -169,14 +173,14 @@ function curve(set: Set, nth: number, from: number, to: number, unit: string): r
       name,
       y: edge(0),
       line: { shape: "hv", width: 2.2, ...style },
-      hovertemplate: `%{y:.1%} within %{x:.4~g} ${unit}<extra>${set.name}</extra>`,
+      hovertemplate: `%{y:.1%} within %{x:.4~g} ${unit}<extra>${sample.name}</extra>`,
       showlegend: true,
     },
   ];
 }
 
 /** The maximum number of steps in a curve. More would enlarge the figure's data without visible effect. */
-const mostSteps = 400;
+const maxSteps = 400;
 
 function stepsOf(
   values: readonly number[],
@@ -184,19 +188,19 @@ function stepsOf(
   from: number,
   to: number,
 ): readonly { readonly x: number; readonly share: number }[] {
-  const stride = Math.max(1, Math.ceil(values.length / mostSteps));
-  const steps = values.flatMap((value, nth) => {
-    const isDrawn = (nth + 1) % stride === 0 || nth === 0 || nth === values.length - 1;
-    return isDrawn ? [{ x: value, share: (nth + 1) / total }] : [];
+  const stride = Math.max(1, Math.ceil(values.length / maxSteps));
+  const steps = values.flatMap((value, index) => {
+    const isDrawn = (index + 1) % stride === 0 || index === 0 || index === values.length - 1;
+    return isDrawn ? [{ x: value, share: (index + 1) / total }] : [];
   });
   return [{ x: from, share: 0 }, ...steps, { x: to, share: values.length / total }];
 }
 
-function tell({ name, values, absent }: Set, unit: string): string {
+function describeSample({ name, values, absent }: Sample, unit: string): string {
   if (values.length === 0) return `${name}: no value in any of ${formatCount(absent, "run")}.`;
-  const [half, most] = [0.5, 0.9].map((share) =>
+  const [median, upper] = [0.5, 0.9].map((share) =>
     percentile(values, share).toLocaleString("en", { maximumSignificantDigits: 3 }),
   );
   const never = absent === 0 ? "" : ` (and ${absent} without a value)`;
-  return `${name}: ${formatCount(values.length, "run")}${never}, half of them within ${half} ${unit}, 90 % within ${most} ${unit}.`;
+  return `${name}: ${formatCount(values.length, "run")}${never}, half of them within ${median} ${unit}, 90 % within ${upper} ${unit}.`;
 }

@@ -36,7 +36,7 @@ export function estimateOf(
 }
 
 /** The labels of parameters. */
-export type WordsOf = Readonly<Record<string, ParameterWords | undefined>>;
+export type ParameterLabels = Readonly<Record<string, ParameterWords | undefined>>;
 
 /** One series for each combination of the varying parameters other than `x`. */
 export function seriesOf(
@@ -68,11 +68,11 @@ export function varyingIn(parameters: Grid<Point>): readonly string[] {
 }
 
 /** Formats a parameter value for a legend: `election timeout 200 ms`. A string without a title is shown by itself. */
-export function valueInWords(name: string, value: Value, words: WordsOf): string {
-  const said = words[name];
-  const title = said?.title ?? (typeof value === "string" ? "" : name);
+export function valueInWords(name: string, value: Value, words: ParameterLabels): string {
+  const label = words[name];
+  const title = label?.title ?? (typeof value === "string" ? "" : name);
   const shown = typeof value === "number" ? value.toLocaleString("en") : String(value);
-  return [title, shown, said?.unit ?? ""].filter((word) => word !== "").join(" ");
+  return [title, shown, label?.unit ?? ""].filter((word) => word !== "").join(" ");
 }
 
 /** The label of an axis: `median latency (ms)`; omits the unit if the title contains it. */
@@ -88,7 +88,7 @@ export function drawable(
   onlyNumbers: boolean,
 ): void {
   for (const name of drawnParameters) {
-    requireOne(`${experiment} has no parameter`, name, parameters);
+    requireKnown(`${experiment} has no parameter`, name, parameters);
     const text = parameters[name]!.find((value) => typeof value !== "number");
     if (!onlyNumbers || text === undefined) continue;
     throw new RangeError(
@@ -96,16 +96,17 @@ export function drawable(
     );
   }
   for (const name of drawnMeasures) {
-    requireOne(`${experiment} has no measure`, name, measures);
+    requireKnown(`${experiment} has no measure`, name, measures);
     if (summary.some(({ measures }) => measures[name]!.count > 0)) continue;
     throw new RangeError(`There is nothing to draw: no run of ${experiment} has measured ${name}.`);
   }
-  if (drawnMeasures.length === 0) throw new RangeError(`Specify at least one measure of ${experiment} to draw.`);
+  if (drawnMeasures.length === 0)
+    throw new RangeError(`Specify at least one measure of ${experiment} to draw.`);
 }
 
-function requireOne(lack: string, name: string, known: object): void {
+function requireKnown(prefix: string, name: string, known: object): void {
   if (Object.hasOwn(known, name)) return;
-  throw new RangeError(`${lack} "${name}". Available: ${Object.keys(known).join(", ") || "none"}.`);
+  throw new RangeError(`${prefix} "${name}". Available: ${Object.keys(known).join(", ") || "none"}.`);
 }
 
 /** The chart's alt text. It lists every bar, or the first, last and highest point of each line. */
@@ -118,15 +119,15 @@ export function tellSeries(
 ): string {
   const { measures, seeds } = sweep;
   const sentences = names.flatMap((name) =>
-    series.map((one) => {
-      const known = one.points.flatMap(({ x, measures }) => {
+    series.map((entry) => {
+      const known = entry.points.flatMap(({ x, measures }) => {
         const estimated = measures[name]![estimateOf(sweep, name, estimate)];
         return estimated === null ? [] : [{ x, estimate: estimated }];
       });
-      const whose = one.name === "" ? "" : `, ${one.name}`;
-      const told = kind === "bars" ? known : known.filter((point) => isTelling(point, known));
-      const at = told.map(({ x, estimate }) => `${inWords(estimate)} at ${x}`).join("; ");
-      return `${withUnit(measures[name]!)}${whose}: ${at === "" ? "never measured" : at}.`;
+      const suffix = entry.name === "" ? "" : `, ${entry.name}`;
+      const listed = kind === "bars" ? known : known.filter((point) => isNotable(point, known));
+      const at = listed.map(({ x, estimate }) => `${inWords(estimate)} at ${x}`).join("; ");
+      return `${withUnit(measures[name]!)}${suffix}: ${at === "" ? "never measured" : at}.`;
     }),
   );
   const what = kind === "lines" ? "Line chart" : "Bar chart";
@@ -136,9 +137,9 @@ export function tellSeries(
   );
 }
 
-function isTelling<T extends { readonly estimate: Estimate }>(point: T, all: readonly T[]): boolean {
-  const most = Math.max(...all.map(({ estimate }) => estimate.value));
-  return point === all[0] || point === all.at(-1) || point.estimate.value === most;
+function isNotable<T extends { readonly estimate: Estimate }>(point: T, all: readonly T[]): boolean {
+  const max = Math.max(...all.map(({ estimate }) => estimate.value));
+  return point === all[0] || point === all.at(-1) || point.estimate.value === max;
 }
 
 /** `12.3 [11.8, 12.9]`: the estimate with its interval. */
@@ -150,10 +151,10 @@ const short = (number: number | null): string =>
   number === null ? "?" : number.toLocaleString("en", { maximumSignificantDigits: 4 });
 
 /** With more points, a line has a confidence band instead of error bars, which would overlap. */
-export const mostErrorBars = 12;
+export const maxErrorBars = 12;
 
-/** Selects the measure (`name`) and statistic to plot for a series, its style (`nth`) and its panel. */
-export interface Drawn {
+/** Selects the measure (`name`) and statistic to plot for a series, its style (`index`) and its panel. */
+export interface SeriesOptions {
   readonly estimate: EstimateName;
   readonly isAlone: boolean;
   readonly name: string;
@@ -164,43 +165,47 @@ export interface Drawn {
   readonly placeOf?: (x: number) => number;
 }
 
-export function line(series: Series, drawn: Drawn): readonly Data[] {
-  const { color, symbol } = seriesStyle(drawn.nth);
-  const isDense = series.points.length > mostErrorBars;
+export function line(series: Series, options: SeriesOptions): readonly Data[] {
+  const { color, symbol } = seriesStyle(options.nth);
+  const isDense = series.points.length > maxErrorBars;
   const trace: Data = {
-    ...common(series, drawn),
+    ...common(series, options),
     type: "scatter",
     mode: isDense ? "lines" : "lines+markers",
     connectgaps: false,
-    line: { ...lineStyle(drawn.nth), width: 2.2 },
+    line: { ...lineStyle(options.nth), width: 2.2 },
     marker: { color, symbol, size: 8 },
-    ...(isDense ? {} : { error_y: errorBars(series, drawn, color) }),
+    ...(isDense ? {} : { error_y: errorBars(series, options, color) }),
   };
-  if (isDense) return [...band(series, drawn, color), trace];
-  const { placeOf = (x) => x } = drawn;
+  if (isDense) return [...band(series, options, color), trace];
+  const { placeOf = (x) => x } = options;
   return [{ ...trace, x: series.points.map(({ x }) => placeOf(x as number)) }];
 }
 
-export function bars(series: Series, drawn: Drawn): readonly Data[] {
-  const { color, pattern } = seriesStyle(drawn.nth);
+export function bars(series: Series, options: SeriesOptions): readonly Data[] {
+  const { color, pattern } = seriesStyle(options.nth);
   return [
     {
-      ...common(series, drawn),
+      ...common(series, options),
       type: "bar",
       marker: {
         color,
         pattern: { shape: pattern, fillmode: "overlay", fgcolor: "rgba(255,255,255,0.7)", size: 7 },
       },
-      error_y: errorBars(series, drawn, "#808080"),
+      error_y: errorBars(series, options, "#808080"),
     },
   ];
 }
 
 /** The outline of the confidence band: along the high ends, and back along the low ones. */
-function band(series: Series, { axis, name, estimate, nth }: Drawn, color: string): readonly Data[] {
+function band(
+  series: Series,
+  { axis, name, estimate, nth: index }: SeriesOptions,
+  color: string,
+): readonly Data[] {
   const known = series.points.flatMap(({ x, measures }) => {
-    const reach = reachOf(measures[name]!, estimate);
-    return reach === null ? [] : [{ x: x as number, ...reach }];
+    const interval = intervalOf(measures[name]!, estimate);
+    return interval === null ? [] : [{ x: x as number, ...interval }];
   });
   return [
     {
@@ -212,20 +217,23 @@ function band(series: Series, { axis, name, estimate, nth }: Drawn, color: strin
       fill: "toself",
       fillcolor: translucent(color, 0.25),
       line: { width: 0 },
-      legendgroup: String(nth),
+      legendgroup: String(index),
       showlegend: false,
       hoverinfo: "skip",
     },
   ];
 }
 
-function common({ name: series, points }: Series, { name, estimate, axis, nth, panel, isAlone }: Drawn) {
+function common(
+  { name: series, points }: Series,
+  { name, estimate, axis, nth: index, panel, isAlone }: SeriesOptions,
+) {
   return {
     name: series,
     x: points.map(({ x }) => (typeof x === "boolean" ? String(x) : x)),
     y: points.map(({ measures }) => measures[name]![estimate]?.value ?? null),
     yaxis: axis,
-    legendgroup: String(nth),
+    legendgroup: String(index),
     showlegend: panel === 0 && !isAlone,
     text: points.map((point) => `${point.x}: ${hover(point, name, estimate)}`),
     hovertemplate: `%{text}<extra>${series}</extra>`,
@@ -233,13 +241,13 @@ function common({ name: series, points }: Series, { name, estimate, axis, nth, p
   };
 }
 
-function errorBars({ points }: Series, { name, estimate }: Drawn, color: string): ErrorBar {
-  const reaches = points.map(({ measures }) => reachOf(measures[name]!, estimate));
+function errorBars({ points }: Series, { name, estimate }: SeriesOptions, color: string): ErrorBar {
+  const intervals = points.map(({ measures }) => intervalOf(measures[name]!, estimate));
   return {
     type: "data",
     symmetric: false,
-    array: reaches.map((reach) => (reach === null ? 0 : reach.high - reach.value)),
-    arrayminus: reaches.map((reach) => (reach === null ? 0 : reach.value - reach.low)),
+    array: intervals.map((interval) => (interval === null ? 0 : interval.high - interval.value)),
+    arrayminus: intervals.map((interval) => (interval === null ? 0 : interval.value - interval.low)),
     color,
     thickness: 1.4,
     width: 4,
@@ -247,7 +255,7 @@ function errorBars({ points }: Series, { name, estimate }: Drawn, color: string)
 }
 
 /** An estimate with its confidence interval. A missing bound is replaced by the estimate itself. */
-function reachOf(summary: MeasureSummary, which: EstimateName) {
+function intervalOf(summary: MeasureSummary, which: EstimateName) {
   const estimate = summary[which];
   if (estimate === null) return null;
   const { value, low, high } = estimate;

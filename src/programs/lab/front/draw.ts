@@ -13,41 +13,41 @@ export const drawingHeight = firstLane + laneGap * (wards.length - 1) + 26;
 /** The length of the visible time window. */
 const windowSpan = milliseconds(7_600);
 /** The rightmost position of the current time, as a fraction of the width. */
-const presentAtMost = 0.86;
-const letterWidth = 7;
+const maxNowPosition = 0.86;
+const characterWidth = 7;
 /** The fraction of the way at which a lost message disappears. */
 const lostAfter = 0.55;
 
 /** Draws the demo up to `now`, as the content of an SVG that is about `width` pixels wide. */
 export function drawMeeting({ trace, interventions }: Meeting, now: Time, width = 560): string {
-  const from = Math.max(0, now - windowSpan * presentAtMost);
+  const from = Math.max(0, now - windowSpan * maxNowPosition);
   const x = (at: Time): number => ((at - from) / windowSpan) * 100;
-  const seen = trace.events.filter(({ at }) => at <= now);
+  const past = trace.events.filter(({ at }) => at <= now);
   const cuts = interventions.flatMap(({ at, intervention }) =>
     intervention.kind === "cut" && at <= now && at > from ? [drawCut(x(at), intervention.wards)] : [],
   );
-  const recent = seen.filter(({ at }) => at > from - windowSpan);
-  const labels = recent.flatMap((event) => labelsOf(event, seen, x));
+  const recent = past.filter(({ at }) => at > from - windowSpan);
+  const labels = recent.flatMap((event) => labelsOf(event, past, x));
   // Where two labels overlap, the later one wins.
-  const isCovered = ({ left, y, words }: Label, nth: number): boolean =>
+  const isCovered = ({ left, y, words }: Label, index: number): boolean =>
     labels
-      .slice(nth + 1)
-      .some((later) => later.y === y && (later.left - left) * width < words.length * letterWidth * 100);
+      .slice(index + 1)
+      .some((later) => later.y === y && (later.left - left) * width < words.length * characterWidth * 100);
   return [
-    ...wards.map((_, node) => drawLane(seen, node, x)),
+    ...wards.map((_, node) => drawLane(past, node, x)),
     ...cuts,
     ...flightsIn(trace.events, now)
       .filter((flight) => flight.arrivesAt > from)
-      .map((flight) => drawCall(flight, now, x)),
+      .map((flight) => drawMessage(flight, now, x)),
     ...recent
       .filter((event) => event.kind === "decide")
       .map(({ decision, at, node }) =>
         element("circle", { class: colourOf(decision.value), cx: percent(x(at)), cy: laneOf(node), r: 6.5 }),
       ),
     ...labels
-      .filter((label, nth) => !isCovered(label, nth))
-      .map(({ left, y, words, look }) =>
-        element("text", { class: `words ${look}`, x: percent(left), y }, words),
+      .filter((label, index) => !isCovered(label, index))
+      .map(({ left, y, words, className }) =>
+        element("text", { class: `words ${className}`, x: percent(left), y }, words),
       ),
   ].join("");
 }
@@ -62,18 +62,20 @@ const line = (className: string, x1: number, y1: number, x2: number, y2: number)
   element("line", { class: className, x1: percent(x1), y1, x2: percent(x2), y2 });
 
 /** Draws a node's lifeline, which is dotted while the node is down. */
-function drawLane(seen: readonly MeetingEvent[], node: NodeId, x: Scale): string {
+function drawLane(past: readonly MeetingEvent[], node: NodeId, x: Scale): string {
   const y = laneOf(node);
-  const turns = seen.filter(
+  const transitions = past.filter(
     (event) => (event.kind === "crash" || event.kind === "start") && event.node === node,
   );
-  return turns
-    .map((turn, index) => {
-      const next = turns[index + 1];
-      const [begin, end] = [Math.max(0, x(turn.at)), next ? x(next.at) : 100];
+  return transitions
+    .map((transition, index) => {
+      const next = transitions[index + 1];
+      const [begin, end] = [Math.max(0, x(transition.at)), next ? x(next.at) : 100];
       if (end < 0) return "";
-      const isDown = turn.kind === "crash";
-      return line(isDown ? "lane down" : "lane", begin, y, end, y) + (isDown ? drawCross(x(turn.at), y) : "");
+      const isDown = transition.kind === "crash";
+      return (
+        line(isDown ? "lane down" : "lane", begin, y, end, y) + (isDown ? drawCross(x(transition.at), y) : "")
+      );
     })
     .join("");
 }
@@ -94,7 +96,7 @@ interface Flight {
   readonly isLost: boolean;
   /** Whether the network lost it, as opposed to a crashed receiver or a cut link. */
   readonly isLostEarly: boolean;
-  readonly plan: Plan;
+  readonly value: Plan;
 }
 
 function flightsIn(events: readonly MeetingEvent[], now: Time): readonly Flight[] {
@@ -110,20 +112,20 @@ function flightsIn(events: readonly MeetingEvent[], now: Time): readonly Flight[
     const isLost = end?.kind === "drop";
     const isLostEarly = isLost && end.why === "loss";
     const arrivesAt = isLostEarly ? sentAt + milliseconds(350) : (end?.at ?? Infinity);
-    const plan = planOf(message) ?? wanted.get(message.ballot.node) ?? plans[0];
-    return [{ from, to, sentAt, arrivesAt, isLost, isLostEarly, plan }];
+    const value = valueOf(message) ?? wanted.get(message.ballot.node) ?? plans[0];
+    return [{ from, to, sentAt, arrivesAt, isLost, isLostEarly, value }];
   });
 }
 
 type Message = Extract<MeetingEvent, { readonly kind: "send" }>["message"];
 
-function planOf(message: Message): Plan | null {
+function valueOf(message: Message): Plan | null {
   if (message.kind === "promise") return message.accepted?.value ?? null;
   return "value" in message ? message.value : null;
 }
 
-function drawCall(flight: Flight, now: Time, x: Scale): string {
-  const { from, to, sentAt, arrivesAt, isLost, isLostEarly, plan } = flight;
+function drawMessage(flight: Flight, now: Time, x: Scale): string {
+  const { from, to, sentAt, arrivesAt, isLost, isLostEarly, value } = flight;
   const [y1, y2] = [laneOf(from), laneOf(to)];
   const whole = isLostEarly ? lostAfter : 1;
   const done = Math.min(1, (now - sentAt) / Math.max(1, arrivesAt - sentAt)) * whole;
@@ -135,13 +137,13 @@ function drawCall(flight: Flight, now: Time, x: Scale): string {
     : isLost
       ? drawCross(endX, endY)
       : element("circle", { cx: percent(endX), cy: endY, r: 3.5 });
-  return element("g", { class: `${colourOf(plan)}${isLost && hasEnded ? " lost" : ""}` }, [
+  return element("g", { class: `${colourOf(value)}${isLost && hasEnded ? " lost" : ""}` }, [
     line("call", x(sentAt), y1, endX, endY),
     sign,
   ]);
 }
 
-const colourOf = (plan: Plan): string => `plan-${plans.indexOf(plan)}`;
+const colourOf = (value: Plan): string => `plan-${plans.indexOf(value)}`;
 
 /** The vertical offsets of labels from their lane, in pixels. */
 const [aboveLane, belowLane] = [-9, 19];
@@ -151,46 +153,52 @@ interface Label {
   readonly left: number;
   readonly y: number;
   readonly words: string;
-  readonly look: string;
+  readonly className: string;
 }
 
 /** The label for an event, if it has one. Labels are kept very short so that they can be read in motion. */
-function labelsOf(event: MeetingEvent, seen: readonly MeetingEvent[], x: Scale): readonly Label[] {
-  const say = (node: NodeId, words: string, plan: Plan, place = aboveLane, more = ""): readonly Label[] => [
-    { left: x(event.at), y: laneOf(node) + place, words, look: colourOf(plan) + more },
+function labelsOf(event: MeetingEvent, past: readonly MeetingEvent[], x: Scale): readonly Label[] {
+  const label = (
+    node: NodeId,
+    words: string,
+    value: Plan,
+    offset = aboveLane,
+    more = "",
+  ): readonly Label[] => [
+    { left: x(event.at), y: laneOf(node) + offset, words, className: colourOf(value) + more },
   ];
   if (event.kind === "decide")
-    return say(event.node, `chosen: ${event.decision.value}`, event.decision.value);
-  if (event.kind !== "send" || !isFirst(event, seen)) return [];
+    return label(event.node, `chosen: ${event.decision.value}`, event.decision.value);
+  if (event.kind !== "send" || !isFirst(event, past)) return [];
   const { message, node } = event;
   switch (message.kind) {
     case "prepare": {
-      const wanted = seen.findLast(
-        (one) => one.kind === "request" && one.node === node && one.at <= event.at,
+      const wanted = past.findLast(
+        (other) => other.kind === "request" && other.node === node && other.at <= event.at,
       );
-      const plan = wanted?.kind === "request" ? wanted.request.value : plans[0];
-      return say(node, `${plan}?`, plan);
+      const value = wanted?.kind === "request" ? wanted.request.value : plans[0];
+      return label(node, `${value}?`, value);
     }
     case "accept":
-      return say(node, `${message.value}!`, message.value, belowLane);
+      return label(node, `${message.value}!`, message.value, belowLane);
     case "promise":
       return message.accepted === null || node === event.to
         ? []
-        : say(node, `I accepted ${message.accepted.value}`, message.accepted.value, aboveLane, " aside");
+        : label(node, `I accepted ${message.accepted.value}`, message.accepted.value, aboveLane, " aside");
     default:
       return [];
   }
 }
 
 /** Whether this is the first message of its kind and ballot. Only that one is labelled. */
-function isFirst(event: Extract<MeetingEvent, { kind: "send" }>, seen: readonly MeetingEvent[]): boolean {
+function isFirst(event: Extract<MeetingEvent, { kind: "send" }>, past: readonly MeetingEvent[]): boolean {
   const { kind, ballot } = event.message;
-  const first = seen.find(
-    (one) =>
-      one.kind === "send" &&
-      one.message.kind === kind &&
-      isSame(one.message.ballot, ballot) &&
-      (kind !== "promise" || one.node !== one.to),
+  const first = past.find(
+    (other) =>
+      other.kind === "send" &&
+      other.message.kind === kind &&
+      isSame(other.message.ballot, ballot) &&
+      (kind !== "promise" || other.node !== other.to),
   );
   return first === event;
 }

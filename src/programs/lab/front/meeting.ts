@@ -89,7 +89,7 @@ export function simulateMeeting(
     protocol: singleDecree<Plan>({ quorums, retry, roles: { acceptor, ...roles } }),
     nodes: wards,
     seed: 11,
-    network: { ...network, spells: badSpells(interventions) },
+    network: { ...network, spells: lossyPeriods(interventions) },
     schedule: all.flatMap(scheduled),
     untilTime: (all.at(-1)?.at ?? 0) + milliseconds(60_000),
   });
@@ -124,7 +124,7 @@ function actionOf(intervention: Intervention): Action<SingleDecree<Plan>> | null
   }
 }
 
-function badSpells(interventions: readonly TimedIntervention[]) {
+function lossyPeriods(interventions: readonly TimedIntervention[]) {
   const changes = interventions.flatMap(({ at, intervention }) =>
     intervention.kind === "weather" ? [{ at, ...intervention }] : [],
   );
@@ -195,12 +195,12 @@ function chosenIn(events: readonly MeetingEvent[]): readonly Plan[] {
 }
 
 function proposalsIn(events: readonly MeetingEvent[]): readonly Proposal[] {
-  return events.flatMap((event, place) =>
-    event.kind === "request" ? [follow(event.node, event.request.value, events.slice(place + 1))] : [],
+  return events.flatMap((event, index) =>
+    event.kind === "request" ? [trackProposal(event.node, event.request.value, events.slice(index + 1))] : [],
   );
 }
 
-function follow(node: NodeId, plan: Plan, later: readonly MeetingEvent[]): Proposal {
+function trackProposal(node: NodeId, plan: Plan, later: readonly MeetingEvent[]): Proposal {
   const own = later.filter((event) => "node" in event && event.node === node);
   const crash = own.findIndex(({ kind }) => kind === "crash");
   const events = crash === -1 ? own : own.slice(0, crash);
@@ -239,17 +239,17 @@ export function possibleIntervention(
   meeting: Meeting,
   now: Time,
 ): Intervention | null {
-  const standing = stateAt(meeting, now);
+  const state = stateAt(meeting, now);
   switch (name) {
     case "crash": {
-      const node = crashOrder.find((one) => standing.isUp[one]);
+      const node = crashOrder.find((candidate) => state.isUp[candidate]);
       return node === undefined ? null : { kind: "crash", node };
     }
     case "cut":
-      return nextCut(meeting, standing);
+      return nextCut(meeting, state);
     case "propose": {
-      const node = rivalOrder.find((one) => standing.isUp[one] && !hasPlan(one, standing));
-      const plan = plans[standing.proposals.length % plans.length]!;
+      const node = rivalOrder.find((candidate) => state.isUp[candidate] && !hasProposal(candidate, state));
+      const plan = plans[state.proposals.length % plans.length]!;
       return node === undefined ? null : { kind: "propose", node, plan };
     }
     case "weather":
@@ -265,8 +265,10 @@ export const isBadWeather = ({ interventions }: Pick<Meeting, "interventions">):
   );
 
 /** Whether the node is proposing a value or has learned the chosen one. */
-const hasPlan = (node: NodeId, { proposals }: MeetingState): boolean =>
-  proposals.some((one) => one.node === node && (!one.isLost || one.phase === "answered"));
+const hasProposal = (node: NodeId, { proposals }: MeetingState): boolean =>
+  proposals.some(
+    (candidate) => candidate.node === node && (!candidate.isLost || candidate.phase === "answered"),
+  );
 
 /** Cuts the next intact link of the most recent proposer. */
 function nextCut({ interventions }: Meeting, { proposals }: MeetingState): Intervention | null {
@@ -278,6 +280,6 @@ function nextCut({ interventions }: Meeting, { proposals }: MeetingState): Inter
         intervention.wards.includes(node) &&
         intervention.wards.includes(other),
     );
-  const other = wards.findIndex((_, one) => one !== node && !isCut(one));
+  const other = wards.findIndex((_, candidate) => candidate !== node && !isCut(candidate));
   return other === -1 ? null : { kind: "cut", wards: [node, other] };
 }

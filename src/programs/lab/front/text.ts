@@ -71,7 +71,7 @@ export function aboutHtml(lessons: readonly TimedLesson[]): string {
 ${formatList(both)} ${pluralise(lessons.length + exercises.length, "takes", "take")} about ${timeText(minutesOf(lessons))}. Each lesson is self-contained, so you can stop whenever you like.</p>`;
 }
 
-const countOf = (count: number, what: string): string => (count === 0 ? "" : formatCount(count, what));
+const countOf = (count: number, noun: string): string => (count === 0 ? "" : formatCount(count, noun));
 
 /** A still frame of the demo, from which the animation continues once the page's script has loaded. */
 export function meetingHtml(): string {
@@ -118,26 +118,25 @@ const installHtml = (source: string | null): string => `<section id="run-it-your
 npm start</code></pre>
 </section>`;
 
-const teachingHtml = (folder: string, evening: string): string => `<section id="instructors">
+const teachingHtml = (folder: string, gameUrl: string): string => `<section id="instructors">
 <h2>For instructors</h2>
 <p>In a workshop, participants open a URL and have nothing to install. You see who needs help, and everybody answers before anybody sees the run. A judge grades a class’s solutions, and shows a failing run for each incorrect one. In ${folder}:</p>
 <pre><code>npx paxoslab workshop --plan 90-minutes
 npx paxoslab grade submissions --exercise acceptor</code></pre>
-<p>With <code>--plan 20-minutes</code>, each phone in the room plays a Paxos node. <a href="${escapeXml(evening)}">Play a node yourself</a>, with bots as the others.</p>
+<p>With <code>--plan 20-minutes</code>, each phone in the room plays a Paxos node. <a href="${escapeXml(gameUrl)}">Play a node yourself</a>, with bots as the others.</p>
 </section>`;
 
 /** The closing sections and navigation links of the static site's start page. */
 export const siteParts = {
-  afterword: (source: string | null, evening: string): string =>
-    `${installHtml(source)}\n${teachingHtml("the same folder", evening)}`,
+  afterword: (source: string | null, gameUrl: string): string =>
+    `${installHtml(source)}\n${teachingHtml("the same folder", gameUrl)}`,
   links: `<a href="#lab:lessons">Lessons</a> <a href="#run-it-yourself">Run it yourself</a>
 <a href="#instructors">For instructors</a>`,
 };
 
 /** The same for the lab, whose user has already installed the course. */
 export const labParts = {
-  afterword: (_source: string | null, evening: string): string =>
-    teachingHtml("the course folder", evening),
+  afterword: (_source: string | null, gameUrl: string): string => teachingHtml("the course folder", gameUrl),
   links: `<a href="#lab:lessons">Lessons</a> <a href="#instructors">For instructors</a>`,
 };
 
@@ -149,19 +148,20 @@ interface MeetingStatus {
 }
 
 export function describeMeeting(meeting: Meeting, now: Time): MeetingStatus {
-  const standing = stateAt(meeting, now);
-  const [plan, second] = standing.chosen;
+  const state = stateAt(meeting, now);
+  const [value, second] = state.chosen;
   if (second !== undefined)
-    return bad("Two values are chosen.", `Both ${plan} and ${second}: Paxos is broken.`);
+    return bad("Two values are chosen.", `Both ${value} and ${second}: Paxos is broken.`);
   return (
-    tellShortage(standing, plan) ?? (plan === undefined ? tellOpen(standing) : tellChosen(plan, standing))
+    describeNoQuorum(state, value) ??
+    (value === undefined ? describeUndecided(state) : describeChosen(value, state))
   );
 }
 
 /** The status when no node can reach a majority; null if one can. */
-function tellShortage(
+function describeNoQuorum(
   { isUp, reach, proposals }: MeetingState,
-  plan: Plan | undefined,
+  value: Plan | undefined,
 ): MeetingStatus | null {
   const up = isUp.filter(Boolean).length;
   if (Math.max(...reach) >= majorityOfWards) return null;
@@ -169,16 +169,18 @@ function tellShortage(
     up < majorityOfWards
       ? `${howManyUp(up)}, but a value needs three votes.`
       : "With these links cut, no node can reach two others, but a value needs three votes.";
-  if (plan === undefined) return bad("No value can be chosen.", why);
+  if (value === undefined) return bad("No value can be chosen.", why);
   // If a rival had already adopted the chosen value, that is the more instructive fact to report.
-  const rival = proposals.findLast((one) => one.plan !== plan);
+  const rival = proposals.findLast((proposal) => proposal.plan !== value);
   const last =
-    rival?.asked === plan ? `${wards[rival.node]} had to propose ${plan}, too.` : `The chosen value is still ${plan}.`;
+    rival?.asked === value
+      ? `${wards[rival.node]} had to propose ${value}, too.`
+      : `The chosen value is still ${value}.`;
   return bad("No further ballot can succeed.", `${why} ${last}`);
 }
 
 /** The status while no value is chosen. */
-function tellOpen({ reach, proposals }: MeetingState): MeetingStatus {
+function describeUndecided({ reach, proposals }: MeetingState): MeetingStatus {
   const open = proposals.filter(({ isLost }) => !isLost);
   const last = open.at(-1);
   if (last === undefined) {
@@ -186,20 +188,20 @@ function tellOpen({ reach, proposals }: MeetingState): MeetingStatus {
     return plain("No proposer is left.", `${names} crashed before a value was chosen. Add a rival.`);
   }
   const able = open.findLast(({ node }) => reach[node]! >= majorityOfWards);
-  if (able) return tellPhase(able);
+  if (able) return describePhase(able);
   return plain(
     `${wards[last.node]} is cut off.`,
     "It cannot reach enough nodes to get three votes, but another node could. Add a rival.",
   );
 }
 
-function tellPhase({ node, plan, phase, ballot, asked }: Proposal): MeetingStatus {
+function describePhase({ node, plan: value, phase, ballot, asked }: Proposal): MeetingStatus {
   const name = wards[node]!;
   const number = ballot === null ? "" : ` ${ballot.round}:${ballot.node}`;
   switch (phase) {
     case "preparing":
       return plain(
-        `${name} wants ${plan}.`,
+        `${name} wants ${value}.`,
         `First it asks the acceptors to promise its ballot${number} and to report what they have accepted.`,
       );
     case "accepting":
@@ -209,37 +211,40 @@ function tellPhase({ node, plan, phase, ballot, asked }: Proposal): MeetingStatu
       );
     case "waiting":
     case "answered":
-      return plain(`${name} has to wait.`, "Another proposer has a higher ballot, so it will retry with one above that.");
+      return plain(
+        `${name} has to wait.`,
+        "Another proposer has a higher ballot, so it will retry with one above that.",
+      );
   }
 }
 
 /** The status once a value is chosen. */
-function tellChosen(plan: Plan, { isUp, reach, proposals }: MeetingState): MeetingStatus {
-  const rival = proposals.findLast((one) => one.plan !== plan);
+function describeChosen(value: Plan, { isUp, reach, proposals }: MeetingState): MeetingStatus {
+  const rival = proposals.findLast((proposal) => proposal.plan !== value);
   const name = wards[rival?.node ?? 0];
-  if (rival?.asked === plan) {
-    const why = `${name} wanted ${rival.plan}, heard that ${plan} had been accepted, and had to propose ${plan}.`;
+  if (rival?.asked === value) {
+    const why = `${name} wanted ${rival.plan}, heard that ${value} had been accepted, and had to propose ${value}.`;
     return good("Still only one value.", why);
   }
   if (rival && !rival.isLost && reach[rival.node]! < majorityOfWards)
     return good(
-      `The ${plan} are chosen.`,
+      `The ${value} are chosen.`,
       `${name} is cut off: it cannot learn that, nor get another value chosen.`,
     );
   if (rival && !rival.isLost && rival.phase !== "answered") {
-    const why = `It needs three promises first, and at least one of them will report ${plan}.`;
+    const why = `It needs three promises first, and at least one of them will report ${value}.`;
     return plain(`${name} wants ${rival.plan}.`, why);
   }
   const up = isUp.filter(Boolean).length;
   const why =
     up === wards.length ? "Three of five nodes have accepted them." : `${howManyUp(up)}: still a majority.`;
-  return good(`The ${plan} are chosen.`, `${why} Can you get a second value chosen?`);
+  return good(`The ${value} are chosen.`, `${why} Can you get a second value chosen?`);
 }
 
-const told =
+const withTone =
   (tone: MeetingStatus["tone"]) =>
   (head: string, why: string): MeetingStatus => ({ head, why, tone });
-const [plain, good, bad] = [told("plain"), told("good"), told("bad")];
+const [plain, good, bad] = [withTone("plain"), withTone("good"), withTone("bad")];
 
 const numbers = ["", "One", "Two", "Three", "Four", "Five"];
 

@@ -4,7 +4,7 @@ import { withoutCase } from "../../lab/shared/room-links.ts";
 import type { CourseQuestions } from "../plan.ts";
 import { questionKey, type RoomState } from "./state.ts";
 
-const isFree = ({ own }: AskedQuestion): boolean => own?.choices === null;
+const isFreeText = ({ own }: AskedQuestion): boolean => own?.choices === null;
 
 /** The instructor's summary. */
 export function questionSummary(
@@ -16,18 +16,18 @@ export function questionSummary(
   const { own, isOpen } = question;
   const known = own === null ? questions.get(key) : undefined;
   const offered = own?.choices ?? known?.choices ?? [];
-  const given = [...participants.values()].flatMap(({ answers }) => answers.get(key) ?? []);
-  const counts = offered.map((choice, nth) => ({
+  const answers = [...participants.values()].flatMap(({ answers }) => answers.get(key) ?? []);
+  const counts = offered.map((choice, index) => ({
     choice,
-    count: given.filter((answer) => answer === choice).length,
-    isRight: nth === known?.right,
+    count: answers.filter((answer) => answer === choice).length,
+    isRight: index === known?.right,
   }));
   return {
     ...question,
     text: own?.text ?? known?.text ?? "",
     offered,
-    answered: given.length,
-    choices: isFree(question) ? freeAnswers(given) : isOpen ? null : counts,
+    answered: answers.length,
+    choices: isFreeText(question) ? freeAnswers(answers) : isOpen ? null : counts,
     average: isOpen || own?.ends === undefined ? null : averageOf(counts),
   };
 }
@@ -39,19 +39,22 @@ export function questionForRoom(questions: CourseQuestions, state: RoomState): Q
   const summary = questionSummary(questions, state);
   if (!summary?.choices) return summary;
   const { choices, isOpen, isRightShown = false, shownAnswers } = summary;
-  if (!isFree(summary))
-    return { ...summary, choices: choices.map((one) => ({ ...one, isRight: one.isRight && isRightShown })) };
+  if (!isFreeText(summary))
+    return {
+      ...summary,
+      choices: choices.map((entry) => ({ ...entry, isRight: entry.isRight && isRightShown })),
+    };
   if (isOpen || shownAnswers === undefined) return { ...summary, choices: null };
   const shown = new Set(shownAnswers);
   return { ...summary, choices: choices.filter(({ choice }) => shown.has(withoutCase(choice))) };
 }
 
 /** Matches the `maxLength` of the answer field. */
-const longestAnswer = 200;
+const maxAnswerLength = 200;
 
 /** Groups free-text answers case-insensitively, most frequent first, using the spelling of the first in each group. */
-function freeAnswers(given: readonly string[]): readonly ChoiceCount[] {
-  const short = given.map((text) => text.slice(0, longestAnswer).toWellFormed());
+function freeAnswers(answers: readonly string[]): readonly ChoiceCount[] {
+  const short = answers.map((text) => text.slice(0, maxAnswerLength).toWellFormed());
   return [...Map.groupBy(short, withoutCase).values()]
     .map((texts) => ({ choice: texts[0]!, count: texts.length, isRight: false }))
     .toSorted((a, b) => b.count - a.count);
@@ -59,5 +62,5 @@ function freeAnswers(given: readonly string[]): readonly ChoiceCount[] {
 
 function averageOf(scale: readonly ChoiceCount[]): number | null {
   const people = scale.reduce((sum, { count }) => sum + count, 0);
-  return people === 0 ? null : scale.reduce((sum, { count }, nth) => sum + count * (nth + 1), 0) / people;
+  return people === 0 ? null : scale.reduce((sum, { count }, index) => sum + count * (index + 1), 0) / people;
 }

@@ -10,13 +10,13 @@ export class RoomSecrets {
   /** What participants type in to join. */
   code: string;
   /** The time until which the long code is displayed instead of the short one. */
-  #shutOutUntil = 0;
+  #longCodeUntil = 0;
   readonly #address: () => string;
   readonly #clock: () => number;
 
   constructor(store: RoomStore, address: () => string, clock: () => number) {
-    this.code = store.rememberOnce("code", newCode());
-    this.instructorKey = store.rememberOnce("instructor key", newKey());
+    this.code = store.getOrInitSetting("code", newCode());
+    this.instructorKey = store.getOrInitSetting("instructor key", newKey());
     this.#address = address;
     this.#clock = clock;
   }
@@ -30,13 +30,13 @@ export class RoomSecrets {
 
   get entrance(): Entrance {
     const address = this.#address();
-    const code = this.#clock() < this.#shutOutUntil ? this.#longCode : this.code;
+    const code = this.#clock() < this.#longCodeUntil ? this.#longCode : this.code;
     return { address, code, link: joinLink(address, this.#longCode) };
   }
 
   /** Displays the long code for five minutes, so that people on a rate-limited network can still join. */
   offerLongCode(): void {
-    this.#shutOutUntil = this.#clock() + 5 * 60_000;
+    this.#longCodeUntil = this.#clock() + 5 * 60_000;
   }
 
   isInstructor(key: string | undefined): boolean {
@@ -54,11 +54,11 @@ export class RoomSecrets {
 
   /** Ignores case, spaces and punctuation. */
   isCode(text: string): boolean {
-    return sameSecret(bareCode(text), bareCode(this.code));
+    return sameSecret(normaliseCode(text), normaliseCode(this.code));
   }
 
   isLongCode(text: string): boolean {
-    return sameSecret(bareCode(text), bareCode(this.#longCode));
+    return sameSecret(normaliseCode(text), normaliseCode(this.#longCode));
   }
 }
 
@@ -75,4 +75,4 @@ export function newCode(old?: string): string {
 
 export const newKey = (): string => randomBytes(24).toString("base64url");
 
-const bareCode = (code: string): string => code.replaceAll(/[^\p{L}\p{N}]/gu, "").toUpperCase();
+const normaliseCode = (code: string): string => code.replaceAll(/[^\p{L}\p{N}]/gu, "").toUpperCase();

@@ -99,11 +99,11 @@ export const emptyRoom: RoomState = {
 export const questionKey = (lesson: string, question: string): string => `${lesson}#${question}`;
 
 /** Whether a report is a duplicate. Each page sends its reports in order, so the highest sequence number suffices. */
-export function isKnown(state: RoomState, participant: number, { page, number }: SentDeed): boolean {
+export function isDuplicate(state: RoomState, participant: number, { page, number }: SentDeed): boolean {
   return (state.participants.get(participant)?.seen.get(page) ?? 0) >= number;
 }
 
-export function afterEvent(state: RoomState, event: RoomEvent): RoomState {
+export function applyEvent(state: RoomState, event: RoomEvent): RoomState {
   switch (event.kind) {
     case "joined": {
       const { participant: id, name, at } = event;
@@ -114,14 +114,14 @@ export function afterEvent(state: RoomState, event: RoomEvent): RoomState {
     case "reported": {
       const { participant: id, report, at } = event;
       const before = state.participants.get(id);
-      if (before === undefined || isKnown(state, id, report)) return state;
+      if (before === undefined || isDuplicate(state, id, report)) return state;
       const seen = new Map(before.seen).set(report.page, report.number);
       const { question } = state;
       const openKey = question?.isOpen ? questionKey(question.lesson, question.question) : null;
-      return withParticipant(state, { ...afterDeed(before, report.deed, at, openKey), seen });
+      return withParticipant(state, { ...applyActivity(before, report.deed, at, openKey), seen });
     }
     case "moved":
-      return afterMove(state, event.move, event.at);
+      return applyMove(state, event.move, event.at);
   }
 }
 
@@ -142,16 +142,16 @@ function withChange(state: RoomState, id: number, change: Partial<Participant>):
 }
 
 /** Merges two entries. Conflicts go to the first, except that the better score and the more recent location win. */
-function mergedParticipants(one: Participant, other: Participant): Participant {
+function mergedParticipants(first: Participant, other: Participant): Participant {
   const checks = new Map(other.checks);
-  for (const [exercise, check] of one.checks)
+  for (const [exercise, check] of first.checks)
     if (check.points >= (checks.get(exercise)?.points ?? 0)) checks.set(exercise, check);
   return {
-    ...one,
-    place: one.progressAt >= other.progressAt ? one.place : other.place,
-    progressAt: Math.max(one.progressAt, other.progressAt),
-    seen: new Map([...other.seen, ...one.seen]),
-    answers: new Map([...other.answers, ...one.answers]),
+    ...first,
+    place: first.progressAt >= other.progressAt ? first.place : other.place,
+    progressAt: Math.max(first.progressAt, other.progressAt),
+    seen: new Map([...other.seen, ...first.seen]),
+    answers: new Map([...other.answers, ...first.answers]),
     checks,
   };
 }
@@ -160,19 +160,19 @@ function mergedParticipants(one: Participant, other: Participant): Participant {
  * Applies a participant's report.
  * @param openKey - The key of the open question, whose answer may still be changed; null if there is none.
  */
-function afterDeed(before: Participant, deed: Deed, at: number, openKey: string | null): Participant {
-  switch (deed.kind) {
+function applyActivity(before: Participant, activity: Deed, at: number, openKey: string | null): Participant {
+  switch (activity.kind) {
     case "moved":
-      return { ...before, place: deed.place, progressAt: at };
+      return { ...before, place: activity.place, progressAt: at };
     case "chose":
     case "answered": {
-      const key = questionKey(deed.lesson, deed.question);
-      const mayChange = deed.kind === "chose" && key === openKey;
+      const key = questionKey(activity.lesson, activity.question);
+      const mayChange = activity.kind === "chose" && key === openKey;
       if (before.answers.has(key) && !mayChange) return before;
-      return { ...before, answers: new Map(before.answers).set(key, deed.choice), progressAt: at };
+      return { ...before, answers: new Map(before.answers).set(key, activity.choice), progressAt: at };
     }
     case "checked": {
-      const { exercise, points, of, failing, idea, text } = deed;
+      const { exercise, points, of, failing, idea, text } = activity;
       const last = before.checks.get(exercise);
       const isSame = last !== undefined && failing !== null && last.failing === failing;
       const check = { at, points, of, failing, idea, text, failingSince: isSame ? last.failingSince : at };
@@ -184,11 +184,14 @@ function afterDeed(before: Participant, deed: Deed, at: number, openKey: string 
       };
     }
     case "hand":
-      return { ...before, hand: deed.question === null ? null : { question: deed.question, since: at } };
+      return {
+        ...before,
+        hand: activity.question === null ? null : { question: activity.question, since: at },
+      };
   }
 }
 
-function afterMove(state: RoomState, move: Move, at: number): RoomState {
+function applyMove(state: RoomState, move: Move, at: number): RoomState {
   switch (move.kind) {
     case "ask":
       return withNewQuestion(state, {
@@ -245,9 +248,9 @@ function afterMove(state: RoomState, move: Move, at: number): RoomState {
     case "remove all":
       return withoutParticipants(state, move.participants);
     case "unite": {
-      const [one, other] = [move.participant, move.other].map((id) => state.participants.get(id));
-      if (one === undefined || other === undefined || one === other) return state;
-      return withoutParticipants(withParticipant(state, mergedParticipants(one, other)), [other.id]);
+      const [first, other] = [move.participant, move.other].map((id) => state.participants.get(id));
+      if (first === undefined || other === undefined || first === other) return state;
+      return withoutParticipants(withParticipant(state, mergedParticipants(first, other)), [other.id]);
     }
     case "step":
       return atStep(state, move.step, at);

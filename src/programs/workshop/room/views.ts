@@ -57,7 +57,7 @@ function furtherExercises({ plan, exercises }: RoomSettings, participant: Partic
  * The class's current position: the plan's current step or, without a plan, the target of the last invitation. During a
  * break it is the preceding position, or the first one if there is none.
  */
-export function presentPlace({ plan }: RoomSettings, { step, call }: RoomState): Place | null {
+export function currentLocation({ plan }: RoomSettings, { step, call }: RoomState): Place | null {
   if (plan === null) return call?.place ?? null;
   const places = plan.steps.map(({ place }) => place);
   return places.slice(0, step + 1).findLast(Boolean) ?? places.find(Boolean) ?? null;
@@ -88,7 +88,7 @@ export function roomView({ settings, state, version, now }: Snapshot, participan
     // Participants see the counts but not the correct answer, which running the next cell reveals.
     answers: choices?.map(({ choice, count }) => ({ choice, count })) ?? null,
     call: state.call,
-    present: presentPlace(settings, state),
+    present: currentLocation(settings, state),
     pause: step && step.place === null ? step.title : null,
     ...clusterStepOf(settings, state),
     isOver: state.isOver,
@@ -107,8 +107,10 @@ function overallView(snapshot: Snapshot): Omit<OverallView, "question" | keyof E
 }
 
 /** The section or exercise of the current step; null during a break. */
-const placeOfStep = (settings: RoomSettings, state: RoomState): Place | null =>
-  settings.plan === null ? presentPlace(settings, state) : (settings.plan.steps[state.step]?.place ?? null);
+const stepLocation = (settings: RoomSettings, state: RoomState): Place | null =>
+  settings.plan === null
+    ? currentLocation(settings, state)
+    : (settings.plan.steps[state.step]?.place ?? null);
 
 function progressIn(
   place: Place | null,
@@ -124,29 +126,29 @@ export function instructorView(snapshot: Snapshot): Omit<InstructorView, "projec
   const { settings, state, now } = snapshot;
   const everybody = [...state.participants.values()];
   const { plan } = settings;
-  const place = placeOfStep(settings, state);
+  const place = stepLocation(settings, state);
   const since = workingSince(settings, state);
-  const participants = everybody.map((one): ParticipantSummary => {
-    const progress = progressIn(place, one);
-    const isDone = (progress ?? progressIn(one.place, one)) === "solved";
-    const lastHeard = snapshot.lastHeard.get(one.id) ?? snapshot.openedAt;
+  const participants = everybody.map((participant): ParticipantSummary => {
+    const progress = progressIn(place, participant);
+    const isDone = (progress ?? progressIn(participant.place, participant)) === "solved";
+    const lastHeard = snapshot.lastHeard.get(participant.id) ?? snapshot.openedAt;
     return {
-      id: one.id,
-      name: one.name,
-      place: one.place?.title ?? null,
-      need: needOf(one, lastHeard, isDone ? now : (since ?? now), now),
+      id: participant.id,
+      name: participant.name,
+      place: participant.place?.title ?? null,
+      need: needOf(participant, lastHeard, isDone ? now : (since ?? now), now),
       progress,
-      joinedMinutesAgo: Math.floor((now - one.joinedAt) / minute),
-      isIdle: one.seen.size === 0,
+      joinedMinutesAgo: Math.floor((now - participant.joinedAt) / minute),
+      isIdle: participant.seen.size === 0,
     };
   });
   return {
     ...overallView(snapshot),
     isDoorOpen: state.isDoorOpen,
     participants,
-    places: placesOf(everybody, plan),
+    places: groupByLocation(everybody, plan),
     question: questionSummary(settings.questions, state),
-    ideas: wrongIdeas(settings, everybody),
+    ideas: commonMistakes(settings, everybody),
     plan: plan && {
       title: plan.title,
       steps: plan.steps,
@@ -161,9 +163,9 @@ const minute = 60_000;
 
 /** When the last break or talk ended; null during one and after the workshop. */
 function workingSince({ plan }: RoomSettings, { step, stepsLeftAt, isOver }: RoomState): number | null {
-  const isBreak = (nth: number): boolean => plan?.steps[nth]?.place === null;
+  const isBreak = (index: number): boolean => plan?.steps[index]?.place === null;
   if (isOver || isBreak(step)) return null;
-  return Math.max(0, ...[...stepsLeftAt].filter(([nth]) => isBreak(nth)).map(([, at]) => at));
+  return Math.max(0, ...[...stepsLeftAt].filter(([index]) => isBreak(index)).map(([, at]) => at));
 }
 
 /** A longer delay is taken to mean that the room was started on another day, and is not reported. */
@@ -178,7 +180,7 @@ function minutesLate({ steps }: Plan, { step, began }: RoomState, now: number): 
 }
 
 /** The participants at each location: first the plan's locations in order, even if empty, and then any others. */
-function placesOf(everybody: readonly Participant[], plan: Plan | null): InstructorView["places"] {
+function groupByLocation(everybody: readonly Participant[], plan: Plan | null): InstructorView["places"] {
   const names = new Map<string, string[]>();
   for (const { place } of plan?.steps ?? []) if (place !== null) names.set(place.title, []);
   for (const { place, name } of everybody) {
@@ -189,41 +191,46 @@ function placesOf(everybody: readonly Participant[], plan: Plan | null): Instruc
 
 export function projectorView(snapshot: Snapshot): Omit<ProjectorView, keyof Entrance> {
   const { settings, state } = snapshot;
-  const place = placeOfStep(settings, state);
+  const place = stepLocation(settings, state);
   const { shown } = state;
   return {
     ...overallView(snapshot),
     title: settings.plan?.steps[state.step]?.title ?? place?.title ?? null,
     place,
     ...clusterStepOf(settings, state),
-    solved: [...state.participants.values()].filter((one) => progressIn(place, one) === "solved").length,
+    solved: [...state.participants.values()].filter(
+      (participant) => progressIn(place, participant) === "solved",
+    ).length,
     question: questionForRoom(settings.questions, state),
     shown: shown && !shown.isExplained ? { ...shown, idea: "" } : shown,
   };
 }
 
 /** A mistake is listed only if this many people made it, so that a projected example does not single anyone out. */
-const minPeoplePerIdea = 2;
+const minPeoplePerMistake = 2;
 
-const withoutBlanks = (text: string): string => text.replaceAll(/\s/g, "");
+const stripWhitespace = (text: string): string => text.replaceAll(/\s/g, "");
 
 /** Groups failing solutions by the known mistake that they match, or else by their first failing check. */
-function wrongIdeas({ exercises }: RoomSettings, everybody: readonly Participant[]): readonly WrongIdea[] {
-  const stubs = new Map([...exercises].map(([slug, stub]) => [slug, withoutBlanks(stub)]));
+function commonMistakes(
+  { exercises }: RoomSettings,
+  everybody: readonly Participant[],
+): readonly WrongIdea[] {
+  const stubs = new Map([...exercises].map(([slug, stub]) => [slug, stripWhitespace(stub)]));
   const groups = new Map<string, { exercise: string; idea: string; texts: string[] }>();
   for (const { checks } of everybody) {
     for (const [exercise, { failing, idea, text }] of checks) {
       // Unchanged starter code does not reflect a misconception.
-      if (failing === null || withoutBlanks(text) === stubs.get(exercise)) continue;
-      const words = idea ?? `fails the check: ${failing}`;
-      const key = `${exercise} ${words}`;
-      const group = groups.get(key) ?? { exercise, idea: words, texts: [] };
+      if (failing === null || stripWhitespace(text) === stubs.get(exercise)) continue;
+      const description = idea ?? `fails the check: ${failing}`;
+      const key = `${exercise} ${description}`;
+      const group = groups.get(key) ?? { exercise, idea: description, texts: [] };
       group.texts.push(text);
       groups.set(key, group);
     }
   }
   return [...groups.values()]
-    .filter(({ texts }) => texts.length >= minPeoplePerIdea)
+    .filter(({ texts }) => texts.length >= minPeoplePerMistake)
     .toSorted((a, b) => b.texts.length - a.texts.length)
     .map(({ exercise, idea, texts }) => ({ exercise, idea, count: texts.length, example: texts[0]! }));
 }
@@ -249,6 +256,6 @@ function needOf(participant: Participant, lastHeard: number, since: number, now:
     const minutes = minutesSince(latest.failingSince);
     if (minutes >= stuckAfter.sameCheck) return { kind: "same check", check: latest.failing, minutes };
   }
-  const still = minutesSince(progressAt);
-  return still >= stuckAfter.noProgress ? { kind: "no progress", minutes: still } : null;
+  const idleMinutes = minutesSince(progressAt);
+  return idleMinutes >= stuckAfter.noProgress ? { kind: "no progress", minutes: idleMinutes } : null;
 }

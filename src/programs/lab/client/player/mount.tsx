@@ -11,11 +11,11 @@ export function mountPlayer(host: HTMLElement, props: PlayerProps): void {
     style.textContent = css;
     root.append(style, document.createElement("div"));
   }
-  const place = root.lastElementChild!;
+  const container = root.lastElementChild!;
   // Unmount first, so that a different run starts at step 0.
-  if (shown.get(host) !== props.playback) render(null, place);
+  if (shown.get(host) !== props.playback) render(null, container);
   shown.set(host, props.playback);
-  render(<Player {...props} />, place);
+  render(<Player {...props} />, container);
 }
 
 /** Focuses the player and advances it by one step, as the right arrow key would. */

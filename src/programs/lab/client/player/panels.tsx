@@ -4,7 +4,7 @@ import type { Ending, Move, Playback, Fact, PlayerCard } from "../../../../cours
 import { formatCount } from "../../../../text/index.ts";
 import { cardAt, type Walk } from "./walk.ts";
 
-const signs = { broken: "✗", good: "✓", undecided: "…" } as const;
+const verdictIcons = { broken: "✗", good: "✓", undecided: "…" } as const;
 
 /** Shows the outcome of a run. */
 export function Outcome({
@@ -16,7 +16,7 @@ export function Outcome({
 }) {
   return (
     <p class={`ending ${verdict}`}>
-      {signs[verdict]} <Coloured text={text} values={values} />
+      {verdictIcons[verdict]} <Coloured text={text} values={values} />
     </p>
   );
 }
@@ -37,10 +37,10 @@ export function Question({ playback, question, moves, tried, choose }: QuestionP
         <Coloured text={question} values={playback.values} />
       </legend>
       <div class="choices">
-        {moves.map((move, place) => (
-          <button key={move.choice} type="button" onClick={() => choose(place)}>
+        {moves.map((move, index) => (
+          <button key={move.choice} type="button" onClick={() => choose(index)}>
             {move.choice}
-            {tried.has(move) && <small> {signs[tried.get(move)?.verdict ?? "good"]} tried</small>}
+            {tried.has(move) && <small> {verdictIcons[tried.get(move)?.verdict ?? "good"]} tried</small>}
           </button>
         ))}
       </div>
@@ -60,17 +60,15 @@ interface EventsProps {
 /** Lists the enabled events, so that the reader can leave the run and explore the state space. */
 export function Events({ playback, moves, isOpen, next, choose }: EventsProps) {
   if (isOpen)
-    return (
-      <p class="soft">The search did not go beyond this state. Step back and choose another event.</p>
-    );
+    return <p class="soft">The search did not go beyond this state. Step back and choose another event.</p>;
   if (moves.length === 0) return <p class="soft">Nothing more can happen.</p>;
   return (
     <details class="events" open={next === undefined}>
       <summary>{formatCount(moves.length, "event")} can happen next</summary>
       <ul>
-        {moves.map((move, place) => (
-          <li key={place}>
-            <button type="button" class={move === next ? "chosen" : ""} onClick={() => choose(place)}>
+        {moves.map((move, index) => (
+          <li key={index}>
+            <button type="button" class={move === next ? "chosen" : ""} onClick={() => choose(index)}>
               <Coloured text={move.text} values={playback.values} />
             </button>
           </li>
@@ -81,7 +79,7 @@ export function Events({ playback, moves, isOpen, next, choose }: EventsProps) {
 }
 
 /** Lets the learner accuse the current step of violating the protocol, and says whether it does. */
-export function Riddle({ move, name }: { readonly move: Move; readonly name: string }) {
+export function SpotTheBug({ move, name }: { readonly move: Move; readonly name: string }) {
   const [isAsked, setIsAsked] = useState(false);
   if (!isAsked)
     return (
@@ -163,14 +161,14 @@ function Facts({ facts, before, part, values }: FactsProps) {
 
 /** Renders a string with each of the run's values in its colour. */
 export function Coloured({ text, values }: { readonly text: string; readonly values: readonly string[] }) {
-  const place = values.findIndex((value) => value !== "" && text.includes(value));
-  if (place === -1) return <>{text}</>;
-  const value = values[place]!;
+  const index = values.findIndex((value) => value !== "" && text.includes(value));
+  if (index === -1) return <>{text}</>;
+  const value = values[index]!;
   const at = text.indexOf(value);
   return (
     <>
       {text.slice(0, at)}
-      <b class={`value-${place % 6}`}>{value}</b>
+      <b class={`value-${index % 6}`}>{value}</b>
       <Coloured text={text.slice(at + value.length)} values={values} />
     </>
   );

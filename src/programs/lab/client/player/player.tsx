@@ -7,7 +7,7 @@ import {
   type SteppedRun,
 } from "../../../../course/figures/index.ts";
 import { formatDuration } from "../../../../protocols/core/index.ts";
-import { Cards, Coloured, Events, Outcome, Question, Riddle } from "./panels.tsx";
+import { Cards, Coloured, Events, Outcome, Question, SpotTheBug } from "./panels.tsx";
 
 import { ruleText, situationAt, walkThrough, type Answer, type Choices } from "./walk.ts";
 import { useWidth } from "../ui/use-width.ts";
@@ -62,7 +62,7 @@ export function Player({ playback: whole, onStep, isTold = false }: PlayerProps)
           <StepText {...position} />
         </div>
         {playback.isRiddle && move !== null && (
-          <Riddle key={step} move={move} name={playback.lanes[move.lane ?? 0]!} />
+          <SpotTheBug key={step} move={move} name={playback.lanes[move.lane ?? 0]!} />
         )}
         {here.question !== undefined && (
           <Question
@@ -82,7 +82,7 @@ export function Player({ playback: whole, onStep, isTold = false }: PlayerProps)
             choose={choose}
           />
         )}
-        <WaysBack {...position} mainSteps={whole.mainSteps} />
+        <UndoButtons {...position} mainSteps={whole.mainSteps} />
       </div>
       <Bar {...position} />
       {playback.note !== undefined && <p class="note">{playback.note}</p>}
@@ -99,14 +99,14 @@ function Diagram({ go, ...run }: SteppedRun & Pick<Position, "go">) {
     if (current && current.scrollWidth > current.clientWidth)
       current.scrollLeft = nowAt - current.clientWidth * 0.6;
   }, [run.step, width]);
-  const goThere = ({ target }: MouseEvent): void => {
+  const onStepClick = ({ target }: MouseEvent): void => {
     const { step } = (target as SVGElement).dataset;
     if (step !== undefined) go(Number(step));
   };
   return (
     <div class="diagram" aria-hidden="true">
       <div class="names" dangerouslySetInnerHTML={{ __html: names }} />
-      <div class="scrolled" ref={host} onClick={goThere} dangerouslySetInnerHTML={{ __html: lanes }} />
+      <div class="scrolled" ref={host} onClick={onStepClick} dangerouslySetInnerHTML={{ __html: lanes }} />
     </div>
   );
 }
@@ -182,7 +182,7 @@ function useKeyboard({ step, moves, choices, go }: Position) {
 }
 
 /** The buttons for reviewing the run and undoing choices. */
-function WaysBack(props: Position & { readonly mainSteps: number | undefined }) {
+function UndoButtons(props: Position & { readonly mainSteps: number | undefined }) {
   const { playback, moves, step, choices, answers, answered, isExplored, mainSteps, go, decide } = props;
   return (
     <>
@@ -227,7 +227,8 @@ function StepText({ playback, moves, step, answered = -1 }: Position) {
       {move.isTooLate && (
         <strong class="warning">
           {" "}
-          From here on it is too late: with this code, every delivery order of the remaining messages ends in a violation.
+          From here on it is too late: with this code, every delivery order of the remaining messages ends in
+          a violation.
         </strong>
       )}
       {move.line !== undefined && <span class="soft"> Sent by line {move.line} of your code.</span>}

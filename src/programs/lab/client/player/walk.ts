@@ -11,7 +11,7 @@ export interface Walk {
 }
 
 /** Guards against cycles in a state space. No run in the course is this long. */
-const most = 1_000;
+const maxSteps = 1_000;
 
 export function walkThrough(
   { situations, main = [], mainSteps }: Playback,
@@ -20,14 +20,14 @@ export function walkThrough(
   const moves: Move[] = [];
   let here = situations[0]!;
   let isMain = true;
-  while (moves.length < most) {
+  while (moves.length < maxSteps) {
     const chosen = choices.get(moves.length);
     // Off the main run of a state space, the reader chooses every step.
     const isOver = mainSteps !== undefined && (!isMain || moves.length >= mainSteps);
     if (chosen === undefined && (here.question !== undefined || isOver)) break;
-    const usual = main[moves.length] ?? 0;
-    if (chosen !== undefined && chosen !== usual) isMain = false;
-    const move = here.moves[chosen ?? usual];
+    const defaultMove = main[moves.length] ?? 0;
+    if (chosen !== undefined && chosen !== defaultMove) isMain = false;
+    const move = here.moves[chosen ?? defaultMove];
     if (move === undefined) break;
     moves.push(move);
     here = situations[move.to]!;
@@ -48,8 +48,8 @@ export function cardAt(
 ): { readonly card: PlayerCard; readonly before: PlayerCard } {
   const latest = (upTo: number): number => {
     for (let at = upTo - 1; at >= 0; at--) {
-      const news = moves[at]!.cards?.find(([of]) => of === lane);
-      if (news !== undefined) return news[1];
+      const update = moves[at]!.cards?.find(([of]) => of === lane);
+      if (update !== undefined) return update[1];
     }
     return beginning[lane]!;
   };
@@ -72,7 +72,8 @@ export function ruleText(
   const isSafe = ({ chosen: { mark, sends = [] } }: Answer): boolean =>
     mark === undefined && sends.every(({ letter }) => letters[letter]!.isRefusal);
   const others = answers.filter(({ chosen }) => !chosen.isRule);
-  const cause = ending?.verdict === "broken" ? (others.find((one) => !isSafe(one)) ?? others[0]) : undefined;
+  const cause =
+    ending?.verdict === "broken" ? (others.find((candidate) => !isSafe(candidate)) ?? others[0]) : undefined;
   const answer = cause ?? answers.at(-1)!;
   const right = answer.asked.moves.find(({ isRule }) => isRule)?.choice ?? "";
   const rule = answer.asked.rule ?? `here the protocol’s answer is “${right}”.`;

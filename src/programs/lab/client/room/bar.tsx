@@ -12,7 +12,7 @@ import { Join } from "./join.tsx";
 import type { Member } from "./member.ts";
 import { RoomQuestion } from "./question.tsx";
 import type { SharedWork } from "./shared-work.ts";
-import { TimeLeft, GoOnAt } from "./widgets.tsx";
+import { TimeLeft, ResumeTime } from "./widgets.tsx";
 import { formatCount } from "../../../../text/index.ts";
 
 interface Props {
@@ -27,8 +27,8 @@ export function RoomBar({ member, work, host }: Props) {
   if (!member.hasJoined.value) return <Join member={member} />;
   return (
     <aside class="room-bar" aria-label="Workshop">
-      {view?.isOver && <TakeHome host={host} />}
-      {view && <InstructorCall view={view} />}
+      {view?.isOver && <SaveWorkPrompt host={host} />}
+      {view && <Invitation view={view} />}
       {view && <RoomQuestion view={view} member={member} />}
       <p class="room-line">
         <strong>{view?.name}</strong>
@@ -37,11 +37,13 @@ export function RoomBar({ member, work, host }: Props) {
         {!member.isOnline.value && (
           <span role="status">
             The room cannot be reached. Keep going: your work is saved in this browser
-            {member.unsent.value > 0 && `, and ${waiting(member.unsent.value)}`}.
+            {member.unsent.value > 0 && `, and ${describeUnsent(member.unsent.value)}`}.
           </span>
         )}
         {work.isTooLarge.value && (
-          <span role="status">Your work exceeds the room’s size limit, so it is saved only in this browser.</span>
+          <span role="status">
+            Your work exceeds the room’s size limit, so it is saved only in this browser.
+          </span>
         )}
         {work.hasArrived.value && (
           <span role="status">
@@ -64,17 +66,19 @@ export function RoomBar({ member, work, host }: Props) {
 }
 
 /** Prompts participants to save their work, because the site disappears when the instructor stops the server. */
-function TakeHome({ host }: Pick<Props, "host">) {
-  const [said, setSaid] = useState("The workshop is over. Take your work home:");
+function SaveWorkPrompt({ host }: Pick<Props, "host">) {
+  const [status, setStatus] = useState("The workshop is over. Take your work home:");
   const save = async () =>
     saveToFile(host.work).then(
       (problems) =>
-        setSaid(["Saved. You can open the file in the lab or on any site of this course.", ...problems].join(" ")),
-      ({ message }: Error) => setSaid(message),
+        setStatus(
+          ["Saved. You can open the file in the lab or on any site of this course.", ...problems].join(" "),
+        ),
+      ({ message }: Error) => setStatus(message),
     );
   return (
     <p class="room-call">
-      <span role="status">{said}</span>{" "}
+      <span role="status">{status}</span>{" "}
       <Button class="strong" onClick={() => void save()}>
         Save all work to a file
       </Button>
@@ -82,7 +86,7 @@ function TakeHome({ host }: Pick<Props, "host">) {
   );
 }
 
-const waiting = (count: number): string => `${formatCount(count, "update")} will be sent later`;
+const describeUnsent = (count: number): string => `${formatCount(count, "update")} will be sent later`;
 
 function Hand({ member, isUp }: { readonly member: Member; readonly isUp: boolean }) {
   const [isAsking, setIsAsking] = useState(false);
@@ -124,7 +128,7 @@ function Hand({ member, isUp }: { readonly member: Member; readonly isUp: boolea
 }
 
 /** Shows the instructor's invitation to go to a section or exercise, which the participant may decline. */
-function InstructorCall({ view: { call, id } }: { readonly view: RoomView }) {
+function Invitation({ view: { call, id } }: { readonly view: RoomView }) {
   // Stored in the browser, so that an invitation dismissed on one page does not reappear on the next.
   const name = `paxoslab:room:answered-call:${id}`;
   const [answered, setAnswered] = useState(() => kept(name, number()) ?? 0);
@@ -133,11 +137,11 @@ function InstructorCall({ view: { call, id } }: { readonly view: RoomView }) {
     setAnswered(call?.number ?? 0);
   };
   const isNew = call !== null && call.number > answered;
-  const hasCome = isNew && isAt(call.place);
+  const hasArrived = isNew && isAt(call.place);
   useEffect(() => {
-    if (hasCome) done();
-  }, [hasCome]);
-  if (!isNew || hasCome) return null;
+    if (hasArrived) done();
+  }, [hasArrived]);
+  if (!isNew || hasArrived) return null;
   return (
     <p class="room-call" role="status">
       The instructor is at <strong>{call.place.title}</strong>.{" "}
@@ -171,7 +175,7 @@ function RoomLocation({
     return (
       <span>
         <strong>{pause}</strong>
-        {question === null && clusterStep === undefined && <GoOnAt left={left} />}
+        {question === null && clusterStep === undefined && <ResumeTime left={left} />}
       </span>
     );
   }

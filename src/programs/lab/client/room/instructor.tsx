@@ -11,8 +11,8 @@ import {
   Release,
   PlanSteps,
   type PlanProps,
-  Ideas,
-  Places,
+  CommonMistakes,
+  Locations,
 } from "./instructor/panels.tsx";
 import { People } from "./instructor/people.tsx";
 import { QuestionPanel } from "./instructor/question.tsx";
@@ -42,7 +42,7 @@ function InstructorPage() {
         <main>
           {view.isCodeShown && <HowToJoin {...view} />}
           {view.isOver && <End />}
-          {view.plan && !view.isOver && <PresentStep view={view} plan={view.plan} />}
+          {view.plan && !view.isOver && <CurrentStep view={view} plan={view.plan} />}
           {!view.plan && <Progress view={view} />}
           {!view.isOver && view.plan?.steps[view.plan.at]?.cluster && (
             <EveningPanel key={view.plan.at} step={view.plan.at} roomKey={instructor.key} />
@@ -51,8 +51,8 @@ function InstructorPage() {
             <QuestionPanel view={view} />
             <Needs view={view} />
           </div>
-          <Places view={view} />
-          <Ideas view={view} />
+          <Locations view={view} />
+          <CommonMistakes view={view} />
           {view.plan && <PlanSteps view={view} plan={view.plan} />}
           <People view={view} />
           <p>
@@ -82,7 +82,7 @@ function Bar({ view }: InstructorProps) {
       <span class="tools">
         <TimeLeft left={view.left} />
         <Timer view={view} />
-        {place && <CallButton place={place} />}
+        {place && <InviteButton place={place} />}
         <a class="button strong" href={`${homeAddress}projector/#${view.projectorKey}`} target="projector">
           Projector
         </a>
@@ -92,14 +92,14 @@ function Bar({ view }: InstructorProps) {
 }
 
 /** How long the button shows its confirmation, in milliseconds. */
-const saidForMs = 4_000;
+const confirmationMs = 4_000;
 
 /** Invites all participants to a section or exercise. */
-function CallButton({ place }: { readonly place: Place }) {
+function InviteButton({ place }: { readonly place: Place }) {
   const [calledAt, setCalledAt] = useState<number | null>(null);
   useEffect(() => {
     if (calledAt === null) return;
-    const timer = setTimeout(() => setCalledAt(null), saidForMs);
+    const timer = setTimeout(() => setCalledAt(null), confirmationMs);
     return () => clearTimeout(timer);
   }, [calledAt]);
   useEffect(() => setCalledAt(null), [place.title]);
@@ -121,7 +121,9 @@ function End() {
   return (
     <section class="card">
       <h2>The workshop is over</h2>
-      <p>Participants are being prompted to save their work to a file. Keep the server running until they have.</p>
+      <p>
+        Participants are being prompted to save their work to a file. Keep the server running until they have.
+      </p>
       <Button class="strong" onClick={downloadResults}>
         Save the results
       </Button>
@@ -152,7 +154,7 @@ function Progress({ view: { participants } }: InstructorProps) {
 }
 
 /** Shows the current step of the plan, with the instructor's notes and a button for the next step. */
-function PresentStep({ view, plan }: PlanProps) {
+function CurrentStep({ view, plan }: PlanProps) {
   const { steps, at } = plan;
   const step = steps[at];
   const next = steps[at + 1];
@@ -165,7 +167,7 @@ function PresentStep({ view, plan }: PlanProps) {
         <p class="soft">
           Step {at + 1} of {steps.length} · {step.minutes} min
         </p>
-        <Late plan={plan} />
+        <ScheduleWarning plan={plan} />
         <h2>{step.title}</h2>
         {step.notes !== null && <p class="notes">{step.notes}</p>}
         {isClosed && <p class="late">The exercise is still closed. Its timer starts when you open it.</p>}
@@ -180,10 +182,10 @@ function PresentStep({ view, plan }: PlanProps) {
 }
 
 /** How many minutes the workshop may run behind schedule before the instructor is warned. */
-const tolerance = 4;
+const toleratedDelayMinutes = 4;
 
-function Late({ plan: { steps, at, late } }: Pick<PlanProps, "plan">) {
-  if (late <= tolerance) return null;
+function ScheduleWarning({ plan: { steps, at, late } }: Pick<PlanProps, "plan">) {
+  if (late <= toleratedDelayMinutes) return null;
   const optional = steps.slice(at + 1).filter(({ isOptional }) => isOptional);
   return (
     <p class="late">

@@ -11,18 +11,18 @@ const isPresented = (): boolean => new URLSearchParams(location.search).has("pre
  * Prompts a visitor to join, which needs only a name after scanning the QR code. They may also read without joining.
  */
 export function Join({ member }: { readonly member: Member }) {
-  const [isLater, setIsLater] = useState(isPresented);
-  if (isLater) {
+  const [isDismissed, setIsDismissed] = useState(isPresented);
+  if (isDismissed) {
     return (
       <aside class="room-bar" aria-label="Workshop">
-        <Button onClick={() => setIsLater(false)}>Join the workshop</Button>
+        <Button onClick={() => setIsDismissed(false)}>Join the workshop</Button>
       </aside>
     );
   }
-  return <JoinPage member={member} close={() => setIsLater(true)} />;
+  return <JoinPage member={member} close={() => setIsDismissed(true)} />;
 }
 
-interface Given {
+interface Credentials {
   readonly code: string;
   readonly name: string;
 }
@@ -31,12 +31,12 @@ function JoinPage({ member, close }: { readonly member: Member; readonly close: 
   const dialog = useRef<HTMLDialogElement>(null);
   const [code, setCode] = useState(member.code);
   const [problem, setProblem] = useState("");
-  const [taken, setTaken] = useState<Given | null>(null);
+  const [taken, setTaken] = useState<Credentials | null>(null);
   useEffect(() => dialog.current?.showModal(), []);
-  const join = async (given: Given, onlyIfFree: boolean): Promise<void> => {
+  const join = async (credentials: Credentials, onlyIfFree: boolean): Promise<void> => {
     try {
-      const present = await member.join({ ...given, onlyIfFree });
-      if (present === "taken") setTaken(given);
+      const present = await member.join({ ...credentials, onlyIfFree });
+      if (present === "taken") setTaken(credentials);
       // Go to the class's current position, unless the participant opened a specific page.
       else if (present && location.pathname === homeAddress) navigate(addressOf(present));
     } catch (error) {
@@ -52,7 +52,7 @@ function JoinPage({ member, close }: { readonly member: Member; readonly close: 
   };
   return (
     <dialog class="join-page" ref={dialog} onClose={close} aria-labelledby="lab:join">
-      {member.front.value?.isEmpty && member.isOnline.value && <Reached />}
+      {member.front.value?.isEmpty && member.isOnline.value && <ReachableNotice />}
       <form onSubmit={submit} hidden={taken !== null}>
         <p>Welcome to</p>
         <h1 id="lab:join">{member.front.value?.room ?? "the workshop"}</h1>
@@ -103,7 +103,7 @@ function IsThatYou({ member, name, join }: IsThatYouProps) {
 const isPhone = matchMedia("(pointer: coarse) and (max-width: 40rem)").matches;
 
 /** Confirms that the room is reachable, for an instructor who tests the URL before anyone has joined. */
-const Reached = () => (
+const ReachableNotice = () => (
   <div class="reached" role="status">
     <strong>This {isPhone ? "phone" : "device"} can reach the workshop.</strong>
     <p>

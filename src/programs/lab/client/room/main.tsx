@@ -24,10 +24,10 @@ const host = inRoom(siteHost, member, work);
 
 startSite(host, gateOf(member));
 
-const ward = document.body.appendChild(document.createElement("div"));
+const gameRoot = document.body.appendChild(document.createElement("div"));
 effect(() => {
   const step = member.view.value?.clusterStep;
-  render(step === undefined ? null : <WardPage key={step} step={step} roomKey={member.key} />, ward);
+  render(step === undefined ? null : <WardPage key={step} step={step} roomKey={member.key} />, gameRoot);
 });
 
 const bar = document.createElement("div");
@@ -35,16 +35,16 @@ document.body.append(bar);
 render(<RoomBar member={member} work={work} host={host} />, bar);
 
 /** Debounces location reports, since scrolling passes through many sections. */
-const stayMs = 2_000;
-let staying: ReturnType<typeof setTimeout> | undefined;
+const debounceMs = 2_000;
+let reportTimer: ReturnType<typeof setTimeout> | undefined;
 effect(() => {
   const place = currentPlace.value;
-  clearTimeout(staying);
-  if (place !== null) staying = setTimeout(() => member.report({ kind: "moved", place }), stayMs);
+  clearTimeout(reportTimer);
+  if (place !== null) reportTimer = setTimeout(() => member.report({ kind: "moved", place }), debounceMs);
 });
 effect(() => {
   // Pull changes made on other devices. If that fails, keep the local copy and retry on the next update.
-  if (member.view.value !== null) work.bring().catch(() => undefined);
+  if (member.view.value !== null) work.pull().catch(() => undefined);
 });
 effect(() => {
   const asked = member.view.value?.question;
@@ -68,7 +68,7 @@ if (member.code !== null && member.hasJoined.value) {
   });
 }
 /** The delay before prefetching the code of the other pages, so that they still open if the server goes down. */
-const othersAfterMs = 3_000;
+const prefetchDelayMs = 3_000;
 setTimeout(() => {
   const others = [
     import("../lesson/lesson-page.tsx"),
@@ -78,7 +78,7 @@ setTimeout(() => {
   ];
   // Ignore failures here. They are reported when the page in question is opened.
   void Promise.allSettled(others);
-}, othersAfterMs);
+}, prefetchDelayMs);
 void member.follow();
 void member.send();
 
@@ -98,15 +98,17 @@ function ClosedExercise({ slug, member }: { readonly slug: string; readonly memb
     state.kind === "ready"
       ? [...state.value.lessons.flatMap((lesson) => lesson.exercises), ...state.value.exercises]
       : [];
-  const open = exercises.filter((one) => member.mayOpen("exercises", one.slug) === true);
+  const open = exercises.filter((exercise) => member.mayOpen("exercises", exercise.slug) === true);
   const present = member.view.value?.present;
   const isElsewhere = present && present.slug !== slug;
   return (
     <div>
       <Header />
       <main class="closed-exercise">
-        <h1>{exercises.find((one) => one.slug === slug)?.title ?? "This exercise"}</h1>
-        <p role="status">The instructor has not opened this exercise yet. It will appear here automatically.</p>
+        <h1>{exercises.find((exercise) => exercise.slug === slug)?.title ?? "This exercise"}</h1>
+        <p role="status">
+          The instructor has not opened this exercise yet. It will appear here automatically.
+        </p>
         <h2>Until then</h2>
         <ul>
           {isElsewhere && (
@@ -114,9 +116,9 @@ function ClosedExercise({ slug, member }: { readonly slug: string; readonly memb
               The class is at <Link to={addressOf(present)}>{present.title}</Link>.
             </li>
           )}
-          {open.map((one) => (
-            <li key={one.slug}>
-              Exercise: <Link to={exerciseAddress(one.slug)}>{one.title}</Link>
+          {open.map((exercise) => (
+            <li key={exercise.slug}>
+              Exercise: <Link to={exerciseAddress(exercise.slug)}>{exercise.title}</Link>
             </li>
           ))}
           <li>
@@ -130,17 +132,17 @@ function ClosedExercise({ slug, member }: { readonly slug: string; readonly memb
 
 /** Wraps the site's host so that it also reports the participant's activity and syncs their work. */
 function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
-  const told = new Set<string>();
-  const tellAnswers = (lesson: string, cells: readonly LessonCell[]): void => {
+  const reported = new Set<string>();
+  const reportAnswers = (lesson: string, cells: readonly LessonCell[]): void => {
     for (const cell of cells) {
       const answer = cell.kind === "code" ? undefined : cell.answer;
       const key = `${lesson} ${cell.id}`;
-      if (answer === undefined || told.has(key)) continue;
-      told.add(key);
+      if (answer === undefined || reported.has(key)) continue;
+      reported.add(key);
       member.report({ kind: "answered", lesson, question: cell.id, choice: answer.choice });
     }
   };
-  const thenShare = async <T,>(change: Promise<T>): Promise<T> => {
+  const thenSync = async <T,>(change: Promise<T>): Promise<T> => {
     const result = await change;
     work.changed();
     return result;
@@ -148,17 +150,17 @@ function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
   return {
     ...host,
     async saveLesson(slug, save) {
-      tellAnswers(slug, save.cells);
-      return thenShare(host.saveLesson(slug, save));
+      reportAnswers(slug, save.cells);
+      return thenSync(host.saveLesson(slug, save));
     },
-    keepCells: async (slug, cells) => thenShare(host.keepCells(slug, cells)),
-    resetLesson: async (slug) => thenShare(host.resetLesson(slug)),
-    noteRecall: async (note) => thenShare(host.noteRecall(note)),
-    saveSolution: async (slug, text, revision) => thenShare(host.saveSolution(slug, text, revision)),
-    keepAttempt: async (slug, text) => thenShare(host.keepAttempt(slug, text)),
+    keepCells: async (slug, cells) => thenSync(host.keepCells(slug, cells)),
+    resetLesson: async (slug) => thenSync(host.resetLesson(slug)),
+    noteRecall: async (note) => thenSync(host.noteRecall(note)),
+    saveSolution: async (slug, text, revision) => thenSync(host.saveSolution(slug, text, revision)),
+    keepAttempt: async (slug, text) => thenSync(host.keepAttempt(slug, text)),
     async check(slug, options) {
       const { text } = await host.solution(slug);
-      const checked = await thenShare(host.check(slug, options));
+      const checked = await thenSync(host.check(slug, options));
       const { report } = checked;
       if (report.kind === "judged") {
         const failing = report.cases.find(({ outcome }) => outcome !== "passed")?.name ?? null;

@@ -27,7 +27,7 @@ const openSchema = object({
 });
 
 /** The bounds of the jittered exponential backoff, in milliseconds, which avoids a stampede after a server restart. */
-const pauses = { first: 1_000, longest: 10_000 } as const;
+const backoffMs = { first: 1_000, longest: 10_000 } as const;
 
 const guestPollMs = 10_000;
 
@@ -35,7 +35,7 @@ const guestPollMs = 10_000;
  * The room is shown as unreachable if the first request takes longer than `saidAfterMs`, although the request
  * continues. The server holds a long poll for 20 seconds, and the client abandons it after `longestMs`.
  */
-const timeouts = { saidAfterMs: 5_000, longestMs: 30_000 } as const;
+const timeouts = { offlineAfterMs: 5_000, abortAfterMs: 30_000 } as const;
 
 /**
  * The participant's connection to the room. It long-polls for the room's view and queues reports in localStorage, so
@@ -105,9 +105,9 @@ export class Member {
   }
 
   /** Queues a report and tries to send it. */
-  report(deed: Deed): void {
+  report(activity: Deed): void {
     if (!this.hasJoined.peek()) return;
-    const report: SentDeed = { page: this.#page, number: ++this.#count, deed };
+    const report: SentDeed = { page: this.#page, number: ++this.#count, deed: activity };
     saveOutbox([...outbox(), report]);
     this.unsent.value = outbox().length;
     void this.send();
@@ -120,12 +120,12 @@ export class Member {
       for (let waiting = outbox(); waiting.length > 0; waiting = outbox()) {
         const sent = waiting.slice(0, 100);
         await room.request("POST", "/room/reports", { key: this.key, body: { reports: sent } });
-        const confirmed = new Set(sent.map(nameOf));
-        saveOutbox(outbox().filter((report) => !confirmed.has(nameOf(report))));
+        const confirmed = new Set(sent.map(reportId));
+        saveOutbox(outbox().filter((report) => !confirmed.has(reportId(report))));
         this.unsent.value = outbox().length;
       }
     } catch (error) {
-      this.#notice(error);
+      this.#handleError(error);
     } finally {
       this.#isSending = false;
     }
@@ -133,22 +133,22 @@ export class Member {
 
   /** Long-polls the room for as long as the page is open. */
   async follow(): Promise<never> {
-    let pause: number = pauses.first;
+    let delay: number = backoffMs.first;
     for (;;) {
-      await this.#joined();
-      const asking = new AbortController();
-      const giveUp = (): void => asking.abort(new Error("The room did not respond."));
-      const timeout = setTimeout(giveUp, timeouts.longestMs);
+      await this.#waitUntilJoined();
+      const controller = new AbortController();
+      const abort = (): void => controller.abort(new Error("The room did not respond."));
+      const timeout = setTimeout(abort, timeouts.abortAfterMs);
       // A pending long poll would not notice that the network is gone.
-      addEventListener("offline", giveUp);
+      addEventListener("offline", abort);
       try {
         // After a disconnection, ask for version 0 so that the server responds immediately.
         const after = this.isOnline.peek() ? (this.view.peek()?.version ?? 0) : 0;
         const answer = room.request<RoomView>("GET", `/room/view?after=${after}`, {
           key: this.key,
-          signal: asking.signal,
+          signal: controller.signal,
         });
-        const late = setTimeout(() => after === 0 && (this.isOnline.value = false), timeouts.saidAfterMs);
+        const late = setTimeout(() => after === 0 && (this.isOnline.value = false), timeouts.offlineAfterMs);
         const view = await answer.finally(() => clearTimeout(late));
         // The instructor merged this entry into another, so reload to fetch the combined work.
         if (view.id !== (this.view.peek()?.id ?? view.id)) location.reload();
@@ -156,20 +156,20 @@ export class Member {
         keep(openName, { key: this.key, released: view.released, further: view.further });
         if (!this.isOnline.peek()) void this.send();
         this.isOnline.value = true;
-        pause = pauses.first;
+        delay = backoffMs.first;
       } catch (error) {
-        this.#notice(error);
-        await new Promise((resolve) => setTimeout(resolve, pause * (0.5 + Math.random())));
-        pause = Math.min(2 * pause, pauses.longest);
+        this.#handleError(error);
+        await new Promise((resolve) => setTimeout(resolve, delay * (0.5 + Math.random())));
+        delay = Math.min(2 * delay, backoffMs.longest);
       } finally {
         clearTimeout(timeout);
-        removeEventListener("offline", giveUp);
+        removeEventListener("offline", abort);
       }
     }
   }
 
   /** Resolves when the visitor has joined, polling the public view in the meantime. */
-  async #joined(): Promise<void> {
+  async #waitUntilJoined(): Promise<void> {
     while (!this.hasJoined.peek()) {
       const front = await room.request<RoomFront>("GET", "/room/front").catch(() => null);
       if (front !== null) this.front.value = front;
@@ -186,7 +186,7 @@ export class Member {
     }
   }
 
-  #notice(error: unknown): void {
+  #handleError(error: unknown): void {
     if (!isUnauthorized(error)) {
       this.isOnline.value = false;
       return;
@@ -205,7 +205,7 @@ interface Open {
 const isOpen = ({ released, further }: Open, what: keyof Released, slug: string): boolean =>
   released === null || released[what].includes(slug) || further.includes(slug);
 
-const nameOf = ({ page, number }: SentDeed): string => `${page} ${number}`;
+const reportId = ({ page, number }: SentDeed): string => `${page} ${number}`;
 const outbox = (): readonly SentDeed[] =>
   JSON.parse(localStorage.getItem(outboxName) ?? "[]") as readonly SentDeed[];
 const saveOutbox = (reports: readonly SentDeed[]): void =>

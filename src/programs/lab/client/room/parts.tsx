@@ -35,13 +35,13 @@ interface Followed<View> {
  * Long-polls the room for as long as the page is open. The access key comes from the URL fragment, which browsers do
  * not send to servers.
  *
- * @param restMs - The delay between requests, which throttles updates from a busy room.
+ * @param throttleMs - The delay between requests, which throttles updates from a busy room.
  * @param sent - Resolves when the room has received all of this page's moves.
  */
 export function follow<View extends OverallView>(
   page: string,
   path: string,
-  restMs: number,
+  throttleMs: number,
   sent?: () => Promise<unknown>,
 ): Followed<View> {
   const keyName = `paxoslab:room:${page}`;
@@ -51,24 +51,24 @@ export function follow<View extends OverallView>(
   history.replaceState(null, "", location.pathname);
   const view = signal<View | null>(null);
   const problem = signal<string | null>(null);
-  const ask = async (): Promise<void> => {
+  const poll = async (): Promise<void> => {
     try {
       const shown = view.value;
       await sent?.();
       const latest = await room.request<View>("GET", `${path}?after=${shown?.version ?? 0}`, { key });
       // Discard a response that may predate an optimistic update, because it would undo that update.
-      if (view.value !== shown) return await ask();
+      if (view.value !== shown) return await poll();
       view.value = latest;
       problem.value = null;
-      setTimeout(() => void ask(), restMs);
+      setTimeout(() => void poll(), throttleMs);
     } catch (error) {
       const isRefused = isUnauthorized(error);
       problem.value = isRefused
         ? (error as Error).message
         : "The room cannot be reached. This page will reconnect automatically.";
-      if (!isRefused) setTimeout(() => void ask(), 1_000);
+      if (!isRefused) setTimeout(() => void poll(), 1_000);
     }
   };
-  void ask();
+  void poll();
   return { key, view, problem };
 }

@@ -3,7 +3,7 @@ import type { ProjectorView, QuestionSummary } from "../../host/room.ts";
 import { addressOf, exerciseAddress } from "../address.ts";
 import { ReadOnlyCode } from "../editor/read-only-code.tsx";
 import { EveningOnProjector } from "../evening/in-room.tsx";
-import { Chart, Choice, Marked, GoOnAt, TimeLeft } from "./widgets.tsx";
+import { Chart, Choice, Marked, ResumeTime, TimeLeft } from "./widgets.tsx";
 import { follow, HowToJoin, QrCode } from "./parts.tsx";
 import "@fontsource-variable/source-serif-4/opsz.css";
 import "@fontsource-variable/source-sans-3/wght.css";
@@ -134,7 +134,7 @@ function Step({ view }: { readonly view: ProjectorView }) {
           {solved} of {Math.max(view.present, solved)} have solved it.
         </p>
       )}
-      {!place && <GoOnAt left={view.left} />}
+      {!place && <ResumeTime left={view.left} />}
       {title === null && <p>Open the address above and type the code.</p>}
     </main>
   );

@@ -71,7 +71,7 @@ function OwnAnswer({ own, answer, choose }: OwnAnswerProps) {
   const { text, choices } = own;
   const [chosen, setChosen] = useState(answer);
   useEffect(() => setChosen((before) => before ?? answer), [answer]);
-  const take = (choice: string) => {
+  const submit = (choice: string) => {
     setChosen(choice);
     choose(choice);
   };
@@ -85,7 +85,7 @@ function OwnAnswer({ own, answer, choose }: OwnAnswerProps) {
               type="radio"
               name="lab:room-question"
               checked={choice === chosen}
-              onChange={() => take(choice)}
+              onChange={() => submit(choice)}
             />
             <Choice own={own} choice={choice} />
           </label>
@@ -95,7 +95,7 @@ function OwnAnswer({ own, answer, choose }: OwnAnswerProps) {
   }
   const send = (event: SubmitEvent) => {
     event.preventDefault();
-    take(formValues<"words">(event).words.trim());
+    submit(formValues<"words">(event).words.trim());
   };
   return (
     <form class="hand" onSubmit={send}>

@@ -9,12 +9,12 @@ import { RefusedError } from "../server.ts";
 import { type Member, room } from "./member.ts";
 
 /** The debounce delay for uploads, in milliseconds. */
-const quietMs = 5_000;
+const debounceMs = 5_000;
 /** HTTP 413 Content Too Large. */
 const tooLarge = 413;
 
 /** The localStorage key for the hash of each file as of the last sync. */
-const agreedName = "paxoslab:room:agreed";
+const lastSyncKey = "paxoslab:room:agreed";
 
 /** Syncs the participant's work with the room, so that they can continue on another device. */
 export class SharedWork {
@@ -25,8 +25,8 @@ export class SharedWork {
   readonly #member: Member;
   readonly #work: WorkFiles;
   /** The server's copy. Invariant: nothing is uploaded while it is null, so unseen changes are never overwritten. */
-  #there: Work | null = null;
-  #isAsking = false;
+  #remote: Work | null = null;
+  #isPulling = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(member: Member, work: WorkFiles) {
@@ -35,57 +35,59 @@ export class SharedWork {
   }
 
   /** Pulls changes made on other devices, once per page load. Local files that they replace are kept as copies. */
-  async bring(): Promise<void> {
+  async pull(): Promise<void> {
     const { key } = this.#member;
-    if (key === undefined || this.#there || this.#isAsking) return;
-    this.#isAsking = true;
+    if (key === undefined || this.#remote || this.#isPulling) return;
+    this.#isPulling = true;
     try {
       const { files } = await room.request<{ readonly files: Readonly<Record<string, string>> }>(
         "GET",
         "/room/work",
         { key },
       );
-      const there = new Map(Object.entries(files));
-      await this.#takeIn(changedSince(agreedWith(key), there));
-      this.#agreeOn(there, key);
+      const remote = new Map(Object.entries(files));
+      await this.#merge(changedSince(lastSyncedHashes(key), remote));
+      this.#markSynced(remote, key);
       this.changed();
     } finally {
-      this.#isAsking = false;
+      this.#isPulling = false;
     }
   }
 
   /** Schedules an upload after a local change. */
   changed(): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#send(), quietMs);
+    this.#timer = setTimeout(() => void this.#push(), debounceMs);
   }
 
-  async #takeIn(brought: Work): Promise<void> {
-    if (brought.size === 0) return;
-    const { changed } = await this.#work.open(workFile(brought));
+  async #merge(incoming: Work): Promise<void> {
+    if (incoming.size === 0) return;
+    const { changed } = await this.#work.open(workFile(incoming));
     if (changed.length === 0) return;
     this.hasArrived.value = true;
-    announceArrival(brought.keys());
+    announceArrival(incoming.keys());
   }
 
-  #agreeOn(work: Work, key: string): void {
-    this.#there = work;
+  #markSynced(work: Work, key: string): void {
+    this.#remote = work;
     const prints = Object.fromEntries([...work].map(([path, text]) => [path, fingerprint(text)]));
-    keep(agreedName, { key, prints } satisfies Agreed);
+    keep(lastSyncKey, { key, prints } satisfies LastSync);
   }
 
-  async #send(): Promise<void> {
+  async #push(): Promise<void> {
     const { key } = this.#member;
-    const there = this.#there;
-    if (key === undefined || there === null) return;
-    const here = readWorkFile((await this.#work.save()).text);
-    const changed = [...here].filter(([path, text]) => there.get(path) !== text);
-    const gone = [...there.keys()].filter((path) => !here.has(path)).map((path) => [path, null] as const);
-    if (changed.length + gone.length === 0) return;
+    const remote = this.#remote;
+    if (key === undefined || remote === null) return;
+    const local = readWorkFile((await this.#work.save()).text);
+    const changed = [...local].filter(([path, text]) => remote.get(path) !== text);
+    const deleted = [...remote.keys()]
+      .filter((path) => !local.has(path))
+      .map((path) => [path, null] as const);
+    if (changed.length + deleted.length === 0) return;
     try {
-      const files = Object.fromEntries([...changed, ...gone]);
+      const files = Object.fromEntries([...changed, ...deleted]);
       await room.request("PUT", "/room/work", { key, body: { files } });
-      this.#agreeOn(here, key);
+      this.#markSynced(local, key);
       this.isTooLarge.value = false;
     } catch (error) {
       // Retrying would fail again, so wait for the next change, which may shrink the work.
@@ -99,21 +101,21 @@ export class SharedWork {
 
 type Fingerprints = Readonly<Record<string, number>>;
 
-interface Agreed {
+interface LastSync {
   /** The participant's access key. */
   readonly key: string;
   readonly prints: Fingerprints;
 }
 
-const agreedSchema = object({ key: string(), prints: record(string(), number()) });
+const lastSyncSchema = object({ key: string(), prints: record(string(), number()) });
 
 const fingerprint = (text: string): number => murmurhash.v3(text);
 
-function agreedWith(key: string): Fingerprints {
-  const agreed = kept(agreedName, agreedSchema);
-  return agreed?.key === key ? agreed.prints : {};
+function lastSyncedHashes(key: string): Fingerprints {
+  const lastSync = kept(lastSyncKey, lastSyncSchema);
+  return lastSync?.key === key ? lastSync.prints : {};
 }
 
 /** The files that changed on the server since the last sync. For all others, the local copy is at least as new. */
-const changedSince = (before: Fingerprints, there: Work): Work =>
-  new Map([...there].filter(([path, text]) => before[path] !== fingerprint(text)));
+const changedSince = (before: Fingerprints, remote: Work): Work =>
+  new Map([...remote].filter(([path, text]) => before[path] !== fingerprint(text)));

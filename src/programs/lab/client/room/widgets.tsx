@@ -34,7 +34,7 @@ interface ChartProps {
 
 /** A bar chart of the answers to a question. */
 export function Chart({ question: { choices, own, average }, beside }: ChartProps) {
-  const most = Math.max(1, ...(choices ?? []).map(({ count }) => count));
+  const maxCount = Math.max(1, ...(choices ?? []).map(({ count }) => count));
   return (
     <table class="chart">
       {average !== null && <caption>Average: {average.toFixed(1)}</caption>}
@@ -48,7 +48,7 @@ export function Chart({ question: { choices, own, average }, beside }: ChartProp
               {isRight && <strong>✓ correct</strong>}
             </th>
             <td>
-              <i style={{ width: `${(100 * count) / most}%` }} data-most={count === most} />
+              <i style={{ width: `${(100 * count) / maxCount}%` }} data-most={count === maxCount} />
             </td>
             <td class="count">{count}</td>
             {beside && <td class="beside">{beside(choice)}</td>}
@@ -83,7 +83,7 @@ export function TimeLeft({ left }: { readonly left: number | null }) {
 }
 
 /** Shows the time at which a break ends, for those who leave the room and cannot see the countdown. */
-export function GoOnAt({ left }: { readonly left: number | null }) {
+export function ResumeTime({ left }: { readonly left: number | null }) {
   // Memoised because `left` is stale on renders that no update caused.
   const at = useMemo(() => Date.now() + (left ?? 0), [left]);
   if (!left) return null;

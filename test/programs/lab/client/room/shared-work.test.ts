@@ -24,7 +24,7 @@ test("work that the room cannot keep is sent once for each change, and its owner
   const text = workFile(new Map([["exercises/quorum/quorum.ts", "// long"]]));
   const files: Partial<WorkFiles> = { save: async () => ({ text, problems: [] }) };
   const work = new SharedWork({ key: "mine" } as Member, files as WorkFiles);
-  await work.bring();
+  await work.pull();
   await vi.advanceTimersByTimeAsync(60_000);
   expect([sent, work.isTooLarge.value]).toEqual([1, true]);
   work.changed();

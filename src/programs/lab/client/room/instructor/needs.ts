@@ -5,7 +5,7 @@ import type { Need, ParticipantSummary } from "../../../host/room.ts";
  * Larger groups with the same problem share one line, since the cause is probably the network or a common
  * misconception.
  */
-const mostAlike = 2;
+const maxUngrouped = 2;
 
 /**
  * Sorts participants who may be stuck by urgency (raised hands first), then by waiting time, and separates out groups.
@@ -13,15 +13,15 @@ const mostAlike = 2;
 export function groupedNeeds(participants: readonly Pick<ParticipantSummary, "id" | "name" | "need">[]) {
   const all = participants
     .flatMap(({ id, name, need }) => (need === null ? [] : [{ id, name, need, words: needText(need) }]))
-    .toSorted((a, b) => rank(b.need) - rank(a.need) || b.need.minutes - a.need.minutes);
+    .toSorted((a, b) => urgency(b.need) - urgency(a.need) || b.need.minutes - a.need.minutes);
   const groups = [...new Set(all.filter(({ need }) => need.kind !== "hand").map(({ words }) => words))]
-    .map((words) => ({ words, names: all.filter((one) => one.words === words).map(({ name }) => name) }))
-    .filter(({ names }) => names.length > mostAlike);
-  const alone = all.filter((one) => groups.every(({ words }) => words !== one.words));
+    .map((words) => ({ words, names: all.filter((entry) => entry.words === words).map(({ name }) => name) }))
+    .filter(({ names }) => names.length > maxUngrouped);
+  const alone = all.filter((entry) => groups.every(({ words }) => words !== entry.words));
   return { alone, groups };
 }
 
-const rank = ({ kind }: Need): number => ["offline", "no progress", "same check", "hand"].indexOf(kind);
+const urgency = ({ kind }: Need): number => ["offline", "no progress", "same check", "hand"].indexOf(kind);
 
 function needText(need: Need): string {
   switch (need.kind) {

@@ -44,7 +44,7 @@ export function Needs({ view }: InstructorProps) {
               <td>{words}</td>
               <td class="soft">{need.minutes} min</td>
               <td>
-                <SamePerson id={id} name={name} view={view} />
+                <MergeSuggestion id={id} name={name} view={view} />
                 {need.kind === "hand" && (
                   <MoveButton does={{ kind: "take hand", participant: id }}>Lower hand</MoveButton>
                 )}
@@ -73,13 +73,13 @@ export const mergeParticipants = (one: number, other: number): Move => ({
   other: Math.max(one, other),
 });
 
-interface SamePersonProps extends InstructorProps {
+interface MergeSuggestionProps extends InstructorProps {
   readonly id: number;
   readonly name: string;
 }
 
 /** Offers to merge “Asha (2)” into “Asha”, since a duplicate name is often the same person in another browser. */
-function SamePerson({ id, name, view: { participants } }: SamePersonProps) {
+function MergeSuggestion({ id, name, view: { participants } }: MergeSuggestionProps) {
   const first = participants.find(
     (one) => withoutCase(one.name) === withoutCase(name.replace(/ \(\d+\)$/, "")),
   );
@@ -97,9 +97,9 @@ export function PlanSteps({ view, plan }: PlanProps) {
     <section class="card">
       <h2>{plan.title}</h2>
       <ol class="steps">
-        {plan.steps.map((step, nth) => (
-          <li key={nth} aria-current={nth === plan.at ? "step" : undefined}>
-            <MoveButton class="quiet" does={{ kind: "step", step: nth }}>
+        {plan.steps.map((step, index) => (
+          <li key={index} aria-current={index === plan.at ? "step" : undefined}>
+            <MoveButton class="quiet" does={{ kind: "step", step: index }}>
               {step.title}
             </MoveButton>
             <span class="soft">
@@ -117,7 +117,7 @@ export function PlanSteps({ view, plan }: PlanProps) {
  * Shows a dot for each participant at their location. Empty locations are listed only for the current and the next
  * step.
  */
-export function Places({ view: { places, plan } }: InstructorProps) {
+export function Locations({ view: { places, plan } }: InstructorProps) {
   const near = new Set(plan?.steps.slice(plan.at, plan.at + 2).map(({ place }) => place?.title));
   const shown = places.filter(({ title, names }) => names.length > 0 || near.has(title));
   return (
@@ -127,8 +127,8 @@ export function Places({ view: { places, plan } }: InstructorProps) {
         {shown.map(({ title, names }) => (
           <li key={title}>
             <span class="dots" aria-hidden="true">
-              {names.map((name, nth) => (
-                <i key={nth} title={name} />
+              {names.map((name, index) => (
+                <i key={index} title={name} />
               ))}
             </span>
             {names.length === 0 ? (
@@ -149,7 +149,7 @@ export function Places({ view: { places, plan } }: InstructorProps) {
 }
 
 /** Lists groups of solutions that fail in the same way, and lets the instructor project an anonymous example. */
-export function Ideas({ view: { ideas, shown } }: InstructorProps) {
+export function CommonMistakes({ view: { ideas, shown } }: InstructorProps) {
   if (ideas.length === 0 && shown === null) return null;
   return (
     <section class="card">
@@ -167,14 +167,14 @@ export function Ideas({ view: { ideas, shown } }: InstructorProps) {
       )}
       <ul class="ideas">
         {ideas.map((idea) => (
-          <Idea key={`${idea.exercise} ${idea.idea}`} {...idea} />
+          <Mistake key={`${idea.exercise} ${idea.idea}`} {...idea} />
         ))}
       </ul>
     </section>
   );
 }
 
-function Idea({ exercise, idea, count, example }: WrongIdea) {
+function Mistake({ exercise, idea, count, example }: WrongIdea) {
   // Keep a copy, so that the example does not change under the instructor when its author resubmits.
   const [shown, setShown] = useState<string | null>(null);
   return (

@@ -8,7 +8,7 @@ import { Button } from "../../ui/controls.tsx";
 import { MoveButton, move, newKey } from "./moves.tsx";
 
 /** Filters that help to find bogus entries created in bulk. */
-const filters: Readonly<Record<string, (one: ParticipantSummary) => boolean>> = {
+const filters: Readonly<Record<string, (participant: ParticipantSummary) => boolean>> = {
   everybody: () => true,
   "no activity yet": ({ isIdle }) => isIdle,
   "joined in the last 2 minutes": ({ joinedMinutesAgo }) => joinedMinutesAgo < 2,
@@ -20,12 +20,15 @@ export function People({ view }: InstructorProps) {
   const { participants, address } = view;
   const [shown, setShown] = useState<{ readonly name: string; readonly link: string } | null>(null);
   const dialog = useRef<HTMLDialogElement>(null);
-  const [part, setPart] = useState("");
+  const [query, setQuery] = useState("");
   const [filter, setFilter] = useState("everybody");
   const listed = participants
-    .filter((one) => filters[filter]!(one) && withoutCase(one.name).includes(withoutCase(part)))
+    .filter(
+      (participant) =>
+        filters[filter]!(participant) && withoutCase(participant.name).includes(withoutCase(query)),
+    )
     .toSorted((a, b) => a.name.localeCompare(b.name));
-  const give = async ({ id, name }: ParticipantSummary): Promise<void> => {
+  const showLink = async ({ id, name }: ParticipantSummary): Promise<void> => {
     const { key } = await newKey(id);
     setShown({ name, link: personalLink(address, key) });
     dialog.current?.showModal();
@@ -40,22 +43,30 @@ export function People({ view }: InstructorProps) {
           type="search"
           aria-label="Search by name"
           placeholder="Search by name"
-          onInput={({ currentTarget }) => setPart(currentTarget.value)}
+          onInput={({ currentTarget }) => setQuery(currentTarget.value)}
         />
-        <select aria-label="Filter participants" onChange={({ currentTarget }) => setFilter(currentTarget.value)}>
+        <select
+          aria-label="Filter participants"
+          onChange={({ currentTarget }) => setFilter(currentTarget.value)}
+        >
           {Object.keys(filters).map((name) => (
             <option key={name}>{name}</option>
           ))}
         </select>
-        {listed.length > 1 && <Remove key={`${filter} ${part}`} people={listed} />}
+        {listed.length > 1 && <Remove key={`${filter} ${query}`} people={listed} />}
         <MoveButton does={{ kind: "new code" }}>Change the code</MoveButton>
         <MoveButton does={{ kind: "door", isOpen: !view.isDoorOpen }}>
           {view.isDoorOpen ? "Lock the room" : "Unlock the room"}
         </MoveButton>
       </p>
       <ul>
-        {listed.map((one) => (
-          <Person key={one.id} one={one} view={view} give={() => void give(one)} />
+        {listed.map((participant) => (
+          <Person
+            key={participant.id}
+            participant={participant}
+            view={view}
+            showLink={() => void showLink(participant)}
+          />
         ))}
       </ul>
       <dialog class="personal-code" ref={dialog} aria-label="Personal link">
@@ -97,14 +108,14 @@ function Remove({ people }: { readonly people: readonly ParticipantSummary[] }) 
 }
 
 interface PersonProps extends InstructorProps {
-  readonly one: ParticipantSummary;
-  readonly give: () => void;
+  readonly participant: ParticipantSummary;
+  readonly showLink: () => void;
 }
 
 function Person(props: PersonProps) {
   // Render the actions lazily: each lists all other participants, which would be 250,000 options for 500 people.
   const [isOpen, setIsOpen] = useState(false);
-  const { name, place } = props.one;
+  const { name, place } = props.participant;
   return (
     <li>
       <details onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
@@ -117,15 +128,15 @@ function Person(props: PersonProps) {
   );
 }
 
-function PersonActions({ one, view: { participants }, give }: PersonProps) {
-  const { id, name } = one;
+function PersonActions({ participant, view: { participants }, showLink }: PersonProps) {
+  const { id, name } = participant;
   const rename = (event: SubmitEvent) => {
     event.preventDefault();
     move({ kind: "rename", participant: id, name: formValues<"wanted">(event).wanted });
   };
   return (
     <div class="release">
-      <Button onClick={give}>Show their personal link</Button>
+      <Button onClick={showLink}>Show their personal link</Button>
       <form onSubmit={rename}>
         <input
           name="wanted"
@@ -150,7 +161,7 @@ function PersonActions({ one, view: { participants }, give }: PersonProps) {
             </option>
           ))}
       </select>
-      <Remove people={[one]} />
+      <Remove people={[participant]} />
     </div>
   );
 }

@@ -14,7 +14,7 @@ export function QuestionPanel({ view }: InstructorProps) {
   const { question, plan, present } = view;
   if (question === null) {
     const step = plan?.steps[plan.at];
-    const ask = step && askIn(step);
+    const ask = step && askMove(step);
     return (
       <section class="card">
         <h2>Question</h2>
@@ -24,7 +24,7 @@ export function QuestionPanel({ view }: InstructorProps) {
           </MoveButton>
         )}
         {step && !ask && <p class="soft">This step of the plan has no question.</p>}
-        <AskOwn />
+        <CustomQuestionForm />
       </section>
     );
   }
@@ -56,14 +56,12 @@ function Choices({ question }: AnswersProps) {
       </MoveButton>
     );
   }
-  const isKept = !question.isRightShown && question.choices?.some(({ isRight }) => isRight);
+  const canReveal = !question.isRightShown && question.choices?.some(({ isRight }) => isRight);
   return (
     <>
       <Chart question={question} />
       <CloseOrReopen />
-      {isKept && (
-        <MoveButton does={{ kind: "show right answer" }}>Reveal the correct answer</MoveButton>
-      )}
+      {canReveal && <MoveButton does={{ kind: "show right answer" }}>Reveal the correct answer</MoveButton>}
     </>
   );
 }
@@ -90,17 +88,17 @@ function FreeAnswers({ question }: AnswersProps) {
     const answers = (choices ?? []).map(({ choice }) => choice).filter((choice) => isTicked(choice, among));
     move({ kind: "show answers", answers });
   };
-  const turn = (choice: string): void => {
-    const turned = new Map(ticks).set(withoutCase(choice), !isTicked(choice));
-    setTicks(turned);
-    if (shownAnswers) show(turned);
+  const toggle = (choice: string): void => {
+    const toggled = new Map(ticks).set(withoutCase(choice), !isTicked(choice));
+    setTicks(toggled);
+    if (shownAnswers) show(toggled);
   };
   const tick = (choice: string) => (
     <input
       type="checkbox"
       aria-label={`Show “${choice}”`}
       checked={isTicked(choice)}
-      onChange={() => turn(choice)}
+      onChange={() => toggle(choice)}
     />
   );
   return (
@@ -126,13 +124,13 @@ function FreeAnswers({ question }: AnswersProps) {
   );
 }
 
-const askIn = ({ place, question, own }: PlannedStep) =>
+const askMove = ({ place, question, own }: PlannedStep) =>
   question !== null && place !== null
     ? ({ kind: "ask", lesson: place.slug, question } as const)
     : own && ({ kind: "ask own", own } as const);
 
 /** A form for asking an ad hoc question. */
-function AskOwn() {
+function CustomQuestionForm() {
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
     const given = formValues<"text" | "choices">(event);

@@ -1,18 +1,18 @@
 import { type NodeId, type Phrasebook, unchanged, type Vocabulary } from "../../protocols/core/index.ts";
 import type { StepTaken, Trace, TraceEvent } from "../../engine/sim/index.ts";
 import type { Playback } from "../figures/playback/data.ts";
-import { beginningOf, type SeenRun, stepsOf } from "./steps.ts";
+import { initialCard, type TracedRun, stepsOf } from "./steps.ts";
 import { Store } from "./store.ts";
 
 /** The maximum number of lanes, unless the caller lists the nodes to draw. */
-export const most = 7;
+export const maxLanes = 7;
 
 /**
  * Selects the nodes to draw. In a large cluster, it picks the requested nodes and those with the most notable events.
  */
-export function lanesOf<V extends Vocabulary>(
+export function selectLanes<V extends Vocabulary>(
   { names, events }: Trace<V>,
-  asked: readonly string[] = [],
+  requested: readonly string[] = [],
 ): readonly NodeId[] {
   const weights = new Map<NodeId, number>();
   const add = (node: NodeId, weight: number): void => {
@@ -46,33 +46,33 @@ export function lanesOf<V extends Vocabulary>(
       default:
     }
   }
-  for (const node of names.keys()) if (asked.includes(names[node]!)) add(node, Infinity);
-  const players = weights.size === 0 ? [...names.keys()] : [...weights.keys()];
-  if (players.length <= most) return players.toSorted((a, b) => a - b);
-  const byWeight = players.toSorted((a, b) => weights.get(b)! - weights.get(a)! || a - b);
-  return byWeight.slice(0, most - 2).toSorted((a, b) => a - b);
+  for (const node of names.keys()) if (requested.includes(names[node]!)) add(node, Infinity);
+  const candidates = weights.size === 0 ? [...names.keys()] : [...weights.keys()];
+  if (candidates.length <= maxLanes) return candidates.toSorted((a, b) => a - b);
+  const byWeight = candidates.toSorted((a, b) => weights.get(b)! - weights.get(a)! || a - b);
+  return byWeight.slice(0, maxLanes - 2).toSorted((a, b) => a - b);
 }
 
 /**
  * Projects a run onto one node, up to and including the input of the given step. The result has only that node's
  * events, timed by its local clock, and omits its response to the last input.
  */
-export function seenBy<V extends Vocabulary>(
-  { trace, steps }: SeenRun<V>,
+export function localView<V extends Vocabulary>(
+  { trace, steps }: TracedRun<V>,
   { node, event: last }: StepTaken<V>,
-): SeenRun<V> {
+): TracedRun<V> {
   const taken = new Map(steps.map((step) => [step.event, step]));
   const events: TraceEvent<V>[] = [];
   const own: StepTaken<V>[] = [];
   let at = 0;
-  for (const [place, event] of trace.events.slice(0, last + 1).entries()) {
+  for (const [index, event] of trace.events.slice(0, last + 1).entries()) {
     if (!("node" in event) || event.node !== node || !seenKinds.has(event.kind)) continue;
-    const step = taken.get(place);
+    const step = taken.get(index);
     if (step !== undefined) {
       at = step.context.now;
       // A node can only infer a crash from its restart.
       if (event.kind === "start" && events.length > 0) events.push({ kind: "crash", node, at });
-      const transition = place === last ? unchanged(step.before) : step.transition;
+      const transition = index === last ? unchanged(step.before) : step.transition;
       own.push({ ...step, transition, event: events.length });
     }
     // Erase message ids, which would reveal how many messages other nodes have sent.
@@ -92,14 +92,14 @@ const seenKinds: ReadonlySet<TraceEvent["kind"]> = new Set([
 ] as const);
 
 /** Builds the playback of a node's local view. It depends only on `seen`, so other nodes' state cannot leak into it. */
-export function playbackInFog<V extends Vocabulary>(
-  seen: SeenRun<V>,
+export function localPlayback<V extends Vocabulary>(
+  seen: TracedRun<V>,
   you: NodeId,
   phrases: Partial<Phrasebook<V>>,
 ): Playback {
   const { names, events } = seen.trace;
   const store = new Store(phrases, names);
-  const nodes = knownTo(you, seen);
+  const nodes = knownNodes(you, seen);
   const lanes = new Map(nodes.map((node, lane) => [node, lane]));
   const kept = new Set([events.length - 1]);
   const steps = stepsOf(seen, { store, phrases, lanes, kept, milestones: [] });
@@ -109,10 +109,10 @@ export function playbackInFog<V extends Vocabulary>(
     others: names.length - nodes.length,
     you: nodes.indexOf(you),
     isFog: true,
-    beginning: nodes.map((node) => beginningOf(seen, node, store)),
+    beginning: nodes.map((node) => initialCard(seen, node, store)),
     situations: [
-      ...steps.map(({ move, event }, place) => ({
-        moves: [{ ...move, to: place + 1, clock: events[event]!.at }],
+      ...steps.map(({ move, event }, index) => ({
+        moves: [{ ...move, to: index + 1, clock: events[event]!.at }],
       })),
       { moves: [] },
     ],
@@ -123,11 +123,11 @@ export function playbackInFog<V extends Vocabulary>(
 }
 
 /** The nodes to draw in a local view: all of a small cluster, or else the first few that the node communicated with. */
-function knownTo<V extends Vocabulary>(you: NodeId, { trace }: SeenRun<V>): readonly NodeId[] {
+function knownNodes<V extends Vocabulary>(you: NodeId, { trace }: TracedRun<V>): readonly NodeId[] {
   const all = [...trace.names.keys()];
-  if (all.length <= most) return all;
+  if (all.length <= maxLanes) return all;
   const met = trace.events.flatMap((event) =>
     event.kind === "send" ? [event.to] : event.kind === "deliver" ? [event.from] : [],
   );
-  return [...new Set([you, ...met])].slice(0, most).toSorted((a, b) => a - b);
+  return [...new Set([you, ...met])].slice(0, maxLanes).toSorted((a, b) => a - b);
 }

@@ -12,7 +12,7 @@ import type { TimeScale } from "./time-scale.ts";
 import { scaleOf, type SpaceTimeOptions, type View } from "./view.ts";
 
 /** The layout of a diagram. Its coordinates always assume that time runs to the right; see {@link Flow}. */
-export interface Plan extends Box {
+export interface DiagramLayout extends Box {
   /** The direction in which time runs on the page. */
   readonly flow: Flow;
   readonly scale: TimeScale;
@@ -21,16 +21,21 @@ export interface Plan extends Box {
 }
 
 /** The height of a row for the labels of partitions. */
-const barrierRow = 14;
+const noteRowHeight = 14;
 
 /** Lays out a horizontal lane for every node, starting at y = `below` and leaving `labelRows` rows for notes. */
-export function planLanes(view: View, options: SpaceTimeOptions, below: number, labelRows: number): Plan {
+export function layOutRows(
+  view: View,
+  options: SpaceTimeOptions,
+  below: number,
+  labelRows: number,
+): DiagramLayout {
   const longest = Math.max(...view.nodes.map((node) => textWidth(view.trace.names[node] ?? "", 12)));
   const left = Math.min(170, longest + 38);
   const right = view.width - 28;
   const gap = laneGap(view.nodes.length);
   const top = below + 6;
-  const first = top + 36 + barrierRow * Math.max(0, labelRows - 1);
+  const first = top + 36 + noteRowHeight * Math.max(0, labelRows - 1);
   const lanes = new Map(view.nodes.map((node, row) => [node, first + gap * row]));
   // Space for marks at the ends of the lanes.
   const scale = scaleOf(view, options, { left: left + 14, right: right - 14 });
@@ -57,11 +62,11 @@ interface Columns {
 }
 
 /** Lays out vertical lanes for narrow screens. */
-export function planColumns(
+export function layOutColumns(
   view: View,
   options: SpaceTimeOptions,
   { groups, below, length, laneAt = 0.5 }: Columns,
-): Plan {
+): DiagramLayout {
   const [left, right] = [below, below + length];
   // Leave room for labels above the first event.
   const scale = scaleOf(view, { scale: "compressed", ...options }, { left: left + 24, right: right - 14 });
@@ -69,24 +74,24 @@ export function planColumns(
   const [top, bottom] = [10 + Math.max(...times), view.width - 6];
   const gap = (bottom - top) / groups.length;
   const lanes = new Map(
-    groups.flatMap((nodes, nth) => nodes.map((node) => [node, top + gap * (nth + laneAt)])),
+    groups.flatMap((nodes, index) => nodes.map((node) => [node, top + gap * (index + laneAt)])),
   );
   return { flow: "down", left, right, top, bottom, scale, laneOf: (node) => lanes.get(node) ?? top };
 }
 
 /** Clips content to the plot area. It uses a nested SVG because a `clipPath` needs an id that is unique in the page. */
 export function clip(
-  { flow, ...plan }: Box & { readonly flow: Flow },
+  { flow, ...layout }: Box & { readonly flow: Flow },
   lines: readonly string[],
   texts: readonly string[] = [],
   attributes: Attributes = {},
 ): string {
-  const { left, top, right, bottom } = boxOnPage(flow, plan);
+  const { left, top, right, bottom } = boxOnPage(flow, layout);
   const [width, height] = [right - left, bottom - top];
   const frame = { x: left, y: top, width, height, viewBox: `${left} ${top} ${width} ${height}` };
   return flow === "right"
     ? element("svg", { ...frame, ...attributes }, [...lines, ...texts])
-    : element("svg", frame, [flowing(flow, lines, attributes), ...texts]);
+    : element("svg", frame, [orient(flow, lines, attributes), ...texts]);
 }
 
 /**
@@ -99,14 +104,14 @@ export function clip(
 export type Flow = "right" | "down";
 
 /** The transform that swaps x and y. It is its own inverse. */
-const swap = "matrix(0 1 1 0 0 0)";
+const transpose = "matrix(0 1 1 0 0 0)";
 
 /** Wraps shapes in a group that transposes them if time runs downwards. */
-const flowing = (flow: Flow, content: readonly string[], attributes: Attributes = {}): string =>
-  element("g", { ...attributes, transform: flow === "down" ? swap : undefined }, content);
+const orient = (flow: Flow, content: readonly string[], attributes: Attributes = {}): string =>
+  element("g", { ...attributes, transform: flow === "down" ? transpose : undefined }, content);
 
 /** Draws upright text inside a transposed group, offset from `point` by `right` and `below` pixels on the page. */
-export function flowingText(
+export function uprightText(
   flow: Flow,
   className: string,
   point: Point,
@@ -114,7 +119,7 @@ export function flowingText(
   words: string,
 ): string {
   const { x, y } = pointOnPage(flow, point);
-  const transform = flow === "down" ? swap : undefined;
+  const transform = flow === "down" ? transpose : undefined;
   return text(className, x + right, y + below, words, { transform });
 }
 
@@ -148,14 +153,14 @@ interface DrawnNote {
 /** Draws a note above the lanes. Each note has its own row, so that simultaneous ones do not overlap. */
 export function drawNote(
   { x, words, className, isPeriod }: Note,
-  { left, right, top }: Plan,
+  { left, right, top }: DiagramLayout,
   row: number,
 ): DrawnNote {
   const label = fitText(words, 11, right - left - 20);
   const width = textWidth(label, 11);
   const isAtRight = x + width + 8 > right;
   const start = isAtRight ? (isPeriod ? right - 4 : x - 5) : x + 5;
-  const y = top + 13 + barrierRow * row;
+  const y = top + 13 + noteRowHeight * row;
   const box = { left: isAtRight ? start - width : start, top: y - 11, right: start + width, bottom: y + 3 };
   const anchor = isAtRight ? "end" : "start";
   return { svg: text(`label ${className} halo`, start, y, label, { "text-anchor": anchor }), box };

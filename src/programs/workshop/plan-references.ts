@@ -15,14 +15,14 @@ interface Section {
 }
 
 /** A step's reference to a location in a lesson. */
-export interface WantedPlace {
+export interface LessonReference {
   readonly lesson: string;
   readonly section: string | undefined;
   /** The id of a question's cell. */
   readonly question: string | null;
 }
 
-interface FoundPlace {
+interface ResolvedReference {
   readonly lesson: LessonText;
   readonly section: Section;
   readonly question: string | null;
@@ -35,26 +35,26 @@ interface FoundPlace {
  * @param warn - Called for each reference that has moved or cannot be found.
  * @throws RangeError if the lesson does not exist.
  */
-export function findPlace(
-  wanted: WantedPlace,
+export function resolveReference(
+  wanted: LessonReference,
   lessons: readonly LessonText[],
   warn: (sentence: string) => void,
-): FoundPlace {
+): ResolvedReference {
   const named = lessonNamed(wanted.lesson, lessons) ?? requireSlug(wanted.lesson, lessons, "lesson");
-  const heirs = lessons.filter(
+  const successors = lessons.filter(
     ({ slug, notebook }) => slug !== named.slug && originsOf(slug, notebook).includes(wanted.lesson),
   );
-  const candidates = [named, ...heirs];
+  const candidates = [named, ...successors];
   const hasQuestion = ({ notebook }: LessonText): boolean =>
     wanted.question !== null && notebook.cells.some(({ id }) => id === wanted.question);
-  const hasSection = (one: LessonText): boolean => sectionIn(one, wanted.section) !== undefined;
+  const hasSection = (candidate: LessonText): boolean => sectionIn(candidate, wanted.section) !== undefined;
   const lesson =
-    candidates.find((one) => hasQuestion(one) && hasSection(one)) ??
+    candidates.find((candidate) => hasQuestion(candidate) && hasSection(candidate)) ??
     candidates.find(hasQuestion) ??
     candidates.find(hasSection) ??
     closestLesson(wanted.section, candidates) ??
     named;
-  const section = foundSection(wanted, lesson);
+  const section = resolveSection(wanted, lesson);
   const where = lesson === named ? "" : ` of ${lesson.slug}`;
   const opens = section.slug === "" ? `${lesson.slug} at its beginning` : `“${section.title}”${where}`;
   if (wanted.section !== undefined && (lesson !== named || !hasSection(lesson)))
@@ -74,20 +74,20 @@ export function requireSlug<T extends { readonly slug: string }>(
   known: readonly T[],
   what: "lesson" | "exercise",
 ): T {
-  const found = known.find((one) => one.slug === slug);
+  const found = known.find((candidate) => candidate.slug === slug);
   if (found !== undefined) return found;
-  const names = known.map((one) => one.slug);
-  const isOwn = what === "exercise" ? " If it is a custom exercise, pass its course file with --course." : "";
-  throw new RangeError(`there is no ${what} "${slug}".${didYouMean(slug, names) || isOwn}`);
+  const names = known.map((candidate) => candidate.slug);
+  const hint = what === "exercise" ? " If it is a custom exercise, pass its course file with --course." : "";
+  throw new RangeError(`there is no ${what} "${slug}".${didYouMean(slug, names) || hint}`);
 }
 
-function didYouMean(word: string, rightOnes: readonly string[]): string {
-  const meant = nearest(word, rightOnes);
-  return meant === null ? "" : ` Did you mean "${meant}"?`;
+function didYouMean(word: string, candidates: readonly string[]): string {
+  const suggestion = nearest(word, candidates);
+  return suggestion === null ? "" : ` Did you mean "${suggestion}"?`;
 }
 
 /** The named section, or else the one that contains the question, or else the one with the most similar name. */
-function foundSection({ section, question }: WantedPlace, lesson: LessonText): Section {
+function resolveSection({ section, question }: LessonReference, lesson: LessonText): Section {
   const sections = sectionsOf(lesson);
   const start = { slug: "", title: sections[0]?.title ?? lesson.slug };
   if (section === undefined) return start;
@@ -119,20 +119,21 @@ function closestLesson(wanted: string | undefined, lessons: readonly LessonText[
   if (wanted === undefined) return undefined;
   const found = lessons.map((lesson) => ({
     lesson,
-    share: closestSection(wanted, sectionsOf(lesson))?.share ?? 0,
+    similarity: closestSection(wanted, sectionsOf(lesson))?.similarity ?? 0,
   }));
-  return found.toSorted((a, b) => b.share - a.share).find(({ share }) => share > 0)?.lesson;
+  return found.toSorted((a, b) => b.similarity - a.similarity).find(({ similarity }) => similarity > 0)
+    ?.lesson;
 }
 
 /** The minimum similarity (Dice coefficient of the words) for a section name to count as a match. */
-const leastShared = 0.5;
+const minSimilarity = 0.5;
 
 /** The most similar section: one whose slug differs only by a typo, or else the one that shares the most words. */
 function closestSection(
   wanted: string,
   sections: readonly Section[],
-): { readonly section: Section; readonly share: number } | undefined {
-  const meant = nearest(
+): { readonly section: Section; readonly similarity: number } | undefined {
+  const suggestion = nearest(
     wanted,
     sections.map(({ slug }) => slug),
   );
@@ -140,7 +141,12 @@ function closestSection(
   const rated = sections.map((section) => {
     const others = section.slug.split("-");
     const shared = others.filter((word) => words.has(word)).length;
-    return { section, share: section.slug === meant ? 1 : (2 * shared) / (words.size + others.length) };
+    return {
+      section,
+      similarity: section.slug === suggestion ? 1 : (2 * shared) / (words.size + others.length),
+    };
   });
-  return rated.toSorted((a, b) => b.share - a.share).find(({ share }) => share >= leastShared);
+  return rated
+    .toSorted((a, b) => b.similarity - a.similarity)
+    .find(({ similarity }) => similarity >= minSimilarity);
 }

@@ -7,7 +7,7 @@ import {
   separate,
   steadyNetwork,
 } from "../../../src/course/scenarios/index.ts";
-import { playbackInFog, seenBy } from "../../../src/course/player/fog.ts";
+import { localPlayback, localView } from "../../../src/course/player/local-view.ts";
 import { player } from "../../../src/course/player/index.ts";
 import { originOf, type Run, type StepTaken } from "../../../src/engine/sim/index.ts";
 import { createRandom, milliseconds, type Vocabulary } from "../../../src/protocols/core/index.ts";
@@ -48,8 +48,8 @@ it("who has heard and done the same sees the same, whatever happened elsewhere",
         .slice(0, place)
         .map(({ input, context, transition }) => [input, context, transition]);
       const history = JSON.stringify([before, asked.input, asked.context]);
-      const seen = seenBy({ trace: run.trace, steps }, asked);
-      const view = JSON.stringify(playbackInFog(seen, kurla, singleDecreePhrases));
+      const seen = localView({ trace: run.trace, steps }, asked);
+      const view = JSON.stringify(localPlayback(seen, kurla, singleDecreePhrases));
       expect(view).toBe(views.get(history) ?? view);
       views.set(history, view);
       const elsewhere = JSON.stringify(run.trace.events.slice(0, asked.event));

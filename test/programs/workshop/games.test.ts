@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import type { Answer } from "../../../src/course/evening/moves.ts";
 import type { BoardView, WardView } from "../../../src/course/evening/views.ts";
 import type { EveningNews } from "../../../src/programs/lab/host/room.ts";
-import { addEveningRoutes } from "../../../src/programs/workshop/evenings.ts";
+import { addGameRoutes } from "../../../src/programs/workshop/games.ts";
 import { readPlan } from "../../../src/programs/workshop/plan.ts";
 import type { Room } from "../../../src/programs/workshop/room.ts";
 import { byTheCard } from "../../course/evening/by-the-card.ts";
@@ -25,7 +25,7 @@ function open(): readonly string[] {
   const plan = planWith("cluster: liar");
   const opened = openRoom(folder, plan);
   ({ app, room, store } = opened);
-  return addEveningRoutes(app, room, opened.store, plan);
+  return addGameRoutes(app, room, opened.store, plan);
 }
 
 async function ask(path: string, key: string, payload?: object) {
@@ -139,7 +139,7 @@ it.each([
     /paxoslab 9\.0\.0/,
   ],
 ])("a stored evening that %s is reported, and can be played again", async (_, entry, warning) => {
-  store.remember("evening 1", JSON.stringify(entry));
+  store.setSetting("evening 1", JSON.stringify(entry));
   await app.close();
   expect(open()).toEqual([expect.stringMatching(warning)]);
   expect(await board(room.secrets.instructorKey)).toBeNull();

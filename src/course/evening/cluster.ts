@@ -16,7 +16,7 @@ import {
   majoritySize,
 } from "../../protocols/core/index.ts";
 import { wards as places } from "../scenarios/wards.ts";
-import { eveningProtocol, isCall, type Paxos, type Pending } from "./answers.ts";
+import { gameProtocol, isRequest, type Paxos, type Pending } from "./answers.ts";
 
 /** The votes cast in one ballot, which no single node can observe. */
 export interface Tally {
@@ -29,7 +29,7 @@ export interface Tally {
 }
 
 /** The simulated nodes of a game and the network between them. The game decides which node steps next. */
-export class Wards implements Environment<Paxos> {
+export class GameCluster implements Environment<Paxos> {
   readonly names: readonly string[];
   readonly majority: number;
   readonly protocol: Protocol<Paxos>;
@@ -37,24 +37,24 @@ export class Wards implements Environment<Paxos> {
   readonly steps: StepTaken<Paxos>[] = [];
   readonly tallies = new Map<string, Tally>();
   /** The messages in flight. */
-  readonly onTheWay: Sent<Paxos>[] = [];
+  readonly inFlight: Sent<Paxos>[] = [];
   /** The number of tallies that have reached a majority. */
   ballotsWon = 0;
   isFlooded = false;
   isLossy = false;
-  #callsWhileLossy = 0;
+  #requestsWhileLossy = 0;
   /** A player's transition, which overrides the protocol's for the current step. */
-  #instead: Transition<Paxos> | undefined;
+  #override: Transition<Paxos> | undefined;
 
   constructor(count: number) {
-    this.names = nodes(count).map((ward) => {
-      const lap = Math.floor(ward / places.length);
-      return `${places[ward % places.length]}${lap === 0 ? "" : ` ${lap + 1}`}`;
+    this.names = nodes(count).map((nodeId) => {
+      const cycle = Math.floor(nodeId / places.length);
+      return `${places[nodeId % places.length]}${cycle === 0 ? "" : ` ${cycle + 1}`}`;
     });
     this.majority = majoritySize(count);
-    this.protocol = eveningProtocol(count);
+    this.protocol = gameProtocol(count);
     this.cluster = new Cluster<Paxos>({
-      protocol: { ...this.protocol, step: (...given) => this.#instead ?? this.protocol.step(...given) },
+      protocol: { ...this.protocol, step: (...given) => this.#override ?? this.protocol.step(...given) },
       names: this.names,
       clockRates: [],
       // A violation would stop the run and so give away the result.
@@ -68,8 +68,8 @@ export class Wards implements Environment<Paxos> {
   }
 
   /** Which of the two sides of the partition a node is on. */
-  isNorth(ward: NodeId): boolean {
-    return ward >= this.majority;
+  isNorth(nodeId: NodeId): boolean {
+    return nodeId >= this.majority;
   }
 
   /** Previews the protocol's response to an input without taking the step. The node must be up. */
@@ -78,11 +78,11 @@ export class Wards implements Environment<Paxos> {
     return { node, input, context, before: state!, transition: this.protocol.step(state!, input, context) };
   }
 
-  step(ward: NodeId, incoming: Incoming<Paxos>, instead?: Transition<Paxos>): void {
+  step(nodeId: NodeId, incoming: Incoming<Paxos>, override?: Transition<Paxos>): void {
     this.cluster.now++;
-    this.#instead = instead;
-    this.cluster.handle(this.cluster.host(ward), incoming);
-    this.#instead = undefined;
+    this.#override = override;
+    this.cluster.handle(this.cluster.host(nodeId), incoming);
+    this.#override = undefined;
   }
 
   flood(isFlooded: boolean): void {
@@ -99,9 +99,9 @@ export class Wards implements Environment<Paxos> {
     this.#count(sent);
     if (this.isFlooded && this.isNorth(node) !== this.isNorth(to)) this.cluster.drop(sent, "partition");
     else if (!this.cluster.host(to).isUp) this.cluster.drop(sent, "crashed");
-    else if (this.isLossy && node !== to && isCall(message) && ++this.#callsWhileLossy % 3 === 0)
+    else if (this.isLossy && node !== to && isRequest(message) && ++this.#requestsWhileLossy % 3 === 0)
       this.cluster.drop(sent, "loss");
-    else this.onTheWay.push(sent);
+    else this.inFlight.push(sent);
   }
 
   /** Counts a vote when it is cast, whether or not the proposer receives it. */

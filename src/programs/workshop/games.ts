@@ -36,7 +36,7 @@ type LogEntry = { readonly step: number } & (
   | { readonly move: EveningMove; readonly participant?: number }
 );
 
-interface PlayedEvening {
+interface PlayedGame {
   /** Counts how often the step has been played, so that answers to an earlier game are ignored. */
   readonly round: number;
   readonly evening: Evening;
@@ -49,8 +49,8 @@ interface PlayedEvening {
 /**
  * The latest game of each step. Invariant: it equals the result of replaying the log, so it survives a server crash.
  */
-class Evenings {
-  readonly byStep = new Map<number, PlayedEvening>();
+class GameLog {
+  readonly byStep = new Map<number, PlayedGame>();
   /** For each step whose stored game could not be replayed, the reason. The step can still be played again. */
   readonly rejected = new Map<number, string>();
   readonly changes = new EventEmitter().setMaxListeners(0);
@@ -75,16 +75,16 @@ class Evenings {
   /** Applies an entry and resolves to whether it was accepted. An accepted entry is durable by then. */
   async add(entry: LogEntry): Promise<boolean> {
     return this.#batches.write(() => {
-      const counts = this.#take(entry);
-      if (counts) this.#store.remember(`evening ${this.#length++}`, JSON.stringify(entry));
-      return counts;
+      const isAccepted = this.#apply(entry);
+      if (isAccepted) this.#store.setSetting(`evening ${this.#length++}`, JSON.stringify(entry));
+      return isAccepted;
     });
   }
 
   #read(): void {
     this.byStep.clear();
     for (this.#length = 0; ; this.#length++) {
-      const text = this.#store.remembered(`evening ${this.#length}`);
+      const text = this.#store.getSetting(`evening ${this.#length}`);
       if (text === undefined) return;
       this.#replay(JSON.parse(text) as LogEntry);
     }
@@ -98,11 +98,11 @@ class Evenings {
     else if (this.rejected.has(entry.step)) return;
     try {
       if ("setup" in entry) requireFormat(entry.format ?? "paxoslab evening 1", entry.paxoslab);
-      const counts = this.#take(entry);
+      const isAccepted = this.#apply(entry);
       const played = this.byStep.get(entry.step);
-      if (played?.evening.isFull && (played.wasUnlimited || !counts))
+      if (played?.evening.isFull && (played.wasUnlimited || !isAccepted))
         throw new EveningError("it exceeds the length limit");
-      if (!counts) throw new EveningError("one of its moves is not valid");
+      if (!isAccepted) throw new EveningError("one of its moves is not valid");
     } catch (error) {
       if (!(error instanceof EveningError)) throw error;
       this.byStep.delete(entry.step);
@@ -110,7 +110,7 @@ class Evenings {
     }
   }
 
-  #take(entry: LogEntry): boolean {
+  #apply(entry: LogEntry): boolean {
     const played = this.byStep.get(entry.step);
     if ("setup" in entry) {
       const seats = new Map(entry.participants.map((participant, seat) => [participant, seat]));
@@ -134,7 +134,7 @@ class Evenings {
 /**
  * In milliseconds: the long-poll timeout, and how recently a participant must have polled to be seated at the start.
  */
-const timeouts = { news: 20_000, present: 25_000 } as const;
+const timeouts = { longPoll: 20_000, present: 25_000 } as const;
 
 type StepRequest = FastifyRequest<{ Params: { step: string }; Querystring: { seen?: string } }>;
 
@@ -147,14 +147,14 @@ const replyRequest = v.object({ round: v.number(), reply: replySchema });
 const pressRequest = v.variant("kind", [pressSchema, v.object({ kind: v.literal("begin") })]);
 
 /** Registers the game's routes, and returns a warning for each stored game that cannot be replayed. */
-export function addEveningRoutes(
+export function addGameRoutes(
   app: FastifyInstance,
   room: Room,
   store: RoomStore,
   plan: Plan | null,
 ): readonly string[] {
-  const evenings = new Evenings(store);
-  const lastAsked = new Map<number, number>();
+  const games = new GameLog(store);
+  const lastPolled = new Map<number, number>();
   const stepOf = ({ params }: StepRequest): ClusterStep => {
     const cluster = plan?.steps[Number(params.step)]?.cluster;
     if (cluster === undefined) throw new HttpError(404, "This step of the plan has no “cluster”.");
@@ -163,21 +163,21 @@ export function addEveningRoutes(
 
   app.get("/room/evenings/:step/ward", async (request: StepRequest) => {
     const [participant, { step, cluster }] = [participantOf(room, request).id, stepOf(request)];
-    lastAsked.set(participant, Date.now());
-    return waitForNews(evenings, request, { step, cluster, participant }, async ({ evening, seats }) => {
+    lastPolled.set(participant, Date.now());
+    return longPoll(games, request, { step, cluster, participant }, async ({ evening: game, seats }) => {
       // A latecomer takes over a bot's node, or shares a node if there is no bot left.
-      if (!seats.has(participant)) await evenings.add({ step, participant, move: { kind: "sit" } });
-      return wardView(evening, seats.get(participant)!);
+      if (!seats.has(participant)) await games.add({ step, participant, move: { kind: "sit" } });
+      return wardView(game, seats.get(participant)!);
     });
   });
 
   app.post("/room/evenings/:step/ward", async (request: StepRequest) => {
     const [participant, { step }] = [participantOf(room, request).id, stepOf(request)];
     const { round, reply } = readBody(replyRequest, request.body);
-    const played = evenings.byStep.get(step);
+    const played = games.byStep.get(step);
     const seat = played?.round === round ? played.seats.get(participant) : undefined;
     return {
-      counts: seat !== undefined && (await evenings.add({ step, move: { kind: "reply", seat, reply } })),
+      counts: seat !== undefined && (await games.add({ step, move: { kind: "reply", seat, reply } })),
     };
   });
 
@@ -185,27 +185,27 @@ export function addEveningRoutes(
     const key = keyOf(request);
     if (!room.secrets.isProjector(key)) requireInstructor(room, request);
     const viewer = room.secrets.isInstructor(key) ? "instructor" : "projector";
-    return waitForNews(evenings, request, stepOf(request), async ({ evening }) => boardView(evening, viewer));
+    return longPoll(games, request, stepOf(request), async ({ evening: game }) => boardView(game, viewer));
   });
 
   app.post("/room/evenings/:step/board", async (request: StepRequest) => {
     requireInstructor(room, request);
     const { step, cluster } = stepOf(request);
     const { kind } = readBody(pressRequest, request.body);
-    if (kind !== "begin") return { counts: await evenings.add({ step, move: { kind } }) };
+    if (kind !== "begin") return { counts: await games.add({ step, move: { kind } }) };
     const present = [...room.state.participants.keys()].filter(
-      (id) => Date.now() - (lastAsked.get(id) ?? 0) < timeouts.present,
+      (id) => Date.now() - (lastPolled.get(id) ?? 0) < timeouts.present,
     );
     // Shuffle independently of the game's seed, so that a saved game does not reveal who played which node.
     const participants = createRandom(randomInt(2 ** 32)).shuffle(present);
     const setup = setupFor(cluster, present.length);
     return {
-      counts: await evenings.add({ step, setup, participants, format: eveningFormat, paxoslab: version }),
+      counts: await games.add({ step, setup, participants, format: eveningFormat, paxoslab: version }),
     };
   });
 
   return Array.from(
-    evenings.rejected,
+    games.rejected,
     ([step, why]) => `The game of step ${step + 1} cannot be opened: ${why}. You can play it again.`,
   );
 }
@@ -220,11 +220,11 @@ function setupFor({ evening: kind, wards }: PlannedCluster, people: number): Eve
  * Long-polls until the client's view changes. Views are identified by a hash rather than a version number, which would
  * reveal to a player how many moves the others have made.
  */
-async function waitForNews<View>(
-  { byStep, changes }: Evenings,
+async function longPoll<View>(
+  { byStep, changes }: GameLog,
   { query }: StepRequest,
   { step, cluster, participant }: ClusterStep & { readonly participant?: number },
-  viewOf: (played: PlayedEvening) => Promise<View>,
+  viewOf: (played: PlayedGame) => Promise<View>,
 ): Promise<EveningNews<View>> {
   let isOver = false;
   let wake = (): void => {};
@@ -232,7 +232,7 @@ async function waitForNews<View>(
   const timer = setTimeout(() => {
     isOver = true;
     wake();
-  }, timeouts.news).unref();
+  }, timeouts.longPoll).unref();
   changes.on("change", onChange);
   try {
     for (let built: string | null = null; ;) {
@@ -258,7 +258,7 @@ async function waitForNews<View>(
  * Identifies the state of a participant's node. Null for the board and for unseated participants, whom any move may
  * affect.
  */
-function revisionOf(played: PlayedEvening | undefined, participant = -1): string | null {
+function revisionOf(played: PlayedGame | undefined, participant = -1): string | null {
   const seat = played?.seats.get(participant);
   return played && seat !== undefined
     ? `${played.round} ${played.evening.revisions[played.evening.wardAt(seat)]}`

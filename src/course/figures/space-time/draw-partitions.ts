@@ -1,11 +1,11 @@
 import { formatDuration, type NodeId, type Time } from "../../../protocols/core/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
-import { nameSome } from "../words.ts";
-import type { Note, Plan } from "./plan.ts";
+import { abbreviateList } from "../words.ts";
+import type { Note, DiagramLayout } from "./layout.ts";
 import { element, group, line, tip } from "./svg.ts";
 import type { View } from "./view.ts";
 
-const islandHeight = 20;
+const sideMarkerHeight = 20;
 
 interface Lanes {
   /** The extent of a lane above and below its line, in pixels. */
@@ -19,61 +19,66 @@ interface Lanes {
  * Draws each partition as a shaded period and marks the side that each node is on. If a small minority is isolated,
  * only its lanes are shaded.
  */
-export function drawBarriers(barriers: readonly BarrierSpan[], plan: Plan, view: View, lanes: Lanes): string {
+export function drawPartitions(
+  partitions: readonly PartitionSpan[],
+  layout: DiagramLayout,
+  view: View,
+  lanes: Lanes,
+): string {
   return group(
     "",
-    barriers.map((barrier) => drawBarrier(barrier, plan, view, lanes)),
+    partitions.map((partition) => drawPartition(partition, layout, view, lanes)),
   );
 }
 
 /** Labels each partition where it begins. */
-export const notesOfBarriers = (
-  barriers: readonly BarrierSpan[],
-  { scale }: Plan,
+export const partitionNotes = (
+  partitions: readonly PartitionSpan[],
+  { scale }: DiagramLayout,
   { range }: View,
 ): readonly Note[] =>
-  barriers.map(({ from, label, oneWay }) => ({
+  partitions.map(({ from, label, oneWay }) => ({
     x: scale.x(Math.max(from, range.from)),
     words: oneWay ? `${label} (one way)` : label,
     className: "fault",
     isPeriod: true,
   }));
 
-function drawBarrier(barrier: BarrierSpan, plan: Plan, view: View, lanes: Lanes): string {
-  const { scale, top, bottom, right } = plan;
-  const x1 = scale.x(Math.max(barrier.from, view.range.from));
-  const x2 = barrier.healed ? scale.x(Math.min(barrier.to, view.range.to)) : right;
+function drawPartition(partition: PartitionSpan, layout: DiagramLayout, view: View, lanes: Lanes): string {
+  const { scale, top, bottom, right } = layout;
+  const x1 = scale.x(Math.max(partition.from, view.range.from));
+  const x2 = partition.healed ? scale.x(Math.min(partition.to, view.range.to)) : right;
   const width = Math.max(2, x2 - x1);
   const shown = new Set(view.nodes);
-  const islands = (lanes.areNodes ? barrier.groups : []).flatMap((members, order) =>
+  const sideMarkers = (lanes.areNodes ? partition.groups : []).flatMap((members, order) =>
     members
       .filter((node) => shown.has(node))
       .map((node) =>
         element("rect", {
           class: order % 2 === 0 ? "island" : "island odd",
           x: x1,
-          y: plan.laneOf(node) - islandHeight / 2,
+          y: layout.laneOf(node) - sideMarkerHeight / 2,
           width,
-          height: islandHeight,
+          height: sideMarkerHeight,
           rx: 4,
         }),
       ),
   );
   return element("g", {}, [
-    tip(tellBarrier(barrier, view)),
-    ...shadedRows(barrier, plan, view, lanes).map((row) =>
+    tip(describePartition(partition, view)),
+    ...shadedRows(partition, layout, view, lanes).map((row) =>
       element("rect", { class: "band", x: x1, y: row.top, width, height: row.bottom - row.top }),
     ),
     line("edge", x1, top, x1, bottom),
-    barrier.healed ? line("edge", x2, top, x2, bottom) : "",
-    ...islands,
+    partition.healed ? line("edge", x2, top, x2, bottom) : "",
+    ...sideMarkers,
   ]);
 }
 
 /** The vertical ranges to shade: the lanes of groups at most half the size of the largest, or else the full height. */
 function shadedRows(
-  { groups, oneWay }: BarrierSpan,
-  { top, bottom, laneOf }: Plan,
+  { groups, oneWay }: PartitionSpan,
+  { top, bottom, laneOf }: DiagramLayout,
   { nodes }: View,
   { above, below }: Lanes,
 ): readonly { readonly top: number; readonly bottom: number }[] {
@@ -87,15 +92,20 @@ function shadedRows(
   return rows.map((y) => ({ top: y - above, bottom: y + below }));
 }
 
-function tellBarrier({ label, groups, oneWay, from, to, healed }: BarrierSpan, { trace }: View): string {
-  const named = groups.map((members) => nameSome(members.map((node) => trace.names[node] ?? String(node))));
+function describePartition(
+  { label, groups, oneWay, from, to, healed }: PartitionSpan,
+  { trace }: View,
+): string {
+  const named = groups.map((members) =>
+    abbreviateList(members.map((node) => trace.names[node] ?? String(node))),
+  );
   const until = healed ? `to ${formatDuration(to)}` : "and not healed by the end";
   const who = oneWay ? `messages are dropped from ${named.join(" to ")}` : named.join(" | ");
   return `${label}\n${who}\nfrom ${formatDuration(from)} ${until}`;
 }
 
 /** A partition, in one or both directions, with its start and end. */
-export interface BarrierSpan {
+export interface PartitionSpan {
   readonly label: string;
   /**
    * The sides of the partition. A one-way partition has two: the senders, then the receivers that they cannot reach.
@@ -108,9 +118,9 @@ export interface BarrierSpan {
   readonly healed: boolean;
 }
 
-export function barriersOf(trace: Trace, end: Time): readonly BarrierSpan[] {
-  const open = new Map<string, BarrierSpan>();
-  const healed: BarrierSpan[] = [];
+export function findPartitions(trace: Trace, end: Time): readonly PartitionSpan[] {
+  const open = new Map<string, PartitionSpan>();
+  const healed: PartitionSpan[] = [];
   for (const event of trace.events) {
     if (event.kind !== "partition" && event.kind !== "cut" && event.kind !== "heal") continue;
     const { label, at } = event;

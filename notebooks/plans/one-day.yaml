@@ -74,7 +74,7 @@ steps:
     minutes: 40
     exercise: acceptor
     notes: >-
-      “Bring everyone here” opens the exercise. After 15 minutes, look at “The same wrong idea” and show one
+      “Bring everyone here” opens the exercise. After 15 minutes, look at “Common mistakes” and show one
       solution on the projector. Who has solved it can go on with the exercises that this plan leaves out.
       Open the solution at the end.
   - title: Accepted, chosen, learned

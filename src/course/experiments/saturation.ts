@@ -5,9 +5,9 @@ import { experiment, type Experiment, type Grid, type Point, type Widened } from
 const measures = {
   latency: { title: "mean latency", unit: "ms" },
   throughput: { title: "commands answered", unit: "a second" },
-  inSlot: { title: "commands per slot", unit: "" },
-  trips: { title: "commands per round trip and window slot", unit: "" },
-  busy: { title: "leader utilisation", unit: "% of the time" },
+  inSlot: { title: "commands in a slot", unit: "" },
+  trips: { title: "commands in a round trip, for each slot of the window", unit: "" },
+  busy: { title: "the leader is busy", unit: "% of the time" },
   bytes: { title: "bytes", unit: "a command" },
   packetCount: { title: "packets", unit: "a command" },
 } as const;

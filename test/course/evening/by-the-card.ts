@@ -3,7 +3,7 @@ import type { WardView } from "../../../src/course/evening/views.ts";
 
 /** What somebody answers who reads the phone and nothing else, and does what it says. */
 export function byTheCard({ call, notebook, isLiar }: WardView): Answer {
-  if (call!.from === "You are the caller") return isLiar ? "hide" : "yes";
+  if (call!.from === "You are the proposer") return isLiar ? "hide" : "yes";
   const promised = new Map(notebook).get("promised") ?? "";
   return heightIn(call!.text) >= heightIn(promised) ? "yes" : "no";
 }

@@ -65,11 +65,11 @@ describe.each([
   it.each([
     [
       "free",
-      "Two plans are decided: the drains and the pumps.",
-      /Colaba.*keeps to the rules prepares ballot 1:0/,
+      "Two values were chosen: the drains and the pumps.",
+      /Colaba.*correct node prepares ballot 1:0/,
     ],
-    ["rules", "One plan is decided: the drains.", undefined],
-    ["liar", "Two plans are decided: the drains and the pumps.", /keeps to the rules proposes “drains”/],
+    ["rules", "One value was chosen: the drains.", undefined],
+    ["liar", "Two values were chosen: the drains and the pumps.", /correct node proposes “drains”/],
   ] as const)("%s: %s", (kind, text, firstMistake) => {
     const evening = played({ kind, wards, people });
     expect(endingOf(evening).text).toBe(text);
@@ -148,7 +148,7 @@ it("lets one person among three wards bring two plans about, by a hidden vote", 
   for (const given of ["yes", "yes", "hide", "yes"] as const) answer(evening, 0, given);
   expect(endingOf(evening).verdict).toBe("broken");
   expect(review(evening.saved).mistakes[0]!.text).toMatch(
-    /nothing accepted yet.*keeps to the rules.*“drains” accepted/,
+    /nothing accepted yet.*correct node.*“drains” accepted/,
   );
 });
 
@@ -185,7 +185,7 @@ it("keeps a notebook through a crash, and names one that is lost", () => {
   expect([votes(), review(evening.saved).mistakes]).toEqual([5, []]);
   evening.take({ kind: "forget" });
   expect(votes()).toBe(4);
-  expect(review(evening.saved).mistakes[0]!.text).toMatch(/finds its disk empty.*outlasts a crash/);
+  expect(review(evening.saved).mistakes[0]!.text).toMatch(/finds its disk empty.*survives a crash/);
 });
 
 it.each(["free", "rules", "liar"] as const)(

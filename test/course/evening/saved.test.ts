@@ -33,12 +33,12 @@ it("says why a file cannot be opened", () => {
   });
   expect(reasons).toMatchInlineSnapshot(`
     [
-      "another file: it is not a saved evening; choose a file from “Save the game”",
-      "a move that does not fit: move 2 of 3 does not fit the moves before it",
-      "another result: its moves lead to another result than the one that it records",
+      "another file: it is not a saved game; choose a file from “Save the game”",
+      "a move that does not fit: move 2 of 3 is not valid after the preceding moves",
+      "another result: replaying its moves gives a different result from the recorded one",
       "an unknown move: it is damaged at "moves.0.kind"",
       "a later format: it was played under the rules of paxoslab 9.0.0, so update to that version",
-      "too many moves: it has more than 200,000 moves, which is the limit",
+      "too many moves: it exceeds the limit of 200,000 moves",
     ]
   `);
 });
@@ -53,5 +53,5 @@ it("stops live play at the limit, so that each evening can be opened again", () 
   expect(evening.wards.cluster.events.length).toBeLessThan(1.1 * gameLimits.events);
   expect([evening.take({ kind: "ask" }), evening.take({ kind: "tell" })]).toEqual([true, true]);
   expect(openEvening(evening.saved).phase).toBe("told");
-  expect(() => openEvening({ ...evening.saved, moves })).toThrow(/more than 150,000 events/);
+  expect(() => openEvening({ ...evening.saved, moves })).toThrow(/limit of 150,000 events/);
 });

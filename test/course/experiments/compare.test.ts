@@ -62,7 +62,7 @@ describe("two designs, run by run", () => {
     const none = sweepHere(designs, { firstSeed: 100, seeds: 2 });
     expect(() => compareSweeps(none, sweep)).toThrow("no run in common");
     expect(() => compareSweeps({ ...earlier, experiment: "other" }, sweep)).toThrow(
-      "of the experiment other",
+      "from the experiment other",
     );
   });
 });

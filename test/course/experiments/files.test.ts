@@ -59,16 +59,16 @@ describe("a result in a file", () => {
   });
 
   it.each([
-    ["no JSON", /^it is no JSON/],
-    ["[1]", /^it does not say that its format/],
-    ['{"format":"paxoslab-experiment","version":2}', /^it is of version 2/],
-    ['{"format":"paxoslab-experiment","version":1,"experiment":"x"}', /no `question`/],
+    ["no JSON", /^it is not valid JSON/],
+    ["[1]", /^its "format" field is not/],
+    ['{"format":"paxoslab-experiment","version":2}', /^it uses format version 2/],
+    ['{"format":"paxoslab-experiment","version":1,"experiment":"x"}', /needs a `question`/],
   ])("is refused if it is something else: %s", (text, sentence) => {
     expect(() => parseJson(text)).toThrow(sentence);
   });
 
   it("is refused in CSV if a column or a number is not what it should be", () => {
-    expect(() => parseCsv("seed\n1\n", coin)).toThrow("The CSV has no column chance");
+    expect(() => parseCsv("seed\n1\n", coin)).toThrow("The CSV header has no column chance");
     const csv = formatCsv(sweepHere(coin, { seeds: 1 }));
     expect(() => parseCsv(csv.replace("\n0.5,3", "\n0.5,three"), coin)).toThrow(
       /"three" as patience in line 2/,
@@ -103,7 +103,7 @@ describe("shards, merged", () => {
       [a, { name: "all.json", sweep: sweepHere(coin) }],
       /0\.json and all\.json were run with different seeds/,
     ],
-    ["not complete", [a, stopped, c], "1.json is not complete: 2 of its 11 runs are missing."],
+    ["not complete", [a, stopped, c], "1.json is incomplete: 2 of its 11 runs are missing."],
     ["other parameters", [a, b, shard(2, { set: { chance: [0.5] } })], "were run with different parameters"],
     ["other seeds", [a, b, shard(2, { firstSeed: 2 })], "were run with different seeds"],
     ["another experiment", [a, changed({ experiment: "dice" }), c], '"coin" and "dice"'],
@@ -121,12 +121,12 @@ describe("shards, merged", () => {
     const parts = [madeBy(a, "0.9.0", "f00"), madeBy(b, today, "ba5"), madeBy(c, "0.9.0", "f00")];
     const sets = `--set "chance=0.5,0.25" --set "patience=3,100" --set "thrower=left, hand,the \\"right\\"" --set "fair=true"`;
     expect(() => mergeShards(parts)).toThrow(
-      `0.json, 2.json and 1.json were run with different code: paxoslab 0.9.0, which is older, and ${today}. Run again:
+      `0.json, 2.json and 1.json were run with different code: paxoslab 0.9.0, which is older, and ${today}. Rerun the older parts:
     paxoslab experiment FILE ${sets} --seeds 4 --shard 0/3 --out 0.json
     paxoslab experiment FILE ${sets} --seeds 4 --shard 2/3 --out 2.json`,
     );
     expect(() => mergeShards([madeBy(a, today, "f00"), madeBy(b, today, "ba5")])).toThrow(
-      "were run with different code. Run again what is older, such as:",
+      "were run with different code. Rerun whichever parts are older, for example:",
     );
   });
 
@@ -139,7 +139,7 @@ describe("shards, merged", () => {
   it("a whole sweep is no shard", () => {
     const whole = { name: "all.json", sweep: sweepHere(coin, { seeds: 4 }) };
     expect(() => mergeShards([whole])).toThrowErrorMatchingInlineSnapshot(
-      `[SweepError: all.json is a whole sweep and no shard of one; leave it out.]`,
+      `[SweepError: all.json is a complete sweep, not a shard. Leave it out.]`,
     );
   });
 
@@ -168,7 +168,7 @@ describe("whole sweeps, merged", () => {
     [[whole(1, 3), whole(3, 2)], "from-1.json and from-3.json both have the run with seed 3"],
     [
       [whole(1, 3), whole(6, 2)],
-      "the seeds 4 to 5 are missing: run them too, with --first-seed 4 --seeds 2.",
+      "the seeds 4 to 5 are missing. Run them with --first-seed 4 --seeds 2.",
     ],
   ])("are refused if seeds are missing or there twice", (sweeps, words) => {
     expect(() => mergeShards(sweeps)).toThrow(words);
@@ -180,8 +180,8 @@ describe("a result that was edited", () => {
   const run = { parameters: { text: "", is: true, factor: 0.1 }, seed: 1 };
 
   it.each([
-    [{ seeds: { first: 1, count: 1e9 } }, "a sweep has at most 1,000,000"],
-    [{ seeds: { first: 1, count: 1e6 }, parameters: { text: ["a".repeat(1_000)] } }, "larger than 512 MB"],
+    [{ seeds: { first: 1, count: 1e9 } }, "the limit is 1,000,000"],
+    [{ seeds: { first: 1, count: 1e6 }, parameters: { text: ["a".repeat(1_000)] } }, "the limit of 512 MB"],
     [{ shard: { index: 0, count: 0 } }, "There is no shard 0/0"],
     [{ runs: [null] }, "its run 1 needs parameters"],
     [{ runs: [{ ...run, measures: { number: "1" } }] }, "a number or null for each measure"],

@@ -46,28 +46,28 @@ describe("what a sweep has to do", () => {
 describe("what makes no sense is refused in a sentence", () => {
   it.each<[SweepOptions, RegExp]>([
     [{ seeds: 0 }, /^A sweep needs at least 1 seed for each point; got 0\.$/],
-    [{ firstSeed: -1 }, /^Seeds are whole numbers from 0/],
-    [{ firstSeed: 2 ** 32 - 2, seeds: 3 }, /^Seeds are whole numbers from 0 to 4294967295/],
-    [{ seeds: 1_000_000 }, /^That would be 8,000,000 runs/],
-    [{ shard: { index: 4, count: 4 } }, /^There is no shard 4\/4: shards count from 0/],
+    [{ firstSeed: -1 }, /^Seeds must be integers from 0/],
+    [{ firstSeed: 2 ** 32 - 2, seeds: 3 }, /^Seeds must be integers from 0 to 4294967295/],
+    [{ seeds: 1_000_000 }, /^This sweep has 8,000,000 runs/],
+    [{ shard: { index: 4, count: 4 } }, /^There is no shard 4\/4: shards are numbered from 0/],
     [{ set: { head: [1] } }, /^coin has no parameter head; it has chance, patience, thrower, fair\.$/],
-    [{ set: { patience: [] } }, /^The parameter patience has no value to try/],
+    [{ set: { patience: [] } }, /^The parameter patience needs at least one value/],
     [{ set: { patience: [Number.NaN] } }, /^The parameter patience cannot be NaN/],
-    [{ set: { patience: [3, 3] } }, /^The parameter patience is given the value 3 twice/],
-    [{ set: { chance: [2] } }, /^coin cannot run like this: chance is from 0 to 1; got 2\.$/],
+    [{ set: { patience: [3, 3] } }, /^The parameter patience lists the value 3 twice/],
+    [{ set: { chance: [2] } }, /^Invalid parameters for coin: chance is from 0 to 1; got 2\.$/],
   ])("%j", (options, sentence) => {
     expect(() => planSweep<never, never>(coin as never, options as never)).toThrow(sentence);
   });
 
   it.each([
-    [{ name: "Coin" }, /small letters and hyphens/],
-    [{ measures: {} }, /^coin measures nothing/],
-    [{ parameters: { seed: [1] } }, /cannot call a parameter or measure "seed"/],
+    [{ name: "Coin" }, /lowercase letters, digits and hyphens/],
+    [{ measures: {} }, /^coin needs `measures`/],
+    [{ parameters: { seed: [1] } }, /cannot have a parameter or measure called "seed"/],
     [{ parameters: { throws: [1] } }, /both a parameter and a measure called "throws"/],
-    [{ parameters: { chance: [1, "2"] } }, /needs a list of numbers, of texts, or of true and false/],
-    [{ parameters: { chance: [] } }, /needs a list of numbers/],
-    [{ seeds: 1.5 }, /a whole number of at least 1; got 1\.5/],
-    [{ run: null }, /no function `run`/],
+    [{ parameters: { chance: [1, "2"] } }, /must be a list of numbers, of strings or of booleans/],
+    [{ parameters: { chance: [] } }, /must be a list of numbers/],
+    [{ seeds: 1.5 }, /an integer of at least 1; got 1\.5/],
+    [{ run: null }, /needs a `run` function/],
   ])("a definition with %j", (change, sentence) => {
     expect(() => planSweep({ ...coin, ...change } as never)).toThrow(sentence);
   });
@@ -125,10 +125,10 @@ describe("a run that goes wrong", () => {
   });
 
   it.each([
-    [{ gap: Number.NaN }, "It measured gap as NaN, which is neither a finite number nor null."],
-    [{ gap: "3" }, 'It measured gap as "3", which is neither a finite number nor null.'],
-    [{ gop: 3 }, "It measured gap as undefined, which is neither a finite number nor null."],
-    [undefined, "It measured gap as undefined, which is neither a finite number nor null."],
+    [{ gap: Number.NaN }, "The run measured gap as NaN, which is neither a finite number nor null."],
+    [{ gap: "3" }, 'The run measured gap as "3", which is neither a finite number nor null.'],
+    [{ gop: 3 }, "The run measured gap as undefined, which is neither a finite number nor null."],
+    [undefined, "The run measured gap as undefined, which is neither a finite number nor null."],
   ])("measures nonsense: %j", (measured, error) => {
     expect(sweepHere(broken(() => measured)).runs[0]).toEqual({ parameters: {}, seed: 1, error });
   });

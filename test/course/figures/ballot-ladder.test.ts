@@ -12,17 +12,17 @@ test("a later ballot proposes what its wards report from the highest ballot", ()
   ]);
   expect(text.split("\n").slice(1)).toMatchInlineSnapshot(`
     [
-      "1:0: Bandra, Kurla answered. Bandra proposes drains, because nobody reports a vote. Bandra, Kurla voted: drains chosen.",
-      "2:1: Kurla, Andheri answered. Kurla wants pumps, and must propose drains, because of the report from Kurla. Andheri voted.",
-      "3:2: Bandra, Andheri answered. Andheri wants lamps, and must propose drains, because of the report from Andheri.",
+      "1:0: Bandra, Kurla promised. Bandra proposes drains, because no acceptor reports a vote. Bandra, Kurla voted: drains chosen.",
+      "2:1: Kurla, Andheri promised. Kurla wants pumps but must propose drains, which Kurla reported. Andheri voted.",
+      "3:2: Bandra, Andheri promised. Andheri wants lamps but must propose drains, which Andheri reported.",
     ]
   `);
   expect(svg).toContain("chosen: drains");
 });
 
 test.each([
-  [{ ...chosen, answers: ["Bandra"] }, "A ballot needs answers of a majority; Bandra’s has 1."],
-  [{ ...chosen, votes: ["Colaba"] }, "There is no ward Colaba: Bandra, Kurla, Andheri."],
+  [{ ...chosen, answers: ["Bandra"] }, "A ballot needs promises from a majority, but Bandra’s has 1."],
+  [{ ...chosen, votes: ["Colaba"] }, "Unknown node Colaba. The nodes are Bandra, Kurla, Andheri."],
 ])("a ballot that cannot be is refused in one sentence", (ballot, sentence) => {
   expect(() => ballotLadder(wards, [ballot])).toThrow(sentence);
 });

@@ -8,11 +8,11 @@ const { run } = twoBranches.run();
 it("tells of each block where it hangs, and who has voted for it, is locked on it or has executed it", () => {
   expect(blockTree(run, { title: "Two branches" }).text).toMatchInlineSnapshot(`
     "Two branches
-    Block 1 (drains): after genesis; with a certificate; locked: Andheri; executed by Kurla.
-    Block 2: after block 1; with a certificate; locked: Kurla.
-    Block 3: after block 2; with a certificate.
-    Block 4: after block 3; with 1 vote and no certificate.
-    Block 5 (pumps): after genesis; with 1 vote and no certificate."
+    Block 1 (drains): extends genesis; with a certificate; locked: Andheri; executed by Kurla.
+    Block 2: extends block 1; with a certificate; locked: Kurla.
+    Block 3: extends block 2; with a certificate.
+    Block 4: extends block 3; with 1 vote and no certificate.
+    Block 5 (pumps): extends genesis; with 1 vote and no certificate."
   `);
 });
 

@@ -44,7 +44,7 @@ describe("a history that fits no order", () => {
 
   test("marks the part, the call to blame, and where its result came from, not by colour alone", () => {
     expect(tips(svg)).toContain(
-      'read → "drains"\nclient 0, call 3 of the history\nfrom 16 to 20\nits result fits no order',
+      'read → "drains"\nclient 0, call 3 of the history\nfrom 16 to 20\nresult cannot be linearized',
     );
     expect([countOf(svg, "part"), countOf(svg, "blamed"), countOf(svg, "source")]).toEqual([1, 1, 1]);
     expect(countOf(svg, "cross")).toBe(1);
@@ -54,7 +54,7 @@ describe("a history that fits no order", () => {
   test("has one sentence as its caption", () => {
     const drawn = texts(svg, "subtitle").join(" ").replaceAll("&quot;", '"');
     expect(drawn).toMatchInlineSnapshot(
-      `"The answer to client 0 was "drains", but a single copy would have said "roads" or "lights"."`,
+      `"The response to client 0 was "drains", but a single server would have returned "roads" or "lights"."`,
     );
   });
 
@@ -93,11 +93,11 @@ test("needs neither verdict nor specification, and shows what it is asked to", (
     calls: [0, 3],
     nameOf: (client) => `ward ${client}`,
   });
-  expect(title).toMatchInlineSnapshot(`"Calls of each client, and their results"`);
+  expect(title).toMatchInlineSnapshot(`"Each client’s calls and their results"`);
   expect(texts(svg, "name")).toEqual(["ward 0"]);
   expect(text).toContain("ward 0, 16 to 20: read → drains");
   expect(() => historyTimeline(stale, { calls: [9] })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: historyTimeline: options.calls names call 9; the history has calls 0 to 5.]`,
+    `[RangeError: historyTimeline: options.calls refers to call 9, but the history has calls 0 to 5.]`,
   );
 });
 

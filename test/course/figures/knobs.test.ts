@@ -29,10 +29,10 @@ test.each([
 
 test("a knob that cannot be turned names what is wrong", () => {
   expect(() => knob("loss", { from: 0, to: 50, start: 60 })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: The knob "loss" starts at 60, but its values are from 0 to 50.]`,
+    `[RangeError: The knob "loss" starts at 60, but its value must be from 0 to 50.]`,
   );
   expect(() => knob("loss", { from: 0, step: 0 })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: The knob "loss" has the step 0; a step is above 0.]`,
+    `[RangeError: The step of the knob "loss" must be greater than 0; got 0.]`,
   );
   expect(() => knob("who", [])).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: The knob "who" has no choices; it needs at least one.]`,

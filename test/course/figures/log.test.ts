@@ -143,7 +143,7 @@ test("what contradicts itself is marked: slots applied or chosen with two conten
     applies(5, 1, 0),
   ]);
   expect(figure.alt).toMatchInlineSnapshot(
-    `"The logs of 3 nodes, slots 0 to 0, at 1 moment. At 5 µs: Bandra has applied 1, Kurla has applied 1, Andheri has applied 0. They contradict each other in slot 0."`,
+    `"The logs of 3 nodes, slots 0 to 0, at 1 moment. At 5 µs: Bandra has applied 1, Kurla has applied 1, Andheri has applied 0. The logs conflict at slot 0."`,
   );
   expect(texts(figure.svg, "bad")).toEqual(["0 ✗"]);
 });
@@ -171,7 +171,7 @@ test("slots that a snapshot stands for are shown as cut, and a long log by its e
   const figure = draw([writes(1, 0, long), writes(2, 1, { 59: [first!, "x"] }, 50)]);
   expect(figure.alt).toContain("slots 36 to 59");
   expect(texts(figure.svg, "slot")).toHaveLength(24);
-  expect(tips(figure.svg)).toContain("Kurla, slot 49: cut");
+  expect(tips(figure.svg)).toContain("Kurla, slot 49: compacted");
   expect(tips(figure.svg)).toContain("Kurla, slot 50: –");
 });
 

@@ -163,7 +163,7 @@ describe("distributions", () => {
 
   it("are told in words", () => {
     expect(alt).toContain("size 4, work 3: 20 runs, half of them within 11 ms, 90 % within 13 ms.");
-    expect(alt).toContain("size 4, work 9: in none of 20 runs.");
+    expect(alt).toContain("size 4, work 9: no value in any of 20 runs.");
   });
 });
 
@@ -173,7 +173,7 @@ describe("the figure of a result", () => {
     expect(drawn.title).toBe("Errands");
     expect(drawn.data).toMatchObject([{ name: "work of 1 units" }, {}, {}]);
     expect(drawn.alt).toMatchInlineSnapshot(
-      `"Lines of the mean of 20 runs against size, logarithmic, with 95 % confidence intervals in brackets. time taken (ms), work of 1 units: 1 [0.5198, 1.48] at 1; 4 [3.52, 4.48] at 4. time taken (ms), work of 3 units: 3 [2.52, 3.48] at 1; 12 [11.52, 12.48] at 4. time taken (ms), work of 9 units: never measured."`,
+      `"Line chart of the mean of 20 runs against size, logarithmic, with 95 % confidence intervals in brackets. time taken (ms), work of 1 units: 1 [0.5198, 1.48] at 1; 4 [3.52, 4.48] at 4. time taken (ms), work of 3 units: 3 [2.52, 3.48] at 1; 12 [11.52, 12.48] at 4. time taken (ms), work of 9 units: never measured."`,
     );
   });
 
@@ -191,13 +191,13 @@ describe("the figure of a result", () => {
     expect(() =>
       figureOf(sweepHere(errand, { set: { size: [2], work: [3] } })),
     ).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: There is nothing to draw errands against: give a parameter at least two values, by \`set\` or --set.]`,
+      `[RangeError: Cannot plot errands, because no parameter varies. Give one at least two values with \`set\` or --set.]`,
     );
     expect(() => sweepLines(sweepHere(errand, { set: { work: [9] } }), { x: "size", y: "took" })).toThrow(
       "no run of errands has measured took",
     );
     // @ts-expect-error there is no such measure
-    expect(() => sweepLines(errands, { x: "size", y: "cost" })).toThrow('errands measures no "cost"');
+    expect(() => sweepLines(errands, { x: "size", y: "cost" })).toThrow('errands has no measure "cost"');
   });
 });
 
@@ -214,7 +214,7 @@ describe("a strip", () => {
     expect(data[1]).toMatchObject({ name: "work 1", y: [1, 2, 4], error_y: { array: { 0: high! - value } } });
     expect(layout.xaxis).toMatchObject({ ticktext: ["1", "2", "4"] });
     expect(alt).toMatchInlineSnapshot(
-      `"A dot for each run, and marks of the mean of 20 runs against size, with 95 % confidence intervals in brackets. time taken (ms), work 1: 1 [0.5198, 1.48] at 1; 2 [1.52, 2.48] at 2; 4 [3.52, 4.48] at 4. time taken (ms), work 3: 3 [2.52, 3.48] at 1; 6 [5.52, 6.48] at 2; 12 [11.52, 12.48] at 4. time taken (ms), work 9: never measured."`,
+      `"Bar chart of the mean of 20 runs against size, with 95 % confidence intervals in brackets. time taken (ms), work 1: 1 [0.5198, 1.48] at 1; 2 [1.52, 2.48] at 2; 4 [3.52, 4.48] at 4. time taken (ms), work 3: 3 [2.52, 3.48] at 1; 6 [5.52, 6.48] at 2; 12 [11.52, 12.48] at 4. time taken (ms), work 9: never measured."`,
     );
   });
 

@@ -71,7 +71,7 @@ it("says of a node that lies only that it does, and knows nodes with something a
     const { cards } = player(run, { title: "An evening", phrases: singleDecreePhrases }).playback;
     return cards.flatMap(({ role, memory }) => [role, ...memory.map(([fact]) => fact)]);
   };
-  expect(rolesIn(withFaulty(paxos, { 2: liar }))).toContain("lies");
+  expect(rolesIn(withFaulty(paxos, { 2: liar }))).toContain("Byzantine");
   expect(rolesIn(counting)).toContain("steps");
 });
 
@@ -146,7 +146,7 @@ it("says which turn does not occur, and which choices are the same", () => {
     () =>
       player(evening, { title: "", you: "Kurla", ask: [{ on, choices }] });
   expect(ask({ kind: "chosen" })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: Kurla never gets {"kind":"chosen"} in this run.]`,
+    `[RangeError: Kurla does not receive {"kind":"chosen"} in this run.]`,
   );
   expect(
     ask({ kind: "prepare" }, { "Promise it": ({ step }: { step: () => unknown }) => step() }),

@@ -23,7 +23,7 @@ test.each([
   ["a vote that is not reported", unnamedEvening(1), 12, "promises ballot 1:2 (“lamps” accepted at 1:0)"],
   ["a broken promise", unnamedEvening(2), 11, "refuses ballot 1:0"],
   ["the first report", unnamedEvening(3), 20, "proposes “trees” at ballot 2:0"],
-  ["a promise that is not raised", unnamedEvening(4), 7, "its disk says: promised 1:2"],
+  ["a promise that is not raised", unnamedEvening(4), 7, "its disk then holds: promised 1:2"],
   [
     "a vote that is not written",
     { run: strangeEvening(), right: soundEvening },
@@ -46,7 +46,7 @@ test("a node that only remembers something wrong is not told to send what it has
     },
   });
   const [first] = verdicts({ run, right: originOf(twoReports().trace)!.protocol });
-  expect(first).toEqual([1, expect.stringContaining("sends the same here, but remembers something else")]);
+  expect(first).toEqual([1, expect.stringContaining("sends the same messages here, but ends up in a different state")]);
 });
 
 test("a rule for writes sees the same objects where nothing has changed", () => {

@@ -94,7 +94,7 @@ describe("a leader that commits an entry of an earlier term by counting replicas
     const { run, moments } = raftFigure8({ rules, judgedBy: "log agreement" });
     expect(run.violation?.property).toBe("log agreement");
     const { alt } = logFigure(run.trace, { ...asInThePaper, at: moments });
-    expect(alt).toContain("They contradict each other in index 2.");
+    expect(alt).toContain("The logs conflict at index 2.");
   });
 
   it("but not in (e), where nobody notices", () => {

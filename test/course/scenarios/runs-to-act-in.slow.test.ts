@@ -63,7 +63,7 @@ describe("a client that gets no answer", () => {
     const [lease, late] = [leaseScene(), lateYesScene()];
     expect(endingsOf(lease.run, lease)["rule"]).toMatch(/^good: .* Client \d is still waiting\.$/);
     expect(endingsOf(late.run, late)["Do nothing"]).toMatchInlineSnapshot(
-      `"undecided: Client 1 never gets an answer."`,
+      `"undecided: Client 1 never gets a response."`,
     );
   });
 });
@@ -81,9 +81,9 @@ describe("a log", () => {
   it("who is asked again answers, and neither pays again nor says nothing", () => {
     const ask = [{ on: { kind: "execute" }, choices: { pay: takesCopiesForNew } }];
     expect(endingsOf(askedAgain(), { you: "Kurla", ask })).toEqual({
-      rule: "good: Client 2 has its answer after 50 ms.",
+      rule: "good: Client 2 gets its response after 50 ms.",
       pay: "broken: Kurla has paid client 2 a second time.",
-      "Do nothing": "undecided: Client 2 never gets an answer.",
+      "Do nothing": "undecided: Client 2 never gets a response.",
     });
   });
 
@@ -97,8 +97,8 @@ describe("a log", () => {
 
   it("a ward that missed removed slots gets a snapshot", () => {
     expect(endingsOf(lateWard(), { you: "Kurla", ask: [{ on: { kind: "missing" } }] })).toMatchObject({
-      rule: "good: Client 7 has its answer after 85 ms.",
-      "Do nothing": expect.stringMatching(/after 110 ms; with the protocol’s answer after 85 ms/),
+      rule: "good: Client 7 gets its response after 85 ms.",
+      "Do nothing": expect.stringMatching(/after 110 ms, compared with 85 ms when following the protocol/),
     });
   });
 
@@ -109,7 +109,7 @@ describe("a log", () => {
     const second = { on: { kind: "execute", client: 2 }, choices: { send: alone } };
     for (const ask of [[first], [second]])
       expect(Object.values(endingsOf(busyLeader(), { you: "Kurla", ask }))).toContainEqual(
-        expect.stringMatching(/with the protocol’s answer after/),
+        expect.stringMatching(/when following the protocol/),
       );
   });
 
@@ -117,7 +117,7 @@ describe("a log", () => {
     const ask = [{ on: { kind: "accepted" }, nth: 2, choices: { clear: threeDesks(naiveBatching) } }];
     expect(endingsOf(lostSlot(), { you: "Bandra", ask })).toMatchObject({
       rule: expect.stringMatching(/^good: Every client/),
-      clear: "undecided: Client 0 never gets an answer.",
+      clear: "undecided: Client 0 never gets a response.",
     });
   });
 });

@@ -52,7 +52,7 @@ describeLab("a learner decides by keyboard", (visit) => {
     await choose("Choose again");
     await choose("Refuse: I have promised ballot 1:2");
     await run.getByText("Andheri and Bandra decide: pumps.").waitFor();
-    await run.getByText("You kept the rule").waitFor();
+    await run.getByText("You followed the rule").waitFor();
     await lesson.press("Escape");
     await hasFocus("by-hand-late");
   });

@@ -24,7 +24,7 @@ const scenes: Readonly<
   async start(page, open) {
     await open("/");
     await page.locator(".lessons li").first().waitFor();
-    for (const intervention of ["Crash a ward", "Send a rival plan"])
+    for (const intervention of ["Crash a node", "Add a rival"])
       await page.getByRole("button", { name: intervention }).click();
   },
   async lesson(page, open) {

@@ -33,13 +33,13 @@ describe("an evening alone", needs(whyNoBrowser), () => {
     await press(
       "Promise, and hide my vote",
       "Vote for it",
-      "End the evening",
+      "End the game",
       "One plan",
       "Step through the run",
     );
     await page.getByText("Check each step").click();
-    expect(await page.locator("details li").innerText()).toMatch(/nothing accepted yet.*keeps to the rules/);
-    await page.getByLabel("All nodes").getByText("Two plans are decided").waitFor();
+    expect(await page.locator("details li").innerText()).toMatch(/nothing accepted yet.*correct node/);
+    await page.getByLabel("All nodes").getByText("Two values were chosen").waitFor();
     await look("told");
 
     // Two files of one evening have the same seed and kind.

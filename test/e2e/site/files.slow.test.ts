@@ -52,7 +52,7 @@ test("links only to what is there", () => {
 
 test("has a page for wrong addresses, which lists the lessons and needs no script", () => {
   const page = readFileSync(join(site, "404.html"), "utf8");
-  expect(page).toMatch(/There is no such page[^]*href="[^"]*\/lessons\//);
+  expect(page).toMatch(/Page not found[^]*href="[^"]*\/lessons\//);
   expect(page).not.toContain("<script");
 });
 
@@ -80,7 +80,7 @@ test("replaces an earlier site, and no files of others", () => {
   const others = mkdtempSync(join(folder, "others-"));
   writeFileSync(join(others, "thesis.txt"), "mine");
   const write = () => writeSite(others.slice(folder.length + 1));
-  expect(write).toThrow(/holds other files \(thesis\.txt\): choose an empty folder/);
+  expect(write).toThrow(/contains other files, such as thesis\.txt\. Choose an empty folder/);
   expect(readdirSync(others)).toEqual(["thesis.txt"]);
 });
 
@@ -123,24 +123,24 @@ describeInBrowser("the front page of the static site", {}, () => {
     const reader = await browser.newContext({ javaScriptEnabled: false });
     const still = await reader.newPage();
     await still.goto(server.address);
-    for (const words of ["Can you get two plans chosen?", "Bandra proposes drains.", "For instructors"])
+    for (const words of ["Can you get two values chosen?", "Bandra proposes drains.", "For instructors"])
       expect(await still.getByText(words).first().isVisible(), words).toBe(true);
     await reader.close();
   });
 
   test("goes on with a meeting, in which a rival gets no second plan chosen", async () => {
     await told("The drains are chosen.");
-    await press("Send a rival plan");
+    await press("Add a rival");
     await told("Colaba wants pumps.");
-    await told("Still one plan. Colaba wanted pumps, heard that drains had been accepted");
+    await told("Still only one value. Colaba wanted pumps, heard that drains had been accepted");
     expect(await page.locator("[data-chosen]").textContent()).toBe("drains");
   });
 
   test("says why nobody can decide when three of five wards are down", async () => {
     await press("Again");
     await told("Bandra wants drains.");
-    for (let count = 0; count < 3; count += 1) await press("Crash a ward");
-    await told("Nobody can decide. Two of five wards are up, and a plan needs three votes.");
+    for (let count = 0; count < 3; count += 1) await press("Crash a node");
+    await told("No value can be chosen. Two of five nodes are up, but a value needs three votes.");
     expect(await page.locator("[data-chosen]").textContent()).toBe("nothing yet");
     await press("Andheri");
     await told("The drains are chosen.");
@@ -149,9 +149,9 @@ describeInBrowser("the front page of the static site", {}, () => {
   test("shows the result of an intervention at once to people who want no motion", async () => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await press("Again");
-    await press("Send a rival plan");
+    await press("Add a rival");
     const status = await page.getByRole("status").first().textContent();
-    expect(status).toContain("Still one plan.");
+    expect(status).toContain("Still only one value.");
   });
 
   test("finds lessons, exercises and words", async () => {

@@ -70,7 +70,7 @@ it("--html writes the verdict as a page, with the calls of clients and typical r
   expect(await command.code()).toBe(1);
   expect(command.err).toBe("Wrote verdict.html\n");
   const page = await readFile(join(folder, "verdict.html"), "utf8");
-  expect(page).toContain("Not linearizable: no order explains what the clients were told");
+  expect(page).toContain("Not linearizable: no order of the calls explains their results");
   expect(page).toContain("What happens in typical runs");
 });
 

@@ -71,7 +71,7 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     await press(/^Next/);
     for (const page of [phone, laptop]) await page.getByText("You will be assigned a node").waitFor();
     await expect.poll(() => others.every((one) => one.step === step), patience).toBe(true);
-    await projector.getByText("There is money for one plan").waitFor();
+    await projector.getByText("The city can fund only one project").waitFor();
     await look("waiting");
     await press("Start the game");
     await phone.locator("[data-call]").waitFor();
@@ -103,13 +103,13 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
   }
 
   async function end(verdict: string): Promise<void> {
-    await press("End the evening");
+    await press("End the game");
     await press("I cannot know", laptop);
     await projector.getByText("27 of 28 have guessed").waitFor();
     await look("asked");
     await press("One plan", phone);
     for (const page of [phone, projector]) expect(await page.getByText(verdict).count()).toBe(0);
-    await press("Tell what is decided");
+    await press("Reveal the result");
     for (const page of [phone, projector, instructor]) {
       await page.getByText(verdict).waitFor();
       await page.locator(".player").waitFor();
@@ -142,14 +142,14 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
   it("decides two plans without rules", async () => {
     await begin();
     await playUntil(2);
-    await end("Two plans are decided");
-    await projector.getByText(/keeps to the rules prepares ballot 1:0/).waitFor();
+    await end("Two values were chosen");
+    await projector.getByText(/correct node prepares ballot 1:0/).waitFor();
   });
 
   it("decides one with the rules, through a flood, a crash, a reload and the death of the server", async () => {
     await begin();
     while (new Map((await wardOf(phone)).notebook).get("promised") === "nothing") await answerOn(phone);
-    for (const name of ["Flood between", "Lose every third", "Send a rival plan", "Crash a ward"])
+    for (const name of ["Partition the network", "Drop every third", "Add a rival proposer", "Crash a node"])
       await press(name);
     await projector.locator('[data-down="true"]').waitFor();
     await look("faults");
@@ -159,22 +159,22 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     await phone.reload();
     await phone.getByText(`You are ${name}`).waitFor();
     expect(await phone.getByLabel("Your disk").innerText()).toMatch(/promised\s+1:\d+/);
-    await press("Mend lines");
-    await press("Callers try again");
+    await press("Heal links");
+    await press("Make proposers retry");
     await playUntil(1);
-    await end("One plan is decided");
+    await end("One value was chosen");
   });
 
   it("decides two with a liar, whose step the room finds, and finds again at home", async () => {
     await begin();
     await playUntil(2);
-    await end("Two plans are decided");
+    await end("Two values were chosen");
     const found = await projector.getByText(/^Too late at step/).innerText();
     await press("Step through the run", projector);
     await projector.getByText(/^step 1 of/).waitFor();
     await projector.getByRole("slider").fill(/\d+/.exec(found)![0]);
     await press(/breaks a rule here/, projector);
-    await projector.getByText(/Yes\. A node that keeps to the rules proposes “drains”/).waitFor();
+    await projector.getByText(/Yes\. A correct node proposes “drains”/).waitFor();
     await look("found");
     expect(await projector.locator("main").innerText()).not.toMatch(/Asha|Ben|Person/);
 

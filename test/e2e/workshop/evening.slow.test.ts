@@ -104,7 +104,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
   it("removes a hundred entries of one person with three clicks", async () => {
     await Promise.all(Array.from({ length: 100 }, async (_, nth) => enter(`Troll ${nth}`)));
     await instructor.getByText("People (107)").click();
-    await instructor.getByLabel("Part of a name").fill("troll");
+    await instructor.getByLabel("Search by name").fill("troll");
     await press("Remove these 100");
     await allFit();
     await press("Really remove 100 people");
@@ -114,24 +114,24 @@ describe("an evening on three screens: instructor, projector and a phone", needs
   it("marks the right answer for the instructor, and then on the projector", async () => {
     await press(/^Ask the question/);
     await othersSay("01-bmc-meeting", "ask-agree", ["all three", "all three", "only termination"]);
-    await shows(phone, "a click counts");
+    await shows(phone, "Clicking a choice submits it");
     await press("Close the question and show the answers");
-    await shows(instructor, "✓ right");
+    await shows(instructor, "✓ correct");
     await projector.locator(".chart").waitFor();
-    expect(await projector.getByText("✓ right").count()).toBe(0);
-    await press("Mark the right one on the projector");
-    await projector.getByRole("rowheader", { name: /only termination.*right/ }).waitFor();
+    expect(await projector.getByText("✓ correct").count()).toBe(0);
+    await press("Reveal the correct answer");
+    await projector.getByRole("rowheader", { name: /only termination.*correct/ }).waitFor();
     await shows(phone, "The question is closed.");
     await allFit();
     expect(await barOfPhone()).toBeLessThan(844 / 5);
-    await press("Close the answers");
+    await press("Dismiss the results");
   });
 
   it("lets the instructor read free answers first, and wraps a long word", async () => {
     await press("Next: One word");
     await press(/^Ask the question/);
-    await shows(phone, "The instructor gets your answer with your name.");
-    expect(await phone.getByText(/a click counts/i).count()).toBe(0);
+    await shows(phone, "The instructor sees your answer with your name.");
+    expect(await phone.getByText(/click(ing)? a choice/i).count()).toBe(0);
     await phone.getByLabel("A quorum in one word?").fill("Majority");
     await press("Send", phone);
     await othersSay("", "1", ["majority", "idiots", "w".repeat(2_000), "overlap"]);
@@ -139,7 +139,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     await instructor.getByLabel("Show “idiots”").uncheck();
     await allFit();
     await press("Close the question");
-    await press("Show the answers with a tick");
+    await press("Show the ticked answers");
     await projector.getByRole("row", { name: /majority 2/i }).waitFor();
     await shows(phone, "overlap");
     for (const page of [projector, phone]) expect(await page.getByText("idiots").count()).toBe(0);
@@ -172,23 +172,23 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     await othersDo(
       Array.from({ length: 4 }, () => ({ kind: "checked", ...wrong, text: "const size = count / 2;" })),
     );
-    for (const count of ["1 solved", "4 trying", "2 not begun"]) await shows(instructor, count);
-    await press("Look at one");
-    await press("Show it on the projector, without a name");
+    for (const count of ["1 solved", "4 in progress", "2 not started"]) await shows(instructor, count);
+    await press("View an example");
+    await press("Show it anonymously on the projector");
     await shows(projector, "What is wrong with it?");
     await shows(projector, "1 solved");
     await press("Open the solution");
     await compare.first().waitFor();
     await allFit();
     expect(await barOfPhone()).toBeLessThan(844 / 10);
-    await press("Name the mistake there");
+    await press("Reveal the mistake");
     await shows(projector, wrong.idea);
   });
 
   it("says when a break is over, also after a click into the plan", async () => {
     await press("Coffee");
-    for (const page of [projector, phone]) await shows(page, /We go on at \d/);
-    expect(await phone.getByText("has opened the solution").count()).toBe(0);
+    for (const page of [projector, phone]) await shows(page, /We resume at \d/);
+    expect(await phone.getByText("has released the solution").count()).toBe(0);
     await allFit();
   });
 
@@ -205,7 +205,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
   });
 
   it("ends with the results for the instructor, and a file for everybody", async () => {
-    await press("Next: the end");
+    await press("Next: end the workshop");
     await shows(projector, "Take your work home");
     for (const [page, name, part] of [
       [phone, "Save all work to a file", "Math.floor(count / 2) + 1"],

@@ -59,7 +59,7 @@ describe("ninety minutes", needs(whyNoBrowser), () => {
     await instructor.getByRole("button", { name: "Close the question and show the answers" }).click();
     await working;
     expect(await instructor.locator(".chart .count").allTextContents()).toContain("1");
-    await instructor.getByRole("button", { name: "Close the answers", exact: true }).click();
+    await instructor.getByRole("button", { name: "Dismiss the results", exact: true }).click();
   });
 });
 

@@ -71,7 +71,7 @@ class Server {
 
 /** Notes each error that the page shows, however short: a later look would miss it. */
 function noteErrors(): void {
-  const errors = /.*(?:could not be loaded|cannot be loaded|does not know you).*\n?.*/;
+  const errors = /.*(?:could not be loaded|cannot be loaded|have not joined this room).*\n?.*/;
   new MutationObserver(() => {
     const found = errors.exec(document.body?.innerText ?? "")?.[0];
     if (found) sessionStorage.setItem("seen errors", `${location.pathname}: ${found}`);
@@ -106,7 +106,7 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
     await page.goto("about:blank");
     const view = page.waitForResponse("**/room/view**");
     await page.goto(`${server.address}exercises/tickets/`);
-    const closed = page.getByText("The instructor opens this exercise later.");
+    const closed = page.getByText("The instructor has not opened this exercise yet.");
     const open = page.locator(".cm-content").first();
     await (await view).finished();
     await afterRedraw(page);

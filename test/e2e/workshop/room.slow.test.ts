@@ -74,7 +74,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
   });
 
   it("tells who tries the address before the others that it works", () => {
-    expect(greeting).toContain("This device reaches the workshop.");
+    expect(greeting).toContain("This device can reach the workshop.");
   });
 
   it("shows who is there, and keeps the key out of the address", async () => {
@@ -96,7 +96,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
   it("lets everybody answer before anybody sees the answers", async () => {
     await instructor.getByRole("button", { name: "What does “agree” mean?", exact: true }).click();
     await instructor.getByRole("button", { name: /^Ask the question/ }).click();
-    await asha.getByText("Everybody answers one question").waitFor();
+    await asha.getByText("Please answer the question").waitFor();
     await answer(asha, "all three");
     await answer(ben, "all three");
     await answer(asha, "only termination");
@@ -110,7 +110,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
   // The question is text: markup in it is shown, and does nothing.
   it("tells the instructor who needs help, and brings people to a section", async () => {
     await asha.getByRole("button", { name: "Raise your hand" }).click();
-    await asha.getByLabel("Your question, if you like").fill("What is a <b>quorum</b>?");
+    await asha.getByLabel("Your question (optional)").fill("What is a <b>quorum</b>?");
     await asha.getByRole("button", { name: "Raise", exact: true }).click();
     await instructor.getByText("What is a <b>quorum</b>?").waitFor();
     await instructor.getByRole("button", { name: "Groups with a common member", exact: true }).click();
@@ -141,7 +141,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
     };
     await instructor.route("**/room/instructor/view**", hold, { times: 1 });
     await ben.goto(`${room.address}exercises/quorum/`);
-    await ben.getByText("The instructor opens this exercise later.").waitFor();
+    await ben.getByText("The instructor has not opened this exercise yet.").waitFor();
     const deliver = await stale.promise;
     await instructor.getByRole("button", { name: "Quorums", exact: true }).click();
     await deliver();
@@ -158,7 +158,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
     const { port } = new URL(room.address);
     await room.close();
     await asha.getByText("The room cannot be reached").waitFor();
-    await asha.getByRole("button", { name: "Take your hand down" }).click();
+    await asha.getByRole("button", { name: "Lower your hand" }).click();
     room = await open(Number(port));
     await asha.getByText("The room cannot be reached").waitFor({ state: "detached" });
     await instructor.getByText("What is a <b>quorum</b>?").waitFor({ state: "detached" });

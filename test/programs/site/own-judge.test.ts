@@ -31,6 +31,6 @@ test("what a browser does not have is named", async () => {
     /^tickets\/judge\.ts needs “node:os”, which a browser does not have\./,
   );
   await expect(judgeThat("process.cwd()")).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[SiteError: tickets/judge.ts does not run in a browser: process is not defined. On a site and in a workshop, the browser of each learner judges.]`,
+    `[SiteError: tickets/judge.ts does not run in a browser: process is not defined. On a site and in a workshop, the judge runs in each learner’s browser.]`,
   );
 });

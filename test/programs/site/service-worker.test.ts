@@ -126,7 +126,7 @@ test("a new version fetches what has changed, and open pages still find their ol
 test("a mixture of two versions is not installed", async () => {
   const browser = new Surroundings();
   browser.put({ ...second, "": "front" });
-  await expect(browser.install("2", second)).rejects.toThrow("is not of this version.");
+  await expect(browser.install("2", second)).rejects.toThrow("does not match this version of the site.");
 });
 
 test("fetches nothing while a page computes, and goes on when its tab has been closed", async () => {

@@ -87,7 +87,7 @@ it("tells only the liar of the liar, and only the instructor of votes, until the
   expect((await board(room.secrets.instructorKey)).tallies).toHaveLength(2);
   await press("tell");
   const told = await board(projectorKey);
-  expect(told.result!.ending.text).toMatch(/^Two plans/);
+  expect(told.result!.ending.text).toMatch(/^Two values/);
   expect(JSON.stringify(told)).not.toMatch(/Asha|participant/);
 });
 
@@ -125,14 +125,14 @@ it("keeps the buttons and the board from participants, and refuses what no page 
 
 it.each([
   ["cluster: lair", /step 1: cluster must be free, rules or liar/],
-  ["cluster: { evening: rules, wards: 228 }", /with 3 to 227 wards/],
-  ["cluster: free, question: Why not?", /a cluster needs a step of its own/],
+  ["cluster: { evening: rules, wards: 228 }", /from 3 to 227/],
+  ["cluster: free, question: Why not?", /“cluster” cannot be combined with/],
 ])("refuses a plan with %s", (step, sentence) => {
   expect(() => planWith(step)).toThrow(sentence);
 });
 
 it.each([
-  ["has a move that does not fit", { step: 0, move: { kind: "tell" } }, /step 1 .* does not fit/],
+  ["has a move that does not fit", { step: 0, move: { kind: "tell" } }, /step 1 .* is not valid/],
   [
     "has the rules of a later release",
     { step: 0, setup: {}, format: "paxoslab evening 2", paxoslab: "9.0.0" },

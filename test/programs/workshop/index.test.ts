@@ -8,7 +8,7 @@ test("people open the address of a tunnel, or the name in a certificate, as the 
 
 it.each(["lab.example.org", "lab.example.org:8270", "ftp://lab.example.org", "https://example.org/lab/"])(
   "refuses %s, where the pages of the room cannot be",
-  (text) => expect(() => publicAddress(text)).toThrow(`“${text}” is not an address that people can open.`),
+  (text) => expect(() => publicAddress(text)).toThrow(`“${text}” is not a valid public address.`),
 );
 
 test("otherwise they open the address on which the room listens", () => {

@@ -73,11 +73,11 @@ const plan = (step: string): string => `title: Mine\nsteps:\n  - { minutes: 5, $
 test.each([
   ["lesson: 00-welcom", /step 1: there is no lesson "00-welcom". Did you mean "00-welcome"\?/],
   ["exercise: aceptor", /there is no exercise "aceptor". Did you mean "acceptor"\?/],
-  ["minute: 5", /mine.yaml: step 1: there is no “minute”; did you mean “minutes”\?/],
-  ["notes: nothing else", /step 1: give it a title, a lesson or an exercise/],
-  ["title: 2026", /step 1: title must be a text; put it in quotes/],
-  ["title: Poll, question: { ask: Why?, choices: [a, b], scale: 5 }", /choices or a scale, not both/],
-  ["question: { ask: Why?, ends: [a, b] }", /only a scale has ends/],
+  ["minute: 5", /mine.yaml: step 1: unknown key “minute”; did you mean “minutes”\?/],
+  ["notes: nothing else", /step 1: a step needs a title, a lesson or an exercise/],
+  ["title: 2026", /step 1: title must be a string \(put it in quotes\)/],
+  ["title: Poll, question: { ask: Why?, choices: [a, b], scale: 5 }", /choices or a scale, but not both/],
+  ["question: { ask: Why?, ends: [a, b] }", /“ends” requires a scale/],
 ])("a plan with %s is refused, with the place and the nearest name", (step, sentence) => {
   expect(() => readPlan(plan(step), "mine.yaml", course)).toThrow(sentence);
 });
@@ -92,19 +92,19 @@ test("all faults of a plan are told at once", () => {
   const text = `title: Mine\nsteps:\n${steps.map((step) => `  - { minutes: 5, ${step} }\n`).join("")}`;
   expect(() => readPlan(text, "mine.yaml", course)).toThrow(
     [
-      "mine.yaml: step 1: there is no “minute”; did you mean “minutes”?",
+      "mine.yaml: step 1: unknown key “minute”; did you mean “minutes”?",
       'mine.yaml: step 2: there is no exercise "aceptor". Did you mean "acceptor"?',
       'mine.yaml: step 3: 00-welcome has no section "in-practise". The step opens “In practice”.',
-      "mine.yaml: step 4: give it a title, a lesson or an exercise.",
+      "mine.yaml: step 4: a step needs a title, a lesson or an exercise.",
     ].join("\n"),
   );
 });
 
 test.each([
-  ["steps: [{ title: Coffee, minutes: 15 }]", "mine.yaml: it has no title. Write, for example, “title:"],
-  ["title: Mine\nsteps:\n  - title: Coffee\n", "mine.yaml: step 1: it has no minutes."],
-  ["title: Mine", "mine.yaml: it has no steps."],
-  ["# nothing yet", "mine.yaml: it has no title."],
+  ["steps: [{ title: Coffee, minutes: 15 }]", "mine.yaml: “title” is missing. Add, for example, “title:"],
+  ["title: Mine\nsteps:\n  - title: Coffee\n", "mine.yaml: step 1: “minutes” is missing."],
+  ["title: Mine", "mine.yaml: “steps” is missing."],
+  ["# nothing yet", "mine.yaml: “title” is missing."],
   [
     "title: Mine\nsteps:\n  - { minutes: 5, title: *Welcome* }",
     "Line 3: a string that begins with * needs quotes.",
@@ -198,14 +198,14 @@ describe("a plan of an earlier version", () => {
     const [place, question, warning] = opened("lesson: 12b-notes-on-systems, question: ask-lock");
     expect([place, question]).toEqual(["12-notes-on-trial#", null]);
     expect(warning).toMatchInlineSnapshot(
-      `"12-notes-on-trial has no cell "ask-lock". Did you mean "ask-locks"? The step asks no question. For one of your own, write “question: { ask: … }”."`,
+      `"12-notes-on-trial has no cell "ask-lock". Did you mean "ask-locks"? The step asks no question. To ask your own, write “question: { ask: … }”."`,
     );
   });
 });
 
 test("a wrong name names the plans, and a missing file is called so", async () => {
   await expect(planText("3-hours")).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: There is no plan 3-hours. Plans: 20-minutes, 90-minutes, three-hours, one-day, or a file of your own.]`,
+    `[RangeError: Unknown plan 3-hours. Use one of 20-minutes, 90-minutes, three-hours, one-day, or the path of your own plan.]`,
   );
   await expect(planText("three-hour")).rejects.toThrow("Did you mean three-hours?");
   await expect(planText("./evening.yaml")).rejects.toThrow("File not found: ./evening.yaml");

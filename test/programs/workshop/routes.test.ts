@@ -116,7 +116,7 @@ describe("who may do what", () => {
     }));
     const key = await keyFor("Asha");
     expect((await ask("POST", "reports", key, { reports })).json()).toMatchObject({
-      leftOut: [/nobody has 999 of 2/, /nobody has 999 of 999/, /no exercise “=cmd\|x”/].map(
+      leftOut: [/a score of 999 of 2/, /a score of 999 of 999/, /no exercise “=cmd\|x”/].map(
         (sentence): unknown => expect.stringMatching(sentence),
       ),
     });

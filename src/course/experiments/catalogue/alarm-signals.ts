@@ -22,8 +22,8 @@ export default experiment({
   question: "Which metrics show that an operator needs to intervene?",
   parameters: { situation: Object.keys(situations) as readonly (keyof typeof situations)[] },
   measures: {
-    silence: { title: "longest time without a response", unit: "ms" },
-    changes: { title: "leader changes", unit: "in 10 s" },
+    silence: { title: "longest time without an answer", unit: "ms" },
+    changes: { title: "changes of leader", unit: "in 10 s" },
   },
   seeds: 20,
   plot: {

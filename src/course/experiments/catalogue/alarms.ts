@@ -19,7 +19,7 @@ export default experiment({
   measures: {
     falseAlarms: { title: "false alarms, two failures before quorum loss", unit: "alarms" },
     missed: { title: "missed alarms, one failure before quorum loss", unit: "% of dangers" },
-    delay: { title: "alarm delay after quorum loss", unit: "ms" },
+    delay: { title: "delay of the alarm, if the quorum is lost", unit: "ms" },
   },
   seeds: 20,
   plot: {

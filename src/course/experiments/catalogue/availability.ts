@@ -23,7 +23,7 @@ export default experiment({
     /** The start of a 50 ms window, in milliseconds after the crash. */
     since: offsets,
   },
-  measures: { answers: { title: "responses", unit: "per second" } },
+  measures: { answers: { title: "answers", unit: "per second" } },
   seeds: 30,
   plot: {
     kind: "lines",

@@ -20,7 +20,7 @@ export default experiment({
   measures: {
     throughput: { title: "commands answered", unit: "thousands per second" },
     latency: { title: "median latency", unit: "ms" },
-    busy: { title: "leader utilisation", unit: "% of the time" },
+    busy: { title: "utilisation of the leader", unit: "% of the time" },
   },
   seeds: 20,
   plot: {

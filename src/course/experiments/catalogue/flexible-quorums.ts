@@ -24,8 +24,8 @@ export default experiment({
   },
   measures: {
     typical: { title: "median latency, no crash", unit: "ms" },
-    slow: { title: "99th percentile latency, no crash", unit: "ms" },
-    gap: { title: "longest time without a response, leader down for 1 s", unit: "ms" },
+    slow: { title: "99th percentile of the latency, no crash", unit: "ms" },
+    gap: { title: "longest time without an answer, leader down for 1 s", unit: "ms" },
   },
   seeds: 20,
   plot: {

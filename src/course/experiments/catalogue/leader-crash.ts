@@ -18,7 +18,7 @@ export default experiment({
     heartbeat: [25, 50],
   },
   measures: {
-    gap: { title: "longest time without a response", unit: "ms" },
+    gap: { title: "longest time without an answer", unit: "ms" },
     leaderless: { title: "time without a leader", unit: "ms" },
     unanswered: { title: "unanswered", unit: "commands" },
   },

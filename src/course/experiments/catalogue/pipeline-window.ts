@@ -22,7 +22,7 @@ export default experiment({
   measures: {
     latency: { title: "median latency", unit: "ms" },
     throughput: { title: "commands answered", unit: "thousands per second" },
-    busy: { title: "leader utilisation", unit: "% of the time" },
+    busy: { title: "utilisation of the leader", unit: "% of the time" },
   },
   seeds: 20,
   plot: {

@@ -17,7 +17,7 @@ export default experiment({
   },
   measures: {
     latency: { title: "median latency", unit: "ms" },
-    slow: { title: "99th percentile latency", unit: "ms" },
+    slow: { title: "99th percentile of the latency", unit: "ms" },
     messages: { title: "messages, without heartbeats", unit: "for a read" },
   },
   seeds: 20,

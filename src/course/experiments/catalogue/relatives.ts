@@ -15,7 +15,7 @@ export default experiment({
     f: [1, 2],
   },
   measures: {
-    gap: { title: "longest time without a response", unit: "ms" },
+    gap: { title: "longest time without an answer", unit: "ms" },
     delays: { title: "latency at the leader", unit: "message delays" },
     messages: { title: "messages", unit: "for a command" },
     delaysAtFollower: { title: "latency at another node", unit: "message delays" },
@@ -23,7 +23,7 @@ export default experiment({
     idle: { title: "messages when idle", unit: "messages per second" },
     nodes: { title: "nodes needed", unit: "nodes" },
     median: { title: "median latency", unit: "ms" },
-    p99: { title: "99th percentile latency", unit: "ms" },
+    p99: { title: "99th percentile of the latency", unit: "ms" },
     unanswered: { title: "unanswered", unit: "commands" },
     lost: { title: "lost", unit: "commands" },
     doubled: { title: "executed twice", unit: "commands" },

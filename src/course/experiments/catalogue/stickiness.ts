@@ -16,9 +16,9 @@ export default experiment({
     deaf: [0.5, 1, 2, 4],
   },
   measures: {
-    changes: { title: "leader changes", unit: "per minute" },
+    changes: { title: "changes of leader", unit: "per minute" },
     without: { title: "time without a leader", unit: "% of the time" },
-    silence: { title: "longest time without a response", unit: "ms" },
+    silence: { title: "longest time without an answer", unit: "ms" },
   },
   seeds: 20,
   plot: {

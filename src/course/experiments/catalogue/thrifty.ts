@@ -20,7 +20,7 @@ export default experiment({
   measures: {
     messages: { title: "messages, with heartbeats", unit: "for a command" },
     typical: { title: "median latency", unit: "ms" },
-    slowest: { title: "maximum latency", unit: "ms" },
+    slowest: { title: "slowest answer", unit: "ms" },
   },
   seeds: 20,
   plot: {

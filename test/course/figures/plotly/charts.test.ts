@@ -65,7 +65,7 @@ it("time to decide: curves of sets with undecided runs do not reach the top", ()
 });
 
 it("time to decide: runs that never decided cannot be drawn, and it says so", () => {
-  expect(() => timeToDecide([null, null])).toThrow("none of the runs (2) decided");
+  expect(() => timeToDecide([null, null])).toThrow("none of the runs (2) reached a decision");
 });
 
 it("decisions over time end at the number of nodes that decided", () => {
@@ -119,7 +119,7 @@ it("messages per command: counts what crosses the network, by kind, for each com
     { name: "led", commands: 4, traces: [half] },
   ]);
   expect(figure.alt).toMatchInlineSnapshot(
-    `"from scratch: 3 messages for each command (1 prepare, 1 promise, 1 accept). led: 0.75 messages for each command (0.25 accept, 0.25 accepted, 0.25 heartbeat)."`,
+    `"from scratch: 3 messages per command (1 prepare, 1 promise, 1 accept). led: 0.75 messages per command (0.25 accept, 0.25 accepted, 0.25 heartbeat)."`,
   );
   const kinds = figure.data.map(({ name }) => name);
   expect(kinds).toEqual(["prepare", "promise", "accept", "accepted", "heartbeat"]);

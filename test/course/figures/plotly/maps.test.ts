@@ -65,7 +65,7 @@ describe("the map of outcomes", () => {
 
   it("tells in words what it shows", () => {
     expect(figure.alt).toMatchInlineSnapshot(
-      `"A map of 4 runs: apart (ms) across, wait (ms) upwards. 1 never end: at 2 to 2 across and 0 to 0 upwards. The others need 2 to 5 ballots."`,
+      `"A map of 4 runs: apart (ms) on the x axis, wait (ms) on the y axis. 1 never end: at x = 2 to 2 and y = 0 to 0. The others need 2 to 5 ballots."`,
     );
     expect(() => outcomeMap([], words)).toThrow("give at least one outcome");
   });

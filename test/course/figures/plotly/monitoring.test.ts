@@ -54,7 +54,7 @@ it("availability shades the gap and measures it, and marks who crashed and who f
   const words = figure.layout.annotations?.map(({ text }) => text);
   const [old, next] = metrics.leaders.reigns.map(({ node }) => names[node]);
   expect(words?.slice(0, 4)).toEqual([
-    `no answer for ${formatDuration(gap)}`,
+    `no response for ${formatDuration(gap)}`,
     `${old} leads`,
     `${old} crashes`,
     `${next} leads`,
@@ -110,6 +110,6 @@ describe("a timeline of a cluster", () => {
   it("marks nothing if every answer fits", () => {
     const { layout, alt } = clusterTimeline({ ...run, violationAt: null, faults: [] });
     expect(layout.shapes).toEqual([]);
-    expect(alt).toContain("Nothing goes wrong.");
+    expect(alt).toContain("No faults are injected.");
   });
 });

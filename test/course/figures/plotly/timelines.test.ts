@@ -32,7 +32,7 @@ describe("a timeline of gaps", () => {
     // Two edges in each panel, and a band for each gap.
     expect(figure.layout.shapes).toHaveLength(6);
     expect(figure.alt).toMatchInlineSnapshot(
-      `"Answers to clients over time, a panel for each protocol. The same for all: crash at 400 ms, restart at 800 ms. Raft: no answers for 300 ms from 400 ms on. Zab: no answers for 200 ms from 400 ms on."`,
+      `"Responses to clients over time, with a panel for each protocol. Fault schedule: crash at 400 ms, restart at 800 ms. Raft: no responses for 300 ms from 400 ms on. Zab: no responses for 200 ms from 400 ms on."`,
     );
   });
 
@@ -94,7 +94,7 @@ describe("a chart of spans", () => {
 
   it("says all of it in words", () => {
     expect(spanChart(spans, { title: "Two clocks", marks }).alt).toMatchInlineSnapshot(
-      `"Bars over virtual time. Bandra: lease from 100 ms to 280 ms, lease from 400 ms to 500 ms, 1 time stale answer, last at 450 ms. Kurla: promise from 110 ms to 310 ms."`,
+      `"Timeline. Bandra: lease from 100 ms to 280 ms, lease from 400 ms to 500 ms, stale answer 1 time, last at 450 ms. Kurla: promise from 110 ms to 310 ms."`,
     );
   });
 

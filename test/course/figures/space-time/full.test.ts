@@ -33,7 +33,7 @@ describe("arrows", () => {
   test("a lost message tells why it was lost", () => {
     const fate = { kind: "dropped", after: 0, why: "partition" } as const;
     const { svg } = spaceTime(traceOf(["a", "b"], [{ at: 0, from: 0, to: 1, kind: "accept", fate }]));
-    expect(tips(svg)[0]).toContain("cut off by a partition at 0 µs");
+    expect(tips(svg)[0]).toContain("dropped by a partition at 0 µs");
   });
 
   test("question and answer differ in dash, not in colour alone", () => {
@@ -164,7 +164,7 @@ describe("options", () => {
   test("a node or a range that the trace does not have is refused in one sentence", () => {
     const { trace } = calm();
     expect(() => spaceTime(trace, { nodes: [9] })).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: spaceTime: options.nodes names node 9; the trace has nodes 0 to 2.]`,
+      `[RangeError: spaceTime: options.nodes refers to node 9, but the trace has nodes 0 to 2.]`,
     );
     expect(() => spaceTime(trace, { from: 10, to: 5 })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: spaceTime: the range ends (5 µs) before it begins (10 µs).]`,

@@ -38,7 +38,7 @@ describe("227 corporators, a lane a ward", () => {
 
   test("messages cut off with Bandra are counted at a cross, with others that were lost at the same moment", () => {
     expect(tips(svg)).toContainEqual(
-      expect.stringMatching(/^Kurla → Bandra: 15 accept .*\ncut off by a partition/),
+      expect.stringMatching(/^Kurla → Bandra: 15 accept .*\ndropped by a partition/),
     );
     expect(texts(svg, "tally")).toContain("16");
   });

@@ -45,7 +45,7 @@ describe("bad usage: exit code 2 and a sentence", () => {
       ["quorum-latency", "--set", "head=3"],
       "quorum-latency has no parameter head; its parameters are: nodes, phase2, jitter.",
     ],
-    [["quorum-latency", "--set", "phase2=9"], "quorum-latency cannot run like this: phase2 must be"],
+    [["quorum-latency", "--set", "phase2=9"], "Invalid parameters for quorum-latency: phase2 must be"],
     [["quorum-latency", "--set", "phase2=few"], 'The parameter phase2 takes numbers, such as 1; got "few".'],
     [["quorum-latency", "--set", "phase2="], 'The parameter phase2 takes numbers, such as 1; got "".'],
     [["quorum-latency", "--set", "phase2"], "Expected a parameter and its values, for example nodes=3,5."],
@@ -90,11 +90,11 @@ describe("bad usage: exit code 2 and a sentence", () => {
 describe("a file that is missing or not what it should be: exit code 4 and a sentence", () => {
   it.each([
     [["FOLDER/missing.ts"], "File not found: FOLDER/missing.ts"],
-    [["FOLDER/none.ts"], "FOLDER/none.ts does not export a valid experiment: An experiment is an object"],
+    [["FOLDER/none.ts"], "FOLDER/none.ts does not export a valid experiment: An experiment must be an object"],
     [["merge", "FOLDER/missing.json"], "File not found: FOLDER/missing.json"],
     [
       ["merge", "FOLDER/none.json"],
-      "FOLDER/none.json is not an experiment result: it does not say that its format",
+      "FOLDER/none.json is not an experiment result: its \"format\" field is not",
     ],
     [
       ["quorum-latency", "--out", "FOLDER/nowhere/a.json"],

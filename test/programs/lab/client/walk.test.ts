@@ -18,11 +18,11 @@ function told(choices: string, verdict?: Ending["verdict"]): string {
 }
 
 test.each([
-  ["right", "good", "You kept the rule: rule 1"],
+  ["right", "good", "You followed the rule: rule 1"],
   ["votes", "broken", "You broke the rule: rule 1"],
-  ["votes", "good", "It went well this time. The rule: rule 1"],
-  ["votes", "undecided", "You did not keep the rule: rule 1"],
-  ["votes", undefined, "You did not keep the rule: rule 1"],
+  ["votes", "good", "It worked out this time. The rule: rule 1"],
+  ["votes", "undecided", "You did not follow the rule: rule 1"],
+  ["votes", undefined, "You did not follow the rule: rule 1"],
   ["refuses", "good", "Safe. The rule: rule 1"],
   ["refuses", "undecided", "Safe, but slow. The rule: rule 1"],
   ["votes right", "broken", "An earlier answer broke the rule: rule 1"],

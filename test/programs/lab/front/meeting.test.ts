@@ -32,16 +32,16 @@ test("the first plan is chosen when nobody interferes", () => {
 test("with three of five wards down nobody can decide, and the page says why", () => {
   const crashes = [2, 3, 1].map((node) => crash(0.7, node));
   expect(told(...crashes)).toMatchInlineSnapshot(
-    `"Nobody can decide. Two of five wards are up, and a plan needs three votes."`,
+    `"No value can be chosen. Two of five nodes are up, but a value needs three votes."`,
   );
   expect(told(...crashes.slice(0, 2))).toMatchInlineSnapshot(
-    `"The drains are chosen. Three of five wards are up: still a majority. Can you get a second plan chosen?"`,
+    `"The drains are chosen. Three of five nodes are up: still a majority. Can you get a second value chosen?"`,
   );
 });
 
 test("a rival has to propose the plan that it hears of", () => {
   expect(told(rivalAt(5))).toMatchInlineSnapshot(
-    `"Still one plan. Colaba wanted pumps, heard that drains had been accepted, and had to propose drains."`,
+    `"Still only one value. Colaba wanted pumps, heard that drains had been accepted, and had to propose drains."`,
   );
 });
 
@@ -73,7 +73,7 @@ test("a proposer that does not listen gets two plans chosen, and the page says s
       honest.onPromise(state, from, { ...message, accepted: null }, context),
   };
   const meeting = simulateMeeting([rivalAt(5)], { proposer: deaf });
-  expect(describeMeeting(meeting, 20 * second).head).toBe("Two plans are chosen.");
+  expect(describeMeeting(meeting, 20 * second).head).toBe("Two values are chosen.");
 });
 
 test("what a visitor does changes nothing that has been seen", () => {

@@ -8,6 +8,7 @@ export {
   type Press,
   type Reply,
   beliefs,
+  beliefLabels,
   plans,
   presses,
   type EveningKind,

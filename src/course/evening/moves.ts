@@ -61,6 +61,14 @@ export const plans = ["drains", "pumps", "promenade"] as const;
 /** The possible guesses about the outcome. These strings are stored in saved games. */
 export const beliefs = ["No plan", "One plan", "More than one", "I cannot know"] as const;
 
+/** How each guess is displayed. */
+export const beliefLabels: Readonly<Record<string, string>> = {
+  "No plan": "No value",
+  "One plan": "One value",
+  "More than one": "More than one",
+  "I cannot know": "I cannot know",
+} satisfies Record<(typeof beliefs)[number], string>;
+
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 export const wardCount = v.pipe(count, v.minValue(3), v.maxValue(227));
 

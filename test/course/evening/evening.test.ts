@@ -63,11 +63,7 @@ describe.each([
   [227, 20],
 ])("%i wards with %i people who read their card", (wards, people) => {
   it.each([
-    [
-      "free",
-      "Two values were chosen: the drains and the pumps.",
-      /Colaba.*correct node prepares ballot 1:0/,
-    ],
+    ["free", "Two values were chosen: the drains and the pumps.", /Colaba.*correct node prepares ballot 1:0/],
     ["rules", "One value was chosen: the drains.", undefined],
     ["liar", "Two values were chosen: the drains and the pumps.", /correct node proposes “drains”/],
   ] as const)("%s: %s", (kind, text, firstMistake) => {

@@ -166,10 +166,7 @@ describe("whole sweeps, merged", () => {
 
   it.each([
     [[whole(1, 3), whole(3, 2)], "from-1.json and from-3.json both have the run with seed 3"],
-    [
-      [whole(1, 3), whole(6, 2)],
-      "the seeds 4 to 5 are missing. Run them with --first-seed 4 --seeds 2.",
-    ],
+    [[whole(1, 3), whole(6, 2)], "the seeds 4 to 5 are missing. Run them with --first-seed 4 --seeds 2."],
   ])("are refused if seeds are missing or there twice", (sweeps, words) => {
     expect(() => mergeShards(sweeps)).toThrow(words);
   });

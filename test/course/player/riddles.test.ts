@@ -46,7 +46,10 @@ test("a node that only remembers something wrong is not told to send what it has
     },
   });
   const [first] = verdicts({ run, right: originOf(twoReports().trace)!.protocol });
-  expect(first).toEqual([1, expect.stringContaining("sends the same messages here, but ends up in a different state")]);
+  expect(first).toEqual([
+    1,
+    expect.stringContaining("sends the same messages here, but ends up in a different state"),
+  ]);
 });
 
 test("a rule for writes sees the same objects where nothing has changed", () => {

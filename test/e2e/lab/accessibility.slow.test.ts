@@ -35,7 +35,7 @@ function findsNothingSerious(visit: LabVisit): void {
     // Axe measures the colours of a call when it has faded in.
     await page.getByRole("button", { name: "Vote for it" }).click({ trial: true });
     expect(await seriousOn(page)).toEqual([]);
-    for (const name of ["End the game and collect guesses", "One plan"])
+    for (const name of ["End the game and collect guesses", "One value"])
       await page.getByRole("button", { name }).click();
     await page.locator(".player").waitFor();
     expect(await seriousOn(page)).toEqual([]);

@@ -34,7 +34,7 @@ describe("an evening alone", needs(whyNoBrowser), () => {
       "Promise, and hide my vote",
       "Vote for it",
       "End the game",
-      "One plan",
+      "One value",
       "Step through the run",
     );
     await page.getByText("Check each step").click();

@@ -107,7 +107,7 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     await press("I cannot know", laptop);
     await projector.getByText("27 of 28 have guessed").waitFor();
     await look("asked");
-    await press("One plan", phone);
+    await press("One value", phone);
     for (const page of [phone, projector]) expect(await page.getByText(verdict).count()).toBe(0);
     await press("Reveal the result");
     for (const page of [phone, projector, instructor]) {

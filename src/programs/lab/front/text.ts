@@ -49,7 +49,7 @@ export const storyHtml = ({ start, lessons }: CourseFacts): string => `<div clas
 <div>${aboutHtml(lessons)}</div>`;
 
 export const pitchHtml = (start: Start | null): string => `<h1>Learn consensus by breaking it</h1>
-<p class="lead">Five nodes, named after wards of Mumbai, must agree on one value. Crash a node, cut a link or add a rival proposer.</p>
+<p class="lead">Five nodes must agree on one value. Crash a node, cut a link or add a rival proposer.</p>
 <p class="dare">Can you get two values chosen?</p>
 ${start ? startHtml(start) : `<p class="start">You have completed all lessons and exercises.</p>`}`;
 

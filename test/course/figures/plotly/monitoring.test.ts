@@ -75,10 +75,10 @@ it("alarms: lanes of one node, the danger before the alarm, and when it asked at
     const { y, base } = seriesOf(figure).find((bars) => name.test(bars.name))!;
     return Math.min(...base.filter((_, nth) => lane.test(String(y[nth]))));
   };
-  expect(first(/really/, /next failure/)).toBe(3);
-  expect(first(/really/, /no quorum/)).toBe(4);
-  expect(first(/alarm/, /next failure/)).toBeGreaterThan(3);
-  expect(first(/asks/, /asks/)).toBeLessThan(1);
+  expect(first(/actual state/, /one failure from/)).toBe(3);
+  expect(first(/actual state/, /no quorum/)).toBe(4);
+  expect(first(/alarm/, /one failure from/)).toBeGreaterThan(3);
+  expect(first(/contacting/, /contacting/)).toBeLessThan(1);
 });
 
 describe("a timeline of a cluster", () => {

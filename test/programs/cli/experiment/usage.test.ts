@@ -90,11 +90,14 @@ describe("bad usage: exit code 2 and a sentence", () => {
 describe("a file that is missing or not what it should be: exit code 4 and a sentence", () => {
   it.each([
     [["FOLDER/missing.ts"], "File not found: FOLDER/missing.ts"],
-    [["FOLDER/none.ts"], "FOLDER/none.ts does not export a valid experiment: An experiment must be an object"],
+    [
+      ["FOLDER/none.ts"],
+      "FOLDER/none.ts does not export a valid experiment: An experiment must be an object",
+    ],
     [["merge", "FOLDER/missing.json"], "File not found: FOLDER/missing.json"],
     [
       ["merge", "FOLDER/none.json"],
-      "FOLDER/none.json is not an experiment result: its \"format\" field is not",
+      'FOLDER/none.json is not an experiment result: its "format" field is not',
     ],
     [
       ["quorum-latency", "--out", "FOLDER/nowhere/a.json"],

@@ -2,6 +2,7 @@
 import { useRef } from "preact/hooks";
 import { formatCount } from "../../../../text/index.ts";
 import {
+  beliefLabels,
   beliefs,
   plans,
   presses,
@@ -46,7 +47,7 @@ export function Phone({ view, reply, isBusy = false }: PhoneProps) {
       </dl>
       {view.isLiar && view.phase === "playing" && (
         <p class="secret">
-          <strong>You are the liar. Tell nobody.</strong> Break rule 3: ask for votes for your own plan.
+          <strong>You are the liar. Tell nobody.</strong> Break rule 3: propose your own value.
         </p>
       )}
       <Turn view={view} reply={reply} isBusy={isBusy} />
@@ -111,12 +112,12 @@ function Turn({ view, reply, isBusy }: Required<PhoneProps>) {
       {isAsked && (
         <div class="call">
           <p>
-            <strong>Is a plan decided?</strong> What is your guess?
+            <strong>Has a value been chosen?</strong> What is your guess?
           </p>
-          {beliefs.map((one) => button(one, { kind: "believe", belief: one }))}
+          {beliefs.map((one) => button(beliefLabels[one]!, { kind: "believe", belief: one }))}
         </div>
       )}
-      {belief !== null && <p class="soft">Your guess: {belief}.</p>}
+      {belief !== null && <p class="soft">Your guess: {beliefLabels[belief]}.</p>}
       {result && <Verdict ending={result.ending} />}
     </div>
   );
@@ -151,7 +152,7 @@ export function Board({ view }: { readonly view: BoardView }) {
         )}
         {phase === "asking" && (
           <p class="verdict">
-            Is a plan decided? {view.believers} of {people} have guessed.
+            Has a value been chosen? {view.believers} of {people} have guessed.
           </p>
         )}
         {result && <Verdict ending={result.ending} />}
@@ -194,7 +195,7 @@ function Bars({
       ))}
       {said.length > 0 && people > 1 && (
         <div class="soft">
-          The room guessed: {said.map(([one, count]) => `${count} × “${one}”`).join(" · ")}
+          The room guessed: {said.map(([one, count]) => `${count} × “${beliefLabels[one]}”`).join(" · ")}
         </div>
       )}
     </div>

@@ -235,7 +235,7 @@ class LiveMeeting {
         const isPossible = possibleIntervention(intervention as InterventionName, meeting, now) !== null;
         button.setAttribute("aria-disabled", String(!isPossible));
         if (intervention === "propose")
-          setText(button, isPossible ? "Send a rival plan" : "No rival left: press Again");
+          setText(button, isPossible ? "Add a rival" : "No rival left: press Again");
       }
     }
   }

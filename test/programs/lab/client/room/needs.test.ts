@@ -8,5 +8,5 @@ it("people with the same failing check are one line, and each raised hand has it
   const needs = [fails("usual"), fails("usual"), fails("rare"), fails("usual"), hand, hand, hand, null];
   const { alone, groups } = groupedNeeds(needs.map((need, id) => ({ id, name: `${id}`, need })));
   expect(alone.map(({ id }) => id)).toEqual([4, 5, 6, 2]);
-  expect(groups).toEqual([{ words: "the same check fails: usual", names: ["0", "1", "3"] }]);
+  expect(groups).toEqual([{ words: "keeps failing the same check: usual", names: ["0", "1", "3"] }]);
 });

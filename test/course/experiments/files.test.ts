@@ -71,7 +71,7 @@ describe("a result in a file", () => {
     expect(() => parseCsv("seed\n1\n", coin)).toThrow("The CSV header has no column chance");
     const csv = formatCsv(sweepHere(coin, { seeds: 1 }));
     expect(() => parseCsv(csv.replace("\n0.5,3", "\n0.5,three"), coin)).toThrow(
-      /"three" as patience in line 2/,
+      /patience in line 2 is not a number: "three"/,
     );
   });
 });

@@ -88,7 +88,7 @@ describe("an experiment is found", () => {
   it.each([
     ["throw new Error('oh');", /cannot be loaded: oh$/],
     ["export const run = 1;", /does not export an experiment\. Add `export default experiment/],
-    ["export default { name: 'x' };", /does not export a valid experiment: x has no `question`/],
+    ["export default { name: 'x' };", /does not export a valid experiment: x needs a `question`/],
     ["export default 7;", /does not export a valid experiment: An experiment must be an object/],
   ])("in a file, unless that has none: %s", async (code, sentence) => {
     await write("own.ts", code);

@@ -18,7 +18,7 @@ it("is a page with the question, a figure and the numbers, and needs nothing els
 
 it("cannot be made of one point: then there is nothing to draw it against", async () => {
   const point = sweepHere(coin, { set: { chance: [0.5], patience: [3], thrower: ["left, hand"] } });
-  await expect(renderPage(point)).rejects.toThrow("nothing to draw coin against");
+  await expect(renderPage(point)).rejects.toThrow("Cannot plot coin, because no parameter varies");
 });
 
 it("says that an earlier sweep was made by other code", async () => {

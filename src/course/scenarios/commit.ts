@@ -22,8 +22,8 @@ import { constantNetwork, crash, restart, steadyNetwork, submit } from "./schedu
 import { andheri, bandra, kurla } from "./wards.ts";
 
 /**
- * Protocols that commit a transaction on all nodes or on none. They keep no log, so they are measured
- * separately; like the others they have a leader that may crash.
+ * The atomic commit protocols. They replicate no log, so they are measured separately from the log protocols,
+ * but they too depend on a leader that may crash.
  */
 export const commitProtocols = ["Two-phase commit", "Paxos Commit", "Paxos Commit, bundled"] as const;
 
@@ -36,7 +36,7 @@ export interface CommitTrialOptions {
   readonly seed: number;
 }
 
-/** A transaction whose coordinator and f - 1 other nodes crash for good. */
+/** The outcome of a transaction in which the coordinator and f - 1 other nodes crash permanently. */
 export interface CommitReport {
   /** The time of the crash, from the start of the transaction. */
   readonly crashedAfter: Duration;
@@ -44,8 +44,8 @@ export interface CommitReport {
   /** Participants that are up, have voted yes, and do not know the outcome after five seconds. */
   readonly blocked: readonly NodeId[];
   /**
-   * From the crash until the last participant learned the outcome; null if one never did, 0 if none had to
-   * wait.
+   * The time from the crash until the last participant learned the outcome: null if one never did, and 0 if
+   * none had to wait.
    */
   readonly wait: Duration | null;
   /** Null unless one node committed and another aborted. */
@@ -58,11 +58,11 @@ export interface CommitCosts {
   readonly delays: number;
   readonly messages: number;
   readonly bytes: number;
-  /** The messages by their kind. */
+  /** Message counts by kind. */
   readonly sent?: Readonly<Record<string, number>>;
 }
 
-/** What both protocols have in common. */
+/** The types that two-phase commit and Paxos Commit share. */
 interface Committing extends Vocabulary {
   readonly message: { readonly kind: string; readonly ballot?: unknown };
   readonly request: { readonly kind: "propose"; readonly value: string };
@@ -71,7 +71,7 @@ interface Committing extends Vocabulary {
 
 const coordinator: NodeId = 0;
 
-/** Almost all transactions without faults take less time. */
+/** An upper bound on the duration of almost every fault-free transaction. */
 const usualLength: Duration = milliseconds(12);
 
 const begin: Scheduled<Committing> = submit(coordinator, { kind: "propose", value: "transfer 5" }, opening);
@@ -148,15 +148,15 @@ function protocolFor(protocol: CommitProtocol, f: number): Protocol<Committing> 
 }
 
 /**
- * The price of each protocol for five wards, and what happens after the same forty crashes, of the coordinator and one other
- * ward, at any moment.
+ * Compares the protocols on five nodes: their fault-free cost, and their behaviour in the same forty runs in
+ * which the coordinator and one other node crash at a random moment.
  */
 export function commitTable() {
   const seeds = seedsUpTo(40);
   const trials = commitProtocols.map((protocol) =>
     seeds.map((seed) => commitTrial({ protocol, f: 2, seed })),
   );
-  // After these, no protocol blocks: so the waits can be compared.
+  // Waiting times are comparable only in runs where no protocol blocks.
   const crashes = nodesOf(40).filter((nth) => trials.every((all) => all[nth]!.blocked.length === 0));
   return commitProtocols.map((protocol, which) => {
     const { messages, delays } = commitCosts(protocol, 2);
@@ -174,8 +174,9 @@ export function commitTable() {
 }
 
 /**
- * Bandra coordinates, and crashes after it has told Andheri the result, before it tells Kurla. It comes back 200 ms after
- * the beginning. Kurla has voted yes, and cannot see what Andheri has voted: if that vote does not arrive, nobody pays.
+ * Bandra, the coordinator, crashes after sending the outcome to Andheri but before sending it to Kurla, and
+ * restarts at 200 ms. Kurla has voted yes and cannot tell whether Andheri's vote arrived; if it did not, the
+ * transaction aborts.
  */
 export function lostCoordinator(andheriVotes: "yes" | "nothing"): Run<TwoPhaseCommit<string>> {
   const isSilent = andheriVotes === "nothing";
@@ -212,7 +213,7 @@ export interface VoterMoment {
   ) => Transition<TwoPhaseCommit<string>>;
 }
 
-/** What a ward does that does not wait: as if Bandra had told it this result. */
+/** The step of a participant that stops waiting and acts as if the coordinator had sent this outcome. */
 export const asIfTold =
   (outcome: "commit" | "abort") =>
   ({ state, step }: VoterMoment): Transition<TwoPhaseCommit<string>> =>

@@ -1,11 +1,14 @@
 import type { Duration, NodeId } from "../../protocols/core/index.ts";
 
-/** The usual effects of the small protocols in stories and systems. Each fits into the step of any protocol that has its words. */
+/**
+ * Effect constructors for the small protocols in scenarios and systems. They infer literal types, so each
+ * fits any protocol that declares the message, decision or timer.
+ */
 export const send = <const M>(to: NodeId, message: M) => ({ kind: "send" as const, to, message });
 
 export const decide = <const D>(decision: D) => ({ kind: "decide" as const, decision });
 
-/** A timer that leaves nothing to chance. */
+/** Sets a timer with a fixed duration instead of a random one. */
 export const setTimer = <const T>(timer: T, after: Duration) => ({
   kind: "set-timer" as const,
   timer,

@@ -1,12 +1,12 @@
 import { formatBallot, sameData, type Ballot } from "../../protocols/core/index.ts";
 
-/** What a function is given, what it must return, and why. */
+/** A test case for a learner's function: its arguments, the expected result and an explanation. */
 export type Asked = readonly [given: readonly unknown[], right: unknown, why: string];
 
 export const ballotOf = (round: number, node: number): Ballot => ({ round, node });
 export const sameRound = "In the same round, the node decides which ballot is lower.";
 
-/** The first call that a learner's function answers wrongly; null if there is none. */
+/** Returns the first test case that the learner's function fails, or null if it passes them all. */
 export function firstWrong(
   all: readonly Asked[] | undefined,
   name: string,
@@ -21,7 +21,7 @@ export function firstWrong(
   return null;
 }
 
-/** What is wrong with the answer; null if nothing is. */
+/** Describes a wrong result or a thrown error, or returns null if the result is as expected. */
 function answerOf(ask: () => unknown, right: unknown): string | null {
   try {
     const answer = ask();
@@ -31,12 +31,12 @@ function answerOf(ask: () => unknown, right: unknown): string | null {
   }
 }
 
-/** As code, but ballots as everywhere in the course: 3:1. */
+/** Formats a value as source code, except that ballots use the course's notation, such as 3:1. */
 function inCode(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(inCode).join(", ")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value) ?? String(value);
   if ("round" in value) return formatBallot(value as Ballot);
-  // `attempt` is there for cells that still use the earlier name of `ballot`.
+  // Hide `attempt`, an alias of `ballot` that is kept only for older notebooks.
   const fields = Object.entries(value)
     .filter(([name]) => name !== "attempt")
     .map(([name, field]) => `${name}: ${inCode(field)}`);

@@ -21,7 +21,7 @@ import { propose } from "./paxos/committee.ts";
 import { amongWards, crash, reconnect, separate } from "./schedule.ts";
 import { andheri, bandra, committee, corporatorCount, corporators, kurla } from "./wards.ts";
 
-/** All groups of `size` of these members, in their order. */
+/** All subsets of `members` with `size` elements, in lexicographic order. */
 function groupsOf<T>(size: number, members: readonly T[]): readonly (readonly T[])[] {
   if (size === 0) return [[]];
   return members.flatMap((first, nth) =>
@@ -31,7 +31,10 @@ function groupsOf<T>(size: number, members: readonly T[]): readonly (readonly T[
 
 const meet = (a: readonly NodeId[], b: readonly NodeId[]): boolean => a.some((one) => b.includes(one));
 
-/** Two groups of `a` and `b` of `voters` people that have no common member; null if there are none. All are tried. */
+/**
+ * Searches exhaustively for disjoint groups of sizes `a` and `b` among `voters` nodes. Returns null if there
+ * are none.
+ */
 export function groupsApart(
   a: number,
   b: number,
@@ -45,9 +48,9 @@ export function groupsApart(
 }
 
 /**
- * Draws 1000 pairs of groups of this size from the corporation.
+ * Draws 1000 random pairs of groups of the given size from the 227 corporators.
  *
- * @returns how many of the pairs had no common member, and the share of all pairs that have none.
+ * @returns How many of those pairs were disjoint, and the exact probability that a pair is disjoint.
  */
 export function drawPairs(size: number): Readonly<Record<"size" | "missed, of 1000 tried", number>> & {
   readonly "share that miss": string;
@@ -59,7 +62,7 @@ export function drawPairs(size: number): Readonly<Record<"size" | "missed, of 10
     const b = random.shuffle(corporators).slice(0, size);
     if (!b.some((one) => a.has(one))) missed++;
   }
-  // The second group must fit into what the first one has left.
+  // The probability that every member of the second group lies outside the first.
   let share = 1;
   for (let i = 0; i < size; i++) share *= Math.max(0, corporatorCount - size - i) / (corporatorCount - i);
   return {
@@ -69,20 +72,23 @@ export function drawPairs(size: number): Readonly<Record<"size" | "missed, of 10
   };
 }
 
-/** All smallest majorities of these members, in their order: three of five, ten times. */
+/** All minimal majorities of `members`. Five members, for example, have ten majorities of three. */
 export function majoritiesOf<T>(members: readonly T[]): readonly (readonly T[])[] {
   return groupsOf(Math.floor(members.length / 2) + 1, members);
 }
 
-/** Sizes of groups that are found by trying all groups, with no formula. For up to ten nodes. */
+/** The sizes that the brute-force searches below cover. */
 const upToTen = nodes(10).map((node) => node + 1);
 
-/** The smallest groups of which any two share more nodes than may lie; null if the nodes that never lie are too few. */
+/**
+ * The smallest size at which any two quorums share more than `liars` nodes, or null if the correct nodes
+ * alone could not form such a quorum.
+ */
 function smallestQuorumByTrying(count: number, liars: number): number | null {
   const possible = upToTen.filter((size) => size <= count - liars);
   return (
     possible.find((size) => {
-      // All groups of a size are alike, so one of them stands for all.
+      // By symmetry, it is enough to fix one of the two quorums.
       const one = nodes(size);
       return groupsOf(size, nodes(count)).every(
         (other) => other.filter((node) => one.includes(node)).length > liars,
@@ -91,11 +97,11 @@ function smallestQuorumByTrying(count: number, liars: number): number | null {
   );
 }
 
-/** How many of these nodes may lie, so that the others still have quorums. */
+/** The most Byzantine nodes that a cluster of this size can tolerate. */
 const mostLiarsByTrying = (count: number): number =>
   Math.max(...nodes(count).filter((liars) => smallestQuorumByTrying(count, liars) !== null));
 
-/** A row for each number of nodes, beside what texts say. */
+/** For each cluster size, the brute-force fault tolerance next to the formulas that textbooks give. */
 export const liarsTable = () =>
   upToTen.map((count) => {
     const most = mostLiarsByTrying(count);
@@ -109,7 +115,7 @@ export const liarsTable = () =>
     };
   });
 
-/** The smallest majorities of one list of wards that have no ward in common with one of the other list. */
+/** The pairs of minimal majorities, one from each membership, that are disjoint. */
 export function majoritiesApart(before: readonly NodeId[], after: readonly NodeId[]) {
   const names = (wards: readonly NodeId[]): string => wards.map((ward) => committee[ward]).join(", ");
   return majoritiesOf(before).flatMap((some) =>
@@ -122,13 +128,15 @@ export function majoritiesApart(before: readonly NodeId[], after: readonly NodeI
   );
 }
 
-/** The share of cases, from 0 to 1, in which a phase still has a quorum. */
+/** For each phase, the fraction of failure combinations that leave it a quorum. */
 export interface QuorumsLeft {
   readonly phase1: number;
   readonly phase2: number;
 }
 
-/** Tries every way in which `down` of the acceptors can fail. Meant for up to some fifteen acceptors. */
+/**
+ * Enumerates every way in which `down` acceptors can fail. It is practical for up to about fifteen acceptors.
+ */
 export function quorumsLeft(quorums: QuorumSystem, down: number): QuorumsLeft {
   const up = groupsOf(quorums.acceptors.length - down, quorums.acceptors);
   const share = (isQuorum: (members: readonly number[]) => boolean): number =>
@@ -141,10 +149,10 @@ export function quorumsLeft(quorums: QuorumSystem, down: number): QuorumsLeft {
 
 const wards = nodes(committee.length);
 
-/** Paxos of five wards in which two votes choose a value, and a proposer waits for so many promises. */
+/** Paxos on five nodes with a phase 2 quorum of two and a phase 1 quorum of `promises`. */
 export const smallQuorums = (promises: number): Protocol<SingleDecree<string>> =>
   singleDecree({
-    // Not `flexible`, which refuses sizes that are not safe.
+    // Override the predicate, because `flexible` rejects unsafe sizes.
     quorums: {
       ...flexible(wards, { phase1: 4, phase2: 2 }),
       isPhase1Quorum: (members) => members.length >= promises,
@@ -152,8 +160,8 @@ export const smallQuorums = (promises: number): Protocol<SingleDecree<string>> =
   });
 
 /**
- * Bandra and Kurla choose the drains, and nobody else hears of it. Then Bandra crashes, and Andheri proposes the pumps.
- * Kurla's promise comes last.
+ * Bandra and Kurla choose "drains" without the others hearing of it. Bandra then crashes, and Andheri
+ * proposes "pumps". Kurla's promise is the last to arrive.
  */
 export function takeover(): Run<SingleDecree<string>> {
   return amongWards<SingleDecree<string>>(committee.length, {
@@ -179,8 +187,8 @@ export function takeover(): Run<SingleDecree<string>> {
 }
 
 /**
- * For three wards, whether Paxos is safe with quorums of each size: a row for each phase 1. It tries every run with two
- * proposers of one ballot each.
+ * Model-checks Paxos with three acceptors for every combination of quorum sizes, using two proposers with one
+ * ballot each. There is a row for each phase 1 size.
  */
 export function quorumSizesTable(): readonly Readonly<Record<string, string | number>>[] {
   const isSafe = (phase1: number, phase2: number): boolean => {
@@ -198,7 +206,10 @@ export function quorumSizesTable(): readonly Readonly<Record<string, string | nu
   }));
 }
 
-/** After how many failures these quorums are still there, by trying each way in which so many wards can fail. */
+/**
+ * Tabulates how often each quorum system still has a quorum, over every way in which that many nodes can
+ * fail.
+ */
 export function quorumsLeftTable(
   systems: Readonly<Record<string, QuorumSystem>>,
   failed: readonly number[],
@@ -218,8 +229,8 @@ export function quorumsLeftTable(
 }
 
 /**
- * Any `size` acceptors are enough, whether two such groups always have a member in common or not. Each phase may
- * have a size of its own.
+ * A quorum system in which any `size` acceptors form a quorum, whether or not quorums intersect. The two
+ * phases may have different sizes.
  */
 export function anyGroupOf(
   size: number | { readonly phase1: number; readonly phase2: number },

@@ -26,29 +26,35 @@ export interface Story<V extends Vocabulary, Summary> {
   readonly run: Run<V>;
 }
 
-/** A story as data: who takes part, on which network, what happens, and what counts in the end. */
+/** A declarative scenario: the simulator's setup without a seed, and a function that summarises the run. */
 interface Plot<V extends Vocabulary, Summary> extends Omit<Setup<V>, "seed">, Labels {
   readonly summary: (run: Run<V>) => Summary;
 }
 
-/** A story that has been played already, because it searches for a seed, draws a storm, or compares runs. */
+/**
+ * The result of a scenario that runs the simulator itself, for example to search for a seed or to compare
+ * runs.
+ */
 interface Played<V extends Vocabulary, Summary> extends Labels {
   readonly run: Run<V>;
   readonly summary: Summary;
 }
 
-/** By default the title is the scenario's, and each node is a group of its own. */
+/** By default the title is the scenario's, and each node is in a group by itself. */
 type Labels = Partial<Pick<Story<Vocabulary, unknown>, "title" | "groupOf">>;
 
 interface ScenarioData<Options extends SeededOptions, V extends Vocabulary, Summary> extends Omit<
   Scenario<Options, V, Summary>,
   "run"
 > {
-  /** Gets all options: the defaults, and what the caller has changed. */
+  /** Receives the defaults merged with the caller's overrides. */
   readonly story: (options: Options) => Plot<V, Summary> | Played<V, Summary>;
 }
 
-/** Makes a story runnable. Its types come from the declaration: `const name: Scenario<Options, V, Summary> = scenario(…)`. */
+/**
+ * Defines a scenario. Its types are inferred from the variable's annotation: `const name: Scenario<Options,
+ * V, Summary> = scenario(…)`.
+ */
 export function scenario<Options extends SeededOptions, V extends Vocabulary, Summary>({
   story,
   ...about
@@ -92,16 +98,17 @@ export function requireWhole(name: string, value: number, least: number, most: n
   throw new RangeError(`${name} must be a whole number from ${least} to ${most}; got ${value}.`);
 }
 
-/** 0, 1, … */
+/** The integers from 0 to `count - 1`. */
 export const numbersBelow = (count: number): readonly number[] =>
   Array.from({ length: count }, (_, nth) => nth);
 
 export const seedsUpTo = (count: number): readonly number[] => numbersBelow(count).map((nth) => nth + 1);
 
 /**
- * The first seed from `first` on whose run is the story that shall be told.
+ * Finds the first seed, from `first` upwards, whose run takes the course that a scenario needs.
  *
- * @throws RangeError if none of so many seeds has what is `wanted`.
+ * @param wanted - Describes that course, for the error message.
+ * @throws RangeError if none of the `tries` seeds fits.
  */
 export function firstSeed(
   first: number,
@@ -110,7 +117,7 @@ export function firstSeed(
   fits: (seed: number) => boolean,
 ): number {
   for (let seed = first; seed < first + tries; seed++) if (fits(seed)) return seed;
-  throw new RangeError(`None of the ${tries} seeds from ${first} on has ${wanted}.`);
+  throw new RangeError(`None of the ${tries} seeds starting at ${first} gives a run with ${wanted}.`);
 }
 
 /** The result of running one scenario with many seeds. */
@@ -122,7 +129,7 @@ export interface SeedSearch<V extends Vocabulary, Summary> {
   readonly shortest: Story<V, Summary> | null;
 }
 
-/** Runs a scenario with the seeds 1, 2, … `seeds`, and collects the runs that break a property. */
+/** Runs a scenario with seeds 1 to `seeds`, and collects the runs that violate a property. */
 export function searchSeeds<Options extends SeededOptions, V extends Vocabulary, Summary>(
   scenario: Scenario<Options, V, Summary>,
   seeds: number,
@@ -144,13 +151,13 @@ export function searchSeeds<Options extends SeededOptions, V extends Vocabulary,
 export const sumOf = <T>(items: readonly T[], of: (item: T) => number): number =>
   items.reduce((sum, item) => sum + of(item), 0);
 
-/** How often each text occurs, in the order in which they first do. */
+/** Counts the occurrences of each string, in order of first appearance. */
 export const tally = (texts: readonly string[]): readonly (readonly [string, number])[] =>
   [...groupedBy(texts, (text) => text)].map(([text, all]) => [text, all.length]);
 
 type SendEvent<V extends Vocabulary> = TraceEvent<V> & { readonly kind: "send" };
 
-/** The messages of a trace, as they were sent. */
+/** The send events of a trace. */
 export const sentIn = <V extends Vocabulary>({ events }: Pick<Trace<V>, "events">): SendEvent<V>[] =>
   events.filter((event): event is SendEvent<V> => event.kind === "send");
 
@@ -159,5 +166,5 @@ export function protocolCalled<P extends { readonly name: string }>(name: string
   const found = all.find((protocol) => protocol.name === name);
   if (found !== undefined) return found;
   const names = all.map((protocol) => protocol.name).join(", ");
-  throw new RangeError(`There is no protocol called ${JSON.stringify(name)} to compare; there are ${names}.`);
+  throw new RangeError(`Unknown protocol ${JSON.stringify(name)}. Choose one of: ${names}.`);
 }

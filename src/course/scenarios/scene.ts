@@ -17,37 +17,50 @@ import { setTimer } from "./effects.ts";
 import type { Standing } from "./script-writer.ts";
 import { committee } from "./wards.ts";
 
-/** A short run in which the learner is one of the nodes: `player(scene.run, scene)`. It begins in the middle of a story. */
+/**
+ * A short run in which the learner plays one of the nodes: `player(scene.run, scene)`.
+ *
+ * To keep it short, a scene usually starts from a prepared state. A `ScriptWriter` drives the protocol to
+ * that state, `goingOn` makes the nodes start there, and `without` drops the messages that would distract.
+ * Each {@link Turn} then pauses the run at one input and offers wrong steps alongside the protocol's own.
+ *
+ * Invariant: `run` is what happens when the learner chooses the protocol's step at every turn.
+ */
 export interface Scene<V extends Vocabulary> {
   readonly run: Run<V>;
   readonly title: string;
-  /** The nodes that have a lane; by default those that matter. */
+  /** The nodes that get a lane in the diagram. Default: those involved in the run. */
   readonly nodes?: readonly string[];
   readonly you: string;
-  /** By default the words of the protocol. */
+  /** Default: the protocol's own phrasebook. */
   readonly phrases?: Phrasebook<V>;
   readonly ask: readonly Turn<V>[];
-  /** The ending of a run in which nothing breaks, but the learner's node decides nothing. */
+  /**
+   * The closing message for a run in which no property is violated but the learner's node decides nothing.
+   */
   readonly undecided?: string;
 }
 
 /** A step in which the learner decides what the node does. */
 export interface Turn<V extends Vocabulary> {
-  /** The first input with these parts: `{ kind: "prepare" }`. A timer is named by a text. */
+  /**
+   * Pauses at an input that matches this pattern, such as `{ kind: "prepare" }`. A string matches a timer by
+   * name.
+   */
   readonly on: Like | string;
-  /** Which of several such inputs, counted from 1. By default the first. */
+  /** Which of the matching inputs to pause at, counted from 1. Default: the first. */
   readonly nth?: number;
-  /** By default “What do you do?” The page says above it what has arrived. */
+  /** Default: “What do you do?” The player describes the input above the question. */
   readonly question?: string;
-  /** What else the node might do, by the words of its button. Nothing is always offered. */
+  /** The alternative steps, keyed by button label. Doing nothing is always offered as well. */
   readonly choices?: Readonly<Record<string, OtherStep<V>>>;
-  /** The words for what the protocol does. By default its own. */
+  /** The button label for the protocol's own step. Default: a generated description of it. */
   readonly right?: string;
-  /** The rule that decides it, for who has answered: `a promise reports the last vote.` */
+  /** The rule behind the right answer, shown afterwards: `a promise reports the last vote.` */
   readonly rule?: string;
 }
 
-/** What a node might do instead: the step of another protocol, or a change of the real one. */
+/** An alternative step: either another protocol's step, or a function that modifies the real one. */
 export type OtherStep<V extends Vocabulary> =
   | Pick<Protocol<V>, "step">
   | ((moment: Moment<V>) => Transition<V>);
@@ -55,13 +68,13 @@ export type OtherStep<V extends Vocabulary> =
 export interface Moment<V extends Vocabulary> {
   readonly state: V["state"];
   readonly input: Input<V>;
-  /** What the protocol does. With other arguments: what it would do then. */
+  /** Runs the real protocol's step, by default on this state and input. */
   readonly step: (state?: V["state"], input?: Input<V>) => Transition<V>;
 }
 
 type Spoken = Vocabulary & { readonly message: { readonly kind: string } };
 
-/** The protocol with only those effects that play a part in a scene. */
+/** Wraps a protocol so that only the effects that satisfy `isKept` take place. */
 export const keepingOnly = <V extends Vocabulary>(
   isKept: (effect: Effect<V>, self: NodeId) => boolean,
   protocol: Protocol<V>,
@@ -73,18 +86,21 @@ export const keepingOnly = <V extends Vocabulary>(
   },
 });
 
-/** The protocol without messages of these kinds. */
+/** Wraps a protocol so that messages of the given kinds are never sent. */
 export const without = <V extends Spoken>(unsaid: readonly string[], protocol: Protocol<V>): Protocol<V> =>
   keepingOnly((effect) => effect.kind !== "send" || !unsaid.includes(effect.message.kind), protocol);
 
 export interface Beginning<V extends Vocabulary> extends Standing<V> {
-  /** When timers ring that run at the beginning, by node. */
+  /** For each node, the timers that are pending at the start, and how soon each fires. */
   readonly rings?: Readonly<Partial<Record<NodeId, Partial<Record<V["timer"], Time>>>>>;
-  /** What the nodes' clocks show at the beginning. */
+  /** The time on the nodes' clocks at the start. */
   readonly clock?: Time;
 }
 
-/** The protocol with nodes that go on from there. */
+/**
+ * Wraps a protocol so that its nodes start from the given states, disks and timers. A node that restarts
+ * later recovers from its disk as usual.
+ */
 export function goingOn<V extends Vocabulary>(
   protocol: Protocol<V>,
   { states, disks, rings = {}, clock = 0 }: Beginning<V>,
@@ -101,7 +117,7 @@ export function goingOn<V extends Vocabulary>(
       return {
         state,
         effects: [
-          // Written again, so that observers of the run see the disk.
+          // Persist the disk again, so that observers of the run can see it.
           ...(disk === null ? [] : [{ kind: "persist" as const, value: disk }]),
           ...timers.map(([timer, after]): Effect<V> => {
             return setTimer(timer, after);
@@ -112,7 +128,10 @@ export function goingOn<V extends Vocabulary>(
   };
 }
 
-/** A fund of 500 crore. Its commands are texts, which can be read in a story: `pay 120`, `how much is left?` */
+/**
+ * A fund that starts at 500 crore. Its commands are readable strings, such as `pay 120` or `how much is
+ * left?`
+ */
 export const till: Service<number, string, string> = {
   name: "till",
   initial: 500,
@@ -137,13 +156,15 @@ export interface Till extends Vocabulary {
 }
 
 interface TillMemory {
-  /** What each client has asked for, and how much had been paid when it asked. */
+  /** Each client's command, and the total that had been paid when it was submitted. */
   readonly asked: Readonly<Record<number, { readonly command: string; readonly paid: number }>>;
   readonly paid: number;
   readonly problem: string | null;
 }
 
-/** Who asks how much is left hears of every payment that somebody was told of before. */
+/**
+ * No stale reads: a balance must reflect every payment that was acknowledged before the read was submitted.
+ */
 export const freshAnswers: Property<Till, TillMemory> = {
   name: "fresh answers",
   initial: { asked: {}, paid: 0, problem: null },
@@ -174,7 +195,7 @@ interface Applied {
   readonly what: string;
 }
 
-/** No two wards apply different commands at one place of the log. Says who has which, for people. */
+/** Log agreement with a message for learners: no two nodes apply different commands at the same position. */
 export function sameLog<V extends Vocabulary>(
   lens: LogLens<V>,
   place: { readonly name: "Slot" | "Index"; readonly first: 0 | 1 },
@@ -200,12 +221,14 @@ export function sameLog<V extends Vocabulary>(
 }
 
 /**
- * A run in which the learner decides what a node does, as `player(...turn)` takes it. Its choices lie here, and not in the
- * lesson: there, they would tell the answer before the question.
+ * The arguments of `player(...turn)`. They are defined here rather than in the lesson, where the code would
+ * give away the answer.
  */
 export type YourTurn<V extends Vocabulary> = readonly [run: Run<V>, options: Omit<Scene<V>, "run">];
 
-/** The protocol with nodes that stand where this run has led them. Timers that ran there do not ring any more. */
+/**
+ * Runs `setup`, and returns a protocol whose nodes start in its final states. Pending timers are discarded.
+ */
 export function resumed<V extends Vocabulary>(
   setup: Setup<V> & { readonly untilTime: Time },
   protocol = setup.protocol,

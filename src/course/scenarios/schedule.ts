@@ -17,28 +17,28 @@ import {
 } from "../../engine/sim/index.ts";
 import { committee, corporators, corporatorsOf, representativeOf, wardOf, type Ward } from "./wards.ts";
 
-/** An entry that fits into the schedule of any protocol. */
+/** A schedule entry that is independent of the protocol. */
 type At<Action> = { readonly at: Time; readonly action: Action };
 
 export const crash = (node: NodeId, at: Time = 0): At<NodeFault> => ({ at, action: { kind: "crash", node } });
 
-/** The node starts again with what its disk holds, or with an empty disk. */
+/** Restarts a node, either with its disk intact or with an empty one. */
 export const restart = (node: NodeId, at: Time, disk: "kept" | "lost" = "kept"): At<NodeFault> => ({
   at,
   action: { kind: "restart", node, disk },
 });
 
-/** The node crashes, and restarts with its disk. */
+/** Crashes a node and later restarts it with its disk intact. */
 export const outage = (node: NodeId, from: Time, until: Time) => [crash(node, from), restart(node, until)];
 
-/** Nodes of different groups cannot reach each other from now on. */
+/** Partitions the network, so that nodes in different groups cannot reach each other. */
 export const separate = (
   label: string,
   groups: readonly (readonly NodeId[])[],
   at: Time = 0,
 ): At<NetworkFault> => ({ at, action: { kind: "partition", label, groups } });
 
-/** Ends the partition with this label. */
+/** Heals the partition or cut with this label. */
 export const reconnect = (label: string, at: Time): At<NetworkFault> => ({
   at,
   action: { kind: "heal", label },
@@ -50,7 +50,7 @@ export const partition = (label: string, groups: readonly (readonly NodeId[])[],
   reconnect(label, until),
 ];
 
-/** A client asks this node. */
+/** Submits a client request to a node. */
 export const submit = <const R>(node: NodeId, request: R, at: Time = 0): At<Submitted<R>> => ({
   at,
   action: { kind: "request", node, request },
@@ -58,7 +58,9 @@ export const submit = <const R>(node: NodeId, request: R, at: Time = 0): At<Subm
 
 type Submitted<R> = { readonly kind: "request"; readonly node: NodeId; readonly request: R };
 
-/** Nothing gets from these nodes to those: one way only. `reconnect` ends it. */
+/**
+ * Cuts the links from the nodes in `from` to those in `to`, in that direction only. `reconnect` heals them.
+ */
 export const cutLines = (
   label: string,
   from: readonly NodeId[],
@@ -66,7 +68,7 @@ export const cutLines = (
   at: Time = 0,
 ): At<NetworkFault> => ({ at, action: { kind: "cut", label, from, to } });
 
-/** The process stands still, and its messages wait. */
+/** Pauses a node. Its incoming messages are queued until it resumes. */
 export const pause = (node: NodeId, at: Time = 0): At<NodeFault> => ({ at, action: { kind: "pause", node } });
 
 export const resume = (node: NodeId, at: Time): At<NodeFault> => ({ at, action: { kind: "resume", node } });
@@ -89,12 +91,12 @@ export const constantNetwork = (latency: Duration, ordering?: Network["ordering"
 /** Every message takes 10 ms, and none is lost. */
 export const steadyNetwork: Network = constantNetwork(milliseconds(10));
 
-/** As `steadyNetwork`, but messages between two nodes keep their order. */
+/** Like `steadyNetwork`, but every link is FIFO. */
 export const tenMilliseconds: Network = { ...steadyNetwork, ordering: "fifo" };
 
 export const fiveMilliseconds: Network = constantNetwork(milliseconds(5));
 
-/** On the slow links of this network, each message takes `latency`. */
+/** Gives the links that satisfy `isSlow` a constant `latency`. */
 export function withSlowLinks(
   network: Network,
   latency: Duration,
@@ -104,20 +106,20 @@ export function withSlowLinks(
   return { ...network, link: (from, to) => (isSlow(from, to) ? slow : undefined) };
 }
 
-/** Later than any scene ends: for timers that shall not ring in it. */
+/** Longer than any scene, for timers that should not fire. */
 export const never = milliseconds(10_000);
 
-/** A run of the first so many wards of the committee. By default its seed is 1, and its network is `steadyNetwork`. */
+/** Simulates the first `count` nodes of the committee, by default with seed 1 on `steadyNetwork`. */
 export const amongWards = <V extends Vocabulary>(
   count: number,
   setup: Pick<Setup<V>, "protocol"> & Partial<Setup<V>>,
 ): Run<V> => simulate<V>({ nodes: committee.slice(0, count), seed: 1, network: steadyNetwork, ...setup });
 
-/** The representative of a ward of the corporation proposes a plan. */
+/** Has a ward's representative propose a value. */
 export const wardProposes = (ward: Ward, at: Time, value: string) =>
   submit(representativeOf(ward), { kind: "propose", value }, at);
 
-/** The corporators of a ward, and all others. */
+/** Two groups for a partition: a ward's corporators, and everybody else. */
 export const wardAndOthers = (ward: Ward) => [
   corporatorsOf(ward),
   corporators.filter((one) => wardOf(one) !== ward),

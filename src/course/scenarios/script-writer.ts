@@ -20,8 +20,14 @@ interface InFlight<V extends Vocabulary> {
 }
 
 /**
- * Writes scripts: its caller says which nodes communicate, and it records the messages that they send.
- * Messages that it does not deliver stay in flight.
+ * Builds a script for `play` by stepping a protocol by hand. The caller says which timers fire and which
+ * nodes communicate, and the writer works out the actual messages, so a script never has to spell them out.
+ *
+ *   const writer = new ScriptWriter(protocol, 3);
+ *   writer.fireTimer(0, "election"); // node 0 sends its vote requests
+ *   writer.meet(0, [1]); // node 1 votes; the request to node 2 stays in flight
+ *
+ * Invariant: every message that was sent is either delivered or dropped in `script`, or still in flight.
  */
 export class ScriptWriter<V extends Vocabulary> {
   readonly script: ScriptAction<V>[] = [];
@@ -31,7 +37,7 @@ export class ScriptWriter<V extends Vocabulary> {
   readonly #disks: (V["persisted"] | null)[];
   #inFlight: readonly InFlight<V>[] = [];
 
-  /** @param clock what all clocks show: they stand still. */
+  /** @param clock - The time on every node's clock, which does not advance. */
   constructor(protocol: Protocol<V>, count: number, clock: Time = 0) {
     this.#protocol = protocol;
     this.#clock = clock;
@@ -40,7 +46,7 @@ export class ScriptWriter<V extends Vocabulary> {
     for (let node = 0; node < count; node++) this.#step(node, { kind: "start", persisted: null });
   }
 
-  /** When the last action so far happens. */
+  /** The virtual time of the latest action. */
   get now(): Time {
     return this.script.length * pace;
   }
@@ -71,13 +77,16 @@ export class ScriptWriter<V extends Vocabulary> {
     this.#step(node, { kind: "start", persisted: this.#disks[node] ?? null });
   }
 
-  /** Loses these messages in flight. */
+  /** Drops the in-flight messages that match. */
   drop(isLost: (sent: InFlight<V>) => boolean): void {
     for (const lost of this.#inFlight.filter(isLost)) this.script.push({ kind: "drop", ...lost });
     this.#inFlight = this.#inFlight.filter((sent) => !isLost(sent));
   }
 
-  /** Delivers messages between two nodes until there are none, or `most` are delivered. */
+  /**
+   * Delivers messages between two nodes, in both directions, until none are left or `most` have been
+   * delivered.
+   */
   deliverBetween(one: NodeId, other: NodeId, most = 100): void {
     const isBetween = ({ from, to }: InFlight<V>): boolean =>
       (from === one && to === other) || (from === other && to === one);
@@ -90,12 +99,12 @@ export class ScriptWriter<V extends Vocabulary> {
     }
   }
 
-  /** Delivers all messages between one node and each of the others, in their order. */
+  /** Exchanges all pending messages between `one` and each of `others` in turn. */
   meet(one: NodeId, others: readonly NodeId[]): void {
     for (const other of others) this.deliverBetween(one, other);
   }
 
-  /** What the nodes know by now. */
+  /** A snapshot of the nodes' current states and disks. */
   get standing(): Standing<V> {
     return { states: [...this.#states], disks: [...this.#disks] };
   }
@@ -118,7 +127,7 @@ export class ScriptWriter<V extends Vocabulary> {
   }
 }
 
-/** What nodes know, and what is on their disks. */
+/** The in-memory state and the disk of each node. */
 export interface Standing<V extends Vocabulary> {
   readonly states: readonly V["state"][];
   readonly disks: readonly (V["persisted"] | null)[];

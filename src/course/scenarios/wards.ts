@@ -2,13 +2,13 @@ import { nodes, type NodeId } from "../../protocols/core/index.ts";
 
 export { committee } from "../../protocols/core/index.ts";
 
-/** The seats of Mumbai's municipal corporation. */
+/** The number of seats in Mumbai's municipal corporation (the BMC), whose members are called corporators. */
 export const corporatorCount = 227;
 
 /**
- * Places that stand for the corporation's 24 administrative wards.
+ * Place names that stand for the corporation's 24 administrative wards.
  *
- * The number of seats is real; the even distribution (9 or 10 a ward) is a simplification.
+ * The number of seats is real, but their even distribution (9 or 10 per ward) is a simplification.
  */
 export const wards = [
   "Colaba",
@@ -52,7 +52,7 @@ export function wardOf(corporator: NodeId): Ward {
 export function corporatorsOf(ward: Ward): readonly NodeId[] {
   const members = corporators.filter((corporator) => wardOf(corporator) === ward);
   if (members.length === 0)
-    throw new RangeError(`There is no ward "${ward}"; choose from ${wards.join(", ")}.`);
+    throw new RangeError(`Unknown ward "${ward}". Choose one of: ${wards.join(", ")}.`);
   return members;
 }
 
@@ -69,10 +69,10 @@ export const corporatorNames: readonly string[] = corporators.map((corporator) =
   return `${ward} ${corporator - representativeOf(ward) + 1}`;
 });
 
-/** The plans that the corporation votes on. */
+/** The values that the corporation votes on. */
 export const drains = "₹500 crore for the Bandra-Kurla drains";
 export const pumps = "₹300 crore for the Dadar pumps";
 export const promenade = "₹200 crore for the Bandra promenade";
 
-/** The nodes of the committee's wards, and of a sixth one that joins it in some stories. */
+/** The node IDs of the committee's five wards, and of a sixth that joins in some scenarios. */
 export const [bandra, kurla, andheri, dadar, colaba, worli] = [0, 1, 2, 3, 4, 5] as const;

@@ -11,13 +11,15 @@ import type {
 import type { Durable, Message, MultiPaxos, NodeState } from "../../protocols/multi-paxos/index.ts";
 import type { Run, TraceEvent } from "../../engine/sim/index.ts";
 
-/** A message between the members of one Paxos group, in a system whose nodes also say other things. */
+/**
+ * Wraps a message between the members of a Paxos group, to distinguish it from the system's other messages.
+ */
 export interface GroupMessage<S, C, R> {
   readonly kind: "paxos";
   readonly message: Message<S, C, R>;
 }
 
-/** A group's protocol as a part of a larger node, whose timers and disk it shares. */
+/** The types of a Paxos group that is embedded in a larger node and shares its timers and disk. */
 interface GroupVocabulary<S, C, R> extends Vocabulary {
   readonly message: GroupMessage<S, C, R>;
   readonly persisted: Durable<S, C, R>;
@@ -36,7 +38,7 @@ const timers: readonly string[] = ["election", "heartbeat", "batch", "retry"] sa
 
 export const isGroupTimer = (timer: string): timer is MultiPaxos["timer"] => timers.includes(timer);
 
-/** One step of Multi-Paxos at a node that is more than a member of its group. */
+/** Takes one step of an embedded Multi-Paxos group, wrapping its messages and separating out its answers. */
 export function stepOfGroup<S, C, R>(
   protocol: Protocol<MultiPaxos<S, C, R>>,
   state: NodeState<S, C, R>,
@@ -58,7 +60,10 @@ export function stepOfGroup<S, C, R>(
   return { state: result.state, effects, answers };
 }
 
-/** The step of a program that has made, repeated or ended a call to its servers, and may do more after that. */
+/**
+ * Merges the result of starting, retrying or completing a call into a client's state, and appends further
+ * effects.
+ */
 export const withCall = <State extends { readonly caller: unknown }, Called, const More = never>(
   state: State,
   { caller, effects }: { readonly caller: State["caller"]; readonly effects: readonly Called[] },
@@ -66,9 +71,9 @@ export const withCall = <State extends { readonly caller: unknown }, Called, con
 ) => ({ state: { ...state, caller }, effects: [...effects, ...more] });
 
 /**
- * From when until when a node has had each of some things, such as tasks. A crash ends all of them.
+ * The periods during which a node held each of some items, such as tasks. A crash ends all of them.
  *
- * @param after - All that the node has after one of its events; null if the event changes nothing.
+ * @param after - The items that the node holds after an event, or null if the event does not affect them.
  */
 export function spansOf<V extends Vocabulary, Item>(
   node: NodeId,

@@ -1,4 +1,4 @@
-/* Charts that lessons of earlier releases draw. */
+/** Charts that are kept for notebooks from earlier releases. */
 import { formatDuration } from "../../../protocols/core/index.ts";
 import type { Distribution } from "../../../engine/monitoring/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
@@ -22,7 +22,7 @@ import type { Explored } from "../../verify/index.ts";
 const colours = [okabeIto.blue, okabeIto.orange, okabeIto.bluishGreen, okabeIto.reddishPurple];
 
 /**
- * The sizes of state spaces on a logarithmic scale: shows what one more ballot or crash costs a model
+ * Charts state space sizes on a logarithmic scale, to show what one more ballot or crash costs a model
  * checker.
  */
 export function statesExplored(
@@ -45,7 +45,7 @@ export function statesExplored(
         y: bars.map(({ states }) => states),
         text: bars.map(barLabel),
         textposition: "outside" as const,
-        // Upright and in full size: across a narrow bar, Plotly would shrink the number until nobody can read it.
+        // Keep labels vertical and full size, because Plotly would shrink them illegibly to fit a narrow bar.
         textangle: -90,
         constraintext: "none" as const,
         cliponaxis: false,
@@ -72,7 +72,9 @@ export function statesExplored(
   });
 }
 
-/** A search that reaches its bound stops a few states later, and not always at the same one: two digits say enough. */
+/**
+ * Rounds down to two significant digits, because a bounded search overshoots its bound by a varying amount.
+ */
 function roundedDown(states: number): number {
   const unit = 10 ** Math.max(0, String(states).length - 2);
   return Math.floor(states / unit) * unit;
@@ -84,7 +86,7 @@ const barLabel = ({ states, isAll }: Explored): string =>
 const tellSearch = ({ group, series, states, isAll }: Explored): string =>
   `${group}, ${series}: ${isAll ? "" : "more than "}${formatCount(states, "state")}`;
 
-/** The ticks of the axis: each share leaves out ten times fewer commands than the one before. */
+/** The percentiles that get a tick on the axis. */
 const nines = [0, 0.5, 0.9, 0.99, 0.999, 0.9999, 0.99999];
 
 /**
@@ -98,7 +100,7 @@ export function latencyPercentiles(
   options: { readonly title?: string } = {},
 ): PlotlyFigure {
   const sets = Object.entries(distributions);
-  if (sets.length === 0) throw new RangeError("latencyPercentiles: give at least one named distribution.");
+  if (sets.length === 0) throw new RangeError("latencyPercentiles: pass at least one named distribution.");
   for (const [name, distribution] of sets) requireLatencies(distribution, `"${name}"`);
   const unit = unitFor(Math.max(...sets.map(([, { max }]) => max)));
   const most = Math.max(...sets.map(([, { count }]) => count));
@@ -133,7 +135,7 @@ export function latencyPercentiles(
   });
 }
 
-/** A share is drawn at 1 / (1 - share). */
+/** Plots quantile q at x = 1 / (1 - q), which stretches the tail on a logarithmic axis. */
 function curve({ buckets, count, min }: Distribution, unit: number) {
   let below = 0;
   const x = [1];
@@ -141,7 +143,7 @@ function curve({ buckets, count, min }: Distribution, unit: number) {
   const text = ["0 %"];
   for (const bucket of buckets) {
     below += bucket.count;
-    // The slowest command is one in `count`; there is nothing beyond it.
+    // Cap the quantile at the slowest command, since q = 1 would lie at infinity.
     const share = Math.min(below / count, 1 - 1 / count);
     x.push(1 / (1 - share));
     y.push(bucket.upTo / unit);

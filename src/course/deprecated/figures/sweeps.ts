@@ -1,4 +1,4 @@
-/* Charts of sweeps that lessons of earlier releases draw. */
+/** Charts of parameter sweeps that are kept for notebooks from earlier releases. */
 import type { Data } from "plotly.js";
 import { groupedBy } from "../../../protocols/core/index.ts";
 import type { Measures, Point, PointSummary, RunResult, Sweep, Value } from "../../experiments/index.ts";
@@ -27,8 +27,8 @@ export interface StripOptions<P extends string, M extends string> {
 }
 
 /**
- * Every run of a sweep as a dot, by the value of a parameter, with the mean and its 95 % confidence interval:
- * shows the distribution too. Each combination of the other varying parameters has dots of its own.
+ * A strip plot of a sweep: one dot per run, grouped by a parameter's value, with the mean and its 95%
+ * confidence interval. Each combination of the other varying parameters is a separate series.
  *
  * @throws RangeError for an unknown parameter or measure, or if there is nothing to draw.
  */
@@ -92,7 +92,7 @@ interface Lane {
   readonly placeOf: (point: Point) => number;
 }
 
-/** Spread from left to right in the order of their seeds, so that few overlap. */
+/** Spreads the dots from left to right in seed order, so that few overlap. */
 function dots(
   runs: readonly RunResult[],
   y: string,
@@ -161,8 +161,8 @@ export interface SweepMapOptions<P extends Point, M extends Measures> {
 }
 
 /**
- * A measure by two parameters of a sweep: a square for each point of the grid with the mean, and the 95 %
- * interval in its tooltip.
+ * A heat map of a measure over two parameters. Each cell shows the mean, with the 95% interval in its
+ * tooltip.
  *
  * @throws RangeError if there is nothing to draw, or if a third parameter has several values.
  */
@@ -170,12 +170,14 @@ export function sweepMap<P extends Point, M extends Measures>(
   { parameters, measures, summary, seeds }: Sweep<P, M>,
   { title, x, y, measure, xTitle, yTitle }: SweepMapOptions<P, M>,
 ): PlotlyFigure {
-  if (summary.length === 0) throw new RangeError("sweepMap: there is no run to draw.");
+  if (summary.length === 0) throw new RangeError("sweepMap: the sweep has no runs to draw.");
   const other = Object.keys(parameters).find(
     (name) => name !== x && name !== y && parameters[name]!.length > 1,
   );
   if (other !== undefined) {
-    throw new RangeError(`sweepMap draws ${x} and ${y}; give "${other}" one value, or a map for each.`);
+    throw new RangeError(
+      `sweepMap can vary only ${x} and ${y}. Give "${other}" a single value, or draw one map for each of its values.`,
+    );
   }
   const [xs, ys] = [x, y].map((name) =>
     (parameters[name] as readonly number[]).toSorted((a, b) => a - b),
@@ -190,7 +192,7 @@ export function sweepMap<P extends Point, M extends Measures>(
     data: [
       {
         type: "heatmap",
-        // As text, so that all squares have the same size even if the values are not evenly spaced.
+        // Use strings, so that all cells are the same size even if the values are unevenly spaced.
         x: xs.map(String),
         y: ys.map(String),
         z: cells.map((row) => row.map(({ value }) => value)),

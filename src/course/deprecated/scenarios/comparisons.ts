@@ -1,4 +1,4 @@
-/* Tables that compare protocols, for lessons of earlier releases. */
+/** Tables that compare protocols, kept for notebooks from earlier releases. */
 import { formatDuration, milliseconds } from "../../../protocols/core/index.ts";
 import { commitCosts, commitProtocols, commitTrial, type CommitProtocol } from "../../scenarios/commit.ts";
 import {
@@ -119,7 +119,7 @@ function toleranceRow(protocol: ComparedProtocol, f: number): ToleranceRow {
 const from = opening + milliseconds(300);
 const to = from + milliseconds(2_000);
 
-/** Whether any client gets an answer a second after that many followers have crashed for good. */
+/** Whether clients still get answers a second after `down` followers have crashed. */
 function withDown({ trial }: ComparedProtocol, f: number, down: number): Served {
   const places = Array.from({ length: down }, (_, nth) => nth + 1);
   const schedule: FaultSchedule = { troubles: [{ kind: "crash", from, to, places }], until: to };
@@ -183,7 +183,10 @@ function factsOf(protocol: string, { f, seeds }: TableOptions) {
   };
 }
 
-/** In how many of so many nights clients get no answer when the connection of an old leader is mended. */
+/**
+ * For each protocol, counts the runs out of `nights` in which clients see a second outage when a partitioned
+ * leader rejoins.
+ */
 export function nightsWithSecondGap(nights: number) {
   const protocols = [...crashTolerantProtocols, raftWithPreVote];
   const seeds = seedsUpTo(nights);

@@ -1,4 +1,4 @@
-/* Two desks in sentences and tables, for lessons of earlier releases. */
+/** Narration and tables for the leaderless log, kept for notebooks from earlier releases. */
 import {
   emptyArray,
   itemsFrom,
@@ -25,7 +25,7 @@ import { steadyNetwork, submit } from "../../scenarios/schedule.ts";
 import { rivalDesks, type DeskSummary } from "../../scenarios/throughput/rival-desks.ts";
 import { bandra, kurla } from "../../scenarios/wards.ts";
 
-/** Three wards, and desks in Bandra and Kurla, with one command in each batch. */
+/** A leaderless log on three nodes, with one command per batch. */
 export function threeDesks(batching?: Batching): Protocol<LeaderlessLog> {
   const wait = milliseconds(60);
   const protocol = leaderlessLog({
@@ -41,14 +41,17 @@ export function threeDesks(batching?: Batching): Protocol<LeaderlessLog> {
   return { ...keepingOnly(isNews, protocol), phrases: deskPhrases };
 }
 
-/** Client 1 asks in Kurla, and a little later client 0 asks in Bandra. Both desks propose in slot 0, and Kurla's batch gets it. */
+/**
+ * Client 1 submits to Kurla, and shortly afterwards client 0 submits to Bandra. Both propose in slot 0, and
+ * Kurla's batch is chosen.
+ */
 export const lostSlot = (): Run<LeaderlessLog> =>
   simulate<LeaderlessLog>({
     protocol: threeDesks(),
     nodes: ["Bandra", "Kurla", "Andheri"],
     seed: 1,
     network: steadyNetwork,
-    // Bandra does not vote: it hears of the slot from the votes of the others.
+    // Bandra misses the accept request, and learns the slot's value from the others' votes.
     messageFaults: [
       {
         from: kurla,
@@ -68,7 +71,7 @@ export const lostSlot = (): Run<LeaderlessLog> =>
     untilTime: milliseconds(300),
   });
 
-/** The log without a leader, in sentences. */
+/** The phrasebook of the leaderless log. */
 const deskPhrases: Phrasebook<LeaderlessLog> = {
   letter: ({ slot, ...message }, name) =>
     `${singleDecreePhrases.letter(named(message), name)}, for slot ${slot},`,
@@ -104,7 +107,7 @@ const deskPhrases: Phrasebook<LeaderlessLog> = {
 
 type Inner = Parameters<typeof singleDecreePhrases.letter>[0];
 
-/** With its batch in words. */
+/** Replaces the batches in a message with their descriptions. */
 function named(message: object): Inner {
   const { value, accepted } = message as {
     readonly value?: Batch;
@@ -122,11 +125,11 @@ const contents = ({ commands }: Batch): string =>
 
 const of = ({ client }: Command): string => `client ${client}`;
 
-/** The commands of batches in whose slot something else was chosen. */
+/** The commands in batches that lost their slot to another batch. */
 export const displacedCommands = ({ settled }: DeskSummary): readonly Command[] =>
   settled.filter(({ mine, chosen }) => mine.desk !== chosen.desk).flatMap(({ mine }) => mine.commands);
 
-/** What became of the commands of twenty evenings, as a row of a table. */
+/** A table row that shows what became of the commands in twenty runs. */
 export function deskEvenings(batching: Batching): Readonly<Record<string, number>> {
   const runs = nodesOf(20).map((nth) => rivalDesks.run({ seed: nth + 1, batching, trace: "off" }).summary);
 

@@ -1,4 +1,4 @@
-/* Duels that lessons of earlier releases run. */
+/** Scripted duels, kept for notebooks from earlier releases. */
 import {
   majority,
   milliseconds,
@@ -21,12 +21,12 @@ import { andheri, bandra, committee, drains, kurla, pumps } from "../../scenario
 type Step = ScriptAction<SingleDecree<string>>;
 
 /**
- * A duel that never ends, as a script for `play` or the model checker: Bandra (node 0) and Kurla (node 1)
- * propose. The acceptors are other nodes, by default Andheri (node 2) alone; the first of them is the learner.
+ * A livelock, as a script for `play` or the model checker. Bandra (node 0) and Kurla (node 1) propose. The
+ * acceptors are other nodes, by default only Andheri (node 2), and the first of them is the learner.
  *
- * After each lap the state is the same as before it, but two rounds higher: Kurla's accepts are in flight, and
- * Bandra's timer runs. Rounds are only compared and incremented, so one lap proves that the duel can go on
- * for ever. In every lap all messages arrive, all timers fire, and nothing is lost.
+ * Each cycle ("lap") ends in the state that it began in, but two rounds higher: Kurla's accepts are in
+ * flight, and Bandra's timer is running. Rounds are only compared and incremented, so one cycle proves that
+ * the duel can go on forever, even though every message arrives and every timer fires.
  */
 export function endlessDuel(
   laps: number,
@@ -62,7 +62,9 @@ function lapFrom(round: number, acceptors: readonly NodeId[]): Script<SingleDecr
   ];
 }
 
-/** How the duel ends if the other proposer stops after these laps. */
+/**
+ * The script in which `winner` gets its value chosen, because the other proposer stops after `laps` cycles.
+ */
 export function duelWonBy(
   winner: "Bandra" | "Kurla",
   laps: number,
@@ -110,9 +112,9 @@ const deliver = (from: NodeId, to: NodeId, message: Message<string>): Step => ({
 });
 
 /**
- * The whole state after so many laps of the endless duel, as text: nodes, disks, timers and messages in flight. Rounds
- * are counted from the beginning of the lap, because the protocol only compares them and counts them up. The number of
- * attempts is left out: only timers depend on it.
+ * Serialises the whole state after `laps` cycles: nodes, disks, timers and messages in flight. Rounds are
+ * made relative to the cycle, since the protocol only compares and increments them. Attempt counters are
+ * omitted, since only timeouts depend on them.
  */
 export function duelStateAfter(laps: number, retry: RetryPolicy, acceptors: readonly NodeId[]): string {
   const quorums = majority(acceptors);
@@ -128,7 +130,7 @@ export function duelStateAfter(laps: number, retry: RetryPolicy, acceptors: read
   });
 }
 
-/** A range of delays for each retry, in milliseconds. The rule gets the number of refusals, from 1 on. */
+/** A strategy whose backoff range, in milliseconds, is given by `rule`. Attempts are numbered from 1. */
 export const retryByRule = (
   rule: (attempt: number) => { readonly min: number; readonly max: number },
 ): DuelStrategy =>

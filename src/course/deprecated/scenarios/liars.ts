@@ -1,4 +1,4 @@
-/* Liars that lessons of earlier releases run. */
+/** Byzantine scenarios, kept for notebooks from earlier releases. */
 import { equivocating, lying } from "../../../protocols/byzantine/index.ts";
 import { milliseconds, sameData, seconds, type NodeId } from "../../../protocols/core/index.ts";
 import { type Rules, pbftLies, pbftAmongLiars, type AmongLiars } from "../../../protocols/pbft/index.ts";
@@ -20,18 +20,21 @@ import {
 import { committee } from "../../scenarios/wards.ts";
 
 export interface TooFewReplicas {
-  /** 3 or 4 wards; the first is the primary. */
+  /** The number of replicas, 3 or 4. The first is the primary. */
   readonly replicas: number;
-  /** The primary first, then the last ones. At least two wards are correct. */
+  /**
+   * The number of Byzantine replicas: the primary, and then the last ones. At least two replicas must be
+   * correct.
+   */
   readonly liars: number;
 }
 
 /**
- * PBFT whose primary may send different messages to different replicas, in one view: the shortest run in
- * which two correct wards execute different requests as number 1, or null if there is none. Three wards do
- * not tolerate one liar, and four do not tolerate two.
+ * Searches one view of PBFT with an equivocating primary for the shortest run in which two correct replicas
+ * execute different requests at sequence number 1. Returns null if there is none. Three replicas cannot
+ * tolerate one Byzantine fault, and four cannot tolerate two.
  *
- * Quorums have their usual size for the number of replicas: 2 of 3, and 3 of 4.
+ * Quorums are 2 of 3, or 3 of 4.
  */
 export function splitByPrimary({
   replicas,
@@ -57,7 +60,7 @@ export function splitByPrimary({
   return told && { ...told, summary: { ...told.summary, states: found.summary.states } };
 }
 
-/** Leaves out messages of liars that never arrive. */
+/** Keeps only the Byzantine messages that are delivered in the trace. */
 function arrivingIn({ events }: Trace<ResolutionPbft>): NonNullable<AmongLiars["said"]> {
   const arrived = events.filter((event) => event.kind === "deliver");
   return ({ to, message }) => arrived.some((event) => event.node === to && sameData(event.message, message));
@@ -69,15 +72,16 @@ export interface NightOptions extends SeededOptions {
 
 export interface NightSummary extends ResolutionSummary {
   readonly liar: string;
-  /** The correct ward that has no connection for a while. */
+  /** The correct replica that is partitioned for a while. */
   readonly cutOff: string;
 }
 
 const lies = pbftLies<readonly string[], string, string>();
 
 /**
- * Four requests, random delays, a ward without a connection for a while, and a liar. The liar is the first or the
- * second primary. In a third of the nights it sends the same lie to everybody, and in the others to two wards.
+ * Four requests with random delays, one temporarily partitioned replica, and one Byzantine replica, which is
+ * the first or second primary. For a third of the seeds it sends the same lie to everybody, and otherwise to
+ * only two replicas.
  */
 export const nightWithLiar: Scenario<NightOptions, ResolutionPbft, NightSummary> = scenario({
   name: "night-with-liar",

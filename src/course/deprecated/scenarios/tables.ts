@@ -1,4 +1,4 @@
-/* Rows and texts that cells of earlier releases print. */
+/** Tables and reports, kept for notebooks from earlier releases. */
 import {
   majority,
   milliseconds,
@@ -42,7 +42,7 @@ import { seedsUpTo, type Story } from "../../scenarios/scenario.ts";
 import { constantNetwork, crash, restart, submit } from "../../scenarios/schedule.ts";
 import { bandra } from "../../scenarios/wards.ts";
 
-/** Five wards propose, each another payment, with this gap between them. */
+/** Five nodes each propose a different payment, `milli` milliseconds apart. */
 export function proposalsApart(milli: number) {
   const { trace, decisions } = committeeRun(
     nodes(5).map((node) => propose(node, `payment ${node}`, milliseconds(milli * node))),
@@ -63,7 +63,7 @@ export function contentions(
   return Array.from({ length: count }, (_, nth) => contention.run({ ...options, seed: nth + 1 }).summary);
 }
 
-/** What each of these runs has cost. */
+/** Tabulates the cost of each run. */
 export const costsOfRounds = (
   runs: Readonly<Record<string, { readonly summary: ContentionSummary }>>,
 ): readonly Row[] =>
@@ -74,7 +74,10 @@ export const costsOfRounds = (
     messages: summary.messages,
   }));
 
-/** Five wards with phase-1 quorums of different sizes, and the smallest others that go with them. */
+/**
+ * For five acceptors, tabulates each phase 1 quorum size with the smallest classic and fast quorums that it
+ * allows.
+ */
 export const flexibleRounds = (phase1Sizes: readonly number[]): readonly Row[] =>
   phase1Sizes.map((phase1) => {
     const quorums: FastSizes = { phase1, classic: 6 - phase1, fast: leastFast(5, phase1) };
@@ -89,14 +92,14 @@ export const flexibleRounds = (phase1Sizes: readonly number[]): readonly Row[] =
   });
 
 export interface FloodAnswers {
-  /** How many questions Bandra answers while it has no connection. */
+  /** The number of reads that Bandra answers while it is partitioned. */
   readonly inFlood: number;
-  /** Of these, how many after Kurla has been elected. */
+  /** How many of those it answers after Kurla has been elected. */
   readonly whileKurlaLeads: number;
   readonly stale: number;
 }
 
-/** What Bandra answers while it is cut off. An answer by lease takes no time. */
+/** Counts the reads that Bandra answers while it is partitioned. A lease read takes no time. */
 export function floodAnswers({ reigns, answers }: StaleReadSummary): FloodAnswers {
   const { partition, ebb } = staleReadMoments;
   const kurlaLeads = reigns[1]?.from ?? Infinity;
@@ -112,7 +115,10 @@ export function floodAnswers({ reigns, answers }: StaleReadSummary): FloodAnswer
   };
 }
 
-/** The broken property, its seed and the last events of the run, as text; null if no property is broken. */
+/**
+ * Reports the violated property, the seed and the run's last events as text. Returns null if there was no
+ * violation.
+ */
 export function explainViolation<V extends Vocabulary, Summary>(
   { run, trace }: Story<V, Summary>,
   lastLines = 25,
@@ -125,7 +131,7 @@ export function explainViolation<V extends Vocabulary, Summary>(
   return [new PropertyViolation(run.violation).message, heading, ...shown].join("\n");
 }
 
-/** A way to share the work of replicating a log. */
+/** One architecture for replicating a log, and its costs. */
 export type SchemaRow = Readonly<{
   schema: string;
   "asked at": string;
@@ -145,7 +151,8 @@ export type SchemaRow = Readonly<{
 export function leaderAgainstPeers({ f, seeds }: TableOptions): readonly SchemaRow[] {
   const leader = findComparedProtocol("Multi-Paxos");
   const { atLeader, atFollower } = leader.calm({ f, seed: 1 });
-  if (atLeader === null || atFollower === null) throw new Error("Multi-Paxos answers, if nothing fails.");
+  if (atLeader === null || atFollower === null)
+    throw new Error("Internal error: Multi-Paxos left a command unanswered in a fault-free run.");
   const led = seedsUpTo(seeds).map((seed) => {
     return leader.trial(f, { schedule: randomOutage({ f: 1, seed }), seed, rate });
   });
@@ -173,7 +180,7 @@ interface UnderLoad {
   readonly gap: Duration;
 }
 
-/** Clients a second. */
+/** New clients per second. */
 const rate = 100;
 
 function costsIn({ delays, messages }: Pick<CommandCosts, "delays" | "messages">) {

@@ -1,4 +1,4 @@
-/* Votes and commits that lessons of earlier releases run. */
+/** Voting and commit scenarios, kept for notebooks from earlier releases. */
 import {
   milliseconds,
   nodes,
@@ -26,7 +26,10 @@ import { committee, corporators, drains, pumps } from "../../scenarios/wards.ts"
 
 export interface CommitOptions extends SeededOptions {
   readonly by: "two-phase commit" | "Paxos Commit";
-  /** When the coordinator crashes for good: after all votes and before its first commit message; or never. */
+  /**
+   * Whether the coordinator crashes permanently, after collecting all votes and before sending its first
+   * commit.
+   */
   readonly dies: "before it tells" | "never";
   /** How long a participant waits before it asks for the outcome, and a leader before it takes over. */
   readonly patience: Duration;
@@ -46,7 +49,7 @@ interface ParticipantOutcome {
   readonly at: Time | null;
 }
 
-/** What both protocols have in common. */
+/** The types that two-phase commit and Paxos Commit share. */
 export interface Committing extends Vocabulary {
   readonly message: { readonly kind: string };
   readonly request: { readonly kind: "propose"; readonly value: string };
@@ -59,9 +62,9 @@ const coordinator: NodeId = 0;
 const network: Network = reliableNetwork({ kind: "uniform", min: milliseconds(5), max: milliseconds(15) });
 
 /**
- * The wards spend the fund together or not at all, and the coordinator crashes at the worst moment. Both
- * protocols meet the same fault; each ward is a participant, and for Paxos Commit also an acceptor and a
- * possible leader.
+ * Five nodes commit a transaction atomically, and the coordinator crashes at the worst moment. Both protocols
+ * face the same fault. Every node is a participant, and in Paxos Commit also an acceptor and a potential
+ * leader.
  */
 export const bmcCommit: Scenario<CommitOptions, Committing, CommitSummary> = scenario({
   name: "bmc-commit",
@@ -128,7 +131,7 @@ export const voteWords = {
   decision: inShort("decides"),
 };
 
-/** The vote of lesson 01 among three people, with the rules that it is given. Bandra wants the drains, and Dadar the pumps. */
+/** Lesson 01's vote among three nodes, under the given rules. Bandra proposes "drains", and Dadar "pumps". */
 export function voteOfThree(story: VoteStory, rules: Rules = {}): Run<RepairedVote> {
   return voteAmong(["Bandra", "Dadar", "Kurla"], story, rules);
 }

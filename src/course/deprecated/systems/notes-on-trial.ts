@@ -1,4 +1,4 @@
-/* Runs and words that lesson 12 of earlier releases uses. */
+/** Runs and phrasebooks, kept for lesson 12 of earlier releases. */
 import { milliseconds, seconds, type NodeId, type Phrasebook } from "../../../protocols/core/index.ts";
 import type { Decision } from "../../../protocols/leaderless-log/index.ts";
 import type { SingleDecree } from "../../../protocols/single-decree/index.ts";
@@ -16,8 +16,8 @@ import { rolesBy, type PaxosRules } from "../../systems/notes-on-trial/paxos.ts"
 import type { Broadcast, Numbered, Sequence } from "../../systems/notes-on-trial/sequence.ts";
 
 /**
- * Kurla leads ballot 9, and crashes after phase 1. Bandra takes over, with ballot 9 and then with higher ones, for a
- * minute.
+ * Kurla leads round 9 and crashes after phase 1. Bandra then tries for a minute to take over, starting at
+ * round 9.
  */
 export function takeoverAtNine(isHigher: PaxosRules["isHigher"]): Run<SingleDecree<string>> {
   const nextBallot: PaxosRules["nextBallot"] = (node, highest) => ({
@@ -44,7 +44,7 @@ export function ownerCrashes(rules: LockRules): Run<LockedLedger> {
   });
 }
 
-/** What a ward with batches announces, in short, for figures. */
+/** Short figure labels for the decisions of the leaderless log. */
 export const deskWords = {
   decision(announced: unknown): string {
     const decision = announced as Decision;
@@ -65,7 +65,7 @@ export const deskWords = {
 
 export const broadcastPhrases: Phrasebook<Broadcast> = {
   letter: ({ kind }) => (kind === "propose" ? "the transaction" : "the acknowledgement"),
-  act: ({ kind }) => (kind === "propose" ? "proposes the transaction" : "writes it down and acknowledges it"),
+  act: ({ kind }) => (kind === "propose" ? "proposes the transaction" : "logs and acknowledges it"),
   wish: () => "to write",
   decision: () => "commits the transaction",
 };
@@ -77,7 +77,7 @@ export const sequencePhrases: Phrasebook<Sequence> = {
   letter: (message) =>
     message.kind === "accept"
       ? `the request to accept ${message.value} (${place(message)})`
-      : `the news that ${message.value} was accepted (${place(message)})`,
+      : `the notice that ${message.value} was accepted (${place(message)})`,
   act: (message) =>
     `${message.kind === "accept" ? "asks to accept" : "accepts"} ${message.value} (${place(message)})`,
   wish: ({ values }) => `to get ${values.join(", then ")} chosen`,

@@ -1,4 +1,4 @@
-/* The story of a swarm that lessons of earlier releases run. */
+/** A Docker swarm scenario, kept for notebooks from earlier releases. */
 import { milliseconds, nodes, seconds, type NodeId, type Time } from "../../../protocols/core/index.ts";
 import type { Run } from "../../../engine/sim/index.ts";
 import type { Scenario, SeededOptions } from "../../scenarios/index.ts";
@@ -10,7 +10,7 @@ import { managers, swarm, type Swarm } from "../../systems/swarm/node.ts";
 export interface SplitWorkerSummary {
   /** Which task ran on which machine, and when. */
   readonly runs: readonly TaskSpan[];
-  /** While Kurla is cut off: who runs task 1, as the managers say and as Kurla's machine says. */
+  /** Where task 1 runs during the partition, according to the managers and according to Kurla's machine. */
   readonly answers: readonly { readonly asked: "the managers" | "Kurla's machine"; readonly runs: string }[];
 }
 
@@ -25,13 +25,13 @@ const names = ["manager 0", "manager 1", "manager 2", "operator", "Bandra", "Kur
 const operator = managers;
 const [bandra, kurla] = [names.indexOf("Bandra"), names.indexOf("Kurla")];
 
-/** The moments of the story, in virtual time. */
+/** The scenario's timeline, in virtual time. */
 export const splitWorkerMoments = {
-  /** Three tasks are asked for. */
+  /** Three tasks are requested. */
   begin: seconds(1),
   /** The machine in Kurla is cut off from all others. */
   cut: milliseconds(1_500),
-  /** Somebody asks who runs task 1. */
+  /** The operator asks where task 1 runs. */
   question: seconds(2),
   heal: milliseconds(2_300),
   /** Two of three managers crash, and then the machine in Bandra. */
@@ -81,7 +81,7 @@ function answersIn(run: Run<Swarm>, runs: readonly TaskSpan[]): SplitWorkerSumma
   ];
 }
 
-/** What a machine has run. A crash ends it. */
+/** The periods in which a machine ran each task. A crash ends them all. */
 function runsOf(node: NodeId, run: Run<Swarm>): readonly TaskSpan[] {
   const spans = spansOf(node, run, (event) =>
     event.kind === "decide" && event.decision.kind === "runs" ? event.decision.tasks : null,
@@ -89,7 +89,7 @@ function runsOf(node: NodeId, run: Run<Swarm>): readonly TaskSpan[] {
   return spans.map(({ item, from, until }) => ({ machine: names[node]!, task: item, from, until }));
 }
 
-/** The day as bars and marks, for `spanChart`. */
+/** Converts the summary to bars and marks for `spanChart`. */
 export function splitWorkerBars({ runs }: SplitWorkerSummary) {
   const { cut, heal, crash, restart, machine: lost } = splitWorkerMoments;
   return {

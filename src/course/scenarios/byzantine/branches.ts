@@ -36,16 +36,16 @@ import { resolutionBook } from "./resolutions.ts";
 export interface BranchesOptions extends SeededOptions {
   readonly rules: Partial<Rules>;
   /**
-   * When the liar begins its second branch: after Kurla has executed a block of the first one, or before anybody but
-   * Andheri is locked. In the second case Kurla leads from block 5 on.
+   * When the Byzantine leader starts its second branch: after Kurla has executed a block of the first ("too
+   * late"), or while only Andheri is locked on it ("in time"). In the second case Kurla leads from view 5.
    */
   readonly second: "too late" | "in time";
 }
 
 export interface BranchesSummary {
-  /** What each correct ward has executed, in order. */
+  /** The commands that each correct replica executed, in order. */
   readonly executed: Readonly<Record<string, readonly string[]>>;
-  /** How two of them differ; null if they do not. */
+  /** Describes how two replicas diverged, or is null if they agree. */
   readonly problem: string | null;
 }
 
@@ -53,7 +53,10 @@ const wards = committee.slice(0, 4);
 const [liar, kurla, andheri, dadar] = [0, 1, 2, 3] as const;
 const correct = [kurla, andheri, dadar] as const;
 
-/** By plan, the blocks of the liar's branch: each continues the one before it, and only some wards hear of it. */
+/**
+ * For each command, the blocks of the branch that carries it. Each block extends the previous one and is sent
+ * only to the replicas in `to`.
+ */
 type Plot = Readonly<Record<string, readonly { readonly view: View; readonly to: readonly NodeId[] }[]>>;
 
 const plots: Readonly<Record<BranchesOptions["second"], Plot>> = {
@@ -77,8 +80,8 @@ const plots: Readonly<Record<BranchesOptions["second"], Plot>> = {
 };
 
 /**
- * Bandra leads and lies: it lets a second branch grow beside the first. One client asks it for the drains, and another
- * one for the pumps 100 ms later. Each message takes 10 ms.
+ * Bandra is a Byzantine HotStuff leader that forks the chain. One client submits "drains" and another submits
+ * "pumps" 100 ms later, and Bandra builds a branch for each. Every message takes 10 ms.
  */
 export const twoBranches: Scenario<BranchesOptions, ResolutionHotStuff, BranchesSummary> = scenario({
   name: "two-branches",
@@ -114,14 +117,14 @@ function summarise({ decisions }: Run<ResolutionHotStuff>): BranchesSummary {
   return { executed, problem };
 }
 
-/** The protocol of {@link twoBranches}, for a ward that follows other rules in one step. */
+/** The protocol that {@link twoBranches} runs, so that a scene can replay a single step under other rules. */
 export function branchesProtocol(options: Partial<BranchesOptions> = {}): Protocol<ResolutionHotStuff> {
   const { rules, second } = { ...twoBranches.defaults, ...options };
   const protocol = hotStuff({
     group: byzantineGroup(wards.length),
     service: resolutionBook,
     tenure: second === "in time" ? 5 : 100,
-    // The liar could not forge a vote. What it can do needs no check of signatures.
+    // The attack forges no votes, so signatures and certificates need not be checked.
     authentication: unauthenticated,
     rules: { ...rules, isCertified: () => true, isEntered: () => true, isAsked: () => true },
   });
@@ -129,13 +132,13 @@ export function branchesProtocol(options: Partial<BranchesOptions> = {}): Protoc
 }
 
 interface Memory {
-  /** The branch that grows, its last block, and who has voted for that. */
+  /** The command of the branch being built, the branch's last block, and the replicas that voted for it. */
   readonly plan: string;
   readonly last: Block<string> | null;
   readonly votes: readonly NodeId[];
 }
 
-/** Proposes the next block of its branch as soon as the last one has three votes, of which one is its own. */
+/** Proposes the next block of the branch as soon as the previous one has three votes, counting its own. */
 const branching = (plot: Plot): Behaviour<ResolutionHotStuff, Memory> => ({
   name: "lets two branches grow",
   initial: { plan: "", last: null, votes: [] },
@@ -162,7 +165,7 @@ function proposed(
   const { justify } = content;
   const next = plot[memory.plan]?.find(({ view }) => view > justify.view);
   if (next === undefined) {
-    // Its turn is over: the next leader gets the certificate, as in any run.
+    // The branch is complete, so hand the certificate to the next leader, as a correct leader would.
     const signature = { signer: liar, seal: 0 };
     const newView = send(kurla, { kind: "new-view", view: justify.view + 1, justify, signature });
     return { memory: { ...memory, votes: [] }, effects: [newView] };
@@ -173,32 +176,34 @@ function proposed(
   return { memory: { ...memory, last: block, votes: [] }, effects };
 }
 
-/** A block that has a certificate, named by its view. */
+/** A certified block, identified by its view. */
 export interface Certified {
   readonly view: View;
 }
 
-/** The blocks of {@link Chain}, without what is in them. */
+/** The blocks of a {@link Chain}, reduced to their views. */
 export interface CertifiedChain {
   readonly b2: Certified;
   readonly b1: Certified | null;
   readonly b0: Certified | null;
 }
 
-/** For each chain, the block to lock and the block to execute; null for none. */
+/** A learner's rules: given a chain, which block to lock and which to commit (null for none). */
 export interface ChainChoices {
   readonly locks: (chain: CertifiedChain) => Certified | null;
   readonly commits: (chain: CertifiedChain) => Certified | null;
 }
 
-/** Such choices as rules of the protocol. They throw a RangeError if a block is chosen that is not in the chain. */
+/**
+ * Converts the choices to HotStuff rules, which throw a RangeError if the chosen block is not in the chain.
+ */
 export function chainRules(choices: ChainChoices): Pick<Rules, "locks" | "commits"> {
   const shown = (block: Block | null): Certified | null => block && { view: block.view };
   const chosen = (which: keyof ChainChoices, { b2, b1, b0 }: Chain): Block | null => {
     const choice = choices[which]({ b2: { view: b2.view }, b1: shown(b1), b0: shown(b0) });
     if (choice === null) return null;
     const found = [b2, b1, b0].find((block) => block?.view === choice.view);
-    if (!found) throw new RangeError(`${which} names block ${choice.view}, which is not in the chain.`);
+    if (!found) throw new RangeError(`${which} returned block ${choice.view}, which is not in the chain.`);
     return found;
   };
   return {
@@ -210,7 +215,7 @@ export function chainRules(choices: ChainChoices): Pick<Rules, "locks" | "commit
   };
 }
 
-/** Every order in which the messages of two branches of three blocks can arrive, with these choices. */
+/** A model that explores every delivery order of two three-block branches under the given choices. */
 export function branchesModel(choices: ChainChoices): Model<ResolutionHotStuff> {
   const model = hotStuffModel({
     names: wards,

@@ -34,30 +34,30 @@ export interface LockedAloneOptions extends SeededOptions {
 }
 
 export interface LockedAloneSummary {
-  /** The views after the first one, until a correct ward executes the plan. */
+  /** The views after the first, up to the one in which a correct replica executes the command. */
   readonly views: readonly ViewSummary[];
-  /** Null if no correct ward executes it. */
+  /** The time until a correct replica executed the command, or null if none did. */
   readonly executedAfter: Duration | null;
 }
 
 export interface ViewSummary {
   readonly view: View;
   readonly leader: string;
-  /** Correct wards that get the leader's block and do not vote for it. */
+  /** The correct replicas that received the leader's block but did not vote for it. */
   readonly refusedBy: readonly string[];
 }
 
-/** A view is led by the node with its number modulo 4: first Bandra, then Kurla, Andheri and Dadar. */
+/** The leader of view v is node v mod 4, so Bandra leads view 1, followed by Kurla, Andheri and Dadar. */
 const wards = ["Dadar", "Bandra", "Kurla", "Andheri"] as const;
 const [bandra, kurla, andheri] = [1, 2, 3] as const;
 
 /**
- * Bandra leads the first view and lies: it shows the certificate of its block only to Andheri. Later it votes for each
- * block only when the others have given up, so that again one ward alone knows a certificate. The other leaders are
- * correct, and each message takes 10 ms.
+ * Bandra is Byzantine and leads the first view. It reveals its block's certificate only to Andheri, and in
+ * later views withholds its vote until the others have timed out, so that each certificate is again known to
+ * a single replica. The other leaders are correct, and every message takes 10 ms.
  *
- * Two certificates that lock at the first and commit at the second do not bear this (Yin and others, section 4.4,
- * "Livelessness with two-phases").
+ * A two-phase variant, which locks on the first certificate and commits on the second, loses liveness under
+ * this attack (Yin et al., section 4.4, "Livelessness with two-phases").
  */
 export const lockedAlone: Scenario<LockedAloneOptions, ResolutionHotStuff, LockedAloneSummary> = scenario({
   name: "locked-alone",
@@ -78,7 +78,7 @@ export const lockedAlone: Scenario<LockedAloneOptions, ResolutionHotStuff, Locke
 
 type Proposal = Extract<ResolutionHotStuff["message"], { readonly kind: "generic" }>;
 
-/** Remembers the last block for which it has not voted. */
+/** Bandra's Byzantine behaviour. Its memory is the latest proposal for which it has withheld its vote. */
 const secretive: Behaviour<ResolutionHotStuff, Proposal | null> = {
   name: "shows certificates to one ward, and votes too late",
   initial: null,
@@ -130,7 +130,7 @@ function summarise({ trace, decisions }: Run<ResolutionHotStuff>): LockedAloneSu
 
 export type ResolutionHotStuff = HotStuff<readonly string[], string, string>;
 
-/** Four wards keep the book of resolutions with Chained HotStuff. A client asks Dadar for one plan. */
+/** Four replicas run Chained HotStuff without faults, and a client submits one command to Dadar. */
 export const chainedBlocks: Scenario<SeededOptions, ResolutionHotStuff, MessageCounts> = scenario({
   name: "chained-blocks",
   title: "Another leader for every block",

@@ -30,13 +30,13 @@ const [drains, pumps] = ["drains", "pumps"] as const;
 export interface ByzantineStory {
   readonly name: string;
   readonly title: string;
-  /** Runs the search again; it is fast. */
+  /** Finds the run with the model checker. The search is fast, so its result is not cached. */
   run(): Story<SingleDecree<string>, FoundViolation>;
 }
 
 /**
- * Andheri helps to choose the drains and then denies it: its promise to Kurla says that it has accepted
- * nothing. Kurla, which is correct, proposes the pumps.
+ * Andheri accepts "drains", which is chosen, and then tells Kurla in its promise that it has accepted
+ * nothing. Kurla, a correct proposer, therefore proposes "pumps".
  */
 export const lyingAcceptor: ByzantineStory = {
   name: "lying-acceptor",
@@ -50,7 +50,7 @@ export const lyingAcceptor: ByzantineStory = {
   },
 };
 
-/** Bandra leads a ballot and asks Andheri to accept another value than the others. */
+/** Bandra equivocates: within one ballot it asks Andheri to accept a different value from the others. */
 export const equivocatingProposer: ByzantineStory = {
   name: "equivocating-proposer",
   title: "One proposer sends different values to Kurla and Andheri, and two values are chosen",
@@ -74,23 +74,26 @@ function broken(
     nodes: wards,
     requests: proposals.map(({ node, value }) => ({ node, request: { kind: "propose", value } })),
     properties: [among(correct, agreement())],
-    // Two ballots are enough; refusals and timeouts are not needed.
+    // Two ballots are enough to break agreement, so nacks and timeouts are left out of the search.
     timers: "off",
     within: {
       name: "rounds 1 and 2, refusals unsaid",
       message: ({ kind, ballot }) => kind !== "nack" && ballot.round <= 2,
     },
   });
-  if (story === null) throw new Error(`In “${title}” nothing is broken: a bug of ours.`);
+  if (story === null) throw new Error(`Internal error: the checker found no violation in “${title}”.`);
   return story;
 }
 
 export interface BlockVote {
-  /** 3 to 5. The first two propose a block each; all vote for the first that they receive. */
+  /**
+   * The number of validators, 3 to 5. The first two each propose a block, and all vote for the first they
+   * receive.
+   */
   readonly validators: number;
-  /** How many of the last validators vote for both blocks. */
+  /** The number of Byzantine validators, counted from the last. They vote for both blocks. */
   readonly liars: number;
-  /** How many votes make a block valid. By default more than half of all. */
+  /** The number of votes that make a block valid. Default: a majority. */
   readonly enough?: number;
 }
 
@@ -128,16 +131,19 @@ const votesForBoth: Behaviour<NaiveVote<string>> = sayingAll(
 
 /** The result of a search by the model checker. */
 export interface FoundViolation {
-  /** The broken property, and a sentence that explains the problem. */
+  /** The violated property; `problem` describes the violation. */
   readonly property: string;
   readonly problem: string;
-  /** The length of the shortest run that breaks it. */
+  /** The length of the shortest counterexample. */
   readonly steps: number;
   /** How many states were explored. */
   readonly states: number;
 }
 
-/** The shortest run that breaks a property of the model; null if there is none within its bounds. */
+/**
+ * Finds the shortest counterexample in a model and replays it in the simulator. Returns null if there is none
+ * within the model's bounds.
+ */
 export function shortestStory<V extends Vocabulary>(
   title: string,
   model: Model<V> & { readonly nodes: readonly string[] },
@@ -152,7 +158,7 @@ export function shortestStory<V extends Vocabulary>(
   const run = play({ protocol, nodes, properties, script });
   if (run.violation?.property !== property) {
     throw new Error(
-      `The simulator plays “${title}” and does not find what the checker found: a bug of ours.`,
+      `Internal error: replaying “${title}” in the simulator did not reproduce the checker's violation.`,
     );
   }
   return {

@@ -23,7 +23,7 @@ import type { ResolutionOptions } from "./resolutions.ts";
 
 type Evening = Partial<ResolutionOptions>;
 
-/** One of four wards has no connection to the others for a while. */
+/** Partitions one of the four replicas from the others between `from` and `to`. */
 export function cutOff(ward: NodeId, from: Time, to: Time): readonly Scheduled<ResolutionPbft>[] {
   const label = `${committee[ward]} cut off`;
   const others = [0, 1, 2, 3].filter((node) => node !== ward);
@@ -31,8 +31,8 @@ export function cutOff(ward: NodeId, from: Time, to: Time): readonly Scheduled<R
 }
 
 /**
- * Only Dadar gets the prepares for the drains. Then it loses its connection, and the other three begin a new view.
- * All wards are correct.
+ * Only Dadar receives the prepares for "drains". It is then partitioned, and the other three start a new
+ * view. No replica is Byzantine.
  */
 export const onlyDadarHasPrepared: Evening = {
   motions: [
@@ -51,7 +51,7 @@ const kurlaLiesOnceItLeads: Behaviour<ResolutionPbft> = lying(
   onlyInView(1, pbftLies<readonly string[], string, string>()),
 );
 
-/** Dadar misses the first decision. Then Bandra loses its connection, and Kurla, the next primary, lies. */
+/** Dadar misses the first decision. Bandra is then partitioned, and Kurla, the next primary, is Byzantine. */
 export const lyingSuccessor: Evening = {
   motions: [
     { plan: "drains", node: 2, at: 0 },
@@ -63,7 +63,10 @@ export const lyingSuccessor: Evening = {
 
 const pen = keysOf(signatures);
 
-/** As number 1, it orders the first request for Kurla, and the second one for Andheri and Dadar. It commits to the second. */
+/**
+ * An equivocating primary. It assigns sequence number 1 to the first request when talking to Kurla, and to
+ * the second request when talking to Andheri and Dadar, to whom it also sends a matching commit.
+ */
 const ordersBoth: Behaviour<ResolutionPbft, readonly Request<string>[]> = {
   name: "orders one plan here and another there",
   initial: [],
@@ -97,7 +100,7 @@ function voteFor(request: Request<string>): Commit {
   return pen.sealed<Commit>({ kind: "commit", ...vote });
 }
 
-/** Two clients ask for two plans, and Bandra, the primary, tells the wards different things about number 1. */
+/** Two clients submit different commands, and Bandra, the primary, assigns sequence number 1 to both. */
 export const twoOrders: Pick<ResolutionOptions, "motions" | "faulty"> & { readonly untilTime: Time } = {
   motions: [
     { plan: "drains", node: dadar, at: 0 },
@@ -110,7 +113,8 @@ export const twoOrders: Pick<ResolutionOptions, "motions" | "faulty"> & { readon
 type Phrases = Phrasebook<ResolutionPbft>;
 
 /**
- * PBFT's phrases for readers who know the plans of a run: votes contain only digests, and these phrases say of which plan.
+ * A PBFT phrasebook that names commands. Prepares and commits carry only digests, so the command behind each
+ * digest is looked up in the trace's pre-prepares.
  */
 export function phrasesWithPlans({ events }: Trace<ResolutionPbft>): Phrases {
   const plans = new Map(

@@ -25,7 +25,7 @@ import { committee, wards } from "../wards.ts";
 
 export { resolutionBook, type ResolutionPbft };
 
-/** A client asks the given ward to adopt a plan. */
+/** A client request: the command `plan` is submitted to `node` at time `at`. */
 export interface Motion {
   readonly plan: string;
   readonly node: NodeId;
@@ -33,7 +33,7 @@ export interface Motion {
 }
 
 export interface ResolutionOptions extends SeededOptions {
-  /** By default four wards, of which one may be faulty. */
+  /** Default: four replicas, one of which may be faulty. */
   readonly group: Group;
   readonly faulty: Faulty<ResolutionPbft>;
   readonly motions: readonly Motion[];
@@ -43,17 +43,17 @@ export interface ResolutionOptions extends SeededOptions {
   /** No messages are lost by default, so replicas rarely need to send their status. */
   readonly timing: Partial<Timing>;
   readonly checkpointEvery: number;
-  /** The minimum latency of a message, and the maximum added to it at random. */
+  /** The minimum latency of a message; `jitter` is the most that is added to it at random. */
   readonly latency: Duration;
   readonly jitter: Duration;
   readonly untilTime: Time;
 }
 
 export interface ResolutionSummary {
-  /** For each correct ward, its resolutions in order. */
+  /** The commands that each correct replica executed, in order. */
   readonly books: Readonly<Record<string, readonly string[]>>;
   readonly answers: readonly Answer[];
-  /** How the copies of two correct wards differ, or which other property is broken; null if none is. */
+  /** Describes how two correct replicas diverged, or any other violation. Null if the run was safe. */
   readonly problem: string | null;
   readonly messages: Readonly<Record<string, number>>;
 }
@@ -65,7 +65,7 @@ export interface Answer {
   readonly after: Duration;
 }
 
-/** PBFT replicates the book of resolutions. */
+/** PBFT replicates the "book of resolutions", an append-only list of commands. */
 export const resolutions: Scenario<ResolutionOptions, ResolutionPbft, ResolutionSummary> = scenario({
   name: "resolutions",
   title: "The book of resolutions",
@@ -105,7 +105,10 @@ export const resolutions: Scenario<ResolutionOptions, ResolutionPbft, Resolution
   },
 });
 
-/** The protocol of {@link resolutions} for four wards, with other rules: for a ward that follows them in one step. */
+/**
+ * The four-replica protocol of {@link resolutions} under other rules, so that a scene can replay one step
+ * with them.
+ */
 export const resolutionProtocol = (rules: Partial<Rules<string>>): Protocol<ResolutionPbft> =>
   pbft({
     group: resolutions.defaults.group,
@@ -114,7 +117,7 @@ export const resolutionProtocol = (rules: Partial<Rules<string>>): Protocol<Reso
     timing: resolutions.defaults.timing,
   });
 
-/** The committee's five wards, then the others. */
+/** Names the replicas after the committee's five wards first, and then after the remaining wards. */
 function namesOf({ nodes }: Group): readonly string[] {
   const known: readonly string[] = committee;
   return [...known, ...wards.filter((ward) => !known.includes(ward))].slice(0, nodes);
@@ -147,7 +150,7 @@ function summarise(
   };
 }
 
-/** The first sequence number at which two correct wards have executed different requests. */
+/** Describes the first sequence number at which two correct replicas executed different requests. */
 function difference(
   decisions: Run<ResolutionPbft>["decisions"],
   names: readonly string[],

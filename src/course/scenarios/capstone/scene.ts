@@ -27,7 +27,10 @@ const protocolWith = (joints: Partial<Joints<string>> = {}) =>
     }),
   );
 
-/** Bandra leads, and has a no-op chosen in slot 0. Its next message to Andheri is late, and Kurla takes over before it arrives. */
+/**
+ * Bandra leads, and a no-op is chosen in slot 0. Its accept for slot 1 is delayed on the way to Andheri, and
+ * Kurla takes over before it arrives.
+ */
 export function newSlotScene(): Scene<TillLog> {
   const before = new ScriptWriter<TillLog>(protocolWith(), 3);
   before.fireTimer(bandra, "campaign");

@@ -24,30 +24,33 @@ import { requireWhole, scenario, type Scenario, type SeededOptions } from "../sc
 import { submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
 
-/** The ward ledger on a log that is joined from separate roles. */
+/** The ledger, replicated by a log that is assembled from separate proposer, acceptor and learner roles. */
 export type JoinedLedger = JoinedLog<LedgerState, LedgerCommand, LedgerResult>;
 
 type Options = Pick<JoinedConfiguration<LedgerState, LedgerCommand, LedgerResult>, "parts" | "joints">;
 
 export interface JoinedStormOptions extends SeededOptions {
-  /** How many of the five wards take part: 3, 4 or 5. */
+  /** The number of replicas: 3, 4 or 5. */
   readonly members: number;
-  /** Other code for some of the parts. */
+  /** Replacement implementations for some of the roles. */
   readonly parts: NonNullable<Options["parts"]>;
-  /** Other code for some of the joints between them. */
+  /** Replacements for some of the glue code that connects the roles. */
   readonly joints: NonNullable<Options["joints"]>;
 }
 
 export interface JoinedStormSummary {
-  /** What contradicts the log, in a sentence; null if nothing does. */
+  /** Describes an inconsistency between the logs, or between a log and an answer. Null if there is none. */
   readonly problem: string | null;
   /** How many commands were answered. */
   readonly answers: number;
-  /** Wards that did not answer the client that came after the storm. */
+  /** The replicas that did not answer the request sent after the faults ended. */
   readonly stuck: readonly string[];
 }
 
-/** Clients with a few commands each. They ask again at other wards, and every ward is asked once more after the storm. */
+/**
+ * Three clients send a few commands each and retry at other replicas. After the faults end, every replica
+ * gets one more request.
+ */
 const profile = (wards: readonly string[]): StormProfile<JoinedLedger> => ({
   nodes: wards,
   strikesAmong: 40,
@@ -75,7 +78,10 @@ const profile = (wards: readonly string[]): StormProfile<JoinedLedger> => ({
   late: (node) => clientRequest(lateClient(node), { kind: "total" }),
 });
 
-/** The capstone in the simulator: messages are lost and doubled, wards crash, pause and are cut off. */
+/**
+ * The capstone ledger in a randomised fault run: messages are lost and duplicated, and nodes crash, pause and
+ * are partitioned.
+ */
 export const bmcJoinedStorm: Scenario<JoinedStormOptions, JoinedLedger, JoinedStormSummary> = scenario({
   name: "bmc-joined-storm",
   title: "A monsoon night for your own ledger",
@@ -101,8 +107,8 @@ export const bmcJoinedStorm: Scenario<JoinedStormOptions, JoinedLedger, JoinedSt
 });
 
 /**
- * All wards must have the same log as far as they know it, and each answer must be what the log says: a command that was
- * answered and is not in it was lost.
+ * Checks that the replicas' logs agree wherever they overlap, and that every answer matches the result of
+ * executing the log. A command that was answered but is missing from the log has been lost.
  */
 function problemIn({ states, decisions }: Run<JoinedLedger>): string | null {
   const logs = states.flatMap((state, node) => (state === null ? [] : [{ node, log: state.history }]));
@@ -117,7 +123,7 @@ function problemIn({ states, decisions }: Run<JoinedLedger>): string | null {
       return `Slot ${slot} holds ${inWords(item)} in ${committee[node]}, and ${inWords(other)} elsewhere.`;
     }
   }
-  // Only a ward that is up and was asked after the storm knows for certain all that was chosen before.
+  // A log is known to be complete only if its replica is up and has answered a request sent after the faults.
   const isComplete = decisions.some(
     ({ node, decision }) => decision.client === lateClient(node) && states[node] !== null,
   );
@@ -140,7 +146,10 @@ const inWords = (value: Value<LedgerCommand>): string =>
     .map(({ client, sequence, command }) => `"${command.kind}" (client ${client}, command ${sequence})`)
     .join(" and ") || "a no-op";
 
-/** What each command returns if the log is executed, each command once. */
+/**
+ * Executes the log, skipping duplicates, and returns each command's result, keyed by client and sequence
+ * number.
+ */
 function resultsOf(log: SparseArray<Value<LedgerCommand>>): ReadonlyMap<string, LedgerResult> {
   const results = new Map<string, LedgerResult>();
   const last = new Map<number, number>();
@@ -155,7 +164,7 @@ function resultsOf(log: SparseArray<Value<LedgerCommand>>): ReadonlyMap<string, 
   return results;
 }
 
-/** An acceptor that answers first, and writes to its disk afterwards. */
+/** A planted bug: an acceptor that replies before it writes to stable storage. */
 export function hasty<V>(careful: AcceptorRole<V>): AcceptorRole<V> {
   function answersFirst<S extends { readonly effects: readonly { readonly kind: string }[] }>(step: S): S {
     const writes = step.effects.filter(({ kind }) => kind === "persist");
@@ -170,11 +179,11 @@ export function hasty<V>(careful: AcceptorRole<V>): AcceptorRole<V> {
 
 export interface StormyNights {
   readonly answers: number;
-  /** The nights in which a client was told something that contradicts the log. */
+  /** The runs in which the logs disagreed, or an answer contradicted the log. */
   readonly wrong: readonly { readonly seed: number; readonly answers: number; readonly problem: string }[];
 }
 
-/** So many monsoon nights of a joined ledger, with the seeds 1, 2 and so on. */
+/** Does `count` randomised fault runs of the assembled ledger, with seeds 1 to `count`. */
 export function stormyNights(
   count: number,
   ledger: Pick<Partial<JoinedStormOptions>, "parts" | "joints">,
@@ -189,13 +198,12 @@ export function stormyNights(
   return { answers: answered, wrong };
 }
 
-/** In milliseconds. */
+/** The length of one sampling window, in milliseconds. */
 const window = 1100;
 
-/** The nodes. */
 const all = [0, 1, 2, 3, 4];
 
-/** Answers in each window of the run below. */
+/** The number of answers in each sampling window of {@link recordedCluster}. */
 const answers = [
   0, 450, 631, 365, 96, 10, 0, 0, 0, 0, 22, 128, 188, 381, 320, 0, 16, 169, 554, 332, 71, 375, 509, 655, 147,
   11, 0, 0, 0, 0, 0, 7, 89, 267, 362, 174, 719, 291, 9, 0, 0, 0, 0, 84, 324, 606, 8, 459, 644, 249, 482, 493,
@@ -203,8 +211,8 @@ const answers = [
 ];
 
 /**
- * What `paxoslab cluster run solutions --seed 7` recorded on two processors that had other work, too. The answers of each
- * window are spread evenly over it.
+ * A recording of `paxoslab cluster run solutions --seed 7` on a busy two-core machine. Only a count was kept
+ * for each window, so its answers are spread evenly across it.
  */
 export const recordedCluster = {
   words: "the reference solutions",

@@ -18,17 +18,20 @@ export interface CalmOptions {
 
 /** The cost of a single command when nothing fails and nothing is batched. */
 export interface CalmCosts {
-  /** For commands sent to the leader, and to another node. Null if not all were answered. */
+  /**
+   * The cost of a command sent to the leader; `atFollower` is for any other node. Null if some went
+   * unanswered.
+   */
   readonly atLeader: CommandCosts | null;
   readonly atFollower: CommandCosts | null;
-  /** Messages between idle nodes, a second. */
+  /** Messages per second between idle nodes. */
   readonly idleMessages: number;
 }
 
 export interface CommandCosts {
   /** From the request to the answer, in one-way network delays. */
   readonly delays: number;
-  /** Without the messages that idle nodes send. */
+  /** Excludes the background traffic of idle nodes. */
   readonly messages: number;
   /** The size of those messages, as MessagePack over TCP. */
   readonly bytes: number;
@@ -37,7 +40,7 @@ export interface CommandCosts {
 /** The latency of every message. */
 const delay: Duration = milliseconds(1);
 
-/** There is a leader by then; the first command, which is not measured, is sent here. */
+/** When an unmeasured warm-up command is sent. A leader has been elected by then. */
 const warmUp: Time = milliseconds(800);
 const begins: Time = seconds(1);
 
@@ -108,10 +111,10 @@ function measuredRun<V extends Vocabulary>(
   return { messages, bytes, answers: check.answers.slice(1) };
 }
 
-/** Follows the clients of a replicated counter, each of which adds 1 once. */
+/** Tracks the clients of a replicated counter, each of which increments it once. */
 export function watchClients<V extends Vocabulary>({ lens, sessions }: CounterSystem<V>) {
   const askedAt = new Map<number, Time>();
-  /** By client, the sum in its answer. */
+  /** The counter value that was returned to each client. */
   const sums = new Map<number, number>();
   /** The first answer to each client, in order of time. */
   const answers: Answered[] = [];
@@ -132,7 +135,7 @@ export interface Answered {
   readonly took: Duration;
 }
 
-/** The longest time without an answer that ends after `from`, and at `to` at the latest. */
+/** The longest gap between answers that ends after `from`. A gap still open at `to` is cut off there. */
 export function longestSilence(answers: readonly Answered[], from: Time, to: Time): Duration {
   let [longest, last]: [Duration, Time] = [0, 0];
   for (const { at } of [...answers, { at: to }]) {

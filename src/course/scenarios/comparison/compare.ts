@@ -12,14 +12,14 @@ import { faultKindOf, faultKinds, randomSchedule, type FaultKind, type FaultSche
 import type { TrialReport } from "./trial.ts";
 
 export interface CompareOptions {
-  /** A name, such as "Raft". */
+  /** A protocol, or its name, such as "Raft". */
   readonly protocol: string | ComparedProtocol;
   /** How many faulty nodes to tolerate; determines the number of nodes. */
   readonly f: number;
   readonly seed: number;
-  /** By default the random schedule of the seed, with every kind of fault. */
+  /** Default: the seed's random schedule, which contains every kind of fault. */
   readonly schedule?: FaultSchedule;
-  /** Clients a second. Default: 100. */
+  /** New clients per second. Default: 100. */
   readonly rate?: number;
 }
 
@@ -63,8 +63,8 @@ export function compare({
 const [before, after, long] = [50, 150, 150].map((time) => milliseconds(time)) as [number, number, number];
 
 /**
- * Whether clients get no answer for a while just when the connection of a leader has been mended: longer than messages
- * take, and shorter than an election.
+ * Whether clients see a gap of more than 150 ms just as a partitioned leader rejoins. That is longer than
+ * message delays explain, and shorter than an election timeout.
  */
 export function stopsAfterRepair({ schedule, answers }: Pick<Comparison, "schedule" | "answers">): boolean {
   const mended = schedule.troubles.find(({ kind }) => kind === "cut off")?.to;
@@ -76,13 +76,13 @@ export function stopsAfterRepair({ schedule, answers }: Pick<Comparison, "schedu
 }
 
 export interface TableOptions {
-  /** How many nodes may fail at the same time; as many do. */
+  /** The number of faults to tolerate, which is also the most that a schedule injects at once. */
   readonly f: number;
-  /** How many schedules of faults; their seeds are 1, 2, … */
+  /** The number of fault schedules, which use seeds 1, 2, … */
   readonly seeds: number;
 }
 
-/** A row of the complete comparison. A text says why there is no number. */
+/** One protocol's row in the comparison. A string in a numeric column explains why the number is missing. */
 export type ComparisonRow = Readonly<
   {
     protocol: string;
@@ -138,7 +138,7 @@ export function gaps<Cell>(of: (name: FaultKind) => Cell): Gaps<Cell> {
 
 export const crashTolerantProtocols = comparedProtocols.filter(({ tolerates }) => tolerates === "crashes");
 
-/** The comparison of the protocols that tolerate crashes, with a row for each question. */
+/** The comparison of the crash-tolerant protocols, transposed so that each row is one metric. */
 export function comparisonByQuestion(options: TableOptions): readonly Readonly<Record<string, unknown>>[] {
   const rows = crashTolerantProtocols.map((protocol) => logRow(protocol, options));
   const [first] = rows;
@@ -149,7 +149,7 @@ export function comparisonByQuestion(options: TableOptions): readonly Readonly<R
   }));
 }
 
-/** `1 crash`, `2 liars`. */
+/** Formats a fault count: `1 crash`, `2 liars`. */
 export function inWords(f: number, what: ComparedProtocol["tolerates"]): string {
   const [one, many] = what === "crashes" ? ["crash", "crashes"] : ["liar", "liars"];
   return `${f} ${f === 1 ? one : many}`;
@@ -157,7 +157,7 @@ export function inWords(f: number, what: ComparedProtocol["tolerates"]): string 
 
 /** @throws RangeError for an empty list. */
 export function mean(values: readonly number[]): number {
-  if (values.length === 0) throw new RangeError("There is no mean of nothing: give at least one seed.");
+  if (values.length === 0) throw new RangeError("Cannot average an empty list: use at least one seed.");
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
@@ -165,10 +165,10 @@ export function rounded(value: number, digits = 0): number {
   return Number(value.toFixed(digits));
 }
 
-/** One measurement, with a column for each protocol. A text says why there is no number. */
+/** One metric, with a column for each protocol. A string explains why a number is missing. */
 export type FactRow = Readonly<Record<string, number | string>>;
 
-/** What the disks show: the same runs for each protocol that tolerates crashes. */
+/** Compares how the crash-tolerant protocols' logs behave on disk, using the same runs for each. */
 export function logTable({ f, seeds }: TableOptions): readonly FactRow[] {
   const columns = crashTolerantProtocols.map(({ name, closely }) => {
     const looks = closely === null ? null : seedsUpTo(seeds).map((seed) => closely({ f, seed }));
@@ -192,7 +192,7 @@ export const logFacts = (looks: readonly CloserLook[] | null) => ({
 const noDisk = "keeps no log on disk";
 const noLook = "only of logs that bear crashes";
 
-/** `6 of 20`. */
+/** Counts the runs that satisfy the predicate, as in `6 of 20`. */
 function shareOf(looks: readonly CloserLook[] | null, isSo: (look: CloserLook) => boolean | null): string {
   if (looks === null) return noLook;
   const answers = looks.map(isSo);

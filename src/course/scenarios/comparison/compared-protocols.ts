@@ -33,7 +33,7 @@ export interface ProtocolDescription {
   readonly paper: string;
   /** The kind of fault that f nodes may have. */
   readonly tolerates: "crashes" | "lies";
-  /** How many nodes tolerate f faulty ones. */
+  /** The number of nodes needed to tolerate f faults. */
   readonly nodesFor: (f: number) => number;
 }
 
@@ -49,18 +49,20 @@ export interface ComparedSystem<V extends Vocabulary> extends Omit<CounterSystem
   readonly onDisk?: DiskLens<V>;
 }
 
-/** An entry without its vocabulary in the type, so that different protocols fit in one list. */
+/** An entry with its type parameter erased, so that different protocols fit in one list. */
 export interface ComparedProtocol extends ProtocolDescription {
   readonly calm: (options: CalmOptions) => CalmCosts;
-  /** With as many nodes as f faulty ones need. */
+  /** Runs a fault schedule on the smallest cluster that tolerates f faults. */
   readonly trial: (f: number, options: TrialOptions) => TrialReport;
   /**
-   * How the log behaves when a leader crashes with proposals in flight. Null for Byzantine fault tolerant
-   * protocols: every node receives every command, and leaders alternate, so there is no order of one leader
-   * to keep.
+   * Inspects the log when a leader crashes with proposals in flight. Null for the Byzantine fault tolerant
+   * protocols, in which every node receives every command, so there is no per-leader order to preserve.
    */
   readonly closely: ((options: CalmOptions) => CloserLook) | null;
-  /** Hands the system with so many nodes to something that works for every protocol. */
+  /**
+   * Builds the system with the given number of nodes and passes it to `use`, a function that is generic in
+   * the protocol.
+   */
   readonly within: <T>(
     nodes: number,
     timing: CommonTiming,
@@ -75,7 +77,7 @@ export interface ComparedProtocol extends ProtocolDescription {
 export interface CommonTiming {
   /** The interval between a leader's heartbeats. */
   readonly heartbeat: Duration;
-  /** How long nodes wait for a silent leader. */
+  /** The election timeout: how long nodes wait for a silent leader. */
   readonly patience: Duration;
   /** The random part of that timeout, so that candidates do not all start at once. */
   readonly spread: Duration;
@@ -101,7 +103,7 @@ export function comparedProtocol<V extends Vocabulary>(entry: ProtocolEntry<V>):
   return {
     ...introduction,
     calm: (options) => {
-      // All comparisons of one protocol ask for the same costs, whatever their faults are.
+      // The fault-free costs do not depend on the schedule, so they are cached.
       const key = `${options.f} ${options.seed}`;
       const nodes = nodesFor(options.f);
       const costs = measuredCosts.get(key) ?? measureCommandCosts(systemOf(nodes), nodes, options);
@@ -136,7 +138,9 @@ const multiPaxosEntry = comparedProtocol<CounterPaxos>({
 
 const raftEntry = raftNamed("Raft", false);
 
-/** A server that was cut off does not depose the leader when it is back (thesis, section 9.6). */
+/**
+ * Raft with pre-vote, in which a rejoining server does not depose the leader (Ongaro's thesis, section 9.6).
+ */
 export const raftWithPreVote = raftNamed("Raft with pre-vote", true);
 
 function raftNamed(name: string, preVote: boolean): ComparedProtocol {
@@ -184,7 +188,7 @@ const viewstampedEntry = comparedProtocol<viewstamped.ViewstampedReplication<num
   }),
 });
 
-/** The primary sends no heartbeats: `patience` runs from a request that is not executed. */
+/** A PBFT primary sends no heartbeats, so the timeout (`patience`) starts when a request is left waiting. */
 const pbftEntry = comparedProtocol<pbft.Pbft<number, number, number>>({
   name: "PBFT",
   paper: "Castro and Liskov, Practical Byzantine Fault Tolerance, 1999",

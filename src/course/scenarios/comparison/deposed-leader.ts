@@ -13,7 +13,7 @@ import { scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import { crash, fiveMilliseconds, reconnect, restart, separate, submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
 
-/** Zab that replicates the wards' ledger. */
+/** Zab replicating the ledger. */
 export type WardZab = Zab<LedgerState, LedgerCommand, LedgerResult>;
 
 export interface DeposedLeaderOptions extends SeededOptions {
@@ -33,13 +33,13 @@ export interface DeposedLeaderSummary {
   readonly proposal: string | null;
   /** When the proposal was removed from that leader's disk; null if it is still there. */
   readonly discardedAt: Time | null;
-  /** By ward, the delivered zxids since its last start, in order. */
+  /** For each node, the zxids that it has delivered since it last started, in order. */
   readonly delivered: readonly (readonly string[])[];
-  /** The broken safety property; null if none is. */
+  /** Describes the safety violation, or is null if there was none. */
   readonly problem: string | null;
 }
 
-/** The moments of the story, in virtual time. */
+/** The scenario's timeline, in virtual time. */
 export const deposedLeaderMoments = {
   opening: milliseconds(500),
   /** The leader is partitioned from all others. */
@@ -72,7 +72,9 @@ export const deposedLeader: Scenario<DeposedLeaderOptions, WardZab, DeposedLeade
   }),
 });
 
-/** Follows the leaders, so that the faults hit the right node. */
+/**
+ * Builds a schedule that tracks the elected leaders during the run, so that the faults hit the right node.
+ */
 function followingLeaders(crashes: boolean) {
   const moments = deposedLeaderMoments;
   const leaders: NodeId[] = [];

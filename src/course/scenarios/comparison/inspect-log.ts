@@ -81,7 +81,10 @@ export function inspectLog<V extends Vocabulary>(
   };
 }
 
-/** Counts commands that were executed after a later one. A client's sum gives the position of its command. */
+/**
+ * Counts the commands that were executed after a later one. The counter value returned to a client is its
+ * command's position in the log.
+ */
 function overtaken(results: ReadonlyMap<number, number>): number {
   // The first command was sent before there was a known leader.
   const inOrder = [...results]
@@ -97,12 +100,12 @@ function overtaken(results: ReadonlyMap<number, number>): number {
   return count;
 }
 
-/** Follows the logs on disk, and how complete the log of each elected leader is. */
+/** Tracks the logs on disk, looking for holes and for leaders elected with an incomplete log. */
 function watchLogs<V extends Vocabulary>({ lens }: CounterSystem<V>, { logEventIn, onDisk }: Lenses<V>) {
   type Log = ReturnType<DiskLens<V>>;
   const logs = new Map<NodeId, Log>();
   const executed = new Set<number>();
-  /** By candidate: its election, and the log on its disk when that began. */
+  /** For each candidate, its current ballot and the log that it had on disk when the election began. */
   const open = new Map<NodeId, { readonly ballot: Ballot; readonly log: Log | undefined }>();
   const seen = { hadHole: false, elections: 0, lacking: 0 };
   const isOpen = (node: NodeId, ballot: Ballot) =>

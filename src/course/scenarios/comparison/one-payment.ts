@@ -19,25 +19,25 @@ import { countMessages, type Story } from "../scenario.ts";
 import { constantNetwork, outage, submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
 
-/** Every one of these protocols takes `execute` requests of clients. */
+/** The types that the compared protocols share. All of them accept `execute` requests. */
 interface Replicating extends Vocabulary {
   readonly message: { readonly kind: string };
   readonly decision: { readonly kind: string };
 }
 
 export interface OnePaymentOptions {
-  /** These wards crash, and restart later. By default none does. */
+  /** Nodes that crash at `from` and restart at `to`. Default: none. */
   readonly down?: { readonly nodes: readonly NodeId[]; readonly from: Time; readonly to: Time };
-  /** When a second payment is asked for. By default there is none. */
+  /** When a second payment is requested. Default: never. */
   readonly secondAt?: Time;
-  /** By default one second. */
+  /** Default: one second. */
   readonly untilTime?: Time;
 }
 
 export interface OnePaymentSummary {
   /** How many messages of each kind were sent, in the order in which the kinds first appear. */
   readonly messages: Readonly<Record<string, number>>;
-  /** How often any ward wrote to its disk for the first payment. */
+  /** The number of disk writes, over all nodes, caused by the first payment. */
   readonly diskWrites: number;
   readonly isSecondAnswered: boolean;
 }
@@ -46,7 +46,7 @@ const wards = committee.slice(0, 3);
 const moments = { opening: milliseconds(600), payment: milliseconds(700), end: seconds(1) } as const;
 const secondClient = 2;
 
-/** Three wards open the fund and make a payment, on a network without faults. One function for each protocol. */
+/** For each protocol, a function that runs three replicas through opening the fund and making one payment. */
 export const onePayment = {
   "Multi-Paxos": payWith(multiPaxos({ quorums: majority(nodes(3)), service: wardLedger })),
   Raft: payWith(raft({ members: nodes(3), service: wardLedger })),

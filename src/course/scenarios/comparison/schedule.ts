@@ -14,7 +14,7 @@ import {
 export interface FaultSchedule {
   /** In order of time. */
   readonly troubles: readonly ScheduledFault[];
-  /** When clients stop. */
+  /** When clients stop sending requests. */
   readonly until: Time;
 }
 
@@ -34,8 +34,8 @@ export interface NodeFault extends Lasting {
     /** The processes run only a fifth of the time, with pauses shorter than any timeout. */
     | "slow";
   /**
-   * The nodes that fail: 0 is the leader at that moment, 1 the next node, and so on. Every protocol that
-   * tolerates f faults has the places 0 to 2f.
+   * The nodes that fail, as offsets from the current leader: 0 is the leader, 1 the next node, and so on.
+   * Offsets 0 to 2f exist in every protocol that tolerates f faults.
    */
   readonly places: readonly number[];
 }
@@ -43,7 +43,7 @@ export interface NodeFault extends Lasting {
 /** Affects the links between all nodes. */
 export interface LinkFault extends Lasting {
   readonly kind: "bad links";
-  /** The shares of messages that are lost, and that are duplicated. */
+  /** The probability that a message is lost; `duplication` is the probability that it is duplicated. */
   readonly loss: number;
   readonly duplication: number;
 }
@@ -56,7 +56,7 @@ interface Lasting {
 /** When clients start; there is a leader by then. */
 export const opening: Time = 1_000_000;
 
-/** The period of a slow node, and the part of it in which the node is paused. */
+/** A slow node is paused for `slowPause` out of every `slowTurn`. */
 export const slowTurn: Duration = 50_000;
 export const slowPause: Duration = 40_000;
 
@@ -145,7 +145,7 @@ function withLeader(others: number, f: number, random: Random): readonly number[
   return [0, ...followers(others, f, random)];
 }
 
-/** Every protocol has at least 2f followers. */
+/** Picks `count` offsets from 1 to 2f, since every protocol has at least 2f followers. */
 function followers(count: number, f: number, random: Random): readonly number[] {
   const places = random.shuffle(nodes(2 * f + 1).slice(1));
   return places.slice(0, count).toSorted((a, b) => a - b);
@@ -153,5 +153,5 @@ function followers(count: number, f: number, random: Random): readonly number[] 
 
 function requireFaults(f: number): void {
   if (Number.isInteger(f) && f >= 1) return;
-  throw new RangeError(`f is how many nodes may be faulty, a whole number from 1 on; got ${f}.`);
+  throw new RangeError(`f, the number of faulty nodes, must be a whole number of at least 1; got ${f}.`);
 }

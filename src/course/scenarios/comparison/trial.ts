@@ -30,7 +30,7 @@ export interface TrialOptions {
   readonly schedule: FaultSchedule;
   /** Determines latencies and timers. */
   readonly seed: number;
-  /** Clients a second; each sends one command. Default: 100. */
+  /** New clients per second, each of which sends one command. Default: 100. */
   readonly rate?: number;
 }
 
@@ -38,7 +38,7 @@ export interface TrialOptions {
 export interface TrialReport {
   readonly asked: number;
   readonly answered: number;
-  /** Executed commands, by the answers to clients. */
+  /** The number of commands executed, inferred from the highest counter value returned. */
   readonly executed: number;
   /** From the first request to the answer, including retries. */
   readonly latency: Distribution;
@@ -52,7 +52,7 @@ export interface TrialReport {
   readonly lost: number;
   /** Commands that were executed twice; must be 0. */
   readonly doubled: number;
-  /** The broken safety property; null if none is. */
+  /** Describes the safety violation, or is null if there was none. */
   readonly problem: string | null;
 }
 
@@ -101,7 +101,7 @@ export function runTrial<V extends Vocabulary>(
   });
   const { askedAt, sums, answers } = check;
   const executed = Math.max(0, ...sums.values());
-  // There are no requests after that, so silence means nothing.
+  // No requests are sent after `until`, so a later gap is not an outage.
   const silence = (from: number, to: number) => longestSilence(answers, from, Math.min(to, until));
   return {
     asked: askedAt.size,
@@ -116,7 +116,7 @@ export function runTrial<V extends Vocabulary>(
       victims: victimsOf.get(fault) ?? [],
       gap: silence(fault.from, troubles[nth + 1]?.from ?? until),
     })),
-    // Two clients got the same sum.
+    // If two clients got the same counter value, one of their increments was lost.
     lost: sums.size - new Set(sums.values()).size,
     doubled: Math.max(0, executed - askedAt.size),
     problem: run.violation?.problem ?? null,
@@ -128,7 +128,7 @@ interface FaultTarget<V extends Vocabulary> {
   readonly nodes: number;
   readonly clients: Clients<V>;
   readonly meter: Meter<V>;
-  /** Gets the nodes that each fault hits. */
+  /** Filled in during the run with the nodes that each fault hit. */
   readonly victimsOf: Map<ScheduledFault, readonly NodeId[]>;
 }
 
@@ -142,9 +142,10 @@ function linkFaults({ troubles }: FaultSchedule): readonly Spell[] {
 }
 
 /**
- * The nodes are chosen when the fault begins; without a leader, node 0 takes its place.
+ * Turns a node fault into timed actions. The victims are chosen when the fault begins, relative to the
+ * current leader, or to node 0 if there is none.
  *
- * @throws RangeError if the group is too small.
+ * @throws RangeError if the cluster is too small for the fault.
  */
 function nodeFault<V extends Vocabulary>(
   fault: ScheduledFault,
@@ -185,6 +186,6 @@ function requirePlaces({ kind, places }: NodeFault, nodes: number): void {
   const wrong = places.find((place) => !Number.isInteger(place) || place < 0 || place >= nodes);
   if (wrong === undefined) return;
   throw new RangeError(
-    `A trouble (${kind}) strikes place ${wrong}; ${nodes} nodes have the places 0 to ${nodes - 1}.`,
+    `The "${kind}" fault has ${wrong} in its places, but with ${nodes} nodes they must be from 0 to ${nodes - 1}.`,
   );
 }

@@ -28,7 +28,7 @@ export interface Versioned {
 }
 
 export interface QuorumRegister {
-  /** A copy holds the value. A client also has a call in progress. */
+  /** Replicas use `held`, their stored value. Clients also use `call`, their operation in progress. */
   readonly state: { readonly held: Versioned; readonly call: RegisterCall | null };
   readonly message:
     | { readonly kind: "get" }
@@ -43,12 +43,12 @@ export interface QuorumRegister {
 
 export type RegisterRequest =
   | { readonly kind: "write"; readonly value: number }
-  /** The copies that this client asks. It waits for all of them. */
+  /** `from` lists the replicas to query. The client waits for all of them. */
   | { readonly kind: "read"; readonly from: readonly NodeId[] };
 
 interface RegisterCall {
   readonly newest: Versioned;
-  /** How many answers it still waits for, and what it returns then. */
+  /** The number of replies still needed in this phase. */
   readonly missing: number;
   readonly phase: "asks" | "stores";
   readonly result: number | "ok";
@@ -57,14 +57,14 @@ interface RegisterCall {
 export interface RegisterOptions {
   readonly copies: number;
   readonly initial: number;
-  /** How many copies must have stored a value before a write returns. */
+  /** The write quorum: how many replicas must store a value before a write returns. */
   readonly writes: number;
-  /** Whether a reader stores the value that it found, as a write does, before it returns. */
+  /** Whether a reader writes the value that it found back to a write quorum before it returns. */
   readonly writesBack: boolean;
 }
 
 /**
- * One value on several copies, without a leader. There is one writer. With `writesBack` it is the algorithm of Attiya,
+ * A leaderless, single-writer replicated register. With `writesBack` it is the ABD algorithm of Attiya,
  * Bar-Noy and Dolev (*Sharing Memory Robustly in Message-Passing Systems*, 1995).
  */
 export function quorumRegister(options: RegisterOptions): Protocol<QuorumRegister> {
@@ -129,23 +129,23 @@ export function quorumRegister(options: RegisterOptions): Protocol<QuorumRegiste
 
 const newer = (one: Versioned, other: Versioned): Versioned => (other.version > one.version ? other : one);
 
-/** Nodes that are asked, one question at a time, and decide the answer. */
+/** A protocol whose nodes handle one request at a time and report its result as a decision. */
 interface Asked extends Vocabulary {
   readonly decision: { readonly result: unknown };
 }
 
 /**
- * The calls of clients in a run, in milliseconds: each node is a client, a request is a call, and the next decision there is
- * its answer.
+ * Extracts the history of client operations from a trace, with times in milliseconds. Each node is a client:
+ * a request invokes an operation, and the node's next decision completes it.
  *
- * @param operationOf - what a request asks of the shared object.
+ * @param operationOf - Maps a request to an operation on the shared object.
  */
 export function clientCalls<V extends Asked, Operation>(
   { events }: Trace<V>,
   operationOf: (request: V["request"]) => Operation,
 ): History<Operation, V["decision"]["result"]> {
   const calls: Call<Operation, V["decision"]["result"]>[] = [];
-  /** By client, the place of the call that waits for its answer. */
+  /** For each client, the index in `calls` of its pending operation. */
   const open = new Map<NodeId, number>();
   for (const event of events) {
     const at = event.at / milliseconds(1);
@@ -167,18 +167,18 @@ export function clientCalls<V extends Asked, Operation>(
 }
 
 export interface ReadWriteOptions extends SeededOptions {
-  /** R: how many of the three copies a reader asks. */
+  /** R: how many of the three replicas a reader queries. */
   readonly reads: number;
-  /** W: how many copies must have stored a value before its writer goes on. */
+  /** W: how many replicas must store a value before the write returns. */
   readonly writes: number;
-  /** Whether a reader stores what it has found on W copies before it answers. */
+  /** Whether a reader writes the value that it found back to W replicas before it returns. */
   readonly writesBack: boolean;
 }
 
 export interface ReadWriteSummary {
   readonly history: History<RegisterOperation<number>, RegisterResult<number>>;
   readonly isLinearizable: boolean;
-  /** Whether somebody read the old value although the write had returned before. */
+  /** Whether a read that began after the write had returned still saw the old value. */
   readonly missesFinishedWrite: boolean;
 }
 
@@ -186,14 +186,15 @@ const copies = 3;
 const [bandra, treasurer, asha, farhan] = [0, 3, 4, 5] as const;
 const [before, after] = [500, 380] as const;
 
-/** Who the nodes are: three copies and three clients. */
+/** The node names: three replicas, followed by three clients. */
 export const registerNames = [...committee.slice(0, copies), "treasurer", "Asha", "Farhan"] as const;
 
 export const balanceRegister = register<number>(before);
 
 /**
- * The treasurer writes 380 over 500. Bandra has it at once, the other copies 100 ms later. In between Asha reads, from
- * Bandra on, and after her Farhan, from Andheri on.
+ * The treasurer overwrites 500 with 380. The write reaches Bandra at once, and the other replicas after 100
+ * ms. In between, Asha reads from R replicas starting with Bandra, and then Farhan from R starting with
+ * Andheri.
  */
 export const readWriteQuorums: Scenario<ReadWriteOptions, QuorumRegister, ReadWriteSummary> = scenario({
   name: "read-write-quorums",
@@ -235,7 +236,7 @@ const slowWrites: Network = withSlowLinks(
   (from, to) => from === treasurer && to !== bandra,
 );
 
-/** How these calls are drawn. */
+/** The figure options for drawing this scenario's history. */
 export const registerLook = {
   specification: balanceRegister,
   nameOf: (client: number): string => registerNames[client]!,

@@ -13,27 +13,28 @@ import type { LedgerOperation, LedgerResult } from "../../../protocols/propertie
 import { decide, send, setTimer } from "../effects.ts";
 
 /**
- * Who may change the account, and when a copy takes over a change from another one:
+ * The replication strategy:
  *
- * - `as it arrives`: every copy answers from what it has. It applies each change at once.
- * - `causes first`: the same, but a change waits for the changes that its author had seen.
- * - `one leader`: the first copy answers everybody.
+ * - `as it arrives`: eventual consistency. Every replica answers from its own state and applies updates on
+ *   arrival.
+ * - `causes first`: causal consistency. An update waits for the updates that its author had seen.
+ * - `one leader`: the first replica executes every operation.
  */
 export type Copying = "as it arrives" | "causes first" | "one leader";
 
-/** A payment or deposit that one copy has made. */
+/** A payment or deposit made at one replica. */
 export interface Change {
   readonly id: string;
   /** Negative for a payment. */
   readonly amount: number;
-  /** The changes that its author had seen. */
+  /** The IDs of its causal dependencies: the changes that its author had seen. */
   readonly after: readonly string[];
 }
 
 export interface SharedAccount {
   readonly state: {
     readonly seen: readonly Change[];
-    /** Changes that arrived before their causes. */
+    /** Changes that are buffered because they arrived before their dependencies. */
     readonly early: readonly Change[];
   };
   readonly message:
@@ -45,22 +46,25 @@ export interface SharedAccount {
   readonly timer: "tell again";
   readonly decision: {
     readonly result: LedgerResult;
-    /** Whether the copy had applied a change without one of its causes. */
+    /** Whether the replica had applied a change without one of its dependencies. */
     readonly lacksCause: boolean;
   };
 }
 
 type State = SharedAccount["state"];
 
-/** When a copy tells the others its changes once more, because messages may have been lost. */
+/** How long after making a change a replica rebroadcasts all that it has seen, in case messages were lost. */
 const later = milliseconds(110);
 
-/** One account with this opening balance, and a copy of it at each node. It keeps no promise after a crash. */
+/**
+ * One account with the given opening balance, replicated at every node. Nothing is persisted, so a crash
+ * loses state.
+ */
 export function sharedAccount(copies: number, opening: number, copying: Copying): Protocol<SharedAccount> {
   const leader: NodeId = 0;
   const balanceIn = ({ seen }: State): number => seen.reduce((sum, { amount }) => sum + amount, opening);
 
-  /** Carries out the operation on this copy, and tells the others of a change. */
+  /** Executes the operation on this replica and broadcasts the resulting change, if any. */
   function execute(
     state: State,
     operation: LedgerOperation,
@@ -135,7 +139,7 @@ const has = (seen: readonly Change[], ids: readonly string[]): boolean =>
 
 const lacksCause = ({ seen }: State): boolean => seen.some(({ after }) => !has(seen, after));
 
-/** Applies the waiting changes whose causes are there, until none is left that could be applied. */
+/** Applies buffered changes for as long as one of them has all its dependencies. */
 function applyReady(state: State): State {
   const next = state.early.find(({ after }) => has(state.seen, after));
   if (next === undefined) return state;

@@ -17,32 +17,34 @@ import { sharedAccount, type Copying, type SharedAccount } from "./shared-accoun
 export interface ThreeCopiesOptions extends SeededOptions {
   readonly copying: Copying;
   /**
-   * - `cause and effect`: Bandra pays, Kurla sees it and deposits money, and Andheri looks twice. The news from Bandra to
-   *   Andheri takes long.
-   * - `two payments at once`: Bandra and Kurla each want to pay 400 of the 500.
+   * The workload:
+   *
+   * - `cause and effect`: Bandra pays, Kurla sees the payment and makes a deposit, and Andheri reads twice.
+   *   The link from Bandra to Andheri is slow.
+   * - `two payments at once`: Bandra and Kurla each try to pay 400 out of the 500.
    */
   readonly story: "cause and effect" | "two payments at once";
-  /** Whether Bandra has no connection from the beginning until 100 ms. */
+  /** Whether Bandra is partitioned for the first 100 ms. */
   readonly isCutOff: boolean;
-  /** Whether Bandra crashes before anybody asks. */
+  /** Whether Bandra crashes before the first request. */
   readonly isBandraDown: boolean;
 }
 
 export interface ThreeCopiesSummary {
   readonly history: History<LedgerOperation, LedgerResult>;
   readonly isLinearizable: boolean;
-  /** Answers from a copy that had a change without its cause. */
+  /** The number of answers from a replica that had applied a change without its causal dependencies. */
   readonly withoutCause: number;
-  /** The balance at the end, in each copy that is up. */
+  /** The final balance at each replica that is up. */
   readonly balances: readonly number[];
 }
 
 const opening = 500;
 
-/** What the account of this scenario does when people use it one after the other. */
+/** The sequential specification of the account, for the linearizability check. */
 export const fundBook: ReturnType<typeof ledger> = {
   ...ledger({ fund: opening }),
-  /** There is one account only, so nobody needs its name. */
+  /** Leaves out the account's name, since there is only one. */
   describe(operation, observed) {
     const what = operation.kind === "balance" ? "read" : `${operation.kind} ${operation.amount}`;
     const isTold = observed !== null && operation.kind !== "deposit";
@@ -77,7 +79,7 @@ const stories: Record<ThreeCopiesOptions["story"], readonly Scheduled<SharedAcco
   ],
 };
 
-/** One account with 500 in it, and a copy in each of three wards. */
+/** One account with a balance of 500, replicated at three nodes. */
 export const threeCopies: Scenario<ThreeCopiesOptions, SharedAccount, ThreeCopiesSummary> = scenario({
   name: "three-copies",
   title: "Three copies",
@@ -117,7 +119,7 @@ const slowToAndheri: Network = withSlowLinks(
 
 const flood = partition("flood", [[bandra], [kurla, andheri]], 0, milliseconds(100));
 
-/** How these calls are drawn. */
+/** The figure options for drawing this scenario's history. */
 export const copiesLook = {
   specification: fundBook,
   nameOf: (ward: NodeId): string => committee[ward]!,
@@ -126,7 +128,7 @@ export const copiesLook = {
   width: 760,
 } as const;
 
-/** How much money the wards have paid: each payment is one of 400. */
+/** The total paid out in the "two payments at once" workload, where every payment is 400. */
 export const paidIn = ({ history }: ThreeCopiesSummary): number =>
   400 * history.filter((call) => "result" in call && call.result === "paid").length;
 

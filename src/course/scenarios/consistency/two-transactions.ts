@@ -12,20 +12,22 @@ import { steadyNetwork, submit } from "../schedule.ts";
 export interface TwoTransactionsOptions extends SeededOptions {
   readonly isolation: Isolation;
   /**
-   * - `deposits`: both add 10 to the drains' account.
-   * - `payments`: the drains and the pumps have 100 each, and may not be below 0 together. One pays 150 from the drains'
-   *   account, the other from the pumps'.
+   * The workload:
+   *
+   * - `deposits`: both transactions add 10 to the "drains" account, which can cause a lost update.
+   * - `payments`: "drains" and "pumps" hold 100 each, and their sum must not fall below 0. Each transaction
+   *   pays 150 from a different account, which can cause write skew.
    */
   readonly story: "deposits" | "payments";
-  /** How much later the second one begins, in milliseconds. */
+  /** The delay before the second transaction begins, in milliseconds. */
   readonly later: number;
 }
 
 export interface TwoTransactionsSummary {
   readonly accounts: Accounts;
-  /** What each of the two was told. */
+  /** The outcome of each transaction. */
   readonly results: readonly string[];
-  /** Whether the committed ones could have run one after the other with the same result. */
+  /** Whether some serial order of the committed transactions gives the same balances. */
   readonly isSerializable: boolean;
 }
 
@@ -46,7 +48,7 @@ const stories = {
   payments: [payment, { ...payment, writes: "pumps" }],
 } as const;
 
-/** Two transactions on one machine, at the same time. */
+/** Two concurrent transactions on a single database node. */
 export const twoTransactions: Scenario<TwoTransactionsOptions, Transactions, TwoTransactionsSummary> =
   scenario({
     name: "two-transactions",
@@ -73,7 +75,7 @@ export const twoTransactions: Scenario<TwoTransactionsOptions, Transactions, Two
     },
   });
 
-/** The accounts after these transactions, each of which begins when the one before has ended; null if one is refused. */
+/** The balances after running the transactions serially, or null if one of them is refused. */
 function oneAfterTheOther(plans: readonly Plan[]): Accounts | null {
   const accounts = { ...opening };
   for (const { reads, least, writes, amount } of plans) {
@@ -84,11 +86,12 @@ function oneAfterTheOther(plans: readonly Plan[]): Accounts | null {
 }
 
 /**
- * What a database promises to transactions that run at the same time:
+ * The isolation level:
  *
- * - `read committed`: they read only what was committed, and may overwrite each other.
- * - `snapshot`: each reads the state at its beginning. It is aborted if another has written the same account since.
- * - `serializable`: it is also aborted if another has written an account that it has read.
+ * - `read committed`: transactions read only committed data, but may overwrite each other's writes.
+ * - `snapshot`: a transaction reads the state at its start, and aborts if another has since written an
+ *   account that it writes.
+ * - `serializable`: it aborts if another has since written an account that it read.
  */
 export type Isolation = "read committed" | "snapshot" | "serializable";
 
@@ -97,10 +100,10 @@ export type Accounts = Readonly<Record<string, number>>;
 export interface Transactions {
   readonly state: {
     readonly accounts: Accounts;
-    /** When each account was last written, as a number of commits. */
+    /** The version of each account: the number of the commit that last wrote it. */
     readonly written: Accounts;
     readonly commits: number;
-    /** What this client wants to do with what it reads. */
+    /** The transaction that this client is running. */
     readonly plan: Plan | null;
   };
   readonly message:
@@ -119,7 +122,7 @@ export interface Transactions {
   readonly decision: { readonly value: "committed" | "aborted" | "refused" };
 }
 
-/** Reads `reads`, and if they hold at least `least` together, adds `amount` to the account `writes`. */
+/** A transaction: if the accounts in `reads` total at least `least`, add `amount` to the account `writes`. */
 export interface Plan {
   readonly kind: "begins";
   readonly reads: readonly string[];
@@ -128,7 +131,7 @@ export interface Plan {
   readonly amount: number;
 }
 
-/** Clients with transactions, and one database on one machine. */
+/** Clients that run transactions against a single database node, with optimistic concurrency control. */
 export function transactions(
   database: NodeId,
   accounts: Accounts,

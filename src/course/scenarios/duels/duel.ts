@@ -42,10 +42,10 @@ type V = SingleDecree<string>;
 const [bandra, kurla, bhandup] = [0, 1, 2] as const;
 
 /**
- * Bandra is refused, because Kurla has begun a higher ballot 10.5 ms later. Bandra then waits for 25 ms, which is longer than
- * a phase; Kurla would begin again at once. Bhandup counts the votes, and tells the others.
+ * Bandra's ballot is rejected because Kurla starts a higher one 10.5 ms later. Bandra then backs off for 25
+ * ms, which is longer than a phase, whereas Kurla retries immediately. Bhandup is the distinguished learner.
  *
- * @param rival whether Kurla goes on, or fails for good before it asks for votes. Bandra cannot see the difference.
+ * @param rival - Whether Kurla continues, or crashes permanently before phase 2. Bandra cannot tell which.
  */
 export function refusedProposer(rival: "goes on" | "fails"): Run<V> {
   const { names, network } = duelNetwork(2);
@@ -62,7 +62,7 @@ export function refusedProposer(rival: "goes on" | "fails"): Run<V> {
       ...patient,
       step(state: V["state"], input: Input<V>, context: Context): Transition<V> {
         if (context.self === kurla) return hasty.step(state, input, context);
-        // One refusal is enough. If Bandra does nothing about that of its own ward, it has given up.
+        // Bandra sees only its own acceptor's nack, so that ignoring that one message amounts to giving up.
         const isOneMore = input.kind === "message" && input.message.kind === "nack" && input.from !== bandra;
         return isOneMore ? unchanged(state) : patient.step(state, input, context);
       },
@@ -88,9 +88,11 @@ export interface DuelOptions extends SeededOptions {
   readonly apart: Duration | null;
   /** The latency between proposers; for all other messages it is 10 ms. */
   readonly near: Duration;
-  /** The share by which latencies vary: 0 for a constant latency. */
+  /** The relative variation of latencies, from 0 (constant) to 1. */
   readonly jitter: number;
-  /** Proposers that crash for good, and when; 0 is before they send anything. */
+  /**
+   * Proposers that crash permanently, and when. A crash at time 0 comes before the proposer sends anything.
+   */
   readonly deaths: readonly ProposerCrash[];
   /** A duel that has not ended by then counts as undecided. */
   readonly untilTime: Time;
@@ -112,7 +114,9 @@ export interface DuelSummary {
   readonly decided: string | null;
 }
 
-/** Several wards propose at about the same time. There are no faults unless `deaths` has some. */
+/**
+ * Duelling proposers: several nodes propose at about the same time. The only faults are those in `deaths`.
+ */
 export const bmcDuel: Scenario<DuelOptions, V, DuelSummary> = scenario({
   name: "bmc-duel",
   title: "Proposers with ever higher ballots",
@@ -176,33 +180,33 @@ function summarise({ decisions, states }: Run<V>, start: Time): DuelSummary {
 function requireSensible({ proposers, apart, jitter, untilTime, deaths }: DuelOptions): void {
   requireWhole("proposers", proposers, 1, maxDuelProposers);
   if (!(jitter >= 0 && jitter <= 1)) {
-    throw new RangeError(`jitter is a share of a message's usual time, from 0 to 1; got ${jitter}.`);
+    throw new RangeError(`jitter must be a fraction of the latency, from 0 to 1; got ${jitter}.`);
   }
   if (apart !== null && (!Number.isInteger(apart) || apart < 0)) {
-    throw new RangeError(`apart is a whole number of microseconds, such as milliseconds(5); got ${apart}.`);
+    throw new RangeError(
+      `apart must be a whole number of microseconds, such as milliseconds(5); got ${apart}.`,
+    );
   }
   if (!(untilTime < Infinity)) {
-    throw new RangeError(
-      `untilTime must be a moment, or a duel without end would run for ever; got ${untilTime}.`,
-    );
+    throw new RangeError(`untilTime must be finite, because a duel may never decide; got ${untilTime}.`);
   }
   for (const { node } of deaths) {
     if (!nodes(proposers).includes(node)) {
-      throw new RangeError(`deaths are of rivals, 0 to ${proposers - 1}; got ${node}.`);
+      throw new RangeError(`A node in deaths must be a proposer, from 0 to ${proposers - 1}; got ${node}.`);
     }
   }
 }
 
 export interface Laps {
-  /** Where the first lap begins. */
+  /** When the first cycle begins. */
   readonly from: Time;
   readonly length: Duration;
   readonly count: number;
 }
 
 /**
- * How many of these laps of a run are different. Times and rounds are counted from the beginning of the lap; identities of
- * messages and the number of attempts do not count.
+ * Counts the distinct cycles ("laps") of a run; 1 means that it repeats exactly, which is a livelock. Times
+ * and rounds are taken relative to the start of each cycle, and message IDs and attempt counters are ignored.
  */
 export function differentLaps({ events }: Trace<V>, { from, length, count }: Laps): number {
   const laps = Array.from({ length: count }, (_, index) => {
@@ -219,7 +223,7 @@ export function differentLaps({ events }: Trace<V>, { from, length, count }: Lap
   return new Set(laps).size;
 }
 
-/** A row for each timeout: what it costs while the leader is alive, and when it has failed. */
+/** Tabulates the time to decide under each leader timeout, both with a live leader and with a crashed one. */
 export function leaderTimeouts(
   timeouts: readonly number[],
 ): readonly Readonly<Record<string, string | number>>[] {
@@ -231,16 +235,16 @@ export function leaderTimeouts(
     const disturbed = alive.filter(({ rounds }) => rounds > 1).length;
     return {
       "timeout (ms)": timeout,
-      "leader alive: half within": within(alive, 0.5),
-      "99 % within": within(alive, 0.99),
+      "leader alive: half within": formatQuantile(alive, 0.5),
+      "99 % within": formatQuantile(alive, 0.99),
       "nights with more than one round": `${(100 * disturbed) / alive.length} %`,
-      "leader dead: half within": within(dead, 0.5),
+      "leader dead: half within": formatQuantile(dead, 0.5),
     };
   });
 }
 
-/** The time within which that share of the duels had decided. */
-function within(nights: readonly DuelSummary[], share: number): string {
+/** Formats the given quantile (0 to 1) of the duels' times to decide. */
+function formatQuantile(nights: readonly DuelSummary[], share: number): string {
   const sorted = nights.map(({ timeToDecide }) => timeToDecide ?? Infinity).toSorted((a, b) => a - b);
   const time = sorted[Math.ceil(share * sorted.length) - 1] ?? Infinity;
   return time === Infinity ? "–" : formatDuration(time);

@@ -50,8 +50,8 @@ export const distinguishedProposer = (timeout: Duration = 4 * phaseDuration): Du
 });
 
 /**
- * Proposers close to each other, and further acceptors in the suburbs: one more than there are proposers, so
- * that every majority needs a suburb. All nodes accept and learn.
+ * A topology in which the proposers are close together and the remaining acceptors are remote. The remote
+ * nodes outnumber the proposers by one, so every majority includes one of them. All nodes accept and learn.
  */
 export interface DuelNetwork {
   readonly rivals: readonly NodeId[];
@@ -67,9 +67,7 @@ export const maxDuelProposers = rivalNames.length;
 /** The latency between proposers. */
 export const proposerLatency: Duration = milliseconds(1);
 
-/**
- * Messages to or from a suburb take 10 ms, between proposers `near`; both vary by a share of up to `jitter`.
- */
+/** Messages between proposers take `near`, and all others 10 ms. Both vary by up to the fraction `jitter`. */
 export function duelNetwork(count: number, jitter = 0, near: Duration = proposerLatency): DuelNetwork {
   const rivals = nodes(count);
   const link = (latency: Duration): { readonly latency: Latency } => ({ latency: around(latency, jitter) });

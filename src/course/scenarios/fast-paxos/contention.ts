@@ -37,7 +37,7 @@ import {
   type Participants,
 } from "./options.ts";
 
-/** Several corporators propose at about the same time. There are no faults. */
+/** Several proposers propose at about the same time. There are no faults. */
 export const contention: Scenario<ContentionOptions, FastPaxos<string>, ContentionSummary> = scenario({
   name: "contention",
   title: "Proposals at about the same time",
@@ -122,7 +122,7 @@ export interface ContentionSummary {
   /** The round in which the value was chosen. */
   readonly round: number | null;
   readonly chosen: string | null;
-  /** Votes in round 1, by plan; in a classic round all are for the same plan. */
+  /** The number of votes for each value in round 1. In a classic round they are all for the same value. */
   readonly votes: Readonly<Record<string, number>>;
   /** Whether round 1 was fast and its votes were so divided that no value was chosen. */
   readonly collided: boolean;
@@ -175,12 +175,14 @@ export interface FirstDecision {
   readonly delays: number;
 }
 
-/** Null if none of them has decided. */
+/** Finds the first decision by any node in `among`, or returns null if there is none. */
 export function firstDecision<V extends Vocabulary>(
   trace: Trace<V>,
   among: readonly NodeId[],
 ): FirstDecision | null {
-  /** By node, the longest chain that has reached it; by message, the length of its chain. */
+  /**
+   * The longest causal chain of messages that has reached each node; `carried` is the same for each message.
+   */
   const chains = new Map<NodeId, number>();
   const carried = new Map<number, number>();
   for (const event of trace.events) {
@@ -202,9 +204,11 @@ export function firstDecision<V extends Vocabulary>(
 
 export type Row = Readonly<Record<string, string | number>>;
 
-/** Whether each phase-1 quorum has a ward in common with every two fast quorums, found by a look at all of them. */
+/**
+ * Checks by enumeration that every phase-1 quorum intersects every pair of fast quorums in a common acceptor.
+ */
 function alwaysMeet(count: number, phase1: number, fast: number): boolean {
-  // A group is a number: its bits say who belongs to it. One phase-1 quorum is like any other.
+  // Sets of acceptors are bit masks. By symmetry, it is enough to check one phase-1 quorum.
   const heard = 2 ** phase1 - 1;
   const groups = nodes(2 ** count).filter((group) => group.toString(2).split("1").length - 1 === fast);
   return groups.every((first) => groups.every((second) => (heard & first & second) !== 0));
@@ -216,7 +220,7 @@ export const leastFastByTrying = (count: number, phase1: number): number =>
     .map((node) => node + 1)
     .find((size) => alwaysMeet(count, phase1, size)) ?? count;
 
-/** Fast quorums for these numbers of wards, if phase 1 uses majorities. */
+/** Tabulates the fast quorum size for each cluster size, given majorities in phase 1. */
 export const fastQuorumTable = (counts: readonly number[]): readonly Row[] =>
   counts.map((count) => {
     const majority = majoritySize(count);
@@ -232,17 +236,17 @@ export const fastQuorumTable = (counts: readonly number[]): readonly Row[] =>
     };
   });
 
-/** How long one corporator waits for a decision, in milliseconds. There are no other plans. */
+/** The time to decide for a single, uncontended proposer, in milliseconds. */
 export const timeAlone = (options: Partial<ContentionOptions>): number =>
   Number(((contention.run({ proposers: 1, ...options }).summary.timeToDecide ?? NaN) / 1000).toFixed(1));
 
-/** The last wards are far away: 40 ms instead of 10. */
+/** A latency function in which the last `far` of five acceptors are 40 ms away instead of 10 ms. */
 export const farWards =
   (far: number) =>
   (from: NodeId, to: NodeId): Duration =>
     milliseconds([from, to].some((node) => node >= 5 - far && node < 5) ? 40 : 10);
 
-/** Classic and fast rounds of one corporator, if some of five wards are far away. */
+/** Compares classic and fast rounds for a single proposer when some of the five acceptors are remote. */
 export const roundsWithFarWards = (numbers: readonly number[]) =>
   numbers.map((far) => ({
     "far wards, of five": far,
@@ -252,12 +256,12 @@ export const roundsWithFarWards = (numbers: readonly number[]) =>
 
 const ledgers: readonly City[] = ["Mumbai", "Delhi", "Bengaluru", "Kolkata", "Hyderabad"];
 
-/** The five ledgers, their leader and one corporator in cities of India. */
+/** Places five acceptors, the coordinator and one proposer in Indian cities. */
 export const acrossIndia = (corporator: City, leader: City): Pick<ContentionOptions, "between"> => ({
   between: latencyBetweenCities({ acceptors: ledgers, coordinator: leader, proposers: [corporator] }),
 });
 
-/** For a corporator in each city, the time of a classic and of a fast round. */
+/** Compares the duration of a classic and a fast round for a proposer in each city. */
 export const roundsAcrossIndia = (leader: City): readonly (Row & { readonly "saved (ms)": number })[] =>
   cities.map((city) => {
     const place = acrossIndia(city, leader);

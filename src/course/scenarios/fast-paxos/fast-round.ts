@@ -13,23 +13,25 @@ type V = FastPaxos<string>;
 
 const [, kurla, andheri, dadar, mayor, desai, patil] = [0, 1, 2, 3, 4, 5, 6] as const;
 
-/** The Mayor waits for so long, and then begins the next round. */
+/** How long the coordinator (the Mayor) waits before starting the next round. */
 const patience = milliseconds(60);
 
 const modelFor = (rules: Partial<Rules<string>>) =>
   fastPaxosModel({
     quorums: fastPaxosQuorums(nodes(4)),
     rounds: 2,
-    // The Mayor learns, too, so that he knows when to stop.
+    // The coordinator is also a learner, so that it knows when to stop.
     configuration: { rules, learners: [mayor], patience: exactly(patience) },
   });
 
-/** Fast Paxos among four wards. Three votes choose a plan in the fast round 1, and also in the classic round 2. */
+/**
+ * Fast Paxos with four acceptors. Three votes choose a value, both in fast round 1 and in classic round 2.
+ */
 export const fourWards = (rules: Partial<Rules<string>> = {}): Protocol<V> => modelFor(rules).protocol;
 
 /**
- * Desai and Patil send their plans straight to the four wards. Kurla votes for Desai's, and then gets Patil's. The Mayor does
- * not hear of Kurla's first vote.
+ * Desai and Patil send their values directly to the four acceptors. Kurla votes for Desai's value and then
+ * receives Patil's. Kurla's vote is lost on the way to the coordinator.
  */
 export function secondPlan(): Run<V> {
   return play({
@@ -40,7 +42,10 @@ export function secondPlan(): Run<V> {
   });
 }
 
-/** Both plans have votes, and the Mayor has heard from three of the four wards when his patience ends. */
+/**
+ * Both values have votes, and the coordinator has heard from only three of the four acceptors when it times
+ * out.
+ */
 export function halfHeardRound(): Run<V> {
   const vote = { kind: "2b", round: 1, value: "drains" } as const;
   return play({
@@ -52,9 +57,9 @@ export function halfHeardRound(): Run<V> {
 }
 
 interface Evening extends Pick<Setup<V>, "messageFaults" | "untilTime"> {
-  /** Of Desai and of Patil. */
+  /** The values that Desai and Patil propose. */
   readonly plans: readonly [string, string];
-  /** The ward that gets Patil's plan first. */
+  /** The acceptor that receives Patil's value first. */
   readonly firstWithPatil: NodeId;
 }
 
@@ -66,7 +71,7 @@ function play({ plans, firstWithPatil, ...setup }: Evening): Run<V> {
   return simulate<V>({
     ...setup,
     protocol,
-    // Without the clerk: the Mayor counts the votes himself.
+    // Drop the model's separate learner, since the coordinator counts the votes itself.
     nodes: (nodes as readonly string[]).slice(0, -1),
     seed: 1,
     network: {

@@ -11,7 +11,7 @@ export interface ContentionOptions extends SeededOptions {
   readonly acceptors: number;
   /** Null for Lamport's sizes: majorities, and the smallest fast quorums that go with them. */
   readonly quorums: FastSizes | null;
-  /** 1 to 6, each with a plan of its own. */
+  /** The number of proposers, 1 to 6. Each proposes a different value. */
   readonly proposers: number;
   /** The time between two proposals. */
   readonly gap: Duration;
@@ -23,7 +23,7 @@ export interface ContentionOptions extends SeededOptions {
   readonly jitter: Duration;
   /** The minimum latency by sender and receiver; null if it is the same everywhere. */
   readonly between: LatencyBetween | null;
-  /** How long a node waits for an outcome before it starts again: from this to twice as long. */
+  /** The minimum retry timeout. The actual timeout is random, up to twice as long. */
   readonly patience: Duration;
   readonly untilTime: Time;
 }
@@ -36,11 +36,11 @@ export function requireSensible(options: ContentionOptions): void {
   for (const [name, duration] of Object.entries({ gap, latency, jitter })) {
     if (Number.isInteger(duration) && duration >= 0) continue;
     throw new RangeError(
-      `${name} is a whole number of microseconds, such as milliseconds(5); got ${duration}.`,
+      `${name} must be a whole number of microseconds, such as milliseconds(5); got ${duration}.`,
     );
   }
   if (!(untilTime < Infinity)) {
-    throw new RangeError(`untilTime must be a moment, so that every run ends; got ${untilTime}.`);
+    throw new RangeError(`untilTime must be finite, so that every run ends; got ${untilTime}.`);
   }
 }
 
@@ -59,10 +59,12 @@ const plans = ["drains", "pumps", "roads", "lights", "parks", "schools"] as cons
 
 export const maxProposers = corporators.length;
 
-/** One for each ward. */
+/** Limited by the number of ward names. */
 export const maxAcceptors = wards.length;
 
-/** Wards are acceptors, the Mayor is the coordinator, corporators propose and learn. */
+/**
+ * Assigns names to the roles: wards are acceptors, the Mayor coordinates, and corporators propose and learn.
+ */
 export function participantsFor(acceptors: number, proposers: number): Participants {
   const others = wards.filter((ward) => !(committee as readonly string[]).includes(ward));
   return {
@@ -112,8 +114,8 @@ export type City = keyof typeof positions;
 export const cities = Object.keys(positions) as readonly City[];
 
 /**
- * One-way latency between two cities: light in glass travels 200 km in a millisecond, and cables are assumed
- * to be 1.5 times as long as the shortest way. Within a city, half a millisecond.
+ * Estimates the one-way latency between two cities. Light in fibre travels 200 km per millisecond, cables are
+ * assumed to be 1.5 times the great-circle distance, and every message takes a further 0.5 ms.
  */
 export function cityLatency(from: City, to: City): Duration {
   const local = milliseconds(0.5);
@@ -133,7 +135,7 @@ export function latencyBetweenCities({ acceptors, coordinator, proposers }: City
     const [here, there] = [homes[from], homes[to]];
     if (here === undefined || there === undefined) {
       throw new RangeError(
-        `inCities: ${homes.length} nodes have a city; messages pass between ${from} and ${to}.`,
+        `Cannot compute the latency from node ${from} to node ${to}: only ${homes.length} nodes have a city.`,
       );
     }
     return cityLatency(here, there);

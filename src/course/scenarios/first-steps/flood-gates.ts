@@ -28,7 +28,7 @@ export interface FloodGates {
   readonly decision: "closes its gate";
 }
 
-/** What a ward does when it sees the flood, or is warned of it. */
+/** A node's step function, called when it sees the flood or receives a warning. */
 export type WardStep = (
   state: FloodGates["state"],
   input: Input<FloodGates>,
@@ -37,7 +37,7 @@ export type WardStep = (
 
 export const closeGate: Effect<FloodGates> = decide("closes its gate");
 
-/** A call to each of the other wards. */
+/** Sends a warning to every other node. */
 export const callOthers = (self: NodeId, wards: number = committee.length): readonly Effect<FloodGates>[] =>
   broadcast(
     nodes(wards).filter((ward) => ward !== self),
@@ -55,10 +55,10 @@ const floodPhrases: Phrasebook<FloodGates> = {
   card: { disk: () => ({}), memory: ({ isWarned }) => ({ gate: isWarned ? "closed" : "open" }) },
 };
 
-/** What `decide` means here, for the figures. */
+/** How figures label this protocol's decision. */
 export const floodWords = { decision: (): string => "closes its gate", decided: "closes its gate" };
 
-/** The protocol with this step. */
+/** Wraps a step function as a protocol. The arrival of the water is only for the property to observe. */
 function floodGates(step: WardStep): Protocol<FloodGates> {
   return {
     name: "flood gates",
@@ -72,7 +72,7 @@ function floodGates(step: WardStep): Protocol<FloodGates> {
   };
 }
 
-/** An evening of five wards. Bandra sees the flood, and three of ten calls are lost. */
+/** One run with five nodes, in which Bandra sees the flood and 30% of messages are lost. */
 export function floodEvening(seed: number, step: WardStep): Run<FloodGates> {
   return simulate<FloodGates>({
     protocol: floodGates(step),
@@ -84,7 +84,7 @@ export function floodEvening(seed: number, step: WardStep): Run<FloodGates> {
   });
 }
 
-/** On how many of a thousand evenings 0, 1, … 5 wards close their gates. */
+/** A histogram over 1,000 runs: element i counts the runs in which exactly i nodes closed their gates. */
 export function thousandEvenings(step: WardStep): readonly number[] {
   const evenings = committee.map(() => 0).concat(0);
   for (let seed = 1; seed <= 1000; seed++) {
@@ -94,7 +94,10 @@ export function thousandEvenings(step: WardStep): readonly number[] {
   return evenings;
 }
 
-/** The first decision of the course: Bandra has warned you, and its call to Andheri is lost. */
+/**
+ * The course's first scene. The learner plays Kurla, which Bandra has warned; Bandra's warning to Andheri is
+ * lost.
+ */
 export function floodTonight(): YourTurn<FloodGates> {
   const wards = 3;
   const ward = (passesOn: boolean): Protocol<FloodGates> =>

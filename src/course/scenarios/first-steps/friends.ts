@@ -17,12 +17,12 @@ export type FriendsRule =
   | "each follows the other"
   | "each insists"
   | "Asha decides"
-  /** Both go to the wish that comes first in the alphabet. */
+  /** Both pick the preference that comes first alphabetically. */
   | "first in the alphabet";
 
 export interface FriendsOptions extends SeededOptions {
   readonly rule: FriendsRule;
-  /** Whether Asha's phone fails before anybody says a word. */
+  /** Whether Asha crashes before any message is sent. */
   readonly isAshaAway: boolean;
 }
 

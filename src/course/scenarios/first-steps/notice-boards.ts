@@ -17,7 +17,7 @@ import { ballotOf } from "../learner-functions.ts";
 import type { YourTurn } from "../scene.ts";
 import { amongWards, submit } from "../schedule.ts";
 
-/** Each ward has a board for one plan, and keeps the one with the highest ballot (lesson 00). */
+/** Each node has a notice board that holds one value: the one with the highest ballot so far (lesson 00). */
 export interface NoticeBoards {
   readonly state: { readonly board: Notice | null };
   readonly message: Notice;
@@ -75,7 +75,10 @@ const wards = 3;
 const pumps = (ballot: Ballot): Notice => ({ kind: "notice", ballot, value: "pumps" });
 const drains = (ballot: Ballot): Notice => ({ kind: "notice", ballot, value: "drains" });
 
-/** Bandra sends the drains, and Kurla the pumps. Andheri and Kurla hear the pumps first, and Bandra the drains. */
+/**
+ * Bandra broadcasts "drains" and Kurla broadcasts "pumps", each with the given ballot. At 60 ms every node
+ * acts on the value on its board. `delay` holds up Kurla's message to Andheri.
+ */
 function twoNotices(
   isHigher: IsHigher,
   forDrains: Ballot,
@@ -98,11 +101,14 @@ function twoNotices(
 
 const byNumbers: IsHigher = (a, b) => compareBallots(a, b) > 0;
 
-/** All wards keep the highest ballot. But Kurla's call, which has it, is still on its way when Andheri acts. */
+/**
+ * Every node keeps the highest ballot, but Kurla's message, which carries it, is still in flight when Andheri
+ * acts.
+ */
 export const highestWins = (): Run<NoticeBoards> =>
   twoNotices(byNumbers, ballotOf(1, 0), ballotOf(1, 1), { pumpsAt: 20, delay: milliseconds(70) });
 
-/** Two plans arrive, and the learner keeps one. */
+/** A scene in which two values arrive and the learner chooses which to keep. */
 export function twoPlans(): YourTurn<NoticeBoards> {
   return [
     twoNotices(byNumbers, ballotOf(10, 0), ballotOf(9, 1)),
@@ -123,7 +129,7 @@ export function twoPlans(): YourTurn<NoticeBoards> {
   ];
 }
 
-/** Which plans three wards carry out if they compare ballots like this, as rows for a table. */
+/** Tabulates the values that three nodes act on when they compare ballots with `isHigher`. */
 export function boardsWith(isHigher: IsHigher): readonly Readonly<Record<string, string>>[] {
   const pairs = [
     [ballotOf(2, 0), ballotOf(1, 1)],

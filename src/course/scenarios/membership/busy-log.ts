@@ -28,7 +28,7 @@ export interface MovingOptions extends SeededOptions {
   readonly crashes: number;
   readonly endsAt: Time;
   readonly window: number;
-  /** Commands a second, from the first second on. */
+  /** Commands per second, starting one second into the run. */
   readonly rate: number;
   readonly trace: "full" | "off";
 }
@@ -95,19 +95,19 @@ export const movingMembers: Scenario<MovingOptions, CounterPaxos, MovingSummary>
 });
 
 const everybody = nodesOf(6);
-/** The first members; the other nodes replace them. */
+/** The initial members, which the other nodes replace. */
 const old = everybody.slice(0, 3);
 const replacements = everybody.slice(3);
 
 /** When the administrator sends the first request. */
 const begins: Time = seconds(2);
 
-/** The administrator, who requests one configuration after the other, and the crashes meanwhile. */
+/** Drives the change: requests one configuration after another, and injects the crashes along the way. */
 function administrator({ way, crashes, seed, endsAt }: MovingOptions, clients: Clients<CounterPaxos>) {
   const steps = moves[way](old, replacements);
   const result: { took: Duration | null; slots: number | null } = { took: null, slots: null };
   const down = new Set<NodeId>();
-  /** How many of the steps are in the log. */
+  /** The number of configurations that are already in the log. */
   let made = 0;
   let [nextSlot, firstSlot, lastFrom] = [0, 0, Infinity];
 
@@ -148,7 +148,7 @@ function administrator({ way, crashes, seed, endsAt }: MovingOptions, clients: C
   return { result, observe, requestNextStep, moments };
 }
 
-/** For each way, the configurations that lead from some members to others. */
+/** For each strategy, a function that lists the configurations leading from the old members to the new. */
 export const moves = {
   directly: (_: readonly NodeId[], to: readonly NodeId[]) => directly(to),
   "one by one": oneByOne,

@@ -33,29 +33,29 @@ export interface MoveOptions extends SeededOptions {
   readonly window: number;
   /** The time between two payments, each requested at Bandra and at Dadar; null for no payments. */
   readonly every: Duration | null;
-  /** These wards crash for good, `after` the first reconfiguration request. */
+  /** Nodes that crash permanently, `after` the first reconfiguration request. */
   readonly deaths: { readonly nodes: readonly NodeId[]; readonly after: Duration } | null;
   /** How long the simulation runs after the first request. */
   readonly length: Duration;
 }
 
-/** Six wards: the first three are the old members, the others the new ones. */
+/** The six node names: the three old members, followed by the three new ones. */
 export const movingWards = [...committee, "Worli"] as const;
 
 /** Bandra leads, so it is the last to leave when members are replaced one by one. */
 const oldMembers = [kurla, andheri, bandra];
 const newMembers = [dadar, colaba, worli];
 
-/** Bandra leads by then. */
+/** When the reconfiguration starts. Bandra is the leader by then. */
 const begin: Time = milliseconds(700);
 
-/** The configurations that lead to the new members; the last one is theirs. */
+/** The sequence of configurations, ending with the one that contains exactly the new members. */
 export const configurationSteps = (way: MoveWay): readonly Membership[] => moves[way](oldMembers, newMembers);
 
 /**
- * Replaces all members while payments go on.
+ * Replaces all members while payments continue.
  *
- * The seeds from `seed` on are tried until Bandra is the first leader.
+ * Seeds are tried from `seed` upwards until Bandra is the first leader.
  */
 export const bmcMove: Scenario<MoveOptions, WardLog, MoveSummary> = scenario({
   name: "bmc-move",
@@ -104,7 +104,7 @@ function play(options: MoveOptions, untilTime: Time): Run<WardLog> {
   });
 }
 
-/** Opens the fund. Each payment has another client. */
+/** The client that opens the fund. Every payment has its own client. */
 const openingClient = 0;
 /** Each new member gets a payment request long after the change. */
 const lateClient = (node: NodeId): number => 10_000 + node;
@@ -115,7 +115,7 @@ const reconfigure = (steps: readonly Membership[], nth: number): Reconfigure => 
   membership: steps[nth]!,
 });
 
-/** Requests the next configuration at every ward that reports the last one in the log. */
+/** Requests the next configuration from each node that reports the previous one as chosen. */
 function nextStep({ at: time, node, decision }: Decided<WardLog>, steps: readonly Membership[]) {
   if (decision.kind !== "reconfigured" || decision.number >= steps.length) return [];
   return [submit(node, reconfigure(steps, decision.number), time)];
@@ -153,7 +153,7 @@ export interface MoveSummary {
   readonly leaders: readonly NodeId[];
 }
 
-/** @param steps how many configurations there should be. */
+/** @param steps - The number of configurations that a complete change goes through. */
 function summariseMove(run: Run<WardLog>, steps: number): MoveSummary {
   const { decisions, states, trace } = run;
   const from = new Map<number, number>();
@@ -192,8 +192,8 @@ const pairs = nodes(movingWards.length).flatMap((one, _, all) =>
 );
 
 /**
- * Of the 15 pairs of wards, how many may fail for good so many milliseconds after the move began. The move must still
- * finish, and every new member that is left must serve clients.
+ * Counts how many of the 15 pairs of nodes can crash permanently, the given time into the reconfiguration,
+ * without stopping it. The change must complete, and every surviving new member must serve clients.
  */
 export function pairsThatMayFail(way: MoveWay, afterMilliseconds: number): number {
   return pairs.filter((dead) => {

@@ -42,13 +42,14 @@ export interface MovingStormOptions extends SeededOptions {
 export interface MovingStormSummary extends LedgerStormSummary {
   /** How many configurations are in the log. */
   readonly configurations: number;
-  /** The broken property, or why the history is not linearizable; null if all is correct. */
+  /** The violated property, or why the history is not linearizable. Null if the run was correct. */
   readonly problem: string | null;
 }
 
 /**
- * Payments under random faults and reconfigurations: five wards, three of them members at first. Slots hold
- * one command, three may be in flight, and snapshots are frequent, so that a short run covers much.
+ * Payments under random faults and reconfigurations, on five nodes of which three are members at first. Each
+ * slot holds one command, three slots may be in flight, and snapshots are frequent, so that a short run
+ * exercises a lot.
  */
 export const bmcMovingStorm: Scenario<MovingStormOptions, WardLog, MovingStormSummary> = scenario({
   name: "bmc-moving-storm",
@@ -124,7 +125,10 @@ function randomConfigurations(
   }).flat();
 }
 
-/** For each of these rules: whether the evening of `bmcSeat` goes wrong, and the first bad one of so many stormy nights. */
+/**
+ * For each variant of the rules, reports whether `bmcSeat` violates a property, and which of `nights`
+ * randomised fault runs is the first to fail.
+ */
 export function memberRules(variants: Readonly<Record<string, WardRules>>, nights: number) {
   return Object.entries(variants).map(([rule, rules]) => {
     const { night, problem } = firstBadNight(bmcMovingStorm, rules, nights);

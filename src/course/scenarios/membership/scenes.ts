@@ -60,7 +60,9 @@ function tell(
   });
 }
 
-/** From which slot on does a change of members count? Kurla has not heard that it is decided. */
+/**
+ * A scene about the slot at which a new configuration takes effect. Kurla has not learned that it was chosen.
+ */
 export function nextSlotScene(): Scene<TillPaxos> {
   const others = [kurla, andheri];
   const schedule = [
@@ -90,7 +92,7 @@ export function nextSlotScene(): Scene<TillPaxos> {
   };
 }
 
-/** May a new leader propose in a slot whose members have promised it nothing? */
+/** A scene about whether a new leader may propose in a slot without promises from that slot's members. */
 export function newMembersScene(): Scene<TillPaxos> {
   const writer = beforeTheChange();
   writer.request(bandra, change);

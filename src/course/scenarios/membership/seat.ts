@@ -27,11 +27,11 @@ export interface SeatOptions extends SeededOptions {
   readonly rules: WardRules;
 }
 
-/** The moments of the story, in virtual time. */
+/** The scenario's timeline, in virtual time. */
 export const seatMoments = {
   /** The fund is opened, in slot 0. */
   opening: milliseconds(600),
-  /** Dadar should replace Andheri: slot 1. Some payments are requested at the same time. */
+  /** The request to replace Andheri with Dadar goes into slot 1, followed at once by some payments. */
   wish: milliseconds(700),
   /** From here on, Kurla and Andheri receive nothing from Bandra. */
   cut: milliseconds(712),
@@ -50,13 +50,13 @@ export const seatMoments = {
 export const seatMembers = { before: [bandra, kurla, andheri], after: [bandra, kurla, dadar] } as const;
 
 /**
- * Bandra, Kurla and Andheri are the members, Bandra leads, and Dadar should replace Andheri. While this is
- * decided, messages are lost: Kurla and Andheri have accepted the reconfiguration and the payments next to
- * it, but do not learn that they are chosen. Bandra and Dadar, a majority of the new members, go on. Then
- * Bandra is partitioned, and Kurla is elected by Andheri and itself, a majority of the old members.
+ * Bandra, Kurla and Andheri are the members, Bandra leads, and Dadar is to replace Andheri. Because of lost
+ * messages, Kurla and Andheri accept the reconfiguration and the payments after it but never learn that they
+ * were chosen. Bandra and Dadar, a majority of the new members, carry on. Bandra is then partitioned, and
+ * Kurla is elected by itself and Andheri, a majority of the old members.
  *
- * The seeds from `seed` on are tried until Bandra leads first and Kurla second. (Under rules that make Dadar
- * a member at once, Dadar may lead instead.)
+ * Seeds are tried from `seed` upwards until Bandra leads first and Kurla second. (Under rules that make Dadar
+ * a member immediately, Dadar may lead instead.)
  */
 export const bmcSeat: Scenario<SeatOptions, WardLog, LogSummary> = scenario({
   name: "bmc-seat",
@@ -86,7 +86,7 @@ function seedWhereKurlaFollows(options: SeatOptions): number {
     fallback ??= seed;
   }
   if (fallback !== null) return fallback;
-  throw new RangeError(`None of the 100 seeds from ${first} on has Kurla as the leader after Bandra.`);
+  throw new RangeError(`None of the 100 seeds starting at ${first} makes Kurla the leader after Bandra.`);
 }
 
 function playSeat({ seed, window, payments, rules }: SeatOptions): Run<WardLog> {
@@ -131,24 +131,25 @@ export interface QuietDaySummary {
     readonly chosenIn: number;
     readonly inForceFrom: number;
   }[];
-  /** Who decides the slots from each one on, for `logFigure`. */
+  /** The first slot and the caption of each configuration, for `logFigure`. */
   readonly spans: readonly { readonly from: number; readonly words: string }[];
 }
 
 export const quietDayMoments = {
   begin: milliseconds(700),
-  /** All payments are made. */
+  /** All payments have completed by this time. */
   paid: milliseconds(1_000),
   end: milliseconds(2_000),
 } as const;
 
-/** What each change changes: a figure has little room. */
+/** A caption for each change, kept short to fit in the figure. */
 const news = ["and Dadar, too", "without Andheri"];
 
 /**
- * Bandra, Kurla and Andheri keep the ledger, and pay every 35 ms. Dadar joins, and later Andheri leaves. Nothing fails.
+ * Bandra, Kurla and Andheri replicate the ledger and make a payment every 35 ms. Dadar joins, and later
+ * Andheri leaves. There are no faults.
  *
- * The seeds from `seed` on are tried until Bandra leads.
+ * Seeds are tried from `seed` upwards until Bandra leads.
  */
 export const bmcQuietDay: Scenario<QuietDayOptions, WardLog, QuietDaySummary> = scenario({
   name: "bmc-quiet-day",

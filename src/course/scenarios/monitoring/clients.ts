@@ -51,13 +51,13 @@ export interface CounterSystem<V extends Vocabulary> {
   readonly sessions: CounterSessions<V>;
 }
 
-/** A client's request and answer, in the protocol's vocabulary. */
+/** Converts between client commands and the protocol's own requests and decisions. */
 export interface CounterSessions<V extends Vocabulary> {
   readonly ask: (command: Execute<number>) => V["request"];
   readonly answered: SessionLens<V, number, number>["answered"];
 }
 
-/** The sessions of a protocol that takes commands as they are. */
+/** Sessions for a protocol whose requests are plain `execute` commands. */
 export const counterSessions = <Answered>({ answered }: { readonly answered: Answered }) => ({
   ask: (command: Execute<number>) => command,
   answered,
@@ -120,7 +120,7 @@ interface Wait {
 export class Clients<V extends Vocabulary> {
   readonly #nodes: number;
   readonly #sessions: CounterSessions<V>;
-  /** By client, the request that is not answered yet. */
+  /** Each client's outstanding request. */
   readonly #waiting = new Map<number, Wait>();
   readonly #down = new Set<NodeId>();
 
@@ -137,7 +137,7 @@ export class Clients<V extends Vocabulary> {
     else if (event.kind === "start") this.#down.delete(event.node);
   };
 
-  /** Starts `rate` clients a second, by default at all nodes in turn. */
+  /** Starts `rate` clients per second, by default at each node in turn. */
   start(
     rate: number,
     from: Time,
@@ -197,7 +197,7 @@ interface RunOptions<V extends Vocabulary> {
   readonly seed: number;
   readonly network: Network;
   readonly endsAt: Time;
-  /** No fault ends after this moment; by default some may last until the end. */
+  /** The time by which every temporary fault has ended. Default: the end of the run. */
   readonly repairedBy?: Time;
   readonly trace: "full" | "off";
   /** The events of the run, which may depend on the leader and on waiting clients. */

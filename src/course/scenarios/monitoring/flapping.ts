@@ -44,9 +44,9 @@ export interface ShrinkingSummary {
   readonly leader: NodeId | null;
   readonly until: Time;
   readonly alarms: AlarmReport;
-  /** When one more failure would have stopped the cluster, or when it was stopped already. */
+  /** The periods in which the cluster was one failure away from losing its quorum, or had already lost it. */
   readonly dangers: readonly ActualBreach[];
-  /** How the 60 % rule and the quorum distance performed, in this order, as seen by that leader. */
+  /** The scores of the 60% rule and the quorum-distance rule, in that order, as observed by that leader. */
   readonly judgements: readonly RuleScore[];
   readonly metrics: Metrics;
 }
@@ -134,8 +134,8 @@ export interface FlappingOptions extends SeededOptions {
   /** Whether nodes that hear from a leader refuse to vote for others. */
   readonly isSticky: boolean;
   /**
-   * One node receives nothing for `deafFor`, but can send; then it receives everything for `hearsFor`; and so
-   * on.
+   * One node alternates between receiving nothing for `deafFor` and receiving normally for `hearsFor`. It can
+   * always send.
    */
   readonly deafFor: Duration;
   readonly hearsFor: Duration;
@@ -202,7 +202,7 @@ export const flappingNode: Scenario<FlappingOptions, CounterPaxos, FlappingSumma
 
 const begins: Time = seconds(1);
 
-/** Again and again, one node hears nothing for a while. */
+/** Repeatedly cuts and heals the links into one node. */
 function badCable(
   { nodes, deafFor, hearsFor, endsAt }: FlappingOptions,
   flapper: () => NodeId,

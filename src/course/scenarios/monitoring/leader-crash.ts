@@ -17,7 +17,7 @@ export interface LeaderCrashOptions extends SeededOptions {
   readonly nodes: number;
   /** By default majorities. */
   readonly quorums: { readonly phase1: number; readonly phase2: number } | null;
-  /** Commands a second, from the first second until one second before the end. */
+  /** Commands per second, from one second after the start until one second before the end. */
   readonly rate: number;
   readonly crashAt: Time;
   /** Which node crashes; "follower" is the first follower. */
@@ -25,7 +25,7 @@ export interface LeaderCrashOptions extends SeededOptions {
   /** Null: the crashed node does not restart. */
   readonly restartAt: Time | null;
   readonly endsAt: Time;
-  /** How long nodes wait for a silent leader before they start an election. */
+  /** The election timeout: how long nodes wait for a silent leader. */
   readonly patience: Duration;
   /** The random part of the election timeout. */
   readonly spread: Duration;
@@ -51,7 +51,7 @@ export interface LeaderCrashSummary {
   readonly asked: number;
   readonly executed: number;
   readonly answered: number;
-  /** The broken safety property; null if none is. */
+  /** Describes the safety violation, or is null if there was none. */
   readonly problem: string | null;
   readonly metrics: Metrics;
 }
@@ -151,7 +151,10 @@ function summarise(
   };
 }
 
-/** What it saves and costs if the leader sends its proposals only to a quorum: an evening without, and one with a crash. */
+/**
+ * Tabulates the savings and the cost of a thrifty leader, which sends proposals only to a quorum, in runs
+ * with and without a follower crash.
+ */
 export const thriftCosts = () =>
   (["nobody", "follower"] as const).flatMap((crashes) =>
     [false, true].map((isThrifty) => {

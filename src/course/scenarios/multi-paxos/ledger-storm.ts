@@ -35,22 +35,22 @@ import {
 } from "./ward-log.ts";
 
 export interface LedgerStormOptions extends SeededOptions {
-  /** How many of the five wards are replicas: 3, 4 or 5. */
+  /** The number of replicas: 3, 4 or 5. */
   readonly members: number;
   /** Replaces some rules of the protocol, to see whether it stays correct. */
   readonly rules: WardRules;
 }
 
 export interface LedgerStormSummary extends LogSummary {
-  /** Wards that are up at the end but did not answer the client that came after the storm. */
+  /** The replicas that are up at the end but did not answer the request sent after the faults ended. */
   readonly stuck: readonly string[];
 }
 
 /**
- * Payments under random faults: messages are lost, duplicated, reordered and delayed; wards crash in the
- * middle of a step, pause and are partitioned; leaders change. Clients retry at any ward. After the faults,
- * each ward gets one more request and must answer it. Slots hold one command and snapshots are frequent, so
- * that a short run covers much.
+ * Payments under random faults: messages are lost, duplicated, reordered and delayed; nodes crash in the
+ * middle of a step, pause and are partitioned; and leaders change. Clients retry at any node. After the
+ * faults end, each node gets one more request and must answer it. Each slot holds one command and snapshots
+ * are frequent, so that a short run exercises a lot.
  */
 export const bmcLedgerStorm: Scenario<LedgerStormOptions, WardLog, LedgerStormSummary> = scenario({
   name: "bmc-ledger-storm",
@@ -66,9 +66,9 @@ export const bmcLedgerStorm: Scenario<LedgerStormOptions, WardLog, LedgerStormSu
 });
 
 /**
- * Four clients, each with a few commands. A client sends its next command after a while, answered or not;
- * until then it may retry, at any node. In half of the storms all clients use the same node at the same time,
- * which leaves several slots unfinished when that node fails.
+ * Four clients with a few commands each. A client sends its next command after a while, whether or not the
+ * last was answered, and until then may retry at any node. In half of the runs all clients use the same node
+ * at the same time, which leaves several slots unfinished when that node fails.
  */
 export const paymentStorm = (wards: readonly string[]): StormProfile<WardLog> => ({
   nodes: wards,
@@ -99,17 +99,17 @@ function drawCommand(random: Random): LedgerCommand {
   return random.pick([openFund(500), pay(crore), pay(crore), { kind: "balance", account: "fund" } as const]);
 }
 
-/** Each node gets a request from a client of its own after the storm. */
+/** The ID of the client that sends a node its final request, after the faults have ended. */
 export const lateClient = (node: NodeId): number => 100 + node;
 
-/** What `bmcLedgerStorm` and its relatives say in the morning. */
+/** Summarises a randomised fault run of the ledger, such as `bmcLedgerStorm`. */
 export function summariseStorm(run: Run<WardLog>): LedgerStormSummary {
   const served = clientsServed(run.decisions);
   const stuck = committee.filter((_, node) => run.states[node] && !served.has(lateClient(node)));
   return { ...summariseLog(run), stuck };
 }
 
-/** Planted bug: a ward applies the next slot that it knows to be chosen, and leaves out the slots before it. */
+/** A planted bug: a replica applies the next slot that it knows to be chosen, skipping any gap before it. */
 export const appliesPastGaps: WardRules = {
   appliesNext({ log, replica }, ballot, chosenBelow) {
     const own = itemsFrom(log, replica.next).find(({ item }) => sameBallot(item.ballot, ballot));
@@ -117,7 +117,7 @@ export const appliesPastGaps: WardRules = {
   },
 };
 
-/** Planted bug: no ward looks at the sessions of clients before it executes a command. */
+/** A planted bug: replicas execute commands without checking client sessions for duplicates. */
 export const forgetsSessions: WardRules = {
   execute(replica, value, service) {
     const done = execute({ ...replica, sessions: emptyArray }, value, service);
@@ -130,20 +130,23 @@ export const forgetsSessions: WardRules = {
 };
 
 export interface BadNight {
-  /** Its seed; null if every night was good. */
+  /** The seed of the first failing run, or null if every run passed. */
   readonly night: number | null;
   /** What went wrong, in a few words; null if nothing did. */
   readonly problem: string | null;
 }
 
 interface Morning {
-  /** Wards that are up but do not answer. */
+  /** The replicas that are up but do not answer. */
   readonly stuck: readonly string[];
-  /** The broken property, or why the history is not linearizable. */
+  /** The violated property, or why the history is not linearizable. */
   readonly problem?: string | null;
 }
 
-/** The first of so many stormy nights on which these rules break the log, or leave a ward that does not answer. */
+/**
+ * Finds the first of `nights` randomised fault runs in which these rules violate safety or leave a replica
+ * stuck.
+ */
 export function firstBadNight<Options extends SeededOptions & { readonly rules: WardRules }>(
   storm: Scenario<Options, WardLog, Morning>,
   rules: WardRules,

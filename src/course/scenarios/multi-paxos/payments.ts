@@ -22,15 +22,15 @@ export interface PaydayOptions extends SeededOptions {
   readonly every: Duration;
   /** The number of slots from one snapshot to the next; null for no snapshots. */
   readonly snapshotEvery: number | null;
-  /** When a ward that does not lead is down; null if all stay up. */
+  /** The period in which one follower is down, or null if all nodes stay up. */
   readonly away: { readonly from: Time; readonly to: Time } | null;
 }
 
 export interface PaydaySummary {
   readonly leader: NodeId;
-  /** The first *prepare*. */
+  /** When the first *prepare* was sent. */
   readonly electionAt: Time;
-  /** The ward that `away` is about. */
+  /** The follower that `away` takes down. */
   readonly absent: NodeId;
   /** The longest time from a payment's request to its answer. */
   readonly slowest: Duration;
@@ -39,11 +39,11 @@ export interface PaydaySummary {
 /** When the first payment is sent, in virtual time. */
 export const paydayBegins: Time = milliseconds(700);
 
-/** Five wards elect a leader, and clients send it one payment after the other. A slot holds one payment. */
+/** Five replicas elect a leader, and clients send it a steady stream of payments, one per slot. */
 export const bmcPayday: Scenario<PaydayOptions, WardLog, PaydaySummary> = scenario({
   name: "bmc-payday",
   title: "Payments at the leader, one after the other",
-  // With this seed a single ward asks for promises.
+  // With this seed only one node runs phase 1.
   defaults: { seed: 3, payments: 100, every: milliseconds(5), snapshotEvery: null, away: null },
   story(options) {
     const election = playPayday({ ...options, payments: 0, away: null }, 0);
@@ -86,7 +86,7 @@ export interface CutOffOptions extends SeededOptions {
   readonly until: Time;
 }
 
-/** The moments of the story, in virtual time. */
+/** The scenario's timeline, in virtual time. */
 export const cutOffMoments = {
   /** The first payment is sent. */
   begin: milliseconds(500),
@@ -98,17 +98,17 @@ export const cutOffMoments = {
 } as const;
 
 /**
- * Bandra leads and is cut off while several slots are in flight:
+ * Bandra leads and is partitioned while several slots are in flight:
  *
  * - slots 0 and 1 are applied everywhere;
- * - slot 2 is chosen; only Bandra knows, and it has answered its client;
- * - slot 3 has reached only Bandra: the gap;
- * - slot 4 is accepted by three of five: it is chosen, but no node knows;
+ * - slot 2 is chosen, but only Bandra knows that, and it has answered its client;
+ * - slot 3 has reached only Bandra, which leaves a gap;
+ * - slot 4 is accepted by three of the five, so it is chosen, but no node knows that;
  * - slot 5 has reached no other node.
  *
- * Another ward is elected and gets a payment request in Dadar. Then the partition heals.
+ * Another node is elected, Dadar receives a payment request, and then the partition heals.
  *
- * The seeds from `seed` on are tried until Bandra leads first and exactly one other ward after it.
+ * Seeds are tried from `seed` upwards until Bandra leads first and exactly one other node leads after it.
  */
 export const bmcCutOff: Scenario<CutOffOptions, WardLog, LogSummary> = scenario({
   name: "bmc-cut-off",
@@ -153,7 +153,7 @@ const partitions: readonly Scheduled<WardLog>[] = [
   cutLines("to the far wards", [bandra], [dadar, colaba], milliseconds(591)),
   cutLines("to the near wards", [bandra], [kurla, andheri], milliseconds(591)),
   reconnect("to the near wards", milliseconds(593)),
-  // Messages in flight are lost too, such as the news that slot 2 is chosen.
+  // The partition also drops messages in flight, including the announcement that slot 2 is chosen.
   separate("flood", [[bandra], [kurla, andheri, dadar, colaba]], cutOffMoments.flood),
   reconnect("to the far wards", cutOffMoments.ebb),
   reconnect("flood", cutOffMoments.ebb),

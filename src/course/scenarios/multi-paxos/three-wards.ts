@@ -41,8 +41,9 @@ import {
 const wards = committee.slice(0, 3);
 
 /**
- * Multi-Paxos among Bandra, Kurla and Andheri, with one payment in each slot, for runs of a few steps. Bandra is down, and only
- * Kurla takes over. Messages to Bandra and heartbeats are left out.
+ * Multi-Paxos among Bandra, Kurla and Andheri with one payment per slot, trimmed for runs of a few steps.
+ * Bandra is down and only Kurla has an election timer. Messages to Bandra are dropped, and so are heartbeats
+ * unless they are enabled.
  */
 export function threeWards(
   rules: WardRules = {},
@@ -59,7 +60,7 @@ export function threeWards(
   return { ...keepingOnly(isKept, protocol), phrases: wardLogPhrases };
 }
 
-/** A ward that takes a payment that it is asked for again for a new one. */
+/** A planted bug: the node treats a retried payment as a new one. */
 export const takesCopiesForNew: Pick<Protocol<WardLog>, "step"> = {
   step(state, input, context) {
     const isPayment = input.kind === "request" && input.request.kind === "execute";
@@ -70,7 +71,10 @@ export const takesCopiesForNew: Pick<Protocol<WardLog>, "step"> = {
   },
 };
 
-/** A ward that is asked for slots that it has removed, and sends the later ones. */
+/**
+ * A planted bug: when asked for slots that it has compacted, the node sends later slots instead of a
+ * snapshot.
+ */
 export const sendsLaterSlots: Pick<Protocol<WardLog>, "step"> = {
   step(state, input, context) {
     const isMissing = input.kind === "message" && input.message.kind === "missing";
@@ -83,18 +87,18 @@ interface WardConfiguration extends Partial<Configuration<LedgerState, LedgerCom
   readonly heartbeats?: boolean;
 }
 
-/** What a ward knows when the run begins. */
+/** A node's log at the start of the run. */
 interface Beginning {
-  /** The slots in which it has accepted something. */
+  /** The slots in which the node has accepted a value. */
   readonly accepted: readonly Slot[];
-  /** The ward knows that all slots below this one are chosen. */
+  /** The node knows that every slot below this one is chosen. */
   readonly chosenBelow: Slot;
 }
 
 const knowsUpTo = (slot: Slot): Beginning => ({ accepted: nodes(slot + 1), chosenBelow: slot + 1 });
 
 interface Evening {
-  /** In each slot, what its client has asked for. Client 0 asks for slot 0, and so on. */
+  /** The command in each slot. Client i submitted the command in slot i. */
   readonly asked: readonly LedgerCommand[];
   readonly wards: readonly [bandra: Beginning, kurla: Beginning, andheri: Beginning];
   readonly schedule?: readonly Scheduled<WardLog>[];
@@ -104,8 +108,9 @@ interface Evening {
 }
 
 /**
- * Bandra has led, and is down. It has told client 2 "paid". Andheri has accepted that payment in slot 2, and Kurla, who takes
- * over, another one in slot 4. Slot 3 is empty.
+ * Bandra, the former leader, is down after acknowledging client 2's payment. Andheri has accepted that
+ * payment in slot 2, and Kurla, which takes over, has accepted another in slot 4. Neither has anything in
+ * slot 3.
  */
 export const successor = (): Run<WardLog> =>
   play({
@@ -117,7 +122,10 @@ export const successor = (): Run<WardLog> =>
     ],
   });
 
-/** Client 2 has been paid by Bandra, but the answer was lost. It asks Kurla, the new leader, for the same payment. */
+/**
+ * Bandra executed client 2's payment, but the answer was lost, so the client retries at Kurla, the new
+ * leader.
+ */
 export const askedAgain = (): Run<WardLog> => {
   const asked = [openFund(500), pay(120), pay(150)];
   const all = knowsUpTo(2);
@@ -128,7 +136,10 @@ export const askedAgain = (): Run<WardLog> => {
   });
 };
 
-/** Bandra has told four contractors "paid", with Andheri's votes. Then it went down, and Kurla, who has no vote, takes over. */
+/**
+ * Bandra acknowledged four payments on the strength of Andheri's votes and then crashed. Kurla, which
+ * accepted none of them, takes over.
+ */
 export const unheardVotes = (): Run<WardLog> =>
   play({
     asked: [openFund(500), pay(50), pay(50), pay(50), pay(50)],
@@ -137,8 +148,8 @@ export const unheardVotes = (): Run<WardLog> =>
   });
 
 /**
- * Andheri was away, and has missed slots that Kurla, the new leader, has removed from its log. Client 7 asks Andheri, which can
- * answer once it has applied them all.
+ * Andheri was down and missed slots that Kurla, the new leader, has since compacted. Client 7 sends a request
+ * to Andheri, which cannot answer until it has caught up.
  */
 export const lateWard = (): Run<WardLog> => {
   const all = knowsUpTo(6);
@@ -152,8 +163,8 @@ export const lateWard = (): Run<WardLog> => {
 };
 
 /**
- * Kurla leads. A write to the disk takes longer than a message. Client 1 asks while nothing is under way, and clients 2 to 5 ask
- * while its slot is being decided. A slot takes up to four payments.
+ * Kurla leads, and a disk write takes longer than a message. Client 1's request finds the leader idle, while
+ * those of clients 2 to 5 arrive as its slot is being decided. A slot holds up to four payments.
  */
 export const busyLeader = (): Run<WardLog> =>
   play({
@@ -186,7 +197,10 @@ const commandsOf = (client: number, command: LedgerCommand): Value<LedgerCommand
   commands: [{ client, sequence: 0, command }],
 });
 
-/** The protocol with wards that start from these disks. They have waited for Bandra long enough: Kurla's timer rings after 10 ms. */
+/**
+ * The protocol with each node's disk preloaded. The nodes have already given up on Bandra, and Kurla's
+ * election timer fires after 10 ms.
+ */
 function begunWith({ asked, wards: beginnings, configuration }: Evening): Protocol<WardLog> {
   const protocol = threeWards({}, configuration);
   const replica = blank(wardLedger);
@@ -218,7 +232,7 @@ function begunWith({ asked, wards: beginnings, configuration }: Evening): Protoc
   };
 }
 
-/** What Bandra knew to be chosen, it has told its clients. */
+/** Durability: Bandra acknowledged every slot that it knew to be chosen, so those payments must survive. */
 function paidStaysPaid({ asked, wards: [{ chosenBelow }] }: Evening): Property<WardLog, string | null> {
   return {
     name: "who was told “paid” is paid",
@@ -238,7 +252,10 @@ function paidStaysPaid({ asked, wards: [{ chosenBelow }] }: Evening): Property<W
   };
 }
 
-/** Each client asks for one payment. */
+/**
+ * Each client makes one payment, so a sequence number above 0 means that a retry was executed as a new
+ * command.
+ */
 const nobodyIsPaidTwice: Property<WardLog, string | null> = {
   name: "nobody is paid twice",
   initial: null,

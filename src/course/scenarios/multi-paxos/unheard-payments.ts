@@ -28,28 +28,31 @@ export interface UnheardPaymentsOptions extends SeededOptions {
 }
 
 export interface UnheardPaymentsSummary {
-  /** How many contractors were told that they are paid. */
+  /** The number of payments that were acknowledged. */
   readonly paid: number;
-  /** By ward, what is left in the fund according to its ledger at the end. */
+  /** The fund's final balance according to each replica. */
   readonly left: readonly (number | null)[];
-  /** The first property that is broken, and when; null if none is. */
+  /** The first violated property and when it was violated, or null if there is none. */
   readonly broken: { readonly property: string; readonly at: Time } | null;
 }
 
-/** An entry of a ward's log, and what the ward knows about it. */
+/** A log entry, with what its replica knows when deciding whether to discard it. */
 export interface LogEntry {
   readonly slot: Slot;
-  /** All slots below this one are chosen, and this ward knows it. */
+  /** This replica knows that every slot below this one is chosen. */
   readonly chosenBelow: Slot;
-  /** The snapshot on this ward's disk contains the effects of all slots below this one. 0 if there is no snapshot. */
+  /**
+   * The snapshot on this replica's disk covers every slot below this one. It is 0 if there is no snapshot.
+   */
   readonly snapshotBelow: Slot;
-  /** For each other ward, the first slot that it has not got yet; null for a ward that has been silent for a long time. */
+  /** For each other replica, the first slot that it still lacks, or null if it has long been silent. */
   readonly needs: readonly (Slot | null)[];
 }
 
 /**
- * Wards remove the entries that they may forget, so that no new leader hears of them. For evenings without snapshots. A ward takes
- * the others to be as far as it is itself.
+ * Rules under which replicas discard every entry that `mayForget` allows, so that a new leader never hears of
+ * it. They are meant for runs without snapshots, and each replica assumes that the others have got as far as
+ * it has.
  */
 export function forgetful(mayForget: (entry: LogEntry) => boolean): WardRules {
   const isKept = (slot: Slot, chosenBelow: Slot): boolean =>
@@ -59,7 +62,7 @@ export function forgetful(mayForget: (entry: LogEntry) => boolean): WardRules {
       itemsFrom(log, from).flatMap(({ index: slot, item }) =>
         isKept(slot, replica.next) ? [{ slot, ...item }] : [],
       ),
-    // The leader's own log is among what is reported, from the first slot on that it has not applied.
+    // The reports include the leader's own log, starting at the first slot that it has not applied.
     adopts(reported, slot) {
       const [first] = itemsFrom(reported);
       return isKept(slot, first?.index ?? slot) ? (itemAt(reported, slot)?.value ?? noOp) : noOp;
@@ -86,10 +89,10 @@ function lastOfEach(
 const others = [1, 2, 3, 4];
 
 /**
- * Bandra leads, and pays five contractors at once. All wards accept the five payments. Bandra loses its connection before the
- * others learn that they are chosen, and another ward becomes the leader.
+ * Bandra leads and proposes five payments at once, which every acceptor accepts. It is partitioned before the
+ * others learn that they were chosen, and another node becomes the leader.
  *
- * The seeds from `seed` on are tried until Bandra leads first.
+ * Seeds are tried from `seed` upwards until Bandra leads first.
  */
 export const bmcUnheardPayments: Scenario<UnheardPaymentsOptions, WardLog, UnheardPaymentsSummary> = scenario(
   {
@@ -125,7 +128,7 @@ const ask = (ms: number, client: number): Scheduled<WardLog> =>
 const schedule: readonly Scheduled<WardLog>[] = [
   ask(500, 0),
   ...[1, 2, 3, 4, 5].map((client) => ask(540, client)),
-  // Bandra still hears the votes, but the others do not hear what is chosen.
+  // Bandra still receives the votes, but its announcements of what is chosen are lost.
   cutLines("flood", [bandra], others, milliseconds(559)),
   cutLines("silence", others, [bandra], milliseconds(570)),
   reconnect("flood", milliseconds(1_300)),

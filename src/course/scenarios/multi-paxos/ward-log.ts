@@ -41,13 +41,16 @@ import { firstSeed, sentIn } from "../scenario.ts";
 import { amongWards } from "../schedule.ts";
 import { bandra, committee } from "../wards.ts";
 
-/** Multi-Paxos that replicates the wards' ledger. */
+/** Multi-Paxos replicating the ledger. */
 export type WardLog = MultiPaxos<LedgerState, LedgerCommand, LedgerResult>;
 
 /** Replaces some rules of the protocol. */
 export type WardRules = NonNullable<Configuration<LedgerState, LedgerCommand, LedgerResult>["rules"]>;
 
-/** Multi-Paxos among these members, with one command in each slot: figures then show each payment in a cell of its own. */
+/**
+ * Multi-Paxos among the given members with one command per slot, so that figures show each payment in its own
+ * cell.
+ */
 export function wardPaxos(
   members: readonly NodeId[],
   configuration: Partial<Configuration<LedgerState, LedgerCommand, LedgerResult>>,
@@ -73,20 +76,20 @@ export function clientRequest(client: number, command: LedgerCommand, sequence =
 export const openFund = (crore: number): LedgerCommand => ({ kind: "open", account: "fund", amount: crore });
 export const pay = (crore: number): LedgerCommand => ({ kind: "withdraw", account: "fund", amount: crore });
 
-/** `open 500`, `pay 20`: short enough for a cell of a figure. */
+/** Formats a command briefly enough for a figure's cell: `open 500`, `pay 20`. */
 export function describeLedgerCommand(command: LedgerCommand): string {
   if (!("amount" in command)) return command.kind;
   return `${command.kind === "withdraw" ? "pay" : command.kind} ${command.amount}`;
 }
 
 export interface LogSummary {
-  /** By node, how many slots it has applied; null for one that is down. */
+  /** The number of slots that each node has applied, or null for a node that is down. */
   readonly applied: readonly (number | null)[];
-  /** By node, the balance of the fund in its copy of the ledger. */
+  /** The fund's balance according to each node. */
   readonly left: readonly (number | null)[];
   /** The answers to clients, in order. */
   readonly answers: readonly { readonly client: number; readonly result: LedgerResult }[];
-  /** The ballots that had a leader, in order, as text. */
+  /** The ballots in which a leader was elected, in order, formatted as `round.node`. */
   readonly ballotsLed: readonly string[];
 }
 
@@ -106,13 +109,13 @@ export function summariseLog({ states, decisions, trace }: Run<WardLog>): LogSum
   };
 }
 
-/** The clients that have got an answer. */
+/** The clients that received an answer. */
 export const clientsServed = (decisions: Run<WardLog>["decisions"]): ReadonlySet<number> =>
   new Set(decisions.flatMap(({ decision }) => (decision.kind === "answered" ? [decision.client] : [])));
 
 /**
- * The committee's five wards replicate the ledger with one command in each slot, until a safety property is broken. A constant
- * latency makes every arrival time known in advance.
+ * Replicates the ledger on the committee's five nodes with one command per slot, stopping at a safety
+ * violation. The latency is constant, so every arrival time is known in advance.
  */
 export const playCommitteeLog = (rules: WardRules, setup: Partial<Setup<WardLog>>): Run<WardLog> =>
   amongWards(committee.length, {
@@ -121,7 +124,11 @@ export const playCommitteeLog = (rules: WardRules, setup: Partial<Setup<WardLog>
     ...setup,
   });
 
-/** @param opening - Plays a story until its first leader has been elected. */
+/**
+ * Finds the first seed, from `first` upwards, for which Bandra is the first leader.
+ *
+ * @param opening - Runs the scenario until its first leader has been elected.
+ */
 export const seedWhereBandraLeads = (first: number, opening: (seed: number) => Run<WardLog>): number =>
   firstSeed(
     first,
@@ -130,7 +137,7 @@ export const seedWhereBandraLeads = (first: number, opening: (seed: number) => R
     (seed) => opening(seed).states[bandra]?.role.kind === "leading",
   );
 
-/** Each client command with the times of its request and its answer. */
+/** The history of client operations, each with the times of its request and its answer. */
 export function wardHistory({ trace }: Pick<Run<WardLog>, "trace">) {
   const lens = sessionsOf<LedgerState, LedgerCommand, LedgerResult>();
   const told = trace.events.filter((event) => event.kind === "request" || event.kind === "decide");
@@ -143,19 +150,19 @@ export function linearizabilityProblem(run: Run<WardLog>): string | null {
   return verdict.kind === "not linearizable" ? verdict.counterexample.explanation : null;
 }
 
-/** The broken property, or why the history is not linearizable; null if all is correct. */
+/** The violated property, or why the history is not linearizable. Null if the run was correct. */
 export function findProblem(run: Run<WardLog>): string | null {
   const { violation } = run;
   return violation === null ? linearizabilityProblem(run) : `${violation.property}: ${violation.problem}`;
 }
 
-/** The request for the `number`-th change of members. */
+/** The request for reconfiguration number `number`, which makes `nodes` the members. */
 export const newMembers = (number: number, nodes: readonly NodeId[]) =>
   ({ kind: "reconfigure", number, membership: { kind: "majority", nodes } }) as const;
 
 type Message = WardLog["message"];
 
-/** The wards' log in short sentences: "asks for votes for pay 80 in slot 2". */
+/** A Multi-Paxos phrasebook that names ledger commands, as in "proposes pay 80 in slot 2". */
 export const wardLogPhrases = {
   label,
   letter: (message, name) => {
@@ -238,19 +245,19 @@ function roleInWords(role: Role): string {
   }
 }
 
-/** "open 500", "pay 80". */
+/** Formats a command: "open 500", "pay 80". */
 export function commandInWords(command: LedgerCommand): string {
   if (!("amount" in command)) return command.kind;
   return `${command.kind === "open" ? "open" : "pay"} ${command.amount}`;
 }
 
-/** What a slot contains: "pay 80", "no-op". */
+/** Formats the value in a slot: "pay 80", "no-op". */
 export const slotInWords = (value: Value<LedgerCommand>): string =>
   value.kind === "commands"
     ? value.commands.map(({ command }) => commandInWords(command)).join(", ")
     : value.kind;
 
-/** What is left of the fund after these commands, and what their clients were told. */
+/** Applies the commands to an empty ledger, and returns their results and the fund's final balance. */
 export function keepBook(...commands: readonly LedgerCommand[]): {
   readonly heard: string;
   readonly results: string;
@@ -265,7 +272,10 @@ export function keepBook(...commands: readonly LedgerCommand[]): {
   return { heard: commands.map(commandInWords).join(", "), results: results.join(", "), left: book["fund"] };
 }
 
-/** By slot, what a ward has found in its log, and what it has executed of it. */
+/**
+ * A table row for each slot that the node applied: what the slot holds, and which of its commands were
+ * executed.
+ */
 export function executedBy(node: NodeId, { decisions }: Pick<Run<WardLog>, "decisions">) {
   return decisions.flatMap(({ node: other, decision }) => {
     if (other !== node || decision.kind !== "applied") return [];
@@ -282,7 +292,7 @@ export function executedBy(node: NodeId, { decisions }: Pick<Run<WardLog>, "deci
   });
 }
 
-/** Options for figures of the wards' log. */
+/** The figure options for drawing the ledger's log. */
 export const wardLogView = {
   see: { disk: logOnDisk, event: logEventIn },
   words: commandInWords,

@@ -29,12 +29,12 @@ export interface CommitteeOptions
   extends
     Omit<Configuration<string>, "quorums">,
     Pick<Setup<SingleDecree<string>>, "network" | "properties" | "untilTime"> {
-  /** How many of the five wards take part. By default all. */
+  /** The number of nodes, at most five. Default: five. */
   readonly wards?: number;
   readonly seed?: number;
 }
 
-/** Paxos among the wards of the committee. The run ends if a safety property breaks. */
+/** Runs single-decree Paxos on the committee's nodes, stopping at a safety violation. */
 export function committeeRun(
   schedule: readonly Scheduled<SingleDecree<string>>[],
   options: CommitteeOptions = {},
@@ -54,17 +54,19 @@ export function committeeRun(
 
 export { propose };
 
-/** What a proposer finds that takes over from another one. */
+/** What a proposer finds when it takes over from another. */
 export interface Succession {
-  /** How many wards have voted at the ballots of the first proposer. */
+  /** The number of acceptors that accepted one of the first proposer's ballots. */
   readonly earlierVotes: number;
-  /** What each promise of the first majority reports; null for no vote. */
+  /**
+   * The value reported in each of the first three promises, or null if that acceptor had accepted nothing.
+   */
   readonly reports: readonly (string | null)[];
-  /** The value that it asks the wards to accept; null if it learned the decision before that. */
+  /** The value that the successor proposes in phase 2, or null if it learned the decision first. */
   readonly proposes: string | null;
 }
 
-/** How `successor` takes over from `first` in this run of five wards. */
+/** Extracts from a five-node trace how `successor` took over from `first`. */
 export function successionIn(
   trace: Trace<SingleDecree<string>>,
   first: NodeId = 0,
@@ -85,7 +87,10 @@ export function successionIn(
   return { earlierVotes: voters.size, reports: reports.slice(0, 3), proposes };
 }
 
-/** A message from the ballot's proposer to a ward: *accept* if it has a value, otherwise *prepare*. */
+/**
+ * A message from the ballot's proposer to the acceptor `ward`: *accept* if it has a value, otherwise
+ * *prepare*.
+ */
 export interface Letter {
   readonly ward: NodeId;
   readonly ballot: Ballot;
@@ -93,13 +98,13 @@ export interface Letter {
 }
 
 export interface DeliveredLetters {
-  /** A row for each letter, as a table shows it. */
+  /** A table row for each message. */
   readonly answers: readonly Readonly<Record<string, string>>[];
-  /** By ward, what its acceptor knows in the end. */
+  /** The final state of each acceptor. */
   readonly acceptors: readonly AcceptorState<string>[];
 }
 
-/** Delivers the letters one after the other to the acceptors of three wards. */
+/** Delivers the messages in order to three acceptors, and tabulates their replies. */
 export function deliverLetters(
   letters: readonly Letter[],
   acceptor: AcceptorRole<string> = acceptorRole<string>(),
@@ -128,7 +133,7 @@ export function deliverLetters(
 const accepted = ({ accepted: vote }: AcceptorState<string>): string =>
   vote === null ? "nothing" : `${vote.value} at ${formatBallot(vote.ballot)}`;
 
-/** The vote that made a value chosen. The nodes of the run cannot see this moment. */
+/** The moment at which a value became chosen, which no node in the run can observe. */
 export interface Choice {
   readonly value: string;
   readonly ballot: Ballot;
@@ -137,7 +142,7 @@ export interface Choice {
   readonly words: string;
 }
 
-/** The values that were chosen in this run, with the first moment of each. More than one breaks agreement. */
+/** The values chosen in a run, each with the moment it was first chosen. More than one violates agreement. */
 export function chosenIn(
   trace: Trace<SingleDecree<string>>,
   quorums: QuorumSystem = majority(nodes(trace.names.length)),
@@ -164,7 +169,7 @@ export interface MeetingSummary {
   readonly ballot: Ballot | null;
   /** When the first node learned the decision. */
   readonly firstLearnedAt: Time | null;
-  /** When the last node learned it, of those that did. */
+  /** When the last of the nodes that learned the decision did so. */
   readonly lastLearnedAt: Time | null;
   /** How many nodes know the decision at the end. */
   readonly informed: number;

@@ -22,7 +22,7 @@ import { acceptorWith, carelessAcceptor, silentAcceptor, takesFirstReport } from
 
 type V = SingleDecree<string>;
 
-/** Who takes part, and what the first and the second proposer want. */
+/** The names of the three nodes, and the values of the first and second proposer. */
 export interface EveningCast {
   readonly wards: readonly [string, string, string];
   readonly plans: readonly [string, string];
@@ -30,7 +30,7 @@ export interface EveningCast {
 
 const usualCast: EveningCast = { wards: ["Bandra", "Kurla", "Andheri"], plans: ["drains", "pumps"] };
 
-/** An evening of three wards on which one answer decides what comes of it. */
+/** A scripted three-node run whose outcome hinges on a single reply. */
 export type Evening = (roles?: Partial<Roles<string>>, cast?: EveningCast) => Run<V>;
 
 interface Story {
@@ -52,12 +52,12 @@ const evening =
       seed: 1,
       network: steadyNetwork,
       properties: singleDecreeSafety<string>(quorums),
-      // With a wrong rule, wards may try for ever.
+      // Under a wrong rule the proposers may retry forever.
       untilTime: milliseconds(400),
     });
   };
 
-/** Without chance, so that each answer has the same consequence every time. */
+/** Fixed delays, so that a given answer always has the same consequences. */
 const retry: RetryPolicy = {
   patience: () => exactly(milliseconds(100)),
   backoff: (attempt) => exactly(milliseconds(20 * attempt)),
@@ -67,15 +67,15 @@ const [first, middle, last] = [0, 1, 2];
 const firstBallot = { round: 1, node: first };
 const lastBallot = { round: 1, node: last };
 
-/** The first and the last ward cannot hear each other. The one in the middle hears both. */
+/** Cuts the link between the first and last nodes. The middle node can still reach both. */
 const brokenLine: readonly Scheduled<V>[] = [
   cutLines("broken line", [first], [last]),
   cutLines("broken line, back", [last], [first]),
 ];
 
 /**
- * Five wards vote for the drains, and a cloudburst cuts all lines before anybody hears of the votes. Bandra fails for good.
- * Later Kurla, which knows nothing, proposes the pumps.
+ * Five acceptors accept "drains", and then every link fails before anybody learns of the votes. Bandra
+ * crashes permanently. Later Kurla, unaware that a value was chosen, proposes "pumps".
  */
 export const cloudburst = (roles: Partial<Roles<string>> = {}, after = milliseconds(31)): Run<V> =>
   committeeRun(
@@ -91,7 +91,7 @@ export const cloudburst = (roles: Partial<Roles<string>> = {}, after = milliseco
 
 const everybodyAlone = nodes(5).map((ward) => [ward]);
 
-/** Bandra's request for votes reaches Kurla only after Kurla has promised a higher ballot. */
+/** Bandra's accept request reaches Kurla only after Kurla has promised a higher ballot. */
 export const lateCall = evening(({ plans }) => ({
   learners: [first, last],
   schedule: [...brokenLine, propose(first, plans[0]), propose(last, plans[1], milliseconds(15))],
@@ -105,7 +105,7 @@ export const lateCall = evening(({ plans }) => ({
   ],
 }));
 
-/** Bandra's plan is chosen, and Bandra fails. Of those who are left, only Kurla has voted for it. */
+/** Bandra's value is chosen, and Bandra crashes. Kurla is the only surviving acceptor that accepted it. */
 export const onlyWitness = evening(({ plans }) => ({
   learners: [first, last],
   schedule: [
@@ -116,7 +116,9 @@ export const onlyWitness = evening(({ plans }) => ({
   ],
 }));
 
-/** Bandra votes for its own plan, and has no connection while the others choose another one. Then it tries again. */
+/**
+ * Bandra accepts its own value and is partitioned while the others choose a different one. It then retries.
+ */
 export const twoReports = evening(({ plans, wards }) => ({
   learners: [first, middle],
   schedule: [
@@ -127,7 +129,7 @@ export const twoReports = evening(({ plans, wards }) => ({
   ],
 }));
 
-/** One ward after the other leads a ballot, and is cut off when only it has voted. Then Bandra tries again. */
+/** Each node in turn starts a ballot and is partitioned when only it has accepted. Bandra then retries. */
 export const scatteredVotes = evening(({ plans }) => ({
   learners: [first, middle],
   schedule: nodes(3).flatMap((ward) => [
@@ -137,7 +139,10 @@ export const scatteredVotes = evening(({ plans }) => ({
   ]),
 }));
 
-/** Andheri's request for votes reaches Bandra, which never got its *prepare*. Bandra's own old ballot is still alive. */
+/**
+ * Andheri's accept request reaches Bandra, which never received its *prepare*, while Bandra's own lower
+ * ballot is still in progress.
+ */
 export const unaskedVoter = evening(({ plans }) => {
   const lost = (from: NodeId, to: NodeId, message: Message<string>) => ({ from, to, message });
   const vote = { ballot: lastBallot, value: plans[1] };
@@ -164,24 +169,26 @@ const wrong: readonly (readonly [Evening, Partial<Roles<string>>])[] = [
   [unaskedVoter, { acceptor: carelessAcceptor }],
 ];
 
-/** Other wards and plans than in the lessons, so that nobody knows the evening again. */
+/** Different names and values from those in the lessons, so that learners do not recognise the run. */
 const otherCast: EveningCast = { wards: ["Dadar", "Colaba", "Mulund"], plans: ["lamps", "trees"] };
 
 export interface UnnamedEvening {
   readonly run: Run<SingleDecree<string>>;
-  /** The protocol as it should be. */
+  /** The correct protocol, for comparison. */
   readonly right: Protocol<SingleDecree<string>>;
 }
 
 /**
- * An evening on which two plans are chosen, because one rule is broken. Its number does not say which.
+ * A run for the learner to diagnose, in which a broken rule lets two values be chosen. The number does not
+ * reveal which rule.
  *
- * @param number - from 1 to 4.
- * @throws RangeError if there is no such evening.
+ * @param number - From 1 to 4.
+ * @throws RangeError if the number is out of range.
  */
 export function unnamedEvening(number: number): UnnamedEvening {
   const found = wrong[number - 1];
-  if (found === undefined) throw new RangeError(`There are evenings 1 to ${wrong.length}, and no ${number}.`);
+  if (found === undefined)
+    throw new RangeError(`The run number must be from 1 to ${wrong.length}; got ${number}.`);
   const [evening, roles] = found;
   return { run: evening(roles, otherCast), right: originOf(evening({}, otherCast).trace)!.protocol };
 }

@@ -29,7 +29,7 @@ type V = SingleDecree<string>;
 const quorums = majority(nodes(3));
 const first = { round: 1, node: bandra };
 
-/** Three wards, and each message takes 10 ms. */
+/** A run on three nodes in which every message takes 10 ms. */
 function evening(setup: Partial<Setup<V>>): Run<V> {
   return amongWards<V>(3, {
     protocol: paxos(),
@@ -39,7 +39,7 @@ function evening(setup: Partial<Setup<V>>): Run<V> {
   });
 }
 
-/** One ward counts the votes, and tells the others. */
+/** Paxos with a distinguished learner, which counts the votes and announces the decision. */
 const paxos = (acceptor: AcceptorRole<string> = acceptorRole(), learner: NodeId = andheri): Protocol<V> =>
   singleDecree<string>({
     quorums,
@@ -50,16 +50,18 @@ const paxos = (acceptor: AcceptorRole<string> = acceptorRole(), learner: NodeId 
   });
 
 export interface PowerCut {
-  /** When Kurla's power fails: after its promise to Andheri, or in the moment when it begins to write this promise. */
+  /**
+   * When Kurla loses power: after it has sent its promise to Andheri, or just as it is about to persist it.
+   */
   readonly strikes?: "after the promise" | "as it writes";
-  /** What its disk holds when the power is back. */
+  /** Whether Kurla's disk survives the power cut. */
   readonly disk?: "kept" | "lost";
   readonly acceptor?: AcceptorRole<string>;
 }
 
 /**
- * Kurla promises ballot 1:0 to Bandra, then 1:2 to Andheri, and loses power for ten milliseconds. When it is back, Bandra's
- * *accept* arrives, which has been under way for longer than usual.
+ * Kurla promises ballot 1:0 to Bandra and then 1:2 to Andheri, and loses power for about ten milliseconds.
+ * Bandra's delayed *accept* arrives after the restart.
  */
 export function powerCut({ strikes = "after the promise", disk = "kept", acceptor }: PowerCut = {}): Run<V> {
   const vote = { ballot: first, value: "drains" };
@@ -75,7 +77,7 @@ export function powerCut({ strikes = "after the promise", disk = "kept", accepto
       strikes === "as it writes" ? [{ node: kurla, effect: ({ kind }) => kind === "persist", nth: 2 }] : [],
     messageFaults: [
       { from: bandra, to: kurla, message: { kind: "accept", ...vote }, delay: milliseconds(6) },
-      // Else Andheri would hear of Bandra's vote, and continue with the drains.
+      // Otherwise Andheri would learn of Bandra's vote and adopt "drains".
       {
         from: bandra,
         to: andheri,
@@ -86,8 +88,8 @@ export function powerCut({ strikes = "after the promise", disk = "kept", accepto
 }
 
 /**
- * Bandra has the promises of a majority, and is then cut off from the others. They hear nothing, and Kurla gets the promises
- * of a majority too.
+ * Bandra collects promises from a majority and is then partitioned. Hearing nothing, Kurla also collects
+ * promises from a majority, so both believe that they lead.
  */
 export function twoLeaders(): Run<V> {
   return evening({
@@ -97,14 +99,14 @@ export function twoLeaders(): Run<V> {
       propose(kurla, "pumps", milliseconds(30)),
       reconnect("flood", milliseconds(55)),
     ],
-    // The run goes on until two wards have decided differently.
+    // Check only agreement, so that the run continues until two nodes have decided differently.
     properties: [agreement()],
   });
 }
 
 /**
- * Bandra asks for votes for the drains, and loses power before it has voted itself. When it is back, it is asked for the
- * pumps. Its old *accept* is still under way.
+ * Bandra sends accept requests for "drains" and crashes before accepting the value itself. After its restart
+ * it is asked to propose "pumps", while its old *accept* is still in flight.
  */
 export function restartedProposer(): Run<V> {
   const message = { kind: "accept", ballot: first, value: "drains" } as const;
@@ -120,12 +122,12 @@ export function restartedProposer(): Run<V> {
   });
 }
 
-/** What `strangeEvening` is compared with. */
+/** The correct protocol that `strangeEvening` is compared with. */
 export const soundEvening: Protocol<V> = paxos(acceptorRole(), bandra);
 
-/** A run to diagnose: Kurla breaks a rule in one step, long before two plans are chosen. */
+/** A run for the learner to diagnose: Kurla breaks a rule in one step, long before two values are chosen. */
 export function strangeEvening(): Run<V> {
-  // It writes all but its vote for the drains.
+  // Persists everything except its vote for "drains".
   const careless = acceptorThatWrites(
     (before, after) => before !== after && after.accepted?.value !== "drains",
   );
@@ -149,8 +151,8 @@ export function strangeEvening(): Run<V> {
 }
 
 /**
- * Bandra has begun ballot 2:0, because nobody answered in time. Then Kurla's promise for ballot 1:0 arrives. Meanwhile the
- * pumps have been chosen, and Bandra cannot hear of it.
+ * Bandra times out and starts ballot 2:0, and then Kurla's promise for ballot 1:0 arrives. Meanwhile "pumps"
+ * has been chosen on the other side of a partition.
  */
 export function latePromise(): Run<V> {
   return evening({
@@ -172,8 +174,8 @@ export function latePromise(): Run<V> {
 }
 
 /**
- * Among five wards, the drains are chosen by Bandra, Dadar and Colaba. Then Kurla asks for promises, and Andheri's promise
- * arrives twice, before those of the others.
+ * Among five acceptors, Bandra, Dadar and Colaba choose "drains". Kurla then runs phase 1, and Andheri's
+ * promise arrives twice, ahead of the others.
  */
 export function doubledPromise(): Run<V> {
   const five = majority(nodes(5));
@@ -201,8 +203,8 @@ export function doubledPromise(): Run<V> {
 }
 
 /**
- * Bandra and Andheri choose the drains, and Kurla does not hear of it. Then Bandra is cut off, and Kurla proposes the pumps.
- * What happens depends on what Andheri says of its vote.
+ * Bandra and Andheri choose "drains" without Kurla hearing of it. Bandra is then partitioned, and Kurla
+ * proposes "pumps". The outcome depends on whether Andheri reports its vote truthfully.
  */
 export function boughtWard(): Run<SingleDecree<string>> {
   return committeeRun(

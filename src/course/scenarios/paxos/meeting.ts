@@ -33,7 +33,7 @@ import {
 import { summariseMeeting, type MeetingSummary } from "./committee.ts";
 
 export interface SplitOptions extends SeededOptions {
-  /** How many of the 227 are on the first side; the rest are on the second. */
+  /** How many of the 227 nodes are on the first side of the partition. */
   readonly firstSide: number;
   /** When the partition heals. */
   readonly healAt: Time;
@@ -45,7 +45,7 @@ export interface SplitSummary extends MeetingSummary {
   readonly beforeHealing: { readonly firstSide: number; readonly secondSide: number };
 }
 
-/** A partition splits the corporation in two; each side has a proposal. */
+/** A partition splits the 227 nodes in two, with a proposer on each side. */
 export const bmcSplit: Scenario<SplitOptions, SingleDecree<string>, SplitSummary> = scenario({
   name: "bmc-split",
   title: "114 corporators can decide, 113 cannot",
@@ -95,20 +95,20 @@ export interface MeetingOptions extends SeededOptions {
   /** The ward whose messages are delayed by `lateBy`, in both directions. */
   readonly lateWard: Ward | null;
   readonly lateBy: Duration;
-  /** The median of a log-normal distribution. */
+  /** The median of the log-normal latency distribution. */
   readonly medianLatency: Duration;
-  /** The share of messages that are lost. */
+  /** The probability that a message is lost. */
   readonly loss: number;
   /** Whether Dadar proposes too, at the same moment as Kurla. */
   readonly rival: boolean;
-  /** Other code for a role, such as your own. */
+  /** Replacement implementations for some of the roles. */
   readonly roles?: Partial<Roles<string>>;
 }
 
 /**
  * Kurla and Dadar propose at the same time, while Bandra is partitioned and Andheri's messages are half an
- * hour late. When the network heals, Bandra's representative proposes a plan of its own and learns through
- * Paxos what was decided before.
+ * hour late. When the partition heals, Bandra's representative proposes its own value and learns through
+ * Paxos which value was already chosen.
  */
 export const bmcMeeting: Scenario<MeetingOptions, SingleDecree<string>, MeetingSummary> = scenario({
   name: "bmc-meeting",
@@ -141,7 +141,7 @@ export const bmcMeeting: Scenario<MeetingOptions, SingleDecree<string>, MeetingS
       network: monsoonNetwork(options),
       schedule: schedule(options),
       properties: singleDecreeSafety(quorums),
-      // Leaves time for late messages; without this limit, a meeting that cannot decide would never end.
+      // Allow time for the late messages, but stop a run that can never decide.
       untilTime: options.healAt + 2 * options.lateBy + minutes(30),
       groupOf: wardOf,
       summary: (run) => summariseMeeting(run, quorums),
@@ -157,7 +157,9 @@ function requireSensible({ cutOffWard, cutOffAt, healAt, lateWard, lateBy }: Mee
     );
   }
   if (!Number.isInteger(lateBy) || lateBy < 0) {
-    throw new RangeError(`lateBy is a whole number of microseconds, such as minutes(30); got ${lateBy}.`);
+    throw new RangeError(
+      `lateBy must be a whole number of microseconds, such as minutes(30); got ${lateBy}.`,
+    );
   }
 }
 

@@ -12,7 +12,7 @@ import {
 } from "../../../protocols/single-decree/index.ts";
 import { send } from "../effects.ts";
 
-/** What a promise reports: the last proposal that a ward has accepted, or null. */
+/** What a promise reports: the last proposal that the acceptor accepted, or null. */
 export type Report = AcceptedProposal<string> | null;
 
 export interface AcceptorRules {
@@ -21,14 +21,17 @@ export interface AcceptorRules {
 }
 
 export interface ProposerRules {
-  /** What a proposer that wants `own` must propose after these reports of a majority, in the order of their arrival. */
+  /**
+   * The value to propose in phase 2, given the proposer's own value and a majority's reports in order of
+   * arrival.
+   */
   readonly valueToPropose: (own: string, reports: readonly Report[]) => string;
 }
 
 const acceptor = acceptorRole<string>();
 const proposer = proposerRole<string>();
 
-/** An acceptor that uses a function of yours to decide whether it votes. All else is as usual. */
+/** The standard acceptor, except that `mayAccept` decides whether it accepts a proposal. */
 export function acceptorWith({ mayAccept }: AcceptorRules): AcceptorRole<string> {
   return {
     ...acceptor,
@@ -48,12 +51,12 @@ export function acceptorWith({ mayAccept }: AcceptorRules): AcceptorRole<string>
   };
 }
 
-/** A proposer that has noted what each promise for its present ballot reports. */
+/** Proposer state that also records the report in each promise for the current ballot. */
 interface Noting extends ProposerState<string> {
   readonly reports?: readonly Report[];
 }
 
-/** A proposer that uses a function of yours to decide what it proposes. All else is as usual. */
+/** The standard proposer, except that `valueToPropose` picks its phase 2 value. */
 export function proposerWith({ valueToPropose }: ProposerRules): ProposerRole<string> {
   return {
     ...proposer,
@@ -79,7 +82,9 @@ export function proposerWith({ valueToPropose }: ProposerRules): ProposerRole<st
 const answersOf = ({ effects }: AcceptorTransition<string>) =>
   effects.filter(({ kind }) => kind !== "persist");
 
-/** An acceptor that accepts without raising its promise: the misreading of lesson 02b, which needs three ballots to do harm. */
+/**
+ * A planted bug: an acceptor that accepts a proposal without raising its promise to that ballot (lesson 02b).
+ */
 export const carelessAcceptor: AcceptorRole<string> = {
   ...acceptor,
   onAccept(state, from, message, learners) {
@@ -90,16 +95,16 @@ export const carelessAcceptor: AcceptorRole<string> = {
   },
 };
 
-/** Whether an acceptor must write to its disk, by its state before and after a step. */
+/** Decides whether an acceptor must write to disk, given its state before and after a step. */
 export type WriteRule = (before: AcceptorState<string>, after: AcceptorState<string>) => boolean;
 
-/** An acceptor that writes to its disk when the rule says so, and always before it answers. */
+/** An acceptor that writes to disk only when `mustWrite` says so. Any write comes before the reply. */
 export function acceptorThatWrites(mustWrite: WriteRule): AcceptorRole<string> {
   const byRule = (
     before: AcceptorState<string>,
     step: AcceptorTransition<string>,
   ): AcceptorTransition<string> => {
-    // What has not changed stays the same object, so that a rule may compare with `!==`.
+    // Preserve the identity of unchanged parts, so that a rule can compare them with `!==`.
     const kept = <T>(old: T, next: T): T => (sameData(old, next) ? old : next);
     const { promised, accepted } = step.state;
     const state = kept(before, {
@@ -117,7 +122,10 @@ export function acceptorThatWrites(mustWrite: WriteRule): AcceptorRole<string> {
   };
 }
 
-/** A proposer that does phase 1 once, and then sends each value at the next ballot, n + i, as some texts say. There are no slots. */
+/**
+ * A planted bug, as some texts describe Multi-Paxos: the proposer runs phase 1 once and then sends its i-th
+ * value at ballot n + i, without slots.
+ */
 export const countsBallotsUp: ProposerRole<string> = {
   ...proposer,
   onPropose(state, value, context) {
@@ -131,7 +139,7 @@ export const countsBallotsUp: ProposerRole<string> = {
   },
 };
 
-/** An acceptor whose promises do not say what it has accepted. */
+/** A planted bug: an acceptor whose promises omit the proposal that it has accepted. */
 export const silentAcceptor: AcceptorRole<string> = {
   ...acceptor,
   onPrepare(state, from, message) {
@@ -145,7 +153,10 @@ export const silentAcceptor: AcceptorRole<string> = {
   },
 };
 
-/** A proposer that takes the first report. Unlike `proposerWith`, it keeps no notes: in a riddle, they would count as mistakes. */
+/**
+ * A planted bug: a proposer that adopts the first reported value instead of the one with the highest ballot.
+ * It does not use `proposerWith`, whose extra state would show up as a deviation when the run is diagnosed.
+ */
 export const takesFirstReport: Roles<string>["proposer"] = {
   ...proposer,
   onPromise(state, from, message, context) {

@@ -6,7 +6,9 @@ import type { Moment as AnyMoment, Scene } from "../scene.ts";
 type V = SingleDecree<string>;
 type Transition = AnyTransition<V>;
 
-/** A ward in whose place the learner decides: `player(evening(), seat)`. */
+/**
+ * A scene without its run: which node the learner plays, and the questions. Use it as `player(run, seat)`.
+ */
 export type Seat = Omit<Scene<V>, "run">;
 
 type Moment = AnyMoment<V>;
@@ -22,13 +24,13 @@ const refuse = ({ state, input }: Moment): Transition => {
 
 const wait = ({ state }: Moment): Transition => unchanged(state);
 
-/** What the ward would do if its ledger said something else. */
+/** The step that the node would take if its acceptor state had these fields instead. */
 const asIf =
   (other: Partial<AcceptorState>) =>
   ({ state, step }: Moment): Transition =>
     step({ ...state, acceptor: { ...state.acceptor, ...other } });
 
-/** The ward changes its ledger and sends its answer, but the ledger then holds this too. */
+/** Takes the step `by`, but leaves one field of the acceptor state unchanged, both in memory and on disk. */
 const keeping =
   (part: keyof AcceptorState, by: (moment: Moment) => Transition) =>
   (moment: Moment): Transition => {
@@ -42,7 +44,7 @@ const keeping =
     };
   };
 
-/** What a proposer would do if this promise reported nothing. */
+/** The step that a proposer would take if this promise reported no accepted proposal. */
 const unheard = ({ state, input, step }: Moment): Transition =>
   input.kind === "message" && input.message.kind === "promise"
     ? step(state, { ...input, message: { ...input.message, accepted: null } })
@@ -51,7 +53,7 @@ const unheard = ({ state, input, step }: Moment): Transition =>
 const bandras = { round: 1, node: 0 };
 const andheris = { round: 1, node: 2 };
 
-/** For `lateCall`: two promises, and a call that comes too late. */
+/** For `lateCall`: two prepare requests, followed by an accept request for the lower ballot. */
 export const kurlaAmongTwo: Seat = {
   title: "Bandra and Andheri both want the money, and cannot hear each other. Both ask you.",
   you: "Kurla",
@@ -77,7 +79,7 @@ export const kurlaAmongTwo: Seat = {
   ],
 };
 
-/** For `onlyWitness`: what a promise must say. */
+/** For `onlyWitness`: what a promise must report. */
 export const kurlaAsWitness: Seat = {
   title: "You have voted for the drains, and have not heard from Bandra since.",
   you: "Kurla",
@@ -96,7 +98,7 @@ export const kurlaAsWitness: Seat = {
   ],
 };
 
-/** For `onlyWitness` too, from the other end of the line. */
+/** Also for `onlyWitness`, but from the point of view of the proposer that receives the promise. */
 export const andheriWithReport: Seat = {
   title: "The same evening at the other end of the line: you are Andheri, and you want the pumps.",
   you: "Andheri",
@@ -115,7 +117,7 @@ export const andheriWithReport: Seat = {
   ],
 };
 
-/** For `twoReports`: which of two votes counts. */
+/** For `twoReports`: which of two reported votes a proposer must adopt. */
 export const bandraIsBack: Seat = {
   title: "You are Bandra. Nobody has answered your request for votes, so you try again.",
   you: "Bandra",
@@ -134,7 +136,7 @@ export const bandraIsBack: Seat = {
   ],
 };
 
-/** For `unaskedVoter`: what an acceptor must remember of its vote. */
+/** For `unaskedVoter`: accepting a proposal also raises the acceptor's promise. */
 export const bandraWasNotAsked: Seat = {
   title: "Andheri’s first call to you was lost. Its second call arrives.",
   you: "Bandra",

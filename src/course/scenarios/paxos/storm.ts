@@ -22,20 +22,20 @@ import { committee } from "../wards.ts";
 import { summariseMeeting, type MeetingSummary } from "./committee.ts";
 
 export interface StormOptions extends SeededOptions {
-  /** How many of the five wards take part: 3, 4 or 5. */
+  /** The number of nodes: 3, 4 or 5. */
   readonly members: number;
-  /** Replaces the code of a role, to see whether it stays correct. */
+  /** Replacement implementations for some of the roles, to test whether Paxos stays safe with them. */
   readonly roles: Partial<Roles<string>>;
-  /** How many times a member crashes and restarts after 1 ms. Every disk survives. */
+  /** The number of brief crashes, each followed by a restart after 1 ms with the disk intact. */
   readonly flickers: number;
-  /** When crashes and partitions end. Messages are still lost and late after it. */
+  /** When crashes and partitions end. Messages are still lost and delayed afterwards. */
   readonly calmAt: Time;
 }
 
 /**
- * All members propose under random faults: messages are lost, duplicated, reordered and late; members crash
- * and restart; there is a partition, a one-way partition and a pause. After `calmAt`, all propose again. Each
- * seed gives other faults.
+ * All members propose under random faults: messages are lost, duplicated, reordered and delayed; members
+ * crash and restart; and there is one partition, one one-way partition and one pause. After `calmAt` they all
+ * propose again. Each seed gives different faults.
  */
 export const bmcStorm: Scenario<StormOptions, SingleDecree<string>, MeetingSummary> = scenario({
   name: "bmc-storm",
@@ -62,7 +62,7 @@ export const bmcStorm: Scenario<StormOptions, SingleDecree<string>, MeetingSumma
   },
 });
 
-/** The median is 10 ms; one message in a hundred takes a third of a second or more. */
+/** The median latency is 10 ms, but one message in a hundred takes a third of a second or more. */
 const monsoonNight: Network = {
   latency: { kind: "log-normal", median: milliseconds(10), sigma: 1.5 },
   loss: 0.1,

@@ -31,12 +31,12 @@ export interface TakeoverOptions extends SeededOptions {
   /** The node that proposes next: 1 (Kurla) to 4 (Colaba). */
   readonly successor: NodeId;
   readonly takeoverAt: Time;
-  /** What Bandra and its successor want. */
+  /** The values that Bandra and its successor propose. */
   readonly plans: readonly [string, string];
   readonly latency: { readonly min: Duration; readonly max: Duration };
 }
 
-/** Bandra's representative crashes between the two phases, and another ward, by default Kurla, proposes. */
+/** Bandra crashes between phase 1 and the end of phase 2, and another node, by default Kurla, proposes. */
 export const bmcTakeover: Scenario<TakeoverOptions, SingleDecree<string>, MeetingSummary> = scenario({
   name: "bmc-takeover",
   title: "Bandra crashes after phase 1, Kurla takes over",
@@ -51,7 +51,7 @@ export const bmcTakeover: Scenario<TakeoverOptions, SingleDecree<string>, Meetin
   story({ acceptsSent, successor, takeoverAt, plans, latency }) {
     requireWhole("acceptsSent", acceptsSent, 0, 4);
     if (!Number.isInteger(successor) || successor <= bandra || successor >= committee.length) {
-      throw new RangeError(`successor must be a ward from 1 (Kurla) to 4 (Colaba); got ${successor}.`);
+      throw new RangeError(`successor must be a node from 1 (Kurla) to 4 (Colaba); got ${successor}.`);
     }
     const members = nodes(committee.length);
     const quorums = majority(members);
@@ -75,7 +75,7 @@ export const bmcTakeover: Scenario<TakeoverOptions, SingleDecree<string>, Meetin
   },
 });
 
-/** A row of a table: what Kurla finds when it takes over from Bandra. */
+/** A table row that shows what Kurla finds when it takes over from Bandra. */
 export interface TakeoverRow {
   readonly "accepts sent": number;
   readonly "votes at ballot 1:0": number;
@@ -84,7 +84,7 @@ export interface TakeoverRow {
   readonly "Kurla asks for": string;
 }
 
-/** What Kurla finds, by how many wards Bandra had asked for their votes. */
+/** Tabulates what Kurla finds for each number of accept requests that Bandra sent before crashing. */
 export function takeoverTable(
   options: Partial<TakeoverOptions>,
   accepts: readonly number[] = [0, 1, 2, 3],
@@ -103,24 +103,28 @@ export function takeoverTable(
   });
 }
 
-/** How a ward becomes the leader of the log. */
+/** How a node became the Multi-Paxos leader. */
 export interface LogTakeover {
   readonly leader: NodeId;
-  /** Its first heartbeat as the leader. */
+  /** The time of its first heartbeat as leader. */
   readonly at: Time;
-  /** The promises that it has received, in this order. */
+  /** The promises that it received, in order of arrival. */
   readonly promises: readonly {
     readonly from: NodeId;
     readonly promise: Promised<LedgerState, LedgerCommand, LedgerResult>;
   }[];
 }
 
-/** @throws RangeError if no ward has led a ballot of this round. */
+/**
+ * Finds the leader that was elected in the given round.
+ *
+ * @throws RangeError if there was none.
+ */
 export function takeoverIn({ events }: Trace<WardLog>, round: number): LogTakeover {
   const first = sentIn({ events }).find(
     ({ message }) => message.kind === "heartbeat" && message.ballot.round === round,
   );
-  if (first === undefined) throw new RangeError(`No ward leads in round ${round}.`);
+  if (first === undefined) throw new RangeError(`No leader was elected in round ${round}.`);
   const { node: leader, at } = first;
   const promises = events.flatMap((event) =>
     event.kind === "deliver" && event.node === leader && event.message.kind === "promise"

@@ -28,7 +28,7 @@ export interface Figure7Options extends SeededOptions {
 }
 
 export interface Figure7Summary {
-  /** When the leader was elected, and when all logs were equal to its log. */
+  /** When the leader was elected; `alikeAt` is when every log first matched the leader's. */
   readonly electedAt: Time | null;
   readonly alikeAt: Time | null;
   /** The terms of each server's entries, at the start and at the end. */
@@ -36,7 +36,7 @@ export interface Figure7Summary {
   readonly after: readonly (readonly number[])[];
   /** The servers that voted for the leader. */
   readonly voters: readonly string[];
-  /** By server, how often it refused the leader's entries before its log matched. */
+  /** How many AppendEntries each server rejected before its log matched. */
   readonly conflicts: readonly number[];
   /** The start, the election, and the moment when all logs are equal; for figures. */
   readonly moments: readonly { readonly at: Time; readonly words: string }[];
@@ -123,8 +123,8 @@ export interface Figure8Options {
    */
   readonly ending: "d" | "e";
   /**
-   * What ends the run: any broken property of figure 3, or only two servers that have applied different
-   * entries.
+   * Which violations end the run: any property in the paper's figure 3, or only two servers applying
+   * different entries.
    */
   readonly judgedBy: "figure 3" | "log agreement";
   /** Replaces some rules of the protocol. */
@@ -134,9 +134,9 @@ export interface Figure8Options {
 export interface Figure8Story {
   readonly title: string;
   readonly run: Run<Journal>;
-  /** The moments (a) to (d) or (e), for figures; the run ends early if a property is broken. */
+  /** The times of stages (a) to (d) or (e), for figures. The run ends early if a property is violated. */
   readonly moments: readonly { readonly at: Time; readonly words: string }[];
-  /** By moment, the terms of each server's entries, S1 first. */
+  /** For each stage, the terms of each server's entries, starting with S1. */
   readonly logs: readonly (readonly (readonly number[])[])[];
 }
 
@@ -144,13 +144,15 @@ const fiveServers = ["S1", "S2", "S3", "S4", "S5"] as const;
 const [s1, s2, s3, s4, s5] = [0, 1, 2, 3, 4] as const;
 
 /**
- * The paper's figure 8: why a leader must not consider an entry of an earlier term committed when a majority
- * has it.
+ * The paper's figure 8, which shows why a leader must not commit an entry from an earlier term just because a
+ * majority stores it.
  *
- * (a) S1 leads term 2, and only S2 has its entry at index 2. (b) S1 crashes; S3 and S4 elect S5 for term 3,
- * which has another entry there. (c) S5 crashes; S1 restarts, leads term 4, and replicates the entry of term
- * 2 to S3: a majority has it. (d) S1 crashes; S5 restarts, is elected by S2, S3 and S4, and overwrites that
- * entry with its own of term 3. (e) But if a majority has an entry of term 4 too, S5 cannot be elected.
+ * - (a) S1 leads term 2 and replicates its entry at index 2 only to S2.
+ * - (b) S1 crashes. S3 and S4 elect S5 for term 3, and it appends a different entry at index 2.
+ * - (c) S5 crashes. S1 restarts, leads term 4, and replicates the term 2 entry to S3, so a majority stores
+ *   it.
+ * - (d) S1 crashes. S5 restarts, is elected by S2, S3 and S4, and overwrites that entry with its own.
+ * - (e) If a majority had also stored an entry from term 4, S5 could not have been elected.
  */
 export function raftFigure8(changes: Partial<Figure8Options> = {}): Figure8Story {
   const { ending = "d", judgedBy = "figure 3", rules = {} } = changes;
@@ -178,7 +180,7 @@ export function raftFigure8(changes: Partial<Figure8Options> = {}): Figure8Story
   return { title: `Figure 8 of the paper: (a), (b), (c), (${ending})`, run, moments, logs };
 }
 
-/** Plays the steps of the figure. Nodes that are not mentioned receive nothing. */
+/** Scripts the steps of the figure. A node receives messages only where the script says so. */
 function figure8Script(protocol: Protocol<Journal>, ending: "d" | "e") {
   const writer = new ScriptWriter<Journal>(protocol, fiveServers.length);
   const moments: { readonly at: Time; readonly words: string }[] = [];
@@ -207,7 +209,7 @@ function figure8Script(protocol: Protocol<Journal>, ending: "d" | "e") {
 
   writer.crash(s5);
   writer.restart(s1);
-  // The first attempt is for term 3, in which all possible voters have voted for S5.
+  // The first attempt is for term 3, in which S3 and S4 have already voted for S5.
   elect(s1, []);
   elect(s1, [s2, s3]);
   writer.meet(s1, [s2, s3]);

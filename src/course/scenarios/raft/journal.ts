@@ -43,7 +43,10 @@ export function journalSafety() {
   ];
 }
 
-/** The disk of a server whose log has entries of these terms; each entry has a line that identifies it. */
+/**
+ * Builds the persistent state of a server whose log entries have the given terms, each with a distinct
+ * command.
+ */
 export function diskOf(
   count: number,
   terms: readonly number[],
@@ -67,7 +70,7 @@ export function termsOf(disk: JournalDisk | null): readonly number[] {
   return itemsFrom(disk?.log.entries ?? emptyArray).map(({ item }) => item.term);
 }
 
-/** The protocol with servers that start with the given disks, by node. */
+/** Wraps the protocol so that node i first starts from `disks[i]`. */
 export function withInitialDisks<S, C, R>(
   protocol: Protocol<Raft<S, C, R>>,
   disks: readonly Durable<S, C, R>[],

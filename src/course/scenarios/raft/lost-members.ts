@@ -17,23 +17,23 @@ import { andheri, bandra, colaba, committee, dadar, kurla } from "../wards.ts";
 import { letLead, longestWait, payments, waitsOf, withSlowWard, type WardRaft } from "./ward-raft.ts";
 
 export interface DeadMemberOptions extends SeededOptions {
-  /** Whether Dadar has no vote until it has the log. */
+  /** Whether Dadar joins as a non-voting learner until it has caught up. */
   readonly learnsFirst: boolean;
-  /** Whether the dead ward is removed before Dadar is added, or after. */
+  /** Whether the failed server is removed before Dadar is added, rather than after. */
   readonly removesFirst: boolean;
-  /** Whether Dadar can be reached at all. Somebody may have mistyped its address. */
+  /** Whether Dadar is reachable. False models a mistyped address. */
   readonly isDadarThere: boolean;
 }
 
 export interface DeadMemberSummary {
-  /** The longest time that a client waited for its answer; Infinity if somebody was never answered. */
+  /** The longest that a client waited for its answer, or Infinity if one was never answered. */
   readonly longestWait: Duration;
-  /** The members at the end, as the ward with the longest log knows them. */
+  /** The final membership, according to the server that has applied the most entries. */
   readonly members: readonly string[];
 }
 
 export const deadMemberMoments = {
-  /** Andheri's machine burns down. */
+  /** Andheri crashes permanently. */
   death: milliseconds(2_000),
   /** The administrator asks for the first change, and 4 s later for the second. */
   first: milliseconds(2_500),
@@ -42,8 +42,8 @@ export const deadMemberMoments = {
 } as const;
 
 /**
- * Andheri is dead for good, and Dadar shall take its seat. Dadar has an empty disk and a slow line, so it needs seconds to
- * get the log. Somebody pays every 10 ms.
+ * Dadar replaces Andheri, which has crashed permanently. Dadar has an empty disk and a slow link, so it takes
+ * seconds to catch up. A payment is requested every 10 ms.
  */
 export const bmcDeadMember: Scenario<DeadMemberOptions, WardRaft, DeadMemberSummary> = scenario({
   name: "bmc-dead-member",
@@ -88,7 +88,7 @@ export const bmcDeadMember: Scenario<DeadMemberOptions, WardRaft, DeadMemberSumm
 
 const yesNo = [true, false] as const;
 
-/** Every way to replace the dead ward of `bmcDeadMember`, and how long clients wait. */
+/** Tabulates how long clients wait under each way of replacing the failed server in `bmcDeadMember`. */
 export function deadMemberTable() {
   return yesNo.flatMap((removesFirst) =>
     yesNo.flatMap((learnsFirst) =>
@@ -114,35 +114,41 @@ const changeMembers = (asked: NodeId, change: "add" | "remove", server: NodeId, 
   submit(asked, { kind: "reconfigure", change, server }, at);
 
 export interface LostMajorityOptions extends SeededOptions {
-  /** What has happened to Bandra and Kurla. The administrator sees the same in both cases: no answer. */
+  /**
+   * What happened to Bandra and Kurla. The administrator cannot tell these cases apart, since neither gives a
+   * reply.
+   */
   readonly others: "dead for good" | "without a connection";
-  /** How long before that Andheri's line failed, in milliseconds. */
+  /** How long before that Andheri was partitioned, in milliseconds. */
   readonly behind: number;
-  /** Whether Andheri's disk gets a configuration with Andheri alone. Dadar and Colaba are added to it later. */
+  /** Whether Andheri's disk is rewritten to make it the only member. Dadar and Colaba are added later. */
   readonly isForced: boolean;
 }
 
 export interface LostMajoritySummary {
-  /** Payments that clients were told of before the failure, later in Andheri, and later in Bandra. */
+  /** The payments acknowledged before the failure. The next two fields count those acknowledged after it. */
   readonly paidBefore: number;
   readonly paidInAndheri: number;
   readonly paidInBandra: number;
-  /** How many of all these payments are not in Andheri's ledger at the end. */
+  /** The number of acknowledged payments that are missing from Andheri's final ledger. */
   readonly missing: number;
-  /** As Andheri knows them. */
+  /** The final membership, according to Andheri. */
   readonly members: readonly string[];
 }
 
 export const lostMajorityMoments = {
   failure: milliseconds(2_000),
-  /** Andheri is stopped, its disk is changed, and it starts again. */
+  /** Andheri is stopped, its disk is rewritten, and it restarts. */
   forced: milliseconds(3_000),
-  /** Bandra and Kurla have a connection again, if they live. */
+  /** The partition heals, which reconnects Bandra and Kurla if they are still up. */
   back: milliseconds(6_000),
   end: seconds(8),
 } as const;
 
-/** Of the three members only Andheri answers. Somebody pays every 20 ms in Bandra, and later also in Andheri. */
+/**
+ * Only Andheri, one of three members, still responds. A payment is requested every 20 ms at Bandra, and later
+ * at Andheri too.
+ */
 export const bmcLostMajority: Scenario<LostMajorityOptions, WardRaft, LostMajoritySummary> = scenario({
   name: "bmc-lost-majority",
   title: "Two of three members do not answer",
@@ -190,7 +196,7 @@ export const bmcLostMajority: Scenario<LostMajorityOptions, WardRaft, LostMajori
 
 const [firstInAndheri, firstInBandra] = [1_000, 2_000] as const;
 
-/** When Andheri starts again, it finds the changed disk. */
+/** Makes Andheri restart from a disk that lists it as the only member. */
 function withForcedDisk(protocol: Protocol<WardRaft>): Protocol<WardRaft> {
   return {
     ...protocol,
@@ -211,7 +217,11 @@ const endings = {
   "only without a connection; Andheri is forced": { others: "without a connection" },
 } as const;
 
-/** What is in the ledgers after a majority of `bmcLostMajority` is gone. @param behind in milliseconds. */
+/**
+ * Tabulates the ledgers' contents for each way that `bmcLostMajority` can end.
+ *
+ * @param behind - How long before the failure Andheri was partitioned, in milliseconds.
+ */
 export function lostMajorityTable(behind: number) {
   return Object.entries(endings).map(([ending, options]) => {
     const { summary } = bmcLostMajority.run({ behind, ...options });

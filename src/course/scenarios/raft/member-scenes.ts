@@ -19,7 +19,7 @@ import { withSlowWard } from "./ward-raft.ts";
 const order = (change: "add" | "remove", server: NodeId) =>
   ({ kind: "reconfigure", change, server }) as const;
 
-/** A client is still without an answer when the next one comes. */
+/** A stand-in for liveness: it is violated if a client is still waiting when the next request arrives. */
 const answersInTime: Property<Till, { readonly waiting: string | null; readonly problem: string | null }> = {
   name: "answers in time",
   initial: { waiting: null, problem: null },
@@ -42,12 +42,15 @@ type Repaired = Omit<TillRaft, "request"> & {
   readonly request: TillRaft["request"] | { readonly kind: "repair" };
 };
 
-/** Colaba is dead, and Dadar is slow. After the first order, Worli becomes a member. Later, Andheri fails, too. */
+/**
+ * Colaba has crashed and Dadar is slow. After the first membership change Worli is added, and later Andheri
+ * crashes too.
+ */
 export function firstChangeScene(): Scene<Repaired> {
   const timing = { ...quiet, electionTimeout: exactly(never) };
   const protocol = protocolWith({ members: nodes(5), tellsCommit: false, timing });
   const group = goingOn(protocol, led(protocol, bandra, [kurla, andheri, dadar, colaba], 6).standing);
-  /** What the administrator orders when something must be done. */
+  /** The protocol in which the administrator's "repair" request stands for the given membership change. */
   const ordering = (change: "add" | "remove", server: NodeId): Protocol<Repaired> => ({
     ...group,
     step(state, input, context) {
@@ -101,10 +104,13 @@ export function firstChangeScene(): Scene<Repaired> {
   };
 }
 
-/** A server may have made up its mind to ignore Dadar. */
+/** Adds a flag for a server that has decided to ignore Dadar from now on. */
 type Wary = TillRaft & { readonly state: { readonly isWary?: boolean } };
 
-/** Bandra has added Dadar, and has crashed. Kurla has not heard of the change, and Dadar has the longest log (thesis, section 4.1). */
+/**
+ * Bandra has added Dadar and crashed. Kurla has not heard of the change, and Dadar has the longest log
+ * (Ongaro's thesis, section 4.1).
+ */
 export function strangerScene(): Scene<Wary> {
   const protocol = protocolWith({ tellsCommit: false });
   const before = led(protocol, bandra, [kurla, andheri], 4);
@@ -145,7 +151,10 @@ export function strangerScene(): Scene<Wary> {
   };
 }
 
-/** Ongaro's bug of 2015. Bandra has added Colaba, and only these two know it. Kurla is the next leader. */
+/**
+ * The single-server membership bug that Ongaro reported in 2015. Bandra has added Colaba, only those two know
+ * it, and Kurla is the next leader.
+ */
 export function twoChangesScene(): Scene<TillRaft> {
   const settings = { members: nodes(4), tellsCommit: false };
   const protocol = protocolWith(settings);

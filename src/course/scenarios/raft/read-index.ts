@@ -10,27 +10,32 @@ import { andheri, bandra, committee, kurla } from "../wards.ts";
 import { letLead, raftHistory, type WardRaft, type WardRaftRules } from "./ward-raft.ts";
 
 export interface ReadIndexOptions extends SeededOptions {
-  /** `own copy`: the leader does not ask whether it still leads, and answers at once. */
+  /**
+   * How reads are served. With `own copy` the leader answers at once, without confirming that it still leads.
+   */
   readonly by: "log" | "ReadIndex" | "own copy";
-  /** Whether Bandra, the leader, has no connection for a while. */
+  /** Whether Bandra, the leader, is partitioned for a while. */
   readonly isCutOff: boolean;
 }
 
 export interface ReadIndexSummary {
   readonly history: ReturnType<typeof raftHistory>;
   readonly isLinearizable: boolean;
-  /** Answered reads in all wards. */
+  /** The number of reads answered, over all servers. */
   readonly answered: number;
-  /** Answered reads in Bandra while it is cut off. */
+  /** The number of reads that Bandra answered while it was partitioned. */
   readonly answeredInFlood: number;
-  /** What the reads add in a time without payments: messages and writes to disk for each read that is answered in it. */
+  /**
+   * The extra messages per answered read while there are no payments; `writesPerRead` counts disk writes
+   * likewise.
+   */
   readonly messagesPerRead: number;
   readonly writesPerRead: number;
 }
 
 export const readIndexMoments = {
   begin: milliseconds(900),
-  /** From here on nobody pays for a while. */
+  /** The start of a period without payments. */
   quiet: milliseconds(1_050),
   /** Bandra is partitioned from the others. */
   flood: milliseconds(1_250),
@@ -39,10 +44,11 @@ export const readIndexMoments = {
 } as const;
 
 /**
- * Three wards with Raft. In Bandra, which leads, and in Kurla somebody asks every 30 ms how much is left in the fund.
+ * Raft on three servers. Every 30 ms a client reads the fund's balance at Bandra, the leader, and another at
+ * Kurla.
  *
- * The seeds from `seed` on are tried until the others pay before Bandra notices that it is alone. Only then can an answer
- * be old.
+ * Seeds are tried from `seed` upwards until the others commit a payment before Bandra notices that it is
+ * partitioned, since only then can a read be stale.
  */
 export const bmcReadIndex: Scenario<ReadIndexOptions, WardRaft, ReadIndexSummary> = scenario({
   name: "bmc-read-index",
@@ -108,14 +114,14 @@ const seedWithOldAnswer = (first: number): number =>
   firstSeed(
     first,
     100,
-    "an old answer of Bandra",
+    "a stale read at Bandra",
     (seed) => !isLinearizable(play({ seed, by: "own copy", isCutOff: true }, reads("own copy"))),
   );
 
 const isLinearizable = ({ trace }: Run<WardRaft>): boolean =>
   checkLinearizability(raftHistory(trace), accountBook).kind === "linearizable";
 
-/** Each payment has a client of its own, who waits until it is made. */
+/** Each payment has its own client, which waits until the payment completes. */
 const paid: readonly Scheduled<WardRaft>[] = [900, 1_000, 1_440, 1_600, 1_800].map((ms, client) =>
   submit(kurla, clientRequest(client, client === 0 ? openFund(50) : pay(5)), milliseconds(ms)),
 );

@@ -17,7 +17,7 @@ import {
 import { ScriptWriter } from "../script-writer.ts";
 import { andheri, bandra, kurla } from "../wards.ts";
 
-/** Andheri lacks a payment that is committed, and asks Kurla for its vote. */
+/** Andheri, whose log lacks a committed payment, requests Kurla's vote. */
 export function voteScene(): Scene<TillRaft> {
   const protocol = protocolWith({ hasNoOp: false });
   const { standing } = led(protocol, bandra, [kurla, andheri]);
@@ -47,8 +47,8 @@ export function voteScene(): Scene<TillRaft> {
 }
 
 /**
- * Figure 8 of the paper with three wards. Bandra led term 1 and wrote "pay 120", Andheri led term 2 and wrote "pay 80", and
- * nobody else has either. Bandra is back, and is about to lead term 3.
+ * The paper's figure 8 on three servers. Bandra appended "pay 120" in term 1, Andheri appended "pay 80" in
+ * term 2, and neither entry was replicated. Bandra has restarted and is about to lead term 3.
  */
 export function oldEntryScene(): Scene<TillRaft> {
   const plain = { hasNoOp: false, tellsCommit: false };
@@ -90,7 +90,10 @@ export function oldEntryScene(): Scene<TillRaft> {
 const reads = (client: number) =>
   ({ kind: "read", client, sequence: 0, command: "how much is left?" }) as const;
 
-/** Kurla has led, and has told a client "paid". Bandra is its successor, and has the entry, but not the news that it is committed. */
+/**
+ * Kurla, the previous leader, has acknowledged a payment. Bandra succeeds it and has the entry, but does not
+ * know that it is committed.
+ */
 export function newLeaderScene(): Scene<TillRaft> {
   const settings = { tellsCommit: false, timing: { ...quiet, heartbeat: milliseconds(40) } };
   const protocol = protocolWith(settings);
@@ -123,7 +126,10 @@ export function newLeaderScene(): Scene<TillRaft> {
   };
 }
 
-/** Andheri confirms that Bandra leads. While this answer is on its way, Kurla is elected and pays, and a second read arrives. */
+/**
+ * Andheri confirms that Bandra is the leader. While that reply is in flight, Kurla is elected and commits a
+ * payment, and a second read reaches Bandra.
+ */
 export function lateYesScene(): Scene<TillRaft> {
   const protocol = protocolWith({ tellsCommit: false });
 
@@ -173,22 +179,25 @@ export function lateYesScene(): Scene<TillRaft> {
 
 export type TillRaft = Raft<number, string, string>;
 
-/** No heartbeats, and nothing is sent again: a scene has few steps. */
+/** Timing without heartbeats or retries, which keeps a scene down to a few steps. */
 export const quiet = { heartbeat: never, retry: never, electionTimeout: exactly(milliseconds(60)) };
 
 export const protocolWith = (changes: Partial<Configuration<number, string, string>>) =>
   raft({ members: nodes(3), service: till, timing: quiet, isSticky: false, ...changes });
 
-/** This server leads term 1, and its log is the same as those of its voters. */
+/** Scripts the election of `leader` in term 1, after which its voters' logs match its own. */
 export function led(protocol: Protocol<TillRaft>, leader: NodeId, voters: readonly NodeId[], count = 3) {
   const writer = new ScriptWriter<TillRaft>(protocol, count);
   writer.fireTimer(leader, "election");
-  // First the votes, then the leader's first entry.
+  // The first exchange collects the votes, and the second replicates the leader's first entry.
   writer.meet(leader, [...voters, ...voters]);
   return writer;
 }
 
-/** A run of so many milliseconds, with a ward for each clock. A ward with a slow clock is late for each election. */
+/**
+ * Runs the protocol for `ms` milliseconds, with one server per clock rate. A server with a slow clock times
+ * out last, so it does not become a candidate.
+ */
 export const staged = <V extends TillRaft = TillRaft>(
   protocol: Protocol<V>,
   clockRates: readonly number[],

@@ -20,26 +20,29 @@ import { scenario, seedsUpTo, sentIn, type Scenario, type SeededOptions } from "
 import { crash, fiveMilliseconds, partition, submit, withSlowLinks } from "../schedule.ts";
 import { andheri, bandra, colaba, committee, kurla } from "../wards.ts";
 
-/** Raft that replicates the wards' ledger. */
+/** Raft replicating the ledger. */
 export type WardRaft = Raft<LedgerState, LedgerCommand, LedgerResult>;
 export type WardRaftRules = NonNullable<Configuration<LedgerState, LedgerCommand, LedgerResult>["rules"]>;
 
-/** Messages to and from this ward take 40 ms. */
+/** Makes messages to and from the given node take 40 ms. */
 export const withSlowWard = (network: Network, ward: NodeId): Network =>
   withSlowLinks(network, milliseconds(40), (from, to) => from === ward || to === ward);
 
-/** Each client command with the times of its request and its answer. */
+/** The history of client operations, each with the times of its request and its answer. */
 export function raftHistory({ events }: Trace<WardRaft>) {
   const lens = sessionsOf<LedgerState, LedgerCommand, LedgerResult>();
   const told = events.filter((event) => event.kind === "request" || event.kind === "decide");
   return sessionHistory<WardRaft, LedgerCommand, LedgerResult>(lens, told);
 }
 
-/** An administrator wants this ward to lead. */
+/** Asks the server `asked` to transfer leadership to `to`. */
 export const letLead = (time: Time, to: NodeId, asked: NodeId): Scheduled<WardRaft> =>
   submit(asked, { kind: "transfer", to }, time);
 
-/** The fund is opened, and then a new client pays 1 out of it at regular intervals, at one of these wards in turn. */
+/**
+ * Opens the fund, and then has a new client pay 1 from it at regular intervals, at each of the given nodes in
+ * turn.
+ */
 export function payments(
   wards: readonly NodeId[],
   { from, until, every }: { readonly from: Time; readonly until: Time; readonly every: Time },
@@ -55,7 +58,10 @@ export function payments(
   );
 }
 
-/** When each client asked first, and when it was answered; null if it never was. Each client asks for one thing. */
+/**
+ * When each client first sent its request and when it was answered (null for never). Each client sends one
+ * command.
+ */
 export function waitsOf({ events }: Trace<WardRaft>): readonly Wait[] {
   const waits = new Map<number, Wait>();
   for (const event of events) {
@@ -76,11 +82,11 @@ export interface Wait {
   readonly answeredAt: Time | null;
 }
 
-/** The longest time that one of these clients waited; Infinity if one of them was not answered. */
+/** The longest that any of these clients waited, or Infinity if one was never answered. */
 export const longestWait = (waits: readonly Wait[]): number =>
   Math.max(0, ...waits.map(({ askedAt, answeredAt }) => (answeredAt ?? Infinity) - askedAt));
 
-/** The longest wait of a client in so many runs, with and without a planned change of leaders. */
+/** The longest client wait over `runs` runs, with and without a leadership transfer before maintenance. */
 export function handoverWaits(runs: number) {
   const longest = (handsOver: boolean): Duration =>
     Math.max(...seedsUpTo(runs).map((seed) => bmcMaintenance.run({ handsOver, seed }).summary.longestWait));
@@ -100,7 +106,10 @@ const nights: Readonly<Record<string, readonly [what: string, faults: readonly S
   Thursday: ["three of five were gone", [2, 3, 4].map((node) => crash(node, milliseconds(9_000)))],
 };
 
-/** What the monitor of five servers of Raft showed in ten seconds of four nights. Bandra leads at first. */
+/**
+ * Four incidents to diagnose, each with the metrics of ten seconds on five Raft servers. Bandra leads at
+ * first.
+ */
 export function nightsOnCall({ preVote = false } = {}) {
   return Object.entries(nights).map(([night, [what, faults]]) => {
     const { trace } = simulate<WardRaft>({
@@ -127,7 +136,7 @@ export function nightsOnCall({ preVote = false } = {}) {
 }
 
 export interface MaintenanceOptions extends SeededOptions {
-  /** Whether Bandra hands the leadership to Kurla 100 ms before it is turned off. */
+  /** Whether Bandra transfers leadership to Kurla 100 ms before it is shut down. */
   readonly handsOver: boolean;
 }
 
@@ -137,14 +146,16 @@ export interface MaintenanceSummary {
 }
 
 export const maintenanceMoments = {
-  /** Bandra is asked to hand over. */
+  /** Bandra is asked to transfer leadership. */
   request: milliseconds(1_200),
   /** Bandra is turned off. */
   off: milliseconds(1_300),
   end: milliseconds(2_500),
 } as const;
 
-/** Bandra leads, and its machine gets a new disk. In the two other wards somebody pays every 10 ms. */
+/**
+ * Bandra, the leader, is shut down for maintenance while the other two servers receive a payment every 10 ms.
+ */
 export const bmcMaintenance: Scenario<MaintenanceOptions, WardRaft, MaintenanceSummary> = scenario({
   name: "bmc-maintenance",
   title: "The leader's machine is turned off",

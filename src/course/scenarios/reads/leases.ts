@@ -13,9 +13,9 @@ import { decide, send, setTimer } from "../effects.ts";
 import type { WardRules } from "../multi-paxos/ward-log.ts";
 import { bandra, kurla } from "../wards.ts";
 
-/** One heartbeat, one promise and one question. */
+/** A minimal lease protocol, with one heartbeat, one acknowledgement ("promise") and one read. */
 interface Lending {
-  /** Until when the ward may answer alone, by its own clock. */
+  /** When the leader's lease expires, by its own clock. */
   readonly state: { readonly until: Time };
   readonly message: { readonly kind: "heartbeat" | "promise"; readonly sentAt: Time };
   readonly request: "begin" | "ask";
@@ -28,10 +28,10 @@ const patience = milliseconds(100);
 const drift = 0.25;
 
 /**
- * A lease in as few steps as possible, for the model checker. Bandra leads. As soon as Kurla's promise is over, Kurla leads and
- * pays: a third ward votes for whoever asks.
+ * A minimal model of a leader lease, for the model checker. Bandra leads. As soon as Kurla's promise expires,
+ * Kurla becomes leader and makes a payment; a third node, which is not modelled, is assumed to vote for it.
  *
- * @param rules - what differs from the rules of Multi-Paxos.
+ * @param rules - Overrides of the Multi-Paxos lease rules.
  */
 export function leaseModel(rules: Pick<WardRules, "leaseFrom" | "leaseLength"> = {}): Model<Lending> {
   const { leaseFrom, leaseLength } = { ...soundRules(), ...rules };
@@ -95,7 +95,7 @@ const phrases: Partial<Phrasebook<Lending>> = {
   },
 };
 
-/** A bar of a chart of spans. */
+/** One bar in a span chart. */
 export interface LeaseBar {
   readonly row: string;
   readonly from: Time;
@@ -112,7 +112,7 @@ export interface LeaseMark {
 export interface LeaseExample {
   readonly spans: readonly LeaseBar[];
   readonly marks: readonly LeaseMark[];
-  /** The kinds of bars that should not exist. */
+  /** The kinds of bar that represent a safety violation. */
   readonly faults: readonly string[];
 }
 
@@ -126,11 +126,14 @@ export interface HeartbeatTimes {
   readonly sentAt: Time;
   readonly heardAt: Time;
   readonly answeredAt: Time;
-  /** How long the follower promises nothing to others. */
+  /** How long after a heartbeat the follower refuses to promise anything to another node. */
   readonly patience: Duration;
 }
 
-/** One heartbeat, and how long the leader is sure if it counts from the sending, or from the answer. */
+/**
+ * Charts the lease from one heartbeat, counted from when it was sent (safe) and from when its reply arrived
+ * (unsafe).
+ */
 export function leaseByCount({ sentAt, heardAt, answeredAt, patience }: HeartbeatTimes): LeaseExample {
   const promise = "Kurla's promise";
   const [fromSending, fromAnswer] = ["counted from the sending", "counted from the answer"];
@@ -153,11 +156,13 @@ export function leaseByCount({ sentAt, heardAt, answeredAt, patience }: Heartbea
   };
 }
 
-/** The longest safe lease if clocks are wrong by this fraction at most. */
+/** The longest safe lease when clock rates are off by at most the fraction `drift`. */
 export const longestLease = (patience: Duration, drift: number): Duration =>
   (patience * (1 - drift)) / (1 + drift);
 
-/** A function that says until when a leader may answer, as the two rules of the protocol: from when on, and for how long. */
+/**
+ * Splits a function that computes a lease's expiry into the protocol's two rules: its start and its length.
+ */
 export const leaseRulesFrom = (
   until: (sentAt: Time, answeredAt: Time, patience: Duration, drift: number) => Time,
 ): WardRules => ({
@@ -165,7 +170,10 @@ export const leaseRulesFrom = (
   leaseLength: (patience, drift) => until(0, 0, patience, drift),
 });
 
-/** A heartbeat that takes no time. The follower's clock is fast and the leader's is slow, each by this fraction. */
+/**
+ * Charts the worst case: the heartbeat is instantaneous, the follower's clock is fast by `drift`, and the
+ * leader's is slow by `drift`.
+ */
 export function leaseOnWorstClocks(patience: Duration, drift: number): LeaseExample {
   const percent = `${100 * drift} %`;
   const [fast, slow] = [patience / (1 + drift), patience / (1 - drift)];

@@ -9,14 +9,17 @@ export interface ReadingOptions extends SeededOptions {
   readonly by: Read<number>["by"];
   /** Which node the clients read from. */
   readonly at: "leader" | "follower";
-  /** Reads a second, from the first second on. */
+  /** Reads per second, starting one second into the run. */
   readonly rate: number;
   readonly endsAt: Time;
   readonly trace: "full" | "off";
 }
 
 export interface ReadingSummary {
-  /** Null if there was no leader when the reads began; then there were none. */
+  /**
+   * The node that served the reads. Null if there was no leader when they were due, in which case none were
+   * sent.
+   */
   readonly reader: NodeId | null;
   readonly asked: number;
   readonly answered: number;
@@ -26,7 +29,7 @@ export interface ReadingSummary {
   readonly problem: string | null;
 }
 
-/** The cost of a read, by the way it is done; no faults and no writes. */
+/** Measures the cost of one way of reading, without faults or concurrent writes. */
 export const reading: Scenario<ReadingOptions, CounterPaxos, ReadingSummary> = scenario({
   name: "reading",
   title: "Clients read a replicated counter",
@@ -52,7 +55,7 @@ export const reading: Scenario<ReadingOptions, CounterPaxos, ReadingSummary> = s
       untilSteps: Infinity,
       summary(run) {
         const { proposals } = meter.metrics(endsAt);
-        // Without the one write.
+        // Do not count the initial write.
         const answered = proposals.succeeded - 1;
         return {
           reader,

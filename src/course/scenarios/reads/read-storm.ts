@@ -32,7 +32,7 @@ export interface ReadStormOptions extends SeededOptions {
 }
 
 export interface ReadStormSummary {
-  /** The broken property, or why the history is not linearizable; null if all is correct. */
+  /** The violated property, or why the history is not linearizable. Null if the run was correct. */
   readonly problem: string | null;
   /** How many reads were answered under a leader's lease. */
   readonly byLease: number;
@@ -49,9 +49,9 @@ const timing = {
 };
 
 /**
- * Reads under leases, with the largest allowed clock errors. In every ward a client reads the balance of the
- * fund again and again, while other clients make payments. With an even seed, the leader has the slowest
- * clock allowed, the others have the fastest, and the faults target the leader.
+ * Lease reads under the largest permitted clock drift. A client at each node repeatedly reads the fund's
+ * balance while other clients make payments. With an even seed, the leader has the slowest permitted clock,
+ * the others have the fastest, and the faults target the leader.
  */
 export const bmcReadStorm: Scenario<ReadStormOptions, WardLog, ReadStormSummary> = scenario({
   name: "bmc-read-storm",
@@ -77,7 +77,7 @@ export const bmcReadStorm: Scenario<ReadStormOptions, WardLog, ReadStormSummary>
 
 const begin = milliseconds(300);
 
-/** Fast and unreliable, so that much happens within one lease. */
+/** Fast but unreliable, so that a lot can happen within one lease. */
 const unreliableNetwork: Network = {
   latency: { kind: "log-normal", median: milliseconds(4), sigma: 1 },
   loss: 0.05,
@@ -114,7 +114,7 @@ function randomReadStorm(clockDrift: number, seed: number): Storm<WardLog> {
 
 const noFaults = { crashes: 0, pauses: 0, partitions: 0, cuts: 0 };
 
-/** A client that reads the balance of its ward again and again. */
+/** A client that repeatedly reads the balance at one node. */
 function balanceReads(node: NodeId, calm: Time, random: Random): readonly Scheduled<WardLog>[] {
   return moments(calm, milliseconds(20), random).map((at, sequence) => {
     const command: LedgerCommand = { kind: "balance", account: "fund" };
@@ -124,8 +124,8 @@ function balanceReads(node: NodeId, calm: Time, random: Random): readonly Schedu
 }
 
 /**
- * Sends each payment to all wards, because an unanswered payment tells the checker little. All payments are
- * equal, so the unanswered ones are interchangeable, which saves the checker most orders.
+ * Sends each payment to every node, because an unanswered payment tells the linearizability checker little.
+ * All payments are equal, so unanswered ones are interchangeable, which greatly reduces the orders to check.
  */
 function payments(client: number, everybody: readonly NodeId[], calm: Time, random: Random) {
   return moments(calm, milliseconds(70), random).flatMap((at, sequence) => {
@@ -139,7 +139,9 @@ function moments(calm: Time, every: Time, random: Random): readonly Time[] {
   return Array.from({ length: count }, (_, nth) => begin + nth * every + random.integer(0, every - 1));
 }
 
-/** How many of so many stormy nights have a wrong answer, and how many questions a lease has answered. */
+/**
+ * Over `nights` randomised fault runs, counts the runs with a violation and the reads served under a lease.
+ */
 export function readNights(
   rules: WardRules,
   nights: number,
@@ -160,8 +162,9 @@ export interface LeaseFaultPeriod {
 }
 
 /**
- * Faults that put a leader's lease to the test: one that makes other nodes start an election, and up to three
- * very short crashes, perhaps of the leader itself. Made for a `patience` of 150 ms.
+ * Faults that stress a leader's lease: one that makes the other nodes start an election, and up to three very
+ * short crashes, possibly of the leader itself. They are tuned for an election timeout (`patience`) of 150
+ * ms.
  */
 export function leaseFaults<V extends Vocabulary>(
   leader: NodeId,
@@ -171,7 +174,7 @@ export function leaseFaults<V extends Vocabulary>(
 ): readonly Scheduled<V>[] {
   const others = everybody.filter((node) => node !== leader);
   const obstacle = random.pick<(at: Time) => readonly Scheduled<V>[]>([
-    // The leader stands still for longer than the election timeout.
+    // The leader is paused for longer than the election timeout.
     (at) => [pause(leader, at), resume(leader, at + milliseconds(220))],
     // The others receive nothing from the leader; the leader may still receive their messages.
     (at) => [
@@ -189,7 +192,7 @@ export function leaseFaults<V extends Vocabulary>(
     ],
   ]);
   return [
-    // They start late, because a node with a slow clock would otherwise never be the first leader.
+    // The others start late, because a leader with a slow clock would otherwise never win the first election.
     ...others.flatMap((node) => [pause(node), resume(node, milliseconds(260))]),
     ...obstacle(random.integer(from, until - milliseconds(250))),
     ...numbersBelow(random.integer(0, 3)).flatMap(() => {

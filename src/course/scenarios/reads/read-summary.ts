@@ -4,7 +4,7 @@ import type { LedgerCommand, LedgerResult, LedgerState } from "../../../protocol
 import type { Run } from "../../../engine/sim/index.ts";
 import { linearizabilityProblem, type WardLog } from "../multi-paxos/ward-log.ts";
 
-/** Who led, and which client got which answer, with times. */
+/** The leaders, payments and reads of a run, with their times. */
 export interface ReadSummary {
   readonly reigns: readonly LeaderPeriod[];
   readonly payments: readonly Payment[];
@@ -13,10 +13,10 @@ export interface ReadSummary {
   readonly verdict: string | null;
 }
 
-/** The time in which a node believes that it leads. */
+/** A period during which a node believes that it is the leader. */
 export interface LeaderPeriod {
   readonly node: NodeId;
-  /** Its ballot, as text. */
+  /** Its ballot, formatted as `round.node`. */
   readonly ballot: string;
   readonly from: Time;
   readonly until: Time;
@@ -80,7 +80,7 @@ function callsIn({ trace, decisions }: Run<WardLog>): readonly Call[] {
   });
 }
 
-/** Relies on payments that do not overlap: each is answered before the next request. */
+/** Assumes that payments do not overlap: each is answered before the next is requested. */
 function paymentsIn(calls: readonly Call[]): readonly Payment[] {
   let left = 0;
   return calls.flatMap(({ node, askedAt, command, told }): readonly Payment[] => {
@@ -114,11 +114,11 @@ function leaderPeriodsIn({ trace, endedAt }: Run<WardLog>): readonly LeaderPerio
   return reigns;
 }
 
-/** The promises and leases of a run, in true time instead of the nodes' clocks. */
+/** The promises and leases of a run, in simulation time rather than by the nodes' clocks. */
 export interface LeaseSpans {
-  /** When a node had promised to vote for no other leader. */
+  /** The periods in which a node had promised not to vote for another leader. */
   readonly promises: readonly LeaseSpan[];
-  /** When a leader held a lease, by its own clock. */
+  /** The periods in which a leader believed that it held a lease. */
   readonly leases: readonly LeaseSpan[];
 }
 
@@ -169,7 +169,9 @@ export function leaseSpansIn({ trace }: Run<WardLog>, terms: LeaseTerms): LeaseS
   return { promises, leases };
 }
 
-/** Since when a quorum is loyal, by the leader's clock, so that no other node can be elected. */
+/**
+ * The latest time, by the leader's clock, that a whole quorum has acknowledged. The lease is counted from it.
+ */
 function sinceQuorum(loyalSince: ReadonlyMap<NodeId, Time>, quorums: QuorumSystem): Time | null {
   const latestFirst = [...loyalSince].toSorted(([, one], [, other]) => other - one);
   for (const [nth, [, since]] of latestFirst.entries()) {

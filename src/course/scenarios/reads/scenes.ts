@@ -20,7 +20,7 @@ const protocolWith = (rules: Partial<Rules<number, string, string>> = {}) =>
     rules,
   });
 
-/** These play no part here. */
+/** Message kinds that are irrelevant to these scenes. */
 const unsaid = ["heartbeat", "alive", "forward", "missing"];
 
 function bandraLeads(): ScriptWriter<TillPaxos> {
@@ -34,7 +34,10 @@ function bandraLeads(): ScriptWriter<TillPaxos> {
 const asked = (ms: number, node: NodeId, client: number, by: "lease" | "quorum"): Scheduled<TillPaxos> =>
   submit(node, { kind: "read", client, sequence: 0, command: "how much is left?", by }, milliseconds(ms));
 
-/** The last heartbeat that the others have answered was sent at 1,000 ms, and they follow for 200 ms. */
+/**
+ * The last heartbeat that the followers acknowledged was sent at 1,000 ms, and their promises last for 200
+ * ms.
+ */
 export function leaseScene(): Scene<TillPaxos> {
   const run = simulate<TillPaxos>({
     protocol: goingOn(without(unsaid, protocolWith()), {
@@ -82,7 +85,9 @@ export function leaseScene(): Scene<TillPaxos> {
   };
 }
 
-/** Kurla asks for the last slot of the others. The line from Bandra to Kurla is slow. */
+/**
+ * Kurla serves a quorum read by asking the others for their last slot. The link from Bandra to Kurla is slow.
+ */
 export function quorumReadScene(): Scene<TillPaxos> {
   const slow: Network = withSlowLinks(
     tenMilliseconds,

@@ -23,7 +23,7 @@ import {
 } from "./read-summary.ts";
 
 export interface StaleReadOptions extends SeededOptions {
-  /** The rate of the clock of Bandra's node; 1 is correct. */
+  /** The rate of Bandra's clock, where 1 is accurate. */
   readonly bandraClock: number;
   /** The clock error that the protocol allows for, as a fraction. */
   readonly clockDrift: number;
@@ -40,9 +40,9 @@ const quorums = majority(nodes(committee.length));
 /** How long the followers wait for a silent leader, by their own clocks. */
 const patience = milliseconds(200);
 
-/** The moments of the story, in virtual time. */
+/** The scenario's timeline, in virtual time. */
 export const staleReadMoments = {
-  /** The other wards start late, so that Bandra is the first to ask for votes. */
+  /** The other nodes start late, so that Bandra is the first candidate. */
   opening: milliseconds(1_200),
   begin: milliseconds(1_400),
   /** Bandra is partitioned from all others. */
@@ -55,11 +55,11 @@ export const staleReadMoments = {
 } as const;
 
 /**
- * Bandra leads, with a clock slower than the allowed drift, and is cut off. The others wait as long as they
- * have promised, elect Kurla, and pay out of the fund. By Bandra's clock its lease is still valid, so it
- * still answers reads with the old balance.
+ * Bandra leads with a clock that is slower than the permitted drift, and is partitioned. The others wait out
+ * their promises, elect Kurla and make payments. By Bandra's clock its lease is still valid, so it keeps
+ * answering reads with a stale balance.
  *
- * The seeds from `seed` on are tried until Kurla is the next leader.
+ * Seeds are tried from `seed` upwards until Kurla is the next leader.
  */
 export const bmcStaleRead: Scenario<StaleReadOptions, WardLog, StaleReadSummary> = scenario({
   name: "bmc-stale-read",
@@ -81,7 +81,7 @@ function runWhereKurlaFollows(options: StaleReadOptions) {
     const [one, other] = summary.reigns;
     if (one?.node === bandra && other?.node === kurla) return { seed, run, summary };
   }
-  throw new RangeError(`None of the 100 seeds from ${first} on has Kurla as the leader after Bandra.`);
+  throw new RangeError(`None of the 100 seeds starting at ${first} makes Kurla the leader after Bandra.`);
 }
 
 function play({ seed, bandraClock, clockDrift, by, rules }: StaleReadOptions): Run<WardLog> {
@@ -107,7 +107,7 @@ const lateStarts: readonly Scheduled<WardLog>[] = others.flatMap((node) => [
 const payingClient = 1;
 
 /**
- * Opens a fund of 50 crore and then pays out 5 at a time, in Kurla; no request arrives while there is no
+ * Opens a fund of 50 and then pays out 5 at a time, all at Kurla. The times avoid the period without a
  * leader.
  */
 const payments: readonly Scheduled<WardLog>[] = [1_400, 1_500, 1_600, 1_920, 1_970, 2_020, 2_300].map(
@@ -117,7 +117,7 @@ const payments: readonly Scheduled<WardLog>[] = [1_400, 1_500, 1_600, 1_920, 1_9
   },
 );
 
-/** Clients read the balance in both wards at regular intervals. */
+/** Clients read the balance at Bandra and at Kurla at regular intervals. */
 function balanceReads(by: StaleReadOptions["by"]): readonly Scheduled<WardLog>[] {
   const from = staleReadMoments.begin + milliseconds(50);
   const every = milliseconds(20);
@@ -133,7 +133,7 @@ function balanceReads(by: StaleReadOptions["by"]): readonly Scheduled<WardLog>[]
 
 const nameOf = (node: NodeId): string => committee[node] ?? `node ${node}`;
 
-/** The afternoon of `bmcStaleRead` as bars and marks: who believes that it leads, leases, promises, and answers. */
+/** Converts a `bmcStaleRead` summary to a span chart of leadership, leases, promises and read results. */
 export function floodSpans({ reigns, leases, promises, answers }: StaleReadSummary) {
   const bar = ({ node, from, until }: Omit<LeaseSpan, "leader">, words: string, kind: string) => ({
     row: nameOf(node) + words,
@@ -165,13 +165,14 @@ export function floodSpans({ reigns, leases, promises, answers }: StaleReadSumma
   };
 }
 
-/** The clients of `twoQuestions`. */
+/** The client names for `twoQuestions`. */
 export const questioners = ["treasurer", "Asha", "Farhan"] as const;
 
 /**
- * A payment of 120 out of 500 is in progress from 20 to 70 ms. Asha hears 500, and Farhan 380.
+ * A history in which a payment of 120 out of 500 is in progress from 20 to 70 ms, Asha reads 500, and Farhan
+ * reads 380.
  *
- * @param ashaAsks - When Asha asks, in milliseconds. An answer takes 10 ms.
+ * @param ashaAsks - When Asha's read starts, in milliseconds. Each read takes 10 ms.
  */
 export function twoQuestions(ashaAsks: number, farhanAsks: number): History<BookOperation, BookResult> {
   const asks = (client: number, at: number, result: number) => ({

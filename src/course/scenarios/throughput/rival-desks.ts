@@ -30,7 +30,9 @@ import { partition, reliableNetwork, submit } from "../schedule.ts";
 
 export interface DeskOptions extends SeededOptions {
   readonly nodes: readonly string[];
-  /** How many nodes, from the first on, accept commands from clients. */
+  /**
+   * The number of "desks": the nodes, counted from node 0, that accept client commands and propose batches.
+   */
   readonly desks: number;
   readonly clients: number;
   readonly load: DeskLoad;
@@ -48,8 +50,8 @@ export interface DeskOptions extends SeededOptions {
 }
 
 /**
- * Bandra and Kurla each batch their clients' commands and propose them for the same slots; one of them is cut
- * off for a while.
+ * A leaderless log in which Bandra and Kurla each batch their clients' commands and compete for the same
+ * slots. Bandra is partitioned for a while.
  */
 export const rivalDesks: Scenario<DeskOptions, LeaderlessLog, DeskSummary> = scenario({
   name: "rival-desks",
@@ -101,11 +103,14 @@ export const rivalDesks: Scenario<DeskOptions, LeaderlessLog, DeskSummary> = sce
   },
 });
 
-/** The clients' load. Each client uses one desk: client 0 desk 0, client 1 desk 1, and so on in turn. */
+/** The workload. Clients are assigned to desks round-robin. */
 export type DeskLoad =
-  /** One to three commands at a time, at random moments, without waiting for an answer. */
+  /** Open loop: bursts of one to three commands at random times. */
   | { readonly kind: "bursts"; readonly until: Duration }
-  /** The next command as soon as the last one is answered; `latency` is between client and desk, one way. */
+  /**
+   * Each client sends its next command once the last is answered. `latency` is one way, between client and
+   * desk.
+   */
   | { readonly kind: "closed loop"; readonly latency: Duration };
 
 function loadOf(options: DeskOptions): Pick<Setup<LeaderlessLog>, "schedule" | "clients"> {
@@ -147,15 +152,15 @@ export interface BatchOutcome {
 
 export interface DeskSummary {
   readonly asked: number;
-  /** Commands in the longest log. */
+  /** The number of distinct commands in the longest log. */
   readonly executed: number;
-  /** Requested, but not in the log at the end. */
+  /** Commands that were requested but are not in the final log. */
   readonly lost: readonly Pick<Command, "client" | "number">[];
-  /** In the log a second time. */
+  /** Commands that appear in the log more than once. */
   readonly doubled: readonly Command[];
-  /** In the log after a later command of the same client. */
+  /** Commands that appear in the log after a later command from the same client. */
   readonly overtaken: readonly Command[];
-  /** Applied slots, and how many of them hold a batch that is not empty. */
+  /** The number of applied slots; `batches` counts those that are not empty. */
   readonly slots: number;
   readonly batches: number;
   readonly settled: readonly BatchOutcome[];
@@ -168,7 +173,7 @@ export interface DeskSummary {
 /** Follows every command from its request to the log. */
 function summarise(events: readonly TraceEvent<LeaderlessLog>[]): DeskSummary {
   const asked = events.flatMap((event) => (event.kind === "request" ? event.request : []));
-  /** By node, the batches that it has applied, by slot. */
+  /** Each node's applied batches, in slot order. */
   const logs: Batch[][] = [];
   const settled: BatchOutcome[] = [];
   /** By command, the time until its first proposal. */
@@ -185,7 +190,7 @@ function summarise(events: readonly TraceEvent<LeaderlessLog>[]): DeskSummary {
   }
   const log = logs.reduce((longest, log) => (log.length > longest.length ? log : longest), []);
   const names = new Set<string>();
-  /** By client, its highest number so far. */
+  /** The highest command number seen so far from each client. */
   const last = new Map<number, number>();
   const [doubled, overtaken]: [Command[], Command[]] = [[], []];
   for (const command of log.flatMap((batch) => batch.commands)) {

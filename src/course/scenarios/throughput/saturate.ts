@@ -30,7 +30,7 @@ import { crash, reliableNetwork, restart, submit } from "../schedule.ts";
  */
 export interface ThroughputOptions extends SeededOptions {
   readonly nodes: number;
-  /** Each has one command in flight. With too few clients, the cluster is never saturated. */
+  /** The number of clients, each with one command in flight. Too few will not saturate the cluster. */
   readonly clients: number;
   /** The maximum number of commands in a slot. */
   readonly batch: number;
@@ -38,7 +38,10 @@ export interface ThroughputOptions extends SeededOptions {
   readonly delay: Duration;
   /** Pipelining: the maximum number of slots in flight. */
   readonly window: number;
-  /** In place of `delay` and `window`: whether the leader sends the next batch now. Asked only if commands wait. */
+  /**
+   * A custom batching rule that replaces `delay` and `window`: whether the leader should send the next batch
+   * now. It is called only when commands are waiting.
+   */
   readonly maySend?: (
     leader: Record<"waiting" | "size" | "underWay" | "window", number> & { isBusy: boolean },
   ) => boolean;
@@ -46,18 +49,18 @@ export interface ThroughputOptions extends SeededOptions {
   readonly packing: Duration | null;
   /** The CPU and disk time of a step. */
   readonly work: WorkCosts;
-  /** Between nodes and between clients and nodes; one way. */
+  /** The one-way latency, both between nodes and between clients and nodes. */
   readonly latency: Duration;
   /** The maximum latency added at random. */
   readonly jitter: Duration;
   /**
-   * How long the cluster runs before the measurement starts. More seeds do not help if it is too short: all runs begin in
-   * the same way. Measure again with twice the time; if the result changes, it was too short.
+   * How long the cluster runs before measurement starts. If this is too short, more seeds will not help,
+   * because all runs start the same way. To check it, double it and see whether the result changes.
    */
   readonly warmUp: Duration;
   /** The length of the measurement. */
   readonly length: Duration;
-  /** Counts bytes with this encoding and compression; null is faster. */
+  /** The encoding and compression with which to count bytes, or null to skip that and run faster. */
   readonly wire: { readonly encoding: Encoding; readonly compression: Compression } | null;
 }
 
@@ -67,7 +70,7 @@ export interface WorkCosts {
   readonly persist: Duration;
 }
 
-/** Five machines in one building with solid-state drives, in round numbers. */
+/** Round numbers for five machines with SSDs in one building. */
 export const throughputDefaults: ThroughputOptions = {
   seed: 1,
   nodes: 5,
@@ -113,7 +116,16 @@ export function storePaxos(
   });
 }
 
-/** A step cannot see the inputs that wait. But a timer of 1 µs waits behind them: until it rings, the leader is busy. */
+/**
+ * Multi-Paxos with `maySend` as its batching rule.
+ *
+ * The rule needs to know whether the leader is busy, but a step cannot see the queue of pending inputs. A 1
+ * µs batch timer queues up behind them, however, so the leader counts as busy until that timer fires.
+ *
+ * Each step first runs with an unlimited batch size, which only queues the commands. If `maySend` then
+ * releases n batches, the step is redone from the same state with a window that is exactly n slots wider than
+ * what is in flight.
+ */
 function withBatchRule(options: ThroughputOptions): Protocol<StorePaxos> {
   const { maySend, batch: size, window } = options;
   if (maySend === undefined) return storePaxos(options);
@@ -164,7 +176,7 @@ export function cluster<V extends Store>(protocol: Protocol<V>, options: Through
   };
 }
 
-/** Like readings of water meters: a few dozen keys, short values, and few equal commands. */
+/** A workload like meter readings: two dozen keys, short values and few identical commands. */
 function requestOf(client: number, sequence: number): StorePaxos["request"] {
   const key = `ward ${client % 24}`;
   const value = `${(client * 7_919 + sequence * 104_729) % 1_000_000}`;
@@ -173,12 +185,12 @@ function requestOf(client: number, sequence: number): StorePaxos["request"] {
 
 /** The measured performance of a saturated cluster. */
 export interface Throughput {
-  /** Answered commands, in total and in a second of virtual time. */
+  /** The number of commands answered; `perSecond` is the rate in virtual time. */
   readonly commands: number;
   readonly perSecond: number;
-  /** From a client's request to its answer, without the first of each client. */
+  /** From a client's request to its answer, leaving out each client's first command. */
   readonly latency: Distribution;
-  /** The share of time that the leader is busy, from 0 to 1. */
+  /** The fraction of time that the leader is busy. */
   readonly utilisation: number;
   /** The average number of commands in a slot. */
   readonly commandsPerSlot: number;
@@ -206,7 +218,7 @@ function measured<V extends Store>(protocol: Protocol<V>, options: ThroughputOpt
   const { length, latency } = options;
   const from = opening + options.warmUp;
   const meter = options.wire === null ? null : new WireMeter<V>(options.wire);
-  /** By client, when it sent the command that it waits for. */
+  /** When each client sent its outstanding command. */
   const sent = new Map<number, Time>();
   const latencies: Duration[] = [];
   const sum = { commands: 0, busy: 0, slots: 0, inSlots: 0, packets: 0, messages: 0, campaigns: 0 };

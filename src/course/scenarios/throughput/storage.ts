@@ -21,7 +21,7 @@ import {
 export interface StorageOptions extends Pick<ThroughputOptions, "seed" | "nodes" | "clients" | "batch"> {
   /** The number of slots between snapshots; Infinity keeps the whole log. */
   readonly snapshotEvery: number;
-  /** How long clients send commands, and how often the disk of a follower is sampled. */
+  /** How long clients send commands; `every` is the interval at which a follower's disk is sampled. */
   readonly length: Duration;
   readonly every: Duration;
   readonly encoding: Encoding;
@@ -33,15 +33,15 @@ export interface Storage extends DiskReading {
 }
 
 export interface StorageSample {
-  /** Since the first request. */
+  /** The time since the first request. */
   readonly at: Time;
-  /** How many slots it has applied. */
+  /** The number of slots that the follower has applied. */
   readonly slots: number;
   /** The size of its disk: one promise for all slots, a snapshot, and the log after it. */
   readonly compact: number;
   /**
-   * The size if each slot were a separate single-decree Paxos, with a promise and a proposal that are kept
-   * for ever. Null if the log has been truncated.
+   * The size if each slot were a separate single-decree Paxos instance that kept its promise and proposal
+   * forever. Null if the log has been truncated.
    */
   readonly slotBySlot: number | null;
 }

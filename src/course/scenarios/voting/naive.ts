@@ -48,7 +48,9 @@ export interface VoteSummary {
   readonly messages: MessageCounts;
 }
 
-/** All corporators vote, for a minute at most. No message is lost. */
+/**
+ * The shared setup for a vote among all 227 corporators, which lasts at most a minute and loses no messages.
+ */
 export const assembly = {
   nodes: corporatorNames,
   network: monsoonNetwork({ medianLatency: milliseconds(80), loss: 0 }),
@@ -64,7 +66,7 @@ type Voting = Vocabulary & {
 
 const patience = seconds(2);
 
-/** How often each outcome comes about, on evenings with the seeds 1, 2, … */
+/** Counts how often each outcome occurs over runs with seeds 1 to `evenings`. */
 export function outcomesOf(
   scenario: { run(options: { readonly seed: number }): { readonly summary: VoteSummary } },
   evenings: number,
@@ -75,7 +77,7 @@ export function outcomesOf(
   return tally(outcomes).map(([outcome, count]) => ({ outcome, evenings: count }));
 }
 
-/** How many corporators voted for which plan, in each round. */
+/** Counts the votes for each value in each round. */
 export function votesByRound(
   trace: Trace<NaiveVote<string>>,
 ): readonly { readonly vote: string; readonly corporators: number }[] {
@@ -93,9 +95,9 @@ export interface PlainMajorityScenarioOptions extends SeededOptions {
 }
 
 /**
- * A majority vote without any further rule. If votes are final, Bandra's ten missing voters and a split vote
- * leave both sides below 114. With `askAgain`, Bandra's representative wins but is cut off before any node
- * learns the result, and the others decide differently.
+ * A plain majority vote. If votes are final, Bandra's ten partitioned voters and a split vote leave both
+ * values short of 114. With `askAgain`, Bandra's representative wins but crashes before announcing the
+ * result, and the others go on to decide a different value.
  */
 export const naiveMajority: Scenario<PlainMajorityScenarioOptions, NaiveVote<string>, VoteSummary> = scenario(
   {
@@ -133,7 +135,7 @@ export const naiveMajority: Scenario<PlainMajorityScenarioOptions, NaiveVote<str
   },
 );
 
-/** The messages of two-phase commit, for the colours of a figure. */
+/** Classifies the messages of two-phase commit, which determines their colours in a figure. */
 export const commitRoles = {
   prepare: { phase: "phase1", part: "question" },
   "vote-yes": { phase: "phase1", part: "answer" },
@@ -174,7 +176,7 @@ export const naiveTwoPhaseCommit: Scenario<
   }),
 });
 
-/** @param name how a decision is called in the summary. */
+/** @param name - Gives the label under which a decision is counted. */
 export function summariseVote<V extends Vocabulary & { readonly message: { readonly kind: string } }>(
   run: Run<V>,
   name: (decision: V["decision"]) => string,

@@ -23,7 +23,7 @@ import { crashBeforeSending, steadyNetwork, submit } from "../schedule.ts";
 import { committee, corporators, drains, pumps, representativeOf } from "../wards.ts";
 import { assembly, type VoteSummary } from "./naive.ts";
 
-/** A vote as the learner's rule 2 gets it. `attempt` is the earlier name of its ballot. */
+/** A vote as passed to the learner's rule 2. `attempt` is an older name for `ballot`. */
 export type ReportedVote = Vote & { readonly ballot: Ballot };
 
 export type Rules = Partial<
@@ -37,7 +37,8 @@ function vote(rules: Rules, everyone = nodes(3), askAgainAfter = milliseconds(30
   const { planToPropose, counts, mayAnswer } = { ...noRules, ...rules };
   const own: VotingRules = {
     planToPropose(...given) {
-      // A learner's function may return nothing. To voters, a result of null would look like none, without end.
+      // A learner's function may return nothing. Voters would take a null result for no result and never
+      // finish.
       const plan = planToPropose(...given);
       return typeof plan === "string" && plan !== "" ? plan : noPlan;
     },
@@ -47,10 +48,10 @@ function vote(rules: Rules, everyone = nodes(3), askAgainAfter = milliseconds(30
   return repairedVote({ everyone, rules: own, askAgainAfter });
 }
 
-/** The evenings on which a rule is missed: one for each of the three rules, in their order. */
+/** The scripted runs, one for each of the three rules in order. Each goes wrong if its rule is missing. */
 export type VoteStory = "a dead phone" | "two old votes" | "a late proposal";
 
-/** @param seats of the first, second and third proposer. Reports are read in the order of the seats. */
+/** @param seats - The nodes that act as first, second and third proposer. Reports are read in node order. */
 export function voteAmong(
   names: readonly string[],
   story: VoteStory,
@@ -83,7 +84,7 @@ const stories: Record<VoteStory, (...seats: Seats) => Told> = {
     schedule: [propose(first, 0, "drains"), propose(second, 60, "pumps")],
     crashBefore: [failsBeforeItTells(first)],
   }),
-  // Only the first one votes for the drains, and the two others choose the pumps.
+  // Only the first proposer votes for "drains", and the other two choose "pumps".
   "two old votes": (first, second, third) => ({
     schedule: [propose(first, 0, "drains"), propose(second, 40, "pumps"), propose(third, 100, "a promenade")],
     crashBefore: [failsBeforeItTells(second)],
@@ -94,7 +95,7 @@ const stories: Record<VoteStory, (...seats: Seats) => Told> = {
       { from: second, to: first, message: { ...questionOf(second), kind: "proposal", plan: "pumps" } },
     ],
   }),
-  // The first proposal reaches the third voter after the second question, and before the second proposal.
+  // The first proposal reaches the third voter between the second proposer's query and its proposal.
   "a late proposal": (first, second, third) => ({
     schedule: [propose(first, 0, "drains"), propose(second, 40, "pumps")],
     messageFaults: [
@@ -110,7 +111,7 @@ const drainsOf = (node: NodeId) =>
 
 const questionOf = (node: NodeId) => ({ kind: "ask", attempt: { round: 2, node } }) as const;
 
-/** The learner's decision on each of these evenings. Everybody else keeps to all three rules. */
+/** The learner's turn in each run. The other nodes follow all three rules. */
 const turns: Record<VoteStory, YourTurn<RepairedVote>[1]> = {
   "a dead phone": {
     title: "Bandra has asked for votes, and you have not heard from it since.",
@@ -161,18 +162,18 @@ const turns: Record<VoteStory, YourTurn<RepairedVote>[1]> = {
   },
 };
 
-/** A vote of three in which the learner decides. */
+/** A three-node vote in which the learner plays one node. */
 export const yourVote = (story: VoteStory): YourTurn<RepairedVote> => [
   voteAmong(three, story, allRules),
   turns[story],
 ];
 
 export interface RepairedMajorityOptions extends SeededOptions {
-  /** What is left out is missing. */
+  /** The rules to apply. A rule that is left out is not enforced. */
   readonly rules: Rules;
 }
 
-/** The evening on which the corporation voted again and decided twice (`naiveMajority`), with rules for the vote. */
+/** The run of `naiveMajority` in which a second vote led to two decisions, now with voting rules. */
 export const repairedMajority: Scenario<RepairedMajorityOptions, RepairedVote, VoteSummary> = scenario({
   name: "repaired-majority",
   title: "Asked again, with rules",
@@ -189,12 +190,12 @@ export const repairedMajority: Scenario<RepairedMajorityOptions, RepairedVote, V
   },
 });
 
-/** What was decided on each of the evenings, as rows for a table. */
+/** Tabulates what each scripted run decides under the given rules. */
 export function tryRules(
   rules: Rules,
 ): readonly Readonly<Record<"evening" | "decided" | "verdict", string>>[] {
   return (Object.keys(stories) as VoteStory[]).map((story) => {
-    // A rule must not depend on who is asked first.
+    // Try both orders, since a rule must not depend on whose report is read first.
     const outcomes = [[0, 1, 2] as const, [2, 1, 0] as const].map((seats) => [
       ...new Set(voteAmong(three, story, rules, seats).decisions.map(({ decision }) => decision.value)),
     ]);
@@ -206,7 +207,7 @@ export function tryRules(
   });
 }
 
-/** A line for each of these rules: that it is right, or a call that it answers wrongly. */
+/** One line per rule, which either confirms it or shows a test case that it fails. */
 export const checkRules = (rules: Rules): string =>
   Object.entries(rules)
     .map(([name, own]) => {

@@ -15,25 +15,28 @@ export const wardStakes: Stakes = { Bandra: 4, Kurla: 3, Andheri: 2, Dadar: 1 };
 
 export interface DoubleSpendOptions {
   /**
-   * The votes that make a block final, of ten; by default seven, which is more than two thirds. Or nobody votes, and the
-   * longest chain counts.
+   * The number of votes, out of ten, that finalise a block. The default is seven, which is more than two
+   * thirds. With "longest chain" there is no voting.
    */
   readonly rule?: number | "longest chain";
-  /** Whether Kurla tells each side another story. By default it is correct, and on Andheri's side. */
+  /**
+   * Whether Kurla equivocates by taking part on both sides of the partition. By default it is correct and on
+   * Andheri's side.
+   */
   readonly isKurlaLying?: boolean;
 }
 
-/** What a shop thinks of its payment. */
+/** One shop's view of its payment. */
 export interface Shop {
   readonly shop: string;
   readonly asked: Time;
-  /** When it takes the coin for its own; null: never. */
+  /** When the shop came to believe that it owns the coin, or null if it never did. */
   readonly paid: Time | null;
-  /** When it learns that the coin belongs to the other shop; null: never. */
+  /** When it learned that the coin belongs to the other shop, or null if it never did. */
   readonly lost: Time | null;
 }
 
-/** What a shop believes for a while, as a bar of a chart. */
+/** A period in which a shop holds one belief, as a bar in a span chart. */
 interface Belief {
   readonly row: string;
   readonly kind: "waits" | "has the coin" | "has no coin";
@@ -44,7 +47,7 @@ interface Belief {
 export interface DoubleSpend {
   readonly shops: readonly Shop[];
   readonly beliefs: readonly Belief[];
-  /** The network is in two parts. */
+  /** The period of the network partition. */
   readonly apart: { readonly from: Time; readonly until: Time };
   readonly endedAt: Time;
 }
@@ -53,10 +56,10 @@ const apart = { from: milliseconds(500), until: seconds(6) };
 const asked = seconds(1);
 const endedAt = seconds(10);
 
-/** Somebody pays one coin twice: to a shop in Bandra and to one in Andheri, while the two cannot hear each other. */
+/** A double spend: the same coin is paid to shops in Bandra and in Andheri while the two are partitioned. */
 export function doubleSpend({ rule = 7, isKurlaLying = false }: DoubleSpendOptions = {}): DoubleSpend {
   const seats = seatsOf(wardStakes);
-  // As a liar, Kurla sits on both sides: its seats come twice.
+  // A Byzantine Kurla is modelled by duplicating its seats, with one twin on each side.
   const twins = isKurlaLying ? nodes(seats.length).filter((seat) => seats[seat] === "Kurla") : [];
   const names = [...nodes(seats.length), ...twins];
   const isWithBandra = (node: NodeId): boolean => seats[node] === "Bandra" || node >= seats.length;
@@ -76,7 +79,8 @@ export function doubleSpend({ rule = 7, isKurlaLying = false }: DoubleSpendOptio
     for (const { node, at, decision } of run.decisions) heard.push({ node, at, owner: decision.owner });
   } else {
     const group = { ...byzantineGroup(seats.length), quorum: rule };
-    // Three views in a row must succeed, and a proposer on the other side is silent.
+    // A commit needs three consecutive successful views, and a leader across the partition is silent, so each
+    // leader keeps its role for several views.
     const protocol = hotStuff({ group, service: coinService, tenure: 4, timing: { doublings: 1 } });
     const payments = shops.map(({ shop, client, node }) =>
       submit(node, { kind: "execute", client, sequence: 1, command: payment(shop) }, asked),
@@ -108,24 +112,25 @@ function beliefsOf({ shop: row, asked, paid, lost }: Shop): readonly Belief[] {
   ];
 }
 
-/** How much each validator has at stake. */
+/** Each validator's stake. */
 export type Stakes = Readonly<Record<string, number>>;
 
 /**
- * A seat for each unit of stake, in the order in which they propose. A seat has one vote, so a validator has votes and
- * turns in proportion to its stake.
+ * Gives each validator one seat per unit of stake, and lists the seats in proposer order. Each seat has one
+ * vote, so votes and turns to propose are both proportional to stake.
  *
- * The order is the weighted round robin of CometBFT (its specification, *Proposer Selection Procedure*): each time, all
- * priorities grow by the stake, and the highest one proposes and pays the total.
+ * The order is CometBFT's weighted round robin (*Proposer Selection Procedure* in its specification): in each
+ * round every priority grows by the validator's stake, and the validator with the highest priority proposes
+ * and has the total stake subtracted.
  *
- * @throws RangeError for a stake that is no whole number above 0.
+ * @throws RangeError if a stake is not a positive whole number.
  */
 export function seatsOf(stakes: Stakes): readonly string[] {
   const names = Object.keys(stakes);
   for (const name of names) {
     const stake = stakes[name]!;
     if (!Number.isSafeInteger(stake) || stake < 1)
-      throw new RangeError(`A stake is a whole number above 0; ${name} has ${stake}.`);
+      throw new RangeError(`A stake must be a positive whole number, but ${name} has ${stake}.`);
   }
   const total = names.reduce((sum, name) => sum + stakes[name]!, 0);
   const priorities = new Map(names.map((name) => [name, 0]));
@@ -139,7 +144,10 @@ export function seatsOf(stakes: Stakes): readonly string[] {
   });
 }
 
-/** Five validators with one vote each. Two blocks are proposed, and each reaches some of them first. */
+/**
+ * Five validators with one vote each. Two blocks are proposed, and each is the first to reach some
+ * validators.
+ */
 export function secondBlockScene(): Scene<NaiveVote<string>> {
   const propose = (node: number, value: string) => submit(node, { kind: "propose", value });
   const vote = { kind: "vote", round: 1, value: "block B" } as const;

@@ -1,6 +1,7 @@
-/*
- * Validators with stakes. In the order in which to read it: node (the longest chain counts, without votes; a liar),
- * double-spend (votes and turns by stake; one coin and two shops, under either rule).
+/**
+ * Blockchain consensus among validators with stakes. Read node.ts first (the longest-chain rule, and a way to
+ * model a Byzantine node), and then double-spend.ts (stake-weighted voting, and a double spend under either
+ * rule).
  */
 export {
   wardStakes,

@@ -13,16 +13,19 @@ import {
 } from "../../../protocols/core/index.ts";
 import { decide, setTimer } from "../../scenarios/effects.ts";
 
-/** "This coin belongs to `to`." A coin can be paid once. */
+/** Transfers a coin to `to`. A coin can be spent only once. */
 export interface Payment {
   readonly coin: string;
   readonly to: string;
 }
 
-/** The owner of each coin that was paid. */
+/** The owner of each coin that has been spent. */
 export type Coins = Readonly<Record<string, string>>;
 
-/** The first payment of a coin counts. The result is its owner, for every later payment of the same coin, too. */
+/**
+ * The first payment of a coin wins. Every payment of that coin returns its owner, so a double spend is
+ * detectable.
+ */
 export const coinService: Service<Coins, Payment, string> = {
   name: "coins",
   initial: {},
@@ -37,7 +40,7 @@ export const coinService: Service<Coins, Payment, string> = {
 export interface LongestChain {
   readonly state: ChainState;
   readonly message:
-    /** A real block names its parent by a digest; here a message brings the whole chain. */
+    /** A real block refers to its parent by hash. For simplicity, this message carries the whole chain. */
     | { readonly kind: "chain"; readonly chain: readonly ChainBlock[] }
     | { readonly kind: "payment"; readonly payment: Payment };
   readonly request: Payment;
@@ -51,7 +54,10 @@ export interface ChainBlock {
   readonly payments: readonly Payment[];
 }
 
-/** A node believes who owns a coin, because enough blocks lie on top. It may change its mind. */
+/**
+ * A node's belief about who owns a coin, once the payment has enough confirmations. A longer chain can
+ * reverse it.
+ */
 export interface Settled {
   readonly coin: string;
   readonly owner: string | null;
@@ -65,17 +71,17 @@ export interface ChainState {
 
 export interface LongestChainConfiguration {
   readonly nodes: number;
-  /** How many blocks must lie on top of a payment. By default 6. */
+  /** The number of blocks that must follow a payment before it counts as settled. Default: 6. */
   readonly confirmations?: number;
-  /** In each slot one node proposes a block. By default 100 ms. */
+  /** The length of a time slot, in which one node proposes a block. Default: 100 ms. */
   readonly slot?: Duration;
 }
 
 type Settings = Required<LongestChainConfiguration>;
 
 /**
- * Each node extends the longest chain that it knows, and votes are not needed. (The rule of Bitcoin: Nakamoto, 2008,
- * section 5. There, a puzzle decides who proposes; here, nodes take turns.)
+ * Each node extends the longest chain that it knows, without voting. This is Bitcoin's rule (Nakamoto, 2008,
+ * section 5), except that nodes take turns to propose instead of competing by proof of work.
  */
 export function longestChain(configuration: LongestChainConfiguration): Protocol<LongestChain> {
   const settings: Settings = { confirmations: 6, slot: milliseconds(100), ...configuration };
@@ -119,7 +125,7 @@ function onSlot(state: ChainState, context: Context, settings: Settings): Transi
   return { state: result.state, effects: [...result.effects, ...news, timer] };
 }
 
-/** Announces each coin whose owner is another one than before. */
+/** Switches to `chain`, and announces each coin whose settled owner changes as a result. */
 function adopt(
   state: ChainState,
   chain: readonly ChainBlock[],
@@ -145,11 +151,11 @@ const others = ({ self }: Context, settings: Settings): readonly number[] =>
 const nextSlot = ({ now }: Context, { slot }: Settings) => setTimer("slot", slot - (now % slot));
 
 /**
- * A liar as several correct nodes with one name: each of them runs the protocol, and knows nothing of the others. So it
- * tells two parts of a network two different stories, each of them without a mistake. (Bano and others, *Twins: BFT
- * Systems Made Robust*, 2021.)
+ * Models a Byzantine node as several correct nodes ("twins") that share one identity and know nothing of each
+ * other. Together they equivocate, although each follows the protocol (Bano et al., *Twins: BFT Systems Made
+ * Robust*, 2021).
  *
- * @param names - By node of the simulation: the node of the protocol that it claims to be.
+ * @param names - For each simulated node, the identity that it uses in the protocol.
  */
 export function withTwins<V extends Vocabulary>(
   protocol: Protocol<V>,

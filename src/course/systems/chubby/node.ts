@@ -44,23 +44,29 @@ import {
 } from "./vocabulary.ts";
 
 export interface CellOptions {
-  /** How many offices there are. Their nodes come after the five replicas, and the ledger is last. */
+  /**
+   * The number of clients ("offices"). Their nodes come after the five replicas, and the ledger's node is
+   * last.
+   */
   readonly offices: number;
-  /** What the fund holds at first. */
+  /** The fund's initial balance. */
   readonly fund: number;
   readonly lease: Duration;
   readonly lockDelay: Duration;
-  /** How long an office computes between reading the balance and writing the new one. */
+  /** How long a client computes between reading the balance and writing the new one. */
   readonly work: Duration;
   readonly ledger: LedgerRule;
-  /** By default {@link lockService}. */
+  /** Default: {@link lockService}. */
   readonly locks?: Service<Locks, LockCommand, LockResult>;
 }
 
 /** A Chubby cell usually has five replicas (section 2.2). */
 export const replicas = 5;
 
-/** Five replicas that agree on locks by Multi-Paxos, offices that take them, and a ledger that the locks protect. */
+/**
+ * Five replicas that agree on locks by Multi-Paxos, clients that acquire them, and a ledger that the locks
+ * protect.
+ */
 export function chubbyCell(options: CellOptions): Protocol<Chubby> {
   const { offices, fund, lease, lockDelay, work, ledger, locks = lockService } = options;
   const ledgerNode = replicas + offices;
@@ -86,10 +92,10 @@ export function chubbyCell(options: CellOptions): Protocol<Chubby> {
 }
 
 /**
- * The master gives each session a lease, and ends the session when the lease runs out. In Chubby a lease takes 12 seconds
- * (section 2.8).
+ * The master grants each session a lease and ends the session when it expires. Chubby's leases last 12
+ * seconds (section 2.8).
  *
- * With a lock-delay, the locks of a silent client stay closed for that much longer (section 2.4).
+ * With a lock-delay, an unresponsive client's locks stay unavailable for that much longer (section 2.4).
  */
 function sessionKeeper(lease: Duration, lockDelay: Duration): Front<Leases, Locks, LockCommand, Message> {
   return {
@@ -105,7 +111,7 @@ function sessionKeeper(lease: Duration, lockDelay: Duration): Front<Leases, Lock
   };
 }
 
-/** Decides whether a request comes from the holder of the lock, and carries it out. */
+/** Decides whether a request comes from the current lock holder, and if so executes it. */
 export type LedgerRule = (ledger: Ledger, request: LedgerRequest) => Served;
 
 export interface Served {
@@ -114,8 +120,9 @@ export interface Served {
 }
 
 /**
- * The server compares each sequencer with the latest that it has seen, so it need not ask Chubby (section 2.4). Reads count
- * too: after the next holder has read the balance, an earlier holder must not change it.
+ * Fencing: the server rejects a sequencer older than the latest that it has seen, so it need not ask Chubby
+ * (section 2.4). Reads count too, because once the next holder has read the balance, an earlier holder must
+ * not change it.
  */
 export const checksSequencers: LedgerRule = (ledger, request) => {
   const { generation } = request.sequencer;
@@ -123,7 +130,7 @@ export const checksSequencers: LedgerRule = (ledger, request) => {
   return { ledger: { ...ledger, ...change(request), generation }, isAccepted: true };
 };
 
-/** A server that was written before there were sequencers. */
+/** A legacy server that ignores sequencers. */
 export const checksNothing: LedgerRule = (ledger, request) => ({
   ledger: { ...ledger, ...change(request) },
   isAccepted: true,
@@ -144,13 +151,17 @@ export function answer(
   return { ledger, to, message: isRead ? { kind: "balance", balance: ledger.balance } : { kind: "written" } };
 }
 
-/** One lock, and what is needed to give out its tokens. Before anybody has it, the holder is null and the token 0. */
+/**
+ * A lock and its latest fencing token. Before it is first acquired, the holder is null and the token is 0.
+ */
 export interface Lock {
   readonly holder: NodeId | null;
   readonly token: number;
 }
 
-/** One number on a file server, and what is needed to know whose request comes late. At first the token is 0. */
+/**
+ * A balance stored on a file server, with the highest fencing token that the server has seen (initially 0).
+ */
 export interface Page {
   readonly balance: number;
   readonly token: number;
@@ -160,7 +171,7 @@ export type PageRequest =
   | { readonly kind: "read"; readonly token: number }
   | { readonly kind: "write"; readonly token: number; readonly balance: number };
 
-/** The rules of a lock with a fencing token, as the exercise `lock-service` asks for them. */
+/** The interface of a lock with fencing tokens, as the `lock-service` exercise specifies it. */
 export interface FencedLock {
   readonly acquire: (lock: Lock, client: NodeId) => { readonly lock: Lock; readonly token: number | null };
   readonly release: (lock: Lock, token: number) => Lock;
@@ -168,7 +179,7 @@ export interface FencedLock {
   readonly serve: (page: Page, request: PageRequest) => { readonly page: Page; readonly isAccepted: boolean };
 }
 
-/** Puts these rules into a Chubby cell: `sleepingHolder.run(cellRules(yours))`. */
+/** Adapts an implementation to the options of a Chubby cell: `sleepingHolder.run(cellRules(yours))`. */
 export function cellRules({ acquire, release, expire, serve }: FencedLock) {
   const locks: NonNullable<CellOptions["locks"]> = {
     ...lockService,
@@ -207,7 +218,7 @@ const stored = ({ holder, token }: Lock) => ({ holder, generation: token });
 interface OfficeSettings {
   readonly servers: number;
   readonly ledger: NodeId;
-  /** How long it computes between reading and writing. */
+  /** How long the client computes between reading and writing. */
   readonly work: Duration;
 }
 
@@ -259,7 +270,7 @@ function officeStep(
       if (!isAwaited(caller, message)) return unchanged(office);
       if (amount === null) return withCall(office, answered(caller));
       const granted = message.result;
-      // In Chubby the client gets an event when the lock is free. Here it asks again.
+      // Chubby would send an event when the lock becomes free. This client polls instead.
       if (granted === null) return withCall(office, answered(caller), setTimer("poll", pollEvery));
       const read = send(ledger, { kind: "read", sequencer: granted });
       return withCall({ ...office, sequencer: granted }, answered(caller), read);
@@ -272,7 +283,7 @@ function officeStep(
       return { state, effects: [decide({ kind: "paid", amount }), ...effects] };
     }
     case "refused":
-      // It has lost the lock: from the beginning.
+      // The client has lost the lock, so it starts over.
       return acquire({ sequencer: null, balance: null });
     default:
       return unchanged(office);

@@ -15,23 +15,23 @@ import { checksSequencers, chubbyCell, replicas, type CellOptions, type LedgerRu
 import { lockService, type Chubby, type Message, type Programs } from "./vocabulary.ts";
 
 export interface SleepingHolderOptions extends SeededOptions {
-  /** How long Bandra's office stands still while it holds the lock. */
+  /** How long Bandra's client is paused while it holds the lock. */
   readonly sleep: Duration;
-  /** Whom the ledger refuses: by default an office that has lost the lock. */
+  /** The ledger's fencing rule. By default it rejects a client that has lost the lock. */
   readonly ledger: LedgerRule;
   /** The service that the replicas run. */
   readonly locks: NonNullable<CellOptions["locks"]>;
-  /** How long the lock of a silent client stays closed after its lease. */
+  /** How long an unresponsive client's lock stays unavailable after its lease expires. */
   readonly lockDelay: Duration;
 }
 
 export interface SleepingHolderSummary {
-  /** What each office has paid, in the order in which the ledger took it. */
+  /** Each client's payment, in the order in which the ledger accepted them. */
   readonly paid: readonly { readonly office: string; readonly crore: number }[];
-  /** What the ledger says, and what is really left. */
+  /** The balance that the ledger records; `left` is the true balance after all payments. */
   readonly inLedger: number;
   readonly left: number;
-  /** How often the ledger has refused an office. */
+  /** The number of requests that the ledger rejected. */
   readonly refused: number;
 }
 
@@ -39,12 +39,13 @@ const names = ["replica 0", "replica 1", "replica 2", "replica 3", "replica 4", 
 const [bandra, kurla, ledger] = [replicas, replicas + 1, replicas + 2] as const;
 const fund = 500;
 
-/** When Bandra's office falls asleep: it has read the balance and computes. */
+/** When Bandra's client is paused: after it has read the balance, and before it writes. */
 const fallsAsleep = milliseconds(1_060);
 
 /**
- * Bandra's office takes the lock on the fund, reads the balance and stands still, as in a long garbage collection. Its lease
- * ends, and Kurla's office gets the lock and pays. Then Bandra wakes up and goes on.
+ * Bandra's client acquires the lock, reads the balance and is then paused, as if by a long garbage
+ * collection. Its lease expires, and Kurla's client acquires the lock and pays. Bandra then resumes, unaware
+ * that it has lost the lock.
  */
 export const sleepingHolder: Scenario<SleepingHolderOptions, Chubby, SleepingHolderSummary> = scenario({
   name: "sleeping-holder",
@@ -72,7 +73,7 @@ export const sleepingHolder: Scenario<SleepingHolderOptions, Chubby, SleepingHol
   }),
 });
 
-/** What has become of the fund. Money is missing from the ledger's account if `inLedger` is not `left`. */
+/** An update was lost if `inLedger` differs from `left`. */
 function summarise({ states, decisions, trace }: Run<Chubby>): SleepingHolderSummary {
   const state = states[ledger];
   const paid = decisions.map(({ node, decision }) => ({ office: names[node]!, crore: decision.amount }));
@@ -119,7 +120,7 @@ export const chubbyRoles = {
   refused: { phase: "refusal", part: "answer" },
 } as const;
 
-/** What `spaceTime` shows of the night: first how Bandra gets the lock, then what happens to the fund. */
+/** Two `spaceTime` views of the run: how Bandra acquires the lock, and what happens to the fund. */
 export const sleepingHolderViews = {
   lock: {
     title: "A lock is a slot in the log of Multi-Paxos",
@@ -141,7 +142,7 @@ export const sleepingHolderViews = {
   },
 } as const;
 
-/** Bandra's write is late. Meanwhile its lease has ended, and Kurla has got the lock and written. */
+/** Bandra's write is delayed. Meanwhile its lease expires, and Kurla acquires the lock and writes. */
 export function lateWriteScene(): Scene<LockedLedger> {
   const [ledger, bandra, kurla] = [1, 2, 3] as const;
   const write = { kind: "write", token: 1 } as const;

@@ -1,7 +1,7 @@
 import type { Call, Caller, ClientServer, Leases, Reply } from "../client-server/index.ts";
 import type { NodeId, Service } from "../../../protocols/core/index.ts";
 
-/** The programs around a Chubby cell. */
+/** The protocol types of the nodes around a Chubby cell: its clients and the ledger. */
 export interface Programs {
   readonly state: Office | Ledger;
   readonly message: Message;
@@ -13,7 +13,10 @@ export interface Programs {
 
 export type Chubby = ClientServer<Locks, Leases, Programs>;
 
-/** An office that pays out of the fund: it takes the lock, reads the balance, computes, and writes the new one. */
+/**
+ * A client that pays out of the fund: it acquires the lock, reads the balance, computes, and writes the new
+ * balance.
+ */
 export interface Office {
   readonly kind: "office";
   readonly caller: Caller<LockCommand>;
@@ -24,22 +27,25 @@ export interface Office {
   readonly balance: number | null;
 }
 
-/** A file server with one number in it: what is left of the fund. */
+/** A file server that stores a single number, the fund's balance. */
 export interface Ledger {
   readonly kind: "ledger";
   readonly balance: number;
-  /** The latest generation that a request has shown. */
+  /** The highest lock generation seen in any request. */
   readonly generation: number;
 }
 
 export type Message = Call<LockCommand> | Reply<LockResult> | KeepAlive | LedgerRequest | LedgerAnswer;
 
-/** A client tells the master that it is alive. It does not know the master, so it tells all servers. */
+/**
+ * Renews a client's session. The client does not know which server is the master, so it sends this to all of
+ * them.
+ */
 export interface KeepAlive {
   readonly kind: "keep-alive";
 }
 
-/** To the ledger, which is no part of Chubby. Each request carries the sequencer of its sender. */
+/** A request to the ledger, which is not part of Chubby. It carries the sender's sequencer. */
 export type LedgerRequest =
   | { readonly kind: "read"; readonly sequencer: Sequencer }
   | { readonly kind: "write"; readonly sequencer: Sequencer; readonly balance: number };
@@ -47,12 +53,12 @@ export type LedgerRequest =
 export type LedgerAnswer =
   | { readonly kind: "balance"; readonly balance: number }
   | { readonly kind: "written" }
-  /** Somebody else has shown a later sequencer. */
+  /** The ledger has already seen a later sequencer. */
   | { readonly kind: "refused" };
 
 /**
- * What a holder shows to prove which lock it holds. The generation grows each time that the lock changes hands. (Burrows,
- * section 2.4.)
+ * Chubby's fencing token, which a client presents to prove that it holds a lock. The generation increases
+ * each time the lock is acquired (Burrows, section 2.4).
  */
 export interface Sequencer {
   readonly lock: string;
@@ -62,13 +68,13 @@ export interface Sequencer {
 export type LockCommand =
   | { readonly kind: "acquire"; readonly lock: string; readonly client: NodeId }
   | ({ readonly kind: "release" } & Sequencer)
-  /** The sessions of these clients are over: they lose their locks. */
+  /** These clients' sessions have expired, so they lose their locks. */
   | { readonly kind: "expire"; readonly clients: readonly NodeId[] };
 
-/** The sequencer of a lock that was acquired; null for all else. */
+/** The sequencer if a lock was acquired, and otherwise null. */
 export type LockResult = Sequencer | null;
 
-/** By name, who holds a lock and how often it has been acquired. */
+/** For each lock name, its holder and the number of times that it has been acquired. */
 export type Locks = Readonly<Record<string, { readonly holder: NodeId | null; readonly generation: number }>>;
 
 export const lockService: Service<Locks, LockCommand, LockResult> = {
@@ -85,7 +91,7 @@ export const lockService: Service<Locks, LockCommand, LockResult> = {
       }
       case "release": {
         const { lock, generation } = command;
-        // A release that comes late must not take the lock from its next holder.
+        // A delayed release must not take the lock away from its next holder.
         if (locks[lock]?.generation !== generation) return { state: locks, result: null };
         return { state: { ...locks, [lock]: { holder: null, generation } }, result: null };
       }

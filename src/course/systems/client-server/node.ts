@@ -26,12 +26,15 @@ import type {
   ServerView,
 } from "./vocabulary.ts";
 
-/** The calls of one program: one at a time, repeated at the next server if no reply comes. */
+/**
+ * A client's RPC state. It has one call outstanding at a time, which it retries at the next server on a
+ * timeout.
+ */
 export interface Caller<C> {
   readonly server: NodeId;
-  /** The number of the last call. */
+  /** The sequence number of the latest call. */
   readonly sequence: number;
-  /** The command that waits for its reply. */
+  /** The command that is awaiting a reply, if any. */
   readonly waiting: C | null;
 }
 
@@ -47,30 +50,30 @@ interface CallTurn<C> {
   readonly effects: readonly CallEffect<C>[];
 }
 
-/** How long a program waits for a reply. */
+/** How long a client waits for a reply before it tries the next server. */
 const patience: Duration = 400_000;
 
-/** Sends a command; a call that still waits is given up. */
+/** Sends a command, abandoning any call that is still outstanding. */
 export function call<C>(caller: Caller<C>, command: C, now: Time): CallTurn<C> {
-  // By the clock, so that a program that has restarted uses no number twice.
+  // Derived from the clock, so that a restarted client never reuses a sequence number.
   const sequence = Math.max(now, caller.sequence + 1);
   const next = { ...caller, sequence, waiting: command };
   return { caller: next, effects: sent(next, command) };
 }
 
-/** The timer `call` has run out: asks the next server. */
+/** Handles the `call` timeout by resending the command to the next server. */
 export function callAgain<C>(caller: Caller<C>, servers: number): CallTurn<C> {
   if (caller.waiting === null) return { caller, effects: [] };
   const next = { ...caller, server: (caller.server + 1) % servers };
   return { caller: next, effects: sent(next, caller.waiting) };
 }
 
-/** Whether this is the reply to the call that waits. A repeated call may be answered twice. */
+/** Whether this reply is for the outstanding call. A retried call may be answered twice. */
 export function isAwaited(caller: Caller<unknown>, reply: Reply<unknown>): boolean {
   return caller.waiting !== null && reply.sequence === caller.sequence;
 }
 
-/** The reply has come. */
+/** Completes the outstanding call and cancels its timeout. */
 export function answered<C>(caller: Caller<C>): CallTurn<C> {
   return { caller: { ...caller, waiting: null }, effects: [{ kind: "cancel-timer", timer: "call" }] };
 }
@@ -81,10 +84,16 @@ const sent = <C>({ server, sequence }: Caller<C>, command: C): readonly CallEffe
 ];
 
 /**
- * A replicated service and its clients as nodes of one network, so that a fault can strike any of them.
+ * Combines a replicated service and its clients into one protocol, so that faults can hit either.
  *
- * Each server runs the log protocol as it is. What comes from another server belongs to the log; what comes from a client
- * is a call, or a message for the server's front.
+ * Nodes below `servers` run the log protocol unmodified, and the rest run `programs`. A server routes each
+ * input as follows:
+ *
+ * - a message from another server, or any timer but the tick, goes to the log;
+ * - a client's `call` becomes an `execute` request to the log, whose answer is sent back as a `reply`;
+ * - any other client message, and the tick, go to the {@link Front}.
+ *
+ * Invariant: the replicated service changes only through the log. A front can read it and submit commands.
  */
 export function clientServer<S, C, F, P extends Vocabulary>(
   options: ClientServerOptions<S, C, F, P>,
@@ -105,7 +114,7 @@ export function clientServer<S, C, F, P extends Vocabulary>(
 
 const tick = "tick";
 
-/** One step of one server: its log, then its front. */
+/** Accumulates the state and effects of one server step, which may involve both the log and the front. */
 class ServerStep<S, C, F, P extends Vocabulary> {
   #state: ServerState<S, F>;
   readonly #context: Context;
@@ -162,7 +171,7 @@ class ServerStep<S, C, F, P extends Vocabulary> {
     }
   }
 
-  /** The number of a client is that of its node. Servers are clients of their own. */
+  /** A client's ID is its node ID. Commands that a server submitted itself get no reply. */
   #reply({ kind, client, sequence, result }: Answered): void {
     if (kind !== "answered" || client < this.#options.servers) return;
     const message: Reply<unknown> = { kind: "reply", sequence, result };
@@ -173,7 +182,7 @@ class ServerStep<S, C, F, P extends Vocabulary> {
     if (front !== this.#state.front) this.#state = { ...this.#state, front };
     for (const { to, message } of send) this.#effects.push({ kind: "send", to, message });
     if (announce !== undefined) this.#effects.push(decide(announce));
-    // The clock counts on after a crash, so that no number is used twice.
+    // The clock serves as the sequence number, because it keeps increasing across crashes.
     if (command === null) return;
     const { self, now } = this.#context;
     this.#execute(self, { sequence: now, command });
@@ -194,23 +203,23 @@ class ServerStep<S, C, F, P extends Vocabulary> {
 }
 
 /**
- * By client, when its lease ends by the leader's clock. Only the leader counts, in memory: what goes through the log is
- * that a lease has ended. Null at all other servers.
+ * When each client's lease expires, by the leader's clock. Only the leader tracks this, in memory, and only
+ * the expiry goes through the log. Null at all other servers.
  */
 export type Leases = Readonly<Record<NodeId, Time>> | null;
 
 type View = Pick<ServerView<unknown>, "isLeader" | "now">;
 
-/** A client has sent a sign of life. */
+/** Renews a client's lease after a keep-alive. */
 export function renewed(leases: Leases, client: NodeId, length: Duration, { isLeader, now }: View): Leases {
   return isLeader ? { ...leases, [client]: now + length } : null;
 }
 
 /**
- * The leases of these clients, and the clients whose leases have ended.
+ * Returns the leases of the given clients, and the clients whose leases have expired.
  *
- * A new leader does not know what the last one has promised, so it begins with a whole lease for everybody. (Burrows,
- * section 2.9.)
+ * A new leader does not know what its predecessor granted, so it gives every client a full lease (Burrows,
+ * section 2.9).
  */
 export function checked(
   leases: Leases,
@@ -223,7 +232,7 @@ export function checked(
   return { leases: all, ended: clients.filter((client) => all[client]! <= now) };
 }
 
-/** The trace without the timers that ring all the time, so that a space-time diagram shows what programs say. */
+/** Removes timer events from a trace, because the constant ticks would clutter a space-time diagram. */
 export function withoutTimers(trace: Trace): Trace {
   return { ...trace, events: trace.events.filter(({ kind }) => kind !== "timer") };
 }

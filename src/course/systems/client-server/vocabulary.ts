@@ -1,8 +1,8 @@
 import type { Duration, NodeId, Protocol, Time, Vocabulary, Waiting } from "../../../protocols/core/index.ts";
 
 /**
- * What the servers run: Multi-Paxos, Raft or Zab with a service on it. All of them keep a copy of the service, know
- * whether they lead, take `Execute` and announce `Answered`.
+ * The protocol that the servers run: Multi-Paxos, Raft or Zab, replicating a service. Each keeps a copy of
+ * the service, knows whether it leads, accepts `Execute` requests and announces `Answered` decisions.
  */
 export interface ReplicatedLog<S> extends Vocabulary {
   readonly state: {
@@ -28,17 +28,19 @@ export interface Reply<R> {
 }
 
 /**
- * What a server does for its clients outside the log: leases, watches, answers from its own copy. Lost in a crash.
+ * A server's front end, which handles whatever bypasses the log: leases, watches and local reads. Its state
+ * is volatile.
  *
- * `F` is what it remembers, `S` the service and `C` its commands, `M` the messages and `D` what a server announces.
+ * `F` is that state, `S` the service's state, `C` its commands, `M` the messages, and `D` the server's
+ * decisions.
  */
 export interface Front<F, S, C, M, D = never> {
   readonly initial: F;
-  /** A message that is not a call. */
+  /** Handles a client message other than a call. */
   onMessage(front: F, from: NodeId, message: M, server: ServerView<S>): FrontTurn<F, C, M, D>;
-  /** The server has applied something that changed its copy of the service. */
+  /** Called after the server has applied a command that changed its copy of the service. */
   onChange(front: F, before: S, server: ServerView<S>): FrontTurn<F, C, M, D>;
-  /** Happens every {@link ClientServerOptions.tick}. */
+  /** Called every {@link ClientServerOptions.tick}. */
   onTick(front: F, server: ServerView<S>): FrontTurn<F, C, M, D>;
 }
 
@@ -47,7 +49,7 @@ export interface ServerView<S> {
   readonly self: NodeId;
   /** Whether this server believes that it leads. */
   readonly isLeader: boolean;
-  /** This server's copy of the service, which may be old. */
+  /** This server's copy of the service, which may be stale. */
   readonly service: S;
   readonly now: Time;
 }
@@ -56,21 +58,21 @@ export interface FrontTurn<F, C, M, D> {
   readonly front: F;
   readonly send?: readonly { readonly to: NodeId; readonly message: M }[];
   /**
-   * A command of the server's own, such as the end of a session. It is submitted once: if this server leads no longer, the
-   * command is lost, and with it what an old leader believes.
+   * A command from the server itself, such as expiring a session. It is submitted once and never retried, so
+   * that a deposed leader's outdated view is discarded along with it.
    */
   readonly command?: C | null;
   readonly announce?: D;
 }
 
 export interface ClientServerOptions<S, C, F, P extends Vocabulary> {
-  /** The nodes before this one are servers, all others run `programs`. */
+  /** The number of servers. They are the first nodes, and all others run `programs`. */
   readonly servers: number;
   readonly log: Protocol<ReplicatedLog<S>>;
   readonly front: Front<F, S, C, P["message"], P["decision"]>;
   /** The time between two ticks of a server. */
   readonly tick: Duration;
-  /** Clients of the servers, and other machines. */
+  /** The protocol of the clients and any other machines. */
   readonly programs: Protocol<P>;
 }
 
@@ -81,8 +83,8 @@ export interface ServerState<S, F> {
 }
 
 /**
- * The vocabulary of the whole system. The log's own messages are in its traces too; their types are left out, because
- * only the log reads them. Decisions are those of the programs and the fronts.
+ * The protocol types of the whole system. Traces also contain the log's own messages, whose types are omitted
+ * because only the log reads them. The decisions are those of the programs and the fronts.
  */
 export interface ClientServer<S, F, P extends Vocabulary> {
   readonly state: ServerState<S, F> | P["state"];

@@ -10,13 +10,13 @@ const servers = names.length - machines.length;
 
 const kurla = names.indexOf("Kurla");
 const malad = names.indexOf("Malad");
-/** The server that the agent in Malad asks. */
+/** The server that gets partitioned, which is the one that Malad's agent queries. */
 const cutOff = malad % servers;
 
 export interface DeadInstanceSummary {
-  /** What the catalogue of each server says of Kurla over time, and what each machine has heard by gossip. */
+  /** Kurla's status over time, according to each server's catalogue and each machine's gossip. */
   readonly views: readonly View[];
-  /** The answers to Malad, which asks for healthy instances. */
+  /** The results of Malad's queries for healthy instances. */
   readonly reads: readonly {
     readonly mode: ReadMode;
     readonly took: Time;
@@ -31,13 +31,13 @@ export interface View {
   readonly until: Time;
 }
 
-/** The moments of the story, in virtual time. */
+/** The scenario's timeline, in virtual time. */
 export const deadInstanceMoments = {
   /** One server is cut off from the other two. */
   partition: milliseconds(1_500),
   /** The machine in Kurla crashes. */
   crash: seconds(2),
-  /** Malad asks the server that is cut off, first for a stale answer and then for a consistent one. */
+  /** Malad queries the partitioned server, first in stale mode and then in consistent mode. */
   reads: [seconds(3), milliseconds(3_100)],
   heal: milliseconds(3_800),
   end: milliseconds(4_200),
@@ -74,7 +74,7 @@ export const deadInstance: Scenario<SeededOptions, Consul, DeadInstanceSummary> 
   },
 });
 
-/** What a machine or server says of Kurla over time, from the partition on. */
+/** Kurla's status over time according to one node, from the start of the partition. */
 function viewsOf(node: number, { decisions, endedAt }: Run<Consul>): readonly View[] {
   const row = names[node]!;
   const views: View[] = [{ row, kind: "alive", from: deadInstanceMoments.partition, until: endedAt }];
@@ -90,7 +90,7 @@ function viewsOf(node: number, { decisions, endedAt }: Run<Consul>): readonly Vi
   return views;
 }
 
-/** Who believes what, as bars and marks for `spanChart`. */
+/** Converts the summary to bars and marks for `spanChart`. */
 export const deadInstanceBars = ({ views }: DeadInstanceSummary) => ({
   title: "Who knows that Kurla is down?",
   spans: views,

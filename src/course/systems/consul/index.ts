@@ -1,4 +1,4 @@
-/** Consul: a catalogue of services on Raft, and gossip that says which machines are there. */
+/** Consul: a service catalogue replicated by Raft, with gossip for membership and failure detection. */
 export {
   type DeadInstanceSummary,
   type View,

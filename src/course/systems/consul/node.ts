@@ -33,7 +33,7 @@ export const machines = ["Bandra", "Kurla", "Andheri", "Dadar", "Colaba", "Malad
 
 const everybody = servers + machines.length;
 
-/** Three servers with a catalogue on Raft, and machines that watch each other by gossip. */
+/** Three servers that replicate a catalogue with Raft, and machines that monitor each other by gossip. */
 export function consul(rules: HealthRules = untilFailed): Protocol<Consul> {
   return clientServer({
     servers,
@@ -45,16 +45,16 @@ export function consul(rules: HealthRules = untilFailed): Protocol<Consul> {
 }
 
 export interface HealthRules {
-  /** Whether the catalogue should offer a machine of which the gossip says this. */
+  /** Whether the catalogue should list a machine that has this gossip status. */
   readonly isHealthy: (status: Status) => boolean;
 }
 
-/** A suspect may only be slow. */
+/** Keeps a suspected machine in the catalogue, because it may only be slow. */
 export const untilFailed: HealthRules = { isHealthy: (status) => status !== "failed" };
 
 /**
- * Servers listen to the gossip. The leader compares it with the catalogue, and puts what differs into the log. (Consul
- * documentation, *Anti-entropy* and *Gossip*.)
+ * Servers listen to the gossip. The leader compares it with the catalogue and commits any differences to the
+ * log (Consul documentation, *Anti-entropy* and *Gossip*).
  */
 export const serverFront = ({
   isHealthy,
@@ -90,7 +90,10 @@ export const serverFront = ({
 
 const strength: Readonly<Record<Status, number>> = { alive: 0, suspect: 1, failed: 2 };
 
-/** The later incarnation counts, and of one incarnation the worse news. */
+/**
+ * Whether a belief overrides the known one: a higher incarnation wins, and within an incarnation the worse
+ * status.
+ */
 export function isNews({ status, incarnation }: Belief, known: Belief | undefined): boolean {
   if (known === undefined || incarnation !== known.incarnation)
     return incarnation > (known?.incarnation ?? -1);
@@ -98,9 +101,10 @@ export function isNews({ status, incarnation }: Belief, known: Belief | undefine
 }
 
 /**
- * Adds what another member believes. Serf's gossip follows SWIM. (Das, Gupta and Motivala, *SWIM*, 2002, section 4.2.)
+ * Merges another member's beliefs into one's own. Serf's gossip follows SWIM (Das, Gupta and Motivala,
+ * *SWIM*, 2002, section 4.2).
  *
- * @param self - contradicts a suspicion of itself; null for a listener that is no member.
+ * @param self - This member, which refutes any suspicion of itself. Null for a listener that is not a member.
  */
 export function merged(mine: Beliefs, theirs: Beliefs, self: NodeId | null): Beliefs {
   const news = Object.entries(theirs).filter(([member, belief]) => isNews(belief, mine[Number(member)]));
@@ -113,7 +117,7 @@ export function merged(mine: Beliefs, theirs: Beliefs, self: NodeId | null): Bel
 
 type Result = StepResult<Agent, Effect<Programs>>;
 
-/** How many pings of its own an agent lets pass before it calls a suspect failed. */
+/** The number of ping intervals after which an agent declares a suspected member failed. */
 const patience = 6;
 
 function newAgent(self: NodeId): Agent {
@@ -137,7 +141,10 @@ function agentStep(agent: Agent, input: Input<Programs>, { self, now }: Context)
   }
 }
 
-/** Suspects the member that has not answered the last ping, and pings the next one. SWIM asks others to try it first. */
+/**
+ * Suspects the member that did not answer the last ping, and pings the next. Unlike SWIM, it tries no
+ * indirect pings.
+ */
 function ping(agent: Agent, self: NodeId): Result {
   const { pinged, beliefs } = agent;
   const known = pinged === null ? undefined : beliefs[pinged];
@@ -181,7 +188,7 @@ function onMessage(agent: Agent, from: NodeId, message: Programs["message"], sel
   }
 }
 
-/** Adds to what it believes, and announces what is new. */
+/** Merges updates into the agent's beliefs, and announces each change of status. */
 function hear(agent: Agent, news: Beliefs, self: NodeId): Result {
   const beliefs = merged(agent.beliefs, news, self);
   const changes = Object.entries(beliefs).flatMap(([id, { status }]) => {
@@ -200,7 +207,7 @@ const pingLater: Effect<Programs> = {
 export type Message =
   | Call<CatalogueCommand>
   | Reply<readonly NodeId[]>
-  /** "Are you there? And this is what I have heard." */
+  /** A liveness probe, with the sender's beliefs piggybacked on it. */
   | { readonly kind: "ping"; readonly beliefs: Beliefs }
   | { readonly kind: "ack"; readonly beliefs: Beliefs }
   /** A stale read: any server answers from its own copy. */
@@ -211,20 +218,20 @@ export type Message =
 export type ReadMode = "stale" | "consistent";
 
 export type Decision =
-  /** A machine has heard something by gossip. */
+  /** An agent has learned of a member's status by gossip. */
   | { readonly kind: "hears"; readonly about: NodeId; readonly status: Status }
-  /** A server has applied a change of the catalogue. */
+  /** A server has applied a change to the catalogue. */
   | { readonly kind: "catalogue"; readonly healthy: readonly NodeId[] }
   | { readonly kind: "found"; readonly mode: ReadMode; readonly machines: readonly NodeId[] };
 
 export interface Agent {
   readonly caller: Caller<CatalogueCommand>;
   readonly beliefs: Beliefs;
-  /** The member that it has pinged and that has not answered. */
+  /** The member whose acknowledgement is outstanding. */
   readonly pinged: NodeId | null;
-  /** The place of the next member to ping. */
+  /** The round-robin position: the next ping goes to the node after this one. */
   readonly next: number;
-  /** By member, the pings since it has been a suspect. */
+  /** The number of ping intervals for which each member has been suspected. */
   readonly suspectFor: Readonly<Record<NodeId, number>>;
 }
 
@@ -240,24 +247,24 @@ export interface Programs {
 
 export type Consul = ClientServer<Catalogue, Beliefs, Programs>;
 
-/** What members believe of one of them. */
+/** What one member believes about another. */
 export interface Belief {
   readonly status: Status;
-  /** Only the member itself raises it, to contradict a suspicion. */
+  /** Only the member itself increments this, to refute a suspicion. */
   readonly incarnation: number;
 }
 
 export type Status = "alive" | "suspect" | "failed";
 
-/** By member. Two members may differ for a while, and nobody decides who is right. */
+/** A belief about each member. Members' beliefs are only eventually consistent. */
 export type Beliefs = Readonly<Record<NodeId, Belief>>;
 
-/** By machine, whether its instance of the service is healthy. */
+/** Whether each machine's instance of the service is healthy. */
 export type Catalogue = Readonly<Record<NodeId, boolean>>;
 
 export type CatalogueCommand =
   | { readonly kind: "register"; readonly machine: NodeId }
-  /** The leader has heard by gossip how these machines are. */
+  /** Health changes that the leader has learned of by gossip. */
   | { readonly kind: "health"; readonly healthy: Catalogue }
   /** A read that goes through the log. */
   | { readonly kind: "find" };

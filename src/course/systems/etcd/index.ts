@@ -1,4 +1,4 @@
-/** Etcd on Raft, and what Kubernetes keeps in it. */
+/** etcd, a key-value store on Raft, and the way that Kubernetes uses it. */
 export { type Kubernetes, type Program, type Running, controller, kubernetes } from "./kubernetes.ts";
 export {
   type Message,

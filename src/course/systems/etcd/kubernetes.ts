@@ -20,10 +20,13 @@ import {
   type StoreCommand,
 } from "./node.ts";
 
-/** A controller that says where each pump runs, and one kubelet on each machine that runs its pumps. */
+/**
+ * A controller that schedules "pumps" (the story's pods) onto machines, and a kubelet on each machine that
+ * runs them.
+ */
 export interface Kubernetes extends Programs {
   readonly state: Program;
-  /** To the controller: so many pumps. */
+  /** Sent to the controller: the desired number of pumps. */
   readonly request: { readonly pumps: number };
   readonly decision: Running;
 }
@@ -35,17 +38,17 @@ export interface Program {
   readonly running: readonly string[];
 }
 
-/** A kubelet has started or stopped a pump. */
+/** Announced by a kubelet whenever its set of running pumps changes. */
 export interface Running {
   readonly running: readonly string[];
 }
 
-/** The controller is the first node after etcd. */
+/** The controller's node, which comes right after the etcd members. */
 export const controller = members;
 
 /**
- * None of these programs talks to another one. Each of them watches the store, and does its part until the store says what
- * it should. (Kubernetes documentation, *Controllers*.)
+ * These programs never talk to each other. Each watches the store and acts until the actual state matches the
+ * desired state (Kubernetes documentation, *Controllers*).
  */
 export const kubernetes: Protocol<Kubernetes> = {
   name: "Kubernetes on etcd",
@@ -64,7 +67,7 @@ export const kubernetes: Protocol<Kubernetes> = {
   },
 };
 
-/** Compares the store with what should be there. */
+/** Compares the observed state with the desired state, and takes one step towards the latter. */
 function reconcile(before: Program, self: NodeId, now: Time): Transition<Kubernetes> {
   const { view, caller } = before;
   const running = self === controller ? [] : pumpsOf(view, self);
@@ -74,7 +77,9 @@ function reconcile(before: Program, self: NodeId, now: Time): Transition<Kuberne
   return { state: { view, caller: called.caller, running }, effects: [...news, ...called.effects] };
 }
 
-/** A kubelet goes on with what it has seen last, whether etcd answers or not. */
+/**
+ * The pumps assigned to a machine. A kubelet keeps running what it last saw, even while etcd is unavailable.
+ */
 function pumpsOf({ entries }: View, self: number): readonly string[] {
   return Object.keys(entries).filter(
     (key) => key.startsWith("pump ") && entries[key]!.value === String(self),
@@ -82,9 +87,10 @@ function pumpsOf({ entries }: View, self: number): readonly string[] {
 }
 
 /**
- * The next thing to change in the store, by what this program has seen of it; null if all is as it should be.
+ * The next change to make to the store, given this program's view of it, or null if none is needed.
  *
- * The controller gives pumps to machines. A kubelet only sees to it that its machine is in the store, with a lease.
+ * The controller assigns pumps to machines. A kubelet only makes sure that its machine is registered, with a
+ * lease.
  */
 function missingStep({ entries }: View, self: NodeId): StoreCommand | null {
   if (self !== members) {
@@ -120,18 +126,18 @@ function leastBusy(machines: readonly string[], entries: View["entries"]): strin
   return machines.reduce((least, machine) => (load(machine) < load(least) ? machine : least));
 }
 
-/** What a program has seen of the store, by a watch that begins where the last answer ended. */
+/** A program's cached copy of the store, kept current by a watch that resumes from the last revision seen. */
 interface View {
   readonly revision: number;
   readonly entries: Store["entries"];
-  /** The member that it watches, and whether that has answered lately. */
+  /** The etcd member being watched; `isAnswered` says whether it replied to the latest watch request. */
   readonly member: NodeId;
   readonly isAnswered: boolean;
 }
 
 const viewFrom = (member: NodeId): View => ({ revision: 0, entries: {}, member, isAnswered: true });
 
-/** Adds changes; those that it knows already change nothing. */
+/** Applies changes in revision order, ignoring duplicates and any that follow a gap. */
 function seen(view: View, { changes }: Extract<Message, { readonly kind: "changes" }>): View {
   let { revision, entries } = view;
   for (const change of changes) {
@@ -142,7 +148,7 @@ function seen(view: View, { changes }: Extract<Message, { readonly kind: "change
   return { ...view, revision, entries, isAnswered: true };
 }
 
-/** Asks for what it has missed: at the next member, if this one is silent. */
+/** Renews the watch from the last revision seen, moving to the next member if this one did not reply. */
 function watchAgain(state: Program): Transition<Kubernetes> {
   const { view } = state;
   const member = view.isAnswered ? view.member : (view.member + 1) % members;

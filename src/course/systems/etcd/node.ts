@@ -26,9 +26,9 @@ export type Message = Call<StoreCommand> | Reply<StoreResult> | Question | Answe
 export type Question =
   /** Renews the client's lease. */
   | { readonly kind: "keep-alive" }
-  /** A serializable read: the member answers from its own copy, which may be old. */
+  /** A serializable read, in etcd's sense: the member answers from its own copy, which may be stale. */
   | { readonly kind: "list" }
-  /** All changes after this revision, those of the past too. */
+  /** Subscribes to all changes after this revision, including those that have already happened. */
   | { readonly kind: "watch"; readonly after: number };
 
 export type Answer =
@@ -37,21 +37,21 @@ export type Answer =
 
 export interface Entry {
   readonly value: string;
-  /** The revision of the store at the last change of this key. */
+  /** The store's revision when this key was last modified. */
   readonly revision: number;
-  /** The client with whose lease the key vanishes. */
+  /** The client whose lease the key is attached to. The key is deleted when that lease expires. */
   readonly lease: NodeId | null;
 }
 
 export interface Store {
-  /** Counts all changes. */
+  /** Incremented by every change. */
   readonly revision: number;
   readonly entries: Readonly<Record<string, Entry>>;
-  /** All changes, in order. Etcd drops old ones from time to time (compaction). */
+  /** Every change, in order. Real etcd compacts old ones from time to time. */
   readonly history: readonly Change[];
 }
 
-/** Null: the key was deleted. */
+/** One change to a key. A null `entry` means that the key was deleted. */
 export interface Change {
   readonly revision: number;
   readonly key: string;
@@ -64,11 +64,14 @@ export type StoreCommand =
       readonly key: string;
       /** Null deletes the key. */
       readonly value: string | null;
-      /** Does it only if the key was last changed at this revision; 0: if there is no such key. Null: in any case. */
+      /**
+       * Compare-and-swap: write only if the key was last modified at this revision, where 0 means that it
+       * does not exist. Null writes unconditionally.
+       */
       readonly ifRevision: number | null;
       readonly lease: NodeId | null;
     }
-  /** These leases have ended. */
+  /** Deletes the keys attached to these expired leases. */
   | { readonly kind: "revoke"; readonly leases: readonly NodeId[] };
 
 export interface StoreResult {
@@ -76,7 +79,9 @@ export interface StoreResult {
   readonly revision: number;
 }
 
-/** Etcd's keys and values, with a revision for each change. (Etcd documentation, *Data model* and *API*.) */
+/**
+ * The etcd key-value store, which gives each change a revision (etcd documentation, *Data model* and *API*).
+ */
 export const store: Service<Store, StoreCommand, StoreResult> = {
   name: "keys and values",
   initial: { revision: 0, entries: {}, history: [] },
@@ -120,14 +125,17 @@ export function withEntry(entries: Store["entries"], key: string, entry: Entry |
 
 export const members = 3;
 
-/** What a member keeps for its clients. */
+/** A member's volatile state about its clients. */
 export interface Clients {
   readonly leases: Leases;
-  /** Who gets all further changes. */
+  /** The clients that are notified of each new change. */
   readonly watchers: readonly NodeId[];
 }
 
-/** What runs around etcd: in Kubernetes the API server, which passes everything on for the others. */
+/**
+ * The protocol types of etcd's clients. In real Kubernetes the only client is the API server, which relays
+ * for the rest.
+ */
 export interface Programs extends Vocabulary {
   readonly message: Message;
   readonly persisted: never;
@@ -172,7 +180,7 @@ const front: Front<Clients, Store, StoreCommand, Message> = {
   },
 };
 
-/** Three members of etcd, which agree on all changes by Raft. All other nodes run `programs`. */
+/** Three etcd members that replicate the store with Raft. All other nodes run `programs`. */
 export function etcd<P extends Programs>(programs: Protocol<P>): Protocol<Etcd<P>> {
   return clientServer({
     servers: members,
@@ -183,7 +191,7 @@ export function etcd<P extends Programs>(programs: Protocol<P>): Protocol<Etcd<P
   });
 }
 
-/** Programs do this again and again: the answer also shows that the member is there. */
+/** How often a program renews its watch. The reply doubles as a sign that the member is up. */
 export const watchEvery: Duration = milliseconds(100);
 
 type Step = Exclude<Effect<Programs>, { readonly kind: "decide" }>;
@@ -192,5 +200,5 @@ export function ask(member: NodeId, message: Question): Step {
   return send(member, message);
 }
 
-/** Renews the lease of this client, wherever the leader is. */
+/** Renews this client's lease. It is sent to every member, so that it reaches the leader. */
 export const keepAlive: readonly Step[] = nodes(members).map((member) => ask(member, { kind: "keep-alive" }));

@@ -8,11 +8,11 @@ import { controller, kubernetes, type Kubernetes } from "./kubernetes.ts";
 import { etcd, members, type Etcd } from "./node.ts";
 
 export interface QuorumLostOptions extends SeededOptions {
-  /** How many of the three members of etcd crash. */
+  /** How many of the three etcd members crash. */
   readonly crashes: number;
 }
 
-/** A pump that runs on a machine. */
+/** A period in which a pump runs on a machine. */
 export interface PumpSpan {
   readonly pump: string;
   readonly machine: string;
@@ -27,13 +27,13 @@ export interface QuorumLostSummary {
 const names = ["etcd 0", "etcd 1", "etcd 2", "controller", "Bandra", "Kurla", "Andheri", "Dadar"];
 const kurla = names.indexOf("Kurla");
 
-/** The moments of the story, in virtual time. */
+/** The scenario's timeline, in virtual time. */
 export const quorumLostMoments = {
-  /** Three pumps are asked for. */
+  /** Three pumps are requested. */
   begin: seconds(1),
-  /** Members of etcd crash. */
+  /** The etcd members crash. */
   crash: seconds(2),
-  /** Five pumps are asked for. */
+  /** Five pumps are requested. */
   scale: milliseconds(2_300),
   /** The machine in Kurla crashes. */
   machine: milliseconds(2_600),
@@ -42,7 +42,7 @@ export const quorumLostMoments = {
   end: seconds(5),
 } as const;
 
-/** Kubernetes runs pumps on four machines. Then its etcd loses two of three members. */
+/** Kubernetes runs pumps on four machines, and then etcd loses two of its three members. */
 export const quorumLost: Scenario<QuorumLostOptions, Etcd<Kubernetes>, QuorumLostSummary> = scenario({
   name: "quorum-lost",
   title: "Etcd loses its quorum under Kubernetes",
@@ -66,7 +66,7 @@ export const quorumLost: Scenario<QuorumLostOptions, Etcd<Kubernetes>, QuorumLos
   },
 });
 
-/** When each pump ran where. A crash of its machine ends it. */
+/** When and where each pump ran. A pump stops when its machine crashes. */
 function pumpsIn(run: Run<Etcd<Kubernetes>>): readonly PumpSpan[] {
   const spans = names.flatMap((machine, node) =>
     spansOf(node, run, (event) => (event.kind === "decide" ? event.decision.running : null)).map(
@@ -78,7 +78,7 @@ function pumpsIn(run: Run<Etcd<Kubernetes>>): readonly PumpSpan[] {
   );
 }
 
-/** The night as bars and marks, for `spanChart`. */
+/** Converts the summary to bars and marks for `spanChart`. */
 export function quorumLostBars({ pumps }: QuorumLostSummary) {
   const { crash, restart, scale, machine } = quorumLostMoments;
   return {

@@ -9,16 +9,16 @@ import { withCall } from "../shared.ts";
 import { ask, etcd, members, type Entry, type Etcd, type Programs, type StoreCommand } from "./node.ts";
 
 export interface StaleListOptions extends SeededOptions {
-  /** Whether programs write only if the object has not changed since they read it. */
+  /** Whether programs use compare-and-swap, writing only if the object is unchanged since they read it. */
   readonly compares: boolean;
 }
 
 export interface StaleListSummary {
-  /** What was written, in order. */
+  /** The successful writes, in order. */
   readonly writes: readonly ({ readonly by: string } & Spec)[];
-  /** What is stored at the end. */
+  /** The final stored object. */
   readonly stored: Spec;
-  /** How often etcd has refused to write. */
+  /** The number of writes that etcd rejected. */
   readonly refused: number;
 }
 
@@ -26,8 +26,8 @@ const names = ["etcd 0", "etcd 1", "etcd 2", "operator", "autoscaler", "release 
 const [operator, autoscaler, robot] = [members, members + 1, members + 2] as const;
 
 /**
- * The autoscaler asks for five pumps. The release robot lists at a member that is cut off from the others, so it still sees
- * three; it writes the whole object back, with a new version of the program.
+ * A lost update. The autoscaler scales to five pumps. The release robot then reads from a partitioned member,
+ * which still shows three, and writes the whole object back with a new version.
  */
 export const staleList: Scenario<StaleListOptions, Etcd<Editors>, StaleListSummary> = scenario({
   name: "stale-list",
@@ -60,7 +60,10 @@ export const staleList: Scenario<StaleListOptions, Etcd<Editors>, StaleListSumma
   },
 });
 
-/** A member that was cut off answers a call late that another one has answered before. */
+/**
+ * Counts distinct rejected calls, because a member that was partitioned may answer a retried call a second
+ * time.
+ */
 function refusedCalls(events: readonly TraceEvent<Etcd<Editors>>[]): number {
   const calls = events.flatMap((event) => {
     if (event.kind !== "send" || event.message.kind !== "reply") return [];
@@ -78,7 +81,7 @@ export interface Editors extends Programs {
   readonly decision: Spec;
 }
 
-/** What somebody wants to run. */
+/** The desired state of a deployment. */
 export interface Spec {
   readonly pumps: number;
   readonly version: string;
@@ -86,7 +89,7 @@ export interface Spec {
 
 export interface Editor {
   readonly caller: Caller<StoreCommand>;
-  /** The change that it is asked for and that is not stored. */
+  /** The requested change, until it has been stored. */
   readonly change: Partial<Spec> | null;
   readonly written: Spec | null;
 }
@@ -95,9 +98,9 @@ const key = "spec";
 const listAgain = milliseconds(20);
 
 /**
- * An editor lists, changes its field, and writes the whole object back.
+ * An editor reads the object, changes its own field, and writes the whole object back.
  *
- * @param compares - whether it writes only if nobody has changed the object since the revision that it has read.
+ * @param compares - Whether the write is conditional on the revision that was read.
  */
 export function editors(compares: boolean): Protocol<Editors> {
   return {
@@ -123,7 +126,7 @@ export function editors(compares: boolean): Protocol<Editors> {
       if (message.kind !== "reply" || !isAwaited(caller, message)) return unchanged(state);
       if (message.result.isDone && state.written !== null)
         return withCall({ caller, change: null, written: null }, answered(caller), decide(state.written));
-      // Somebody else was faster. It lists again, at the member that has answered.
+      // Another writer got there first, so read again from the member that answered.
       return withCall(state, answered(caller), setTimer("watch", listAgain));
     },
   };

@@ -12,26 +12,38 @@ import { play, tell } from "../../../engine/sim/index.ts";
 import { formatList } from "../../../text/index.ts";
 import { quorums, suspects, type Suspect, type SuspectName, type V } from "./suspects.ts";
 
-/** What came of a schedule. */
+/** The result of replaying a schedule. */
 export interface Replay {
   readonly suspect: SuspectName;
   /** The steps that were taken. */
   readonly script: Script<V>;
-  /** The property that the last step broke, and how; null if all is well. The steps after it do not count. */
+  /** The property that the last step violated, and how, or null if none was. Later steps are ignored. */
   readonly broken: { readonly property: string; readonly problem: string } | null;
-  /** Why the next line could not be played, in one sentence; null if all could. */
+  /** A sentence explaining why the next line could not be played, or null if every line was. */
   readonly impossible: string | null;
   readonly state: SystemState<V>;
-  /** The plans that a majority has accepted at one ballot, in the order of the ballots. */
+  /** The values that a majority accepted in a single ballot, in ballot order. */
   readonly chosen: readonly string[];
-  /** What can happen next, as lines for a schedule. */
+  /** The steps that are possible next, written as schedule lines. */
   readonly next: readonly string[];
 }
 
-/** A schedule with more steps is not played to its end. Twenty are enough for each suspect. */
+/** The limit on a schedule's length. Twenty steps are enough to expose each suspect. */
 const mostSteps = 500;
 
-/** Plays a schedule on one of the suspects, as far as it is possible or until a property breaks. */
+/**
+ * Replays a learner's schedule against one of the buggy implementations. A schedule is text with one step per
+ * line:
+ *
+ *   ask Bandra
+ *   deliver prepare from Bandra to Kurla
+ *   crash Kurla
+ *
+ * Each line is matched against the actions that are enabled in the model checker's current state. The replay
+ * stops at the first violation, or at the first line that matches no action or several.
+ *
+ * Invariant: `state` is the result of applying `script` to the initial state.
+ */
 export function replay(name: SuspectName, schedule: string): Replay {
   const suspect = suspects[name];
   const { model } = suspect;
@@ -59,14 +71,14 @@ export function replay(name: SuspectName, schedule: string): Replay {
   return result({});
 }
 
-/** The property that no two plans are chosen has counted the votes. */
+/** Reads the chosen values from the vote tallies that the "at most one value is chosen" property keeps. */
 function chosenIn({ model }: Suspect, { memories }: SystemState<V>): readonly string[] {
   const votes = memories[model.properties!.findIndex(({ name }) => name === "at most one value is chosen")];
   const chosen = (votes as Tallies).filter(({ voters }) => quorums.isPhase2Quorum(voters));
   return chosen.map(({ value }) => value as string);
 }
 
-/** All that can happen, also what changes nothing. */
+/** Every enabled action, including those that would change nothing. */
 function possibleIn({ model }: Suspect, state: SystemState<V>): readonly ScriptAction<V>[] {
   const wards = state.nodes.flatMap(({ isUp, timers }, node): readonly ScriptAction<V>[] => {
     if (!isUp) return [{ kind: "restart", node, disk: "kept" }];
@@ -90,7 +102,11 @@ function possibleIn({ model }: Suspect, state: SystemState<V>): readonly ScriptA
   ];
 }
 
-/** The action that a step means. @throws StepError if it is not possible, with the reason. */
+/**
+ * Finds the enabled action that a step refers to.
+ *
+ * @throws StepError if there is none, or more than one.
+ */
 function actionFor(step: Step, suspect: Suspect, state: SystemState<V>): ScriptAction<V> {
   const possible = possibleIn(suspect, state);
   const found = possible.filter((action) => isMeant(step, action));
@@ -99,7 +115,7 @@ function actionFor(step: Step, suspect: Suspect, state: SystemState<V>): ScriptA
   if (others.length > 0) {
     const { nodes } = suspect.model;
     const lines = found.map((one) => `“${formatStep(one, nodes)}”`);
-    throw new StepError(`there are several such messages: write ${lines.join(" or ")}`);
+    throw new StepError(`several such messages are in flight; write ${lines.join(" or ")}`);
   }
   return action;
 }
@@ -126,25 +142,25 @@ function whyNot(step: Step, { model }: Suspect, state: SystemState<V>): string {
     if (isDown(to)) return `${name(to)} is down`;
     const coming = state.inFlight.filter((envelope) => envelope.from === from && envelope.to === to);
     const words = coming.map(({ message }) => `${message.kind} ${formatBallot(message.ballot)}`);
-    return `no such message is on its way; from ${name(from)} to ${name(to)} there is ${words.join(", ") || "nothing"}`;
+    return `no such message is in flight (from ${name(from)} to ${name(to)}: ${formatList(words) || "none"})`;
   }
   const ward = name(step.ward);
   if (step.kind === "restart") return `${ward} is not down`;
   if (isDown(step.ward)) return `${ward} is down`;
-  if (model.listeners?.includes(step.ward) === true) return `${ward} only listens`;
+  if (model.listeners?.includes(step.ward) === true) return `${ward} is only a learner`;
   switch (step.kind) {
     case "ask":
-      return `${ward} has been asked already`;
+      return `${ward} has already been asked to propose`;
     case "timer":
-      return `no timer runs at ${ward}`;
+      return `${ward} has no timer running`;
     case "crash": {
       const most = model.crashes?.most ?? 0;
-      return most === 0 ? "nobody crashes in this run" : "only one ward may crash, and only once";
+      return most === 0 ? "this suspect allows no crashes" : "only one crash is allowed";
     }
   }
 }
 
-/** What happened, what each ward knows, and what can happen next. */
+/** Formats a replay as text: the steps taken, each acceptor's state, and the possible next steps. */
 export function replayText(replay: Replay): string {
   const { suspect, script, broken, impossible, next } = replay;
   const { protocol, nodes } = suspects[suspect].model;
@@ -153,7 +169,7 @@ export function replayText(replay: Replay): string {
     ...story.map(({ text }, index) => `${String(index + 1).padStart(3)}. ${text}`),
     ...(story.length === 0 ? ["Nothing has happened yet."] : []),
     "",
-    ...(broken === null ? [] : [`Broken: ${broken.problem}.`]),
+    ...(broken === null ? [] : [`Violation: ${broken.problem}.`]),
     ...(impossible === null ? [] : [impossible]),
     ...(broken === null
       ? [...wardsIn(replay), "", "What can happen next:", ...next.map((line) => `  ${line}`)]
@@ -173,19 +189,22 @@ function wardsIn({ suspect, state }: Replay): readonly string[] {
 
 type Verb = "ask" | "timer" | "crash" | "restart";
 
-/** A step as a person types it. */
+/** A parsed line of a schedule. */
 export type Step =
   | { readonly kind: Verb; readonly ward: NodeId }
   | {
       readonly kind: "deliver";
       readonly message: string;
-      /** Null if only one such message is on its way. */
+      /** May be null if only one such message is in flight. */
       readonly ballot: string | null;
       readonly from: NodeId;
       readonly to: NodeId;
     };
 
-/** A line of a schedule that is no step. The message is a sentence. */
+/**
+ * A schedule line that cannot be parsed or played. The message is a clause, which `replay` completes to a
+ * sentence.
+ */
 class StepError extends Error {
   override readonly name = "StepError";
 }
@@ -193,7 +212,7 @@ class StepError extends Error {
 const ofWard = /^(ask|timer|crash|restart)\s+(.+)$/i;
 const ofMessage = /^deliver\s+([\w]+)(?:\s+(\d+[.:]\d+))?\s+from\s+(.+?)\s+to\s+(.+)$/i;
 
-/** The names of messages, and those of *Paxos Made Simple*'s phases. */
+/** The message names that a schedule may use, including the phase names of *Paxos Made Simple*. */
 const messages: Readonly<Record<string, string>> = {
   prepare: "prepare",
   promise: "promise",
@@ -206,7 +225,7 @@ const messages: Readonly<Record<string, string>> = {
   "2b": "accepted",
 };
 
-/** The lines that hold a step: without empty lines, comments, and numbers or dashes at the beginning. */
+/** Splits a schedule into steps, dropping blank lines, comments, list markers and trailing punctuation. */
 function linesOf(schedule: string): readonly string[] {
   return schedule
     .split(/\r?\n/)
@@ -220,23 +239,21 @@ function linesOf(schedule: string): readonly string[] {
     .filter((line) => line !== "");
 }
 
-/** @throws StepError if the line is no step. */
+/** @throws StepError if the line is not a valid step. */
 function parseStep(line: string, names: readonly string[]): Step {
   const [, verb, ward] = ofWard.exec(line) ?? [];
   if (verb !== undefined) return { kind: verb.toLowerCase() as Verb, ward: nodeNamed(ward!, names) };
   const [, word, ballot = null, from, to] = ofMessage.exec(line) ?? [];
   if (word === undefined) {
     throw new StepError(
-      "a step is “ask WARD”, “timer WARD”, “crash WARD”, “restart WARD” or “deliver MESSAGE from WARD to WARD”",
+      "expected “ask NODE”, “timer NODE”, “crash NODE”, “restart NODE” or “deliver MESSAGE from NODE to NODE”",
     );
   }
   const message = messages[word.toLowerCase()];
   if (message === undefined) {
-    throw new StepError(
-      `there is no message “${word}”; there are prepare, promise, accept, accepted and nack`,
-    );
+    throw new StepError(`unknown message “${word}”; expected prepare, promise, accept, accepted or nack`);
   }
-  // Earlier releases wrote a ballot as 2.0, and such schedules are stored.
+  // Stored schedules from earlier releases write ballots as 2.0 instead of 2:0.
   return {
     kind: "deliver",
     message,
@@ -246,15 +263,17 @@ function parseStep(line: string, names: readonly string[]): Step {
   };
 }
 
-/** A node by its name or the beginning of it, with or without "the". */
+/** Finds a node by its name or a prefix of it, ignoring case and a leading "the". */
 function nodeNamed(text: string, names: readonly string[]): NodeId {
   const plain = (name: string): string => name.toLowerCase().replace(/^the\s+/, "");
   const node = names.findIndex((name) => plain(name).startsWith(plain(text)));
   if (node !== -1) return node;
-  throw new StepError(`there is no “${text}”; there are ${formatList(names)}`);
+  throw new StepError(`unknown node “${text}”; expected ${formatList(names, "or")}`);
 }
 
-/** An action as a line that can be typed. The ballot is left out if there is no other such message. */
+/**
+ * Formats an action as a schedule line. The ballot is omitted if it is the only such message among `others`.
+ */
 export function formatStep(
   action: ScriptAction<V>,
   names: readonly string[],

@@ -8,7 +8,7 @@ import { drains, pumps, singleDecreeSafety } from "../../scenarios/index.ts";
 
 export type V = SingleDecree<string>;
 
-/** Single-decree Paxos among three wards with one wrong line, and what may happen to it. */
+/** A three-node model of single-decree Paxos with a one-line bug, including the faults that are allowed. */
 export interface Suspect {
   readonly name: SuspectName;
   readonly model: Model<V> & { readonly nodes: readonly string[] };
@@ -33,7 +33,7 @@ const suspect = (name: SuspectName, roles: Partial<Roles<string>>, crashes = 0):
   },
 });
 
-/** Three implementations that look right. */
+/** Three implementations that look correct but are not. */
 export const suspects: Readonly<Record<SuspectName, Suspect>> = {
   acceptor: suspect("acceptor", { acceptor }),
   disk: suspect("disk", { acceptor: disk }, 1),

@@ -22,19 +22,19 @@ import { ledger } from "./node.ts";
 import type { Branch, Ledger, LedgerConfiguration, MemberState } from "./vocabulary.ts";
 
 export interface Audit {
-  /** What all accounts held at first. */
+  /** The initial total of all accounts. */
   readonly before: number;
-  /** What they hold by all committed transfers. */
+  /** The total after all committed transfers. */
   readonly after: number;
   /** Transfers that some branch has not finished. */
   readonly unfinished: readonly number[];
-  /** Accounts that have paid more than they had. */
+  /** Accounts with a negative balance. */
   readonly overdrawn: readonly string[];
-  /** Finished transfers whose money has not moved as their outcome says. */
+  /** Finished transfers whose ledger entries do not match their outcome. */
   readonly misbooked: readonly number[];
 }
 
-/** Counts the money of a bank, given the state of each node (null: it is down). */
+/** Audits the bank's money, given each node's state (null for a node that is down). */
 export function audit(
   { branches, rules = soundBook }: LedgerConfiguration,
   states: readonly (MemberState | null)[],
@@ -47,14 +47,14 @@ export function audit(
     }),
   );
   const coordinated = latest.flatMap((state) => Object.values(state?.coordinated ?? {}));
-  const transfersThat = (isSo: (one: Coordinated) => boolean) =>
+  const transfersThat = (isSo: (transfer: Coordinated) => boolean) =>
     coordinated.filter(isSo).map(({ wish }) => wish.transfer);
   return {
     before: sumOf(accounts, ({ before }) => before),
     after: sumOf(accounts, ({ after }) => after),
-    unfinished: transfersThat((one) => !isFinished(one)),
+    unfinished: transfersThat((transfer) => !isFinished(transfer)),
     overdrawn: accounts.filter(({ after }) => after < 0).map(({ account }) => account),
-    misbooked: transfersThat((one) => isFinished(one) && !isBooked(one, latest)),
+    misbooked: transfersThat((transfer) => isFinished(transfer) && !isBooked(transfer, latest)),
   };
 }
 
@@ -72,13 +72,13 @@ function isBooked({ wish, result }: Coordinated, branches: readonly (BranchState
   });
 }
 
-/** The members of a branch apply the same log; this is the state of the one that has applied the most. */
+/** The state of the branch member that has applied the most slots. All members apply the same log. */
 function latestIn(states: readonly (MemberState | null)[]): BranchState | null {
   const groups = states.flatMap((state) => (state === null ? [] : [state.group.replica]));
   return groups.toSorted((one, other) => other.next - one.next)[0]?.service ?? null;
 }
 
-/** All entries of a bank in the order of their timestamps, as a reader of snapshots sees them. */
+/** All of the bank's entries in timestamp order, which is how a snapshot read sees them. */
 export function entriesIn(
   { branches }: LedgerConfiguration,
   states: readonly (MemberState | null)[],
@@ -94,15 +94,15 @@ export function entriesIn(
 }
 
 interface Answers {
-  /** The highest timestamp that any client has heard of, and its transfer. */
+  /** The highest timestamp returned to any client so far, and its transfer. */
   readonly highest: { readonly transfer: number; readonly timestamp: Time } | null;
-  /** By transfer, the same when it was asked for. */
+  /** For each transfer, the value of `highest` when it was first requested. */
   readonly before: Readonly<Record<number, Answers["highest"]>>;
   readonly problem: string | null;
 }
 
 /**
- * If a client asks for a transfer after another one was answered, then its timestamp is higher (Corbett and others 2012,
+ * If a transfer is requested after another was answered, it must get a higher timestamp (Corbett et al. 2012,
  * section 4.1.2).
  */
 export const externalConsistency: Property<Ledger, Answers> = {
@@ -136,7 +136,7 @@ export const externalConsistency: Property<Ledger, Answers> = {
 const names = ["Bandra", "Kurla", "Andheri"] as const;
 const accounts = ["drains", "roads"] as const;
 
-/** Three branches with three members each, and two accounts with 1,000 in each of them. */
+/** Three branches, each with three members and two accounts that hold 1,000 apiece. */
 export const threeBranches: readonly Branch[] = names.map((_, branch) => ({
   members: [0, 1, 2].map((member) => 3 * branch + member),
   balances: Object.fromEntries(accounts.map((account) => [account, 1_000])),
@@ -164,19 +164,21 @@ const profile: StormProfile<Ledger> = {
 export interface BankStorm {
   readonly run: Run<Ledger>;
   readonly audit: Audit;
-  /** How many transfers have ended in each way, as far as clients were told. */
+  /** The number of transfers that clients saw commit; `aborted` counts those that they saw abort. */
   readonly committed: number;
   readonly aborted: number;
 }
 
-/** Random transfers between three branches, while members crash and the network loses and repeats messages. */
+/**
+ * Random transfers between three branches, while members crash and the network loses and duplicates messages.
+ */
 export function bankStorm({
   seed,
   rules,
   trace = "off",
 }: {
   readonly seed: number;
-  /** By default sound ones. */
+  /** Default: the correct rules. */
   readonly rules?: BookRules;
   readonly trace?: "full" | "off";
 }): BankStorm {
@@ -191,7 +193,10 @@ export function bankStorm({
   return { run, audit: audit(configuration, run.states), committed, aborted };
 }
 
-/** Sums that the accounts can pay once or twice, but not always. A client without an answer asks another member. */
+/**
+ * The requests for one transfer, which the client retries at another member after a second. Amounts are large
+ * enough that an account can afford only a few.
+ */
 function wishes(transfer: number, calm: Time, random: Random): readonly Scheduled<Ledger>[] {
   const [from, to] = random.shuffle(names.map((_, branch) => branch));
   const first = random.integer(milliseconds(400), calm);

@@ -1,4 +1,4 @@
-/** What a transfer does to one branch: amounts to add to its accounts, or to take from them if negative. */
+/** One branch's part of a transfer: amounts to add to its accounts, negative for withdrawals. */
 export interface Order {
   readonly transfer: number;
   readonly changes: readonly Change[];
@@ -12,39 +12,41 @@ export interface Change {
 export type Vote = "yes" | "no";
 export type Outcome = "commit" | "abort";
 
-/** The accounts of one branch. Only its rules look inside; it must be plain data. */
+/** One branch's accounts. The value is opaque to everything but its rules, and must be plain data. */
 export type Book = unknown;
 
 /** What the coordinator of a transfer knows when it must decide. */
 export interface Standing {
-  /** Its earlier decision; null if there is none. */
+  /** The coordinator's earlier decision, or null if it has made none. */
   readonly decided: Outcome | null;
-  /** The vote of each branch that takes part; null if it has not come. */
+  /** Each participating branch's vote, or null if it has not arrived. */
   readonly votes: readonly (Vote | null)[];
-  /** Whether the votes take too long. */
+  /** Whether the wait for votes has timed out. */
   readonly isLate: boolean;
 }
 
 /**
- * Two-phase commit, as far as money depends on it. All questions may come twice, late, and in another order than they
- * were sent.
+ * The parts of two-phase commit on which the money depends. Requests may be duplicated, delayed and
+ * reordered, so every rule must be idempotent.
  */
 export interface BookRules {
-  /** The book of a branch in which these accounts are open. */
+  /** Creates the book of a branch with these opening balances. */
   readonly opened: (balances: Readonly<Record<string, number>>) => Book;
-  /** What an account holds by all committed transfers; null if it is not open. */
+  /** An account's balance after all committed transfers, or null if the account does not exist. */
   readonly balance: (book: Book, account: string) => number | null;
-  /** Phase 1. After "yes" the branch can do its part whenever it is told to. */
+  /** Phase 1. Voting "yes" is a promise that the branch can commit its part whenever it is told to. */
   readonly prepare: (book: Book, order: Order) => { readonly book: Book; readonly vote: Vote };
-  /** Phase 2. */
+  /** Phase 2: commits or aborts the transfer. */
   readonly finish: (book: Book, transfer: number, outcome: Outcome) => Book;
-  /** Null: not yet. */
+  /** The coordinator's decision, or null to keep waiting. */
   readonly decide: (standing: Standing) => Outcome | null;
 }
 
 interface SoundBook {
   readonly balances: Readonly<Record<string, number>>;
-  /** By transfer, what this branch has voted "yes" to and has not heard the outcome of. */
+  /**
+   * The changes of each transfer that this branch has voted "yes" to and whose outcome it does not yet know.
+   */
   readonly prepared: Readonly<Record<number, readonly Change[]>>;
   readonly outcomes: Readonly<Record<number, Outcome>>;
 }
@@ -62,18 +64,18 @@ function prepare(
   { transfer, changes }: Order,
 ): { readonly book: SoundBook; readonly vote: Vote } {
   const { outcomes, prepared } = book;
-  // The outcome can overtake the question, and the question can come twice.
+  // The outcome can overtake the prepare request, and the request can be duplicated.
   if (transfer in outcomes) return { book, vote: outcomes[transfer] === "commit" ? "yes" : "no" };
   if (transfer in prepared) return { book, vote: "yes" };
   if (!changes.every(({ account }) => isPossible(book, changes, account))) return { book, vote: "no" };
   return { book: { ...book, prepared: { ...prepared, [transfer]: changes } }, vote: "yes" };
 }
 
-/** Each object has a “toString” and a “constructor”, which are no accounts. */
+/** Checks own properties only, so that "toString" and "constructor" are not mistaken for accounts. */
 const balanceOf = ({ balances }: SoundBook, account: string): number | null =>
   Object.hasOwn(balances, account) ? balances[account]! : null;
 
-/** Money that another transfer may take is not there; money that another one may bring is not there yet. */
+/** Prepared withdrawals count as already spent, but prepared deposits do not count until they commit. */
 function isPossible(book: SoundBook, changes: readonly Change[], account: string): boolean {
   const balance = balanceOf(book, account);
   if (balance === null) return false;

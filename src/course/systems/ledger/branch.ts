@@ -1,9 +1,9 @@
 import type { Service, Time } from "../../../protocols/core/index.ts";
 import type { Book, BookRules, Change, Order, Outcome, Vote } from "./book.ts";
 
-/** Money from one account to another, maybe in another branch. */
+/** Moves money from one account to another, possibly in a different branch. */
 export interface Transfer {
-  /** A number that its client has chosen: the same transfer, asked for twice, is made once. */
+  /** A client-chosen ID, which makes the request idempotent. */
   readonly transfer: number;
   readonly from: Place;
   readonly to: Place;
@@ -15,47 +15,47 @@ export interface Place {
   readonly account: string;
 }
 
-/** What the members of a branch agree on, one log position after the other. */
+/** The commands in a branch's replicated log. */
 export type BranchCommand =
-  /** A client wants it of this branch, which becomes its coordinator. */
+  /** A client has requested the transfer `wish` from this branch, which becomes its coordinator. */
   | { readonly kind: "begin"; readonly wish: Transfer; readonly latest: Time }
   | { readonly kind: "prepare"; readonly order: Order; readonly latest: Time }
   | ({ readonly kind: "vote"; readonly transfer: number; readonly branch: number } & Prepared)
-  /** The votes take too long. */
+  /** The wait for votes has timed out. */
   | { readonly kind: "give up"; readonly transfer: number }
   | { readonly kind: "finish"; readonly transfer: number; readonly result: Result }
   | { readonly kind: "finished"; readonly transfer: number; readonly branch: number };
 
 export interface Prepared {
   readonly vote: Vote;
-  /** No transfer in this branch will get an earlier timestamp from now on. */
+  /** The prepare timestamp. The branch will assign no earlier timestamp from now on. */
   readonly timestamp: Time;
 }
 
 export interface Result {
   readonly outcome: Outcome;
-  /** The moment of the transfer, the same in all branches; of no meaning if it is aborted. */
+  /** The commit timestamp, which is the same in all branches. It is meaningless for an aborted transfer. */
   readonly timestamp: Time;
 }
 
 export interface BranchState {
   readonly book: Book;
-  /** The highest timestamp that the branch has given or seen. */
+  /** The highest timestamp that the branch has assigned or seen. */
   readonly lastTimestamp: Time;
-  /** By number, the transfers that it coordinates. */
+  /** The transfers that this branch coordinates, by ID. */
   readonly coordinated: Readonly<Record<number, Coordinated>>;
-  /** By how much balances have changed, in the order of the log. */
+  /** Every change to a balance, in log order. */
   readonly entries: readonly Entry[];
 }
 
 export interface Coordinated {
   readonly wish: Transfer;
-  /** The latest time that it could have been when the branch was asked. */
+  /** An upper bound on the true time at which the branch received the request. */
   readonly asked: Time;
-  /** By branch. */
+  /** The votes received so far, by branch. */
   readonly votes: Readonly<Record<number, Prepared>>;
   readonly result: Result | null;
-  /** The branches that have done what was decided. */
+  /** The branches that have applied the outcome. */
   readonly finished: readonly number[];
 }
 
@@ -72,7 +72,7 @@ export function transferOf(command: BranchCommand): number {
   return command.kind === "prepare" ? command.order.transfer : command.transfer;
 }
 
-/** The branches that a transfer concerns, in ascending order. */
+/** The branches that take part in a transfer, in ascending order. */
 export function branchesOf({ from, to }: Transfer): readonly number[] {
   return from.branch === to.branch ? [from.branch] : [from.branch, to.branch].toSorted((a, b) => a - b);
 }
@@ -90,7 +90,10 @@ export function orderFor(branch: number, { transfer, from, to, amount }: Transfe
   };
 }
 
-/** One branch as a replicated service: participant in transfers, and coordinator of those that it was asked for. */
+/**
+ * One branch as a replicated state machine. It is a participant in transfers, and the coordinator of those
+ * that clients submit to it.
+ */
 export function branchService(
   balances: Readonly<Record<string, number>>,
   rules: BookRules,
@@ -122,7 +125,7 @@ function begin(state: BranchState, wish: Transfer, asked: Time): BranchState {
   return withCoordinated(state, { wish, asked, votes: {}, result: null, finished: [] });
 }
 
-/** A prepare timestamp is higher than all before it in this branch (Corbett and others 2012, section 4.2.1). */
+/** A prepare timestamp is higher than any earlier one in this branch (Corbett et al. 2012, section 4.2.1). */
 function prepare(
   state: BranchState,
   order: Order,
@@ -146,8 +149,8 @@ function withVote(
 }
 
 /**
- * The timestamp is no lower than any prepare timestamp, nor than the time at which the client asked, and higher than
- * all before it in this branch (section 4.2.1).
+ * Decides the transfer if the rules allow. The commit timestamp is at least every prepare timestamp and the
+ * time of the request, and higher than any earlier timestamp in this branch (section 4.2.1).
  */
 function decided(state: BranchState, transfer: number, isLate: boolean, rules: BookRules): BranchState {
   const known = state.coordinated[transfer];
@@ -155,11 +158,11 @@ function decided(state: BranchState, transfer: number, isLate: boolean, rules: B
   const votes = branchesOf(known.wish).map((branch) => known.votes[branch] ?? null);
   const outcome = rules.decide({
     decided: known.result?.outcome ?? null,
-    votes: votes.map((one) => one?.vote ?? null),
+    votes: votes.map((reply) => reply?.vote ?? null),
     isLate,
   });
   if (outcome === null || outcome === known.result?.outcome) return state;
-  const prepared = votes.map((one) => one?.timestamp ?? 0);
+  const prepared = votes.map((reply) => reply?.timestamp ?? 0);
   const timestamp = Math.max(known.asked, ...prepared, state.lastTimestamp + 1);
   const result = { outcome, timestamp };
   return withCoordinated({ ...state, lastTimestamp: timestamp }, { ...known, result, finished: [] });

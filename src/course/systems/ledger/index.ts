@@ -1,6 +1,7 @@
-/*
- * A bank whose branches are Paxos groups, as in Megastore and Spanner. In the order in which to read it: book (what a
- * vote promises), branch (a log position after the other), node (two-phase commit between the groups).
+/**
+ * A bank whose branches are Paxos groups, as in Megastore and Spanner. Read book.ts first (what a vote
+ * promises), then branch.ts (a branch's state machine), and then node.ts (two-phase commit between the
+ * groups).
  */
 export {
   type Audit,

@@ -39,7 +39,7 @@ import type {
 
 type Result = StepResult<MemberState, Effect<Ledger>>;
 
-/** What a step depends on beside the state. */
+/** What a step depends on besides the state. */
 interface StepContext extends Context {
   readonly branch: number;
   readonly settings: Settings;
@@ -48,11 +48,17 @@ interface StepContext extends Context {
 const retryEvery = milliseconds(100);
 
 /**
- * Transfers between Paxos groups by two-phase commit. The coordinator is a group as well: what it has decided is in its
- * log, and its next leader goes on from there.
+ * Transfers between Paxos groups by two-phase commit. The coordinator is itself a Paxos group, so its
+ * decision is in its log and its next leader can carry on from there.
  *
- * Source: Corbett and others, *Spanner: Google's Globally-Distributed Database* (2012), sections 3, 4.1.2 and 4.2.1.
- * Where Spanner locks rows, a branch sets money aside.
+ * Each step has three stages: handle the input; as leader, send the tasks that the log shows to be
+ * unfinished; and answer the clients whose commit wait is over.
+ *
+ * Invariant: votes and outcomes reach a branch's log before they are acted on, so a crash loses only requests
+ * that are retried.
+ *
+ * Source: Corbett et al., *Spanner: Google's Globally-Distributed Database* (2012), sections 3, 4.1.2 and
+ * 4.2.1. Where Spanner locks rows, a branch reserves money.
  */
 export function ledger(configuration: LedgerConfiguration): Protocol<Ledger> {
   const { branches, rules = soundBook } = configuration;
@@ -68,7 +74,7 @@ export function ledger(configuration: LedgerConfiguration): Protocol<Ledger> {
   };
   const branchAt = (node: NodeId): number => {
     const branch = branches.findIndex(({ members }) => members.includes(node));
-    if (branch < 0) throw new RangeError(`Node ${node} is a member of no branch: add it to "branches".`);
+    if (branch < 0) throw new RangeError(`Node ${node} does not belong to any branch: add it to "branches".`);
     return branch;
   };
   return {
@@ -142,29 +148,36 @@ function problemWith(
   { branch, settings }: StepContext,
 ): string | null {
   if (from.branch !== branch)
-    return `Branch ${branch} does not pay this: ask a member of branch ${from.branch}.`;
-  if (settings.branches[to.branch] === undefined) return `There is no branch ${to.branch}.`;
-  if (!Number.isSafeInteger(transfer) || transfer < 0) return "A transfer needs a whole number as its name.";
+    return `Branch ${branch} does not hold the source account: submit the transfer to a member of branch ${from.branch}.`;
+  if (settings.branches[to.branch] === undefined) return `Branch ${to.branch} does not exist.`;
+  if (!Number.isSafeInteger(transfer) || transfer < 0)
+    return "The transfer ID must be a non-negative whole number.";
   if (!Number.isSafeInteger(amount) || amount <= 0)
-    return `An amount is a whole number above 0; got ${amount}.`;
-  return to.branch === branch && to.account === from.account ? "Both accounts are the same." : null;
+    return `The amount must be a positive whole number; got ${amount}.`;
+  return to.branch === branch && to.account === from.account
+    ? "The source and destination accounts must differ."
+    : null;
 }
 
-/** The true time lies between these two, if the clock is as good as it claims (TrueTime, section 3). */
+/**
+ * The true time lies between `earliest` and `latest`, provided that the clock's error is within its bound
+ * (TrueTime, section 3).
+ */
 const latest = ({ now, settings }: StepContext): number => now + settings.uncertainty;
 const earliest = ({ now, settings }: StepContext): number => now - settings.uncertainty;
 
-/** Puts a command into the log of this node's branch. */
+/** Submits a command to the log of this node's branch. */
 function submit(
   state: MemberState,
   command: BranchCommand,
   context: StepContext,
   asked?: (sequence: number) => Asked,
 ): Result {
-  // As the clock does, numbers go on after a crash.
+  // Derived from the clock, so that sequence numbers keep increasing after a crash.
   const sequence = Math.max(state.sequence + 1, context.now);
   const members = context.settings.branches[context.branch]!.members;
-  // One client for what this node must know the result of, and one for the rest: each waits for one command at a time.
+  // A client may have only one command outstanding, so each transfer and member gets two client IDs: one for
+  // commands whose result is needed for a reply, and one for the rest.
   const client = 2 * (transferOf(command) * members.length + members.indexOf(context.self)) + (asked ? 1 : 0);
   const noted = asked === undefined ? state.asked : [...state.asked, asked(sequence)];
   const request = { kind: "execute", client, sequence, command } as const;
@@ -193,14 +206,14 @@ function replyTo(task: Question["task"], result: BranchResult, branch: number): 
     : { kind: "finished", transfer: task.transfer, branch };
 }
 
-/** To itself, a node needs no network. */
+/** Sends a message, or handles it directly if it is addressed to this node. */
 function say(state: MemberState, to: NodeId, message: Ledger["message"], context: StepContext): Result {
   return to === context.self
     ? onMessage(state, to, message, context)
     : { state, effects: [send(to, message)] };
 }
 
-/** The leader of a branch does what its log leaves open. Whoever leads next does it, too. */
+/** The branch's leader sends out the unfinished tasks in its log, and times out transfers that lack votes. */
 function sendOpenTasks(before: MemberState, context: StepContext): Result {
   const { branches, patience } = context.settings;
   if (before.group.role.kind !== "leading") {
@@ -224,7 +237,10 @@ function sendOpenTasks(before: MemberState, context: StepContext): Result {
   return partial;
 }
 
-/** Commit wait: a client hears of its transfer when the timestamp is certainly past (section 4.1.2). */
+/**
+ * Commit wait: a client gets its answer only once the commit timestamp is certainly in the past (section
+ * 4.1.2).
+ */
 function answerClients(state: MemberState, context: StepContext): Result {
   if (state.clients.length === 0) return { state, effects: [] };
   const { coordinated } = state.group.replica.service;
@@ -252,8 +268,8 @@ interface OpenTask {
 }
 
 /**
- * What is left to do for the transfers that a branch coordinates. It follows from the log alone, so every leader of the
- * branch finds the same.
+ * The unfinished tasks of the transfers that a branch coordinates. They follow from the log alone, so every
+ * leader of the branch finds the same ones.
  */
 function openTasksOf({ coordinated }: BranchState): readonly OpenTask[] {
   return Object.values(coordinated).flatMap(({ wish, votes, result, finished }): readonly OpenTask[] => {
@@ -269,7 +285,7 @@ function openTasksOf({ coordinated }: BranchState): readonly OpenTask[] {
   });
 }
 
-/** The transfers whose votes take too long. */
+/** A "give up" command for each transfer whose wait for votes has timed out. */
 function lateIn({ coordinated }: BranchState, now: Time, patience: Duration): readonly BranchCommand[] {
   const isLate = ({ asked, result }: Coordinated): boolean => result === null && now > asked + patience;
   return Object.values(coordinated)

@@ -14,9 +14,9 @@ import type { Ledger } from "./vocabulary.ts";
 
 export interface PhoneCallOptions {
   readonly commitWait?: boolean;
-  /** By how much the clocks of each branch are ahead of the true time when the first transfer begins. By default 0. */
+  /** How far each branch's clocks are ahead of true time when the first transfer begins. Default: 0. */
   readonly ahead?: readonly Duration[];
-  /** What the bank believes: no clock is wrong by more than this. */
+  /** The bound on clock error that the bank assumes. */
   readonly uncertainty?: Duration;
 }
 
@@ -44,8 +44,8 @@ const second: Transfer = {
 };
 
 /**
- * Bandra pays Kurla. When its client has the answer, he phones Andheri, where another client then begins a transfer. No
- * message tells the bank that one came after the other.
+ * Bandra pays Kurla. On getting the answer, the client phones somebody in Andheri, who then starts another
+ * transfer. The two transfers are causally related, but no message inside the bank shows it.
  */
 export function phoneCall({
   commitWait = true,
@@ -79,8 +79,8 @@ export function phoneCall({
 const start = milliseconds(800);
 
 /**
- * Bandra pays Kurla 300. Both branches have voted yes, and Bandra's log says "commit". Then the leader of Bandra crashes
- * before it tells Kurla.
+ * Bandra pays Kurla 300. Both branches have voted yes and Bandra's log says "commit", but Bandra's leader
+ * crashes before telling Kurla.
  */
 export function coordinatorCrash(): Run<Ledger> {
   const calm = simulate(setupWith([], []));
@@ -104,7 +104,7 @@ function setupWith(crashing: readonly NodeId[], schedule: readonly Scheduled<Led
   };
 }
 
-/** Labels for space-time diagrams: what branches say to each other, and to clients. */
+/** Labels for space-time diagrams of the messages between branches and with clients. */
 export const ledgerWords = {
   message(message: unknown): string {
     const said = message as Ledger["message"];
@@ -119,7 +119,7 @@ export const ledgerWords = {
   },
 };
 
-/** What `spaceTime` shows of {@link coordinatorCrash}. Messages inside a branch are left out. */
+/** The `spaceTime` options for {@link coordinatorCrash}, which hide the messages within a branch. */
 export const coordinatorCrashView = {
   title: "The coordinator's leader crashes",
   nodes: [0, 1, 2, 3, 4, 5],
@@ -130,7 +130,7 @@ export const coordinatorCrashView = {
   filter: ({ message }: { readonly message: unknown }) => (message as Ledger["message"]).kind !== "paxos",
 } as const;
 
-/** How long each client waits, and its timestamp: bars and marks for `spanChart`. */
+/** Each client's wait and its transfer's timestamp, as bars and marks for `spanChart`. */
 export function timestampBars(transfers: readonly Timed[]) {
   const rowOf = (transfer: number): string => (transfer === 1 ? "Bandra to Kurla" : "in Andheri");
   return {

@@ -10,32 +10,32 @@ export type Group = MultiPaxos<BranchState, BranchCommand, BranchResult>;
 export interface Ledger {
   readonly state: MemberState;
   readonly message: GroupMessage<BranchState, BranchCommand, BranchResult> | Question | Reply;
-  /** For any member of the branch that pays, which coordinates the transfer. */
+  /** May be submitted to any member of the paying branch, which coordinates the transfer. */
   readonly request: Transfer;
   readonly persisted: Durable<BranchState, BranchCommand, BranchResult>;
   readonly timer: Group["timer"] | "errands" | "commit wait";
   readonly decision: Settled | Refused;
 }
 
-/** From the leader of the coordinating branch to a member of another one. */
+/** A two-phase commit request from the coordinating branch's leader to a member of a participating branch. */
 export interface Question {
   readonly kind: "ask";
   readonly task: Task;
 }
 
-/** The other branch has done it: a command for the log of the coordinating branch. */
+/** A participant's reply, in the form of a command for the coordinating branch's log. */
 export interface Reply {
   readonly kind: "reply";
   readonly command: BranchCommand;
 }
 
-/** The client knows the end of its transfer. */
+/** Tells the client the outcome of its transfer. */
 export interface Settled extends Result {
   readonly kind: "settled";
   readonly transfer: number;
 }
 
-/** Nobody has begun this transfer. */
+/** The request was invalid, so the transfer never started. */
 export interface Refused {
   readonly kind: "refused";
   readonly transfer: number;
@@ -44,20 +44,22 @@ export interface Refused {
 
 export interface MemberState {
   readonly group: NodeState<BranchState, BranchCommand, BranchResult>;
-  /** Transfers whose clients wait at this node. Lost in a crash, as their connections are. */
+  /**
+   * The transfers whose clients are waiting at this node. Like their connections, this is lost in a crash.
+   */
   readonly clients: readonly number[];
-  /** When the timer of the commit wait rings, by this node's clock; null if it does not run. */
+  /** The commit timestamp that the commit-wait timer is waiting for, or null if the timer is not running. */
   readonly alarm: number | null;
   readonly asked: readonly Asked[];
-  /** As the leader of its branch: the tasks that are out since the timer last rang. */
+  /** At a leader, the tasks sent since the retry timer last fired. */
   readonly sent: readonly string[];
-  /** How often the timer has rung. Each time another member is asked. */
+  /** The number of times that the retry timer has fired. Each retry goes to a different member. */
   readonly round: number;
-  /** The number of the last command that it has submitted to its branch. */
+  /** The sequence number of the last command that this node submitted to its branch. */
   readonly sequence: number;
 }
 
-/** A task that this node has put into the log of its branch, for the one that asked. */
+/** A task that this node has submitted to its branch's log, and whose sender awaits a reply. */
 export interface Asked extends Question {
   readonly from: NodeId;
   readonly sequence: number;
@@ -65,19 +67,19 @@ export interface Asked extends Question {
 
 export interface LedgerConfiguration {
   readonly branches: readonly Branch[];
-  /** How far a clock may be from the true time (TrueTime's ε). By default 10 ms. */
+  /** The bound on clock error (TrueTime's ε). Default: 10 ms. */
   readonly uncertainty?: Duration;
-  /** Whether a client waits for its answer until the timestamp is certainly past. By default yes. */
+  /** Whether answers are held back until the commit timestamp is certainly in the past. Default: true. */
   readonly commitWait?: boolean;
-  /** How long a coordinator waits for votes. By default a second. */
+  /** How long a coordinator waits for votes before it aborts. Default: one second. */
   readonly patience?: Duration;
-  /** Other code for two-phase commit: a student's, or one with a planted bug. */
+  /** Replacement rules for two-phase commit, such as a student's or ones with a planted bug. */
   readonly rules?: BookRules;
 }
 
 export interface Branch {
   readonly members: readonly NodeId[];
-  /** What its accounts hold at first. */
+  /** The opening balance of each account. */
   readonly balances: Readonly<Record<string, number>>;
 }
 
@@ -85,7 +87,7 @@ export interface Settings extends Required<LedgerConfiguration> {
   readonly groups: readonly Protocol<Group>[];
 }
 
-/** What the coordinator wants of a branch that takes part, maybe of itself. */
+/** What the coordinator asks of a participating branch, which may be its own. */
 type Task =
   | { readonly kind: "prepare"; readonly order: Order }
   | { readonly kind: "finish"; readonly transfer: number; readonly result: Result };

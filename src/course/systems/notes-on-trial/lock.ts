@@ -9,22 +9,27 @@ import {
 } from "../../../protocols/core/index.ts";
 import { decide, send, setTimer } from "../../scenarios/effects.ts";
 
-/** What makes a lock safe when its owner fails or is slow. */
+/** The rules that keep a lock usable and safe when its owner crashes or is slow. */
 export interface LockRules {
-  /** Whether the lock service frees the lock after a while, without a word from the owner. */
+  /** Whether the lock expires after a while even if its owner does not release it. */
   readonly hasLease: boolean;
-  /** Whether the ledger takes a write with this token, when `highest` is the highest one that it has seen. */
+  /**
+   * The fencing rule: whether the ledger accepts a write with `token`, given the highest token that it has
+   * seen.
+   */
   readonly mayWrite: (token: number, highest: number) => boolean;
 }
 
-/** A lock service (node 0), a ledger (node 1), and clerks that write to the ledger while they have the lock. */
+/**
+ * A lock service (node 0), a ledger (node 1), and clients that write to the ledger while they hold the lock.
+ */
 export interface LockedLedger {
   readonly state: {
-    /** The lock service: who has the lock, who waits for it, and how often it was given. */
+    /** At the lock service: the lock's owner, the clients waiting for it, and the latest fencing token. */
     readonly owner: NodeId | null;
     readonly waiting: readonly NodeId[];
     readonly token: number;
-    /** The ledger: the highest token that came with a write. */
+    /** At the ledger: the highest token seen in a write. */
     readonly highest: number;
   };
   readonly message: { readonly kind: "acquire" | "release" } | Tokened;
@@ -45,7 +50,7 @@ type Step = Transition<LockedLedger>;
 const [service, ledger] = [0, 1] as const;
 
 export function lockedLedger({ hasLease, mayWrite }: LockRules): Protocol<LockedLedger> {
-  /** Gives a free lock to the first clerk that waits. */
+  /** Grants the lock, if it is free, to the first waiting client. */
   function give(state: State): Step {
     const [next, ...waiting] = state.waiting;
     if (state.owner !== null || next === undefined) return { state, effects: [] };
@@ -91,7 +96,7 @@ export function lockedLedger({ hasLease, mayWrite }: LockRules): Protocol<Locked
   };
 }
 
-/** Who got the lock earlier does not write after somebody who got it later. */
+/** An earlier lock holder never writes after a later one. */
 export const writesInOrder: Property<LockedLedger, { readonly last: number; readonly late: number | null }> =
   {
     name: "nobody writes after the lock has gone to another",
@@ -110,26 +115,26 @@ export const lockPhrases: Phrasebook<LockedLedger> = {
   card: {
     disk: () => ({}),
     memory: ({ token, highest }) => ({
-      ...(token > 0 && { "last lock number given": `${token}` }),
+      ...(token > 0 && { "last lock number issued": `${token}` }),
       ...(highest > 0 && { "highest lock number seen": `${highest}` }),
     }),
   },
   letter: (message) => wordsFor(message).letter,
   act: (message) => wordsFor(message).act,
   wish: () => "to write to the ledger",
-  decision: ({ token }) => `writes it down (lock number ${token})`,
+  decision: ({ token }) => `accepts the write with lock number ${token}`,
 };
 
 function wordsFor(message: LockedLedger["message"]) {
   const number = "token" in message ? `number ${message.token}` : "";
   return {
-    acquire: { letter: "the request for the lock", act: "asks for the lock" },
-    release: { letter: "the lock back", act: "gives the lock back" },
-    granted: { letter: `the lock, ${number}`, act: `gives the lock, ${number},` },
-    write: { letter: `a write under lock ${number}`, act: `sends a write under lock ${number}` },
-    written: { letter: "the confirmation", act: "confirms" },
+    acquire: { letter: "the request for the lock", act: "requests the lock" },
+    release: { letter: "the release of the lock", act: "releases the lock" },
+    granted: { letter: `the lock, ${number}`, act: `grants the lock, ${number},` },
+    write: { letter: `a write with lock ${number}`, act: `sends a write with lock ${number}` },
+    written: { letter: "the acknowledgement", act: "sends an acknowledgement" },
   }[message.kind];
 }
 
-/** The nodes of {@link lockedLedger}. */
+/** The node names of {@link lockedLedger}. */
 export const lockNodes = ["the lock service", "the ledger", "Bandra", "Kurla"] as const;

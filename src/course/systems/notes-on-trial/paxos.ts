@@ -30,16 +30,16 @@ import {
 } from "../../../protocols/single-decree/index.ts";
 import { send } from "../../scenarios/effects.ts";
 
-/** The roles of single-decree Paxos with some rules replaced, to see what comes of it. */
+/** The roles of single-decree Paxos with some rules replaced. */
 export function rolesBy(changed: Partial<PaxosRules>): Pick<Roles<string>, "acceptor" | "proposer"> {
   const rules = { ...soundPaxosRules, ...changed };
   return { acceptor: acceptorBy(rules), proposer: proposerBy(rules) };
 }
 
-/** An answer to a prepare. */
+/** A reply to a prepare request. */
 export type Reply = Promise<string> | Nack;
 
-/** The protocol with proposers that count other replies as promises. */
+/** Wraps the protocol so that proposers count a nack as an empty promise whenever `isPromise` says so. */
 export function counting(
   protocol: Protocol<SingleDecree<string>>,
   isPromise: (reply: Reply) => boolean,
@@ -58,9 +58,9 @@ export function counting(
 
 type State = AcceptorState<string>;
 
-/** An acceptor that does what the rules say. */
+/** An acceptor that follows the given rules. */
 function acceptorBy(rules: PaxosRules): AcceptorRole<string> {
-  /** Whether it has promised a higher ballot than this one. */
+  /** Whether the acceptor has promised a higher ballot than this one. */
   const isTooLow = ({ promised }: State, ballot: Ballot): boolean =>
     promised !== null && !sameBallot(promised, ballot) && !rules.isHigher(ballot, promised);
   const persist = (value: State): readonly RoleEffect<State, string>[] =>
@@ -76,7 +76,7 @@ function acceptorBy(rules: PaxosRules): AcceptorRole<string> {
     },
     onAccept(state, from, { ballot, value }, learners) {
       if (isTooLow(state, ballot)) return refuse(state, from, ballot);
-      // Nobody has asked it to promise anything, so there is nothing that a refusal could name.
+      // Ignore the request instead of sending a nack, since there is no higher promise for a nack to report.
       if (!rules.mayAccept(state.promised, ballot)) return unchanged(state);
       const promised = rules.promisedAfterAccept(state.promised, ballot);
       const next = { promised, accepted: rules.kept(state.accepted, { ballot, value }) };
@@ -93,13 +93,13 @@ function refuse(state: State, to: NodeId, ballot: Ballot): AcceptorTransition<st
 }
 
 type Proposing = ProposerState<string>;
-/** Refusals are counted only for the rule `mayAsk`. */
+/** The phase 1 state plus a count of nacks, which only the `mayAsk` rule needs. */
 type Preparing = Extract<Proposing["phase"], { kind: "preparing" }> & { readonly refusals?: number };
 
-/** What a proposer has heard from a ward in phase 1. */
+/** One acceptor's response in phase 1, as the proposer sees it. */
 export type Heard = "promise" | "refusal" | "timeout";
 
-/** Asks for votes if the rules are content with these answers. */
+/** Starts phase 2 if the rules find the responses so far sufficient. */
 function goOn(
   rules: PaxosRules,
   state: Proposing,
@@ -116,7 +116,7 @@ function goOn(
     : { state: { ...state, phase }, effects: [] };
 }
 
-/** A proposer that does what the rules say. */
+/** A proposer that follows the given rules. */
 function proposerBy(rules: PaxosRules): ProposerRole<string> {
   function begin(state: Proposing, value: string, context: ProposerContext): ProposerTransition<string> {
     const ballot = rules.nextBallot(context.self, state.highest);
@@ -190,50 +190,58 @@ function ask(
   };
 }
 
-/** What an acceptor has accepted last; null if it has accepted nothing. */
+/** An acceptor's last accepted proposal, or null if it has accepted none. */
 export type Vote = AcceptedProposal<string> | null;
 
-/** The decisions of single-decree Paxos that published code gets wrong, each as a rule that can be replaced. */
+/** The points that published implementations of single-decree Paxos get wrong, each as a replaceable rule. */
 export interface PaxosRules {
   /** Acceptor: whether ballot `a` is higher than `b`. */
   readonly isHigher: (a: Ballot, b: Ballot) => boolean;
-  /** Acceptor: whether it may promise a higher `ballot` than the one that it has promised. */
+  /** Acceptor: whether it may promise `ballot`, which is not lower than its current promise. */
   readonly mayPromise: (promised: Ballot | null, ballot: Ballot) => boolean;
-  /** Acceptor: whether it may accept a value at `ballot`, which is not lower than what it has promised. */
+  /** Acceptor: whether it may accept a proposal at `ballot`, which is not lower than its current promise. */
   readonly mayAccept: (promised: Ballot | null, ballot: Ballot) => boolean;
-  /** Acceptor: which of two votes it keeps: the one that it has, or the later one. */
+  /** Acceptor: which proposal it stores on accepting a second one. */
   readonly kept: (vote: Vote, later: Vote) => Vote;
-  /** Acceptor: what it has promised after it has accepted a value at `ballot`. */
+  /** Acceptor: its promise after it accepts a proposal at `ballot`. */
   readonly promisedAfterAccept: (promised: Ballot | null, ballot: Ballot) => Ballot | null;
-  /** Acceptor: what a promise reports. */
+  /** Acceptor: the accepted proposal that it reports in a promise. */
   readonly reported: (accepted: Vote) => Vote;
-  /** Acceptor: whether it writes to its disk before it answers. */
+  /** Acceptor: whether it writes to stable storage before it replies. */
   readonly writesToDisk: () => boolean;
-  /** Proposer: its next ballot, after the highest one that it knows. */
+  /** Proposer: its next ballot, given the highest that it has seen. */
   readonly nextBallot: (self: NodeId, highest: Ballot | null) => Ballot;
-  /** Proposer: whom it asks for a promise, in its first attempt and later ones. */
+  /** Proposer: the acceptors to which it sends prepare requests on the given attempt. */
   readonly asks: (wards: readonly NodeId[], attempt: number) => readonly NodeId[];
-  /** Proposer: whether this answer to a prepare counts as a promise. */
+  /** Proposer: whether this reply to a prepare request counts as a promise. */
   readonly isPromise: (answer: Reply) => boolean;
-  /** Proposer: whether these promises are enough. */
+  /** Proposer: whether these promises form a quorum. */
   readonly isEnough: (promises: NodeSet, quorums: QuorumSystem) => boolean;
-  /** Proposer: takes the place of `isEnough`. It sees an entry for each ward, in no particular order. */
+  /**
+   * Proposer: replaces `isEnough` if present. It receives one response per acceptor, in no particular order.
+   */
   readonly mayAsk?: (answers: readonly Heard[], wards: number) => boolean;
-  /** Proposer: whether it gives up its ballot as soon as one ward refuses it. */
+  /** Proposer: whether it abandons its ballot on the first nack. */
   readonly givesUp: () => boolean;
-  /** Proposer: whether it asks for promises before it asks to accept a value. */
+  /** Proposer: whether it runs phase 1 before phase 2. */
   readonly needsPhase1: () => boolean;
-  /** Proposer: whether a promise for ballot `promised` counts while it leads `mine`. */
+  /** Proposer: whether a promise for ballot `promised` counts towards its current ballot, `mine`. */
   readonly isMine: (promised: Ballot, mine: Ballot) => boolean;
-  /** Proposer: who has promised, after another promise `from` a ward. */
+  /** Proposer: adds the sender of a promise to the set of acceptors that have promised. */
   readonly withVoter: (voters: NodeSet, from: NodeId) => NodeSet;
-  /** Proposer: which of two reports it keeps. It proposes the value of the last one kept, or its own if there is none. */
+  /**
+   * Proposer: which of two reported proposals it keeps. It proposes the value that it ends up with, or else
+   * its own.
+   */
   readonly keep: (known: Vote, reported: Vote) => Vote;
-  /** Proposer: the value that it asks to accept again after a promise that comes late; null for none. */
+  /**
+   * Proposer: the value for a repeated accept request when a promise arrives during phase 2, or null to send
+   * none.
+   */
   readonly askAgain: (asked: string, reported: Vote) => string | null;
 }
 
-/** Section 2 of *Paxos Made Simple*. */
+/** The correct rules, from section 2 of *Paxos Made Simple*. */
 export const soundPaxosRules: PaxosRules = {
   isHigher: isAbove,
   mayPromise: () => true,

@@ -29,7 +29,7 @@ type V = SingleDecree<string>;
 
 const quorums = majority(nodes(3));
 
-/** Who gets no answer tries again after a second, when the run is over. */
+/** A proposer that gets no answer retries only after a second, by which time most scenes have ended. */
 const protocolWith = (roles: Partial<Roles<string>> = {}) =>
   singleDecree({
     quorums,
@@ -47,7 +47,10 @@ const short = (schedule: readonly Scheduled<V>[], others: Partial<Setup<V>> = {}
     ...others,
   });
 
-/** Bandra's prepare never reaches Andheri. Kurla promises and crashes, so Andheri's vote is needed. */
+/**
+ * Bandra's prepare request never reaches Andheri. Kurla promises and then crashes, so Andheri's vote is
+ * needed.
+ */
 export function unpromisedVoteScene(): Scene<V> {
   const ballot = { round: 1, node: bandra };
   return {
@@ -74,7 +77,10 @@ export function unpromisedVoteScene(): Scene<V> {
   };
 }
 
-/** Andheri's second vote gets the pumps chosen, and Bandra does not hear of it. Later it asks Andheri what it has voted for. */
+/**
+ * Andheri's second vote gets "the pumps" chosen without Bandra hearing of it. Bandra later asks Andheri for a
+ * promise.
+ */
 export function secondVoteScene(): Scene<V> {
   const schedule = [
     propose(bandra, "the drains"),
@@ -132,7 +138,10 @@ export function minutesScene(): Scene<V> {
   };
 }
 
-/** Bandra and Andheri vote for the drains. The power fails at Andheri while it votes, and then Bandra crashes. */
+/**
+ * Bandra and Andheri vote for "the drains". Andheri loses power in the middle of that step, and then Bandra
+ * crashes.
+ */
 export function powerFailureScene(): Scene<V> {
   return {
     run: short(
@@ -169,7 +178,10 @@ export function powerFailureScene(): Scene<V> {
   };
 }
 
-/** Bandra gets one command chosen, with both phases; and after how many message delays it knows that. */
+/**
+ * Bandra gets one command chosen using both phases. `delays` is the number of message delays until it learns
+ * that.
+ */
 export function bothPhases(): { readonly run: Run<SingleDecree<string>>; readonly delays: number } {
   const run = committeeRun([propose(bandra, "drains")], { wards: 3, network });
   const known = run.decisions.find(({ node }) => node === bandra);

@@ -45,7 +45,10 @@ export function broadcasting(servers: number, mayCommit: MayCommit): Protocol<Br
   };
 }
 
-/** Under which number, and for which slot, a leader sends the value with this index; without a slot, wards append it. */
+/**
+ * The ballot and slot that a leader uses for its value number `index`. Without a slot, learners append the
+ * value.
+ */
 export type Numbering = (ballot: number, index: number) => Numbered;
 
 export interface Numbered {
@@ -53,12 +56,12 @@ export interface Numbered {
   readonly slot?: number;
 }
 
-/** A leader that has completed phase 1 gets several values accepted. */
+/** A leader that has completed phase 1 and proposes several values. */
 export interface Sequence {
   readonly state: {
     readonly promised: number;
     readonly votes: readonly { readonly sent: Sent; readonly voters: NodeSet }[];
-    /** How many values it has put into its log. */
+    /** The number of values in this node's log. */
     readonly length: number;
   };
   readonly message: Sent & { readonly kind: "accept" | "accepted" };
@@ -75,8 +78,8 @@ interface Sent extends Numbered {
 type State = Sequence["state"];
 
 /**
- * All wards are acceptors, and the first two keep a log. The ward that is asked to propose leads ballot 1; it has the
- * promises of all.
+ * Every node is an acceptor, and the first two are also learners that keep a log. The node that receives the
+ * request leads ballot 1, which all acceptors have already promised.
  */
 export function sequence(wards: number, numbering: Numbering): Protocol<Sequence> {
   const everybody = nodes(wards);
@@ -104,7 +107,7 @@ export function sequence(wards: number, numbering: Numbering): Protocol<Sequence
   };
 }
 
-/** A value that a majority has accepted goes into the log. */
+/** Counts a vote, and appends the value to the log once a majority has accepted it. */
 function count(state: State, from: NodeId, sent: Sent, wards: number): Transition<Sequence> {
   const before = state.votes.find((votes) => votes.sent.value === sent.value);
   const voters = withNode(before?.voters ?? [], from);
@@ -119,7 +122,7 @@ function count(state: State, from: NodeId, sent: Sent, wards: number): Transitio
   };
 }
 
-/** No two wards have different values in a slot. */
+/** No two nodes have different values in the same slot. */
 export const sameLogs: Property<Sequence> = logAgreement<Sequence>(({ slot, value }) => ({
   kind: "applied",
   slot,

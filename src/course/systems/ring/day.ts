@@ -24,12 +24,12 @@ export const ringNames: readonly string[] = [
 const replicas = [0, 2, 4];
 
 interface Work {
-  /** For each node, the one that does its work. */
+  /** For each replaced node, the node that took over its work. */
   readonly replaced: Readonly<Record<NodeId, NodeId>>;
   readonly problem: string | null;
 }
 
-/** Nobody replaces a node that still works. */
+/** No node is replaced while it is still running. */
 export const oneAtWork: Property<Ring, Work> = {
   name: "one node for each part of the work",
   initial: { replaced: {}, problem: null },
@@ -51,7 +51,7 @@ export interface RingDayOptions extends Partial<RingConfiguration> {
   readonly until?: Time;
 }
 
-/** How long a node was something, as a bar of a chart. */
+/** A period in which a node had some role, as a bar in a span chart. */
 interface Period {
   readonly row: string;
   readonly kind: "in the ring" | "replica";
@@ -71,7 +71,7 @@ export interface RingDay {
   readonly marks: readonly { readonly row: string; readonly kind: string; readonly at: Time }[];
 }
 
-/** Seven nodes in a ring. Three of them are replicas, which write down a text every 50 ms. */
+/** Runs a ring of seven nodes, three of which replicate a service that receives a write every 50 ms. */
 export function ringDay({
   faults = [],
   seed = 1,

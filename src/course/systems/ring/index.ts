@@ -1,6 +1,6 @@
-/*
- * A ring of nodes that watch their neighbours, as in Azure Service Fabric. In the order in which to read it: vocabulary
- * (what the arbitrators agree on), node (who suspects whom, and how a new replica is built).
+/**
+ * A ring of nodes that monitor their neighbours, as in Azure Service Fabric. Read vocabulary.ts first (what
+ * the arbitrators agree on), and then node.ts (failure detection, and how a lost replica is rebuilt).
  */
 export { ringNames, oneAtWork, type RingDayOptions, type RingDay, ringDay } from "./day.ts";
 export { ring } from "./node.ts";

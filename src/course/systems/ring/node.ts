@@ -30,12 +30,19 @@ import {
 } from "./vocabulary.ts";
 
 /**
- * Membership as in Azure Service Fabric: neighbours grant each other leases. If one ends, arbitrators decide who stays. A
- * replicated service that loses a replica builds another one.
+ * Membership as in Azure Service Fabric. Neighbours grant each other leases, and when one expires,
+ * arbitrators decide which of the two stays. A replicated service that loses a replica builds a new one.
  *
- * Sources: Kakivaya and others, *Service Fabric* (2018); the public code, `Federation/ArbitrationOperation.cpp`. There,
- * arbitrators vote one by one, and replicas are another part of the system. Here, both are one group of Multi-Paxos. A
- * node that has left or crashed does not join again.
+ * A node whose lease expires reports its neighbour and stops granting it leases, so the neighbour reports it
+ * in turn. The first report in the arbitrators' log wins. The loser leaves when it hears the verdict, or when
+ * it times out waiting for one.
+ *
+ * Invariant: with arbitration, the winner takes over only after both timeouts have passed, so the loser has
+ * stopped by then.
+ *
+ * Sources: Kakivaya et al., *Service Fabric* (2018), and `Federation/ArbitrationOperation.cpp` in the public
+ * code. There, arbitrators vote individually and replicas belong to a separate subsystem; here one
+ * Multi-Paxos group does both jobs. A node that has left or crashed never rejoins.
  */
 export function ring(configuration: RingConfiguration): Protocol<Ring> {
   const { replicas } = configuration;
@@ -44,7 +51,7 @@ export function ring(configuration: RingConfiguration): Protocol<Ring> {
     patience: milliseconds(1_500),
     arbitration: true,
     ...configuration,
-    // New members are in force soon: a new replica need not wait for many commands.
+    // A small window makes a new configuration take effect after only a few commands.
     group: multiPaxos({ quorums: majority(replicas), service: ringService, window: 4 }),
   };
   return {
@@ -69,7 +76,7 @@ export function ring(configuration: RingConfiguration): Protocol<Ring> {
 function react(state: RingNode, input: Input<Ring>, context: StepContext): Result {
   switch (input.kind) {
     case "start": {
-      // It was here before: others may do its work by now.
+      // A restarted node must not rejoin, because others may have taken over its work.
       if (input.persisted !== null) return leave(state, "restart");
       const { promised, log, logStart, snapshot } = state.group;
       const value = { promised, log, logStart, snapshot, chosenBelow: 0 };
@@ -106,7 +113,7 @@ function onMessage(state: RingNode, from: NodeId, message: Ring["message"], cont
   }
 }
 
-/** Reports have clients of their own: a node that asks again gets the same verdict. */
+/** Each reporter and suspect pair has its own client ID, so that a repeated report gets the same verdict. */
 function submit(state: RingNode, command: RingCommand, context: StepContext): Result {
   const count = context.settings.nodes;
   const request =
@@ -125,7 +132,10 @@ function inGroup(state: RingNode, input: Input<RingGroup>, context: StepContext)
   return { state: { ...state, group }, effects: [...effects, ...verdicts] };
 }
 
-/** The leader of the group replaces a member that is out; a new member says that it is one. */
+/**
+ * The group's leader replaces any member that has been expelled, and a new member announces that it is a
+ * replica.
+ */
 function repair(state: RingNode, context: StepContext): Result {
   const { role, replica } = state.group;
   const { number, membership } = replica.tenures.at(-1)!;
@@ -152,7 +162,7 @@ const tick = milliseconds(50);
 
 const ringTimer = setTimer("ring", tick);
 
-/** The nearest nodes on both sides that are not out. */
+/** The nearest node on each side that has not been expelled. */
 function neighboursOf({ self, settings }: StepContext, out: readonly NodeId[]): readonly NodeId[] {
   const others = nodes(settings.nodes)
     .map((step) => (self + step) % settings.nodes)
@@ -160,10 +170,11 @@ function neighboursOf({ self, settings }: StepContext, out: readonly NodeId[]): 
   return others.length < 2 ? others : [others[0]!, others.at(-1)!];
 }
 
-/** Renews its leases, and looks at what has become of them. */
+/** Renews this node's leases and checks whether any has expired. */
 function onRingTimer(state: RingNode, context: StepContext): Result {
   const { now } = context;
-  // Whoever watches this node is watched by it, though this node may not know yet that nobody is left between them.
+  // Monitoring is mutual: keep a lease with any node that asks for one, even before learning that it has
+  // become a neighbour.
   const watching = Object.keys(state.leases).map(Number);
   const partners = [...new Set([...watching, ...neighboursOf(context, state.out)])].filter(
     (node) => !state.out.includes(node),
@@ -197,7 +208,7 @@ function look(state: RingNode, about: NodeId, context: StepContext): Result {
     : andThen(suspicious, (state) => onVerdict(state, [...state.out, about], context));
 }
 
-/** Whoever suspects a neighbour grants it no lease: then the neighbour suspects something, too. */
+/** A node grants no lease to a neighbour that it suspects, so that the neighbour's lease expires too. */
 function onRenew(state: RingNode, from: NodeId, sentAt: Time, { now }: StepContext): Result {
   const lease = state.leases[from] ?? freshLease(now);
   if (lease.suspectedAt !== null || state.out.includes(from)) return { state, effects: [] };
@@ -213,7 +224,10 @@ function onRenewed(state: RingNode, from: NodeId, sentAt: Time): Result {
   return { state: withLease(state, from, { ...lease, grantedAt: sentAt }), effects: [] };
 }
 
-/** Who loses, leaves. Who wins knows when the other one has left at the latest, even if that hears of no verdict. */
+/**
+ * The loser leaves. The winner computes the time by which the loser must have left even if it never hears the
+ * verdict.
+ */
 function onVerdict(state: RingNode, out: readonly NodeId[], context: StepContext): Result {
   const { now, self, settings } = context;
   if (out.includes(self)) return leave(state, "verdict");
@@ -228,7 +242,7 @@ function onVerdict(state: RingNode, out: readonly NodeId[], context: StepContext
   };
 }
 
-/** The work of a node that is gone goes to its neighbours. */
+/** Takes over the work of expelled neighbours that have certainly stopped. */
 function replaceThoseGone(state: RingNode, now: Time): Result {
   const due = state.leaving.filter(({ until }) => until <= now);
   if (due.length === 0 || state.hasLeft) return { state, effects: [] };

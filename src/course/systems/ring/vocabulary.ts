@@ -4,18 +4,18 @@ import type { GroupMessage } from "../shared.ts";
 
 export type RingGroup = MultiPaxos<RingService, RingCommand, readonly NodeId[]>;
 
-/** Nodes in a ring that watch their neighbours. Three of them are also replicas of a service, and judge. */
+/** A ring of nodes that monitor their neighbours. Some also replicate a service and act as arbitrators. */
 export interface Ring {
   readonly state: RingNode;
   readonly message:
     | GroupMessage<RingService, RingCommand, readonly NodeId[]>
-    /** "May I stay your neighbour for another while?" */
+    /** Asks a neighbour to renew the lease. */
     | { readonly kind: "renew"; readonly sentAt: Time }
     | { readonly kind: "renewed"; readonly sentAt: Time }
-    /** To all: those that are replicas put it into their log. */
+    /** Reports an expired lease. It is broadcast, and the replicas submit it to their log. */
     | { readonly kind: "report"; readonly about: NodeId }
     | { readonly kind: "verdict"; readonly out: readonly NodeId[] };
-  /** A text for the service, at one of its replicas. */
+  /** A string to write to the service, submitted at one of its replicas. */
   readonly request: string;
   readonly persisted: Durable<RingService, RingCommand, readonly NodeId[]>;
   readonly timer: RingGroup["timer"] | "ring";
@@ -23,47 +23,47 @@ export interface Ring {
 }
 
 export type RingDecision =
-  /** The node has no lease with this neighbour any more, and asks for a verdict. */
+  /** The node's lease with this neighbour has expired, so it requests a verdict. */
   | { readonly kind: "suspects"; readonly about: NodeId }
   | { readonly kind: "leaves"; readonly why: LeavingReason }
-  /** The node does the work of this other one from now on. */
+  /** The node takes over the work of `gone`. */
   | { readonly kind: "replaces"; readonly gone: NodeId }
-  /** The node was built as a replica, and knows this many texts. */
+  /** The node has become a replica, and holds this many strings. */
   | { readonly kind: "replica"; readonly texts: number };
 
-/** A node stops because a verdict is against it, because there is none in time, or because it has crashed before. */
+/** Why a node stops: it lost the verdict, got no verdict in time, or restarted after a crash. */
 export type LeavingReason = "verdict" | "no verdict" | "restart";
 
 export interface RingNode {
   readonly group: NodeState<RingService, RingCommand, readonly NodeId[]>;
   readonly isReplica: boolean;
   readonly hasLeft: boolean;
-  /** As far as it knows. */
+  /** The nodes that this node knows to have been expelled. */
   readonly out: readonly NodeId[];
-  /** By neighbour. */
+  /** The lease with each neighbour. */
   readonly leases: Readonly<Record<NodeId, Lease>>;
-  /** Neighbours that are out, and when it is certain that they have stopped. */
+  /** Expelled neighbours, each with the time by which it has certainly stopped. */
   readonly leaving: readonly { readonly gone: NodeId; readonly until: Time }[];
 }
 
 export interface Lease {
-  /** When the last message of the neighbour came. */
+  /** When the neighbour's last renewal request arrived. */
   readonly heardAt: Time;
-  /** When it sent the last request that the neighbour has granted. */
+  /** When this node sent the latest request that the neighbour granted. */
   readonly grantedAt: Time;
-  /** Since when it asks for a verdict; null if all is well. */
+  /** When this node began to suspect the neighbour, or null if it does not. */
   readonly suspectedAt: Time | null;
 }
 
 export interface RingConfiguration {
   readonly nodes: number;
-  /** The first replicas of the service. */
+  /** The initial replicas of the service. */
   readonly replicas: readonly NodeId[];
-  /** How long a lease lasts. By default 300 ms. */
+  /** The length of a lease. Default: 300 ms. */
   readonly lease?: Duration;
-  /** How long a node waits for a verdict before it leaves. By default 1.5 s. */
+  /** How long a node waits for a verdict before it leaves. Default: 1.5 s. */
   readonly patience?: Duration;
-  /** Whether a node waits for a verdict before it replaces a silent neighbour. By default yes. */
+  /** Whether a node waits for a verdict before it replaces a silent neighbour. Default: true. */
   readonly arbitration?: boolean;
 }
 
@@ -71,15 +71,15 @@ export interface Settings extends Required<RingConfiguration> {
   readonly group: Protocol<RingGroup>;
 }
 
-/** What a step depends on beside the state. */
+/** What a step depends on besides the state. */
 export interface StepContext extends Context {
   readonly settings: Settings;
 }
 
 export type RingCommand =
-  /** "I have no lease with `about` any more." */
+  /** Node `by` reports that its lease with `about` has expired. */
   | { readonly kind: "report"; readonly by: NodeId; readonly about: NodeId }
-  /** The work of the replicated service. */
+  /** A client's write to the replicated service. */
   | { readonly kind: "write"; readonly text: string };
 
 export interface RingService {
@@ -88,7 +88,10 @@ export interface RingService {
   readonly texts: readonly string[];
 }
 
-/** Arbitration: of two neighbours that report each other, the first one stays. The result is who is out. */
+/**
+ * Arbitration: when two neighbours report each other, the first to report stays. The result lists the
+ * expelled nodes.
+ */
 export const ringService: Service<RingService, RingCommand, readonly NodeId[]> = {
   name: "ring with a notebook",
   initial: { out: [], texts: [] },

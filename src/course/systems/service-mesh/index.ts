@@ -1,4 +1,7 @@
-/** The configuration of a service mesh: a control plane on Raft, and proxies that do as they were last told. */
+/**
+ * A service mesh: a control plane replicated by Raft, and proxies that keep using the last configuration they
+ * received.
+ */
 export {
   type Message,
   type Discover,

@@ -29,12 +29,13 @@ export type Message =
   | Reply<number>
   | Discover
   | ({ readonly kind: "configuration" } & Configuration)
-  /** There is nothing later than what the proxy has. */
+  /** The server has nothing newer than the proxy's version. */
   | { readonly kind: "up to date" };
 
 /**
- * A proxy subscribes, and says which version it uses. So the answer to a configuration is the same message: with the new
- * version it accepts it (ACK), with the old one and `rejected` it does not (NACK). (Envoy documentation, *xDS protocol*.)
+ * A proxy subscribes, stating the version that it uses. The same message also answers a configuration: the
+ * new version means ACK, and the old one together with `rejected` means NACK (Envoy documentation, *xDS
+ * protocol*).
  */
 export interface Discover {
   readonly kind: "discover";
@@ -43,17 +44,19 @@ export interface Discover {
 }
 
 export type Decision =
-  /** A proxy uses another configuration. */
+  /** A proxy has switched to another configuration. */
   | { readonly kind: "uses"; readonly version: number }
-  /** A proxy has passed on a call, or had nowhere to send it. */
+  /** A proxy has forwarded a call, or failed it for lack of a route. */
   | { readonly kind: "call"; readonly isServed: boolean };
 
 export interface Proxy {
   readonly kind: "proxy";
-  /** The last configuration that it has accepted; null after a start. It is in memory only. */
+  /** The last accepted configuration. It is held only in memory, so it is null after a restart. */
   readonly configuration: Configuration | null;
   readonly rejected: number | null;
-  /** The server that it is connected to, and whether that has answered. */
+  /**
+   * The server that the proxy is connected to; `isAnswered` says whether it replied to the latest request.
+   */
   readonly server: number;
   readonly isAnswered: boolean;
 }
@@ -63,7 +66,7 @@ export interface Operator {
   readonly caller: Caller<Publish>;
 }
 
-/** The proxies beside a service's instances, and an operator who publishes configurations. */
+/** The sidecar proxies of a service's instances, and an operator who publishes configurations. */
 export interface Programs {
   readonly state: Proxy | Operator;
   readonly message: Message;
@@ -73,13 +76,13 @@ export interface Programs {
   readonly decision: Decision;
 }
 
-/** Servers remember who is subscribed. */
+/** The whole system. Each server's front end keeps the list of its subscribers. */
 export type ServiceMesh = ClientServer<Configuration, readonly number[], Programs>;
 
-/** A configuration for all proxies. Version 0 stands for none yet. */
+/** A configuration for all proxies. Version 0 means that none has been published. */
 export interface Configuration {
   readonly version: number;
-  /** Where calls go. A proxy can use it only if it names a service. */
+  /** The service that calls are routed to. An empty route makes the configuration invalid. */
   readonly route: string;
 }
 
@@ -88,7 +91,7 @@ export interface Publish {
   readonly route: string;
 }
 
-/** The control plane's store: the last configuration. Publishing returns its version. */
+/** The control plane's store, which holds the latest configuration. Publishing returns the new version. */
 export const configurations: Service<Configuration, Publish, number> = {
   name: "configurations",
   initial: { version: 0, route: "" },
@@ -98,7 +101,7 @@ export const configurations: Service<Configuration, Publish, number> = {
   },
 };
 
-/** The node after them is the operator, and all others are proxies. */
+/** The number of control plane servers. The next node is the operator, and the rest are proxies. */
 export const servers = 3;
 
 const front: Front<readonly number[], Configuration, Publish, Message> = {
@@ -118,7 +121,10 @@ const front: Front<readonly number[], Configuration, Publish, Message> = {
   onTick: (subscribers) => ({ front: subscribers }),
 };
 
-/** A control plane of three servers, which agree on configurations by Raft. The proxies agree on nothing. */
+/**
+ * A control plane of three servers that agree on configurations by Raft. The proxies take no part in
+ * consensus.
+ */
 export function serviceMesh(rules: ProxyRules): Protocol<ServiceMesh> {
   const programs: Protocol<Programs> = {
     name: "Service mesh",
@@ -146,11 +152,11 @@ export function serviceMesh(rules: ProxyRules): Protocol<ServiceMesh> {
 }
 
 export interface ProxyRules {
-  /** The configuration to use from now on. */
+  /** The configuration to use after being offered a new one. */
   readonly next: (current: Configuration | null, offered: Configuration) => Configuration | null;
 }
 
-/** A proxy checks what it gets, and keeps the last good configuration. */
+/** Validates each configuration, and keeps the last good one if it is invalid. */
 export const keepsLastGood: ProxyRules = {
   next: (current, offered) => (offered.route === "" ? current : offered),
 };
@@ -172,7 +178,7 @@ export function proxyStep(proxy: Proxy, input: Input<Programs>, servers: number,
     case "start":
       return subscribe(proxy);
     case "timer":
-      // A silent server may be down: the next one.
+      // A server that did not reply may be down, so try the next one.
       return subscribe(proxy.isAnswered ? proxy : { ...proxy, server: (proxy.server + 1) % servers });
     case "request": {
       const isServed = proxy.configuration !== null && proxy.configuration.route !== "";

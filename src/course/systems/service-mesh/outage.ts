@@ -23,21 +23,21 @@ import {
 } from "./node.ts";
 
 export interface ControlPlaneOutageOptions extends SeededOptions {
-  /** Whether the control plane crashes. If not, nobody publishes a third configuration either. */
+  /** Whether the control plane crashes. If it does not, the third configuration is not published either. */
   readonly crashes: boolean;
   readonly proxies: ProxyRules;
 }
 
 export interface ControlPlaneOutageSummary {
-  /** Which version each proxy has used, and when. */
+  /** The periods in which each proxy used each version. */
   readonly versions: readonly VersionSpan[];
-  /** By proxy, the calls that came while it was up. */
+  /** The outcomes of the calls that reached each proxy while it was up. */
   readonly calls: readonly { readonly proxy: string; readonly served: number; readonly failed: number }[];
 }
 
 export interface VersionSpan {
   readonly proxy: string;
-  /** 0: it had no configuration. */
+  /** 0 means that the proxy had no configuration. */
   readonly version: number;
   readonly from: Time;
   readonly until: Time;
@@ -50,9 +50,9 @@ const kurla = names.indexOf("Kurla");
 
 const publish = (at: Time, route: string) => submit(operator, { kind: "publish", route }, at);
 
-/** The moments of the story, in virtual time. */
+/** The scenario's timeline, in virtual time. */
 export const outageMoments = {
-  /** A good configuration, then one that no proxy can use. */
+  /** A valid configuration is published, followed at `broken` by an invalid one. */
   first: seconds(1),
   broken: milliseconds(1_500),
   /** All servers of the control plane crash. */
@@ -62,12 +62,15 @@ export const outageMoments = {
   restart: milliseconds(2_500),
   /** The operator publishes another configuration. */
   third: milliseconds(2_700),
-  /** The control plane is back. */
+  /** The control plane restarts. */
   back: milliseconds(3_500),
   end: milliseconds(4_500),
 } as const;
 
-/** Proxies get a good configuration and a broken one. Then the control plane is gone, and one of them restarts. */
+/**
+ * Proxies receive a valid configuration and then an invalid one. The control plane goes down, and one proxy
+ * restarts meanwhile.
+ */
 export const controlPlaneOutage: Scenario<ControlPlaneOutageOptions, ServiceMesh, ControlPlaneOutageSummary> =
   scenario({
     name: "control-plane-outage",
@@ -120,7 +123,7 @@ function callsAt(proxy: NodeId, { decisions }: Run<ServiceMesh>) {
   return { proxy: names[proxy]!, served, failed: results.length - served };
 }
 
-/** The outage as bars and marks, for `spanChart`. */
+/** Converts the summary to bars and marks for `spanChart`. */
 export function outageBars({ versions }: ControlPlaneOutageSummary) {
   const { outage, back, broken, first } = outageMoments;
   const used = versions.map(({ proxy, version, from, until }) => {
@@ -135,7 +138,7 @@ export function outageBars({ versions }: ControlPlaneOutageSummary) {
   };
 }
 
-/** All proxies use version 1. The operator publishes version 2, which names no service. */
+/** All proxies use version 1 when the operator publishes version 2, whose route is empty. */
 export function brokenVersionScene(): Scene<ServiceMesh> {
   const proxy = operator + 1;
   const nodes = [...names.slice(0, proxy), "Kurla"];
@@ -186,14 +189,14 @@ function words(message: Message): string {
       return `version ${message.version}${message.route === "" ? ", which is broken" : ""}`;
     case "discover":
       return message.rejected === null
-        ? `“I use version ${message.version}”`
-        : `“I keep version ${message.version}, and refuse ${message.rejected}”`;
+        ? `an ACK of version ${message.version}`
+        : `a NACK of version ${message.rejected} (keeping version ${message.version})`;
     case "call":
       return "a configuration to publish";
     case "reply":
-      return "“it is published”";
+      return "the confirmation that it was published";
     case "up to date":
-      return "“nothing is newer”";
+      return "the reply that there is no newer version";
   }
 }
 
@@ -205,11 +208,11 @@ const phrases: Phrasebook<ServiceMesh> = {
   },
   letter: words,
   act: (message) => `sends ${words(message)}`,
-  wish: ({ kind }) => (kind === "publish" ? "to publish a broken configuration" : "to pass on a call"),
+  wish: ({ kind }) => (kind === "publish" ? "to publish a broken configuration" : "to forward a call"),
   decision: (decision) =>
     decision.kind === "uses"
-      ? `uses version ${decision.version}`
+      ? `switches to version ${decision.version}`
       : decision.isServed
-        ? "passes the call on"
-        : "cannot pass the call on",
+        ? "forwards the call"
+        : "has no route for the call",
 };

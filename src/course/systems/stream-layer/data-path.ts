@@ -74,7 +74,7 @@ function onMessage(state: ExtentNode, from: NodeId, message: Message, rules: Str
   }
 }
 
-/** The primary chooses the offset (section 4.3.1). A block that comes twice is stored once. */
+/** The primary chooses the offset (section 4.3.1), and ignores a duplicate block. */
 function onAppend(
   state: ExtentNode,
   writer: NodeId,
@@ -122,7 +122,7 @@ function onStored(
   return and({ state: after, effects: [] }, pending.writer, { kind: "appended", extent, offset, id });
 }
 
-/** What is too long is cut off, and what is too short is copied (section 4.3.2). */
+/** Brings the replica to the sealed length, by truncating it or by copying from a peer (section 4.3.2). */
 function onSealed(
   state: ExtentNode,
   { extent: { extent, replicas }, length }: Extract<Message, { readonly kind: "sealed" }>,
@@ -135,7 +135,7 @@ function onSealed(
   return and(result, peer, { kind: "copy?", extent, from: blocks.length });
 }
 
-/** A manager looks from time to time at what each node stores (section 4.1). */
+/** Periodically tells a manager which sealed extents this node holds in full (section 4.1). */
 function onSyncTimer(state: ExtentNode, { managers }: StreamConfiguration): Result {
   const extents = Object.entries(state.replicas)
     .filter(([, { blocks, sealedAt }]) => blocks.length === sealedAt)
@@ -159,7 +159,7 @@ type WriterResult = StepResult<Writer, Effect<StreamLayer>>;
 
 const patience = milliseconds(50);
 
-/** The writer appends one block after the other. */
+/** The writer appends one block at a time. */
 export function writerStep(
   state: Writer,
   input: Input<StreamLayer>,
@@ -171,19 +171,22 @@ export function writerStep(
     return queue.length === 0 ? sendFirst(after) : unchanged(after);
   }
   if (input.kind === "timer") {
-    // Some replica does not answer. The writer asks for another extent, each time another manager.
+    // Some replica is not responding. Ask for a new extent, trying a different manager each time.
     const failed = send(managers[round % managers.length]!, { kind: "failed", extent: extent.extent });
     return { state: { ...state, round: round + 1 }, effects: [failed, setTimer("patience", patience)] };
   }
   if (input.kind !== "message") return unchanged(state);
   const { message } = input;
   if (message.kind === "appended") return onAppended(state, message);
-  // The block under way may be in both extents: its readers know it by its number (section 4.2).
+  // The block in flight may end up in both extents, so readers must deduplicate it by its ID (section 4.2).
   const isNext = message.kind === "next" && message.extent.extent > extent.extent;
   return isNext ? sendFirst({ ...state, extent: message.extent }) : unchanged(state);
 }
 
-/** To the primary, without a question to any manager: the writer knows where its extent is. */
+/**
+ * Sends the first queued block straight to the primary. The writer caches its extent, so no manager is
+ * involved.
+ */
 function sendFirst(state: Writer): WriterResult {
   const [block] = state.queue;
   if (block === undefined) return { state, effects: [{ kind: "cancel-timer", timer: "patience" }] };

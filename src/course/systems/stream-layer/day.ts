@@ -19,6 +19,7 @@ import {
 } from "../../scenarios/schedule.ts";
 import { streamLayer } from "./manager.ts";
 import type { StreamConfiguration, StreamLayer, StreamRules } from "./vocabulary.ts";
+import { formatCount } from "../../../text/index.ts";
 
 const managers = [0, 1, 2];
 const extentNodes = [3, 4, 5, 6, 7];
@@ -35,7 +36,7 @@ export const streamNodes: readonly string[] = [
 ];
 
 export interface StreamDayOptions {
-  /** How many blocks to append, one every 10 ms. By default 100. */
+  /** The number of blocks to append, one every 10 ms. Default: 100. */
   readonly blocks?: number;
   readonly faults?: readonly Scheduled<StreamLayer>[];
   readonly rules?: Partial<StreamRules>;
@@ -44,7 +45,7 @@ export interface StreamDayOptions {
   readonly until?: Time;
 }
 
-/** How long an extent node took appends for an extent, as a bar of a chart. */
+/** A period in which an extent node accepted appends for an extent, as a bar in a span chart. */
 export interface Hosted {
   readonly row: string;
   readonly kind: string;
@@ -56,21 +57,21 @@ export interface StreamDay {
   readonly run: Run<StreamLayer>;
   /** When blocks were acknowledged. */
   readonly acknowledged: readonly Time[];
-  /** Messages that went to or came from managers, and all others. */
+  /** The number of messages to or from managers, and of all others. */
   readonly messages: { readonly managers: number; readonly data: number };
   readonly hosted: readonly Hosted[];
 }
 
 const start = milliseconds(600);
 
-/** One data centre. */
+/** The latency within one data centre. */
 const usualNetwork: Network = reliableNetwork({
   kind: "uniform",
   min: milliseconds(0.5),
   max: milliseconds(1.5),
 });
 
-/** A writer appends to a stream that five extent nodes store and three managers look after. */
+/** A writer appends to a stream that is stored on five extent nodes and managed by three managers. */
 export function streamDay(options: StreamDayOptions = {}): StreamDay {
   const { blocks = 100, faults = [], rules = {}, seed = 1, network = usualNetwork } = options;
   const payments = nodes(blocks).map((nth) =>
@@ -117,13 +118,13 @@ function hostedIn(run: Run<StreamLayer>): readonly Hosted[] {
 }
 
 interface Lengths {
-  /** By extent: how many blocks writers know to be stored. */
+  /** The number of acknowledged blocks in each extent. */
   readonly acknowledged: Readonly<Record<number, number>>;
-  /** By extent: where it was sealed. */
+  /** The length at which each extent was sealed. */
   readonly sealed: Readonly<Record<number, number>>;
 }
 
-/** What a writer was told to be stored is in the sealed extent (Calder and others 2011, section 4.3.2). */
+/** Durability: a sealed extent contains every acknowledged block (Calder et al. 2011, section 4.3.2). */
 export const acknowledgedStays: Property<StreamLayer, Lengths> = {
   name: "acknowledged blocks stay",
   initial: { acknowledged: {}, sealed: {} },
@@ -147,7 +148,10 @@ export const acknowledgedStays: Property<StreamLayer, Lengths> = {
   },
 };
 
-/** A writer, while a majority of the managers is down; then an extent node fails, too. With bars and marks for `spanChart`. */
+/**
+ * A run in which a majority of the managers goes down, and then an extent node too. Includes bars and marks
+ * for `spanChart`.
+ */
 export function managersFail() {
   const [outage, kurlaCrash, back] = [milliseconds(800), milliseconds(1_100), milliseconds(1_500)] as const;
 
@@ -179,7 +183,7 @@ export function managersFail() {
 const protocolWith = (rules: StreamConfiguration["rules"] = {}) =>
   streamLayer({ managers, extentNodes, writer, rules });
 
-/** A block is on two of three disks. Andheri does not hear from Bandra, the primary. */
+/** A block is on two of three disks, because the link from Bandra, the primary, to Andheri is cut. */
 export function twoOfThreeScene(): Scene<StreamLayer> {
   const [bandra, andheri] = [3, 5];
   const network = constantNetwork(milliseconds(1), "fifo");
@@ -222,21 +226,21 @@ export function twoOfThreeScene(): Scene<StreamLayer> {
 function words(message: StreamLayer["message"]): string {
   switch (message.kind) {
     case "append":
-      return `“${message.block.text}”`;
+      return `the request to append “${message.block.text}”`;
     case "replicate":
-      return `“${message.block.text}”, to be stored too`;
+      return `the request to replicate “${message.block.text}”`;
     case "stored":
-      return "“I have it on disk”";
+      return "the acknowledgement that the block is on disk";
     case "appended":
-      return "“it is stored”";
+      return "the confirmation that the block is stored";
     case "failed":
-      return "“I get no answer”";
+      return "the report that the append timed out";
     case "length?":
-      return "“take no more. How long is your copy?”";
+      return "the request to stop appending and report the extent's length";
     case "length":
-      return `“${message.length} payments”`;
+      return `a replica length of ${formatCount(message.length, "block")}`;
     case "sealed":
-      return `“the extent ends after ${message.length} payments”`;
+      return `the notice that the extent is sealed at ${formatCount(message.length, "block")}`;
     case "next":
       return "the next extent";
     default:
@@ -249,7 +253,7 @@ const phrases: Phrasebook<StreamLayer> = {
     disk: () => ({}),
     memory(state) {
       if (state.role === "manager") return {};
-      if (state.role === "writer") return { "not stored yet": `${state.queue.length} payments` };
+      if (state.role === "writer") return { "not stored yet": formatCount(state.queue.length, "block") };
       return Object.fromEntries(
         Object.entries(state.replicas).map(([extent, { blocks }]) => [
           `extent ${extent}`,
@@ -263,6 +267,6 @@ const phrases: Phrasebook<StreamLayer> = {
   wish: (text) => `to store “${text}”`,
   decision: (decision) =>
     decision.kind === "acknowledged"
-      ? `knows that “${decision.text}” is stored`
-      : `ends extent ${decision.extent} after ${decision.length} payments`,
+      ? `learns that “${decision.text}” is stored`
+      : `seals extent ${decision.extent} at ${formatCount(decision.length, "block")}`,
 };

@@ -1,6 +1,6 @@
-/*
- * The stream layer of Azure Storage. In the order in which to read it: vocabulary, data-path (writer and extent
- * nodes), manager (what happens when an append fails).
+/**
+ * The stream layer of Azure Storage. Read vocabulary.ts first, then data-path.ts (the writer and the extent
+ * nodes), and then manager.ts (what happens when an append fails).
  */
 export {
   streamNodes,

@@ -35,11 +35,14 @@ const soundRules: StreamRules = {
 };
 
 /**
- * The stream layer of Azure Storage: managers agree by Multi-Paxos where extents are and where they end. The data go past
- * them, from the writer to three extent nodes.
+ * The stream layer of Azure Storage. Managers use Multi-Paxos to agree on where extents are placed and where
+ * they end. The data bypasses them, going straight from the writer to three extent nodes.
  *
- * Source: Calder and others, *Windows Azure Storage* (2011), section 4. The writer appends one block at a time, and does not crash. The managers
- * make no new copies of an extent that has lost one.
+ * Invariant: a sealed extent contains every acknowledged block. A block is acknowledged only once all
+ * replicas have it, so sealing at the shortest length that any replica reports cannot lose one.
+ *
+ * Source: Calder et al., *Windows Azure Storage* (2011), section 4. In this model the writer appends one
+ * block at a time and never crashes, and the managers do not re-replicate an extent that has lost a copy.
  */
 export function streamLayer(configuration: StreamConfiguration): Protocol<StreamLayer> {
   const { managers, extentNodes } = configuration;
@@ -109,7 +112,10 @@ function inManagers(state: ManagerNode, input: Input<Managers>, settings: Manage
   return partial;
 }
 
-/** A writer gets no answer. The manager closes all replicas that it can reach, and asks for their lengths. */
+/**
+ * A writer's append has timed out. The manager closes every replica that it can reach and asks for their
+ * lengths.
+ */
 function onFailed(state: ManagerNode, writer: NodeId, extent: number): Result {
   const { extents, lengths } = state.group.replica.service;
   const length = lengths[extent];
@@ -118,7 +124,7 @@ function onFailed(state: ManagerNode, writer: NodeId, extent: number): Result {
     return { state, effects: [send(writer, next)] };
   }
   const known = extents[extent];
-  // This manager has not heard of the extent yet: the writer will ask again.
+  // This manager has not heard of the extent yet. The writer will retry.
   if (known === undefined) return { state, effects: [] };
   return {
     state: { ...state, sealing: { ...state.sealing, [extent]: { writer, lengths: {} } } },
@@ -145,7 +151,7 @@ function onLength(
     : { state: after, effects: [] };
 }
 
-/** Those that have not answered are left out. */
+/** Seals with the lengths received so far, leaving out the replicas that did not reply. */
 function onSealingTimer(state: ManagerNode, settings: ManagerContext): Result {
   let partial: Result = { state, effects: [] };
   for (const extent of Object.keys(state.sealing)) {
@@ -154,7 +160,7 @@ function onSealingTimer(state: ManagerNode, settings: ManagerContext): Result {
   return partial;
 }
 
-/** The one decision that needs consensus: where the extent ends, and which one comes next. */
+/** Proposes the only decision that needs consensus: where the extent ends, and which extent follows it. */
 function seal(state: ManagerNode, extent: number, settings: ManagerContext): Result {
   const { lengths } = state.sealing[extent]!;
   const { replicas } = state.group.replica.service.extents[extent]!;
@@ -186,7 +192,7 @@ function announce(state: ManagerNode, { length, next }: ManagerResult): Result {
 const sealedNotice = (to: NodeId, extent: Extent, length: number) =>
   send(to, { kind: "sealed", extent, length });
 
-/** An extent node was away, or something did not reach it. */
+/** Tells an extent node about the sealed extents that it lacks, because it was down or missed a message. */
 function onComplete(state: ManagerNode, from: NodeId, complete: readonly number[]): Result {
   const { extents, lengths } = state.group.replica.service;
   const missing = extents

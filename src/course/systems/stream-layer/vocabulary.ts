@@ -4,7 +4,10 @@ import type { GroupMessage } from "../shared.ts";
 
 export type Managers = MultiPaxos<ManagerState, ManagerCommand, ManagerResult>;
 
-/** Streams of append-only extents: a few nodes agree on where extents are, many others store them. */
+/**
+ * Streams of append-only extents. A few managers agree on where the extents are, and many extent nodes store
+ * them.
+ */
 export interface StreamLayer {
   readonly state: ManagerNode | ExtentNode | Writer;
   readonly message:
@@ -12,37 +15,40 @@ export interface StreamLayer {
     | DataMessage
     | SealMessage
     | CopyMessage;
-  /** For the writer: the text to append to its stream. */
+  /** Submitted to the writer: the string to append to its stream. */
   readonly request: string;
   readonly persisted: Durable<ManagerState, ManagerCommand, ManagerResult> | Replicas;
   readonly timer: Managers["timer"] | "patience" | "sealing" | "sync";
   readonly decision: Acknowledged | Sealed;
 }
 
-/** The path of data (Calder and others 2011, section 4.3.1). No manager is on it. */
+/** The data path, which involves no manager (Calder et al. 2011, section 4.3.1). */
 export type DataMessage =
   /** From the writer to the primary. */
   | { readonly kind: "append"; readonly extent: Extent; readonly block: Block }
   /** From the primary to the secondaries. */
   | { readonly kind: "replicate"; readonly extent: number; readonly offset: number; readonly block: Block }
   | { readonly kind: "stored"; readonly extent: number; readonly offset: number }
-  /** All replicas have it on disk. */
+  /** From the primary to the writer, once every replica has the block on disk. */
   | { readonly kind: "appended"; readonly extent: number; readonly offset: number; readonly id: number };
 
-/** What happens when an append fails (section 4.3.2). */
+/** The messages that seal an extent after an append fails (section 4.3.2). */
 export type SealMessage =
-  /** From the writer to a manager: "I get no answer." */
+  /** From the writer to a manager: an append has timed out. */
   | { readonly kind: "failed"; readonly extent: number }
-  /** "Take no more appends. How long is your replica?" */
+  /** From a manager to a replica: stop accepting appends, and report your length. */
   | { readonly kind: "length?"; readonly extent: number }
   | { readonly kind: "length"; readonly extent: number; readonly length: number }
-  /** The managers have agreed. */
+  /** The managers have agreed on the extent's final length. */
   | { readonly kind: "sealed"; readonly extent: Extent; readonly length: number }
   | { readonly kind: "next"; readonly extent: Extent };
 
-/** A replica that missed the sealing makes itself equal to the others. */
+/** The messages with which a replica that missed the sealing catches up. */
 export type CopyMessage =
-  /** To a manager: "I have all of these extents." It answers where others end. */
+  /**
+   * To a manager: the sealed extents that this node holds in full. The manager replies about any that are
+   * missing.
+   */
   | { readonly kind: "complete"; readonly extents: readonly number[] }
   | { readonly kind: "copy?"; readonly extent: number; readonly from: number }
   | {
@@ -57,7 +63,7 @@ export interface Block {
   readonly text: string;
 }
 
-/** The writer knows that a block is stored. */
+/** The writer has learned that a block is stored. */
 export interface Acknowledged {
   readonly kind: "acknowledged";
   readonly text: string;
@@ -65,7 +71,7 @@ export interface Acknowledged {
   readonly offset: number;
 }
 
-/** A manager knows where an extent ends, and which one comes after it. */
+/** A manager has learned where an extent ends and which extent follows it. */
 export interface Sealed {
   readonly kind: "sealed";
   readonly extent: number;
@@ -76,21 +82,24 @@ export interface Sealed {
 export interface ManagerNode {
   readonly role: "manager";
   readonly group: NodeState<ManagerState, ManagerCommand, ManagerResult>;
-  /** The extents that it is sealing, by number. */
+  /** The extents that this manager is sealing, by number. */
   readonly sealing: Readonly<Record<number, Sealing>>;
 }
 
 export interface Sealing {
-  /** Who has reported the failure. */
+  /** The writer that reported the failure. */
   readonly writer: NodeId;
-  /** By node. */
+  /** The length that each replica has reported. */
   readonly lengths: Readonly<Record<NodeId, number>>;
 }
 
 export interface ExtentNode {
   readonly role: "extent node";
   readonly replicas: Replicas;
-  /** As a primary, by extent: the last block, and who has it on disk. */
+  /**
+   * For each extent of which this node is the primary: the latest block, and the replicas that have stored
+   * it.
+   */
   readonly pending: Readonly<Record<number, Pending>>;
   readonly round: number;
 }
@@ -107,9 +116,9 @@ export type Replicas = Readonly<Record<number, Replica>>;
 
 export interface Replica {
   readonly blocks: readonly Block[];
-  /** The replica has told a manager its length, and takes no more appends. */
+  /** The replica has reported its length to a manager and accepts no more appends. */
   readonly isClosed: boolean;
-  /** The length on which the managers have agreed; null if it has not heard of one. */
+  /** The length that the managers agreed on, or null if this replica has not heard of one. */
   readonly sealedAt: number | null;
 }
 
@@ -117,10 +126,10 @@ export interface Replica {
 export interface Writer {
   readonly role: "writer";
   readonly extent: Extent;
-  /** In order; the first one is under way. */
+  /** The unacknowledged blocks, in order. The first is in flight. */
   readonly queue: readonly Block[];
   readonly nextId: number;
-  /** How often it has asked a manager for another extent. */
+  /** The number of times that the writer has asked a manager for a new extent. */
   readonly round: number;
 }
 
@@ -128,34 +137,34 @@ export interface StreamConfiguration {
   readonly managers: readonly NodeId[];
   readonly extentNodes: readonly NodeId[];
   readonly writer: NodeId;
-  /** Other code for two rules, for example with a planted bug. */
+  /** Replacement rules, for example with a planted bug. */
   readonly rules?: Partial<StreamRules>;
 }
 
 export interface StreamRules {
   /** Whether the primary may tell the writer that a block is stored. */
   readonly isStored: (by: readonly NodeId[], replicas: readonly NodeId[]) => boolean;
-  /** Where to seal, given the lengths of all replicas that answer. */
+  /** The length to seal at, given the lengths of the replicas that replied. */
   readonly sealAt: (lengths: readonly number[]) => number;
 }
 
-/** A part of a stream. Only its last extent takes appends. */
+/** A segment of a stream. Only the stream's last extent accepts appends. */
 export interface Extent {
   readonly extent: number;
-  /** The primary first. They stay the same as long as the extent takes appends (section 4.3.1). */
+  /** The replicas, primary first. They do not change while the extent accepts appends (section 4.3.1). */
   readonly replicas: readonly NodeId[];
 }
 
-/** The stream manager's memory: extents, and nothing about the blocks in them (section 4.1). */
+/** The stream manager's replicated state. It tracks extents, but not the blocks in them (section 4.1). */
 export interface ManagerState {
   readonly extents: readonly Extent[];
   /** The length of each extent but the last. */
   readonly lengths: readonly number[];
-  /** By node, the last extent in whose sealing it was silent. */
+  /** For each node, the last extent during whose sealing it failed to reply. */
   readonly silent: Readonly<Record<NodeId, number>>;
 }
 
-/** Ends an extent, and begins the next one on other nodes. */
+/** Seals an extent and allocates the next one. */
 export interface ManagerCommand {
   readonly kind: "seal";
   readonly extent: number;
@@ -177,7 +186,7 @@ export function managerService(
     name: "stream manager",
     initial: { extents: [{ extent: 0, replicas: extentNodes.slice(0, copies) }], lengths: [], silent: {} },
     apply(state, { extent, length, silent }) {
-      // Another manager was faster: the length of a sealed extent never changes.
+      // Another manager sealed it first, and a sealed length never changes.
       if (extent < state.lengths.length) return { state, result: resultOf(state, extent) };
       const lately = { ...state.silent, ...Object.fromEntries(silent.map((node) => [node, extent])) };
       const next = { extent: extent + 1, replicas: chosen(extentNodes, lately, extent + 1) };
@@ -195,7 +204,7 @@ function resultOf({ extents, lengths }: ManagerState, extent: number): ManagerRe
   return { length: lengths[extent]!, next: extents[extent + 1]! };
 }
 
-/** Those that have been silent least lately; among these, others each time. */
+/** Prefers the nodes that failed least recently, and rotates among equals to spread the load. */
 function chosen(nodes: readonly NodeId[], silent: ManagerState["silent"], extent: number): readonly NodeId[] {
   const turned = nodes.map((_, nth) => nodes[(nth + extent) % nodes.length]!);
   return turned.toSorted((a, b) => (silent[a] ?? -1) - (silent[b] ?? -1)).slice(0, copies);

@@ -1,4 +1,7 @@
-/** Docker's swarm mode: managers that keep a plan on Raft, and workers that run what they were told last. */
+/**
+ * Docker's swarm mode: managers replicate the desired state with Raft, and workers run their latest
+ * assignment.
+ */
 export {
   type Message,
   type Decision,

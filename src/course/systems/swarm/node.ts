@@ -36,19 +36,19 @@ export type Message =
   | Reply<Plan["tasks"]>
   /** A worker's heartbeat. */
   | { readonly kind: "alive" }
-  /** What a worker should run. */
+  /** The tasks assigned to a worker. */
   | { readonly kind: "tasks"; readonly tasks: readonly number[] };
 
 export type Decision =
-  /** A worker runs these tasks, and no others. */
+  /** A worker now runs exactly these tasks. */
   | { readonly kind: "runs"; readonly tasks: readonly number[] }
-  /** The managers have told the operator who should run what. */
+  /** The operator has received the managers' assignment of tasks to workers. */
   | { readonly kind: "listed"; readonly tasks: Plan["tasks"] };
 
 export interface Worker {
   readonly kind: "worker";
   readonly tasks: readonly number[];
-  /** The manager that it talks to, and whether that has answered. */
+  /** The manager that the worker talks to; `isAnswered` says whether it replied to the latest heartbeat. */
   readonly manager: number;
   readonly isAnswered: boolean;
 }
@@ -67,10 +67,10 @@ export interface Programs {
   readonly decision: Decision;
 }
 
-/** The leader of the managers counts the leases of the workers. */
+/** The whole system. The leading manager tracks the workers' leases. */
 export type Swarm = ClientServer<Plan, Leases, Programs>;
 
-/** What the managers keep: how many tasks there should be, and by task, the worker that should run it. */
+/** The managers' replicated state: the desired number of tasks, and the worker assigned to each. */
 export interface Plan {
   readonly wanted: number;
   readonly tasks: Readonly<Record<number, NodeId>>;
@@ -94,7 +94,7 @@ export const plans: Service<Plan, PlanCommand, Plan["tasks"]> = {
   },
 };
 
-/** Gives each task that has no living worker to the one with the fewest tasks. Others stay where they are. */
+/** Assigns each task without a live worker to the least loaded one. Other tasks stay where they are. */
 export function assigned({ wanted, tasks }: Plan, alive: readonly NodeId[]): Plan["tasks"] {
   const next: Record<number, NodeId> = {};
   const load = (worker: NodeId): number => Object.values(next).filter((other) => other === worker).length;
@@ -104,7 +104,7 @@ export function assigned({ wanted, tasks }: Plan, alive: readonly NodeId[]): Pla
     if (worker !== undefined && alive.includes(worker)) next[task] = worker;
   }
   for (const task of numbers) {
-    const [idlest] = alive.toSorted((one, other) => load(one) - load(other) || one - other);
+    const [idlest] = alive.toSorted((a, b) => load(a) - load(b) || a - b);
     if (idlest !== undefined) next[task] ??= idlest;
   }
   return next;
@@ -115,13 +115,13 @@ export function tasksOf({ tasks }: Plan, worker: NodeId): readonly number[] {
   return Object.entries(tasks).flatMap(([task, other]) => (other === worker ? [Number(task)] : []));
 }
 
-/** The node after them is the operator, and all others are workers. */
+/** The number of managers. The next node is the operator, and the rest are workers. */
 export const managers = 3;
 
-/** A worker that is silent for so long is down. */
+/** A worker that is silent for this long is considered down. */
 const lease = milliseconds(200);
 
-/** The leader hears the workers, and assigns tasks. (SwarmKit, *Task model*.) */
+/** The leader receives the workers' heartbeats and assigns tasks (SwarmKit, *Task model*). */
 const manager = (workers: readonly NodeId[]): Front<Leases, Plan, PlanCommand, Message, Decision> => ({
   initial: null,
   onMessage(leases, worker, message, server) {
@@ -143,7 +143,7 @@ const manager = (workers: readonly NodeId[]): Front<Leases, Plan, PlanCommand, M
   },
 });
 
-/** Docker's swarm mode: managers agree on a plan by Raft, and workers run their part of it. */
+/** Docker's swarm mode: managers agree on an assignment by Raft, and workers run their part of it. */
 export function swarm(count: number): Protocol<Swarm> {
   const workers = nodes(count).slice(managers + 1);
   const programs: Protocol<Programs> = {
@@ -183,11 +183,13 @@ type Result = StepResult<Worker, Effect<Programs>>;
 
 const heartbeatEvery = milliseconds(50);
 
-/** A worker runs what a manager has told it last. It votes on nothing, and goes on when no manager answers. */
+/**
+ * A worker runs its latest assignment. It takes no part in consensus, and carries on when no manager answers.
+ */
 function workerStep(worker: Worker, input: Input<Programs>, managers: number): Result {
   if (input.kind === "start") return heartbeat(worker);
   if (input.kind === "timer") {
-    // A silent manager may be down, or not lead: the next one.
+    // A manager that did not reply may be down or may not be the leader, so try the next one.
     return heartbeat(worker.isAnswered ? worker : { ...worker, manager: (worker.manager + 1) % managers });
   }
   if (input.kind !== "message" || input.message.kind !== "tasks") return { state: worker, effects: [] };

@@ -36,11 +36,14 @@ export interface ElectionOptions extends SeededOptions {
 }
 
 export interface ElectionSummary {
-  /** Who has led, and since when. */
+  /** Each leader, and when it took over. */
   readonly leaders: readonly { readonly name: string; readonly since: Time }[];
-  /** From the crash of the first leader until the next one. */
+  /** The time from the first leader's crash until the next leader took over. */
   readonly leaderless: Duration | null;
-  /** After the crash: how many candidates were woken, and how many questions they asked the servers. */
+  /**
+   * The number of watch events sent after the crash; `questions` counts the reads that clients made in that
+   * time.
+   */
   readonly woken: number;
   readonly questions: number;
 }
@@ -48,7 +51,7 @@ export interface ElectionSummary {
 /** When the first leader crashes. */
 export const leaderCrashesAt: Time = seconds(2);
 
-/** Candidates stand one after the other. The first one leads, and crashes. */
+/** Candidates join one after another. The first becomes the leader, and later crashes. */
 export const clientElection: Scenario<ElectionOptions, ZooKeeper<Election>, ElectionSummary> = scenario({
   name: "client-election",
   title: "Clients elect a leader with ZooKeeper",
@@ -86,7 +89,7 @@ export const clientElection: Scenario<ElectionOptions, ZooKeeper<Election>, Elec
   },
 });
 
-/** Clients that elect one of them. */
+/** Clients that elect a leader among themselves. */
 export interface Election extends Clients {
   readonly state: Candidate;
   readonly request: "stand";
@@ -95,11 +98,11 @@ export interface Election extends Clients {
 
 export interface Candidate {
   readonly caller: Caller<ZnodeCommand>;
-  /** The node that it has created. */
+  /** The path of the znode that this candidate created. */
   readonly own: string | null;
 }
 
-/** Which node a candidate watches: that of the leader, or the one just before its own. */
+/** Which znode a candidate watches: the leader's, or the one just before its own. */
 export type WatchedNode = "leader" | "previous";
 
 type Result = StepResult<Candidate, Effect<Election>>;
@@ -107,8 +110,9 @@ type Result = StepResult<Candidate, Effect<Election>>;
 const path = "/election/";
 
 /**
- * Each candidate creates an ephemeral sequential node. The lowest one leads. All others wait for the node before their
- * own, so that the end of a leader wakes one of them. (Section 2.4, *Simple Locks without Herd Effect*.)
+ * Each candidate creates an ephemeral sequential znode, and the one with the lowest number leads. If each of
+ * the others watches the znode before its own, a leader's failure wakes only one of them (section 2.4,
+ * *Simple Locks without Herd Effect*).
  */
 export function candidates(watches: WatchedNode): Protocol<Election> {
   return {
@@ -142,13 +146,13 @@ function onMessage(state: Candidate, message: Message, self: NodeId, watches: Wa
     case "children": {
       const place = message.children.indexOf(state.own ?? "");
       if (place === 0) return { state, effects: [decide("leads")] };
-      // Its own node may not have reached its server yet, or its session is over.
+      // Its own znode has not reached its server yet, or its session has expired.
       if (place === -1) return { state, effects: [] };
       const watched = message.children[watches === "leader" ? 0 : place - 1]!;
       return { state, effects: [ask(self, { kind: "watch", path: watched })] };
     }
     case "version":
-      // The node has vanished before the watch was set.
+      // The znode was deleted before the watch was set.
       return { state, effects: message.version === null ? [look] : [] };
     case "event":
       return { state, effects: [look] };
@@ -157,7 +161,7 @@ function onMessage(state: Candidate, message: Message, self: NodeId, watches: Wa
   }
 }
 
-/** What `spaceTime` shows of it: whom ZooKeeper wakes up when the leader's session has ended. */
+/** The `spaceTime` options that show which clients are woken when the leader's session expires. */
 export const wakingUp = (watches: ElectionOptions["watches"]) => ({
   title: watches === "leader" ? "All watch the leader" : "Each watches the one before it",
   from: leaderCrashesAt + milliseconds(165),

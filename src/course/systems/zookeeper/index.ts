@@ -1,4 +1,7 @@
-/** ZooKeeper: a tree of small nodes on Zab. (Hunt, Konar, Junqueira and Reed, *ZooKeeper*, 2010.) */
+/**
+ * ZooKeeper: a tree of small data nodes, replicated by Zab (Hunt, Konar, Junqueira and Reed, *ZooKeeper*,
+ * 2010).
+ */
 export {
   type ElectionOptions,
   type ElectionSummary,

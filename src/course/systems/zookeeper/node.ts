@@ -25,49 +25,49 @@ import {
 export type Message = Call<ZnodeCommand> | Reply<ZnodeResult> | Question | Answer;
 
 export type Question =
-  /** A sign of life. */
+  /** A session heartbeat. */
   | { readonly kind: "ping" }
   | { readonly kind: "get-children"; readonly path: string }
-  /** Which version has the node? And tell me when that changes. */
+  /** Reads the znode's version and sets a watch on it. */
   | { readonly kind: "watch"; readonly path: string };
 
 export type Answer =
   | { readonly kind: "children"; readonly children: readonly string[] }
-  /** Null: there is no such node. */
+  /** A null version means that the znode does not exist. */
   | { readonly kind: "version"; readonly path: string; readonly version: number | null }
-  /** Something has happened to the node. The event does not say what, and there will be no other one. */
+  /** A watch has fired. The event does not say what changed, and the watch will not fire again. */
   | { readonly kind: "event"; readonly path: string };
 
 export interface Znode {
-  /** The client with whose session the node vanishes; null for a node that stays. */
+  /** For an ephemeral znode, the client whose session it belongs to. Null for a persistent one. */
   readonly owner: NodeId | null;
   readonly version: number;
 }
 
 export interface Znodes {
-  /** By path. */
+  /** The znodes, by path. */
   readonly tree: Readonly<Record<string, Znode>>;
-  /** The number of the next sequential node. */
+  /** The sequence number for the next sequential znode. */
   readonly next: number;
 }
 
 export type ZnodeCommand =
   | {
       readonly kind: "create";
-      /** The server adds a number to the path of a sequential node. */
+      /** For a sequential znode, the server appends a number to this path. */
       readonly path: string;
       readonly isSequential: boolean;
       readonly owner: NodeId | null;
     }
-  /** Stores other data, which raises the version. */
+  /** Updates the znode's data, which increments its version. */
   | { readonly kind: "set"; readonly path: string }
-  /** The sessions of these clients are over. */
+  /** These clients' sessions have expired, so their ephemeral znodes are deleted. */
   | { readonly kind: "close"; readonly clients: readonly NodeId[] };
 
-/** The path of a created node; null for all else. */
+/** The path of the znode if one was created, and otherwise null. */
 export type ZnodeResult = string | null;
 
-/** Nodes in a tree, as ZooKeeper keeps them. (Hunt and others, 2010, section 2.1.) */
+/** ZooKeeper's data model, a tree of znodes (Hunt et al., 2010, section 2.1). */
 export const znodes: Service<Znodes, ZnodeCommand, ZnodeResult> = {
   name: "znodes",
   initial: { tree: {}, next: 0 },
@@ -101,7 +101,7 @@ export function ownersIn({ tree }: Znodes): readonly NodeId[] {
   return [...new Set(Object.values(tree).flatMap(({ owner }) => owner ?? []))];
 }
 
-/** The sequential nodes with this path, the lowest number first. */
+/** The sequential znodes with this path prefix, in ascending order. */
 export function sequenceOf({ tree }: Znodes, path: string): readonly string[] {
   const number = (full: string): number => Number(full.slice(path.length));
   return Object.keys(tree)
@@ -109,7 +109,7 @@ export function sequenceOf({ tree }: Znodes, path: string): readonly string[] {
     .toSorted((a, b) => number(a) - number(b));
 }
 
-/** Colours of messages in space-time diagrams: what a client is told, what it asks, and the answers. */
+/** Classifies events, reads and replies, which determines their colours in space-time diagrams. */
 export const zookeeperRoles = {
   event: { phase: "refusal", part: "question" },
   "get-children": { phase: "phase1", part: "question" },
@@ -129,7 +129,7 @@ export interface Clients extends Vocabulary {
 
 export type ZooKeeper<P extends Clients> = ClientServer<Znodes, Connections, P>;
 
-/** Three servers that agree on znodes by Zab. All other nodes are clients. */
+/** Three servers that replicate the znodes with Zab. All other nodes are clients. */
 export function ensemble<P extends Clients>(
   clients: Protocol<P>,
   rules: WatchRules = watchOnce,
@@ -143,20 +143,23 @@ export function ensemble<P extends Clients>(
   });
 }
 
-/** A client is connected to one server, and asks it everything. */
+/** Each client is connected to one server, which gets all its requests. */
 export const serverOf = (client: NodeId): NodeId => client % servers;
 
 export const ask = (client: NodeId, message: Question) => send(serverOf(client), message);
 
 const pingEvery: Duration = milliseconds(50);
 
-/** In ZooKeeper the client tells its server, which tells the leader. Here it tells all servers. */
+/**
+ * A real client pings its own server, which relays to the leader. For simplicity, this one pings every
+ * server.
+ */
 export function ping(): readonly Exclude<Effect<Clients>, { readonly kind: "decide" }>[] {
   const signs = broadcast(nodes(servers), { kind: "ping" as const });
   return [...signs, setTimer("ping", pingEvery)];
 }
 
-/** What a server keeps for the clients that are connected to it. */
+/** A server's volatile state about its clients. */
 export interface Connections {
   readonly leases: Leases;
   readonly watches: readonly Watch[];
@@ -179,7 +182,7 @@ export const watchOnce: WatchRules = {
 
 const session = milliseconds(200);
 
-/** Each server answers reads from its own copy, and watches that copy: neither goes through the log (section 4.4). */
+/** Each server serves reads and watches from its own copy, without going through the log (section 4.4). */
 export function serverFront({ remaining }: WatchRules): Front<Connections, Znodes, ZnodeCommand, Message> {
   return {
     initial: { leases: null, watches: [] },

@@ -26,15 +26,15 @@ import {
 } from "./node.ts";
 
 export interface WatchingOptions extends SeededOptions {
-  /** When somebody changes the configuration, after its creation. */
+  /** The times at which the operator changes the configuration. */
   readonly changes: readonly Time[];
   readonly rules: WatchRules;
 }
 
 export interface WatchingSummary {
-  /** The version at the end. */
+  /** The final version. */
   readonly latest: number;
-  /** By client, how many events it got and which versions it has read. */
+  /** For each client, the number of events that it received and the versions that it read. */
   readonly clients: readonly {
     readonly name: string;
     readonly events: number;
@@ -45,14 +45,17 @@ export interface WatchingSummary {
 const names = ["server 0", "server 1", "server 2", "operator", "looks again", "looks once"];
 const [operator, looksAgain, looksOnce] = [servers, servers + 1, servers + 2] as const;
 
-/** The client that reads again is far away, so that changes can overtake it. */
+/** The client that re-reads has a slow link, so several changes can happen between its reads. */
 const network: Network = withSlowLinks(
   calmNetwork,
   milliseconds(25),
   (from, to) => from === looksAgain || to === looksAgain,
 );
 
-/** An operator changes a configuration several times. Two clients watch it, and one of them reads again after an event. */
+/**
+ * An operator changes a configuration several times. Two clients watch it, but only one re-reads it after an
+ * event.
+ */
 export const watchedConfiguration: Scenario<
   WatchingOptions,
   ZooKeeper<Configuration>,
@@ -93,7 +96,7 @@ function summarise({ states: [server], trace, decisions }: Run<ZooKeeper<Configu
   return { latest: tree["/configuration"]?.version ?? 0, clients };
 }
 
-/** Clients that change a configuration, and others that follow it. */
+/** Clients that change a configuration, and clients that watch it. */
 export interface Configuration extends Clients {
   readonly state: Caller<ZnodeCommand>;
   readonly request: "create" | "change" | "follow";
@@ -107,7 +110,7 @@ export interface Read {
 
 const path = "/configuration";
 
-/** @param looksAgain - whether this client reads again after an event, which also sets the next watch. */
+/** @param looksAgain - Whether a client re-reads after an event, which also sets its next watch. */
 export function followers(looksAgain: (client: NodeId) => boolean): Protocol<Configuration> {
   return {
     name: "ZooKeeper",

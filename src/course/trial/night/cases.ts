@@ -9,13 +9,13 @@ import {
 import type { Scheduled, TraceEvent } from "../../../engine/sim/index.ts";
 import type { ComparedSystem } from "../../scenarios/comparison/compared-protocols.ts";
 
-/** Three buildings in Mumbai; and for a shop on two continents, Mumbai as a whole and two cities far away. */
+/** A site: one of three buildings in Mumbai or, for the case with two continents, one of three cities. */
 export type Place = "Bandra" | "Kurla" | "Dadar" | "Mumbai" | "Frankfurt" | "Singapore";
 
 export const cityOf = (place: Place): Place =>
   place === "Frankfurt" || place === "Singapore" ? place : "Mumbai";
 
-/** How long a message takes from one place to another. */
+/** The one-way latency between two sites. */
 export function distance(from: Place, to: Place): Duration {
   if (from === to) return milliseconds(0.5);
   const cities = new Set([from, to].map(cityOf));
@@ -24,35 +24,35 @@ export function distance(from: Place, to: Place): Duration {
   return milliseconds(cities.has("Frankfurt") ? 80 : 30);
 }
 
-/** What goes wrong. The leader is the one at that moment, so that no design is spared. */
+/** A fault. It always hits whichever node leads at that moment, so that no design can dodge it. */
 export interface Blow {
   readonly at: Time;
   readonly what:
-    /** Its machine is dead until somebody repairs it. */
+    /** The machine stays down until somebody repairs it. */
     | "the leader's machine dies"
-    /** All machines in its place stop, and start again two seconds later. */
+    /** Every machine at the site crashes, and restarts two seconds later. */
     | "the leader's place has no power"
-    /** For two seconds, no machine elsewhere hears from it. Customers still reach it. */
+    /** The site is partitioned from the other machines for two seconds, but customers can still reach it. */
     | "the leader's place is cut off"
-    /** The cables burn first, and half a second later the machines with their disks. Nothing comes back. */
+    /** The site is partitioned, and half a second later its machines and disks are destroyed permanently. */
     | "the leader's place burns";
 }
 
 export interface Case {
   readonly customersIn: readonly Place[];
-  /** How many a second. */
+  /** Writes per second; `reads` is likewise a rate. */
   readonly writes: number;
   readonly reads: number;
   readonly blows: readonly Blow[];
-  /** What it means that two customers get the same number, or one an old number. */
+  /** What a duplicate number or a stale read means in this business, such as "seats sold twice". */
   readonly damage: string;
   readonly goals: Goals;
 }
 
 export interface Goals {
-  /** The longest time without an answer to a write. */
+  /** The longest acceptable time without an answer to any write. */
   readonly silence: Duration;
-  /** The median time that customers wait for a write, in each of their places. */
+  /** The highest acceptable median write latency, which applies to each customer site. */
   readonly write: Duration;
   readonly read?: Duration;
   readonly machines: number;
@@ -98,14 +98,14 @@ export const cases = {
 
 export type CaseName = keyof typeof cases;
 
-/** One customer asks once. */
+/** A customer with one request. */
 interface Customer {
   readonly place: Place;
   readonly isWrite: boolean;
   readonly askedAt: Time;
-  /** The highest number that anybody had been told when it asked. A lower answer is an old one. */
+  /** The highest number returned to anybody before this request. A lower result is a stale read. */
   readonly known: number;
-  /** Where it has asked last, and when. */
+  /** The machine that has the request; `since` is when it was sent there. */
   readonly node: NodeId;
   readonly since: Time;
 }
@@ -114,7 +114,7 @@ export interface Answer {
   readonly place: Place;
   readonly isWrite: boolean;
   readonly askedAt: Time;
-  /** The machine that has answered, and when. */
+  /** The machine that answered. */
   readonly node: NodeId;
   readonly at: Time;
   readonly took: Duration;
@@ -122,11 +122,12 @@ export interface Answer {
   readonly isOld: boolean;
 }
 
-/** How long a customer waits before it asks the next machine. */
+/** How long a customer waits before retrying at another machine. */
 const patience: Duration = milliseconds(600);
 
 /**
- * Customers ask the nearest machine. A write takes the next number, such as that of a seat; a read asks for the last one.
+ * Customers send requests to the nearest machine. A write takes the next number from a counter, such as a
+ * seat number, and a read returns the latest one.
  */
 export class Customers<V extends Vocabulary> {
   readonly answers: Answer[] = [];
@@ -135,7 +136,7 @@ export class Customers<V extends Vocabulary> {
   readonly #read: (client: number) => V["request"];
   readonly #waiting = new Map<number, Customer>();
   readonly #down = new Set<NodeId>();
-  /** How many numbers the copy of each machine knows. */
+  /** The counter's value in each machine's local copy. */
   readonly #copies: number[];
   #told = 0;
   #count = 0;
@@ -168,7 +169,7 @@ export class Customers<V extends Vocabulary> {
     return this.#ask(this.#count++, { place, isWrite: to === "write", askedAt: now, known: this.#told }, now);
   }
 
-  /** The nearest machine answers at once, from what it knows. */
+  /** A local read: the nearest machine answers immediately from its own copy. */
   readCopy(place: Place, now: Time): void {
     const node = this.#nearest(place, []);
     if (node === null) return;
@@ -176,7 +177,7 @@ export class Customers<V extends Vocabulary> {
     this.#answer(customer, node, now + distance(place, this.#places[node]!), this.#copies[node]!);
   }
 
-  /** Who has waited too long asks another machine. */
+  /** Retries at another machine for each customer that has timed out or whose machine is down. */
   askAgain(now: Time): readonly Scheduled<V>["action"][] {
     return [...this.#waiting].flatMap(([client, customer]) =>
       customer.since + patience > now && !this.#down.has(customer.node)
@@ -208,7 +209,7 @@ export class Customers<V extends Vocabulary> {
 
   #answer(customer: Customer, node: NodeId, at: Time, result: number): void {
     const { place, isWrite, askedAt, known } = customer;
-    // The way to the machine and back. (A request reaches it at once in the simulation.)
+    // Add the round trip to the machine, because the simulator delivers requests instantly.
     const took = at - askedAt + 2 * distance(place, this.#places[node]!);
     this.answers.push({ place, isWrite, askedAt, node, at, took, result, isOld: !isWrite && result < known });
     if (isWrite) this.#told = Math.max(this.#told, result);

@@ -16,25 +16,30 @@ import { counterSystem, type CounterPaxos } from "../../scenarios/monitoring/cli
 import { anyGroupOf } from "../../scenarios/quorums.ts";
 import { distance, type Answer, type Case, type Place } from "./cases.ts";
 
-/** What you decide about a system of your own. */
+/** The choices that a learner makes when designing a system. */
 export interface Design {
   readonly protocol:
     | "Multi-Paxos"
     | "Raft"
     | "PBFT"
-    /** The first machine answers at once and tells the copies later. If it is silent, a copy takes over. */
+    /**
+     * Asynchronous replication: the primary answers immediately, and a replica takes over if it falls silent.
+     */
     | "copies without a vote";
-  /** Where each machine stands. The first one leads at first. */
+  /** The site of each machine. The first machine is the initial leader. */
   readonly places: readonly Place[];
-  /** For Multi-Paxos: how many must promise a new leader, and how many must accept a command. By default majorities. */
+  /** The phase 1 and phase 2 quorum sizes, for Multi-Paxos only. Default: majorities. */
   readonly quorums?: { readonly phase1: number; readonly phase2: number };
   readonly reads?: "through the log" | "by lease" | "from any copy";
-  /** How long a leader may be silent, in milliseconds. A lease is as long, less the error of clocks. By default 300. */
+  /**
+   * The election timeout in milliseconds. A lease lasts as long, minus a margin for clock drift. Default:
+   * 300.
+   */
   readonly patience?: number;
   readonly alarm?: "none" | "when nothing works" | "when the next loss stops it";
 }
 
-/** Hands the designed system to a function, with the request by which a customer reads. */
+/** Builds the designed system and passes it to `use`, along with a function that creates a read request. */
 export function withSystem<T>(
   { protocol, places, quorums, reads, patience = 300 }: Design,
   use: <V extends Vocabulary>(system: ComparedSystem<V>, read: (client: number) => V["request"]) => T,
@@ -43,8 +48,8 @@ export function withSystem<T>(
   const timing = timingFor(protocol, places, milliseconds(patience));
   if (protocol === "Raft" || protocol === "PBFT") {
     if (quorums !== undefined)
-      throw new RangeError(`${protocol} has its own quorums; only Multi-Paxos lets you choose.`);
-    if (reads === "by lease") throw new RangeError("In this lab, only Multi-Paxos reads by lease.");
+      throw new RangeError(`${protocol} has fixed quorums; only Multi-Paxos lets you choose their sizes.`);
+    if (reads === "by lease") throw new RangeError("In this lab, only Multi-Paxos supports lease reads.");
     if (protocol === "PBFT" && count < 4)
       throw new RangeError(`PBFT needs at least 4 machines; you have ${count}.`);
     return findComparedProtocol(protocol).within(count, timing, (system) =>
@@ -73,40 +78,40 @@ function quorumsFor(protocol: Design["protocol"], count: number, sizes: Design["
   return sizes === undefined ? majority(everybody) : flexible(everybody, sizes);
 }
 
-/** Heartbeats come several times within the patience, and nobody asks again while an answer may be on its way. */
+/** Sends several heartbeats per election timeout, and retries only when no reply can still be in flight. */
 function timingFor(protocol: Design["protocol"], places: readonly Place[], patience: Duration) {
   const farthest = Math.max(...places.flatMap((one) => places.map((other) => distance(one, other))));
   return {
     heartbeat: Math.max(milliseconds(20), Math.round(patience / 5)),
     patience,
-    // Raft needs more than two round trips, or candidates in two cities split the votes again and again.
+    // Raft needs a spread of more than two round trips, or candidates in two cities keep splitting the vote.
     spread: Math.max(milliseconds(150), (protocol === "Raft" ? 5 : 3) * farthest),
     retry: Math.max(milliseconds(200), 4 * farthest),
   };
 }
 
-/** What customers noticed, and what it cost. */
+/** The result of a run: what customers observed, and what it cost. */
 export interface Night {
   readonly answers: readonly Answer[];
-  /** Customers who got the same number as another one. */
+  /** The number of customers who got the same number as another. */
   readonly doubled: number;
-  /** Writes that were confirmed, and that only burnt disks had. */
+  /** Acknowledged writes that were stored only on disks that were destroyed. */
   readonly lost: number;
-  /** Reads that were answered with an old number. */
+  /** The number of stale reads. */
   readonly old: number;
   readonly unanswered: number;
   /** The longest time without an answer to a write. */
   readonly silence: Duration;
-  /** By place, the median time that customers wait before anything goes wrong. */
+  /** The median write latency at each customer site, before the first fault. */
   readonly write: Readonly<Partial<Record<Place, Duration>>>;
   readonly read: Readonly<Partial<Record<Place, Duration>>>;
   readonly messages: number;
-  /** When somebody was woken up. */
+  /** The times at which an alarm paged somebody. */
   readonly woken: readonly Time[];
   readonly log: readonly { readonly at: Time; readonly what: string }[];
 }
 
-/** One thing that the case asks for. */
+/** One of the case's goals, and whether the run met it. */
 export interface Check {
   readonly goal: string;
   readonly wanted: string;
@@ -114,7 +119,7 @@ export interface Check {
   readonly reached: "yes" | "no";
 }
 
-/** A night that displays itself: what the case asks for, the bill, and what happened. */
+/** A result that displays itself as three tables: the goals, the costs and the events. */
 export interface ShownNight extends Night {
   readonly checks: readonly Check[];
   readonly isGood: boolean;

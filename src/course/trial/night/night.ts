@@ -27,15 +27,18 @@ const opens = seconds(2);
 const closes = seconds(13);
 const ends = seconds(14);
 
-/** From the alarm until somebody has repaired the dead machine. */
+/** The time from an alarm until the crashed machine is repaired. */
 const repair = seconds(2);
 
 /**
- * One bad night of a system that you have designed. The same things go wrong with every design, and they always hit the
- * leader of that moment. Who leads then is luck. So if a design passes, each of its places leads once and takes each blow
- * alone, and the first such night that goes wrong is the result.
+ * Runs a design through the faults of a case. Every design faces the same faults, which always hit the
+ * current leader.
  *
- * @throws RangeError in one sentence for a design that cannot be built.
+ * Which site leads at that moment is partly luck. So if a design passes, it is run again with each of its
+ * sites as the first leader and each site-wide fault on its own, and the first of those runs to miss a goal
+ * is returned.
+ *
+ * @throws RangeError if the design is invalid.
  */
 export function playNight(name: CaseName, design: Design): ShownNight {
   const story: Case = cases[name];
@@ -74,7 +77,8 @@ function play<V extends Vocabulary>(
   const log: Damage["log"] = [];
   const damage: Damage = { dead: [], burning: new Map(), log };
   const woken: Time[] = [];
-  // With customers in several cities, a whole city fails at once, whichever buildings one names in it.
+  // When customers are in several cities, a fault takes out a whole city, whichever buildings the design
+  // names.
   const sites = new Set(story.customersIn.map(cityOf)).size > 1 ? places.map(cityOf) : places;
   const placeOf = (nth: number): Place => story.customersIn[nth % story.customersIn.length]!;
   let messages = 0;
@@ -114,7 +118,11 @@ function play<V extends Vocabulary>(
   return reportOf(customers.answers, story, { messages, woken, log, lost });
 }
 
-/** Somebody is woken by an alarm, and repairs the machines that are dead. @param woken - Gets the moment of each alarm. */
+/**
+ * Models the on-call engineer, who is paged by an alarm and then repairs the crashed machines.
+ *
+ * @param woken - Receives the time of each page.
+ */
 function onCall<V extends Vocabulary>(
   watch: AlarmMonitor<V>,
   { dead, log }: Damage,
@@ -140,18 +148,18 @@ function onCall<V extends Vocabulary>(
   };
 }
 
-/** What the blows have done so far. */
+/** The effects of the faults so far. */
 interface Damage {
-  /** Until somebody repairs them. */
+  /** The machines that stay down until they are repaired. */
   readonly dead: NodeId[];
-  /** Since when a machine can tell nobody outside its place, and will never again. */
+  /** For each machine at a burning site, when it lost contact with the other sites for good. */
   readonly burning: Map<NodeId, Time>;
   readonly log: { at: Time; what: string }[];
 }
 
 type Actions<V extends Vocabulary> = readonly Scheduled<V>["action"][];
 
-/** The beginning of a blow, and its end. */
+/** The actions that start and end a fault. */
 function momentsOf<V extends Vocabulary>(
   { at, what }: Blow,
   sites: readonly Place[],
@@ -187,7 +195,7 @@ function momentsOf<V extends Vocabulary>(
   ];
 }
 
-/** The first of your places has the first leader. */
+/** Finds a seed for which node 0 is the first leader, falling back to 1. */
 function seedWhereFirstLeads<V extends Vocabulary>(
   { protocol, lens }: ComparedSystem<V>,
   places: readonly Place[],

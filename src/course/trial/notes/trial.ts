@@ -16,7 +16,7 @@ import { separateRoles, verify, type SeparateRoles, type VerificationResult } fr
 
 type V = SingleDecree<string>;
 
-/** What happens to five wards that want to decide something. A majority of them is up in the end. */
+/** A fault scenario for testing liveness on five nodes. A majority of them is up at the end. */
 interface Evening {
   readonly name: string;
   readonly schedule: readonly Scheduled<V>[];
@@ -46,10 +46,12 @@ const evenings: readonly Evening[] = [
   },
 ];
 
-/** Some wards, by default five, follow the rules for a minute, or until all that are up know what was chosen. */
+/**
+ * Runs `count` nodes under the given rules for a minute, or until every live node has learned the decision.
+ */
 function playEvening(changed: Partial<PaxosRules>, evening: Evening, seed: number, count = 5): Run<V> {
   const rules = { ...soundPaxosRules, ...changed };
-  // The counters of this corporation have reached nine.
+  // Start at round 9, so that a rule which compares ballots as strings fails at round 10.
   const nextBallot: PaxosRules["nextBallot"] = (node, highest) =>
     rules.nextBallot(node, highest ?? { round: 8, node });
   const protocol = singleDecree<string>({
@@ -69,19 +71,21 @@ function playEvening(changed: Partial<PaxosRules>, evening: Evening, seed: numbe
 }
 
 /**
- * - `unsafe`: in some run, two wards do different things, or a command is lost for good.
- * - `stuck`: it is safe. But in some run nothing is ever decided, although a majority is up.
- * - `wasteful`: it is safe and decides, but with many more messages than it needs.
+ * The classification of a set of rules:
+ *
+ * - `unsafe`: in some run two nodes disagree, or a command is permanently lost.
+ * - `stuck`: safe, but in some run nothing is ever decided although a majority is up.
+ * - `wasteful`: safe and live, but it sends many more messages than necessary.
  * - `sound`: none of these.
  */
 export type Verdict = "unsafe" | "stuck" | "wasteful" | "sound";
 
-/** What was found out about one version of a note. */
+/** The verdict on one version of a note, which is a claim about Paxos that the lesson puts to the test. */
 export interface Finding {
   readonly verdict: Verdict;
-  /** In one sentence. */
+  /** The reason, in one sentence. */
   readonly because: string;
-  /** The run that shows it: `show()` draws it. Null for a sound version. */
+  /** A run that demonstrates the verdict, which `show()` can draw, or null if there is none. */
   readonly run: object | null;
 }
 
@@ -100,8 +104,9 @@ export function findings<Version extends string>(versions: Findings<Version>): F
 type Bounds = Partial<SeparateRoles>;
 
 /**
- * Tries versions of a rule. The model checker looks for a run in which two plans are chosen, with three wards and two
- * proposers. Then five wards live through some evenings.
+ * Tests each version of a rule. The model checker first searches for a run with three acceptors and two
+ * proposers in which two values are chosen. If there is none, five-node simulations test liveness and message
+ * cost.
  */
 export async function trial<Version extends string>(
   versions: Readonly<Record<Version, Partial<PaxosRules>>>,
@@ -140,7 +145,7 @@ async function tried(rules: Partial<PaxosRules>, bounds: Bounds): Promise<Findin
 const heard = ["promise", "refusal", "timeout"] as const;
 const refusal = { kind: "nack", ballot: { round: 1, node: 3 }, promised: { round: 1, node: 4 } } as const;
 
-/** All runs of three wards and two proposers with some rules replaced. */
+/** Model-checks Paxos with three acceptors and two proposers, with some rules replaced. */
 export async function allRuns(
   rules: Partial<PaxosRules>,
   bounds: Bounds = {},
@@ -154,7 +159,8 @@ export async function allRuns(
     acceptors: 3,
     proposers: 2,
     ballots: isAlike ? 3 : 2,
-    // Without refusals there are far fewer states, and only who mistakes them for promises can go wrong by them.
+    // Leaving out nacks saves many states, and loses nothing unless the rules treat a nack differently from
+    // silence.
     nacks: isPromise(refusal) || isSwayed ? "said" : "unsaid",
     acceptorsAre: isAlike ? "alike" : "told apart",
     ...bounds,
@@ -166,14 +172,14 @@ export async function allRuns(
   );
 }
 
-/** From here on, it is called wasteful. */
+/** The ratio of messages to the correct rules above which a version counts as wasteful. */
 const muchMore = 1.25;
 const seeds = seedsUpTo(20);
 
 interface Lived {
   readonly evening: Evening;
   readonly isStuck: boolean;
-  /** Its messages as a share of those of the usual rules. */
+  /** The number of messages, relative to the correct rules. */
   readonly share: number;
 }
 
@@ -190,7 +196,9 @@ function live(rules: Partial<PaxosRules>, evening: Evening): Lived {
 const messagesIn = (runs: readonly Run<SingleDecree<string>>[]): number =>
   sumOf(runs, ({ trace }) => sentIn(trace).length);
 
-/** A run to diagnose: in which step does a node go wrong? */
+/**
+ * Presents a counterexample in the player, where the learner must find the step at which a node goes wrong.
+ */
 export function wrongStep(result: VerificationResult<SingleDecree<string>> | undefined): PlayerView | string {
   const run = result?.counterexample?.run;
   if (run === undefined) return "No run breaks this rule.";
@@ -200,5 +208,5 @@ export function wrongStep(result: VerificationResult<SingleDecree<string>> | und
   });
 }
 
-/** As in `allRuns`: three wards, two proposers, and a clerk. */
+/** The correct protocol for the model in `allRuns`: three acceptors, two proposers and a learner. */
 const usualRoles = separateRoles({ acceptors: 3, proposers: 2, ballots: 3, nacks: "unsaid" }).protocol;

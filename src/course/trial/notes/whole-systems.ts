@@ -19,7 +19,10 @@ import { sameLogs, sequence } from "../../systems/notes-on-trial/sequence.ts";
 import { fastPaxosModel, verify } from "../../verify/index.ts";
 import { allRuns, findings, trial, type Findings, type Verdict } from "./trial.ts";
 
-/** A monitor switches one ward off and the other on; or the three of them vote, with Paxos. */
+/**
+ * Compares failover by a single monitor, which switches one node off and the other on, with a Paxos vote of
+ * all three.
+ */
 export async function whoGoesOn(): Promise<Findings<"as written" | "mended">> {
   const result = await verify(
     {
@@ -47,7 +50,7 @@ export async function whoGoesOn(): Promise<Findings<"as written" | "mended">> {
   });
 }
 
-/** Both phases for each command, or phase 1 once for all of them. */
+/** Compares running both phases for every command with running phase 1 once for all of them. */
 export function phasesForEach(): Findings<"as written" | "mended"> {
   const { run, delays } = bothPhases();
   const messages = sentIn(run.trace).filter(({ node, to }) => to !== node).length;
@@ -65,8 +68,8 @@ export function phasesForEach(): Findings<"as written" | "mended"> {
 }
 
 /**
- * A monitor (node 2) decides which of two wards pays out of the fund. At first that is Bandra. When Bandra does not answer,
- * it switches Bandra off and Kurla on.
+ * A monitor (node 2) decides which of two nodes is the primary, initially Bandra. When it times out on
+ * Bandra, it switches Bandra off and Kurla on.
  */
 export interface Monitored {
   readonly state: { readonly isOn: boolean };
@@ -99,7 +102,9 @@ const monitored: Protocol<Monitored> = {
   },
 };
 
-/** Once Kurla has paid, Bandra must not: it knows nothing of that payment. */
+/**
+ * No split brain: once Kurla has made a payment, Bandra, which does not know of it, must not make another.
+ */
 const onePays: Property<Monitored, { readonly last: NodeId; readonly isBroken: boolean }> = {
   name: "only one ward pays out of the fund",
   initial: { last: bandra, isBroken: false },
@@ -120,7 +125,7 @@ const monitorPhrases: Phrasebook<Monitored> = {
   card: { disk: () => ({}), memory: ({ isOn }) => ({ fund: isOn ? "may pay" : "may not pay" }) },
 };
 
-/** What runs say about some short notes. Lesson 12 asks about most of them. */
+/** Computes the verdict on each of several short claims by running it. Lesson 12 quizzes on most of them. */
 export async function quizVerdicts(): Promise<Readonly<Record<string, Verdict>>> {
   const { note: deaf } = await trial({ note: { givesUp: () => false } });
   return {
@@ -146,7 +151,7 @@ const numbered = {
   properties: [sameLogs],
 };
 
-/** Four acceptors. Three votes are enough, whatever they are for. */
+/** Fast Paxos with four acceptors and a wrong rule: any three votes choose a value, even if they differ. */
 const anyThree = fastPaxosModel({
   quorums: fastPaxosQuorums(nodes(4)),
   rounds: 1,
@@ -168,13 +173,16 @@ const fenced = {
   deadMessages: "kept" as const,
 };
 
-/** Two wards batch payments for the same slots, and throw a batch away as soon as its slot is decided. */
+/**
+ * Two nodes batch payments for the same slots, and discard a batch once its slot is decided, even for another
+ * batch.
+ */
 const lostPayments = (): number =>
   rivalDesks.run({ batching: { ...soundBatching, afterDecision: (waiting) => waiting } }).summary.lost.length;
 
 const isLogBroken = (): boolean =>
   bmcSeat.run({ rules: { inForceFrom: (slot) => slot + 1 } }).run.violation !== null;
 
-/** One of two followers is down, and the leader waits for more than half of the two. */
+/** One of two followers is down, and the leader waits for more than half of its followers. */
 const commitsWithoutOne = (): boolean =>
   writeWithout(1, 3, (acks, followers) => acks > followers / 2).decisions.length > 0;

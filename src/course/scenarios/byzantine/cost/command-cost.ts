@@ -28,12 +28,12 @@ export interface CommandCost {
   readonly replicas: number;
   /** One-way network delays from the client's request to its answer. */
   readonly delays: number;
-  /** Between client and replicas and among replicas, without the messages that an idle group sends. */
+  /** Counts client and replica messages, but not the background traffic of an idle group. */
   readonly messages: number;
-  /** With signatures and digests of real length, and with TCP and IP headers. */
+  /** Assumes full-length signatures and digests, and includes TCP and IP headers. */
   readonly bytes: number;
   readonly signaturesMade: number;
-  /** By all nodes, including the client's. */
+  /** Summed over all nodes, including the client's. */
   readonly signaturesChecked: number;
 }
 
@@ -47,12 +47,12 @@ const commands = 100;
 const every: Duration = milliseconds(40);
 const endsAt: Time = opening + (commands + 1) * every;
 
-/** The difference between a run with commands and an idle one. */
+/** Measures the cost per command by subtracting an idle run from a run with commands. */
 function commandCost<V extends Vocabulary>(served: ServedProtocol<V>, f: number): CommandCost {
   const replicas = served.replicasFor(f);
   const [idle, busy] = [measuredRun(served, replicas, 0), measuredRun(served, replicas, commands)];
   if (busy.answers < commands)
-    throw new Error(`${served.name} has answered ${busy.answers} of ${commands} commands.`);
+    throw new Error(`${served.name} answered only ${busy.answers} of ${commands} commands.`);
   const perCommand = (what: keyof typeof busy): number => (busy[what] - idle[what]) / commands;
   return {
     replicas,
@@ -94,7 +94,7 @@ function measuredRun<V extends Vocabulary>(served: ServedProtocol<V>, replicas: 
 export interface FaultTolerantProtocol {
   readonly name: string;
   readonly tolerates: "crashes" | "lies";
-  /** How many replicas tolerate f faulty ones. */
+  /** The number of replicas needed to tolerate f faults. */
   readonly replicasFor: (f: number) => number;
   readonly alone: (f: number) => CommandCost;
   readonly loaded: (options: Pick<LoadOptions, "f" | "seed"> & Partial<LoadOptions>) => Load;
@@ -121,7 +121,7 @@ export const findFaultTolerantProtocol = (name: string): FaultTolerantProtocol =
 export interface LoadOptions {
   readonly f: number;
   readonly seed: number;
-  /** Each sends its next command as soon as it has an answer. The default saturates the replicas. */
+  /** The number of closed-loop clients. The default is enough to saturate the replicas. */
   readonly clients: number;
   /** The maximum number of commands in a slot, a batch or a block. */
   readonly batch: number;
@@ -129,7 +129,7 @@ export interface LoadOptions {
   /** The CPU time to receive a message, and to send one. */
   readonly handle: Duration;
   readonly send: Duration;
-  /** One-way latency between nodes, and the maximum added to it at random. */
+  /** The minimum one-way latency; `jitter` is the most that is added to it at random. */
   readonly latency: Duration;
   readonly jitter: Duration;
   readonly warmUp: Duration;
@@ -138,11 +138,11 @@ export interface LoadOptions {
 
 /** The throughput and latency of a saturated group. */
 export interface Load {
-  /** Commands answered in a second of virtual time. */
+  /** Commands answered per second of virtual time. */
   readonly perSecond: number;
   readonly latency: Distribution;
   readonly messagesPerCommand: number;
-  /** The share of time that the busiest replica spends working, from 0 to 1. */
+  /** The CPU utilisation of the busiest replica, from 0 to 1. */
   readonly busiest: number;
 }
 
@@ -166,7 +166,7 @@ function measureLoad<V extends Vocabulary>(served: ServedProtocol<V>, options: L
   const { meter, setup, ask, answerIn } = servedGroup(served, replicas, { patience: seconds(2), batch });
   const plainWork = costs<V>({ handle, send, persist: 0 });
   const start = (client: number) => ask(opening + Math.floor((4 * latency * client) / clients), client);
-  // A block's answers arrive together, so a fixed start would bias all seeds in the same direction.
+  // Answers arrive in bursts, one per block, so a fixed measurement window would bias every seed alike.
   const from = opening + warmUp + createRandom(seed).integer(0, milliseconds(20));
   const sent = new Map<number, Time>();
   const latencies: Duration[] = [];

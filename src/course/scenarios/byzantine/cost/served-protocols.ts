@@ -27,17 +27,17 @@ import { SignatureMeter } from "./signature-costs.ts";
 export interface ServedProtocol<V extends Vocabulary> {
   readonly name: string;
   readonly tolerates: "crashes" | "lies";
-  /** How many replicas tolerate f faulty ones. */
+  /** The number of replicas needed to tolerate f faults. */
   readonly replicasFor: (f: number) => number;
   readonly protocol: (replicas: number, options: ServedOptions) => Protocol<V>;
   readonly answered: (decision: V["decision"]) => Answer | null;
-  /** Faults before the first request that make one node the leader. */
+  /** Faults scheduled before the first request in order to make a known node the leader. */
   readonly opening: (replicas: number) => readonly Scheduled<V>[];
 }
 
 export interface ServedOptions {
   readonly authentication: Authentication;
-  /** The timeout for a silent leader; long enough that a busy one is not suspected. */
+  /** The leader timeout. It must be long enough that a busy leader is not suspected. */
   readonly patience: Duration;
   /** The maximum number of commands in a slot, a batch or a block. */
   readonly batch: number;
@@ -53,7 +53,9 @@ export interface Answer {
  */
 const window = 16;
 
-/** The replicas, and after them the node of their clients. The meter counts the signatures of all. */
+/**
+ * Sets up the replicas plus one extra node that hosts the clients, with a meter that counts all signatures.
+ */
 export function servedGroup<V extends Vocabulary>(
   served: ServedProtocol<V>,
   replicas: number,
@@ -66,7 +68,7 @@ export function servedGroup<V extends Vocabulary>(
     setup: { protocol: meter.watching(protocol), nodes: replicas + 1, trace: "off" as const },
     ask: (at: Time, client: number, sequence = 0): Scheduled<V> =>
       submit(replicas, { kind: "execute", client, sequence, command: 1 }, at),
-    /** The answer that a client gets by this event, if any. */
+    /** The answer that this event delivers to a client, if any. */
     answerIn: (event: TraceEvent<V>): Answer | null =>
       event.kind === "decide" && event.node === replicas ? served.answered(event.decision) : null,
   };
@@ -107,7 +109,7 @@ export const servedPbft: ServedProtocol<Pbft<number, number, number>> = {
 
 export const servedHotStuff = hotStuffWith("HotStuff", "leader");
 
-/** One message delay less in each view (see `votesTo` of the protocol). */
+/** HotStuff with votes sent straight to the next leader, which saves one message delay per view. */
 export const servedQuickHotStuff = hotStuffWith("HotStuff, votes to the next leader", "next leader");
 
 function hotStuffWith(
@@ -145,8 +147,8 @@ type ServedPaxos = Omit<Tally, "message"> & { readonly message: Tally["message"]
 const leader: NodeId = 0;
 
 /**
- * Multi-Paxos with its clients on a node of their own, after the last replica. Client messages then cost as
- * much as in PBFT and HotStuff.
+ * Multi-Paxos with its clients on a separate node, numbered after the last replica, so that client messages
+ * cost the same as in PBFT and HotStuff.
  */
 function paxosWithClients(replicas: number, { batch }: ServedOptions): Protocol<ServedPaxos> {
   const inner = multiPaxos({

@@ -33,7 +33,7 @@ export class SignatureMeter {
   #made = 0;
   #checked = 0;
 
-  /** For the protocol that is given to {@link watching}. */
+  /** Pass this to the protocol that {@link watching} wraps, so that its signatures are counted. */
   readonly authentication: Authentication = {
     name: signatures.name,
     seal: (author, content) => {
@@ -64,7 +64,7 @@ export class SignatureMeter {
     return this.#self;
   }
 
-  /** The total of all nodes. */
+  /** The totals over all nodes. */
   get count() {
     return { made: this.#made, checked: this.#checked };
   }
@@ -94,7 +94,12 @@ export const realSizes = (certificates: Certificates = "listed"): Encoding => ({
 const isSignature = (name: string, certificates: Certificates): boolean =>
   name === "seal" || (name === "signatures" && certificates === "threshold");
 
-/** MessagePack writes one byte for each letter. @param name - Of the field that holds the data. */
+/**
+ * Pads signatures and digests to their real length, using ASCII strings, which MessagePack encodes at one
+ * byte per character.
+ *
+ * @param name - The name of the field that holds `data`.
+ */
 function withRealLengths(data: unknown, certificates: Certificates, name = ""): unknown {
   if (isSignature(name, certificates)) return "x".repeat(signature);
   if ((name === "digest" || name === "block") && typeof data === "string") return "x".repeat(digest);

@@ -15,8 +15,8 @@ import { opening, servedGroup, servedHotStuff, servedPbft, type ServedProtocol }
 import { realSizes, signaturesIn, type Certificates } from "./signature-costs.ts";
 
 /**
- * What replicas send from a leader's crash until the first of them executes a command requested after it.
- * Messages to, from or on behalf of clients are not counted.
+ * The traffic between replicas from a leader's crash until one of them executes a command submitted after the
+ * crash. Client messages, including forwarded ones, are not counted.
  */
 export interface ViewChangeCost {
   /** Only the messages of the view change itself. */
@@ -29,7 +29,7 @@ export interface ViewChangeCost {
 
 export interface ReplicaTraffic {
   readonly messages: number;
-  /** With signatures and digests of real length, and with TCP and IP headers. */
+  /** Assumes full-length signatures and digests, and includes TCP and IP headers. */
   readonly bytes: number;
   /** Called "authenticators" in HotStuff's paper (section 2). */
   readonly signatures: number;
@@ -56,7 +56,7 @@ function viewChangeCost<V extends Vocabulary>(
     const schedule = [...faults, ask(opening, first), ask(asksAt, second)];
     simulate<V>({ ...setup, seed, network, schedule, decisions: "off", untilTime, observer });
   }
-  // A run without the crash finds the leader.
+  // Find out which node to crash by doing a fault-free run first.
   let leader = served.leaderAfter(null, replicas);
   run([], crashesAt, (event) => {
     if (event.kind === "send" && event.at < crashesAt)
@@ -71,13 +71,13 @@ function viewChangeCost<V extends Vocabulary>(
     if (event.kind === "send" && !served.isOfClients(event.message)) sent.push(event.message);
   });
   if (executedAt === null)
-    throw new Error(`${served.name}: the view of ${replicas} replicas has not changed.`);
+    throw new Error(`${served.name}: the view change among ${replicas} replicas did not complete.`);
   const change = trafficOf(sent.filter(served.isOfChange), certificates);
   return { change, toCommit: trafficOf(sent, certificates), time: executedAt - crashesAt };
 }
 
 function trafficOf(messages: readonly unknown[], certificates: Certificates): ReplicaTraffic {
-  // The copies of a broadcast are measured once.
+  // A broadcast sends one message object many times, so encode it only once.
   const copies = [...groupedBy(messages, (message) => message)];
   const total = (of: (message: unknown) => number) => sumOf(copies, ([one, all]) => all.length * of(one));
   return {
@@ -92,7 +92,10 @@ const [first, second] = [0, 1];
 
 /** How to recognise the messages of a view change. */
 interface ViewChangeProtocol<V extends Vocabulary> extends ServedProtocol<V> {
-  /** The leader after this message, or at the start for null; null if the message does not change it. */
+  /**
+   * The leader that this message implies, or null if it implies none. A null message asks for the first
+   * leader.
+   */
   readonly leaderAfter: (message: V["message"] | null, replicas: number) => NodeId | null;
   /** Whether a message goes to or from a client, or is forwarded for one. */
   readonly isOfClients: (message: V["message"]) => boolean;
@@ -102,8 +105,8 @@ interface ViewChangeProtocol<V extends Vocabulary> extends ServedProtocol<V> {
 }
 
 /**
- * Every replica sends all others what it has prepared; the new primary sends these view-change messages to
- * all.
+ * Every replica broadcasts what it has prepared, and the new primary then broadcasts the view-change messages
+ * that it collected.
  */
 const pbftViewChange: ViewChangeProtocol<Pbft<number, number, number>> = {
   ...servedPbft,
@@ -138,7 +141,7 @@ export interface ViewChangeSize {
 export const viewChangeCosts = {
   PBFT: (size: ViewChangeSize): ViewChangeCost => viewChangeCost(pbftViewChange, size),
   HotStuff: (size: ViewChangeSize): ViewChangeCost => viewChangeCost(hotStuffViewChange, size),
-  /** One threshold signature stands for each quorum, as in HotStuff's paper. */
+  /** Each quorum of signatures is replaced by one threshold signature, as in the HotStuff paper. */
   "HotStuff, threshold signatures": (size: ViewChangeSize): ViewChangeCost =>
     viewChangeCost(hotStuffViewChange, size, "threshold"),
 } as const;

@@ -3,7 +3,7 @@ import type { Random } from "../../protocols/core/index.ts";
 import type { Trace } from "../../engine/sim/index.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
 import type { Playback } from "../figures/playback/data.ts";
-import type { Asked } from "../scenarios/learner-functions.ts";
+import type { TestCase } from "../scenarios/learner-functions.ts";
 import type { CallSources, Transcript } from "./transcript.ts";
 import { portOfFunctions, type CallsOf, type Port, type AnyPort } from "./port.ts";
 
@@ -58,7 +58,7 @@ export interface LessonFunction<Module> {
   /** @param rest the reference, which supplies everything else. */
   readonly build: (own: never, rest: Module) => Partial<Module>;
   /** Direct calls of the lesson's function. They run before the checks, because their feedback uses the lesson's terms. */
-  readonly examples?: readonly Asked[];
+  readonly examples?: readonly TestCase[];
   /** The number of parameters of the lesson's function, which distinguishes it from an export of the same name. */
   readonly parameters?: number;
   /** The names of checks to skip, because they depend on arguments that the lesson's function does not get. */

@@ -1,5 +1,5 @@
 import { escapeXml as escapeHtml } from "../../text/index.ts";
-import { firstWrong } from "../scenarios/learner-functions.ts";
+import { findFailingCase } from "../scenarios/learner-functions.ts";
 import type { AnyExercise } from "./exercise.ts";
 import { inProcess } from "./subject.ts";
 import { judge } from "./judge.ts";
@@ -132,7 +132,7 @@ function lessonFunction({ lessonFunctions = {} }: AnyExercise, name: string, own
 
 /** The first example of the lesson that the function answers wrongly; null if there is none. */
 function wrongExample(exercise: AnyExercise, name: string, own: OwnFunctions[string]): CaseResult | null {
-  const wrong = firstWrong(lessonFunction(exercise, name, own)?.examples, name, own);
+  const wrong = findFailingCase(lessonFunction(exercise, name, own)?.examples, name, own);
   if (wrong === null) return null;
   const { sentence, ...asked } = wrong;
   return { ...asked, of: 0, outcome: { kind: "failed", finding: { sentence } } };

@@ -63,7 +63,7 @@ export interface CommitCosts {
 }
 
 /** The types that two-phase commit and Paxos Commit share. */
-interface Committing extends Vocabulary {
+interface CommitTypes extends Vocabulary {
   readonly message: { readonly kind: string; readonly ballot?: unknown };
   readonly request: { readonly kind: "propose"; readonly value: string };
   readonly decision: { readonly outcome: "commit" | "abort"; readonly value: string };
@@ -72,20 +72,20 @@ interface Committing extends Vocabulary {
 const coordinator: NodeId = 0;
 
 /** An upper bound on the duration of almost every fault-free transaction. */
-const usualLength: Duration = milliseconds(12);
+const typicalDuration: Duration = milliseconds(12);
 
-const begin: Scheduled<Committing> = submit(coordinator, { kind: "propose", value: "transfer 5" }, opening);
+const begin: Scheduled<CommitTypes> = submit(coordinator, { kind: "propose", value: "transfer 5" }, opening);
 
 /** The coordinator and f - 1 other nodes crash at a random moment of the transaction. */
 export function commitTrial({ protocol, f, seed }: CommitTrialOptions): CommitReport {
   const random = createRandom(seed, "crashes");
-  const crashedAfter = random.integer(0, usualLength);
+  const crashedAfter = random.integer(0, typicalDuration);
   const at = opening + crashedAfter;
   const others = random.shuffle(nodesOf(2 * f + 1).slice(1)).slice(0, f - 1);
   /** Participants that have voted and do not know the outcome. */
-  const bound = new Set<NodeId>();
-  let lastTold = at;
-  const { decisions, states, violation } = simulate<Committing>({
+  const inDoubt = new Set<NodeId>();
+  let lastDecidedAt = at;
+  const { decisions, states, violation } = simulate<CommitTypes>({
     protocol: protocolFor(protocol, f),
     nodes: 2 * f + 1,
     seed,
@@ -94,18 +94,19 @@ export function commitTrial({ protocol, f, seed }: CommitTrialOptions): CommitRe
     properties: [agreementOn(({ outcome }) => outcome)],
     trace: "off",
     observer: (event) => {
-      if (event.kind === "crash") bound.delete(event.node);
-      if (event.kind === "send" && isVote(event.message)) bound.add(event.node);
-      if (event.kind === "decide" && bound.delete(event.node)) lastTold = Math.max(lastTold, event.at);
+      if (event.kind === "crash") inDoubt.delete(event.node);
+      if (event.kind === "send" && isVote(event.message)) inDoubt.add(event.node);
+      if (event.kind === "decide" && inDoubt.delete(event.node))
+        lastDecidedAt = Math.max(lastDecidedAt, event.at);
     },
     untilTime: at + seconds(5),
   });
-  const blocked = [...bound].filter((node) => states[node] !== null).sort((a, b) => a - b);
+  const blocked = [...inDoubt].filter((node) => states[node] !== null).sort((a, b) => a - b);
   return {
     crashedAfter,
     outcome: decisions[0]?.decision.outcome ?? null,
     blocked,
-    wait: blocked.length === 0 ? lastTold - at : null,
+    wait: blocked.length === 0 ? lastDecidedAt - at : null,
     problem: violation?.problem ?? null,
   };
 }
@@ -113,8 +114,8 @@ export function commitTrial({ protocol, f, seed }: CommitTrialOptions): CommitRe
 export function commitCosts(protocol: CommitProtocol, f: number): Required<CommitCosts> {
   const delay = milliseconds(1);
   const network: Network = constantNetwork(delay, "fifo");
-  const wire = new WireMeter<Committing>();
-  const { decisions } = simulate<Committing>({
+  const wire = new WireMeter<CommitTypes>();
+  const { decisions } = simulate<CommitTypes>({
     protocol: protocolFor(protocol, f),
     nodes: 2 * f + 1,
     seed: 1,
@@ -124,16 +125,16 @@ export function commitCosts(protocol: CommitProtocol, f: number): Required<Commi
     untilTime: opening + commonTiming.patience / 2,
   });
   const { messages, bytes } = wire.reading.total;
-  const sent = Object.fromEntries(wire.reading.kinds.map((one) => [one.kind, one.messages]));
+  const sent = Object.fromEntries(wire.reading.kinds.map((traffic) => [traffic.kind, traffic.messages]));
   return { delays: (Math.max(...decisions.map(({ at }) => at)) - opening) / delay, messages, bytes, sent };
 }
 
 /** In Paxos Commit, a participant's vote is its proposal to all acceptors that it is prepared. */
-function isVote({ kind, ballot }: Committing["message"]): boolean {
+function isVote({ kind, ballot }: CommitTypes["message"]): boolean {
   return kind === "vote-yes" || (kind === "2a" && ballot === null);
 }
 
-function protocolFor(protocol: CommitProtocol, f: number): Protocol<Committing> {
+function protocolFor(protocol: CommitProtocol, f: number): Protocol<CommitTypes> {
   const participants = nodesOf(2 * f + 1);
   const { patience } = commonTiming;
   switch (protocol) {
@@ -157,18 +158,20 @@ export function commitTable() {
     seeds.map((seed) => commitTrial({ protocol, f: 2, seed })),
   );
   // Waiting times are comparable only in runs where no protocol blocks.
-  const crashes = nodesOf(40).filter((nth) => trials.every((all) => all[nth]!.blocked.length === 0));
-  return commitProtocols.map((protocol, which) => {
+  const comparable = nodesOf(40).filter((index) =>
+    trials.every((reports) => reports[index]!.blocked.length === 0),
+  );
+  return commitProtocols.map((protocol, protocolIndex) => {
     const { messages, delays } = commitCosts(protocol, 2);
-    const all = trials[which]!;
-    const waits = crashes.map((nth) => (all[nth]!.wait ?? 0) / 1_000);
+    const reports = trials[protocolIndex]!;
+    const waits = comparable.map((index) => (reports[index]!.wait ?? 0) / 1_000);
     return {
       "five wards": protocol,
       "message delays": delays,
       messages,
-      "crashes that block wards for ever, of 40": all.filter(({ blocked }) => blocked.length > 0).length,
+      "crashes that block wards for ever, of 40": reports.filter(({ blocked }) => blocked.length > 0).length,
       "longest wait, where nobody blocks (ms)": Math.round(Math.max(0, ...waits)),
-      "paid here and refused there": all.filter(({ problem }) => problem !== null).length,
+      "paid here and refused there": reports.filter(({ problem }) => problem !== null).length,
     };
   });
 }

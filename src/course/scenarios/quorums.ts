@@ -18,18 +18,18 @@ import {
 import { explore } from "../../engine/check/index.ts";
 import type { Run } from "../../engine/sim/index.ts";
 import { propose } from "./paxos/committee.ts";
-import { amongWards, crash, reconnect, separate } from "./schedule.ts";
+import { simulateCommittee, crash, reconnect, separate } from "./schedule.ts";
 import { andheri, bandra, committee, corporatorCount, corporators, kurla } from "./wards.ts";
 
 /** All subsets of `members` with `size` elements, in lexicographic order. */
-function groupsOf<T>(size: number, members: readonly T[]): readonly (readonly T[])[] {
+function combinations<T>(size: number, members: readonly T[]): readonly (readonly T[])[] {
   if (size === 0) return [[]];
-  return members.flatMap((first, nth) =>
-    groupsOf(size - 1, members.slice(nth + 1)).map((others) => [first, ...others]),
+  return members.flatMap((first, index) =>
+    combinations(size - 1, members.slice(index + 1)).map((others) => [first, ...others]),
   );
 }
 
-const meet = (a: readonly NodeId[], b: readonly NodeId[]): boolean => a.some((one) => b.includes(one));
+const intersects = (a: readonly NodeId[], b: readonly NodeId[]): boolean => a.some((one) => b.includes(one));
 
 /**
  * Searches exhaustively for disjoint groups of sizes `a` and `b` among `voters` nodes. Returns null if there
@@ -40,8 +40,8 @@ export function groupsApart(
   b: number,
   voters: number,
 ): readonly [readonly NodeId[], readonly NodeId[]] | null {
-  for (const one of groupsOf(a, nodes(voters))) {
-    const other = groupsOf(b, nodes(voters)).find((group) => !meet(one, group));
+  for (const one of combinations(a, nodes(voters))) {
+    const other = combinations(b, nodes(voters)).find((group) => !intersects(one, group));
     if (other !== undefined) return [one, other];
   }
   return null;
@@ -74,7 +74,7 @@ export function drawPairs(size: number): Readonly<Record<"size" | "missed, of 10
 
 /** All minimal majorities of `members`. Five members, for example, have ten majorities of three. */
 export function majoritiesOf<T>(members: readonly T[]): readonly (readonly T[])[] {
-  return groupsOf(Math.floor(members.length / 2) + 1, members);
+  return combinations(Math.floor(members.length / 2) + 1, members);
 }
 
 /** The sizes that the brute-force searches below cover. */
@@ -84,13 +84,13 @@ const upToTen = nodes(10).map((node) => node + 1);
  * The smallest size at which any two quorums share more than `liars` nodes, or null if the correct nodes
  * alone could not form such a quorum.
  */
-function smallestQuorumByTrying(count: number, liars: number): number | null {
+function searchSmallestQuorum(count: number, liars: number): number | null {
   const possible = upToTen.filter((size) => size <= count - liars);
   return (
     possible.find((size) => {
       // By symmetry, it is enough to fix one of the two quorums.
       const one = nodes(size);
-      return groupsOf(size, nodes(count)).every(
+      return combinations(size, nodes(count)).every(
         (other) => other.filter((node) => one.includes(node)).length > liars,
       );
     }) ?? null
@@ -98,19 +98,19 @@ function smallestQuorumByTrying(count: number, liars: number): number | null {
 }
 
 /** The most Byzantine nodes that a cluster of this size can tolerate. */
-const mostLiarsByTrying = (count: number): number =>
-  Math.max(...nodes(count).filter((liars) => smallestQuorumByTrying(count, liars) !== null));
+const searchMaxLiars = (count: number): number =>
+  Math.max(...nodes(count).filter((liars) => searchSmallestQuorum(count, liars) !== null));
 
 /** For each cluster size, the brute-force fault tolerance next to the formulas that textbooks give. */
 export const liarsTable = () =>
   upToTen.map((count) => {
-    const most = mostLiarsByTrying(count);
+    const maxLiars = searchMaxLiars(count);
     return {
       nodes: count,
-      "tolerated liars, by trying all groups": most,
+      "tolerated liars, by trying all groups": maxLiars,
       "⌊(n − 1) / 3⌋": Math.floor((count - 1) / 3),
       "⌊n / 3⌋, in some texts": Math.floor(count / 3),
-      "smallest quorum": smallestQuorumByTrying(count, most) ?? "none",
+      "smallest quorum": searchSmallestQuorum(count, maxLiars) ?? "none",
       "tolerated crashes": Math.floor((count - 1) / 2),
     };
   });
@@ -118,11 +118,11 @@ export const liarsTable = () =>
 /** The pairs of minimal majorities, one from each membership, that are disjoint. */
 export function majoritiesApart(before: readonly NodeId[], after: readonly NodeId[]) {
   const names = (wards: readonly NodeId[]): string => wards.map((ward) => committee[ward]).join(", ");
-  return majoritiesOf(before).flatMap((some) =>
+  return majoritiesOf(before).flatMap((oldMajority) =>
     majoritiesOf(after)
-      .filter((others) => !others.some((ward) => some.includes(ward)))
+      .filter((others) => !others.some((ward) => oldMajority.includes(ward)))
       .map((others) => ({
-        "a majority of the old list": names(some),
+        "a majority of the old list": names(oldMajority),
         "one of the new list": names(others),
       })),
   );
@@ -138,7 +138,7 @@ export interface QuorumsLeft {
  * Enumerates every way in which `down` acceptors can fail. It is practical for up to about fifteen acceptors.
  */
 export function quorumsLeft(quorums: QuorumSystem, down: number): QuorumsLeft {
-  const up = groupsOf(quorums.acceptors.length - down, quorums.acceptors);
+  const up = combinations(quorums.acceptors.length - down, quorums.acceptors);
   const share = (isQuorum: (members: readonly number[]) => boolean): number =>
     up.filter((members) => isQuorum(members)).length / up.length;
   return {
@@ -164,7 +164,7 @@ export const smallQuorums = (promises: number): Protocol<SingleDecree<string>> =
  * proposes "pumps". Kurla's promise is the last to arrive.
  */
 export function takeover(): Run<SingleDecree<string>> {
-  return amongWards<SingleDecree<string>>(committee.length, {
+  return simulateCommittee<SingleDecree<string>>(committee.length, {
     protocol: smallQuorums(4),
     schedule: [
       propose(bandra, "drains"),
@@ -237,10 +237,10 @@ export function anyGroupOf(
   acceptors: readonly NodeId[],
 ): QuorumSystem {
   const { phase1, phase2 } = typeof size === "number" ? { phase1: size, phase2: size } : size;
-  const words = phase1 === phase2 ? `${phase1}` : `${phase1} and any ${phase2}`;
+  const sizeLabel = phase1 === phase2 ? `${phase1}` : `${phase1} and any ${phase2}`;
   return {
     ...majority(acceptors),
-    name: `any ${words} of ${acceptors.length}`,
+    name: `any ${sizeLabel} of ${acceptors.length}`,
     sizes: { phase1, phase2 },
     isPhase1Quorum: (members: NodeSet): boolean => members.length >= phase1,
     isPhase2Quorum: (members: NodeSet): boolean => members.length >= phase2,

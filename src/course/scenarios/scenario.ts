@@ -27,7 +27,7 @@ export interface Story<V extends Vocabulary, Summary> {
 }
 
 /** A declarative scenario: the simulator's setup without a seed, and a function that summarises the run. */
-interface Plot<V extends Vocabulary, Summary> extends Omit<Setup<V>, "seed">, Labels {
+interface ScenarioSetup<V extends Vocabulary, Summary> extends Omit<Setup<V>, "seed">, Labels {
   readonly summary: (run: Run<V>) => Summary;
 }
 
@@ -35,7 +35,7 @@ interface Plot<V extends Vocabulary, Summary> extends Omit<Setup<V>, "seed">, La
  * The result of a scenario that runs the simulator itself, for example to search for a seed or to compare
  * runs.
  */
-interface Played<V extends Vocabulary, Summary> extends Labels {
+interface CompletedRun<V extends Vocabulary, Summary> extends Labels {
   readonly run: Run<V>;
   readonly summary: Summary;
 }
@@ -48,7 +48,7 @@ interface ScenarioData<Options extends SeededOptions, V extends Vocabulary, Summ
   "run"
 > {
   /** Receives the defaults merged with the caller's overrides. */
-  readonly story: (options: Options) => Plot<V, Summary> | Played<V, Summary>;
+  readonly story: (options: Options) => ScenarioSetup<V, Summary> | CompletedRun<V, Summary>;
 }
 
 /**
@@ -57,15 +57,15 @@ interface ScenarioData<Options extends SeededOptions, V extends Vocabulary, Summ
  */
 export function scenario<Options extends SeededOptions, V extends Vocabulary, Summary>({
   story,
-  ...about
+  ...metadata
 }: NoInfer<ScenarioData<Options, V, Summary>>): Scenario<Options, V, Summary> {
   return {
-    ...about,
-    run(changes = {}) {
-      const options = { ...about.defaults, ...changes };
-      const told = story(options);
-      const { title = about.title, groupOf } = told;
-      const { run, summary } = "run" in told ? told : play(told, options.seed);
+    ...metadata,
+    run(overrides = {}) {
+      const options = { ...metadata.defaults, ...overrides };
+      const described = story(options);
+      const { title = metadata.title, groupOf } = described;
+      const { run, summary } = "run" in described ? described : play(described, options.seed);
       const { trace } = run;
       return { title, trace, summary, groupOf: groupOf ?? ((node) => trace.names[node]!), run };
     },
@@ -73,9 +73,9 @@ export function scenario<Options extends SeededOptions, V extends Vocabulary, Su
 }
 
 function play<V extends Vocabulary, Summary>(
-  { title: _title, groupOf: _groupOf, summary, ...setup }: Plot<V, Summary>,
+  { title: _title, groupOf: _groupOf, summary, ...setup }: ScenarioSetup<V, Summary>,
   seed: number,
-): Played<V, Summary> {
+): CompletedRun<V, Summary> {
   const run = simulate({ ...setup, seed });
   return { run, summary: summary(run) };
 }
@@ -93,16 +93,16 @@ export function countMessages<V extends Vocabulary & { readonly message: { reado
   return { sent, dropped: trace.events.filter(({ kind }) => kind === "drop").length };
 }
 
-export function requireWhole(name: string, value: number, least: number, most: number): void {
-  if (Number.isInteger(value) && value >= least && value <= most) return;
-  throw new RangeError(`${name} must be a whole number from ${least} to ${most}; got ${value}.`);
+export function requireIntegerInRange(name: string, value: number, min: number, max: number): void {
+  if (Number.isInteger(value) && value >= min && value <= max) return;
+  throw new RangeError(`${name} must be a whole number from ${min} to ${max}; got ${value}.`);
 }
 
 /** The integers from 0 to `count - 1`. */
 export const numbersBelow = (count: number): readonly number[] =>
-  Array.from({ length: count }, (_, nth) => nth);
+  Array.from({ length: count }, (_, index) => index);
 
-export const seedsUpTo = (count: number): readonly number[] => numbersBelow(count).map((nth) => nth + 1);
+export const seedsUpTo = (count: number): readonly number[] => numbersBelow(count).map((index) => index + 1);
 
 /**
  * Finds the first seed, from `first` upwards, whose run takes the course that a scenario needs.
@@ -148,12 +148,12 @@ export function searchSeeds<Options extends SeededOptions, V extends Vocabulary,
   return { runs: seeds, failingSeeds, shortest };
 }
 
-export const sumOf = <T>(items: readonly T[], of: (item: T) => number): number =>
-  items.reduce((sum, item) => sum + of(item), 0);
+export const sumOf = <T>(items: readonly T[], valueOf: (item: T) => number): number =>
+  items.reduce((sum, item) => sum + valueOf(item), 0);
 
 /** Counts the occurrences of each string, in order of first appearance. */
-export const tally = (texts: readonly string[]): readonly (readonly [string, number])[] =>
-  [...groupedBy(texts, (text) => text)].map(([text, all]) => [text, all.length]);
+export const tally = (strings: readonly string[]): readonly (readonly [string, number])[] =>
+  [...groupedBy(strings, (text) => text)].map(([text, all]) => [text, all.length]);
 
 type SendEvent<V extends Vocabulary> = TraceEvent<V> & { readonly kind: "send" };
 
@@ -162,7 +162,7 @@ export const sentIn = <V extends Vocabulary>({ events }: Pick<Trace<V>, "events"
   events.filter((event): event is SendEvent<V> => event.kind === "send");
 
 /** @throws RangeError for an unknown name. */
-export function protocolCalled<P extends { readonly name: string }>(name: string, all: readonly P[]): P {
+export function findProtocol<P extends { readonly name: string }>(name: string, all: readonly P[]): P {
   const found = all.find((protocol) => protocol.name === name);
   if (found !== undefined) return found;
   const names = all.map((protocol) => protocol.name).join(", ");

@@ -14,14 +14,14 @@ import type {
 import type { LogLens } from "../../protocols/properties/index.ts";
 import { simulate, type Like, type Run, type Setup } from "../../engine/sim/index.ts";
 import { setTimer } from "./effects.ts";
-import type { Standing } from "./script-writer.ts";
+import type { ClusterSnapshot } from "./script-writer.ts";
 import { committee } from "./wards.ts";
 
 /**
  * A short run in which the learner plays one of the nodes: `player(scene.run, scene)`.
  *
  * To keep it short, a scene usually starts from a prepared state. A `ScriptWriter` drives the protocol to
- * that state, `goingOn` makes the nodes start there, and `without` drops the messages that would distract.
+ * that state, `startingFrom` makes the nodes start there, and `withoutMessages` drops the messages that would distract.
  * Each {@link Turn} then pauses the run at one input and offers wrong steps alongside the protocol's own.
  *
  * Invariant: `run` is what happens when the learner chooses the protocol's step at every turn.
@@ -72,10 +72,10 @@ export interface Moment<V extends Vocabulary> {
   readonly step: (state?: V["state"], input?: Input<V>) => Transition<V>;
 }
 
-type Spoken = Vocabulary & { readonly message: { readonly kind: string } };
+type HasMessageKind = Vocabulary & { readonly message: { readonly kind: string } };
 
 /** Wraps a protocol so that only the effects that satisfy `isKept` take place. */
-export const keepingOnly = <V extends Vocabulary>(
+export const filterEffects = <V extends Vocabulary>(
   isKept: (effect: Effect<V>, self: NodeId) => boolean,
   protocol: Protocol<V>,
 ): Protocol<V> => ({
@@ -87,10 +87,13 @@ export const keepingOnly = <V extends Vocabulary>(
 });
 
 /** Wraps a protocol so that messages of the given kinds are never sent. */
-export const without = <V extends Spoken>(unsaid: readonly string[], protocol: Protocol<V>): Protocol<V> =>
-  keepingOnly((effect) => effect.kind !== "send" || !unsaid.includes(effect.message.kind), protocol);
+export const withoutMessages = <V extends HasMessageKind>(
+  kinds: readonly string[],
+  protocol: Protocol<V>,
+): Protocol<V> =>
+  filterEffects((effect) => effect.kind !== "send" || !kinds.includes(effect.message.kind), protocol);
 
-export interface Beginning<V extends Vocabulary> extends Standing<V> {
+export interface StartingState<V extends Vocabulary> extends ClusterSnapshot<V> {
   /** For each node, the timers that are pending at the start, and how soon each fires. */
   readonly rings?: Readonly<Partial<Record<NodeId, Partial<Record<V["timer"], Time>>>>>;
   /** The time on the nodes' clocks at the start. */
@@ -101,9 +104,9 @@ export interface Beginning<V extends Vocabulary> extends Standing<V> {
  * Wraps a protocol so that its nodes start from the given states, disks and timers. A node that restarts
  * later recovers from its disk as usual.
  */
-export function goingOn<V extends Vocabulary>(
+export function startingFrom<V extends Vocabulary>(
   protocol: Protocol<V>,
-  { states, disks, rings = {}, clock = 0 }: Beginning<V>,
+  { states, disks, rings: pendingTimers = {}, clock = 0 }: StartingState<V>,
 ): Protocol<V> {
   return {
     ...protocol,
@@ -113,7 +116,7 @@ export function goingOn<V extends Vocabulary>(
       if (input.kind !== "start") return protocol.step(state, input, context);
       if (input.persisted !== null) return protocol.step(protocol.initial(self), input, context);
       const disk = disks[self] ?? null;
-      const timers = Object.entries(rings[self] ?? {}) as readonly (readonly [V["timer"], Time])[];
+      const timers = Object.entries(pendingTimers[self] ?? {}) as readonly (readonly [V["timer"], Time])[];
       return {
         state,
         effects: [
@@ -135,15 +138,17 @@ export function goingOn<V extends Vocabulary>(
 export const till: Service<number, string, string> = {
   name: "till",
   initial: 500,
-  apply(left, command) {
-    const amount = amountIn(command);
-    return amount === 0 ? { state: left, result: `${left} crore` } : { state: left - amount, result: "paid" };
+  apply(balance, command) {
+    const amount = parseAmount(command);
+    return amount === 0
+      ? { state: balance, result: `${balance} crore` }
+      : { state: balance - amount, result: "paid" };
   },
 };
 
-const amountIn = (command: string): number => Number(/^pay (\d+)$/.exec(command)?.[1] ?? 0);
+const parseAmount = (command: string): number => Number(/^pay (\d+)$/.exec(command)?.[1] ?? 0);
 
-export const asks = (client: number, command: string): Execute<string> => ({
+export const tillRequest = (client: number, command: string): Execute<string> => ({
   kind: "execute",
   client,
   sequence: 0,
@@ -179,12 +184,12 @@ export const freshAnswers: Property<Till, TillMemory> = {
     const { client, result } = event.decision;
     const asked = client === undefined ? undefined : memory.asked[client];
     if (asked === undefined || result === undefined) return memory;
-    if (result === "paid") return { ...memory, paid: memory.paid + amountIn(asked.command) };
-    const left = till.initial - asked.paid;
-    if (Number.parseInt(result) <= left) return memory;
+    if (result === "paid") return { ...memory, paid: memory.paid + parseAmount(asked.command) };
+    const balance = till.initial - asked.paid;
+    if (Number.parseInt(result) <= balance) return memory;
     return {
       ...memory,
-      problem: `A client hears “${result}”, but only ${left} crore were left before it asked`,
+      problem: `A client hears “${result}”, but only ${balance} crore were left before it asked`,
     };
   },
   violation: ({ problem }) => problem,
@@ -198,7 +203,7 @@ interface Applied {
 /** Log agreement with a message for learners: no two nodes apply different commands at the same position. */
 export function sameLog<V extends Vocabulary>(
   lens: LogLens<V>,
-  place: { readonly name: "Slot" | "Index"; readonly first: 0 | 1 },
+  position: { readonly name: "Slot" | "Index"; readonly first: 0 | 1 },
 ): Property<V, { readonly log: Readonly<Record<number, Applied>>; readonly problem: string | null }> {
   return {
     name: "log agreement",
@@ -209,12 +214,18 @@ export function sameLog<V extends Vocabulary>(
       if (seen?.kind !== "applied") return memory;
       const { slot, executed } = seen;
       const commands = executed as readonly { readonly command?: string }[];
-      const what = commands.map(({ command }) => `“${command}”`).join(" and ") || "a no-op";
+      const description = commands.map(({ command }) => `“${command}”`).join(" and ") || "a no-op";
       const known = memory.log[slot];
-      if (known === undefined) return { ...memory, log: { ...memory.log, [slot]: { node, what } } };
-      if (known.what === what || memory.problem !== null) return memory;
-      const [one, other] = [known, { node, what }].map((it) => `${it.what} in ${committee[it.node]}`);
-      return { ...memory, problem: `${place.name} ${slot + place.first} holds ${one}, and ${other}` };
+      if (known === undefined)
+        return { ...memory, log: { ...memory.log, [slot]: { node, what: description } } };
+      if (known.what === description || memory.problem !== null) return memory;
+      const [earlier, later] = [known, { node, what: description }].map(
+        (entry) => `${entry.what} in ${committee[entry.node]}`,
+      );
+      return {
+        ...memory,
+        problem: `${position.name} ${slot + position.first} holds ${earlier}, and ${later}`,
+      };
     },
     violation: ({ problem }) => problem,
   };
@@ -235,5 +246,5 @@ export function resumed<V extends Vocabulary>(
 ): Protocol<V> {
   const { states } = simulate({ ...setup, trace: "off" });
   const fresh = states.map((state, node) => state ?? protocol.initial(node));
-  return goingOn(protocol, { states: fresh, disks: [], clock: setup.untilTime });
+  return startingFrom(protocol, { states: fresh, disks: [], clock: setup.untilTime });
 }

@@ -61,7 +61,7 @@ type Submitted<R> = { readonly kind: "request"; readonly node: NodeId; readonly 
 /**
  * Cuts the links from the nodes in `from` to those in `to`, in that direction only. `reconnect` heals them.
  */
-export const cutLines = (
+export const cutLinks = (
   label: string,
   from: readonly NodeId[],
   to: readonly NodeId[],
@@ -110,7 +110,7 @@ export function withSlowLinks(
 export const never = milliseconds(10_000);
 
 /** Simulates the first `count` nodes of the committee, by default with seed 1 on `steadyNetwork`. */
-export const amongWards = <V extends Vocabulary>(
+export const simulateCommittee = <V extends Vocabulary>(
   count: number,
   setup: Pick<Setup<V>, "protocol"> & Partial<Setup<V>>,
 ): Run<V> => simulate<V>({ nodes: committee.slice(0, count), seed: 1, network: steadyNetwork, ...setup });
@@ -122,5 +122,5 @@ export const wardProposes = (ward: Ward, at: Time, value: string) =>
 /** Two groups for a partition: a ward's corporators, and everybody else. */
 export const wardAndOthers = (ward: Ward) => [
   corporatorsOf(ward),
-  corporators.filter((one) => wardOf(one) !== ward),
+  corporators.filter((corporator) => wardOf(corporator) !== ward),
 ];

@@ -84,13 +84,13 @@ export class ScriptWriter<V extends Vocabulary> {
   }
 
   /**
-   * Delivers messages between two nodes, in both directions, until none are left or `most` have been
+   * Delivers messages between two nodes, in both directions, until none are left or `maxMessages` have been
    * delivered.
    */
-  deliverBetween(one: NodeId, other: NodeId, most = 100): void {
+  deliverBetween(node: NodeId, peer: NodeId, maxMessages = 100): void {
     const isBetween = ({ from, to }: InFlight<V>): boolean =>
-      (from === one && to === other) || (from === other && to === one);
-    for (let count = 0; count < most; count++) {
+      (from === node && to === peer) || (from === peer && to === node);
+    for (let count = 0; count < maxMessages; count++) {
       const next = this.#inFlight.find(isBetween);
       if (next === undefined) return;
       this.#inFlight = this.#inFlight.filter((sent) => sent !== next);
@@ -99,13 +99,13 @@ export class ScriptWriter<V extends Vocabulary> {
     }
   }
 
-  /** Exchanges all pending messages between `one` and each of `others` in turn. */
-  meet(one: NodeId, others: readonly NodeId[]): void {
-    for (const other of others) this.deliverBetween(one, other);
+  /** Exchanges all pending messages between `node` and each of `peers` in turn. */
+  meet(node: NodeId, peers: readonly NodeId[]): void {
+    for (const peer of peers) this.deliverBetween(node, peer);
   }
 
   /** A snapshot of the nodes' current states and disks. */
-  get standing(): Standing<V> {
+  get standing(): ClusterSnapshot<V> {
     return { states: [...this.#states], disks: [...this.#disks] };
   }
 
@@ -128,7 +128,7 @@ export class ScriptWriter<V extends Vocabulary> {
 }
 
 /** The in-memory state and the disk of each node. */
-export interface Standing<V extends Vocabulary> {
+export interface ClusterSnapshot<V extends Vocabulary> {
   readonly states: readonly V["state"][];
   readonly disks: readonly (V["persisted"] | null)[];
 }

@@ -27,7 +27,7 @@ interface GroupVocabulary<S, C, R> extends Vocabulary {
   readonly decision: never;
 }
 
-interface GroupTurn<S, C, R> {
+interface GroupStep<S, C, R> {
   readonly state: NodeState<S, C, R>;
   readonly effects: readonly Effect<GroupVocabulary<S, C, R>>[];
   /** The results of commands that this member was asked to execute. */
@@ -44,7 +44,7 @@ export function stepOfGroup<S, C, R>(
   state: NodeState<S, C, R>,
   input: Input<MultiPaxos<S, C, R>>,
   context: Context,
-): GroupTurn<S, C, R> {
+): GroupStep<S, C, R> {
   const result = protocol.step(state, input, context);
   const effects: Effect<GroupVocabulary<S, C, R>>[] = [];
   const answers: Answered<R>[] = [];

@@ -35,7 +35,7 @@ export function statesExplored(
   const names = [...new Set(searches.map(({ series }) => series))];
   return chart({
     title: options.title ?? "How many states there are",
-    alt: `Bars on a logarithmic scale. ${searches.map(tellSearch).join("; ")}.`,
+    alt: `Bars on a logarithmic scale. ${searches.map(describeSearch).join("; ")}.`,
     data: names.map((name, index) => {
       const bars = searches.filter(({ series }) => series === name);
       return {
@@ -83,7 +83,7 @@ function roundedDown(states: number): number {
 const barLabel = ({ states, isAll }: Explored): string =>
   `${isAll ? "" : "> "}${states.toLocaleString("en")}`;
 
-const tellSearch = ({ group, series, states, isAll }: Explored): string =>
+const describeSearch = ({ group, series, states, isAll }: Explored): string =>
   `${group}, ${series}: ${isAll ? "" : "more than "}${formatCount(states, "state")}`;
 
 /** The percentiles that get a tick on the axis. */
@@ -103,8 +103,8 @@ export function latencyPercentiles(
   if (sets.length === 0) throw new RangeError("latencyPercentiles: pass at least one named distribution.");
   for (const [name, distribution] of sets) requireLatencies(distribution, `"${name}"`);
   const unit = unitFor(Math.max(...sets.map(([, { max }]) => max)));
-  const most = Math.max(...sets.map(([, { count }]) => count));
-  const ticks = nines.filter((share) => 1 / (1 - share) <= Math.max(10, most * 1.001));
+  const maxCount = Math.max(...sets.map(([, { count }]) => count));
+  const ticks = nines.filter((share) => 1 / (1 - share) <= Math.max(10, maxCount * 1.001));
   return chart({
     title: options.title ?? "How long the slowest commands took",
     alt: `Curves of latency over percentiles. ${sets.map(([name, set]) => tellLatencies(name, set)).join(" ")}`,
@@ -128,7 +128,7 @@ export function latencyPercentiles(
         type: "log",
         tickvals: ticks.map((share) => 1 / (1 - share)),
         ticktext: ticks.map((share) => `${Number((share * 100).toFixed(3))} %`),
-        range: [0, Math.log10(most) * 1.02],
+        range: [0, Math.log10(maxCount) * 1.02],
       },
       yaxis: { rangemode: "tozero" },
     },
@@ -152,7 +152,7 @@ function curve({ buckets, count, min }: Distribution, unit: number) {
   return { x, y, text };
 }
 
-const mostBins = 48;
+const maxBins = 48;
 
 /** How many messages of each kind were sent in each interval of virtual time. */
 export function messagesOverTime(trace: Trace, options: MessageChartOptions = {}): PlotlyFigure {
@@ -160,11 +160,11 @@ export function messagesOverTime(trace: Trace, options: MessageChartOptions = {}
   const messages = messagesOf(trace);
   const last = Math.max(0, ...messages.map(({ sentAt }) => sentAt));
   const unit = unitFor(Math.max(1, last));
-  const bin = roundStep(Math.max(1, last) / mostBins / unit.size) * unit.size;
+  const bin = roundStep(Math.max(1, last) / maxBins / unit.size) * unit.size;
   const bins = Math.floor(last / bin) + 1;
   const kinds = inProtocolOrder(new Set(messages.map(({ kind }) => kind)), roles);
   const patterns = chartPatterns(kinds, roles);
-  const data = kinds.map((kind, nth) => {
+  const data = kinds.map((kind, kindIndex) => {
     const counts = Array.from({ length: bins }, () => 0);
     for (const message of messages) {
       if (message.kind === kind) counts[Math.floor(message.sentAt / bin)]! += 1;
@@ -175,7 +175,7 @@ export function messagesOverTime(trace: Trace, options: MessageChartOptions = {}
       x: counts.map((_, index) => ((index + 0.5) * bin) / unit.size),
       y: counts,
       width: bin / unit.size,
-      marker: hatched(chartColour(kind, roles), patterns[nth]!, { opacity: 0.6, size: 5 }),
+      marker: hatched(chartColour(kind, roles), patterns[kindIndex]!, { opacity: 0.6, size: 5 }),
       hovertemplate: `%{y} ${kind} around %{x} ${unit.name}<extra></extra>`,
     };
   });

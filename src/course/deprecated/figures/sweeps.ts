@@ -39,16 +39,16 @@ export function sweepStrip<P extends Point, M extends Measures>(
 export function sweepStrip(sweep: Sweep, options: StripOptions<string, string>): PlotlyFigure {
   const { x, y, title, words = {} } = options;
   drawable(sweep, [x], [y], false);
-  const inWords = (name: string, value: Value): string => valueInWords(name, value, words);
-  const series = seriesOf(sweep, x, inWords);
-  const nameOf = seriesNames(sweep, x, inWords);
+  const formatValue = (name: string, value: Value): string => valueInWords(name, value, words);
+  const series = seriesOf(sweep, x, formatValue);
+  const nameOf = seriesNames(sweep, x, formatValue);
   const runs = groupedBy(sweep.runs, ({ parameters }) => nameOf(parameters));
   const values = sweep.parameters[x] as readonly Value[];
   const xTitle = withUnit(words[x] ?? { title: x });
-  const lanes = series.map((one, nth): Lane => ({
-    nth,
-    name: one.name,
-    middle: ((nth + 0.5) / series.length - 0.5) * 0.8,
+  const lanes = series.map((entry, index): Lane => ({
+    nth: index,
+    name: entry.name,
+    middle: ((index + 0.5) / series.length - 0.5) * 0.8,
     width: 0.8 / series.length,
     unit: sweep.measures[y]!.unit,
     placeOf: (point) => values.indexOf(point[x] as Value),
@@ -59,9 +59,9 @@ export function sweepStrip(sweep: Sweep, options: StripOptions<string, string>):
       /^Bars/,
       "A dot for each run, and marks",
     ),
-    data: lanes.flatMap((lane, nth) => [
+    data: lanes.flatMap((lane, index) => [
       dots(runs.get(lane.name) ?? [], y, lane),
-      means(series[nth]!, x, y, lane, lanes.length > 1),
+      means(series[index]!, x, y, lane, lanes.length > 1),
     ]),
     xTitle: withNote(
       xTitle,
@@ -71,7 +71,7 @@ export function sweepStrip(sweep: Sweep, options: StripOptions<string, string>):
     layout: {
       xaxis: {
         tickmode: "array",
-        tickvals: values.map((_, nth) => nth),
+        tickvals: values.map((_, index) => index),
         ticktext: values.map(String),
         range: [-0.55, values.length - 0.45],
         zeroline: false,
@@ -96,9 +96,9 @@ interface Lane {
 function dots(
   runs: readonly RunResult[],
   y: string,
-  { nth, name, middle, width, unit, placeOf }: Lane,
+  { nth: index, name, middle, width, unit, placeOf }: Lane,
 ): Data {
-  const { color, symbol } = seriesStyle(nth);
+  const { color, symbol } = seriesStyle(index);
   const seeds = runs.map(({ seed }) => seed);
   const [first, last] = [Math.min(...seeds), Math.max(...seeds)];
   const share = (seed: number): number => (last === first ? 0.5 : (seed - first) / (last - first));
@@ -110,7 +110,7 @@ function dots(
     type: "scatter",
     mode: "markers",
     name,
-    legendgroup: String(nth),
+    legendgroup: String(index),
     showlegend: false,
     x: measured.map(({ run }) => placeOf(run.parameters) + middle + (share(run.seed) - 0.6) * 0.7 * width),
     y: measured.map(({ value }) => value),
@@ -121,8 +121,8 @@ function dots(
 }
 
 function means({ points }: Series, x: string, y: string, lane: Lane, hasLegend: boolean): Data {
-  const { nth, name, middle, width, unit, placeOf } = lane;
-  const { color, symbol } = seriesStyle(nth);
+  const { nth: index, name, middle, width, unit, placeOf } = lane;
+  const { color, symbol } = seriesStyle(index);
   const known = points.flatMap(({ x: value, measures }) => {
     const estimate = measures[y]!.mean;
     return estimate === null ? [] : [{ place: placeOf({ [x]: value }), ...estimate }];
@@ -131,7 +131,7 @@ function means({ points }: Series, x: string, y: string, lane: Lane, hasLegend: 
     type: "scatter",
     mode: "markers",
     name,
-    legendgroup: String(nth),
+    legendgroup: String(index),
     showlegend: hasLegend,
     x: known.map(({ place }) => place + middle + 0.42 * width),
     y: known.map(({ value }) => value),
@@ -182,13 +182,13 @@ export function sweepMap<P extends Point, M extends Measures>(
   const [xs, ys] = [x, y].map((name) =>
     (parameters[name] as readonly number[]).toSorted((a, b) => a - b),
   ) as [number[], number[]];
-  const { unit, title: what } = measures[measure]!;
+  const { unit, title: measureTitle } = measures[measure]!;
   const cells = ys.map((row) => xs.map((column) => cellOf(summary, { [x]: column, [y]: row }, measure)));
   return chart({
     title,
     alt:
-      `A map of ${what} (${unit}), mean of ${formatCount(seeds.count, "run")} at each of ${formatCount(summary.length, "point")}: ${xTitle} across, ${yTitle} upwards. ` +
-      ys.map((row, nth) => `At ${row}: ${cells[nth]!.map(({ value }) => value).join(", ")}.`).join(" "),
+      `A map of ${measureTitle} (${unit}), mean of ${formatCount(seeds.count, "run")} at each of ${formatCount(summary.length, "point")}: ${xTitle} across, ${yTitle} upwards. ` +
+      ys.map((row, index) => `At ${row}: ${cells[index]!.map(({ value }) => value).join(", ")}.`).join(" "),
     data: [
       {
         type: "heatmap",

@@ -111,8 +111,8 @@ function toleranceRow(protocol: ComparedProtocol, f: number): ToleranceRow {
     "message delays": atLeader?.delays ?? unknown,
     messages: atLeader === null ? unknown : rounded(atLeader.messages, 1),
     bytes: atLeader === null ? unknown : rounded(atLeader.bytes),
-    "with f down": withDown(protocol, f, f),
-    "with f + 1 down": withDown(protocol, f, f + 1),
+    "with f down": availabilityWithDown(protocol, f, f),
+    "with f + 1 down": availabilityWithDown(protocol, f, f + 1),
   };
 }
 
@@ -120,8 +120,8 @@ const from = opening + milliseconds(300);
 const to = from + milliseconds(2_000);
 
 /** Whether clients still get answers a second after `down` followers have crashed. */
-function withDown({ trial }: ComparedProtocol, f: number, down: number): Served {
-  const places = Array.from({ length: down }, (_, nth) => nth + 1);
+function availabilityWithDown({ trial }: ComparedProtocol, f: number, down: number): Served {
+  const places = Array.from({ length: down }, (_, index) => index + 1);
   const schedule: FaultSchedule = { troubles: [{ kind: "crash", from, to, places }], until: to };
   const { answers } = trial(f, { schedule, seed: 1, rate: 40 });
   const late = answers.filter(({ at }) => at > from + milliseconds(1_000) && at < to);
@@ -164,10 +164,10 @@ function factsOf(protocol: string, { f, seeds }: TableOptions) {
   const { nodesFor, calm, trial, closely } = findComparedProtocol(protocol);
   const { atLeader, atFollower } = calm({ f, seed: 1 });
   const trials = seedsUpTo(seeds).map((seed) => trial(f, { schedule: randomSchedule({ f, seed }), seed }));
-  const looks = closely === null ? null : seedsUpTo(seeds).map((seed) => closely({ f, seed }));
-  const troubles = trials.flatMap((report) => report.troubles);
+  const inspections = closely === null ? null : seedsUpTo(seeds).map((seed) => closely({ f, seed }));
+  const faults = trials.flatMap((report) => report.troubles);
   const gapOf = (name: string): number =>
-    mean(troubles.filter(({ trouble }) => faultKindOf(trouble) === name).map(({ gap }) => gap));
+    mean(faults.filter(({ trouble }) => faultKindOf(trouble) === name).map(({ gap }) => gap));
   const inMilliseconds = (gap: number): number => rounded(gap / 1_000);
   const unknown = "not all answered";
   return {
@@ -178,7 +178,7 @@ function factsOf(protocol: string, { f, seeds }: TableOptions) {
     "bytes for a command": atLeader === null ? unknown : rounded(atLeader.bytes),
     "nobody is answered when the leader crashes (ms)": inMilliseconds(gapOf("leader crashes")),
     "nobody is answered when the leader is cut off (ms)": inMilliseconds(gapOf("leader cut off")),
-    ...logFacts(looks),
+    ...logFacts(inspections),
     "commands lost or executed twice": trials.reduce((sum, { lost, doubled }) => sum + lost + doubled, 0),
   };
 }
@@ -199,8 +199,8 @@ export function nightsWithSecondGap(nights: number) {
 }
 
 /** One line for each fault: `at 1.6 s, for 1.2 s: the leader and 1 other crash`. */
-export function describeSchedule({ troubles }: FaultSchedule): readonly string[] {
-  return troubles.map((fault) => {
+export function describeSchedule({ troubles: faults }: FaultSchedule): readonly string[] {
+  return faults.map((fault) => {
     const { from, to } = fault;
     return `at ${formatDuration(from)}, for ${formatDuration(to - from)}: ${describeFault(fault)}`;
   });
@@ -213,16 +213,16 @@ export function describeFault(fault: ScheduledFault): string {
     return `${lost} of the messages are lost, ${doubled} arrive twice`;
   }
   const { places } = fault;
-  const others = places.filter((place) => place !== 0).length;
+  const others = places.filter((offset) => offset !== 0).length;
   const leads = places.includes(0);
-  const counted = others === 1 ? "1 other" : `${others} others`;
+  const othersText = others === 1 ? "1 other" : `${others} others`;
   const followers = others === 1 ? "1 follower" : `${others} followers`;
-  const who = leads ? `the leader${others === 0 ? "" : ` and ${counted}`}` : followers;
-  const [one, several] = {
+  const subject = leads ? `the leader${others === 0 ? "" : ` and ${othersText}`}` : followers;
+  const [singular, plural] = {
     crash: ["crashes", "crash"],
     "cut off": ["is cut off", "are cut off"],
     standstill: ["stands still", "stand still"],
     slow: ["is slow", "are slow"],
   }[fault.kind];
-  return `${who} ${places.length === 1 ? one : several}`;
+  return `${subject} ${places.length === 1 ? singular : plural}`;
 }

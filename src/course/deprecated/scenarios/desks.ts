@@ -20,7 +20,7 @@ import { singleDecreePhrases } from "../../../protocols/single-decree/index.ts";
 import { simulate, type Run } from "../../../engine/sim/index.ts";
 import { exactly } from "../../scenarios/effects.ts";
 import { sumOf } from "../../scenarios/scenario.ts";
-import { keepingOnly } from "../../scenarios/scene.ts";
+import { filterEffects } from "../../scenarios/scene.ts";
 import { steadyNetwork, submit } from "../../scenarios/schedule.ts";
 import { rivalDesks, type DeskSummary } from "../../scenarios/throughput/rival-desks.ts";
 import { bandra, kurla } from "../../scenarios/wards.ts";
@@ -36,9 +36,9 @@ export function threeDesks(batching?: Batching): Protocol<LeaderlessLog> {
     retry: { patience: () => exactly(wait), backoff: () => exactly(wait) },
     ...(batching && { batching }),
   });
-  const isNews = (effect: Effect<LeaderlessLog>): boolean =>
+  const isNarrated = (effect: Effect<LeaderlessLog>): boolean =>
     effect.kind !== "decide" || effect.decision.kind === "answered" || effect.decision.kind === "applied";
-  return { ...keepingOnly(isNews, protocol), phrases: deskPhrases };
+  return { ...filterEffects(isNarrated, protocol), phrases: deskPhrases };
 }
 
 /**
@@ -74,15 +74,16 @@ export const lostSlot = (): Run<LeaderlessLog> =>
 /** The phrasebook of the leaderless log. */
 const deskPhrases: Phrasebook<LeaderlessLog> = {
   letter: ({ slot, ...message }, name) =>
-    `${singleDecreePhrases.letter(named(message), name)}, for slot ${slot},`,
-  act: ({ slot, ...message }, name) => `${singleDecreePhrases.act(named(message), name)} in slot ${slot}`,
+    `${singleDecreePhrases.letter(withDescribedBatches(message), name)}, for slot ${slot},`,
+  act: ({ slot, ...message }, name) =>
+    `${singleDecreePhrases.act(withDescribedBatches(message), name)} in slot ${slot}`,
   wish: ({ client }) => `for the command of client ${client}`,
   decision: (decision) => {
     switch (decision.kind) {
       case "answered":
         return `answers client ${decision.client}: “done”`;
       case "applied":
-        return `executes slot ${decision.slot}: ${contents(decision.batch)}`;
+        return `executes slot ${decision.slot}: ${describeBatch(decision.batch)}`;
       default:
         return decision.kind;
     }
@@ -92,13 +93,13 @@ const deskPhrases: Phrasebook<LeaderlessLog> = {
       Object.fromEntries(
         itemsFrom(disk ?? emptyArray).map(({ index, item: { acceptor } }) => [
           `voted in slot ${index}`,
-          acceptor.accepted === null ? "no" : contents(acceptor.accepted.value),
+          acceptor.accepted === null ? "no" : describeBatch(acceptor.accepted.value),
         ]),
       ),
-    memory({ next, queue, underWay }) {
-      const mine = [...itemsFrom(underWay).flatMap(({ item }) => item.commands), ...queue];
+    memory({ next, queue, underWay: inFlight }) {
+      const mine = [...itemsFrom(inFlight).flatMap(({ item }) => item.commands), ...queue];
       return {
-        "its list": mine.map(of).join(", ") || "empty",
+        "its list": mine.map(describeClient).join(", ") || "empty",
         ...(next > 0 && { executed: `slots below ${next}` }),
       };
     },
@@ -108,22 +109,22 @@ const deskPhrases: Phrasebook<LeaderlessLog> = {
 type Inner = Parameters<typeof singleDecreePhrases.letter>[0];
 
 /** Replaces the batches in a message with their descriptions. */
-function named(message: object): Inner {
+function withDescribedBatches(message: object): Inner {
   const { value, accepted } = message as {
     readonly value?: Batch;
     readonly accepted?: { readonly value: Batch } | null;
   };
   return {
     ...message,
-    ...(value && { value: contents(value) }),
-    ...(accepted && { accepted: { ...accepted, value: contents(accepted.value) } }),
+    ...(value && { value: describeBatch(value) }),
+    ...(accepted && { accepted: { ...accepted, value: describeBatch(accepted.value) } }),
   } as Inner;
 }
 
-const contents = ({ commands }: Batch): string =>
-  commands.length === 0 ? "nothing" : `the command of ${commands.map(of).join(" and ")}`;
+const describeBatch = ({ commands }: Batch): string =>
+  commands.length === 0 ? "nothing" : `the command of ${commands.map(describeClient).join(" and ")}`;
 
-const of = ({ client }: Command): string => `client ${client}`;
+const describeClient = ({ client }: Command): string => `client ${client}`;
 
 /** The commands in batches that lost their slot to another batch. */
 export const displacedCommands = ({ settled }: DeskSummary): readonly Command[] =>
@@ -131,7 +132,9 @@ export const displacedCommands = ({ settled }: DeskSummary): readonly Command[] 
 
 /** A table row that shows what became of the commands in twenty runs. */
 export function deskEvenings(batching: Batching): Readonly<Record<string, number>> {
-  const runs = nodesOf(20).map((nth) => rivalDesks.run({ seed: nth + 1, batching, trace: "off" }).summary);
+  const runs = nodesOf(20).map(
+    (index) => rivalDesks.run({ seed: index + 1, batching, trace: "off" }).summary,
+  );
 
   const isLost = ({ lost }: DeskSummary, { client, number }: Command): boolean =>
     lost.some((other) => other.client === client && other.number === number);

@@ -34,31 +34,31 @@ export function endlessDuel(
 ): Script<SingleDecree<string>> {
   return [
     ...opening(acceptors),
-    ...Array.from({ length: laps }, (_, lap) => lapFrom(2 * lap + 2, acceptors)).flat(),
+    ...Array.from({ length: laps }, (_, cycle) => cycleFrom(2 * cycle + 2, acceptors)).flat(),
   ];
 }
 
 const opening = (acceptors: readonly NodeId[]): Script<SingleDecree<string>> => [
   { kind: "request", node: bandra, request: { kind: "propose", value: drains } },
-  ...promised({ round: 1, node: bandra }, acceptors),
+  ...phase1Succeeds({ round: 1, node: bandra }, acceptors),
   { kind: "request", node: kurla, request: { kind: "propose", value: pumps } },
-  ...promised({ round: 1, node: kurla }, acceptors),
-  ...refused({ round: 1, node: bandra }, drains, { round: 1, node: kurla }, acceptors),
-  ...lapFrom(0, acceptors),
+  ...phase1Succeeds({ round: 1, node: kurla }, acceptors),
+  ...phase2Rejected({ round: 1, node: bandra }, drains, { round: 1, node: kurla }, acceptors),
+  ...cycleFrom(0, acceptors),
 ];
 
 /** Bandra starts a higher ballot before Kurla's accepts arrive, and Kurla does the same to Bandra. */
-function lapFrom(round: number, acceptors: readonly NodeId[]): Script<SingleDecree<string>> {
-  const kurlas = { round: round + 1, node: kurla };
-  const bandras = { round: round + 2, node: bandra };
-  const kurlasNext = { round: round + 3, node: kurla };
+function cycleFrom(round: number, acceptors: readonly NodeId[]): Script<SingleDecree<string>> {
+  const kurlaBallot = { round: round + 1, node: kurla };
+  const bandraBallot = { round: round + 2, node: bandra };
+  const nextKurlaBallot = { round: round + 3, node: kurla };
   return [
     { kind: "timer", node: bandra, timer: "retry" },
-    ...promised(bandras, acceptors),
-    ...refused(kurlas, pumps, bandras, acceptors),
+    ...phase1Succeeds(bandraBallot, acceptors),
+    ...phase2Rejected(kurlaBallot, pumps, bandraBallot, acceptors),
     { kind: "timer", node: kurla, timer: "retry" },
-    ...promised(kurlasNext, acceptors),
-    ...refused(bandras, drains, kurlasNext, acceptors),
+    ...phase1Succeeds(nextKurlaBallot, acceptors),
+    ...phase2Rejected(bandraBallot, drains, nextKurlaBallot, acceptors),
   ];
 }
 
@@ -72,24 +72,24 @@ export function duelWonBy(
 ): Script<SingleDecree<string>> {
   const before = endlessDuel(laps, acceptors);
   if (winner === "Kurla")
-    return [...before, ...accepted({ round: 2 * laps + 3, node: kurla }, pumps, acceptors)];
+    return [...before, ...phase2Succeeds({ round: 2 * laps + 3, node: kurla }, pumps, acceptors)];
   const ballot = { round: 2 * laps + 4, node: bandra };
   return [
     ...before,
     { kind: "timer", node: bandra, timer: "retry" },
-    ...promised(ballot, acceptors),
-    ...accepted(ballot, drains, acceptors),
+    ...phase1Succeeds(ballot, acceptors),
+    ...phase2Succeeds(ballot, drains, acceptors),
   ];
 }
 
 /** Phase 1 of a ballot that succeeds. */
-const promised = (ballot: Ballot, acceptors: readonly NodeId[]): readonly Step[] => [
+const phase1Succeeds = (ballot: Ballot, acceptors: readonly NodeId[]): readonly Step[] => [
   ...acceptors.map((to) => deliver(ballot.node, to, { kind: "prepare", ballot })),
   ...acceptors.map((from) => deliver(from, ballot.node, { kind: "promise", ballot, accepted: null })),
 ];
 
 /** Phase 2 of a ballot after a higher one was promised. */
-const refused = (
+const phase2Rejected = (
   ballot: Ballot,
   value: string,
   by: Ballot,
@@ -99,7 +99,7 @@ const refused = (
   ...acceptors.map((from) => deliver(from, ballot.node, { kind: "nack", ballot, promised: by })),
 ];
 
-const accepted = (ballot: Ballot, value: string, acceptors: readonly NodeId[]): readonly Step[] => [
+const phase2Succeeds = (ballot: Ballot, value: string, acceptors: readonly NodeId[]): readonly Step[] => [
   ...acceptors.map((to) => deliver(ballot.node, to, { kind: "accept", ballot, value })),
   ...acceptors.map((from) => deliver(from, acceptors[0]!, { kind: "accepted", ballot, value })),
 ];

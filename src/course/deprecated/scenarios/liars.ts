@@ -11,7 +11,7 @@ import {
   type ResolutionSummary,
 } from "../../scenarios/byzantine/resolutions.ts";
 import {
-  requireWhole,
+  requireIntegerInRange,
   scenario,
   type Scenario,
   type SeededOptions,
@@ -43,7 +43,7 @@ export function splitByPrimary({
   if (!Number.isInteger(replicas) || replicas < 3 || replicas > 4) {
     throw new RangeError(`replicas must be 3 or 4; got ${replicas}.`);
   }
-  requireWhole("liars", liars, 1, replicas - 2);
+  requireIntegerInRange("liars", liars, 1, replicas - 2);
   const title = `${replicas} wards, ${liars === 1 ? "of which the primary lies" : `${liars} of them liars`}`;
   const bounds: AmongLiars = {
     names: committee.slice(0, replicas),
@@ -53,11 +53,11 @@ export function splitByPrimary({
   };
   const found = shortestStory<ResolutionPbft>(title, pbftAmongLiars(bounds));
   if (found === null) return null;
-  const told = shortestStory<ResolutionPbft>(
+  const trimmed = shortestStory<ResolutionPbft>(
     title,
     pbftAmongLiars({ ...bounds, said: arrivingIn(found.trace) }),
   );
-  return told && { ...told, summary: { ...told.summary, states: found.summary.states } };
+  return trimmed && { ...trimmed, summary: { ...trimmed.summary, states: found.summary.states } };
 }
 
 /** Keeps only the Byzantine messages that are delivered in the trace. */
@@ -90,24 +90,31 @@ export const nightWithLiar: Scenario<NightOptions, ResolutionPbft, NightSummary>
   story({ seed, rules }) {
     const liar: NodeId = seed % 2;
     const correct = [0, 1, 2, 3].filter((node) => node !== liar);
-    const nth = (index: number): NodeId => correct[index % correct.length]!;
-    const away = nth(Math.floor(seed / 4));
+    const correctReplica = (index: number): NodeId => correct[index % correct.length]!;
+    const partitioned = correctReplica(Math.floor(seed / 4));
     const story = resolutions.run({
       seed,
       rules,
-      faulty: { [liar]: seed % 3 === 0 ? lying(lies) : equivocating(lies, [nth(seed), nth(seed + 1)]) },
+      faulty: {
+        [liar]:
+          seed % 3 === 0 ? lying(lies) : equivocating(lies, [correctReplica(seed), correctReplica(seed + 1)]),
+      },
       motions: ["drains", "pumps", "roads", "lights"].map((plan, index) => ({
         plan,
-        node: nth(index),
+        node: correctReplica(index),
         at: milliseconds(40 * index),
       })),
-      happenings: cutOff(away, milliseconds(10 + 20 * (seed % 7)), milliseconds(200 + 60 * (seed % 5))),
+      happenings: cutOff(
+        partitioned,
+        milliseconds(10 + 20 * (seed % 7)),
+        milliseconds(200 + 60 * (seed % 5)),
+      ),
       jitter: milliseconds(30),
       checkpointEvery: 2,
       timing: { status: milliseconds(60) },
       untilTime: seconds(3),
     });
-    const summary = { ...story.summary, liar: committee[liar]!, cutOff: committee[away]! };
+    const summary = { ...story.summary, liar: committee[liar]!, cutOff: committee[partitioned]! };
     return { run: story.run, summary };
   },
 });

@@ -42,14 +42,14 @@ import { seedsUpTo, type Story } from "../../scenarios/scenario.ts";
 import { constantNetwork, crash, restart, submit } from "../../scenarios/schedule.ts";
 import { bandra } from "../../scenarios/wards.ts";
 
-/** Five nodes each propose a different payment, `milli` milliseconds apart. */
-export function proposalsApart(milli: number) {
+/** Five nodes each propose a different payment, `gapMs` milliseconds apart. */
+export function proposalsApart(gapMs: number) {
   const { trace, decisions } = committeeRun(
-    nodes(5).map((node) => propose(node, `payment ${node}`, milliseconds(milli * node))),
+    nodes(5).map((node) => propose(node, `payment ${node}`, milliseconds(gapMs * node))),
   );
   const refusals = trace.events.filter((event) => event.kind === "send" && event.message.kind === "nack");
   return {
-    "a proposal begins every": `${milli} ms`,
+    "a proposal begins every": `${gapMs} ms`,
     refusals: refusals.length,
     "payments decided": new Set(decisions.map(({ decision }) => decision.value)).size,
   };
@@ -60,7 +60,7 @@ export function contentions(
   count: number,
   options: Partial<ContentionOptions> = {},
 ): readonly ContentionSummary[] {
-  return Array.from({ length: count }, (_, nth) => contention.run({ ...options, seed: nth + 1 }).summary);
+  return Array.from({ length: count }, (_, index) => contention.run({ ...options, seed: index + 1 }).summary);
 }
 
 /** Tabulates the cost of each run. */
@@ -101,17 +101,17 @@ export interface FloodAnswers {
 
 /** Counts the reads that Bandra answers while it is partitioned. A lease read takes no time. */
 export function floodAnswers({ reigns, answers }: StaleReadSummary): FloodAnswers {
-  const { partition, ebb } = staleReadMoments;
+  const { partition, ebb: healAt } = staleReadMoments;
   const kurlaLeads = reigns[1]?.from ?? Infinity;
-  const given = answers.flatMap(({ node, askedAt, answeredAt, isStale }) =>
-    node === bandra && askedAt >= partition && answeredAt !== null && answeredAt < ebb
+  const answered = answers.flatMap(({ node, askedAt, answeredAt, isStale }) =>
+    node === bandra && askedAt >= partition && answeredAt !== null && answeredAt < healAt
       ? [{ answeredAt, isStale }]
       : [],
   );
   return {
-    inFlood: given.length,
-    whileKurlaLeads: given.filter(({ answeredAt }) => answeredAt >= kurlaLeads).length,
-    stale: given.filter(({ isStale }) => isStale).length,
+    inFlood: answered.length,
+    whileKurlaLeads: answered.filter(({ answeredAt }) => answeredAt >= kurlaLeads).length,
+    stale: answered.filter(({ isStale }) => isStale).length,
   };
 }
 
@@ -210,7 +210,7 @@ function peerCommandCosts(count: number): Pick<CommandCosts, "delays" | "message
     count,
     1,
     network,
-    nodesOf(commands).map((nth) => ask(nth * every, nth % count, nth)),
+    nodesOf(commands).map((index) => ask(index * every, index % count, index)),
   );
   return {
     delays: mean(answers.map(({ took }) => took)) / delay,
@@ -227,12 +227,12 @@ function peersUnderLoad(count: number, seed: number): UnderLoad {
   const { troubles, until } = randomOutage({ f: 1, seed });
   const { from, to } = troubles[0]!;
   const clients = nodesOf(Math.floor(((until - opening) * rate) / 1e6));
-  const asking = clients.map((client) => {
+  const requests = clients.map((client) => {
     const at = opening + Math.floor((client * 1e6) / rate);
-    const isAway = client % count === 0 && from <= at && at < to;
-    return ask(at, isAway ? 1 : client % count, client);
+    const isDown = client % count === 0 && from <= at && at < to;
+    return ask(at, isDown ? 1 : client % count, client);
   });
-  const { answers } = runOf(count, seed, calmNetwork, [...asking, crash(0, from), restart(0, to)]);
+  const { answers } = runOf(count, seed, calmNetwork, [...requests, crash(0, from), restart(0, to)]);
   return {
     latency: distributionOf(answers.map(({ took }) => took)),
     gap: longestSilence(answers, from, until),

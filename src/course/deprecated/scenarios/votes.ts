@@ -76,9 +76,9 @@ export const bmcCommit: Scenario<CommitOptions, Committing, CommitSummary> = sce
     patience: milliseconds(50),
     untilTime: milliseconds(600),
   },
-  story: ({ by, dies, patience, untilTime }) => ({
+  story: ({ by, dies, patience: timeout, untilTime }) => ({
     title: `${by}: ${dies === "never" ? "no crash" : "the coordinator crashes after all votes"}`,
-    protocol: protocolFor(by, patience),
+    protocol: protocolFor(by, timeout),
     nodes: committee,
     network,
     schedule: [submit(coordinator, { kind: "propose", value: drains })],
@@ -99,12 +99,12 @@ export const bmcCommit: Scenario<CommitOptions, Committing, CommitSummary> = sce
   }),
 });
 
-function protocolFor(by: CommitOptions["by"], patience: Duration): Protocol<Committing> {
+function protocolFor(by: CommitOptions["by"], timeout: Duration): Protocol<Committing> {
   if (by === "two-phase commit") {
-    return twoPhaseCommit<string>({ coordinator, participants, patience });
+    return twoPhaseCommit<string>({ coordinator, participants, patience: timeout });
   }
   const all = { resourceManagers: participants, acceptors: participants, leaders: participants };
-  return paxosCommit<string>({ ...all, patience });
+  return paxosCommit<string>({ ...all, patience: timeout });
 }
 
 /** Two concurrent proposals; every node votes for the one that arrives first. */
@@ -119,16 +119,16 @@ export const naiveFirstCome: Scenario<SeededOptions, NaiveVote<string>, VoteSumm
   }),
 });
 
-const inShort =
+const shortLabel =
   (verb: string) =>
   (data: unknown): string =>
     `${verb} ${JSON.stringify(data).includes("drains") ? "drains" : "pumps"}`;
 
 /** Short labels for the figures of these votes. */
 export const voteWords = {
-  request: inShort("proposes"),
-  message: inShort("proposal:"),
-  decision: inShort("decides"),
+  request: shortLabel("proposes"),
+  message: shortLabel("proposal:"),
+  decision: shortLabel("decides"),
 };
 
 /** Lesson 01's vote among three nodes, under the given rules. Bandra proposes "drains", and Dadar "pumps". */

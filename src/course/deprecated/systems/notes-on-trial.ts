@@ -24,10 +24,10 @@ export function takeoverAtNine(isHigher: PaxosRules["isHigher"]): Run<SingleDecr
     round: (highest?.round ?? 8) + 1,
     node,
   });
-  const kurlas = [propose(kurla, "pumps"), crash(kurla, milliseconds(15))];
+  const kurlaSchedule = [propose(kurla, "pumps"), crash(kurla, milliseconds(15))];
   const roles = rolesBy({ isHigher, nextBallot });
   const options = { wards: 3, network, roles, properties: [], untilTime: seconds(60) };
-  return committeeRun([...kurlas, propose(bandra, "drains", milliseconds(30))], options);
+  return committeeRun([...kurlaSchedule, propose(bandra, "drains", milliseconds(30))], options);
 }
 
 /** Bandra gets the lock and crashes before it can write. Kurla waits for the lock. */
@@ -70,16 +70,16 @@ export const broadcastPhrases: Phrasebook<Broadcast> = {
   decision: () => "commits the transaction",
 };
 
-const place = ({ ballot, slot }: Numbered): string =>
+const formatPosition = ({ ballot, slot }: Numbered): string =>
   slot === undefined ? `ballot ${ballot}` : `ballot ${ballot}, slot ${slot}`;
 
 export const sequencePhrases: Phrasebook<Sequence> = {
   letter: (message) =>
     message.kind === "accept"
-      ? `the request to accept ${message.value} (${place(message)})`
-      : `the notice that ${message.value} was accepted (${place(message)})`,
+      ? `the request to accept ${message.value} (${formatPosition(message)})`
+      : `the notice that ${message.value} was accepted (${formatPosition(message)})`,
   act: (message) =>
-    `${message.kind === "accept" ? "asks to accept" : "accepts"} ${message.value} (${place(message)})`,
+    `${message.kind === "accept" ? "asks to accept" : "accepts"} ${message.value} (${formatPosition(message)})`,
   wish: ({ values }) => `to get ${values.join(", then ")} chosen`,
   decision: ({ slot, value }) => `puts ${value} into slot ${slot} of its log`,
 };

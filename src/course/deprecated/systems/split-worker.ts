@@ -70,13 +70,15 @@ export const splitWorker: Scenario<SeededOptions, Swarm, SplitWorkerSummary> = s
 
 function answersIn(run: Run<Swarm>, runs: readonly TaskSpan[]): SplitWorkerSummary["answers"] {
   const { question } = splitWorkerMoments;
-  const told = run.decisions.flatMap(({ decision }) => (decision.kind === "listed" ? [decision.tasks] : []));
+  const listings = run.decisions.flatMap(({ decision }) =>
+    decision.kind === "listed" ? [decision.tasks] : [],
+  );
   const isHere = runs.some(
     ({ machine, task, from, until }) =>
       machine === "Kurla" && task === 1 && from <= question && question < until,
   );
   return [
-    { asked: "the managers", runs: names[told[0]?.[1] ?? operator]! },
+    { asked: "the managers", runs: names[listings[0]?.[1] ?? operator]! },
     { asked: "Kurla's machine", runs: isHere ? "Kurla" : "not here" },
   ];
 }

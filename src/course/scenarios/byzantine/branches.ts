@@ -57,9 +57,11 @@ const correct = [kurla, andheri, dadar] as const;
  * For each command, the blocks of the branch that carries it. Each block extends the previous one and is sent
  * only to the replicas in `to`.
  */
-type Plot = Readonly<Record<string, readonly { readonly view: View; readonly to: readonly NodeId[] }[]>>;
+type BranchPlan = Readonly<
+  Record<string, readonly { readonly view: View; readonly to: readonly NodeId[] }[]>
+>;
 
-const plots: Readonly<Record<BranchesOptions["second"], Plot>> = {
+const branchPlans: Readonly<Record<BranchesOptions["second"], BranchPlan>> = {
   "too late": {
     drains: [
       { view: 1, to: correct },
@@ -88,13 +90,13 @@ export const twoBranches: Scenario<BranchesOptions, ResolutionHotStuff, Branches
   title: "A lying leader lets two branches grow",
   defaults: { seed: 1, rules: {}, second: "too late" },
   story(options) {
-    const wish = (command: string, client: number) =>
+    const request = (command: string, client: number) =>
       submit(liar, { kind: "execute", client, sequence: 1, command }, milliseconds(100 * client));
     return {
       protocol: branchesProtocol(options),
       nodes: wards,
       network: steadyNetwork,
-      schedule: [wish("drains", 0), wish("pumps", 1)],
+      schedule: [request("drains", 0), request("pumps", 1)],
       properties: [among(correct, sameBlocks())],
       untilTime: milliseconds(options.second === "in time" ? 600 : 220),
       summary: summarise,
@@ -103,11 +105,11 @@ export const twoBranches: Scenario<BranchesOptions, ResolutionHotStuff, Branches
 });
 
 function summarise({ decisions }: Run<ResolutionHotStuff>): BranchesSummary {
-  const plansOf = (ward: NodeId) =>
+  const commandsExecutedBy = (ward: NodeId) =>
     decisions.flatMap(({ node, decision }) =>
       node === ward && decision.kind === "applied" ? decision.executed.map(({ command }) => command) : [],
     );
-  const executed = Object.fromEntries(correct.map((ward) => [wards[ward]!, plansOf(ward)]));
+  const executed = Object.fromEntries(correct.map((ward) => [wards[ward]!, commandsExecutedBy(ward)]));
   const [first, ...later] = Object.entries(executed).flatMap(([ward, [plan]]) =>
     plan === undefined ? [] : { ward, plan },
   );
@@ -128,10 +130,10 @@ export function branchesProtocol(options: Partial<BranchesOptions> = {}): Protoc
     authentication: unauthenticated,
     rules: { ...rules, isCertified: () => true, isEntered: () => true, isAsked: () => true },
   });
-  return withFaulty(protocol, { [liar]: branching(plots[second]) });
+  return withFaulty(protocol, { [liar]: forkingLeader(branchPlans[second]) });
 }
 
-interface Memory {
+interface AttackState {
   /** The command of the branch being built, the branch's last block, and the replicas that voted for it. */
   readonly plan: string;
   readonly last: Block<string> | null;
@@ -139,31 +141,35 @@ interface Memory {
 }
 
 /** Proposes the next block of the branch as soon as the previous one has three votes, counting its own. */
-const branching = (plot: Plot): Behaviour<ResolutionHotStuff, Memory> => ({
+const forkingLeader = (branchPlan: BranchPlan): Behaviour<ResolutionHotStuff, AttackState> => ({
   name: "lets two branches grow",
   initial: { plan: "", last: null, votes: [] },
   act(memory, { input }) {
     if (input.kind === "request") {
       const { client, sequence, command } = input.request;
-      const wish = { client, sequence, command, proxy: liar, seal: 0 };
-      return proposed(plot, { ...memory, plan: command }, { commands: [wish], justify: genesisQC });
+      const request = { client, sequence, command, proxy: liar, seal: 0 };
+      return proposeNextBlock(
+        branchPlan,
+        { ...memory, plan: command },
+        { commands: [request], justify: genesisQC },
+      );
     }
     if (input.kind !== "message" || input.message.kind !== "vote" || memory.last === null)
       return { memory, effects: [] };
     if (input.message.block !== digestOf(memory.last)) return { memory, effects: [] };
     const votes = [...memory.votes, input.from];
     if (votes.length !== 2) return { memory: { ...memory, votes }, effects: [] };
-    return proposed(plot, memory, { commands: [], justify: certificateOf(memory.last) });
+    return proposeNextBlock(branchPlan, memory, { commands: [], justify: certificateOf(memory.last) });
   },
 });
 
-function proposed(
-  plot: Plot,
-  memory: Memory,
+function proposeNextBlock(
+  branchPlan: BranchPlan,
+  memory: AttackState,
   content: Pick<Block<string>, "commands" | "justify">,
-): ReturnType<Behaviour<ResolutionHotStuff, Memory>["act"]> {
+): ReturnType<Behaviour<ResolutionHotStuff, AttackState>["act"]> {
   const { justify } = content;
-  const next = plot[memory.plan]?.find(({ view }) => view > justify.view);
+  const next = branchPlan[memory.plan]?.find(({ view }) => view > justify.view);
   if (next === undefined) {
     // The branch is complete, so hand the certificate to the next leader, as a correct leader would.
     const signature = { signer: liar, seal: 0 };
@@ -198,20 +204,20 @@ export interface ChainChoices {
  * Converts the choices to HotStuff rules, which throw a RangeError if the chosen block is not in the chain.
  */
 export function chainRules(choices: ChainChoices): Pick<Rules, "locks" | "commits"> {
-  const shown = (block: Block | null): Certified | null => block && { view: block.view };
-  const chosen = (which: keyof ChainChoices, { b2, b1, b0 }: Chain): Block | null => {
-    const choice = choices[which]({ b2: { view: b2.view }, b1: shown(b1), b0: shown(b0) });
+  const viewOnly = (block: Block | null): Certified | null => block && { view: block.view };
+  const chooseBlock = (rule: keyof ChainChoices, { b2, b1, b0 }: Chain): Block | null => {
+    const choice = choices[rule]({ b2: { view: b2.view }, b1: viewOnly(b1), b0: viewOnly(b0) });
     if (choice === null) return null;
     const found = [b2, b1, b0].find((block) => block?.view === choice.view);
-    if (!found) throw new RangeError(`${which} returned block ${choice.view}, which is not in the chain.`);
+    if (!found) throw new RangeError(`${rule} returned block ${choice.view}, which is not in the chain.`);
     return found;
   };
   return {
     locks(chain) {
-      const block = chosen("locks", chain);
+      const block = chooseBlock("locks", chain);
       return block && certificateOf(block);
     },
-    commits: (chain) => chosen("commits", chain),
+    commits: (chain) => chooseBlock("commits", chain),
   };
 }
 

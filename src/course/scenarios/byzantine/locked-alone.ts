@@ -66,7 +66,7 @@ export const lockedAlone: Scenario<LockedAloneOptions, ResolutionHotStuff, Locke
   story({ rules }) {
     const protocol = hotStuff({ group: byzantineGroup(wards.length), service: resolutionBook, rules });
     return {
-      protocol: withFaulty(protocol, { [bandra]: secretive }),
+      protocol: withFaulty(protocol, { [bandra]: withholdingReplica }),
       nodes: wards,
       network: steadyNetwork,
       schedule: [submit(andheri, { kind: "execute", client: 0, sequence: 1, command: "drains" })],
@@ -79,30 +79,31 @@ export const lockedAlone: Scenario<LockedAloneOptions, ResolutionHotStuff, Locke
 type Proposal = Extract<ResolutionHotStuff["message"], { readonly kind: "generic" }>;
 
 /** Bandra's Byzantine behaviour. Its memory is the latest proposal for which it has withheld its vote. */
-const secretive: Behaviour<ResolutionHotStuff, Proposal | null> = {
+const withholdingReplica: Behaviour<ResolutionHotStuff, Proposal | null> = {
   name: "shows certificates to one ward, and votes too late",
   initial: null,
   act(last, { self, input, effects }) {
-    const pen = { authentication: signatures };
-    const knowsNothing = (view: View) => send(view % wards.length, signNewView(self, view, genesisQC, pen));
-    const said = effects.flatMap((effect): typeof effects => {
+    const signing = { authentication: signatures };
+    const emptyNewView = (view: View) =>
+      send(view % wards.length, signNewView(self, view, genesisQC, signing));
+    const outgoing = effects.flatMap((effect): typeof effects => {
       if (effect.kind !== "send") return [effect];
       const { kind } = effect.message;
       if (kind === "new-view" && effect.message.justify.view === 1 && effect.to === kurla) {
-        return [{ ...effect, to: andheri }, knowsNothing(2)];
+        return [{ ...effect, to: andheri }, emptyNewView(2)];
       }
       return kind === "vote" || kind === "new-view" || kind === "catch-up" ? [] : [effect];
     });
     if (input.kind === "message" && input.message.kind === "generic" && input.from !== self) {
-      return { memory: input.message, effects: said };
+      return { memory: input.message, effects: outgoing };
     }
     if (input.kind !== "timer" || input.timer !== "view" || last === null) {
-      return { memory: last, effects: said };
+      return { memory: last, effects: outgoing };
     }
     const { view } = last.block;
-    const vote = signVote(self, view, digestOf(last.block), pen);
-    const late = send(view % wards.length, vote);
-    return { memory: null, effects: [...said, late, knowsNothing(view + 1)] };
+    const vote = signVote(self, view, digestOf(last.block), signing);
+    const lateVote = send(view % wards.length, vote);
+    return { memory: null, effects: [...outgoing, lateVote, emptyNewView(view + 1)] };
   },
 };
 
@@ -120,10 +121,10 @@ function summarise({ trace, decisions }: Run<ResolutionHotStuff>): LockedAloneSu
     sentIn({ events }).some(
       ({ node, message }) => node === ward && message.kind === "vote" && message.view === view,
     );
-  const views = [...groupedBy(blocks, ({ view }) => view)].map(([view, asked]) => ({
+  const views = [...groupedBy(blocks, ({ view }) => view)].map(([view, deliveries]) => ({
     view,
     leader: wards[view % wards.length]!,
-    refusedBy: asked.flatMap(({ ward }) => (hasVoted(ward, view) ? [] : wards[ward]!)),
+    refusedBy: deliveries.flatMap(({ ward }) => (hasVoted(ward, view) ? [] : wards[ward]!)),
   }));
   return { views: views.filter(({ view }) => view > 1), executedAfter: executedAt ?? null };
 }

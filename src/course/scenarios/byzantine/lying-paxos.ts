@@ -20,7 +20,7 @@ import { agreement, among } from "../../../protocols/properties/index.ts";
 import { singleDecree, type SingleDecree } from "../../../protocols/single-decree/index.ts";
 import { explore, type Model } from "../../../engine/check/index.ts";
 import { play } from "../../../engine/sim/index.ts";
-import { requireWhole, type Story } from "../scenario.ts";
+import { requireIntegerInRange, type Story } from "../scenario.ts";
 import { andheri, bandra, committee, kurla } from "../wards.ts";
 
 const wards = ["Bandra", "Kurla", "Andheri"] as const;
@@ -43,7 +43,7 @@ export const lyingAcceptor: ByzantineStory = {
   title: "One acceptor denies its vote, and two plans are chosen",
   run: () => {
     const lies = onlyAbout(["promise"], paxosLies([drains, pumps]));
-    return broken(lyingAcceptor.title, { [andheri]: lying(lies) }, [
+    return findCounterexample(lyingAcceptor.title, { [andheri]: lying(lies) }, [
       { node: bandra, value: drains },
       { node: kurla, value: pumps },
     ]);
@@ -56,13 +56,13 @@ export const equivocatingProposer: ByzantineStory = {
   title: "One proposer sends different values to Kurla and Andheri, and two values are chosen",
   run: () => {
     const lies = onlyAbout(["accept", "accepted"], paxosLies([drains, pumps]));
-    return broken(equivocatingProposer.title, { [bandra]: equivocating(lies, [andheri]) }, [
+    return findCounterexample(equivocatingProposer.title, { [bandra]: equivocating(lies, [andheri]) }, [
       { node: bandra, value: drains },
     ]);
   },
 };
 
-function broken(
+function findCounterexample(
   title: string,
   faulty: Faulty<SingleDecree<string>>,
   proposals: readonly { readonly node: NodeId; readonly value: string }[],
@@ -107,8 +107,8 @@ export function twoBlocks({
   liars,
   enough,
 }: BlockVote): Story<NaiveVote<string>, FoundViolation> | null {
-  requireWhole("validators", validators, 3, committee.length);
-  requireWhole("liars", liars, 0, validators - 2);
+  requireIntegerInRange("validators", validators, 3, committee.length);
+  requireIntegerInRange("liars", liars, 0, validators - 2);
   const everyone = nodesOf(validators);
   const correct = everyone.slice(0, validators - liars);
   const faulty = Object.fromEntries(everyone.slice(correct.length).map((node) => [node, votesForBoth]));

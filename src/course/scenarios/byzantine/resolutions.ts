@@ -85,13 +85,13 @@ export const resolutions: Scenario<ResolutionOptions, ResolutionPbft, Resolution
   story(options) {
     const { group, faulty, motions, happenings, rules, checkpointEvery, latency, jitter } = options;
     const timing = { ...resolutions.defaults.timing, ...options.timing };
-    const names = namesOf(group);
+    const names = replicaNames(group);
     const correct = nodes(group.nodes).filter((node) => faulty[node] === undefined);
     return {
       protocol: withFaulty(pbft({ group, service: resolutionBook, rules, timing, checkpointEvery }), faulty),
       nodes: names,
       network: reliableNetwork({ kind: "uniform", min: latency, max: latency + jitter }),
-      schedule: [...happenings, ...motions.map(asked)],
+      schedule: [...happenings, ...motions.map(submitMotion)],
       properties: [
         among(
           correct,
@@ -118,13 +118,13 @@ export const resolutionProtocol = (rules: Partial<Rules<string>>): Protocol<Reso
   });
 
 /** Names the replicas after the committee's five wards first, and then after the remaining wards. */
-function namesOf({ nodes }: Group): readonly string[] {
+function replicaNames({ nodes }: Group): readonly string[] {
   const known: readonly string[] = committee;
   return [...known, ...wards.filter((ward) => !known.includes(ward))].slice(0, nodes);
 }
 
 /** Each client sends one request. */
-const asked = ({ plan, node, at }: Motion, client: number): Scheduled<ResolutionPbft> =>
+const submitMotion = ({ plan, node, at }: Motion, client: number): Scheduled<ResolutionPbft> =>
   submit(node, { kind: "execute", client, sequence: 1, command: plan }, at);
 
 function summarise(
@@ -145,13 +145,13 @@ function summarise(
   return {
     books,
     answers,
-    problem: violation && (difference(decisions, names, correct) ?? violation.problem),
+    problem: violation && (describeDivergence(decisions, names, correct) ?? violation.problem),
     messages: countMessages(trace).sent,
   };
 }
 
 /** Describes the first sequence number at which two correct replicas executed different requests. */
-function difference(
+function describeDivergence(
   decisions: Run<ResolutionPbft>["decisions"],
   names: readonly string[],
   correct: readonly NodeId[],
@@ -162,10 +162,10 @@ function difference(
     const { sequence, digest, executed } = decision;
     const ward = names[node]!;
     const what = executed.map(({ command }) => command).join(" and ") || "nothing";
-    const before = known.get(sequence);
-    if (before === undefined) known.set(sequence, { ward, digest, what });
-    else if (before.digest !== digest) {
-      return `Number ${sequence} is ${before.what} at ${before.ward}’s, and ${what} at ${ward}’s.`;
+    const earlier = known.get(sequence);
+    if (earlier === undefined) known.set(sequence, { ward, digest, what });
+    else if (earlier.digest !== digest) {
+      return `Number ${sequence} is ${earlier.what} at ${earlier.ward}’s, and ${what} at ${ward}’s.`;
     }
   }
   return null;

@@ -9,15 +9,15 @@ import {
 } from "../../../protocols/core/index.ts";
 import { joinedLog, soundJoints, type JoinedLog, type Joints } from "../../../protocols/joined-log/index.ts";
 import type { Value } from "../../../protocols/multi-paxos/index.ts";
-import { asks, freshAnswers, goingOn, till, without, type Scene } from "../scene.ts";
-import { amongWards, cutLines, never, submit, tenMilliseconds, withSlowLinks } from "../schedule.ts";
+import { tillRequest, freshAnswers, startingFrom, till, withoutMessages, type Scene } from "../scene.ts";
+import { simulateCommittee, cutLinks, never, submit, tenMilliseconds, withSlowLinks } from "../schedule.ts";
 import { ScriptWriter } from "../script-writer.ts";
 import { andheri, bandra, kurla } from "../wards.ts";
 
 type TillLog = JoinedLog<number, string, string>;
 
 const protocolWith = (joints: Partial<Joints<string>> = {}) =>
-  without<TillLog>(
+  withoutMessages<TillLog>(
     ["forward", "missing", "heartbeat"],
     joinedLog({
       quorums: majority(nodes(3)),
@@ -32,12 +32,12 @@ const protocolWith = (joints: Partial<Joints<string>> = {}) =>
  * Kurla takes over before it arrives.
  */
 export function newSlotScene(): Scene<TillLog> {
-  const before = new ScriptWriter<TillLog>(protocolWith(), 3);
-  before.fireTimer(bandra, "campaign");
-  before.meet(bandra, [bandra, kurla, andheri]);
-  const run = amongWards<TillLog>(3, {
-    protocol: goingOn(protocolWith(), {
-      ...before.standing,
+  const writer = new ScriptWriter<TillLog>(protocolWith(), 3);
+  writer.fireTimer(bandra, "campaign");
+  writer.meet(bandra, [bandra, kurla, andheri]);
+  const run = simulateCommittee<TillLog>(3, {
+    protocol: startingFrom(protocolWith(), {
+      ...writer.standing,
       rings: { [kurla]: { campaign: milliseconds(10) } },
     }),
     network: withSlowLinks(
@@ -46,10 +46,10 @@ export function newSlotScene(): Scene<TillLog> {
       (from, to) => from === bandra && to === andheri,
     ),
     schedule: [
-      cutLines("broken line", [bandra], [kurla]),
-      cutLines("the way back", [kurla], [bandra]),
-      submit(bandra, asks(1, "pay 120"), milliseconds(1)),
-      submit(kurla, asks(2, "how much is left?"), milliseconds(55)),
+      cutLinks("broken line", [bandra], [kurla]),
+      cutLinks("the way back", [kurla], [bandra]),
+      submit(bandra, tillRequest(1, "pay 120"), milliseconds(1)),
+      submit(kurla, tillRequest(2, "how much is left?"), milliseconds(55)),
     ],
     properties: [freshAnswers],
     untilTime: milliseconds(200),
@@ -80,10 +80,10 @@ export function newSlotScene(): Scene<TillLog> {
   };
 }
 
-const inSlot = (value: Value<string>): string =>
+const formatValue = (value: Value<string>): string =>
   value.kind === "commands" ? value.commands.map(({ command }) => `“${command}”`).join(", ") : "a no-op";
 
-function words(message: TillLog["message"]): string {
+function describeMessage(message: TillLog["message"]): string {
   const ballot = "ballot" in message ? formatBallot(message.ballot) : "";
   switch (message.kind) {
     case "prepare":
@@ -91,7 +91,7 @@ function words(message: TillLog["message"]): string {
     case "promise":
       return `promise for ballot ${ballot}`;
     case "accept":
-      return `request to accept ${inSlot(message.value)} in slot ${message.slot} at ballot ${ballot}`;
+      return `request to accept ${formatValue(message.value)} in slot ${message.slot} at ballot ${ballot}`;
     case "accepted":
       return `vote in slot ${message.slot} at ballot ${ballot}`;
     case "nack":
@@ -102,8 +102,8 @@ function words(message: TillLog["message"]): string {
 }
 
 const phrases: Phrasebook<TillLog> = {
-  letter: (message) => `the ${words(message)}`,
-  act: (message) => `sends the ${words(message)}`,
+  letter: (message) => `the ${describeMessage(message)}`,
+  act: (message) => `sends the ${describeMessage(message)}`,
   wish: ({ command }) => `“${command}”`,
   decision: ({ client, result }) => `tells client ${client}: “${result}”`,
   card: {
@@ -112,7 +112,7 @@ const phrases: Phrasebook<TillLog> = {
       ...lastLines(
         disk?.log ?? emptyArray,
         "slot",
-        ({ ballot, value }) => `${inSlot(value)} at ${formatBallot(ballot)}`,
+        ({ ballot, value }) => `${formatValue(value)} at ${formatBallot(ballot)}`,
       ),
     }),
     memory: ({ leading }) =>

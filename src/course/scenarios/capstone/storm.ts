@@ -20,7 +20,7 @@ import type { AcceptorRole } from "../../../protocols/single-decree/index.ts";
 import { drawStorm, runStorm, type Run, type StormProfile } from "../../../engine/sim/index.ts";
 import { lateClient } from "../multi-paxos/ledger-storm.ts";
 import { clientRequest, openFund, pay } from "../multi-paxos/ward-log.ts";
-import { requireWhole, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
+import { requireIntegerInRange, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import { submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
 
@@ -56,7 +56,7 @@ const profile = (wards: readonly string[]): StormProfile<JoinedLedger> => ({
   strikesAmong: 40,
   lengths: [milliseconds(400), milliseconds(1_200)],
   wakeUps: [seconds(1), seconds(2), seconds(3)],
-  requests: (everybody, calm, random) =>
+  requests: (everybody, faultsEndAt, random) =>
     [0, 1, 2].flatMap((client) => {
       const commands = random.integer(2, 4);
       return Array.from({ length: commands }, (_, sequence) => {
@@ -70,7 +70,7 @@ const profile = (wards: readonly string[]): StormProfile<JoinedLedger> => ({
           submit(
             node,
             clientRequest(client, command, sequence),
-            Math.floor(((sequence + random.unit()) * calm) / commands),
+            Math.floor(((sequence + random.unit()) * faultsEndAt) / commands),
           ),
         );
       }).flat();
@@ -87,7 +87,7 @@ export const bmcJoinedStorm: Scenario<JoinedStormOptions, JoinedLedger, JoinedSt
   title: "A monsoon night for your own ledger",
   defaults: { seed: 1, members: 3, parts: {}, joints: {} },
   story({ seed, members, parts, joints }) {
-    requireWhole("members", members, 3, committee.length);
+    requireIntegerInRange("members", members, 3, committee.length);
     const protocol = joinedLog({ quorums: majority(nodes(members)), service: wardLedger, parts, joints });
     const storm = drawStorm(profile(committee.slice(0, members)), seed);
     const run = runStorm<JoinedLedger>({ protocol, properties: [], untilTime: seconds(6) }, storm);
@@ -96,7 +96,7 @@ export const bmcJoinedStorm: Scenario<JoinedStormOptions, JoinedLedger, JoinedSt
       title: `${bmcJoinedStorm.title} (seed ${seed})`,
       run,
       summary: {
-        problem: problemIn(run),
+        problem: findInconsistency(run),
         answers: run.decisions.length,
         stuck: nodes(members)
           .filter((node) => !late.has(lateClient(node)))
@@ -110,7 +110,7 @@ export const bmcJoinedStorm: Scenario<JoinedStormOptions, JoinedLedger, JoinedSt
  * Checks that the replicas' logs agree wherever they overlap, and that every answer matches the result of
  * executing the log. A command that was answered but is missing from the log has been lost.
  */
-function problemIn({ states, decisions }: Run<JoinedLedger>): string | null {
+function findInconsistency({ states, decisions }: Run<JoinedLedger>): string | null {
   const logs = states.flatMap((state, node) => (state === null ? [] : [{ node, log: state.history }]));
   const longest = logs.reduce<SparseArray<Value<LedgerCommand>>>(
     (best, { log }) => (itemsFrom(log).length > itemsFrom(best).length ? log : best),
@@ -120,7 +120,7 @@ function problemIn({ states, decisions }: Run<JoinedLedger>): string | null {
     for (const { index: slot, item } of itemsFrom(log)) {
       const other = itemAt(longest, slot);
       if (other === null || sameData(item, other)) continue;
-      return `Slot ${slot} holds ${inWords(item)} in ${committee[node]}, and ${inWords(other)} elsewhere.`;
+      return `Slot ${slot} holds ${formatValue(item)} in ${committee[node]}, and ${formatValue(other)} elsewhere.`;
     }
   }
   // A log is known to be complete only if its replica is up and has answered a request sent after the faults.
@@ -128,20 +128,20 @@ function problemIn({ states, decisions }: Run<JoinedLedger>): string | null {
     ({ node, decision }) => decision.client === lateClient(node) && states[node] !== null,
   );
   if (!isComplete) return null;
-  const results = resultsOf(longest);
+  const results = replayLog(longest);
   for (const { node, decision } of decisions) {
     const { client, sequence, result } = decision;
     const known = results.get(`${client} ${sequence}`);
     if (known !== undefined && sameData(known, result)) continue;
-    const told = `${committee[node]} answered "${String(result)}" to client ${client}'s command ${sequence}`;
+    const answerText = `${committee[node]} answered "${String(result)}" to client ${client}'s command ${sequence}`;
     return known === undefined
-      ? `${told}, and the log does not hold that command: it is lost.`
-      : `${told}; by the log it is "${String(known)}".`;
+      ? `${answerText}, and the log does not hold that command: it is lost.`
+      : `${answerText}; by the log it is "${String(known)}".`;
   }
   return null;
 }
 
-const inWords = (value: Value<LedgerCommand>): string =>
+const formatValue = (value: Value<LedgerCommand>): string =>
   commandsIn(value)
     .map(({ client, sequence, command }) => `"${command.kind}" (client ${client}, command ${sequence})`)
     .join(" and ") || "a no-op";
@@ -150,7 +150,7 @@ const inWords = (value: Value<LedgerCommand>): string =>
  * Executes the log, skipping duplicates, and returns each command's result, keyed by client and sequence
  * number.
  */
-function resultsOf(log: SparseArray<Value<LedgerCommand>>): ReadonlyMap<string, LedgerResult> {
+function replayLog(log: SparseArray<Value<LedgerCommand>>): ReadonlyMap<string, LedgerResult> {
   const results = new Map<string, LedgerResult>();
   const last = new Map<number, number>();
   let state: LedgerState = wardLedger.initial;
@@ -165,15 +165,15 @@ function resultsOf(log: SparseArray<Value<LedgerCommand>>): ReadonlyMap<string, 
 }
 
 /** A planted bug: an acceptor that replies before it writes to stable storage. */
-export function hasty<V>(careful: AcceptorRole<V>): AcceptorRole<V> {
+export function hasty<V>(acceptor: AcceptorRole<V>): AcceptorRole<V> {
   function answersFirst<S extends { readonly effects: readonly { readonly kind: string }[] }>(step: S): S {
     const writes = step.effects.filter(({ kind }) => kind === "persist");
     return { ...step, effects: [...step.effects.filter(({ kind }) => kind !== "persist"), ...writes] };
   }
   return {
-    initial: careful.initial,
-    onPrepare: (...asked) => answersFirst(careful.onPrepare(...asked)),
-    onAccept: (...asked) => answersFirst(careful.onAccept(...asked)),
+    initial: acceptor.initial,
+    onPrepare: (...args) => answersFirst(acceptor.onPrepare(...args)),
+    onAccept: (...args) => answersFirst(acceptor.onAccept(...args)),
   };
 }
 
@@ -199,9 +199,9 @@ export function stormyNights(
 }
 
 /** The length of one sampling window, in milliseconds. */
-const window = 1100;
+const windowMs = 1100;
 
-const all = [0, 1, 2, 3, 4];
+const allNodes = [0, 1, 2, 3, 4];
 
 /** The number of answers in each sampling window of {@link recordedCluster}. */
 const answers = [
@@ -216,23 +216,23 @@ const answers = [
  */
 export const recordedCluster = {
   words: "the reference solutions",
-  nodes: all.length,
+  nodes: allNodes.length,
   duration: 60_000,
-  answeredAt: answers.flatMap((count, nth) =>
-    Array.from({ length: count }, (_, place) => window * (nth + place / count)),
+  answeredAt: answers.flatMap((count, windowIndex) =>
+    Array.from({ length: count }, (_, index) => windowMs * (windowIndex + index / count)),
   ),
   faults: [
     { kind: "pause", nodes: [1, 2], from: 1925, to: 3996, words: "nodes 1, 2 paused" },
-    { kind: "kill", nodes: all, from: 5275, to: 10031, words: "power failure: all nodes killed" },
+    { kind: "kill", nodes: allNodes, from: 5275, to: 10031, words: "power failure: all nodes killed" },
     { kind: "cut", nodes: [2], from: 14264, to: 15858, words: "node 2 cut off" },
     { kind: "cut", nodes: [1], from: 16439, to: 18813, words: "node 1 cut off" },
     { kind: "kill", nodes: [0], from: 20302, to: 21323, words: "node 0 killed" },
     { kind: "pause", nodes: [1, 4], from: 21909, to: 23232, words: "nodes 1, 4 paused" },
     { kind: "pause", nodes: [1, 4], from: 24705, to: 26360, words: "nodes 1, 4 paused" },
-    { kind: "kill", nodes: all, from: 26616, to: 30844, words: "power failure: all nodes killed" },
+    { kind: "kill", nodes: allNodes, from: 26616, to: 30844, words: "power failure: all nodes killed" },
     { kind: "cut", nodes: [4], from: 38010, to: 38292, words: "node 4 cut off" },
     { kind: "pause", nodes: [0], from: 39245, to: 40009, words: "node 0 paused" },
-    { kind: "kill", nodes: all, from: 41270, to: 45833, words: "power failure: all nodes killed" },
+    { kind: "kill", nodes: allNodes, from: 41270, to: 45833, words: "power failure: all nodes killed" },
     { kind: "cut", nodes: [3], from: 49231, to: 50145, words: "node 3 cut off" },
     { kind: "pause", nodes: [2, 4], from: 50441, to: 52845, words: "nodes 2, 4 paused" },
     { kind: "cut", nodes: [0, 1], from: 53889, to: 54736, words: "nodes 0, 1 cut off" },

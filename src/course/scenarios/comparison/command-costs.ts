@@ -42,16 +42,19 @@ const delay: Duration = milliseconds(1);
 
 /** When an unmeasured warm-up command is sent. A leader has been elected by then. */
 const warmUp: Time = milliseconds(800);
-const begins: Time = seconds(1);
+const startsAt: Time = seconds(1);
 
 /** Long enough for all messages of one command to arrive before the next command. */
-const every: Duration = milliseconds(30);
+const interval: Duration = milliseconds(30);
 
 const commands = 40;
 
-const moments: readonly Time[] = Array.from({ length: commands }, (_, nth) => begins + nth * every);
+const requestTimes: readonly Time[] = Array.from(
+  { length: commands },
+  (_, index) => startsAt + index * interval,
+);
 
-const endsAt: Time = begins + (commands + 1) * every;
+const endsAt: Time = startsAt + (commands + 1) * interval;
 
 /** Subtracts an idle run from runs with the same seed whose commands go to the leader or to a follower. */
 export function measureCommandCosts<V extends Vocabulary>(
@@ -73,7 +76,7 @@ export function measureCommandCosts<V extends Vocabulary>(
   return {
     atLeader: costs("leader"),
     atFollower: costs("follower"),
-    idleMessages: (idle.messages * seconds(1)) / (endsAt - begins),
+    idleMessages: (idle.messages * seconds(1)) / (endsAt - startsAt),
   };
 }
 
@@ -83,7 +86,7 @@ function measuredRun<V extends Vocabulary>(
   seed: number,
   at: "leader" | "follower" | null,
 ) {
-  const check = watchClients(system);
+  const clientLog = watchClients(system);
   const wire = new WireMeter<V>();
   const { run } = runWithClients(system, {
     nodes,
@@ -92,7 +95,7 @@ function measuredRun<V extends Vocabulary>(
     endsAt,
     trace: "off",
     story: (_clients, meter) =>
-      [warmUp, ...(at === null ? [] : moments)].map((moment, client) => ({
+      [warmUp, ...(at === null ? [] : requestTimes)].map((moment, client) => ({
         at: moment,
         happens: () => {
           const leader: NodeId = meter.leader ?? 0;
@@ -102,13 +105,13 @@ function measuredRun<V extends Vocabulary>(
         },
       })),
     observer: (event) => {
-      check.observe(event);
-      if (event.at >= begins) wire.see(event);
+      clientLog.observe(event);
+      if (event.at >= startsAt) wire.see(event);
     },
   });
   if (run.violation !== null) throw new Error(run.violation.problem);
   const { messages, bytes } = wire.reading.total;
-  return { messages, bytes, answers: check.answers.slice(1) };
+  return { messages, bytes, answers: clientLog.answers.slice(1) };
 }
 
 /** Tracks the clients of a replicated counter, each of which increments it once. */

@@ -60,18 +60,22 @@ export function compare({
   };
 }
 
-const [before, after, long] = [50, 150, 150].map((time) => milliseconds(time)) as [number, number, number];
+const [lookBehind, lookAhead, minGap] = [50, 150, 150].map((time) => milliseconds(time)) as [
+  number,
+  number,
+  number,
+];
 
 /**
  * Whether clients see a gap of more than 150 ms just as a partitioned leader rejoins. That is longer than
  * message delays explain, and shorter than an election timeout.
  */
 export function stopsAfterRepair({ schedule, answers }: Pick<Comparison, "schedule" | "answers">): boolean {
-  const mended = schedule.troubles.find(({ kind }) => kind === "cut off")?.to;
-  if (mended === undefined) return false;
-  return answers.some(({ at }, nth) => {
-    const next = answers[nth + 1]?.at ?? at;
-    return at >= mended - before && at < mended + after && next - at > long;
+  const healedAt = schedule.troubles.find(({ kind }) => kind === "cut off")?.to;
+  if (healedAt === undefined) return false;
+  return answers.some(({ at }, index) => {
+    const next = answers[index + 1]?.at ?? at;
+    return at >= healedAt - lookBehind && at < healedAt + lookAhead && next - at > minGap;
   });
 }
 
@@ -120,10 +124,10 @@ export function logRow(
     "median (ms)": rounded(mean(reports.map(({ latency }) => latency.p50)) / 1_000, 1),
     "99 % within (ms)": rounded(mean(reports.map(({ latency }) => latency.p99)) / 1_000),
     ...gaps((name) => {
-      const suffered = reports.flatMap(({ troubles }) =>
+      const faultEffects = reports.flatMap(({ troubles }) =>
         troubles.filter(({ trouble }) => faultKindOf(trouble) === name),
       );
-      return rounded(mean(suffered.map(({ gap }) => gap)) / 1_000);
+      return rounded(mean(faultEffects.map(({ gap }) => gap)) / 1_000);
     }),
     unanswered: sumOf(reports, ({ asked, answered }) => asked - answered),
     lost: sumOf(reports, ({ lost }) => lost),
@@ -132,8 +136,8 @@ export function logRow(
   };
 }
 
-export function gaps<Cell>(of: (name: FaultKind) => Cell): Gaps<Cell> {
-  return Object.fromEntries(faultKinds.map((name) => [`${name}: gap (ms)`, of(name)])) as Gaps<Cell>;
+export function gaps<Cell>(cellFor: (name: FaultKind) => Cell): Gaps<Cell> {
+  return Object.fromEntries(faultKinds.map((name) => [`${name}: gap (ms)`, cellFor(name)])) as Gaps<Cell>;
 }
 
 export const crashTolerantProtocols = comparedProtocols.filter(({ tolerates }) => tolerates === "crashes");
@@ -150,8 +154,8 @@ export function comparisonByQuestion(options: TableOptions): readonly Readonly<R
 }
 
 /** Formats a fault count: `1 crash`, `2 liars`. */
-export function inWords(f: number, what: ComparedProtocol["tolerates"]): string {
-  const [one, many] = what === "crashes" ? ["crash", "crashes"] : ["liar", "liars"];
+export function inWords(f: number, faultModel: ComparedProtocol["tolerates"]): string {
+  const [one, many] = faultModel === "crashes" ? ["crash", "crashes"] : ["liar", "liars"];
   return `${f} ${f === 1 ? one : many}`;
 }
 
@@ -171,8 +175,8 @@ export type FactRow = Readonly<Record<string, number | string>>;
 /** Compares how the crash-tolerant protocols' logs behave on disk, using the same runs for each. */
 export function logTable({ f, seeds }: TableOptions): readonly FactRow[] {
   const columns = crashTolerantProtocols.map(({ name, closely }) => {
-    const looks = closely === null ? null : seedsUpTo(seeds).map((seed) => closely({ f, seed }));
-    return [name, logFacts(looks)] as const;
+    const inspections = closely === null ? null : seedsUpTo(seeds).map((seed) => closely({ f, seed }));
+    return [name, logFacts(inspections)] as const;
   });
   return Object.keys(columns[0]![1]).map((question) => ({
     question,
@@ -180,28 +184,31 @@ export function logTable({ f, seeds }: TableOptions): readonly FactRow[] {
   }));
 }
 
-export const logFacts = (looks: readonly CloserLook[] | null) => ({
-  "runs in which a node's log had a hole": shareOf(looks, ({ hadHole }) => hadHole),
-  "elections won without all that had been executed": wonWithout(looks),
-  "runs in which a command overtook an earlier one of its leader": shareOf(
-    looks,
-    (look) => look.overtaken > 0,
+export const logFacts = (inspections: readonly CloserLook[] | null) => ({
+  "runs in which a node's log had a hole": formatShare(inspections, ({ hadHole }) => hadHole),
+  "elections won without all that had been executed": formatIncompleteWinners(inspections),
+  "runs in which a command overtook an earlier one of its leader": formatShare(
+    inspections,
+    (inspection) => inspection.overtaken > 0,
   ),
 });
 
 const noDisk = "keeps no log on disk";
-const noLook = "only of logs that bear crashes";
+const notInspected = "only of logs that bear crashes";
 
 /** Counts the runs that satisfy the predicate, as in `6 of 20`. */
-function shareOf(looks: readonly CloserLook[] | null, isSo: (look: CloserLook) => boolean | null): string {
-  if (looks === null) return noLook;
-  const answers = looks.map(isSo);
+function formatShare(
+  inspections: readonly CloserLook[] | null,
+  predicate: (inspection: CloserLook) => boolean | null,
+): string {
+  if (inspections === null) return notInspected;
+  const answers = inspections.map(predicate);
   if (answers.includes(null)) return noDisk;
-  return `${answers.filter((answer) => answer === true).length} of ${looks.length}`;
+  return `${answers.filter((answer) => answer === true).length} of ${inspections.length}`;
 }
 
-function wonWithout(looks: readonly CloserLook[] | null): string {
-  if (looks === null) return noLook;
-  if (looks.some(({ lacking }) => lacking === null)) return noDisk;
-  return `${sumOf(looks, (look) => look.lacking ?? 0)} of ${sumOf(looks, (look) => look.elections)}`;
+function formatIncompleteWinners(inspections: readonly CloserLook[] | null): string {
+  if (inspections === null) return notInspected;
+  if (inspections.some(({ lacking }) => lacking === null)) return noDisk;
+  return `${sumOf(inspections, (inspection) => inspection.lacking ?? 0)} of ${sumOf(inspections, (inspection) => inspection.elections)}`;
 }

@@ -15,7 +15,7 @@ import {
   type CounterPaxos,
   type CounterSystem,
 } from "../monitoring/clients.ts";
-import { protocolCalled } from "../scenario.ts";
+import { findProtocol } from "../scenario.ts";
 import { measureCommandCosts, type CalmCosts, type CalmOptions } from "./command-costs.ts";
 import { inspectLog, type CloserLook, type DiskLens } from "./inspect-log.ts";
 import { runTrial, type TrialOptions, type TrialReport } from "./trial.ts";
@@ -93,32 +93,32 @@ export const commonTiming: CommonTiming = {
 };
 
 export function comparedProtocol<V extends Vocabulary>(entry: ProtocolEntry<V>): ComparedProtocol {
-  const { system, ...introduction } = entry;
-  const { nodesFor } = introduction;
-  const systemOf = (nodes: number): CounterSystem<V> => {
-    const entered = system(nodes, commonTiming);
-    return withSafetyProperties(entered.logEventIn, entered);
+  const { system, ...description } = entry;
+  const { nodesFor } = description;
+  const buildSystem = (nodes: number): CounterSystem<V> => {
+    const built = system(nodes, commonTiming);
+    return withSafetyProperties(built.logEventIn, built);
   };
   const measuredCosts = new Map<string, CalmCosts>();
   return {
-    ...introduction,
+    ...description,
     calm: (options) => {
       // The fault-free costs do not depend on the schedule, so they are cached.
       const key = `${options.f} ${options.seed}`;
       const nodes = nodesFor(options.f);
-      const costs = measuredCosts.get(key) ?? measureCommandCosts(systemOf(nodes), nodes, options);
+      const costs = measuredCosts.get(key) ?? measureCommandCosts(buildSystem(nodes), nodes, options);
       measuredCosts.set(key, costs);
       return costs;
     },
     closely:
-      introduction.tolerates === "lies"
+      description.tolerates === "lies"
         ? null
         : ({ f, seed }) => {
             const { logEventIn, onDisk = null } = system(nodesFor(f), commonTiming);
-            return inspectLog(systemOf(nodesFor(f)), nodesFor(f), seed, { logEventIn, onDisk });
+            return inspectLog(buildSystem(nodesFor(f)), nodesFor(f), seed, { logEventIn, onDisk });
           },
     within: (nodes, timing, use) => use(system(nodes, timing)),
-    trial: (f, options) => runTrial(systemOf(nodesFor(f)), nodesFor(f), options),
+    trial: (f, options) => runTrial(buildSystem(nodesFor(f)), nodesFor(f), options),
   };
 }
 
@@ -136,14 +136,14 @@ const multiPaxosEntry = comparedProtocol<CounterPaxos>({
   }),
 });
 
-const raftEntry = raftNamed("Raft", false);
+const raftEntry = createRaftEntry("Raft", false);
 
 /**
  * Raft with pre-vote, in which a rejoining server does not depose the leader (Ongaro's thesis, section 9.6).
  */
-export const raftWithPreVote = raftNamed("Raft with pre-vote", true);
+export const raftWithPreVote = createRaftEntry("Raft with pre-vote", true);
 
-function raftNamed(name: string, preVote: boolean): ComparedProtocol {
+function createRaftEntry(name: string, preVote: boolean): ComparedProtocol {
   return comparedProtocol<raft.Raft<number, number, number>>({
     name,
     paper: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014",
@@ -234,5 +234,4 @@ export const comparedProtocols: readonly ComparedProtocol[] = [
 ];
 
 /** @throws RangeError for an unknown name. */
-export const findComparedProtocol = (name: string): ComparedProtocol =>
-  protocolCalled(name, comparedProtocols);
+export const findComparedProtocol = (name: string): ComparedProtocol => findProtocol(name, comparedProtocols);

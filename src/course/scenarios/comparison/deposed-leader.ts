@@ -68,23 +68,23 @@ export const deposedLeader: Scenario<DeposedLeaderOptions, WardZab, DeposedLeade
     network: fiveMilliseconds,
     properties: [logAgreement(logEventIn), appliedInOrder(logEventIn), atMostOnce(logEventIn)],
     untilTime: deposedLeaderMoments.end,
-    ...followingLeaders(crashes),
+    ...trackLeaders(crashes),
   }),
 });
 
 /**
  * Builds a schedule that tracks the elected leaders during the run, so that the faults hit the right node.
  */
-function followingLeaders(crashes: boolean) {
+function trackLeaders(crashes: boolean) {
   const moments = deposedLeaderMoments;
   const leaders: NodeId[] = [];
-  const first = (): NodeId => leaders[0] ?? 0;
+  const firstLeader = (): NodeId => leaders[0] ?? 0;
   let proposal: string | null = null;
   let discardedAt: Time | null = null;
 
   function observer(event: TraceEvent<WardZab>): void {
     if (event.kind === "send" && event.message.kind === "commit-ld") leaders.push(event.node);
-    if (event.kind !== "persist" || event.node !== first()) return;
+    if (event.kind !== "persist" || event.node !== firstLeader()) return;
     const zxids = itemsFrom(event.value.log).map(({ item }) => formatZxid(item.zxid));
     if (event.at === moments.proposal) proposal = zxids.at(-1) ?? null;
     if (proposal !== null) discardedAt = zxids.includes(proposal) ? null : (discardedAt ?? event.at);
@@ -93,7 +93,7 @@ function followingLeaders(crashes: boolean) {
   function* schedule(): Generator<Scheduled<WardZab>> {
     yield submit(0, clientRequest(0, openFund(50)), moments.opening);
     yield submit(1, clientRequest(1, pay(5)), moments.opening + milliseconds(50));
-    const deposed = first();
+    const deposed = firstLeader();
     const others = nodes(committee.length).filter((node) => node !== deposed);
     yield separate("flood", [[deposed], others], moments.flood);
     yield submit(deposed, clientRequest(2, pay(20)), moments.proposal);
@@ -104,7 +104,7 @@ function followingLeaders(crashes: boolean) {
   }
 
   function summary({ trace, violation }: Run<WardZab>): DeposedLeaderSummary {
-    const next = leaders.find((node) => node !== first());
+    const next = leaders.find((node) => node !== firstLeader());
     const successor = next === undefined ? null : committee[next]!;
     const delivered = committee.map((): string[] => []);
     for (const event of trace.events) {
@@ -113,7 +113,7 @@ function followingLeaders(crashes: boolean) {
       delivered[event.node]!.push(formatZxid(event.decision.transaction.zxid));
     }
     const problem = violation?.problem ?? null;
-    return { deposed: committee[first()]!, successor, proposal, discardedAt, delivered, problem };
+    return { deposed: committee[firstLeader()]!, successor, proposal, discardedAt, delivered, problem };
   }
 
   return { observer, schedule: schedule(), summary };

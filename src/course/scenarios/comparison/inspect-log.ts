@@ -49,8 +49,8 @@ export function inspectLog<V extends Vocabulary>(
   seed: number,
   lenses: Lenses<V>,
 ): CloserLook {
-  const check = watchClients(system);
-  const watch = watchLogs(system, lenses);
+  const clientLog = watchClients(system);
+  const logWatcher = watchLogs(system, lenses);
   const rate = 500;
   runWithClients(system, {
     nodes,
@@ -67,17 +67,17 @@ export function inspectLog<V extends Vocabulary>(
       ...crashAndRestart({ at: crashAt, restartAt: null, victims: () => [meter.leader ?? 0] }, clients),
     ],
     observer: (event) => {
-      check.observe(event);
-      watch.observe(event);
+      clientLog.observe(event);
+      logWatcher.observe(event);
     },
   });
-  const { hadHole, elections, lacking } = watch.seen;
-  const ofDisks = <T>(value: T) => (lenses.onDisk === null ? null : value);
+  const { hadHole, elections, lacking } = logWatcher.seen;
+  const ifOnDisk = <T>(value: T) => (lenses.onDisk === null ? null : value);
   return {
-    hadHole: ofDisks(hadHole),
+    hadHole: ifOnDisk(hadHole),
     elections,
-    lacking: ofDisks(lacking),
-    overtaken: overtaken(check.sums),
+    lacking: ifOnDisk(lacking),
+    overtaken: overtaken(clientLog.sums),
   };
 }
 
@@ -92,10 +92,10 @@ function overtaken(results: ReadonlyMap<number, number>): number {
     .slice(1)
     .map(([, sum]) => sum);
   let count = 0;
-  let least = Infinity;
+  let minLaterSum = Infinity;
   for (const sum of inOrder.toReversed()) {
-    if (sum > least) count++;
-    least = Math.min(least, sum);
+    if (sum > minLaterSum) count++;
+    minLaterSum = Math.min(minLaterSum, sum);
   }
   return count;
 }
@@ -106,11 +106,11 @@ function watchLogs<V extends Vocabulary>({ lens }: CounterSystem<V>, { logEventI
   const logs = new Map<NodeId, Log>();
   const executed = new Set<number>();
   /** For each candidate, its current ballot and the log that it had on disk when the election began. */
-  const open = new Map<NodeId, { readonly ballot: Ballot; readonly log: Log | undefined }>();
+  const campaigns = new Map<NodeId, { readonly ballot: Ballot; readonly log: Log | undefined }>();
   const seen = { hadHole: false, elections: 0, lacking: 0 };
-  const isOpen = (node: NodeId, ballot: Ballot) =>
-    open.has(node) && sameBallot(open.get(node)!.ballot, ballot);
-  function lacksSome({ start, entries }: Log): boolean {
+  const isCampaigning = (node: NodeId, ballot: Ballot) =>
+    campaigns.has(node) && sameBallot(campaigns.get(node)!.ballot, ballot);
+  function lacksExecutedSlot({ start, entries }: Log): boolean {
     const held = new Set(entries.map(({ slot }) => slot));
     return [...executed].some((slot) => slot >= start && !held.has(slot));
   }
@@ -118,19 +118,19 @@ function watchLogs<V extends Vocabulary>({ lens }: CounterSystem<V>, { logEventI
     if (event.kind === "persist" && onDisk !== null) {
       const log = onDisk(event.value);
       logs.set(event.node, log);
-      seen.hadHole ||= log.entries.some(({ slot }, nth) => slot !== log.start + nth);
+      seen.hadHole ||= log.entries.some(({ slot }, index) => slot !== log.start + index);
     }
     const applied = event.kind === "decide" ? logEventIn(event.decision) : null;
     if (applied?.kind === "applied") executed.add(applied.slot);
     if (event.kind !== "send") return;
     const { node, message } = event;
-    const [ballot, led] = [lens.campaign(message), lens.leads(message)];
-    if (ballot !== null && !isOpen(node, ballot)) open.set(node, { ballot, log: logs.get(node) });
-    if (led === null || !isOpen(node, led)) return;
-    const { log } = open.get(node)!;
-    open.delete(node);
+    const [ballot, leaderBallot] = [lens.campaign(message), lens.leads(message)];
+    if (ballot !== null && !isCampaigning(node, ballot)) campaigns.set(node, { ballot, log: logs.get(node) });
+    if (leaderBallot === null || !isCampaigning(node, leaderBallot)) return;
+    const { log } = campaigns.get(node)!;
+    campaigns.delete(node);
     seen.elections++;
-    if (log !== undefined && lacksSome(log)) seen.lacking++;
+    if (log !== undefined && lacksExecutedSlot(log)) seen.lacking++;
   }
   return { seen, observe };
 }

@@ -20,7 +20,7 @@ import { constantNetwork, outage, submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
 
 /** The types that the compared protocols share. All of them accept `execute` requests. */
-interface Replicating extends Vocabulary {
+interface ReplicationTypes extends Vocabulary {
   readonly message: { readonly kind: string };
   readonly decision: { readonly kind: string };
 }
@@ -48,13 +48,13 @@ const secondClient = 2;
 
 /** For each protocol, a function that runs three replicas through opening the fund and making one payment. */
 export const onePayment = {
-  "Multi-Paxos": payWith(multiPaxos({ quorums: majority(nodes(3)), service: wardLedger })),
-  Raft: payWith(raft({ members: nodes(3), service: wardLedger })),
-  Zab: payWith(zab({ processes: 3, service: wardLedger })),
-  "Viewstamped Replication": payWith(viewstampedReplication({ replicas: 3, service: wardLedger })),
+  "Multi-Paxos": paymentScenario(multiPaxos({ quorums: majority(nodes(3)), service: wardLedger })),
+  Raft: paymentScenario(raft({ members: nodes(3), service: wardLedger })),
+  Zab: paymentScenario(zab({ processes: 3, service: wardLedger })),
+  "Viewstamped Replication": paymentScenario(viewstampedReplication({ replicas: 3, service: wardLedger })),
 } as const;
 
-function payWith<V extends Replicating>(protocol: Protocol<V>) {
+function paymentScenario<V extends ReplicationTypes>(protocol: Protocol<V>) {
   return (options: OnePaymentOptions = {}): Story<V, OnePaymentSummary> => {
     const { down, secondAt, untilTime = moments.end } = options;
     const schedule: readonly Scheduled<V>[] = [
@@ -66,10 +66,10 @@ function payWith<V extends Replicating>(protocol: Protocol<V>) {
     const network = constantNetwork(milliseconds(5), "fifo");
     const run = simulate<V>({ protocol, nodes: wards, seed: 2, network, schedule, untilTime });
     const { trace, decisions } = run;
-    const ofPayment = trace.events.filter(({ at }) => at >= moments.payment && at < moments.end);
+    const paymentEvents = trace.events.filter(({ at }) => at >= moments.payment && at < moments.end);
     const summary = {
       messages: countMessages(trace).sent,
-      diskWrites: ofPayment.filter(({ kind }) => kind === "persist").length,
+      diskWrites: paymentEvents.filter(({ kind }) => kind === "persist").length,
       isSecondAnswered: decisions.some(
         ({ decision }) =>
           decision.kind === "answered" && "client" in decision && decision.client === secondClient,

@@ -21,7 +21,7 @@ export interface FaultSchedule {
 /** A fault with a start and an end. */
 export type ScheduledFault = NodeFault | LinkFault;
 
-export interface NodeFault extends Lasting {
+export interface NodeFault extends Interval {
   readonly kind:
     /** The nodes lose everything but their disks, and restart at the end. */
     | "crash"
@@ -41,14 +41,14 @@ export interface NodeFault extends Lasting {
 }
 
 /** Affects the links between all nodes. */
-export interface LinkFault extends Lasting {
+export interface LinkFault extends Interval {
   readonly kind: "bad links";
   /** The probability that a message is lost; `duplication` is the probability that it is duplicated. */
   readonly loss: number;
   readonly duplication: number;
 }
 
-interface Lasting {
+interface Interval {
   readonly from: Time;
   readonly to: Time;
 }
@@ -85,13 +85,13 @@ export type FaultKind = (typeof faultKinds)[number];
  * @throws RangeError if f or the seed is not a whole number, or f is below 1.
  */
 export function randomSchedule({ f, seed }: DrawOptions): FaultSchedule {
-  requireFaults(f);
+  validateFaultCount(f);
   const random = createRandom(seed, "troubles");
   const troubles: ScheduledFault[] = [];
   let from = opening;
   for (const name of random.shuffle(faultKinds)) {
     from += milliseconds(random.integer(600, 900));
-    const fault = draw(name, f, from, random);
+    const fault = drawFault(name, f, from, random);
     troubles.push(fault);
     from = fault.to;
   }
@@ -102,7 +102,7 @@ export function randomSchedule({ f, seed }: DrawOptions): FaultSchedule {
  * The leader and f - 1 other nodes crash at once and restart after 1.5 seconds. There are no other faults.
  */
 export function randomOutage({ f, seed }: DrawOptions): FaultSchedule {
-  requireFaults(f);
+  validateFaultCount(f);
   const random = createRandom(seed, "troubles");
   const from = opening + milliseconds(500) + random.integer(0, milliseconds(500));
   const to = from + milliseconds(1_500);
@@ -121,23 +121,23 @@ export function faultKindOf(fault: ScheduledFault): FaultKind {
   return fault.kind === "bad links" ? fault.kind : kinds[fault.kind];
 }
 
-function draw(name: FaultKind, f: number, from: number, random: Random): ScheduledFault {
-  const lasting = (least: number, most: number): number => from + milliseconds(random.integer(least, most));
-  const some = (): readonly number[] => withLeader(random.integer(0, f - 1), f, random);
+function drawFault(name: FaultKind, f: number, from: number, random: Random): ScheduledFault {
+  const drawEnd = (min: number, max: number): number => from + milliseconds(random.integer(min, max));
+  const drawVictims = (): readonly number[] => withLeader(random.integer(0, f - 1), f, random);
 
   switch (name) {
     case "leader crashes":
-      return { kind: "crash", from, to: lasting(800, 1_400), places: some() };
+      return { kind: "crash", from, to: drawEnd(800, 1_400), places: drawVictims() };
     case "followers crash":
-      return { kind: "crash", from, to: lasting(800, 1_400), places: followers(f, f, random) };
+      return { kind: "crash", from, to: drawEnd(800, 1_400), places: followers(f, f, random) };
     case "leader cut off":
-      return { kind: "cut off", from, to: lasting(800, 1_400), places: some() };
+      return { kind: "cut off", from, to: drawEnd(800, 1_400), places: drawVictims() };
     case "leader stands still":
-      return { kind: "standstill", from, to: lasting(600, 1_000), places: [0] };
+      return { kind: "standstill", from, to: drawEnd(600, 1_000), places: [0] };
     case "leader slow":
-      return { kind: "slow", from, to: lasting(500, 900), places: [0] };
+      return { kind: "slow", from, to: drawEnd(500, 900), places: [0] };
     case "bad links":
-      return { kind: "bad links", from, to: lasting(600, 1_000), loss: 0.1, duplication: 0.1 };
+      return { kind: "bad links", from, to: drawEnd(600, 1_000), loss: 0.1, duplication: 0.1 };
   }
 }
 
@@ -151,7 +151,7 @@ function followers(count: number, f: number, random: Random): readonly number[] 
   return places.slice(0, count).toSorted((a, b) => a - b);
 }
 
-function requireFaults(f: number): void {
+function validateFaultCount(f: number): void {
   if (Number.isInteger(f) && f >= 1) return;
   throw new RangeError(`f, the number of faulty nodes, must be a whole number of at least 1; got ${f}.`);
 }

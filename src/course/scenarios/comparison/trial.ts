@@ -66,7 +66,7 @@ export interface FaultEffect {
 }
 
 /** How long a client waits for an answer before it tries the next node. */
-const clientPatience: Duration = milliseconds(500);
+const clientTimeout: Duration = milliseconds(500);
 
 /** How long the run continues after the last request. */
 const grace: Duration = milliseconds(1_500);
@@ -78,7 +78,7 @@ export function runTrial<V extends Vocabulary>(
 ): TrialReport {
   const { troubles, until } = schedule;
   const endsAt = until + grace;
-  const check = watchClients(system);
+  const clientLog = watchClients(system);
   const victimsOf = new Map<ScheduledFault, readonly NodeId[]>();
   let messages = 0;
   const { run } = runWithClients(system, {
@@ -89,17 +89,17 @@ export function runTrial<V extends Vocabulary>(
     trace: "off",
     story: (clients, meter) => [
       ...clients.start(rate, opening, until),
-      ...clients.retryAfter(clientPatience, opening, endsAt),
-      ...troubles.flatMap((fault, nth) =>
-        nodeFault(fault, `trouble ${nth}`, { nodes, clients, meter, victimsOf }),
+      ...clients.retryAfter(clientTimeout, opening, endsAt),
+      ...troubles.flatMap((fault, index) =>
+        nodeFault(fault, `trouble ${index}`, { nodes, clients, meter, victimsOf }),
       ),
     ],
     observer: (event) => {
-      check.observe(event);
+      clientLog.observe(event);
       if (event.kind === "send" && event.to !== event.node) messages++;
     },
   });
-  const { askedAt, sums, answers } = check;
+  const { askedAt, sums, answers } = clientLog;
   const executed = Math.max(0, ...sums.values());
   // No requests are sent after `until`, so a later gap is not an outage.
   const silence = (from: number, to: number) => longestSilence(answers, from, Math.min(to, until));
@@ -111,10 +111,10 @@ export function runTrial<V extends Vocabulary>(
     answers,
     messages: messages / Math.max(1, answers.length),
     gap: silence(answers[0]?.at ?? opening, until),
-    troubles: troubles.map((fault, nth) => ({
+    troubles: troubles.map((fault, index) => ({
       trouble: fault,
       victims: victimsOf.get(fault) ?? [],
-      gap: silence(fault.from, troubles[nth + 1]?.from ?? until),
+      gap: silence(fault.from, troubles[index + 1]?.from ?? until),
     })),
     // If two clients got the same counter value, one of their increments was lost.
     lost: sums.size - new Set(sums.values()).size,
@@ -153,10 +153,10 @@ function nodeFault<V extends Vocabulary>(
   { nodes, clients, meter, victimsOf }: FaultTarget<V>,
 ): readonly Moment<V>[] {
   if (fault.kind === "bad links") return [];
-  requirePlaces(fault, nodes);
+  validateOffsets(fault, nodes);
   const { from, to, places } = fault;
   function victims(): readonly NodeId[] {
-    const chosen = victimsOf.get(fault) ?? places.map((place) => ((meter.leader ?? 0) + place) % nodes);
+    const chosen = victimsOf.get(fault) ?? places.map((offset) => ((meter.leader ?? 0) + offset) % nodes);
     victimsOf.set(fault, chosen);
     return chosen;
   }
@@ -176,16 +176,16 @@ function nodeFault<V extends Vocabulary>(
     case "standstill":
       return pause(from, to);
     case "slow":
-      return numbersBelow(Math.floor((to - from) / slowTurn)).flatMap((nth) =>
-        pause(from + nth * slowTurn, from + nth * slowTurn + slowPause),
+      return numbersBelow(Math.floor((to - from) / slowTurn)).flatMap((index) =>
+        pause(from + index * slowTurn, from + index * slowTurn + slowPause),
       );
   }
 }
 
-function requirePlaces({ kind, places }: NodeFault, nodes: number): void {
-  const wrong = places.find((place) => !Number.isInteger(place) || place < 0 || place >= nodes);
-  if (wrong === undefined) return;
+function validateOffsets({ kind, places }: NodeFault, nodes: number): void {
+  const invalid = places.find((offset) => !Number.isInteger(offset) || offset < 0 || offset >= nodes);
+  if (invalid === undefined) return;
   throw new RangeError(
-    `The "${kind}" fault has ${wrong} in its places, but with ${nodes} nodes they must be from 0 to ${nodes - 1}.`,
+    `The "${kind}" fault has ${invalid} in its places, but with ${nodes} nodes they must be from 0 to ${nodes - 1}.`,
   );
 }

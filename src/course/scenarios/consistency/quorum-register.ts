@@ -70,7 +70,7 @@ export interface RegisterOptions {
 export function quorumRegister(options: RegisterOptions): Protocol<QuorumRegister> {
   const { initial, writes, writesBack } = options;
   const copies = nodes(options.copies);
-  const store = (newest: Versioned, result: number | "ok"): RegisterCall => ({
+  const storePhase = (newest: Versioned, result: number | "ok"): RegisterCall => ({
     newest,
     missing: writes,
     phase: "stores",
@@ -89,7 +89,7 @@ export function quorumRegister(options: RegisterOptions): Protocol<QuorumRegiste
         }
         const held = { version: state.held.version + 1, value: request.value };
         return {
-          state: { held, call: store(held, "ok") },
+          state: { held, call: storePhase(held, "ok") },
           effects: broadcast(copies, { kind: "put", held }),
         };
       }
@@ -111,7 +111,7 @@ export function quorumRegister(options: RegisterOptions): Protocol<QuorumRegiste
             return unchanged({ ...state, call: { ...call, newest, result, missing: call.missing - 1 } });
           return writesBack
             ? {
-                state: { ...state, call: store(newest, result) },
+                state: { ...state, call: storePhase(newest, result) },
                 effects: broadcast(copies, { kind: "put", held: newest }),
               }
             : { state: { ...state, call: null }, effects: [decide({ result })] };
@@ -127,10 +127,10 @@ export function quorumRegister(options: RegisterOptions): Protocol<QuorumRegiste
   };
 }
 
-const newer = (one: Versioned, other: Versioned): Versioned => (other.version > one.version ? other : one);
+const newer = (a: Versioned, b: Versioned): Versioned => (b.version > a.version ? b : a);
 
 /** A protocol whose nodes handle one request at a time and report its result as a decision. */
-interface Asked extends Vocabulary {
+interface RequestResponse extends Vocabulary {
   readonly decision: { readonly result: unknown };
 }
 
@@ -140,7 +140,7 @@ interface Asked extends Vocabulary {
  *
  * @param operationOf - Maps a request to an operation on the shared object.
  */
-export function clientCalls<V extends Asked, Operation>(
+export function clientCalls<V extends RequestResponse, Operation>(
   { events }: Trace<V>,
   operationOf: (request: V["request"]) => Operation,
 ): History<Operation, V["decision"]["result"]> {
@@ -158,8 +158,8 @@ export function clientCalls<V extends Asked, Operation>(
         returnedAt: null,
       });
     } else if (event.kind === "decide" && open.has(event.node)) {
-      const place = open.get(event.node)!;
-      calls[place] = { ...calls[place]!, returnedAt: at, result: event.decision.result };
+      const index = open.get(event.node)!;
+      calls[index] = { ...calls[index]!, returnedAt: at, result: event.decision.result };
       open.delete(event.node);
     }
   }
@@ -184,12 +184,12 @@ export interface ReadWriteSummary {
 
 const copies = 3;
 const [bandra, treasurer, asha, farhan] = [0, 3, 4, 5] as const;
-const [before, after] = [500, 380] as const;
+const [oldValue, newValue] = [500, 380] as const;
 
 /** The node names: three replicas, followed by three clients. */
 export const registerNames = [...committee.slice(0, copies), "treasurer", "Asha", "Farhan"] as const;
 
-export const balanceRegister = register<number>(before);
+export const balanceRegister = register<number>(oldValue);
 
 /**
  * The treasurer overwrites 500 with 380. The write reaches Bandra at once, and the other replicas after 100
@@ -205,11 +205,11 @@ export const readWriteQuorums: Scenario<ReadWriteOptions, QuorumRegister, ReadWr
       submit(node, request, milliseconds(ms));
     return {
       title: `R = ${reads}, W = ${writes}${writesBack ? ", readers write back" : ""}`,
-      protocol: quorumRegister({ copies, initial: before, writes, writesBack }),
+      protocol: quorumRegister({ copies, initial: oldValue, writes, writesBack }),
       nodes: registerNames,
       network: slowWrites,
       schedule: [
-        ask(5, treasurer, { kind: "write", value: after }),
+        ask(5, treasurer, { kind: "write", value: newValue }),
         ask(25, asha, { kind: "read", from: nodes(copies).slice(0, reads) }),
         ask(70, farhan, { kind: "read", from: nodes(copies).toReversed().slice(0, reads) }),
       ],
@@ -222,7 +222,7 @@ export const readWriteQuorums: Scenario<ReadWriteOptions, QuorumRegister, ReadWr
           history,
           isLinearizable: checkLinearizability(history, balanceRegister).kind === "linearizable",
           missesFinishedWrite: history.some(
-            (call) => call.returnedAt !== null && call.result === before && call.invokedAt > written,
+            (call) => call.returnedAt !== null && call.result === oldValue && call.invokedAt > written,
           ),
         };
       },

@@ -54,7 +54,7 @@ export interface SharedAccount {
 type State = SharedAccount["state"];
 
 /** How long after making a change a replica rebroadcasts all that it has seen, in case messages were lost. */
-const later = milliseconds(110);
+const resendDelay = milliseconds(110);
 
 /**
  * One account with the given opening balance, replicated at every node. Nothing is persisted, so a crash
@@ -80,15 +80,15 @@ export function sharedAccount(copies: number, opening: number, copying: Copying)
       amount: isPayment ? -operation.amount : operation.amount,
       after: state.seen.map(({ id }) => id),
     };
-    const again = setTimer("tell again", later);
+    const resendTimer = setTimer("tell again", resendDelay);
     return {
       state: { ...state, seen: [...state.seen, change] },
-      effects: [...tell(self, [change]), again],
+      effects: [...broadcastChanges(self, [change]), resendTimer],
       result: isPayment ? "paid" : "ok",
     };
   }
 
-  function tell(self: NodeId, changes: readonly Change[]): readonly Effect<SharedAccount>[] {
+  function broadcastChanges(self: NodeId, changes: readonly Change[]): readonly Effect<SharedAccount>[] {
     const others = nodes(copies).filter((node) => node !== self);
     return changes.flatMap((change) => broadcast(others, { kind: "change", change } as const));
   }
@@ -103,18 +103,18 @@ export function sharedAccount(copies: number, opening: number, copying: Copying)
           const message = { kind: "ask", operation: input.request } as const;
           return { state, effects: [send(leader, message)] };
         }
-        const { result, ...done } = execute(state, input.request, self);
+        const { result, ...transition } = execute(state, input.request, self);
         const decision = { result, lacksCause: lacksCause(state) };
-        return { state: done.state, effects: [decide(decision), ...done.effects] };
+        return { state: transition.state, effects: [decide(decision), ...transition.effects] };
       }
-      if (input.kind === "timer") return { state, effects: tell(self, state.seen) };
+      if (input.kind === "timer") return { state, effects: broadcastChanges(self, state.seen) };
       if (input.kind !== "message") return unchanged(state);
       const { from, message } = input;
       switch (message.kind) {
         case "ask": {
-          const { result, ...done } = execute(state, message.operation, self);
+          const { result, ...transition } = execute(state, message.operation, self);
           const answer = { kind: "answer", result } as const;
-          return { state: done.state, effects: [send(from, answer), ...done.effects] };
+          return { state: transition.state, effects: [send(from, answer), ...transition.effects] };
         }
         case "answer": {
           const decision = { result: message.result, lacksCause: false };
@@ -128,20 +128,20 @@ export function sharedAccount(copies: number, opening: number, copying: Copying)
 }
 
 function withChange(state: State, change: Change, copying: Copying): State {
-  if (has([...state.seen, ...state.early], [change.id])) return state;
+  if (containsAll([...state.seen, ...state.early], [change.id])) return state;
   return copying === "as it arrives"
     ? { ...state, seen: [...state.seen, change] }
     : applyReady({ ...state, early: [...state.early, change] });
 }
 
-const has = (seen: readonly Change[], ids: readonly string[]): boolean =>
+const containsAll = (seen: readonly Change[], ids: readonly string[]): boolean =>
   ids.every((id) => seen.some((change) => change.id === id));
 
-const lacksCause = ({ seen }: State): boolean => seen.some(({ after }) => !has(seen, after));
+const lacksCause = ({ seen }: State): boolean => seen.some(({ after }) => !containsAll(seen, after));
 
 /** Applies buffered changes for as long as one of them has all its dependencies. */
 function applyReady(state: State): State {
-  const next = state.early.find(({ after }) => has(state.seen, after));
+  const next = state.early.find(({ after }) => containsAll(state.seen, after));
   if (next === undefined) return state;
   return applyReady({
     seen: [...state.seen, next],
@@ -153,7 +153,7 @@ const phrasesFor = (balanceIn: (state: State) => number): Phrasebook<SharedAccou
   label: labelOf,
   letter: (message) => `the message “${labelOf(message)}”`,
   act: (message) => `sends “${labelOf(message)}”`,
-  wish: (operation) => `to ${operationInWords(operation)}`,
+  wish: (operation) => `to ${describeOperation(operation)}`,
   decision: ({ result }) => `answers its client: ${result}`,
   card: { disk: () => ({}), memory: (state) => ({ "its copy says": `${balanceIn(state)}` }) },
 });
@@ -163,13 +163,13 @@ function labelOf(message: SharedAccount["message"]): string {
     case "change":
       return message.change.amount < 0 ? `${-message.change.amount} paid` : `${message.change.amount} added`;
     case "ask":
-      return `may I ${operationInWords(message.operation)}?`;
+      return `may I ${describeOperation(message.operation)}?`;
     case "answer":
       return `${message.result}`;
   }
 }
 
-const operationInWords = (operation: LedgerOperation): string =>
+const describeOperation = (operation: LedgerOperation): string =>
   operation.kind === "balance"
     ? "read the balance"
     : `${operation.kind === "withdraw" ? "pay" : "add"} ${operation.amount}`;

@@ -9,7 +9,7 @@ import {
 import type { Network, Scheduled } from "../../../engine/sim/index.ts";
 import { scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import type { YourTurn } from "../scene.ts";
-import { amongWards, crash, partition, steadyNetwork, submit, withSlowLinks } from "../schedule.ts";
+import { simulateCommittee, crash, partition, steadyNetwork, submit, withSlowLinks } from "../schedule.ts";
 import { andheri, bandra, committee, kurla } from "../wards.ts";
 import { clientCalls } from "./quorum-register.ts";
 import { sharedAccount, type Copying, type SharedAccount } from "./shared-account.ts";
@@ -39,16 +39,16 @@ export interface ThreeCopiesSummary {
   readonly balances: readonly number[];
 }
 
-const opening = 500;
+const openingBalance = 500;
 
 /** The sequential specification of the account, for the linearizability check. */
 export const fundBook: ReturnType<typeof ledger> = {
-  ...ledger({ fund: opening }),
+  ...ledger({ fund: openingBalance }),
   /** Leaves out the account's name, since there is only one. */
   describe(operation, observed) {
-    const what = operation.kind === "balance" ? "read" : `${operation.kind} ${operation.amount}`;
-    const isTold = observed !== null && operation.kind !== "deposit";
-    return isTold ? `${what} → ${observed.result}` : what;
+    const label = operation.kind === "balance" ? "read" : `${operation.kind} ${operation.amount}`;
+    const showsResult = observed !== null && operation.kind !== "deposit";
+    return showsResult ? `${label} → ${observed.result}` : label;
   },
 };
 
@@ -92,14 +92,18 @@ export const threeCopies: Scenario<ThreeCopiesOptions, SharedAccount, ThreeCopie
   },
   story: ({ copying, story, isCutOff, isBandraDown }) => ({
     title: `${threeCopies.title}: ${titles[copying]}`,
-    protocol: sharedAccount(3, opening, copying),
+    protocol: sharedAccount(3, openingBalance, copying),
     nodes: committee.slice(0, 3),
     network: story === "cause and effect" ? slowToAndheri : steadyNetwork,
-    schedule: [...(isBandraDown ? [crash(bandra)] : []), ...(isCutOff ? flood : []), ...stories[story]],
+    schedule: [
+      ...(isBandraDown ? [crash(bandra)] : []),
+      ...(isCutOff ? bandraPartitioned : []),
+      ...stories[story],
+    ],
     summary(run) {
       const history = clientCalls(run.trace, (operation) => operation);
       const balances = run.states.flatMap((state) =>
-        state === null ? [] : [state.seen.reduce((sum, { amount }) => sum + amount, opening)],
+        state === null ? [] : [state.seen.reduce((sum, { amount }) => sum + amount, openingBalance)],
       );
       return {
         history,
@@ -117,7 +121,7 @@ const slowToAndheri: Network = withSlowLinks(
   (from, to) => from === bandra && to === andheri,
 );
 
-const flood = partition("flood", [[bandra], [kurla, andheri]], 0, milliseconds(100));
+const bandraPartitioned = partition("flood", [[bandra], [kurla, andheri]], 0, milliseconds(100));
 
 /** The figure options for drawing this scenario's history. */
 export const copiesLook = {
@@ -134,15 +138,15 @@ export const paidIn = ({ history }: ThreeCopiesSummary): number =>
 
 /** Kurla is asked to pay 400, while Bandra pays 400 of the 500. */
 export function twoPayments({ isCutOff }: { readonly isCutOff: boolean }): YourTurn<SharedAccount> {
-  const run = amongWards<SharedAccount>(3, {
-    protocol: sharedAccount(3, opening, "one leader"),
-    schedule: [...(isCutOff ? flood : []), ...stories["two payments at once"].slice(0, 2)],
+  const run = simulateCommittee<SharedAccount>(3, {
+    protocol: sharedAccount(3, openingBalance, "one leader"),
+    schedule: [...(isCutOff ? bandraPartitioned : []), ...stories["two payments at once"].slice(0, 2)],
     properties: [neverOverdrawn],
   });
-  const { title, ...words } = isCutOff ? withoutLeader : withLeader;
-  const choices = { "Pay. My copy says 500.": sharedAccount(3, opening, "as it arrives") };
+  const { title, ...prompt } = isCutOff ? withoutLeader : withLeader;
+  const choices = { "Pay. My copy says 500.": sharedAccount(3, openingBalance, "as it arrives") };
   const undecided = "Kurla’s client gets no answer. The fund is right.";
-  return [run, { title, you: "Kurla", undecided, ask: [{ on: { kind: "withdraw" }, choices, ...words }] }];
+  return [run, { title, you: "Kurla", undecided, ask: [{ on: { kind: "withdraw" }, choices, ...prompt }] }];
 }
 
 const withLeader = {
@@ -164,5 +168,6 @@ const neverOverdrawn: Property<SharedAccount, number> = {
   initial: 0,
   observe: (payments, _, event) =>
     event.kind === "decide" && event.decision.result === "paid" ? payments + 1 : payments,
-  violation: (payments) => (payments > 1 ? `the wards have paid ${400 * payments} of ${opening}` : null),
+  violation: (payments) =>
+    payments > 1 ? `the wards have paid ${400 * payments} of ${openingBalance}` : null,
 };

@@ -33,7 +33,7 @@ export interface TwoTransactionsSummary {
 
 export const transactionNames = ["Asha", "database", "Farhan"] as const;
 const [asha, database, farhan] = [0, 1, 2] as const;
-const opening: Accounts = { drains: 100, pumps: 100 };
+const openingBalances: Accounts = { drains: 100, pumps: 100 };
 
 const deposit: Plan = { kind: "begins", reads: ["drains"], least: 0, writes: "drains", amount: 10 };
 const payment: Plan = {
@@ -58,7 +58,7 @@ export const twoTransactions: Scenario<TwoTransactionsOptions, Transactions, Two
       const plans = stories[story];
       return {
         title: `${twoTransactions.title}: ${isolation}`,
-        protocol: transactions(database, opening, isolation),
+        protocol: transactions(database, openingBalances, isolation),
         nodes: transactionNames,
         network: steadyNetwork,
         schedule: [submit(asha, plans[0], 1), submit(farhan, plans[1], 1 + milliseconds(later))],
@@ -67,8 +67,8 @@ export const twoTransactions: Scenario<TwoTransactionsOptions, Transactions, Two
           const results = [asha, farhan].map(
             (client) => run.decisions.find(({ node }) => node === client)?.decision.value ?? "no answer",
           );
-          const committed = plans.filter((_, nth) => results[nth] === "committed");
-          const orders = [committed, committed.toReversed()].map(oneAfterTheOther);
+          const committed = plans.filter((_, index) => results[index] === "committed");
+          const orders = [committed, committed.toReversed()].map(runSerially);
           return { accounts, results, isSerializable: orders.some((serial) => sameData(serial, accounts)) };
         },
       };
@@ -76,10 +76,10 @@ export const twoTransactions: Scenario<TwoTransactionsOptions, Transactions, Two
   });
 
 /** The balances after running the transactions serially, or null if one of them is refused. */
-function oneAfterTheOther(plans: readonly Plan[]): Accounts | null {
-  const accounts = { ...opening };
-  for (const { reads, least, writes, amount } of plans) {
-    if (reads.reduce((sum, account) => sum + accounts[account]!, 0) < least) return null;
+function runSerially(plans: readonly Plan[]): Accounts | null {
+  const accounts = { ...openingBalances };
+  for (const { reads, least: minTotal, writes, amount } of plans) {
+    if (reads.reduce((sum, account) => sum + accounts[account]!, 0) < minTotal) return null;
     accounts[writes]! += amount;
   }
   return accounts;
@@ -122,7 +122,7 @@ export interface Transactions {
   readonly decision: { readonly value: "committed" | "aborted" | "refused" };
 }
 
-/** A transaction: if the accounts in `reads` total at least `least`, add `amount` to the account `writes`. */
+/** A transaction: if the accounts in `reads` total at least `minTotal`, add `amount` to the account `writes`. */
 export interface Plan {
   readonly kind: "begins";
   readonly reads: readonly string[];
@@ -153,9 +153,9 @@ export function transactions(
           return { state, effects: [send(from, balances)] };
         }
         case "balances": {
-          const { reads, least, writes, amount } = state.plan!;
+          const { reads, least: minTotal, writes, amount } = state.plan!;
           const sum = reads.reduce((sum, account) => sum + message.accounts[account]!, 0);
-          if (sum < least) return { state, effects: [decide({ value: "refused" })] };
+          if (sum < minTotal) return { state, effects: [decide({ value: "refused" })] };
           const changed = { [writes]: message.accounts[writes]! + amount };
           const commit = send(database, {
             kind: "commit",
@@ -173,8 +173,11 @@ export function transactions(
           if (checked.some((account) => (state.written[account] ?? 0) > since))
             return { state, effects: [send(from, { kind: "aborted" })] };
           const commits = state.commits + 1;
-          const now = Object.fromEntries(Object.keys(writes).map((account) => [account, commits]));
-          const after = { accounts: { ...state.accounts, ...writes }, written: { ...state.written, ...now } };
+          const versions = Object.fromEntries(Object.keys(writes).map((account) => [account, commits]));
+          const after = {
+            accounts: { ...state.accounts, ...writes },
+            written: { ...state.written, ...versions },
+          };
           return { state: { ...state, ...after, commits }, effects: [send(from, { kind: "committed" })] };
         }
         case "committed":

@@ -25,7 +25,13 @@ import {
 import { simulate, type Run, type Trace } from "../../../engine/sim/index.ts";
 import { exactly } from "../effects.ts";
 import { propose } from "../paxos/committee.ts";
-import { requireWhole, scenario, seedsUpTo, type Scenario, type SeededOptions } from "../scenario.ts";
+import {
+  requireIntegerInRange,
+  scenario,
+  seedsUpTo,
+  type Scenario,
+  type SeededOptions,
+} from "../scenario.ts";
 import { crash } from "../schedule.ts";
 import {
   distinguishedProposer,
@@ -56,15 +62,16 @@ export function refusedProposer(rival: "goes on" | "fails"): Run<V> {
     patience: () => exactly(seconds(10)),
     backoff: () => exactly(milliseconds(25)),
   });
-  const hasty = proposing(fixedBackoff({ first: 0 }));
+  const eager = proposing(fixedBackoff({ first: 0 }));
   return simulate<V>({
     protocol: {
       ...patient,
       step(state: V["state"], input: Input<V>, context: Context): Transition<V> {
-        if (context.self === kurla) return hasty.step(state, input, context);
+        if (context.self === kurla) return eager.step(state, input, context);
         // Bandra sees only its own acceptor's nack, so that ignoring that one message amounts to giving up.
-        const isOneMore = input.kind === "message" && input.message.kind === "nack" && input.from !== bandra;
-        return isOneMore ? unchanged(state) : patient.step(state, input, context);
+        const isRemoteNack =
+          input.kind === "message" && input.message.kind === "nack" && input.from !== bandra;
+        return isRemoteNack ? unchanged(state) : patient.step(state, input, context);
       },
     },
     nodes: names,
@@ -133,7 +140,7 @@ export const bmcDuel: Scenario<DuelOptions, V, DuelSummary> = scenario({
     trace: "full",
   },
   story(options) {
-    requireSensible(options);
+    validateOptions(options);
     const { proposers, strategy, seed, near, jitter, untilTime, roles, trace } = options;
     const { names, network } = duelNetwork(proposers, jitter, near);
     const quorums = majority(nodes(names.length));
@@ -177,8 +184,8 @@ function summarise({ decisions, states }: Run<V>, start: Time): DuelSummary {
   };
 }
 
-function requireSensible({ proposers, apart, jitter, untilTime, deaths }: DuelOptions): void {
-  requireWhole("proposers", proposers, 1, maxDuelProposers);
+function validateOptions({ proposers, apart, jitter, untilTime, deaths }: DuelOptions): void {
+  requireIntegerInRange("proposers", proposers, 1, maxDuelProposers);
   if (!(jitter >= 0 && jitter <= 1)) {
     throw new RangeError(`jitter must be a fraction of the latency, from 0 to 1; got ${jitter}.`);
   }
@@ -209,7 +216,7 @@ export interface Laps {
  * and rounds are taken relative to the start of each cycle, and message IDs and attempt counters are ignored.
  */
 export function differentLaps({ events }: Trace<V>, { from, length, count }: Laps): number {
-  const laps = Array.from({ length: count }, (_, index) => {
+  const cycles = Array.from({ length: count }, (_, index) => {
     const start = from + index * length;
     const within = events.filter(({ at }) => at >= start && at < start + length);
     const rounds = within.flatMap((event) => (event.kind === "send" ? [event.message.ballot.round] : []));
@@ -220,7 +227,7 @@ export function differentLaps({ events }: Trace<V>, { from, length, count }: Lap
       return key === "id" || key === "attempt" ? "any" : value;
     });
   });
-  return new Set(laps).size;
+  return new Set(cycles).size;
 }
 
 /** Tabulates the time to decide under each leader timeout, both with a live leader and with a crashed one. */
@@ -229,23 +236,23 @@ export function leaderTimeouts(
 ): readonly Readonly<Record<string, string | number>>[] {
   return timeouts.map((timeout) => {
     const strategy = distinguishedProposer(milliseconds(timeout));
-    const night = { proposers: 3, strategy, apart: 0, jitter: 0.5 };
-    const alive = duels(200, night);
-    const dead = duels(200, { ...night, deaths: [{ node: 0, at: 0 }] });
-    const disturbed = alive.filter(({ rounds }) => rounds > 1).length;
+    const options = { proposers: 3, strategy, apart: 0, jitter: 0.5 };
+    const alive = duels(200, options);
+    const dead = duels(200, { ...options, deaths: [{ node: 0, at: 0 }] });
+    const contended = alive.filter(({ rounds }) => rounds > 1).length;
     return {
       "timeout (ms)": timeout,
       "leader alive: half within": formatQuantile(alive, 0.5),
       "99 % within": formatQuantile(alive, 0.99),
-      "nights with more than one round": `${(100 * disturbed) / alive.length} %`,
+      "nights with more than one round": `${(100 * contended) / alive.length} %`,
       "leader dead: half within": formatQuantile(dead, 0.5),
     };
   });
 }
 
 /** Formats the given quantile (0 to 1) of the duels' times to decide. */
-function formatQuantile(nights: readonly DuelSummary[], share: number): string {
-  const sorted = nights.map(({ timeToDecide }) => timeToDecide ?? Infinity).toSorted((a, b) => a - b);
-  const time = sorted[Math.ceil(share * sorted.length) - 1] ?? Infinity;
+function formatQuantile(summaries: readonly DuelSummary[], quantile: number): string {
+  const sorted = summaries.map(({ timeToDecide }) => timeToDecide ?? Infinity).toSorted((a, b) => a - b);
+  const time = sorted[Math.ceil(quantile * sorted.length) - 1] ?? Infinity;
   return time === Infinity ? "–" : formatDuration(time);
 }

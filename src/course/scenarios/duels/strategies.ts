@@ -70,7 +70,9 @@ export const proposerLatency: Duration = milliseconds(1);
 /** Messages between proposers take `near`, and all others 10 ms. Both vary by up to the fraction `jitter`. */
 export function duelNetwork(count: number, jitter = 0, near: Duration = proposerLatency): DuelNetwork {
   const rivals = nodes(count);
-  const link = (latency: Duration): { readonly latency: Latency } => ({ latency: around(latency, jitter) });
+  const link = (latency: Duration): { readonly latency: Latency } => ({
+    latency: withJitter(latency, jitter),
+  });
   const [between, far] = [link(near), link(milliseconds(10))];
   return {
     rivals,
@@ -85,7 +87,7 @@ export function duelNetwork(count: number, jitter = 0, near: Duration = proposer
   };
 }
 
-function around(latency: Duration, jitter: number): Latency {
+function withJitter(latency: Duration, jitter: number): Latency {
   if (jitter === 0) return { kind: "constant", latency };
   const spread = Math.round(latency * jitter);
   return { kind: "uniform", min: latency - spread, max: latency + spread };

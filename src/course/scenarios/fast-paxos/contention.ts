@@ -31,7 +31,7 @@ import {
   latencyBetweenCities,
   opening,
   participantsFor,
-  requireSensible,
+  validateOptions,
   type City,
   type ContentionOptions,
   type Participants,
@@ -57,47 +57,49 @@ export const contention: Scenario<ContentionOptions, FastPaxos<string>, Contenti
     untilTime: seconds(10),
   },
   story(options) {
-    requireSensible(options);
-    const cast = participantsFor(options.acceptors, options.proposers);
-    const configuration = configurationOf(options, cast);
+    validateOptions(options);
+    const participants = participantsFor(options.acceptors, options.proposers);
+    const configuration = configurationOf(options, participants);
     const { rounds, proposers, seed } = options;
     return {
       title: `${rounds === "fast" ? "Fast" : "Classic"} rounds, ${proposers === 1 ? "1 proposal" : `${proposers} proposals`} (seed ${seed})`,
       protocol: fastPaxos(configuration),
-      nodes: cast.names,
-      network: networkFor(options, cast),
-      schedule: proposals(options, cast),
+      nodes: participants.names,
+      network: networkFor(options, participants),
+      schedule: proposals(options, participants),
       properties: fastPaxosSafety(configuration.quorums, roundsOf(configuration)),
       untilTime: options.untilTime,
-      summary: (run) => summarise(run, cast, configuration),
+      summary: (run) => summarise(run, participants, configuration),
     };
   },
 });
 
-function configurationOf(options: ContentionOptions, cast: Participants): Configuration<string> {
+function configurationOf(options: ContentionOptions, participants: Participants): Configuration<string> {
   const { rounds, recovery, quorums: sizes, patience } = options;
   return {
-    quorums: sizes === null ? fastPaxosQuorums(cast.acceptors) : fastFlexible(cast.acceptors, sizes),
+    quorums:
+      sizes === null ? fastPaxosQuorums(participants.acceptors) : fastFlexible(participants.acceptors, sizes),
     rounds,
     recovery,
-    coordinators: [cast.coordinator],
+    coordinators: [participants.coordinator],
     // The coordinator learns too, so that it knows when to stop.
-    learners: [cast.coordinator, ...cast.proposers],
+    learners: [participants.coordinator, ...participants.proposers],
     patience: { min: patience, max: 2 * patience },
   };
 }
 
-function networkFor({ latency, jitter, between }: ContentionOptions, cast: Participants) {
-  const taking = (least: Duration): Pick<Link, "latency"> => ({
-    latency:
-      jitter === 0 ? { kind: "constant", latency: least } : { kind: "exponential", min: least, mean: jitter },
+function networkFor({ latency, jitter, between }: ContentionOptions, participants: Participants) {
+  const linkWith = (min: Duration): Pick<Link, "latency"> => ({
+    latency: jitter === 0 ? { kind: "constant", latency: min } : { kind: "exponential", min, mean: jitter },
   });
   return {
-    ...taking(latency),
+    ...linkWith(latency),
     loss: 0,
     duplication: 0,
     ordering: "any" as const,
-    ...(between === null ? {} : { link: (from: NodeId, to: NodeId) => taking(between(from, to, cast)) }),
+    ...(between === null
+      ? {}
+      : { link: (from: NodeId, to: NodeId) => linkWith(between(from, to, participants)) }),
   };
 }
 
@@ -107,10 +109,10 @@ function proposals(
 ): readonly Scheduled<FastPaxos<string>>[] {
   const random = createRandom(seed, "proposals");
   let at = opening;
-  return proposers.map((node, nth) => {
-    if (nth > 0)
+  return proposers.map((node, index) => {
+    if (index > 0)
       at += arrivals === "even" ? gap : drawLatency({ kind: "exponential", min: 0, mean: gap }, random);
-    return submit(node, { kind: "propose", value: plans[nth]! }, at);
+    return submit(node, { kind: "propose", value: plans[index]! }, at);
   });
 }
 
@@ -207,18 +209,18 @@ export type Row = Readonly<Record<string, string | number>>;
 /**
  * Checks by enumeration that every phase-1 quorum intersects every pair of fast quorums in a common acceptor.
  */
-function alwaysMeet(count: number, phase1: number, fast: number): boolean {
+function alwaysIntersect(count: number, phase1: number, fast: number): boolean {
   // Sets of acceptors are bit masks. By symmetry, it is enough to check one phase-1 quorum.
-  const heard = 2 ** phase1 - 1;
+  const phase1Quorum = 2 ** phase1 - 1;
   const groups = nodes(2 ** count).filter((group) => group.toString(2).split("1").length - 1 === fast);
-  return groups.every((first) => groups.every((second) => (heard & first & second) !== 0));
+  return groups.every((first) => groups.every((second) => (phase1Quorum & first & second) !== 0));
 }
 
 /** The size of the smallest safe fast quorum, found by trying all quorums. {@link leastFast} computes it. */
 export const leastFastByTrying = (count: number, phase1: number): number =>
   nodes(count)
     .map((node) => node + 1)
-    .find((size) => alwaysMeet(count, phase1, size)) ?? count;
+    .find((size) => alwaysIntersect(count, phase1, size)) ?? count;
 
 /** Tabulates the fast quorum size for each cluster size, given majorities in phase 1. */
 export const fastQuorumTable = (counts: readonly number[]): readonly Row[] =>
@@ -254,18 +256,18 @@ export const roundsWithFarWards = (numbers: readonly number[]) =>
     "fast (ms)": timeAlone({ between: farWards(far) }),
   }));
 
-const ledgers: readonly City[] = ["Mumbai", "Delhi", "Bengaluru", "Kolkata", "Hyderabad"];
+const acceptorCities: readonly City[] = ["Mumbai", "Delhi", "Bengaluru", "Kolkata", "Hyderabad"];
 
 /** Places five acceptors, the coordinator and one proposer in Indian cities. */
-export const acrossIndia = (corporator: City, leader: City): Pick<ContentionOptions, "between"> => ({
-  between: latencyBetweenCities({ acceptors: ledgers, coordinator: leader, proposers: [corporator] }),
+export const acrossIndia = (proposer: City, leader: City): Pick<ContentionOptions, "between"> => ({
+  between: latencyBetweenCities({ acceptors: acceptorCities, coordinator: leader, proposers: [proposer] }),
 });
 
 /** Compares the duration of a classic and a fast round for a proposer in each city. */
 export const roundsAcrossIndia = (leader: City): readonly (Row & { readonly "saved (ms)": number })[] =>
   cities.map((city) => {
-    const place = acrossIndia(city, leader);
-    const [classic, fast] = [timeAlone({ ...place, rounds: "classic" }), timeAlone(place)];
+    const placement = acrossIndia(city, leader);
+    const [classic, fast] = [timeAlone({ ...placement, rounds: "classic" }), timeAlone(placement)];
     return {
       "corporator in": city,
       "classic (ms)": classic,

@@ -14,14 +14,14 @@ type V = FastPaxos<string>;
 const [, kurla, andheri, dadar, mayor, desai, patil] = [0, 1, 2, 3, 4, 5, 6] as const;
 
 /** How long the coordinator (the Mayor) waits before starting the next round. */
-const patience = milliseconds(60);
+const timeout = milliseconds(60);
 
 const modelFor = (rules: Partial<Rules<string>>) =>
   fastPaxosModel({
     quorums: fastPaxosQuorums(nodes(4)),
     rounds: 2,
     // The coordinator is also a learner, so that it knows when to stop.
-    configuration: { rules, learners: [mayor], patience: exactly(patience) },
+    configuration: { rules, learners: [mayor], patience: exactly(timeout) },
   });
 
 /**
@@ -56,14 +56,14 @@ export function halfHeardRound(): Run<V> {
   });
 }
 
-interface Evening extends Pick<Setup<V>, "messageFaults" | "untilTime"> {
+interface RunOptions extends Pick<Setup<V>, "messageFaults" | "untilTime"> {
   /** The values that Desai and Patil propose. */
   readonly plans: readonly [string, string];
   /** The acceptor that receives Patil's value first. */
   readonly firstWithPatil: NodeId;
 }
 
-function play({ plans, firstWithPatil, ...setup }: Evening): Run<V> {
+function play({ plans, firstWithPatil, ...setup }: RunOptions): Run<V> {
   const { protocol, nodes, properties } = modelFor({});
   const ask = (node: NodeId, value: string) => submit(node, { kind: "propose", value });
   const latency = (from: NodeId, to: NodeId): number =>

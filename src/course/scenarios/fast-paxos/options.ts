@@ -1,6 +1,6 @@
 import { milliseconds, nodes, type Duration, type NodeId, type Time } from "../../../protocols/core/index.ts";
 import type { FastSizes, Recovery } from "../../../protocols/fast-paxos/index.ts";
-import { requireWhole, type SeededOptions } from "../scenario.ts";
+import { requireIntegerInRange, type SeededOptions } from "../scenario.ts";
 import { committee, wards } from "../wards.ts";
 
 export interface ContentionOptions extends SeededOptions {
@@ -29,10 +29,10 @@ export interface ContentionOptions extends SeededOptions {
 }
 
 /** @throws RangeError for the first invalid option. */
-export function requireSensible(options: ContentionOptions): void {
+export function validateOptions(options: ContentionOptions): void {
   const { acceptors, proposers, gap, latency, jitter, untilTime } = options;
-  requireWhole("acceptors", acceptors, 1, maxAcceptors);
-  requireWhole("proposers", proposers, 1, maxProposers);
+  requireIntegerInRange("acceptors", acceptors, 1, maxAcceptors);
+  requireIntegerInRange("proposers", proposers, 1, maxProposers);
   for (const [name, duration] of Object.entries({ gap, latency, jitter })) {
     if (Number.isInteger(duration) && duration >= 0) continue;
     throw new RangeError(
@@ -70,7 +70,7 @@ export function participantsFor(acceptors: number, proposers: number): Participa
   return {
     acceptors: nodes(acceptors),
     coordinator: acceptors,
-    proposers: nodes(proposers).map((nth) => acceptors + 1 + nth),
+    proposers: nodes(proposers).map((index) => acceptors + 1 + index),
     names: [
       ...[...committee, ...others].slice(0, acceptors),
       "the Mayor",
@@ -84,7 +84,7 @@ export function participantsFor(acceptors: number, proposers: number): Participa
 export const opening: Time = milliseconds(100);
 
 /** The minimum latency of a message between two nodes. */
-export type LatencyBetween = (from: NodeId, to: NodeId, cast: Participants) => Duration;
+export type LatencyBetween = (from: NodeId, to: NodeId, participants: Participants) => Duration;
 
 /**
  * Assigns the acceptors to the proposers in turn. A proposer's messages to its own acceptors take `near`, all
@@ -130,15 +130,15 @@ export interface CityPlacement {
 }
 
 export function latencyBetweenCities({ acceptors, coordinator, proposers }: CityPlacement): LatencyBetween {
-  const homes = [...acceptors, coordinator, ...proposers];
+  const nodeCities = [...acceptors, coordinator, ...proposers];
   return (from, to) => {
-    const [here, there] = [homes[from], homes[to]];
-    if (here === undefined || there === undefined) {
+    const [fromCity, toCity] = [nodeCities[from], nodeCities[to]];
+    if (fromCity === undefined || toCity === undefined) {
       throw new RangeError(
-        `Cannot compute the latency from node ${from} to node ${to}: only ${homes.length} nodes have a city.`,
+        `Cannot compute the latency from node ${from} to node ${to}: only ${nodeCities.length} nodes have a city.`,
       );
     }
-    return cityLatency(here, there);
+    return cityLatency(fromCity, toCity);
   };
 }
 

@@ -15,7 +15,7 @@ import {
 import { calmNetwork, simulate, type Run } from "../../../engine/sim/index.ts";
 import { decide } from "../effects.ts";
 import type { YourTurn } from "../scene.ts";
-import { amongWards, submit } from "../schedule.ts";
+import { simulateCommittee, submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
 
 /** Wards that warn each other of a flood (lesson 00). A ward that is warned closes its gate. */
@@ -65,9 +65,9 @@ function floodGates(step: WardStep): Protocol<FloodGates> {
     initial: () => ({ isWarned: false }),
     phrases: floodPhrases,
     step(state, input, context) {
-      const isNews = input.kind === "message" || input.kind === "request";
+      const isMessageOrRequest = input.kind === "message" || input.kind === "request";
       const isFlood = input.kind === "request" && input.request.kind === "is reached by the flood";
-      return isNews && !isFlood ? step(state, input, context) : unchanged(state);
+      return isMessageOrRequest && !isFlood ? step(state, input, context) : unchanged(state);
     },
   };
 }
@@ -86,12 +86,12 @@ export function floodEvening(seed: number, step: WardStep): Run<FloodGates> {
 
 /** A histogram over 1,000 runs: element i counts the runs in which exactly i nodes closed their gates. */
 export function thousandEvenings(step: WardStep): readonly number[] {
-  const evenings = committee.map(() => 0).concat(0);
+  const histogram = committee.map(() => 0).concat(0);
   for (let seed = 1; seed <= 1000; seed++) {
     const closed = new Set(floodEvening(seed, step).decisions.map(({ node }) => node)).size;
-    evenings[closed] = evenings[closed]! + 1;
+    histogram[closed] = histogram[closed]! + 1;
   }
-  return evenings;
+  return histogram;
 }
 
 /**
@@ -103,10 +103,10 @@ export function floodTonight(): YourTurn<FloodGates> {
   const ward = (passesOn: boolean): Protocol<FloodGates> =>
     floodGates((state, input, { self }) => {
       if (state.isWarned) return unchanged(state);
-      const calls = passesOn || input.kind === "request" ? callOthers(self, wards) : [];
-      return { state: { isWarned: true }, effects: [closeGate, ...calls] };
+      const warnings = passesOn || input.kind === "request" ? callOthers(self, wards) : [];
+      return { state: { isWarned: true }, effects: [closeGate, ...warnings] };
     });
-  const run = amongWards<FloodGates>(wards, {
+  const run = simulateCommittee<FloodGates>(wards, {
     protocol: ward(true),
     schedule: [
       submit(0, { kind: "sees the flood" }),
@@ -133,12 +133,12 @@ export function floodTonight(): YourTurn<FloodGates> {
   ];
 }
 
-interface Seen {
+interface FloodMonitor {
   readonly closed: readonly NodeId[];
   readonly flooded: NodeId | null;
 }
 
-const noFloodedWard: Property<FloodGates, Seen> = {
+const noFloodedWard: Property<FloodGates, FloodMonitor> = {
   name: "no ward is flooded",
   initial: { closed: [], flooded: null },
   observe(seen, node, event) {

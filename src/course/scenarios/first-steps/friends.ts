@@ -28,7 +28,7 @@ export interface FriendsOptions extends SeededOptions {
 
 export const friendNames = ["Asha", "Farhan"] as const;
 const [asha, farhan] = [0, 1] as const;
-const wishes = ["dinner", "cinema"] as const;
+const preferences = ["dinner", "cinema"] as const;
 
 /** Asha wants dinner and Farhan wants cinema. Both send a message at the same moment. */
 export const twoFriends: Scenario<FriendsOptions, Friends, { readonly goesTo: readonly (string | null)[] }> =
@@ -45,8 +45,8 @@ export const twoFriends: Scenario<FriendsOptions, Friends, { readonly goesTo: re
         network: steadyNetwork,
         schedule: [
           ...(isAshaAway ? [crash(asha)] : []),
-          wants(asha, wishes[asha]),
-          wants(farhan, wishes[farhan]),
+          wants(asha, preferences[asha]),
+          wants(farhan, preferences[farhan]),
         ],
         summary(run) {
           const goesTo = friendNames.map(
@@ -66,16 +66,16 @@ function friends(rule: FriendsRule): Protocol<Friends> {
       if (input.kind !== "request" && input.kind !== "message") return unchanged(state);
       const { kind, value } = input.kind === "request" ? input.request : input.message;
       const other = self === asha ? farhan : asha;
-      const tell = (kind: "I want" | "we go to") => send(other, { kind, value });
-      const settle = decide({ value });
+      const sendToOther = (kind: "I want" | "we go to") => send(other, { kind, value });
+      const decision = decide({ value });
       if (kind === "wants") {
         const decides = rule === "each insists" || (rule === "Asha decides" && self === asha);
-        return { state, effects: decides ? [settle, tell("we go to")] : [tell("I want")] };
+        return { state, effects: decides ? [decision, sendToOther("we go to")] : [sendToOther("I want")] };
       }
       const follows = rule === "each follows the other" || (rule === "Asha decides" && kind === "we go to");
-      if (follows) return { state, effects: [settle] };
+      if (follows) return { state, effects: [decision] };
       if (rule !== "first in the alphabet") return { state, effects: [] };
-      const [first] = [value, wishes[self === asha ? asha : farhan]].toSorted();
+      const [first] = [value, preferences[self === asha ? asha : farhan]].toSorted();
       return { state, effects: [decide({ value: first! })] };
     },
   };

@@ -15,7 +15,7 @@ import type { Run, Scheduled } from "../../../engine/sim/index.ts";
 import { decide } from "../effects.ts";
 import { ballotOf } from "../learner-functions.ts";
 import type { YourTurn } from "../scene.ts";
-import { amongWards, submit } from "../schedule.ts";
+import { simulateCommittee, submit } from "../schedule.ts";
 
 /** Each node has a notice board that holds one value: the one with the highest ballot so far (lesson 00). */
 export interface NoticeBoards {
@@ -59,7 +59,7 @@ function noticeBoards(isHigher: IsHigher): Protocol<NoticeBoards> {
     step(state, input) {
       if (input.kind === "request") {
         const { request } = input;
-        if (request.kind === "notice") return { state, effects: broadcast(nodes(wards), request) };
+        if (request.kind === "notice") return { state, effects: broadcast(nodes(nodeCount), request) };
         if (state.board === null) return unchanged(state);
         return { state, effects: [decide({ value: state.board.value })] };
       }
@@ -71,7 +71,7 @@ function noticeBoards(isHigher: IsHigher): Protocol<NoticeBoards> {
   };
 }
 
-const wards = 3;
+const nodeCount = 3;
 const pumps = (ballot: Ballot): Notice => ({ kind: "notice", ballot, value: "pumps" });
 const drains = (ballot: Ballot): Notice => ({ kind: "notice", ballot, value: "drains" });
 
@@ -87,12 +87,12 @@ function twoNotices(
 ): Run<NoticeBoards> {
   const ask = (ms: number, node: NodeId, request: NoticeBoards["request"]): Scheduled<NoticeBoards> =>
     submit(node, request, milliseconds(ms));
-  return amongWards<NoticeBoards>(wards, {
+  return simulateCommittee<NoticeBoards>(nodeCount, {
     protocol: noticeBoards(isHigher),
     schedule: [
       ask(pumpsAt, 1, pumps(forPumps)),
       ask(5, 0, drains(forDrains)),
-      ...nodes(wards).map((node) => ask(60, node, { kind: "carry it out" })),
+      ...nodes(nodeCount).map((node) => ask(60, node, { kind: "carry it out" })),
     ],
     messageFaults: delay === 0 ? [] : [{ from: 1, to: 2, message: pumps(forPumps), delay }],
     properties: [agreement<NoticeBoards>()],

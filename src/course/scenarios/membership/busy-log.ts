@@ -62,7 +62,7 @@ export const movingMembers: Scenario<MovingOptions, CounterPaxos, MovingSummary>
     const { window, rate, endsAt, trace } = options;
     const { protocol, properties, lens, sessions } = counterSystem({
       nodes: everybody.length,
-      quorums: majority(old),
+      quorums: majority(oldMembers),
       window,
     });
     const clients = new Clients<CounterPaxos>(everybody.length, sessions);
@@ -96,19 +96,19 @@ export const movingMembers: Scenario<MovingOptions, CounterPaxos, MovingSummary>
 
 const everybody = nodesOf(6);
 /** The initial members, which the other nodes replace. */
-const old = everybody.slice(0, 3);
+const oldMembers = everybody.slice(0, 3);
 const replacements = everybody.slice(3);
 
 /** When the administrator sends the first request. */
-const begins: Time = seconds(2);
+const startsAt: Time = seconds(2);
 
 /** Drives the change: requests one configuration after another, and injects the crashes along the way. */
 function administrator({ way, crashes, seed, endsAt }: MovingOptions, clients: Clients<CounterPaxos>) {
-  const steps = moves[way](old, replacements);
+  const steps = moves[way](oldMembers, replacements);
   const result: { took: Duration | null; slots: number | null } = { took: null, slots: null };
   const down = new Set<NodeId>();
   /** The number of configurations that are already in the log. */
-  let made = 0;
+  let completedSteps = 0;
   let [nextSlot, firstSlot, lastFrom] = [0, 0, Infinity];
 
   function observe(event: TraceEvent<CounterPaxos>): void {
@@ -116,35 +116,38 @@ function administrator({ way, crashes, seed, endsAt }: MovingOptions, clients: C
     const { slot } = event.decision;
     nextSlot = Math.max(nextSlot, slot + 1);
     if (slot < lastFrom || result.took !== null) return;
-    result.took = event.at - begins;
+    result.took = event.at - startsAt;
     result.slots = lastFrom - firstSlot;
   }
 
-  function askForNext(at: Time): readonly Scheduled<CounterPaxos>[] {
-    const [membership, node] = [steps[made], everybody.find((node) => !down.has(node))];
+  function submitNextConfiguration(at: Time): readonly Scheduled<CounterPaxos>[] {
+    const [membership, node] = [steps[completedSteps], everybody.find((node) => !down.has(node))];
     if (membership === undefined || node === undefined) return [];
-    return [submit(node, { kind: "reconfigure", number: made + 1, membership }, at)];
+    return [submit(node, { kind: "reconfigure", number: completedSteps + 1, membership }, at)];
   }
 
   /** Requests the next configuration as soon as the last one is in the log. */
   function requestNextStep({ at, decision }: Decided<CounterPaxos>): readonly Scheduled<CounterPaxos>[] {
-    if (decision.kind !== "reconfigured" || decision.number <= made) return [];
-    made = decision.number;
-    if (made === steps.length) lastFrom = decision.from;
-    const victims = made === 1 ? createRandom(seed, "crashes").shuffle(everybody).slice(0, crashes) : [];
+    if (decision.kind !== "reconfigured" || decision.number <= completedSteps) return [];
+    completedSteps = decision.number;
+    if (completedSteps === steps.length) lastFrom = decision.from;
+    const victims =
+      completedSteps === 1 ? createRandom(seed, "crashes").shuffle(everybody).slice(0, crashes) : [];
     for (const node of victims) down.add(node);
-    return [...victims.map((node) => crash(node, at)), ...askForNext(at)];
+    return [...victims.map((node) => crash(node, at)), ...submitNextConfiguration(at)];
   }
 
   // Repeats the request until it succeeds, because the node that received it may have crashed.
-  const again = milliseconds(100);
-  const moments = numbersBelow(Math.floor((endsAt - begins) / again)).map((nth): Moment<CounterPaxos> => ({
-    at: begins + nth * again,
-    happens: (at) => {
-      if (nth === 0) firstSlot = nextSlot;
-      return [...clients.leaveCrashedNodes(at), ...askForNext(at).map(({ action }) => action)];
-    },
-  }));
+  const retryInterval = milliseconds(100);
+  const moments = numbersBelow(Math.floor((endsAt - startsAt) / retryInterval)).map(
+    (index): Moment<CounterPaxos> => ({
+      at: startsAt + index * retryInterval,
+      happens: (at) => {
+        if (index === 0) firstSlot = nextSlot;
+        return [...clients.leaveCrashedNodes(at), ...submitNextConfiguration(at).map(({ action }) => action)];
+      },
+    }),
+  );
   return { result, observe, requestNextStep, moments };
 }
 

@@ -109,10 +109,10 @@ const openingClient = 0;
 /** Each new member gets a payment request long after the change. */
 const lateClient = (node: NodeId): number => 10_000 + node;
 
-const reconfigure = (steps: readonly Membership[], nth: number): Reconfigure => ({
+const reconfigure = (steps: readonly Membership[], index: number): Reconfigure => ({
   kind: "reconfigure",
-  number: nth + 1,
-  membership: steps[nth]!,
+  number: index + 1,
+  membership: steps[index]!,
 });
 
 /** Requests the next configuration from each node that reports the previous one as chosen. */
@@ -124,8 +124,8 @@ function nextStep({ at: time, node, decision }: Decided<WardLog>, steps: readonl
 function payments({ every, length }: MoveOptions): readonly Scheduled<WardLog>[] {
   if (every === null) return [];
   const count = Math.floor((length - milliseconds(600)) / every);
-  return Array.from({ length: count }, (_, nth) =>
-    [bandra, dadar].map((node) => ask(begin - milliseconds(50) + nth * every, node, nth + 1)),
+  return Array.from({ length: count }, (_, index) =>
+    [bandra, dadar].map((node) => ask(begin - milliseconds(50) + index * every, node, index + 1)),
   ).flat();
 }
 
@@ -157,18 +157,18 @@ export interface MoveSummary {
 function summariseMove(run: Run<WardLog>, steps: number): MoveSummary {
   const { decisions, states, trace } = run;
   const from = new Map<number, number>();
-  const put = new Map<number, number>();
+  const chosenIn = new Map<number, number>();
   const noOps = new Set<number>();
   let time: Duration | null = null;
   for (const { at: when, decision } of decisions) {
     if (decision.kind === "reconfigured") from.set(decision.number, decision.from);
     if (decision.kind !== "applied") continue;
     const { slot, value } = decision;
-    if (value.kind === "reconfigure" && !put.has(value.number)) put.set(value.number, slot);
+    if (value.kind === "reconfigure" && !chosenIn.has(value.number)) chosenIn.set(value.number, slot);
     if (value.kind === "no-op") noOps.add(slot);
     if (slot + 1 === from.get(steps)) time ??= when - begin;
   }
-  const [first, last] = [put.get(1) ?? Infinity, from.get(steps) ?? Infinity];
+  const [first, last] = [chosenIn.get(1) ?? Infinity, from.get(steps) ?? Infinity];
   const answered = decisions.flatMap(({ at: when, decision }) =>
     decision.kind === "answered" && decision.client < lateClient(0) && when >= begin ? [when] : [],
   );
@@ -177,18 +177,18 @@ function summariseMove(run: Run<WardLog>, steps: number): MoveSummary {
     event.kind === "send" && event.message.kind === "heartbeat" ? [event.message.ballot.node] : [],
   );
   return {
-    configurations: put.size,
+    configurations: chosenIn.size,
     slots: time === null ? null : last - first,
     noOps: [...noOps].filter((slot) => slot > first && slot < last).length,
     time,
-    longestSilence: Math.max(0, ...answered.map((when, nth) => when - (answered[nth - 1] ?? when))),
+    longestSilence: Math.max(0, ...answered.map((when, index) => when - (answered[index - 1] ?? when))),
     serving: states.flatMap((_, node) => (served.has(lateClient(node)) ? [node] : [])),
-    leaders: leaders.filter((node, nth) => node !== leaders[nth - 1]),
+    leaders: leaders.filter((node, index) => node !== leaders[index - 1]),
   };
 }
 
-const pairs = nodes(movingWards.length).flatMap((one, _, all) =>
-  all.filter((other) => other > one).map((other) => [one, other]),
+const pairs = nodes(movingWards.length).flatMap((node, _, all) =>
+  all.filter((other) => other > node).map((other) => [node, other]),
 );
 
 /**

@@ -94,12 +94,12 @@ export function randomReconfigurations<V extends Reconfigurable>(
 ): readonly Scheduled<V>[] {
   const { everybody, span } = options;
   const random = createRandom(1_000_000 + seed);
-  const plan = randomConfigurations(options, random);
-  const pause = Math.floor(span / plan.length);
-  return plan.flatMap((membership, nth) =>
+  const configurations = randomConfigurations(options, random);
+  const interval = Math.floor(span / configurations.length);
+  return configurations.flatMap((membership, index) =>
     Array.from({ length: random.integer(1, 3) }, (): Scheduled<V> => {
-      const at = milliseconds(300) + nth * pause + random.integer(0, pause);
-      const request: Reconfigure = { kind: "reconfigure", number: nth + 1, membership };
+      const at = milliseconds(300) + index * interval + random.integer(0, interval);
+      const request: Reconfigure = { kind: "reconfigure", number: index + 1, membership };
       return submit(random.pick(everybody), request, at);
     }),
   );
@@ -114,8 +114,8 @@ function randomConfigurations(
   return Array.from({ length: random.integer(1, 3) }, () => {
     const from = members;
     const others = everybody.filter((node) => !from.includes(node));
-    const some = () => random.shuffle(everybody).slice(0, random.integer(1, 4));
-    members = random.chance(0.25) ? others : some().toSorted((one, other) => one - other);
+    const drawMembers = () => random.shuffle(everybody).slice(0, random.integer(1, 4));
+    members = random.chance(0.25) ? others : drawMembers().toSorted((a, b) => a - b);
     return random.pick([
       directly(members),
       directly(members),

@@ -7,8 +7,8 @@ import {
 } from "../../../protocols/multi-paxos/index.ts";
 import type { Run, Scheduled } from "../../../engine/sim/index.ts";
 import { newMembers } from "../multi-paxos/ward-log.ts";
-import { asks, goingOn, sameLog, till, without, type Scene } from "../scene.ts";
-import { amongWards, cutLines, never, submit, tenMilliseconds } from "../schedule.ts";
+import { tillRequest, startingFrom, sameLog, till, withoutMessages, type Scene } from "../scene.ts";
+import { simulateCommittee, cutLinks, never, submit, tenMilliseconds } from "../schedule.ts";
 import { ScriptWriter } from "../script-writer.ts";
 import { andheri, bandra, dadar, kurla } from "../wards.ts";
 import { seatMembers } from "./seat.ts";
@@ -16,7 +16,7 @@ import { seatMembers } from "./seat.ts";
 type TillPaxos = MultiPaxos<number, string, string>;
 
 const protocolWith = (rules: Partial<MembershipRules> = {}) =>
-  without(
+  withoutMessages(
     ["heartbeat", "alive", "forward", "missing", "chosen"],
     multiPaxos({
       quorums: majority(seatMembers.before),
@@ -37,23 +37,26 @@ function beforeTheChange(): ScriptWriter<TillPaxos> {
   writer.fireTimer(bandra, "election");
   writer.fireTimer(bandra, "election");
   writer.meet(bandra, [kurla, andheri]);
-  writer.request(bandra, asks(0, "pay 10"));
+  writer.request(bandra, tillRequest(0, "pay 10"));
   writer.meet(bandra, [kurla, andheri]);
   return writer;
 }
 
-function tell(
+function runScene(
   { standing }: ScriptWriter<TillPaxos>,
   schedule: readonly Scheduled<TillPaxos>[],
   untilTime: Time,
 ): Run<TillPaxos> {
-  return amongWards<TillPaxos>(4, {
-    protocol: goingOn(protocolWith(), { ...standing, rings: { [kurla]: { election: milliseconds(70) } } }),
+  return simulateCommittee<TillPaxos>(4, {
+    protocol: startingFrom(protocolWith(), {
+      ...standing,
+      rings: { [kurla]: { election: milliseconds(70) } },
+    }),
     network: tenMilliseconds,
     schedule: [
       ...schedule,
-      submit(bandra, asks(1, "pay 120"), milliseconds(25)),
-      submit(kurla, asks(2, "pay 80"), milliseconds(60)),
+      submit(bandra, tillRequest(1, "pay 120"), milliseconds(25)),
+      submit(kurla, tillRequest(2, "pay 80"), milliseconds(60)),
     ],
     properties: [sameLog(logEventIn, { name: "Slot", first: 0 })],
     untilTime,
@@ -67,11 +70,11 @@ export function nextSlotScene(): Scene<TillPaxos> {
   const others = [kurla, andheri];
   const schedule = [
     submit(bandra, change, milliseconds(1)),
-    cutLines("broken line", [bandra], others, milliseconds(14)),
-    cutLines("the way back", others, [bandra, dadar], milliseconds(22)),
+    cutLinks("broken line", [bandra], others, milliseconds(14)),
+    cutLinks("the way back", others, [bandra, dadar], milliseconds(22)),
   ];
   return {
-    run: tell(beforeTheChange(), schedule, milliseconds(125)),
+    run: runScene(beforeTheChange(), schedule, milliseconds(125)),
     title: "Dadar takes Andheri's seat. From which slot on?",
     you: "Bandra",
     ask: [
@@ -98,11 +101,11 @@ export function newMembersScene(): Scene<TillPaxos> {
   writer.request(bandra, change);
   writer.meet(bandra, [kurla, andheri, dadar]);
   const schedule = [
-    cutLines("broken line", [bandra], [kurla, andheri], milliseconds(14)),
-    cutLines("the way back", [kurla, andheri], [bandra], milliseconds(15)),
+    cutLinks("broken line", [bandra], [kurla, andheri], milliseconds(14)),
+    cutLinks("the way back", [kurla, andheri], [bandra], milliseconds(15)),
   ];
   return {
-    run: tell(writer, schedule, milliseconds(160)),
+    run: runScene(writer, schedule, milliseconds(160)),
     title: "Kurla leads. Whom must it ask before it pays?",
     you: "Kurla",
     ask: [

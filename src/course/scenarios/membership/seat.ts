@@ -15,7 +15,7 @@ import {
   type WardRules,
 } from "../multi-paxos/ward-log.ts";
 import { numbersBelow, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
-import { amongWards, cutLines, reconnect, separate, submit } from "../schedule.ts";
+import { simulateCommittee, cutLinks, reconnect, separate, submit } from "../schedule.ts";
 import { andheri, bandra, committee, dadar, kurla } from "../wards.ts";
 
 export interface SeatOptions extends SeededOptions {
@@ -75,14 +75,14 @@ export const bmcSeat: Scenario<SeatOptions, WardLog, LogSummary> = scenario({
  */
 function seedWhereKurlaFollows(options: SeatOptions): number {
   const { seed: first, rules } = options;
-  const isKurla = (rules: WardRules, seed: number): boolean => {
-    const [one, other] = summariseLog(playSeat({ ...options, rules, seed })).ballotsLed;
-    return one === `1.${bandra}` && other === `2.${kurla}`;
+  const hasExpectedLeaders = (rules: WardRules, seed: number): boolean => {
+    const [firstBallot, secondBallot] = summariseLog(playSeat({ ...options, rules, seed })).ballotsLed;
+    return firstBallot === `1.${bandra}` && secondBallot === `2.${kurla}`;
   };
   let fallback: number | null = null;
   for (let seed = first; seed < first + 100; seed++) {
-    if (!isKurla({}, seed)) continue;
-    if (isKurla(rules, seed)) return seed;
+    if (!hasExpectedLeaders({}, seed)) continue;
+    if (hasExpectedLeaders(rules, seed)) return seed;
     fallback ??= seed;
   }
   if (fallback !== null) return fallback;
@@ -90,7 +90,7 @@ function seedWhereKurlaFollows(options: SeatOptions): number {
 }
 
 function playSeat({ seed, window, payments, rules }: SeatOptions): Run<WardLog> {
-  return amongWards<WardLog>(4, {
+  return simulateCommittee<WardLog>(4, {
     protocol: wardPaxos(seatMembers.before, { window, rules }),
     seed,
     schedule: [...requests(payments), ...partitions],
@@ -100,12 +100,12 @@ function playSeat({ seed, window, payments, rules }: SeatOptions): Run<WardLog> 
 }
 
 function requests(payments: number): readonly Scheduled<WardLog>[] {
-  const { opening, wish, payment, rival } = seatMoments;
+  const { opening, wish: reconfigureAt, payment, rival } = seatMoments;
   return [
     submit(bandra, clientRequest(0, openFund(500)), opening),
-    submit(bandra, newMembers(1, seatMembers.after), wish),
-    ...numbersBelow(payments).map((nth) =>
-      submit(bandra, clientRequest(10 + nth, pay(10 * (nth + 1))), wish + 1),
+    submit(bandra, newMembers(1, seatMembers.after), reconfigureAt),
+    ...numbersBelow(payments).map((index) =>
+      submit(bandra, clientRequest(10 + index, pay(10 * (index + 1))), reconfigureAt + 1),
     ),
     submit(bandra, clientRequest(1, pay(120)), payment),
     submit(kurla, clientRequest(2, pay(80)), rival),
@@ -113,7 +113,7 @@ function requests(payments: number): readonly Scheduled<WardLog>[] {
 }
 
 const partitions: readonly Scheduled<WardLog>[] = [
-  cutLines("deaf", [bandra], [kurla, andheri], seatMoments.cut),
+  cutLinks("deaf", [bandra], [kurla, andheri], seatMoments.cut),
   separate("flood", [[bandra], [kurla, andheri, dadar]], seatMoments.flood),
   reconnect("deaf", seatMoments.ebb),
   reconnect("flood", seatMoments.ebb),
@@ -143,7 +143,7 @@ export const quietDayMoments = {
 } as const;
 
 /** A caption for each change, kept short to fit in the figure. */
-const news = ["and Dadar, too", "without Andheri"];
+const captions = ["and Dadar, too", "without Andheri"];
 
 /**
  * Bandra, Kurla and Andheri replicate the ledger and make a payment every 35 ms. Dadar joins, and later
@@ -160,34 +160,36 @@ export const bmcQuietDay: Scenario<QuietDayOptions, WardLog, QuietDaySummary> = 
       playQuietDay(tried, window, quietDayMoments.begin - 1),
     );
     const run = playQuietDay(seed, window, quietDayMoments.end);
-    const own = run.decisions.filter(({ node }) => node === bandra).map(({ decision }) => decision);
-    const chosenIn = own.flatMap((decision) =>
+    const leaderDecisions = run.decisions
+      .filter(({ node }) => node === bandra)
+      .map(({ decision }) => decision);
+    const chosenIn = leaderDecisions.flatMap((decision) =>
       decision.kind === "applied" && decision.value.kind === "reconfigure" ? [decision.slot] : [],
     );
-    const inForce = own.filter((decision) => decision.kind === "reconfigured");
-    const tenures = inForce.map(({ membership, from: inForceFrom }, nth) => {
+    const inForce = leaderDecisions.filter((decision) => decision.kind === "reconfigured");
+    const configurations = inForce.map(({ membership, from: inForceFrom }, index) => {
       const members = formatMembership(membership, (node) => committee[node]!);
-      return { members, chosenIn: chosenIn[nth]!, inForceFrom };
+      return { members, chosenIn: chosenIn[index]!, inForceFrom };
     });
-    const spans = tenures.map(({ inForceFrom: from }, nth) => ({ from, words: news[nth]! }));
+    const spans = configurations.map(({ inForceFrom: from }, index) => ({ from, words: captions[index]! }));
     const before = { from: 0, words: committee.slice(0, 3).join(", ") };
-    return { run, summary: { changes: tenures, spans: [before, ...spans] } };
+    return { run, summary: { changes: configurations, spans: [before, ...spans] } };
   },
 });
 
 const playQuietDay = (seed: number, window: number, untilTime: Time): Run<WardLog> =>
-  amongWards<WardLog>(4, {
+  simulateCommittee<WardLog>(4, {
     protocol: wardPaxos([0, 1, 2], { window }),
     seed,
     schedule: [...quietPayments, change(60, 1, [0, 1, 2, 3]), change(140, 2, [0, 1, 3])],
     untilTime,
   });
 
-const quietPayments = Array.from({ length: 7 }, (_, nth) =>
+const quietPayments = Array.from({ length: 7 }, (_, index) =>
   submit(
     bandra,
-    clientRequest(nth, nth === 0 ? openFund(500) : pay(10)),
-    quietDayMoments.begin + nth * milliseconds(35),
+    clientRequest(index, index === 0 ? openFund(500) : pay(10)),
+    quietDayMoments.begin + index * milliseconds(35),
   ),
 );
 

@@ -40,7 +40,7 @@ import {
 export const counter: Service<number, number, number> = markPure({
   name: "tally",
   initial: 0,
-  apply: (sum, more) => ({ state: sum + more, result: sum + more }),
+  apply: (sum, amount) => ({ state: sum + amount, result: sum + amount }),
 });
 
 /** A replicated counter with its safety properties and its monitoring. */
@@ -106,7 +106,7 @@ export interface Moment<V extends Vocabulary> {
 /** How long a client takes to notice that its node is down and to connect to another one. */
 const reconnectDelay: Duration = 10_000;
 
-interface Wait {
+interface PendingRequest {
   /** The node that should answer. */
   readonly node: NodeId;
   /** When the client sent its request to that node. */
@@ -121,7 +121,7 @@ export class Clients<V extends Vocabulary> {
   readonly #nodes: number;
   readonly #sessions: CounterSessions<V>;
   /** Each client's outstanding request. */
-  readonly #waiting = new Map<number, Wait>();
+  readonly #waiting = new Map<number, PendingRequest>();
   readonly #down = new Set<NodeId>();
 
   constructor(nodes: number, sessions: CounterSessions<V>) {
@@ -151,13 +151,13 @@ export class Clients<V extends Vocabulary> {
     }));
   }
 
-  /** Moves clients that have waited longer than `patience` to the next node. */
-  retryAfter(patience: Duration, from: Time, until: Time): readonly Moment<V>[] {
-    const every = Math.ceil(patience / 10);
-    const looks = Math.ceil((until - from) / every);
-    return Array.from({ length: looks }, (_, nth) => ({
-      at: from + nth * every,
-      happens: (at) => this.#moveClients(({ since }) => since + patience <= at, at),
+  /** Moves clients that have waited longer than `timeout` to the next node. */
+  retryAfter(timeout: Duration, from: Time, until: Time): readonly Moment<V>[] {
+    const pollInterval = Math.ceil(timeout / 10);
+    const polls = Math.ceil((until - from) / pollInterval);
+    return Array.from({ length: polls }, (_, index) => ({
+      at: from + index * pollInterval,
+      happens: (at) => this.#moveClients(({ since }) => since + timeout <= at, at),
     }));
   }
 
@@ -166,7 +166,7 @@ export class Clients<V extends Vocabulary> {
     return this.#moveClients(({ node }) => this.#down.has(node), at);
   }
 
-  #moveClients(shouldMove: (wait: Wait) => boolean, at: Time): readonly Scheduled<V>["action"][] {
+  #moveClients(shouldMove: (wait: PendingRequest) => boolean, at: Time): readonly Scheduled<V>["action"][] {
     return [...this.#waiting]
       .filter(([, wait]) => shouldMove(wait))
       .map(([client, { node }]) => this.#ask(client, this.#nextUp((node + 1) % this.#nodes), at));
@@ -252,8 +252,8 @@ export function crashAndRestart<V extends Vocabulary>(
       return down.map((node) => ({ kind: "crash" as const, node }));
     },
   };
-  const moved: Moment<V> = { at: at + reconnectDelay, happens: (now) => clients.leaveCrashedNodes(now) };
-  if (restartAt === null) return [crash, moved];
-  const back = () => down.map((node) => ({ kind: "restart" as const, node }));
-  return [crash, moved, { at: restartAt, happens: back }];
+  const reconnect: Moment<V> = { at: at + reconnectDelay, happens: (now) => clients.leaveCrashedNodes(now) };
+  if (restartAt === null) return [crash, reconnect];
+  const restartVictims = () => down.map((node) => ({ kind: "restart" as const, node }));
+  return [crash, reconnect, { at: restartAt, happens: restartVictims }];
 }

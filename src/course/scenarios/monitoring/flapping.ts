@@ -74,7 +74,7 @@ export const shrinkingCluster: Scenario<ShrinkingOptions, CounterPaxos, Shrinkin
         `cutOff must be a whole number from 1 to ${nodes - 1}, so that a node is left; got ${cutOff}.`,
       );
     }
-    const until = begins + (2 * cutOff + 1) * every;
+    const until = startsAt + (2 * cutOff + 1) * every;
     const system = counterSystem({ nodes, quorums: quorumsOf(options) });
     const { lens } = system;
     let leader: NodeId | null = null;
@@ -85,7 +85,7 @@ export const shrinkingCluster: Scenario<ShrinkingOptions, CounterPaxos, Shrinkin
       endsAt: until,
       trace: "full",
       story: (clients, meter) => [
-        ...clients.start(options.rate, begins, until - seconds(1)),
+        ...clients.start(options.rate, startsAt, until - seconds(1)),
         ...partitions(options, () => (leader ??= meter.leader)),
       ],
     });
@@ -113,20 +113,22 @@ function partitions(
   { nodes, cutOff, every }: ShrinkingOptions,
   leader: () => NodeId | null,
 ): readonly Moment<CounterPaxos>[] {
-  const victim = (nth: number): NodeId => ((leader() ?? 0) + 1 + nth) % nodes;
-  return Array.from({ length: cutOff }, (_, nth) => nth).flatMap((nth): readonly Moment<CounterPaxos>[] => {
-    const label = `cut off ${nth + 1}`;
-    return [
-      {
-        at: begins + (nth + 1) * every,
-        happens: () => {
-          const others = nodesOf(nodes).filter((node) => node !== victim(nth));
-          return [{ kind: "partition", label, groups: [[victim(nth)], others] }];
+  const victim = (index: number): NodeId => ((leader() ?? 0) + 1 + index) % nodes;
+  return Array.from({ length: cutOff }, (_, index) => index).flatMap(
+    (index): readonly Moment<CounterPaxos>[] => {
+      const label = `cut off ${index + 1}`;
+      return [
+        {
+          at: startsAt + (index + 1) * every,
+          happens: () => {
+            const others = nodesOf(nodes).filter((node) => node !== victim(index));
+            return [{ kind: "partition", label, groups: [[victim(index)], others] }];
+          },
         },
-      },
-      { at: begins + (2 * cutOff - nth) * every, happens: () => [{ kind: "heal", label }] },
-    ];
-  });
+        { at: startsAt + (2 * cutOff - index) * every, happens: () => [{ kind: "heal", label }] },
+      ];
+    },
+  );
 }
 
 export interface FlappingOptions extends SeededOptions {
@@ -185,8 +187,8 @@ export const flappingNode: Scenario<FlappingOptions, CounterPaxos, FlappingSumma
       endsAt,
       trace,
       story: (clients, meter) => [
-        ...clients.start(options.rate, begins, endsAt - seconds(1)),
-        ...badCable(options, () => (flapper ??= meter.leader === 0 ? 1 : 0)),
+        ...clients.start(options.rate, startsAt, endsAt - seconds(1)),
+        ...flappingLinks(options, () => (flapper ??= meter.leader === 0 ? 1 : 0)),
       ],
     });
     return {
@@ -194,23 +196,23 @@ export const flappingNode: Scenario<FlappingOptions, CounterPaxos, FlappingSumma
       summary: {
         flapper: flapper ?? 0,
         problem: run.violation?.problem ?? null,
-        ...summarise(metrics, endsAt - begins),
+        ...summarise(metrics, endsAt - startsAt),
       },
     };
   },
 });
 
-const begins: Time = seconds(1);
+const startsAt: Time = seconds(1);
 
 /** Repeatedly cuts and heals the links into one node. */
-function badCable(
+function flappingLinks(
   { nodes, deafFor, hearsFor, endsAt }: FlappingOptions,
   flapper: () => NodeId,
 ): readonly Moment<CounterPaxos>[] {
   const [period, label] = [deafFor + hearsFor, "bad cable"];
   const others = () => nodesOf(nodes).filter((node) => node !== flapper());
-  const times = Math.ceil((endsAt - begins) / period);
-  return Array.from({ length: times }, (_, nth) => begins + nth * period + milliseconds(10)).flatMap(
+  const times = Math.ceil((endsAt - startsAt) / period);
+  return Array.from({ length: times }, (_, index) => startsAt + index * period + milliseconds(10)).flatMap(
     (at): readonly Moment<CounterPaxos>[] => [
       { at, happens: () => [{ kind: "cut", label, from: others(), to: [flapper()] }] },
       { at: at + deafFor, happens: () => [{ kind: "heal", label }] },
@@ -218,13 +220,13 @@ function badCable(
   );
 }
 
-function summarise(metrics: Metrics, watched: Duration): Omit<FlappingSummary, "flapper" | "problem"> {
+function summarise(metrics: Metrics, duration: Duration): Omit<FlappingSummary, "flapper" | "problem"> {
   const { proposals, leaders, answers } = metrics;
-  const changes = leaders.reigns.filter(({ from }) => from > begins).length;
+  const changes = leaders.reigns.filter(({ from }) => from > startsAt).length;
   const silence = answers.longestSilence;
   return {
-    changesPerMinute: (changes * seconds(60)) / watched,
-    shareWithoutLeader: leaders.timeWithout / watched,
+    changesPerMinute: (changes * seconds(60)) / duration,
+    shareWithoutLeader: leaders.timeWithout / duration,
     longestSilence: silence === null ? 0 : silence.to - silence.from,
     asked: proposals.asked,
     answered: proposals.succeeded,

@@ -81,7 +81,7 @@ export const leaderCrash: Scenario<LeaderCrashOptions, CounterPaxos, LeaderCrash
   },
   story(options) {
     const { seed, nodes, quorums, isSticky, isThrifty, endsAt, latency, trace } = options;
-    requireInOrder(options);
+    validateTimeline(options);
     const { patience, spread, heartbeat, rate, crashAt, crashes, restartAt } = options;
     const system = counterSystem({
       nodes,
@@ -113,9 +113,9 @@ export const leaderCrash: Scenario<LeaderCrashOptions, CounterPaxos, LeaderCrash
   },
 });
 
-function requireInOrder({ crashAt, restartAt, endsAt }: LeaderCrashOptions): void {
+function validateTimeline({ crashAt, restartAt, endsAt }: LeaderCrashOptions): void {
   const moments = [seconds(1), crashAt, ...(restartAt === null ? [] : [restartAt]), endsAt - seconds(1)];
-  if (moments.some((moment, nth) => nth > 0 && !(moment > moments[nth - 1]!))) {
+  if (moments.some((moment, index) => index > 0 && !(moment > moments[index - 1]!))) {
     throw new RangeError(
       `crashAt must come after the first second, restartAt after crashAt, and endsAt more than a second after both; ` +
         `got ${crashAt}, ${restartAt} and ${endsAt} µs.`,
@@ -158,7 +158,7 @@ function summarise(
 export const thriftCosts = () =>
   (["nobody", "follower"] as const).flatMap((crashes) =>
     [false, true].map((isThrifty) => {
-      const { metrics } = leaderCrash.run({ ...shortEvening, crashes, isThrifty, trace: "off" }).summary;
+      const { metrics } = leaderCrash.run({ ...shortRun, crashes, isThrifty, trace: "off" }).summary;
       const { accept, accepted } = metrics.messages.kinds;
       const { p50, max } = metrics.proposals.timeToDecide;
       const phase2 = (accept?.sent ?? 0) + (accepted?.sent ?? 0);
@@ -172,4 +172,4 @@ export const thriftCosts = () =>
     }),
   );
 
-const shortEvening = { rate: 100, crashAt: seconds(1.5), restartAt: null, endsAt: seconds(3) };
+const shortRun = { rate: 100, crashAt: seconds(1.5), restartAt: null, endsAt: seconds(3) };

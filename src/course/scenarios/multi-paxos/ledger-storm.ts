@@ -18,7 +18,7 @@ import {
   type Scheduled,
   type StormProfile,
 } from "../../../engine/sim/index.ts";
-import { requireWhole, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
+import { requireIntegerInRange, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import { submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
 import {
@@ -57,7 +57,7 @@ export const bmcLedgerStorm: Scenario<LedgerStormOptions, WardLog, LedgerStormSu
   title: "A monsoon night of payments",
   defaults: { seed: 1, members: 3, rules: {} },
   story({ seed, members, rules }) {
-    requireWhole("members", members, 3, committee.length);
+    requireIntegerInRange("members", members, 3, committee.length);
     const protocol = wardPaxos(nodes(members), { window: 4, snapshotEvery: 5, rules });
     const setup = { protocol, properties: wardLogSafety(), untilTime: seconds(15) };
     const run = runStorm<WardLog>(setup, drawStorm(paymentStorm(committee.slice(0, members)), seed));
@@ -75,18 +75,18 @@ export const paymentStorm = (wards: readonly string[]): StormProfile<WardLog> =>
   // A leader's first dozen messages are its election; crashes must also hit later ones.
   strikesAmong: 60,
   lengths: [milliseconds(600), seconds(1), seconds(2)],
-  requests: (everybody, calm, random) => {
+  requests: (everybody, faultsEndAt, random) => {
     const commands = random.integer(2, 7);
-    const pause = Math.floor((calm + milliseconds(500)) / commands);
+    const interval = Math.floor((faultsEndAt + milliseconds(500)) / commands);
     const comesInWaves = random.chance(0.5);
     return Array.from({ length: commands }, (_, sequence) => {
-      const draw = () => ({ at: random.integer(0, pause - 1), node: random.pick(everybody) });
+      const draw = () => ({ at: random.integer(0, interval - 1), node: random.pick(everybody) });
       const wave = draw();
       return [0, 1, 2, 3].flatMap((client) => {
         const request = clientRequest(client, drawCommand(random), sequence);
-        const again = Array.from({ length: random.pick([0, 0, 1, 2]) }, draw);
-        return [comesInWaves ? wave : draw(), ...again].map(({ at, node }): Scheduled<WardLog> =>
-          submit(node, request, sequence * pause + at),
+        const retries = Array.from({ length: random.pick([0, 0, 1, 2]) }, draw);
+        return [comesInWaves ? wave : draw(), ...retries].map(({ at, node }): Scheduled<WardLog> =>
+          submit(node, request, sequence * interval + at),
         );
       });
     }).flat();
@@ -95,8 +95,13 @@ export const paymentStorm = (wards: readonly string[]): StormProfile<WardLog> =>
 });
 
 function drawCommand(random: Random): LedgerCommand {
-  const crore = random.integer(1, 9) * 10;
-  return random.pick([openFund(500), pay(crore), pay(crore), { kind: "balance", account: "fund" } as const]);
+  const amount = random.integer(1, 9) * 10;
+  return random.pick([
+    openFund(500),
+    pay(amount),
+    pay(amount),
+    { kind: "balance", account: "fund" } as const,
+  ]);
 }
 
 /** The ID of the client that sends a node its final request, after the faults have ended. */
@@ -112,8 +117,8 @@ export function summariseStorm(run: Run<WardLog>): LedgerStormSummary {
 /** A planted bug: a replica applies the next slot that it knows to be chosen, skipping any gap before it. */
 export const appliesPastGaps: WardRules = {
   appliesNext({ log, replica }, ballot, chosenBelow) {
-    const own = itemsFrom(log, replica.next).find(({ item }) => sameBallot(item.ballot, ballot));
-    return own !== undefined && own.index < chosenBelow ? own.index : null;
+    const entry = itemsFrom(log, replica.next).find(({ item }) => sameBallot(item.ballot, ballot));
+    return entry !== undefined && entry.index < chosenBelow ? entry.index : null;
   },
 };
 
@@ -136,7 +141,7 @@ export interface BadNight {
   readonly problem: string | null;
 }
 
-interface Morning {
+interface FaultRunSummary {
   /** The replicas that are up but do not answer. */
   readonly stuck: readonly string[];
   /** The violated property, or why the history is not linearizable. */
@@ -148,7 +153,7 @@ interface Morning {
  * stuck.
  */
 export function firstBadNight<Options extends SeededOptions & { readonly rules: WardRules }>(
-  storm: Scenario<Options, WardLog, Morning>,
+  storm: Scenario<Options, WardLog, FaultRunSummary>,
   rules: WardRules,
   nights: number,
 ): BadNight {

@@ -2,7 +2,7 @@ import { milliseconds, nodes, type Duration, type NodeId, type Time } from "../.
 import type { LedgerCommand } from "../../../protocols/services/index.ts";
 import type { Run, Scheduled } from "../../../engine/sim/index.ts";
 import { firstSeed, scenario, sentIn, type Scenario, type SeededOptions } from "../scenario.ts";
-import { amongWards, cutLines, outage, reconnect, separate, submit } from "../schedule.ts";
+import { simulateCommittee, cutLinks, outage, reconnect, separate, submit } from "../schedule.ts";
 import { andheri, bandra, colaba, committee, dadar, kurla } from "../wards.ts";
 import {
   clientRequest,
@@ -54,25 +54,25 @@ export const bmcPayday: Scenario<PaydayOptions, WardLog, PaydaySummary> = scenar
       decision.kind === "answered" ? at - paydayBegins - decision.client * options.every : 0,
     );
     const slowest = Math.max(0, ...waits);
-    return { run, summary: { leader, electionAt: first?.at ?? 0, absent: absentBeside(leader), slowest } };
+    return { run, summary: { leader, electionAt: first?.at ?? 0, absent: followerToCrash(leader), slowest } };
   },
 });
 
-const absentBeside = (leader: NodeId): NodeId => (leader + 4) % committee.length;
+const followerToCrash = (leader: NodeId): NodeId => (leader + 4) % committee.length;
 
 function playPayday(
   { seed, payments, every, snapshotEvery, away }: PaydayOptions,
   leader: NodeId,
 ): Run<WardLog> {
-  const absent = absentBeside(leader);
-  const asked = Array.from({ length: payments }, (_, nth): Scheduled<WardLog> => {
-    const request = clientRequest(nth, nth === 0 ? openFund(500) : pay(1));
-    return submit(leader, request, paydayBegins + nth * every);
+  const absent = followerToCrash(leader);
+  const requests = Array.from({ length: payments }, (_, index): Scheduled<WardLog> => {
+    const request = clientRequest(index, index === 0 ? openFund(500) : pay(1));
+    return submit(leader, request, paydayBegins + index * every);
   });
-  return amongWards<WardLog>(committee.length, {
+  return simulateCommittee<WardLog>(committee.length, {
     protocol: wardPaxos(nodes(committee.length), snapshotEvery === null ? {} : { snapshotEvery }),
     seed,
-    schedule: [...asked, ...(away === null ? [] : outage(absent, away.from, away.to))],
+    schedule: [...requests, ...(away === null ? [] : outage(absent, away.from, away.to))],
     untilTime: paydayBegins + payments * every + milliseconds(away === null ? 40 : 100),
   });
 }
@@ -130,7 +130,7 @@ function seedOfTwoLeaders({ seed: first, asksAgain }: CutOffOptions): number {
 }
 
 function playCutOff({ seed, rules, asksAgain, until }: CutOffOptions): Run<WardLog> {
-  const schedule = [...payments, ...partitions, ...(asksAgain ? [again] : [])];
+  const schedule = [...payments, ...partitions, ...(asksAgain ? [retriedPayment] : [])];
   return playCommitteeLog(rules, { seed, schedule, untilTime: until });
 }
 
@@ -147,11 +147,11 @@ const payments: readonly Scheduled<WardLog>[] = [
   ask(985, dadar, 6, pay(90)),
 ];
 
-const again = ask(700, dadar, 4, pay(150));
+const retriedPayment = ask(700, dadar, 4, pay(150));
 
 const partitions: readonly Scheduled<WardLog>[] = [
-  cutLines("to the far wards", [bandra], [dadar, colaba], milliseconds(591)),
-  cutLines("to the near wards", [bandra], [kurla, andheri], milliseconds(591)),
+  cutLinks("to the far wards", [bandra], [dadar, colaba], milliseconds(591)),
+  cutLinks("to the near wards", [bandra], [kurla, andheri], milliseconds(591)),
   reconnect("to the near wards", milliseconds(593)),
   // The partition also drops messages in flight, including the announcement that slot 2 is chosen.
   separate("flood", [[bandra], [kurla, andheri, dadar, colaba]], cutOffMoments.flood),

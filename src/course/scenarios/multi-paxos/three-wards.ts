@@ -25,8 +25,8 @@ import {
 } from "../../../protocols/services/index.ts";
 import { costs, type Run, type Scheduled, type WorkModel } from "../../../engine/sim/index.ts";
 import { setTimer } from "../effects.ts";
-import { keepingOnly } from "../scene.ts";
-import { amongWards, crash, submit } from "../schedule.ts";
+import { filterEffects } from "../scene.ts";
+import { simulateCommittee, crash, submit } from "../schedule.ts";
 import { andheri, bandra, committee, kurla } from "../wards.ts";
 import {
   clientRequest,
@@ -57,17 +57,17 @@ export function threeWards(
     const isHeartbeat = effect.message.kind === "heartbeat" || effect.message.kind === "alive";
     return effect.to !== bandra && (heartbeats || !isHeartbeat);
   };
-  return { ...keepingOnly(isKept, protocol), phrases: wardLogPhrases };
+  return { ...filterEffects(isKept, protocol), phrases: wardLogPhrases };
 }
 
 /** A planted bug: the node treats a retried payment as a new one. */
 export const takesCopiesForNew: Pick<Protocol<WardLog>, "step"> = {
   step(state, input, context) {
     const isPayment = input.kind === "request" && input.request.kind === "execute";
-    const taken = isPayment
+    const altered = isPayment
       ? { ...input, request: { ...input.request, sequence: input.request.sequence + 1 } }
       : input;
-    return threeWards().step(state, taken, context);
+    return threeWards().step(state, altered, context);
   },
 };
 
@@ -78,8 +78,8 @@ export const takesCopiesForNew: Pick<Protocol<WardLog>, "step"> = {
 export const sendsLaterSlots: Pick<Protocol<WardLog>, "step"> = {
   step(state, input, context) {
     const isMissing = input.kind === "message" && input.message.kind === "missing";
-    const taken = isMissing ? { ...input, message: { ...input.message, from: state.logStart } } : input;
-    return threeWards().step(state, taken, context);
+    const altered = isMissing ? { ...input, message: { ...input.message, from: state.logStart } } : input;
+    return threeWards().step(state, altered, context);
   },
 };
 
@@ -88,19 +88,19 @@ interface WardConfiguration extends Partial<Configuration<LedgerState, LedgerCom
 }
 
 /** A node's log at the start of the run. */
-interface Beginning {
+interface InitialLog {
   /** The slots in which the node has accepted a value. */
   readonly accepted: readonly Slot[];
   /** The node knows that every slot below this one is chosen. */
   readonly chosenBelow: Slot;
 }
 
-const knowsUpTo = (slot: Slot): Beginning => ({ accepted: nodes(slot + 1), chosenBelow: slot + 1 });
+const knowsUpTo = (slot: Slot): InitialLog => ({ accepted: nodes(slot + 1), chosenBelow: slot + 1 });
 
-interface Evening {
+interface RunSetup {
   /** The command in each slot. Client i submitted the command in slot i. */
   readonly asked: readonly LedgerCommand[];
-  readonly wards: readonly [bandra: Beginning, kurla: Beginning, andheri: Beginning];
+  readonly wards: readonly [bandra: InitialLog, kurla: InitialLog, andheri: InitialLog];
   readonly schedule?: readonly Scheduled<WardLog>[];
   readonly configuration?: WardConfiguration;
   readonly untilTime?: Time;
@@ -170,27 +170,27 @@ export const busyLeader = (): Run<WardLog> =>
   play({
     asked: [openFund(500)],
     wards: [knowsUpTo(0), knowsUpTo(0), knowsUpTo(0)],
-    schedule: [0, 20, 21, 22, 23].map((after, nth) =>
-      submit(kurla, clientRequest(nth + 1, pay(10 * (nth + 1))), milliseconds(120 + after)),
+    schedule: [0, 20, 21, 22, 23].map((after, index) =>
+      submit(kurla, clientRequest(index + 1, pay(10 * (index + 1))), milliseconds(120 + after)),
     ),
     configuration: { batch: { size: 4 }, window: 1 },
     work: costs({ handle: 0, send: 0, persist: milliseconds(30) }),
     untilTime: milliseconds(600),
   });
 
-function play(evening: Evening): Run<WardLog> {
-  return amongWards<WardLog>(3, {
-    protocol: begunWith(evening),
-    schedule: [crash(bandra), ...(evening.schedule ?? [])],
-    properties: [nobodyIsPaidTwice, paidStaysPaid(evening)],
-    ...(evening.work && { work: evening.work }),
-    untilTime: evening.untilTime ?? milliseconds(400),
+function play(setup: RunSetup): Run<WardLog> {
+  return simulateCommittee<WardLog>(3, {
+    protocol: withInitialLogs(setup),
+    schedule: [crash(bandra), ...(setup.schedule ?? [])],
+    properties: [nobodyIsPaidTwice, paidStaysPaid(setup)],
+    ...(setup.work && { work: setup.work }),
+    untilTime: setup.untilTime ?? milliseconds(400),
   });
 }
 
-const soon = setTimer("election", milliseconds(10));
+const electionTimer = setTimer("election", milliseconds(10));
 
-const earlier = { round: 1, node: bandra };
+const oldBallot = { round: 1, node: bandra };
 
 const commandsOf = (client: number, command: LedgerCommand): Value<LedgerCommand> => ({
   kind: "commands",
@@ -201,13 +201,13 @@ const commandsOf = (client: number, command: LedgerCommand): Value<LedgerCommand
  * The protocol with each node's disk preloaded. The nodes have already given up on Bandra, and Kurla's
  * election timer fires after 10 ms.
  */
-function begunWith({ asked, wards: beginnings, configuration }: Evening): Protocol<WardLog> {
+function withInitialLogs({ asked, wards: initialLogs, configuration }: RunSetup): Protocol<WardLog> {
   const protocol = threeWards({}, configuration);
   const replica = blank(wardLedger);
-  const disks = beginnings.map(({ accepted, chosenBelow }) => ({
-    promised: earlier,
+  const disks = initialLogs.map(({ accepted, chosenBelow }) => ({
+    promised: oldBallot,
     log: accepted.reduce<SparseArray<Proposal<LedgerCommand>>>(
-      (log, slot) => withItem(log, slot, { ballot: earlier, value: commandsOf(slot, asked[slot]!) }),
+      (log, slot) => withItem(log, slot, { ballot: oldBallot, value: commandsOf(slot, asked[slot]!) }),
       emptyArray,
     ),
     logStart: 0,
@@ -225,7 +225,7 @@ function begunWith({ asked, wards: beginnings, configuration }: Evening): Protoc
         state: { ...next, role: { kind: "following", leader: null, isPatient: false } },
         effects: [
           { kind: "persist", value: { ...disk, promised, log, logStart, snapshot } },
-          ...(context.self === kurla ? [soon] : []),
+          ...(context.self === kurla ? [electionTimer] : []),
         ],
       };
     },
@@ -233,7 +233,7 @@ function begunWith({ asked, wards: beginnings, configuration }: Evening): Protoc
 }
 
 /** Durability: Bandra acknowledged every slot that it knew to be chosen, so those payments must survive. */
-function paidStaysPaid({ asked, wards: [{ chosenBelow }] }: Evening): Property<WardLog, string | null> {
+function paidStaysPaid({ asked, wards: [{ chosenBelow }] }: RunSetup): Property<WardLog, string | null> {
   return {
     name: "who was told “paid” is paid",
     initial: null,
@@ -242,9 +242,9 @@ function paidStaysPaid({ asked, wards: [{ chosenBelow }] }: Evening): Property<W
       if (problem !== null || event.kind !== "decide" || event.decision.kind !== "applied") return problem;
       const { slot, value } = event.decision;
       if (slot >= chosenBelow) return null;
-      const isThere = value.kind === "commands" && value.commands.some(({ client }) => client === slot);
+      const isPresent = value.kind === "commands" && value.commands.some(({ client }) => client === slot);
       const { amount } = asked[slot] as { readonly amount: number };
-      return isThere
+      return isPresent
         ? null
         : `Bandra has told the client of slot ${slot} “paid”, but in ${wards[node]}’s ledger its payment of ${amount} is missing.`;
     },
@@ -262,8 +262,10 @@ const nobodyIsPaidTwice: Property<WardLog, string | null> = {
   watches: ["decide"],
   observe(problem, node, event) {
     if (problem !== null || event.kind !== "decide" || event.decision.kind !== "applied") return problem;
-    const again = event.decision.executed.find(({ sequence }) => sequence > 0);
-    return again === undefined ? null : `${wards[node]} has paid client ${again.client} a second time.`;
+    const duplicate = event.decision.executed.find(({ sequence }) => sequence > 0);
+    return duplicate === undefined
+      ? null
+      : `${wards[node]} has paid client ${duplicate.client} a second time.`;
   },
   violation: (problem) => problem,
 };

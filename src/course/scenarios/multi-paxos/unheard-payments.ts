@@ -9,7 +9,7 @@ import { noOp, type Proposal, type Slot, type SlotProposal } from "../../../prot
 import type { LedgerCommand } from "../../../protocols/services/index.ts";
 import type { Scheduled } from "../../../engine/sim/index.ts";
 import { scenario, type Scenario, type SeededOptions } from "../scenario.ts";
-import { cutLines, reconnect, submit } from "../schedule.ts";
+import { cutLinks, reconnect, submit } from "../schedule.ts";
 import { bandra } from "../wards.ts";
 import {
   clientRequest,
@@ -103,9 +103,9 @@ export const bmcUnheardPayments: Scenario<UnheardPaymentsOptions, WardLog, Unhea
       const seed = seedWhereBandraLeads(first, (seed) =>
         playCommitteeLog({}, { seed, schedule, untilTime: opening }),
       );
-      const evening = { seed, schedule, untilTime: end };
-      const run = playCommitteeLog(rules, { ...evening, properties: [] });
-      const { violation } = playCommitteeLog(rules, evening);
+      const setup = { seed, schedule, untilTime: end };
+      const run = playCommitteeLog(rules, { ...setup, properties: [] });
+      const { violation } = playCommitteeLog(rules, setup);
       const { answers, left } = summariseLog(run);
       return {
         run,
@@ -129,8 +129,8 @@ const schedule: readonly Scheduled<WardLog>[] = [
   ask(500, 0),
   ...[1, 2, 3, 4, 5].map((client) => ask(540, client)),
   // Bandra still receives the votes, but its announcements of what is chosen are lost.
-  cutLines("flood", [bandra], others, milliseconds(559)),
-  cutLines("silence", others, [bandra], milliseconds(570)),
+  cutLinks("flood", [bandra], others, milliseconds(559)),
+  cutLinks("silence", others, [bandra], milliseconds(570)),
   reconnect("flood", milliseconds(1_300)),
   reconnect("silence", milliseconds(1_300)),
 ];

@@ -38,7 +38,7 @@ import {
 } from "../../../protocols/services/index.ts";
 import type { Run, Setup } from "../../../engine/sim/index.ts";
 import { firstSeed, sentIn } from "../scenario.ts";
-import { amongWards } from "../schedule.ts";
+import { simulateCommittee } from "../schedule.ts";
 import { bandra, committee } from "../wards.ts";
 
 /** Multi-Paxos replicating the ledger. */
@@ -73,8 +73,8 @@ export function clientRequest(client: number, command: LedgerCommand, sequence =
   return { kind: "execute", client, sequence, command };
 }
 
-export const openFund = (crore: number): LedgerCommand => ({ kind: "open", account: "fund", amount: crore });
-export const pay = (crore: number): LedgerCommand => ({ kind: "withdraw", account: "fund", amount: crore });
+export const openFund = (amount: number): LedgerCommand => ({ kind: "open", account: "fund", amount });
+export const pay = (amount: number): LedgerCommand => ({ kind: "withdraw", account: "fund", amount });
 
 /** Formats a command briefly enough for a figure's cell: `open 500`, `pay 20`. */
 export function describeLedgerCommand(command: LedgerCommand): string {
@@ -118,7 +118,7 @@ export const clientsServed = (decisions: Run<WardLog>["decisions"]): ReadonlySet
  * violation. The latency is constant, so every arrival time is known in advance.
  */
 export const playCommitteeLog = (rules: WardRules, setup: Partial<Setup<WardLog>>): Run<WardLog> =>
-  amongWards(committee.length, {
+  simulateCommittee(committee.length, {
     protocol: wardPaxos(nodes(committee.length), { rules }),
     properties: wardLogSafety(),
     ...setup,
@@ -140,8 +140,8 @@ export const seedWhereBandraLeads = (first: number, opening: (seed: number) => R
 /** The history of client operations, each with the times of its request and its answer. */
 export function wardHistory({ trace }: Pick<Run<WardLog>, "trace">) {
   const lens = sessionsOf<LedgerState, LedgerCommand, LedgerResult>();
-  const told = trace.events.filter((event) => event.kind === "request" || event.kind === "decide");
-  return sessionHistory<WardLog, LedgerCommand, LedgerResult>(lens, told);
+  const clientEvents = trace.events.filter((event) => event.kind === "request" || event.kind === "decide");
+  return sessionHistory<WardLog, LedgerCommand, LedgerResult>(lens, clientEvents);
 }
 
 /** Why the history of a run is not linearizable; null if it is. */
@@ -166,17 +166,17 @@ type Message = WardLog["message"];
 export const wardLogPhrases = {
   label,
   letter: (message, name) => {
-    if (message.kind === "promise") return `the promise, with ${reports(message.accepted)}`;
+    if (message.kind === "promise") return `the promise, with ${formatReports(message.accepted)}`;
     if (message.kind === "accept")
       return `the request to vote for ${slotInWords(message.value)} in slot ${message.slot}`;
-    if (message.kind === "forward") return `the wish: ${wishes(message.commands)}`;
+    if (message.kind === "forward") return `the wish: ${formatCommands(message.commands)}`;
     return multiPaxosPhrases.letter(message, name);
   },
   act: (message, name) => {
     if (message.kind === "promise")
-      return `promises ballot ${formatBallot(message.ballot)} with ${reports(message.accepted)}`;
+      return `promises ballot ${formatBallot(message.ballot)} with ${formatReports(message.accepted)}`;
     if (message.kind === "accept") return `proposes ${slotInWords(message.value)} in slot ${message.slot}`;
-    if (message.kind === "forward") return `passes on: ${wishes(message.commands)}`;
+    if (message.kind === "forward") return `passes on: ${formatCommands(message.commands)}`;
     if (message.kind === "accepted") return `votes for it in slot ${message.slot}`;
     return multiPaxosPhrases.act(message, name);
   },
@@ -192,18 +192,18 @@ export const wardLogPhrases = {
     disk: (disk: WardLog["persisted"] | null) => {
       if (disk === null) return { promised: "nothing" };
       const { promised, snapshot, chosenBelow } = disk;
-      const kept = itemsFrom(disk.log, disk.logStart).map(({ index, item }) => [
+      const entries = itemsFrom(disk.log, disk.logStart).map(({ index, item }) => [
         `slot ${index}`,
-        index < chosenBelow ? `${slotInWords(item.value)}, chosen` : vote(item),
+        index < chosenBelow ? `${slotInWords(item.value)}, chosen` : formatProposal(item),
       ]);
       return {
         promised: formatBallot(promised),
         ...(snapshot.next > 0 && { snapshot: `slots 0 to ${snapshot.next - 1}` }),
-        ...Object.fromEntries(kept),
+        ...Object.fromEntries(entries),
       };
     },
     memory: ({ role, replica }: WardLog["state"]) => ({
-      role: roleInWords(role),
+      role: describeRole(role),
       "in the fund": `${replica.service["fund"] ?? "nothing"}`,
     }),
   },
@@ -223,18 +223,18 @@ function label(message: Message): string {
   }
 }
 
-const wishes = (commands: readonly { readonly command: LedgerCommand }[]): string =>
+const formatCommands = (commands: readonly { readonly command: LedgerCommand }[]): string =>
   commands.map(({ command }) => commandInWords(command)).join(", ");
 
-const vote = ({ ballot, value }: Proposal<LedgerCommand>): string =>
+const formatProposal = ({ ballot, value }: Proposal<LedgerCommand>): string =>
   `${slotInWords(value)} at ${formatBallot(ballot)}`;
 
-const reports = (accepted: readonly SlotProposal<LedgerCommand>[]): string =>
+const formatReports = (accepted: readonly SlotProposal<LedgerCommand>[]): string =>
   accepted.length === 0
     ? "no report"
     : `a report: ${accepted.map(({ slot, value }) => `slot ${slot}: ${slotInWords(value)}`).join(", ")}`;
 
-function roleInWords(role: Role): string {
+function describeRole(role: Role): string {
   switch (role.kind) {
     case "following":
       return role.leader === null ? "" : `follows ${formatBallot(role.leader)}`;
@@ -263,13 +263,17 @@ export function keepBook(...commands: readonly LedgerCommand[]): {
   readonly results: string;
   readonly left: number | undefined;
 } {
-  let book = wardLedger.initial;
+  let ledger = wardLedger.initial;
   const results = commands.map((command) => {
-    const { state, result } = wardLedger.apply(book, command);
-    book = state;
+    const { state, result } = wardLedger.apply(ledger, command);
+    ledger = state;
     return result;
   });
-  return { heard: commands.map(commandInWords).join(", "), results: results.join(", "), left: book["fund"] };
+  return {
+    heard: commands.map(commandInWords).join(", "),
+    results: results.join(", "),
+    left: ledger["fund"],
+  };
 }
 
 /**

@@ -106,12 +106,12 @@ export interface DeliveredLetters {
 
 /** Delivers the messages in order to three acceptors, and tabulates their replies. */
 export function deliverLetters(
-  letters: readonly Letter[],
+  messages: readonly Letter[],
   acceptor: AcceptorRole<string> = acceptorRole<string>(),
 ): DeliveredLetters {
   const wards = nodes(3);
   const acceptors = wards.map(() => acceptor.initial);
-  const answers = letters.map(({ ward, ballot, value }) => {
+  const answers = messages.map(({ ward, ballot, value }) => {
     const before = acceptors[ward]!;
     const { state } =
       value === undefined
@@ -153,9 +153,9 @@ export function chosenIn(
     const vote = voteIn(event.message);
     if (vote === null) continue;
     const { ballot, value } = vote;
-    const known = withNode(voters.get(formatBallot(ballot)) ?? [], event.node);
-    voters.set(formatBallot(ballot), known);
-    if (choices.has(value) || !quorums.isPhase2Quorum(known)) continue;
+    const ballotVoters = withNode(voters.get(formatBallot(ballot)) ?? [], event.node);
+    voters.set(formatBallot(ballot), ballotVoters);
+    if (choices.has(value) || !quorums.isPhase2Quorum(ballotVoters)) continue;
     choices.set(value, { value, ballot, at: event.at, words: `chosen: ${value}` });
   }
   return [...choices.values()];

@@ -16,7 +16,7 @@ import {
   type Scheduled,
 } from "../../../engine/sim/index.ts";
 import { exactly } from "../effects.ts";
-import { crash, cutLines, reconnect, separate, steadyNetwork } from "../schedule.ts";
+import { crash, cutLinks, reconnect, separate, steadyNetwork } from "../schedule.ts";
 import { committeeRun } from "./committee.ts";
 import { acceptorWith, carelessAcceptor, silentAcceptor, takesFirstReport } from "./roles.ts";
 
@@ -28,12 +28,12 @@ export interface EveningCast {
   readonly plans: readonly [string, string];
 }
 
-const usualCast: EveningCast = { wards: ["Bandra", "Kurla", "Andheri"], plans: ["drains", "pumps"] };
+const defaultCast: EveningCast = { wards: ["Bandra", "Kurla", "Andheri"], plans: ["drains", "pumps"] };
 
 /** A scripted three-node run whose outcome hinges on a single reply. */
 export type Evening = (roles?: Partial<Roles<string>>, cast?: EveningCast) => Run<V>;
 
-interface Story {
+interface RunScript {
   readonly schedule: readonly Scheduled<V>[];
   readonly learners: readonly NodeId[];
   readonly messageFaults?: readonly MessageFault<V>[];
@@ -41,9 +41,9 @@ interface Story {
 
 const quorums = majority(nodes(3));
 
-const evening =
-  (story: (cast: EveningCast) => Story): Evening =>
-  (roles = {}, cast = usualCast) => {
+const scriptedRun =
+  (story: (cast: EveningCast) => RunScript): Evening =>
+  (roles = {}, cast = defaultCast) => {
     const { learners, ...setup } = story(cast);
     return simulate<V>({
       ...setup,
@@ -68,9 +68,9 @@ const firstBallot = { round: 1, node: first };
 const lastBallot = { round: 1, node: last };
 
 /** Cuts the link between the first and last nodes. The middle node can still reach both. */
-const brokenLine: readonly Scheduled<V>[] = [
-  cutLines("broken line", [first], [last]),
-  cutLines("broken line, back", [last], [first]),
+const brokenLink: readonly Scheduled<V>[] = [
+  cutLinks("broken line", [first], [last]),
+  cutLinks("broken line, back", [last], [first]),
 ];
 
 /**
@@ -81,7 +81,7 @@ export const cloudburst = (roles: Partial<Roles<string>> = {}, after = milliseco
   committeeRun(
     [
       propose(0, "drains"),
-      separate("cloudburst", everybodyAlone, after),
+      separate("cloudburst", singletonGroups, after),
       crash(0, after + milliseconds(14)),
       reconnect("cloudburst", milliseconds(60)),
       propose(1, "pumps", milliseconds(65)),
@@ -89,12 +89,12 @@ export const cloudburst = (roles: Partial<Roles<string>> = {}, after = milliseco
     { network: steadyNetwork, roles },
   );
 
-const everybodyAlone = nodes(5).map((ward) => [ward]);
+const singletonGroups = nodes(5).map((ward) => [ward]);
 
 /** Bandra's accept request reaches Kurla only after Kurla has promised a higher ballot. */
-export const lateCall = evening(({ plans }) => ({
+export const lateCall = scriptedRun(({ plans }) => ({
   learners: [first, last],
-  schedule: [...brokenLine, propose(first, plans[0]), propose(last, plans[1], milliseconds(15))],
+  schedule: [...brokenLink, propose(first, plans[0]), propose(last, plans[1], milliseconds(15))],
   messageFaults: [
     {
       from: first,
@@ -106,10 +106,10 @@ export const lateCall = evening(({ plans }) => ({
 }));
 
 /** Bandra's value is chosen, and Bandra crashes. Kurla is the only surviving acceptor that accepted it. */
-export const onlyWitness = evening(({ plans }) => ({
+export const onlyWitness = scriptedRun(({ plans }) => ({
   learners: [first, last],
   schedule: [
-    ...brokenLine,
+    ...brokenLink,
     propose(first, plans[0]),
     crash(first, milliseconds(35)),
     propose(last, plans[1], milliseconds(45)),
@@ -119,7 +119,7 @@ export const onlyWitness = evening(({ plans }) => ({
 /**
  * Bandra accepts its own value and is partitioned while the others choose a different one. It then retries.
  */
-export const twoReports = evening(({ plans, wards }) => ({
+export const twoReports = scriptedRun(({ plans, wards }) => ({
   learners: [first, middle],
   schedule: [
     propose(first, plans[0]),
@@ -130,11 +130,11 @@ export const twoReports = evening(({ plans, wards }) => ({
 }));
 
 /** Each node in turn starts a ballot and is partitioned when only it has accepted. Bandra then retries. */
-export const scatteredVotes = evening(({ plans }) => ({
+export const scatteredVotes = scriptedRun(({ plans }) => ({
   learners: [first, middle],
   schedule: nodes(3).flatMap((ward) => [
     propose(ward, plans[ward === first ? 0 : 1], milliseconds(35 * ward)),
-    separate(`cut ${ward}`, [[ward], nodes(3).filter((one) => one !== ward)], milliseconds(35 * ward + 21)),
+    separate(`cut ${ward}`, [[ward], nodes(3).filter((node) => node !== ward)], milliseconds(35 * ward + 21)),
     ...(ward === last ? [] : [reconnect(`cut ${ward}`, milliseconds(35 * ward + 56))]),
   ]),
 }));
@@ -143,7 +143,7 @@ export const scatteredVotes = evening(({ plans }) => ({
  * Andheri's accept request reaches Bandra, which never received its *prepare*, while Bandra's own lower
  * ballot is still in progress.
  */
-export const unaskedVoter = evening(({ plans }) => {
+export const unaskedVoter = scriptedRun(({ plans }) => {
   const lost = (from: NodeId, to: NodeId, message: Message<string>) => ({ from, to, message });
   const vote = { ballot: lastBallot, value: plans[1] };
   return {
@@ -162,7 +162,7 @@ export const unaskedVoter = evening(({ plans }) => {
   };
 });
 
-const wrong: readonly (readonly [Evening, Partial<Roles<string>>])[] = [
+const buggyRuns: readonly (readonly [Evening, Partial<Roles<string>>])[] = [
   [onlyWitness, { acceptor: silentAcceptor }],
   [lateCall, { acceptor: acceptorWith({ mayAccept: () => true }) }],
   [twoReports, { proposer: takesFirstReport }],
@@ -186,9 +186,9 @@ export interface UnnamedEvening {
  * @throws RangeError if the number is out of range.
  */
 export function unnamedEvening(number: number): UnnamedEvening {
-  const found = wrong[number - 1];
+  const found = buggyRuns[number - 1];
   if (found === undefined)
-    throw new RangeError(`The run number must be from 1 to ${wrong.length}; got ${number}.`);
-  const [evening, roles] = found;
-  return { run: evening(roles, otherCast), right: originOf(evening({}, otherCast).trace)!.protocol };
+    throw new RangeError(`The run number must be from 1 to ${buggyRuns.length}; got ${number}.`);
+  const [scriptedRun, roles] = found;
+  return { run: scriptedRun(roles, otherCast), right: originOf(scriptedRun({}, otherCast).trace)!.protocol };
 }

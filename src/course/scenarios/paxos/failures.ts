@@ -10,9 +10,9 @@ import {
 } from "../../../protocols/single-decree/index.ts";
 import type { Run, Setup } from "../../../engine/sim/index.ts";
 import {
-  amongWards,
+  simulateCommittee,
   crash,
-  cutLines,
+  cutLinks,
   outage,
   partition,
   reconnect,
@@ -27,11 +27,11 @@ import { acceptorThatWrites } from "./roles.ts";
 type V = SingleDecree<string>;
 
 const quorums = majority(nodes(3));
-const first = { round: 1, node: bandra };
+const firstBallot = { round: 1, node: bandra };
 
 /** A run on three nodes in which every message takes 10 ms. */
-function evening(setup: Partial<Setup<V>>): Run<V> {
-  return amongWards<V>(3, {
+function runPaxos(setup: Partial<Setup<V>>): Run<V> {
+  return simulateCommittee<V>(3, {
     protocol: paxos(),
     properties: singleDecreeSafety(quorums),
     untilTime: milliseconds(300),
@@ -64,8 +64,8 @@ export interface PowerCut {
  * Bandra's delayed *accept* arrives after the restart.
  */
 export function powerCut({ strikes = "after the promise", disk = "kept", acceptor }: PowerCut = {}): Run<V> {
-  const vote = { ballot: first, value: "drains" };
-  return evening({
+  const vote = { ballot: firstBallot, value: "drains" };
+  return runPaxos({
     protocol: paxos(acceptor),
     schedule: [
       propose(bandra, "drains"),
@@ -92,7 +92,7 @@ export function powerCut({ strikes = "after the promise", disk = "kept", accepto
  * promises from a majority, so both believe that they lead.
  */
 export function twoLeaders(): Run<V> {
-  return evening({
+  return runPaxos({
     schedule: [
       propose(bandra, "drains"),
       separate("flood", [[bandra], [kurla, andheri]], milliseconds(21)),
@@ -109,8 +109,8 @@ export function twoLeaders(): Run<V> {
  * it is asked to propose "pumps", while its old *accept* is still in flight.
  */
 export function restartedProposer(): Run<V> {
-  const message = { kind: "accept", ballot: first, value: "drains" } as const;
-  return evening({
+  const message = { kind: "accept", ballot: firstBallot, value: "drains" } as const;
+  return runPaxos({
     schedule: [
       propose(bandra, "drains"),
       restart(bandra, milliseconds(22)),
@@ -131,15 +131,15 @@ export function strangeEvening(): Run<V> {
   const careless = acceptorThatWrites(
     (before, after) => before !== after && after.accepted?.value !== "drains",
   );
-  const wrong = paxos(careless, bandra);
-  return evening({
+  const buggy = paxos(careless, bandra);
+  return runPaxos({
     protocol: {
       ...soundEvening,
       step: (state, input, context) =>
-        (context.self === kurla ? wrong : soundEvening).step(state, input, context),
+        (context.self === kurla ? buggy : soundEvening).step(state, input, context),
     },
     messageFaults: [
-      { from: bandra, to: andheri, message: { kind: "accept", ballot: first, value: "drains" } },
+      { from: bandra, to: andheri, message: { kind: "accept", ballot: firstBallot, value: "drains" } },
     ],
     schedule: [
       propose(bandra, "drains"),
@@ -155,9 +155,9 @@ export function strangeEvening(): Run<V> {
  * has been chosen on the other side of a partition.
  */
 export function latePromise(): Run<V> {
-  return evening({
+  return runPaxos({
     schedule: [
-      cutLines("flood", [bandra, andheri], [bandra, andheri]),
+      cutLinks("flood", [bandra, andheri], [bandra, andheri]),
       propose(bandra, "drains"),
       propose(andheri, "pumps", milliseconds(12)),
       reconnect("flood", milliseconds(155)),
@@ -166,7 +166,7 @@ export function latePromise(): Run<V> {
       {
         from: kurla,
         to: bandra,
-        message: { kind: "promise", ballot: first, accepted: null },
+        message: { kind: "promise", ballot: firstBallot, accepted: null },
         delay: milliseconds(115),
       },
     ],
@@ -178,11 +178,11 @@ export function latePromise(): Run<V> {
  * promise arrives twice, ahead of the others.
  */
 export function doubledPromise(): Run<V> {
-  const five = majority(nodes(5));
-  return evening({
-    protocol: singleDecree<string>({ quorums: five, learners: [bandra], audience: nodes(5) }),
+  const fiveQuorums = majority(nodes(5));
+  return runPaxos({
+    protocol: singleDecree<string>({ quorums: fiveQuorums, learners: [bandra], audience: nodes(5) }),
     nodes: committee,
-    properties: singleDecreeSafety(five),
+    properties: singleDecreeSafety(fiveQuorums),
     network: {
       ...steadyNetwork,
       link: (from, to) =>

@@ -16,7 +16,7 @@ import {
   type SingleDecree,
 } from "../../../protocols/single-decree/index.ts";
 import type { Network } from "../../../engine/sim/index.ts";
-import { requireWhole, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
+import { requireIntegerInRange, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import { partition, submit, wardAndOthers, wardProposes } from "../schedule.ts";
 import {
   corporatorCount,
@@ -51,7 +51,7 @@ export const bmcSplit: Scenario<SplitOptions, SingleDecree<string>, SplitSummary
   title: "114 corporators can decide, 113 cannot",
   defaults: { seed: 114, firstSide: 114, healAt: seconds(30), medianLatency: milliseconds(80) },
   story({ firstSide, healAt, medianLatency }) {
-    requireWhole("firstSide", firstSide, 1, corporatorCount - 1);
+    requireIntegerInRange("firstSide", firstSide, 1, corporatorCount - 1);
     const [left, right] = [corporators.slice(0, firstSide), corporators.slice(firstSide)];
     const proposers = [left[0] as NodeId, right[0] as NodeId];
     const quorums = majority(corporators);
@@ -125,7 +125,7 @@ export const bmcMeeting: Scenario<MeetingOptions, SingleDecree<string>, MeetingS
     rival: true,
   },
   story(options) {
-    requireSensible(options);
+    validateOptions(options);
     const quorums = majority(corporators);
     const representatives = (["Kurla", "Dadar", "Bandra"] as const).map(representativeOf);
     const protocol = singleDecree<string>({
@@ -149,7 +149,7 @@ export const bmcMeeting: Scenario<MeetingOptions, SingleDecree<string>, MeetingS
   },
 });
 
-function requireSensible({ cutOffWard, cutOffAt, healAt, lateWard, lateBy }: MeetingOptions): void {
+function validateOptions({ cutOffWard, cutOffAt, healAt, lateWard, lateBy }: MeetingOptions): void {
   if (lateWard !== null) corporatorsOf(lateWard);
   if (cutOffWard !== null && healAt <= cutOffAt) {
     throw new RangeError(
@@ -185,13 +185,13 @@ export function monsoonNetwork(options: {
 }
 
 function schedule({ cutOffWard, cutOffAt, healAt, rival }: MeetingOptions) {
-  const plans = [
+  const proposals = [
     wardProposes("Kurla", 0, drains),
     ...(rival ? [wardProposes("Dadar", milliseconds(5), pumps)] : []),
   ];
-  if (cutOffWard === null) return plans;
+  if (cutOffWard === null) return proposals;
   return [
-    ...plans,
+    ...proposals,
     ...partition(`${cutOffWard} cut off`, wardAndOthers(cutOffWard), cutOffAt, healAt),
     wardProposes(cutOffWard, healAt + milliseconds(100), promenade),
   ];

@@ -52,7 +52,7 @@ export function acceptorWith({ mayAccept }: AcceptorRules): AcceptorRole<string>
 }
 
 /** Proposer state that also records the report in each promise for the current ballot. */
-interface Noting extends ProposerState<string> {
+interface StateWithReports extends ProposerState<string> {
   readonly reports?: readonly Report[];
 }
 
@@ -60,12 +60,13 @@ interface Noting extends ProposerState<string> {
 export function proposerWith({ valueToPropose }: ProposerRules): ProposerRole<string> {
   return {
     ...proposer,
-    onPromise(state: Noting, from, message, context) {
+    onPromise(state: StateWithReports, from, message, context) {
       const step = proposer.onPromise(state, from, message, context);
       if (step.state === state) return step; // For another ballot, or the same promise again.
       const reports = [...(state.reports ?? []), message.accepted];
       const { phase } = step.state;
-      if (phase.kind !== "accepting") return { ...step, state: { ...step.state, reports } as Noting };
+      if (phase.kind !== "accepting")
+        return { ...step, state: { ...step.state, reports } as StateWithReports };
       const value = valueToPropose(state.task!.value, reports);
       return {
         state: { highest: state.highest, task: state.task, phase: { ...phase, value } },
@@ -79,7 +80,7 @@ export function proposerWith({ valueToPropose }: ProposerRules): ProposerRole<st
   };
 }
 
-const answersOf = ({ effects }: AcceptorTransition<string>) =>
+const withoutWrites = ({ effects }: AcceptorTransition<string>) =>
   effects.filter(({ kind }) => kind !== "persist");
 
 /**
@@ -91,7 +92,7 @@ export const carelessAcceptor: AcceptorRole<string> = {
     const step = acceptor.onAccept(state, from, message, learners);
     if (step.state === state) return step; // refused
     const value = { ...step.state, promised: state.promised };
-    return { state: value, effects: [{ kind: "persist", value }, ...answersOf(step)] };
+    return { state: value, effects: [{ kind: "persist", value }, ...withoutWrites(step)] };
   },
 };
 
@@ -100,25 +101,25 @@ export type WriteRule = (before: AcceptorState<string>, after: AcceptorState<str
 
 /** An acceptor that writes to disk only when `mustWrite` says so. Any write comes before the reply. */
 export function acceptorThatWrites(mustWrite: WriteRule): AcceptorRole<string> {
-  const byRule = (
+  const applyWriteRule = (
     before: AcceptorState<string>,
     step: AcceptorTransition<string>,
   ): AcceptorTransition<string> => {
     // Preserve the identity of unchanged parts, so that a rule can compare them with `!==`.
-    const kept = <T>(old: T, next: T): T => (sameData(old, next) ? old : next);
+    const reuseIfEqual = <T>(old: T, next: T): T => (sameData(old, next) ? old : next);
     const { promised, accepted } = step.state;
-    const state = kept(before, {
-      promised: kept(before.promised, promised),
-      accepted: kept(before.accepted, accepted),
+    const state = reuseIfEqual(before, {
+      promised: reuseIfEqual(before.promised, promised),
+      accepted: reuseIfEqual(before.accepted, accepted),
     });
     const writes = mustWrite(before, state) ? [{ kind: "persist" as const, value: state }] : [];
-    return { state, effects: [...writes, ...answersOf(step)] };
+    return { state, effects: [...writes, ...withoutWrites(step)] };
   };
   return {
     ...acceptor,
-    onPrepare: (state, from, message) => byRule(state, acceptor.onPrepare(state, from, message)),
+    onPrepare: (state, from, message) => applyWriteRule(state, acceptor.onPrepare(state, from, message)),
     onAccept: (state, from, message, learners) =>
-      byRule(state, acceptor.onAccept(state, from, message, learners)),
+      applyWriteRule(state, acceptor.onAccept(state, from, message, learners)),
   };
 }
 

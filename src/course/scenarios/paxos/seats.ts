@@ -26,12 +26,12 @@ const wait = ({ state }: Moment): Transition => unchanged(state);
 
 /** The step that the node would take if its acceptor state had these fields instead. */
 const asIf =
-  (other: Partial<AcceptorState>) =>
+  (overrides: Partial<AcceptorState>) =>
   ({ state, step }: Moment): Transition =>
-    step({ ...state, acceptor: { ...state.acceptor, ...other } });
+    step({ ...state, acceptor: { ...state.acceptor, ...overrides } });
 
 /** Takes the step `by`, but leaves one field of the acceptor state unchanged, both in memory and on disk. */
-const keeping =
+const preserving =
   (part: keyof AcceptorState, by: (moment: Moment) => Transition) =>
   (moment: Moment): Transition => {
     const { state, effects } = by(moment);
@@ -45,13 +45,13 @@ const keeping =
   };
 
 /** The step that a proposer would take if this promise reported no accepted proposal. */
-const unheard = ({ state, input, step }: Moment): Transition =>
+const ignoreReport = ({ state, input, step }: Moment): Transition =>
   input.kind === "message" && input.message.kind === "promise"
     ? step(state, { ...input, message: { ...input.message, accepted: null } })
     : step();
 
-const bandras = { round: 1, node: 0 };
-const andheris = { round: 1, node: 2 };
+const bandraBallot = { round: 1, node: 0 };
+const andheriBallot = { round: 1, node: 2 };
 
 /** For `lateCall`: two prepare requests, followed by an accept request for the lower ballot. */
 export const kurlaAmongTwo: Seat = {
@@ -59,7 +59,7 @@ export const kurlaAmongTwo: Seat = {
   you: "Kurla",
   ask: [
     {
-      on: { kind: "prepare", ballot: andheris },
+      on: { kind: "prepare", ballot: andheriBallot },
       question:
         "You have promised ballot 1:0 to Bandra. Now Andheri asks for a promise for ballot 1:2. What do you do?",
       right: "Promise ballot 1:2 to Andheri too",
@@ -67,13 +67,13 @@ export const kurlaAmongTwo: Seat = {
       choices: { "Refuse: Bandra had my promise first": refuse },
     },
     {
-      on: { kind: "accept", ballot: bandras },
+      on: { kind: "accept", ballot: bandraBallot },
       question:
         "Bandra’s call comes late: “Vote for the drains, at ballot 1:0.” You have promised 1:0, and then 1:2. What do you do?",
       right: "Refuse: I have promised ballot 1:2",
       rule: "an acceptor accepts nothing below the ballot that it has promised.",
       choices: {
-        "Vote for the drains: Bandra had my promise": keeping("promised", asIf({ promised: null })),
+        "Vote for the drains: Bandra had my promise": preserving("promised", asIf({ promised: null })),
       },
     },
   ],
@@ -85,13 +85,13 @@ export const kurlaAsWitness: Seat = {
   you: "Kurla",
   ask: [
     {
-      on: { kind: "prepare", ballot: andheris },
+      on: { kind: "prepare", ballot: andheriBallot },
       question:
         "Andheri asks for a promise for ballot 1:2. You have voted for the drains at 1:0. What do you answer?",
       right: "Promise, and say that I voted for the drains",
       rule: "a promise reports the vote with the highest ballot.",
       choices: {
-        "Promise, and say nothing of my vote": keeping("accepted", asIf({ accepted: null })),
+        "Promise, and say nothing of my vote": preserving("accepted", asIf({ accepted: null })),
         "Refuse: I have already voted": refuse,
       },
     },
@@ -110,7 +110,7 @@ export const andheriWithReport: Seat = {
       right: "The drains",
       rule: "a proposer takes the plan of the highest-numbered vote that the promises report.",
       choices: {
-        "The pumps: one vote is no majority": unheard,
+        "The pumps: one vote is no majority": ignoreReport,
         "Nothing yet: I wait for Bandra": wait,
       },
     },
@@ -129,7 +129,7 @@ export const bandraIsBack: Seat = {
       right: "The pumps",
       rule: "of all votes that you know, the one with the highest ballot counts.",
       choices: {
-        "The drains: that vote came first": unheard,
+        "The drains: that vote came first": ignoreReport,
         "Nothing yet: I wait for Andheri": wait,
       },
     },
@@ -142,18 +142,18 @@ export const bandraWasNotAsked: Seat = {
   you: "Bandra",
   ask: [
     {
-      on: { kind: "accept", ballot: andheris },
+      on: { kind: "accept", ballot: andheriBallot },
       question:
         "Andheri asks you to vote for the pumps, at ballot 1:2. Your ledger says that you have promised 1:0, and that you have never voted. What do you do?",
       right: "Vote for the pumps, and write down 1:2 as promised",
       rule: "a vote is also a promise for its ballot.",
       choices: {
-        "Vote for the pumps. What I promised stays 1:0": keeping("promised", ({ step }) => step()),
+        "Vote for the pumps. What I promised stays 1:0": preserving("promised", ({ step }) => step()),
         "Refuse: I never promised 1:2": refuse,
       },
     },
     {
-      on: { kind: "accept", ballot: bandras },
+      on: { kind: "accept", ballot: bandraBallot },
       question:
         "Kurla’s old promise has come, so your own proposer asks all wards to vote for the drains, at ballot 1:0. You are one of them. Your ledger says that you have promised 1:2. What do you do?",
       right: "Refuse: I have promised 1:2",

@@ -16,7 +16,7 @@ import {
   type SingleDecree,
 } from "../../../protocols/single-decree/index.ts";
 import { randomFaults, type Network, type Scheduled } from "../../../engine/sim/index.ts";
-import { requireWhole, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
+import { requireIntegerInRange, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import { outage, submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
 import { summariseMeeting, type MeetingSummary } from "./committee.ts";
@@ -43,7 +43,7 @@ export const bmcStorm: Scenario<StormOptions, SingleDecree<string>, MeetingSumma
   defaults: { seed: 1, members: 5, roles: {}, flickers: 20, calmAt: milliseconds(300) },
   story(options) {
     const { members, roles, seed } = options;
-    requireWhole("members", members, 3, committee.length);
+    requireIntegerInRange("members", members, 3, committee.length);
     const quorums = majority(nodes(members));
     return {
       title: `${bmcStorm.title} (seed ${seed})`,
@@ -53,7 +53,7 @@ export const bmcStorm: Scenario<StormOptions, SingleDecree<string>, MeetingSumma
         retry: randomisedBackoff({ roundTrip: milliseconds(20), cap: milliseconds(320) }),
       }),
       nodes: committee.slice(0, members),
-      network: monsoonNight,
+      network: unreliableNetwork,
       schedule: schedule(options, createRandom(seed, "troubles")),
       properties: singleDecreeSafety(quorums),
       untilTime: options.calmAt + seconds(30),
@@ -63,7 +63,7 @@ export const bmcStorm: Scenario<StormOptions, SingleDecree<string>, MeetingSumma
 });
 
 /** The median latency is 10 ms, but one message in a hundred takes a third of a second or more. */
-const monsoonNight: Network = {
+const unreliableNetwork: Network = {
   latency: { kind: "log-normal", median: milliseconds(10), sigma: 1.5 },
   loss: 0.1,
   duplication: 0.1,
@@ -75,15 +75,15 @@ function schedule(options: StormOptions, random: Random): readonly Scheduled<Sin
   const members = nodes(options.members);
   const propose = (node: NodeId, at: Time): Scheduled<SingleDecree<string>> =>
     submit(node, { kind: "propose", value: `${committee[node]}'s plan` }, at);
-  const outOfPower = milliseconds(1);
-  const flicker = (): readonly Scheduled<SingleDecree<string>>[] => {
+  const downtime = milliseconds(1);
+  const briefOutage = (): readonly Scheduled<SingleDecree<string>>[] => {
     const node = random.pick(members);
-    const at = random.integer(0, calmAt - outOfPower);
-    return outage(node, at, at + outOfPower);
+    const at = random.integer(0, calmAt - downtime);
+    return outage(node, at, at + downtime);
   };
   return [
     ...members.map((node) => propose(node, random.integer(0, milliseconds(50)))),
-    ...Array.from({ length: flickers }, flicker).flat(),
+    ...Array.from({ length: flickers }, briefOutage).flat(),
     ...randomFaults<SingleDecree<string>>(
       members,
       { until: calmAt, crashes: 0, pauses: 1, partitions: 1, cuts: 1 },

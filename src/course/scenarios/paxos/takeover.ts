@@ -16,7 +16,7 @@ import {
 } from "../../../protocols/single-decree/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
 import type { WardLog } from "../multi-paxos/ward-log.ts";
-import { requireWhole, scenario, sentIn, type Scenario, type SeededOptions } from "../scenario.ts";
+import { requireIntegerInRange, scenario, sentIn, type Scenario, type SeededOptions } from "../scenario.ts";
 import { reliableNetwork } from "../schedule.ts";
 import { bandra, committee, drains, pumps } from "../wards.ts";
 import { propose, successionIn, summariseMeeting, type MeetingSummary } from "./committee.ts";
@@ -49,7 +49,7 @@ export const bmcTakeover: Scenario<TakeoverOptions, SingleDecree<string>, Meetin
     latency: { min: milliseconds(5), max: milliseconds(15) },
   },
   story({ acceptsSent, successor, takeoverAt, plans, latency }) {
-    requireWhole("acceptsSent", acceptsSent, 0, 4);
+    requireIntegerInRange("acceptsSent", acceptsSent, 0, 4);
     if (!Number.isInteger(successor) || successor <= bandra || successor >= committee.length) {
       throw new RangeError(`successor must be a node from 1 (Kurla) to 4 (Colaba); got ${successor}.`);
     }

@@ -185,8 +185,8 @@ function figure8Script(protocol: Protocol<Journal>, ending: "d" | "e") {
   const writer = new ScriptWriter<Journal>(protocol, fiveServers.length);
   const moments: { readonly at: Time; readonly words: string }[] = [];
   const logs: (readonly (readonly number[])[])[] = [];
-  function show(words: string): void {
-    moments.push({ at: writer.now, words });
+  function recordStage(caption: string): void {
+    moments.push({ at: writer.now, words: caption });
     logs.push(fiveServers.map((_, node) => termsOf(writer.state(node))));
   }
   /** Sends vote requests to these voters, whether they grant them or not. */
@@ -194,18 +194,18 @@ function figure8Script(protocol: Protocol<Journal>, ending: "d" | "e") {
     writer.fireTimer(candidate, "election");
     writer.meet(candidate, voters);
   }
-  const add = (server: NodeId, term: number, index: number): void =>
+  const appendEntry = (server: NodeId, term: number, index: number): void =>
     writer.request(server, { kind: "execute", client: term, sequence: 0, command: lineOf(term, index) });
 
   elect(s1, [s5, s2]);
-  add(s1, 2, 2);
+  appendEntry(s1, 2, 2);
   writer.meet(s1, [s2]);
-  show("(a) S1 leads term 2; only S2 has its entry");
+  recordStage("(a) S1 leads term 2; only S2 has its entry");
 
   writer.crash(s1);
   elect(s5, [s3, s4]);
-  add(s5, 3, 2);
-  show("(b) S1 crashes; S5 leads term 3, and only S5 has its entry");
+  appendEntry(s5, 3, 2);
+  recordStage("(b) S1 crashes; S5 leads term 3, and only S5 has its entry");
 
   writer.crash(s5);
   writer.restart(s1);
@@ -213,8 +213,8 @@ function figure8Script(protocol: Protocol<Journal>, ending: "d" | "e") {
   elect(s1, []);
   elect(s1, [s2, s3]);
   writer.meet(s1, [s2, s3]);
-  add(s1, 4, 3);
-  show("(c) S5 crashes; S1 leads term 4, and a majority has the entry of term 2");
+  appendEntry(s1, 4, 3);
+  recordStage("(c) S5 crashes; S1 leads term 4, and a majority has the entry of term 2");
 
   if (ending !== "d") writer.meet(s1, [s2, s3]);
   writer.crash(s1);
@@ -223,11 +223,11 @@ function figure8Script(protocol: Protocol<Journal>, ending: "d" | "e") {
   elect(s5, [s2, s3, s4]);
   if (ending === "d") {
     writer.restart(s1);
-    add(s5, 5, 3);
+    appendEntry(s5, 5, 3);
     writer.meet(s5, [s2, s3, s4, s1]);
     writer.fireTimer(s5, "heartbeat");
     writer.meet(s5, [s2, s3, s4, s1]);
-    show("(d) S1 crashes; S5 leads term 5 and replaces the entry of term 2; S1 comes back");
-  } else show("(e) a majority has S1's entry of term 4: S5 is not elected");
+    recordStage("(d) S1 crashes; S5 leads term 5 and replaces the entry of term 2; S1 comes back");
+  } else recordStage("(e) a majority has S1's entry of term 4: S5 is not elected");
   return { script: writer.script, moments, logs };
 }

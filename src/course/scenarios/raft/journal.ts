@@ -53,10 +53,10 @@ export function diskOf(
   { currentTerm, votedFor = null }: { readonly currentTerm: number; readonly votedFor?: NodeId | null },
 ): JournalDisk {
   const log = terms.reduce<Log<string>>(
-    (longer, term, nth) =>
-      appended(longer, {
+    (partialLog, term, index) =>
+      appended(partialLog, {
         term,
-        content: { kind: "command", client: term, sequence: nth, command: lineOf(term, nth + 1) },
+        content: { kind: "command", client: term, sequence: index, command: lineOf(term, index + 1) },
       }),
     emptyLog,
   );

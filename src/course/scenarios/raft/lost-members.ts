@@ -76,7 +76,7 @@ export const bmcDeadMember: Scenario<DeadMemberOptions, WardRaft, DeadMemberSumm
       summary(run) {
         const latest = run.states
           .filter((state) => state !== null)
-          .toSorted((one, other) => other.replica.lastApplied - one.replica.lastApplied)[0]!;
+          .toSorted((a, b) => b.replica.lastApplied - a.replica.lastApplied)[0]!;
         return {
           longestWait: longestWait(waitsOf(run.trace)),
           members: latest.replica.members.map((node) => committee[node]!),
@@ -110,8 +110,8 @@ export function deadMemberTable() {
   );
 }
 
-const changeMembers = (asked: NodeId, change: "add" | "remove", server: NodeId, at: Time) =>
-  submit(asked, { kind: "reconfigure", change, server }, at);
+const changeMembers = (node: NodeId, change: "add" | "remove", server: NodeId, at: Time) =>
+  submit(node, { kind: "reconfigure", change, server }, at);
 
 export interface LostMajorityOptions extends SeededOptions {
   /**
@@ -156,8 +156,12 @@ export const bmcLostMajority: Scenario<LostMajorityOptions, WardRaft, LostMajori
   story({ others, behind, isForced }) {
     const { failure, forced, back, end } = lostMajorityMoments;
     const protocol = raft({ members: [bandra, kurla, andheri], service: wardLedger, learnsFirst: true });
-    const later = { from: forced + seconds(0.6), until: forced + seconds(2.6), every: milliseconds(20) };
-    const alone = [[andheri], [bandra, kurla]];
+    const afterForcing = {
+      from: forced + seconds(0.6),
+      until: forced + seconds(2.6),
+      every: milliseconds(20),
+    };
+    const groups = [[andheri], [bandra, kurla]];
 
     return {
       protocol: isForced ? withForcedDisk(protocol) : protocol,
@@ -167,11 +171,11 @@ export const bmcLostMajority: Scenario<LostMajorityOptions, WardRaft, LostMajori
         letLead(milliseconds(700), bandra, kurla),
         letLead(milliseconds(700), bandra, andheri),
         ...payments([bandra], { from: milliseconds(900), until: failure, every: milliseconds(20) }),
-        separate("Andheri's line", alone, failure - milliseconds(behind)),
+        separate("Andheri's line", groups, failure - milliseconds(behind)),
         ...(others === "dead for good" ? [bandra, kurla].map((node) => crash(node, failure)) : []),
         ...(isForced ? outage(andheri, forced, forced + 1) : []),
-        ...payments([andheri], later, firstInAndheri),
-        ...payments([bandra], later, firstInBandra),
+        ...payments([andheri], afterForcing, firstInAndheri),
+        ...payments([bandra], afterForcing, firstInBandra),
         changeMembers(andheri, "add", dadar, forced + milliseconds(1_000)),
         changeMembers(andheri, "add", colaba, forced + milliseconds(2_000)),
         reconnect("Andheri's line", back),

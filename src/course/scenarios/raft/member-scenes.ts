@@ -10,13 +10,13 @@ import {
 import { raftPhrases } from "../../../protocols/raft/index.ts";
 import { simulate } from "../../../engine/sim/index.ts";
 import { exactly } from "../effects.ts";
-import { asks, goingOn, type Scene, type Till } from "../scene.ts";
+import { tillRequest, startingFrom, type Scene, type Till } from "../scene.ts";
 import { crash, never, separate, submit, tenMilliseconds } from "../schedule.ts";
 import { andheri, bandra, colaba, committee, dadar, kurla, worli } from "../wards.ts";
-import { led, protocolWith, quiet, staged, type TillRaft } from "./scenes.ts";
+import { electLeader, protocolWith, quietTiming, runScene, type TillRaft } from "./scenes.ts";
 import { withSlowWard } from "./ward-raft.ts";
 
-const order = (change: "add" | "remove", server: NodeId) =>
+const changeRequest = (change: "add" | "remove", server: NodeId) =>
   ({ kind: "reconfigure", change, server }) as const;
 
 /** A stand-in for liveness: it is violated if a client is still waiting when the next request arrives. */
@@ -38,7 +38,7 @@ const answersInTime: Property<Till, { readonly waiting: string | null; readonly 
   violation: ({ problem }) => problem,
 };
 
-type Repaired = Omit<TillRaft, "request"> & {
+type RaftWithRepair = Omit<TillRaft, "request"> & {
   readonly request: TillRaft["request"] | { readonly kind: "repair" };
 };
 
@@ -46,21 +46,24 @@ type Repaired = Omit<TillRaft, "request"> & {
  * Colaba has crashed and Dadar is slow. After the first membership change Worli is added, and later Andheri
  * crashes too.
  */
-export function firstChangeScene(): Scene<Repaired> {
-  const timing = { ...quiet, electionTimeout: exactly(never) };
+export function firstChangeScene(): Scene<RaftWithRepair> {
+  const timing = { ...quietTiming, electionTimeout: exactly(never) };
   const protocol = protocolWith({ members: nodes(5), tellsCommit: false, timing });
-  const group = goingOn(protocol, led(protocol, bandra, [kurla, andheri, dadar, colaba], 6).standing);
+  const cluster = startingFrom(
+    protocol,
+    electLeader(protocol, bandra, [kurla, andheri, dadar, colaba], 6).standing,
+  );
   /** The protocol in which the administrator's "repair" request stands for the given membership change. */
-  const ordering = (change: "add" | "remove", server: NodeId): Protocol<Repaired> => ({
-    ...group,
+  const withRepair = (change: "add" | "remove", server: NodeId): Protocol<RaftWithRepair> => ({
+    ...cluster,
     step(state, input, context) {
-      if (input.kind !== "request") return group.step(state, input, context);
-      const request = input.request.kind === "repair" ? order(change, server) : input.request;
-      return group.step(state, { kind: "request", request }, context);
+      if (input.kind !== "request") return cluster.step(state, input, context);
+      const request = input.request.kind === "repair" ? changeRequest(change, server) : input.request;
+      return cluster.step(state, { kind: "request", request }, context);
     },
   });
-  const run = simulate<Repaired>({
-    protocol: ordering("remove", colaba),
+  const run = simulate<RaftWithRepair>({
+    protocol: withRepair("remove", colaba),
     nodes: [...committee, "Worli"],
     seed: 1,
     network: withSlowWard(tenMilliseconds, dadar),
@@ -68,11 +71,11 @@ export function firstChangeScene(): Scene<Repaired> {
       crash(worli), // Its address is mistyped.
       crash(colaba, milliseconds(1)),
       submit(bandra, { kind: "repair" }, milliseconds(10)),
-      submit(bandra, order("add", worli), milliseconds(100)),
-      submit(bandra, asks(1, "pay 120"), milliseconds(200)),
+      submit(bandra, changeRequest("add", worli), milliseconds(100)),
+      submit(bandra, tillRequest(1, "pay 120"), milliseconds(200)),
       crash(andheri, milliseconds(300)),
-      submit(bandra, asks(2, "pay 80"), milliseconds(310)),
-      submit(bandra, asks(3, "pay 10"), milliseconds(450)),
+      submit(bandra, tillRequest(2, "pay 80"), milliseconds(310)),
+      submit(bandra, tillRequest(3, "pay 10"), milliseconds(450)),
     ],
     properties: [answersInTime],
     untilTime: milliseconds(550),
@@ -84,7 +87,7 @@ export function firstChangeScene(): Scene<Repaired> {
     you: "Bandra",
     phrases: {
       ...raftPhrases,
-      wish: (request: Repaired["request"], name: Name) =>
+      wish: (request: RaftWithRepair["request"], name: Name) =>
         request.kind === "repair" ? "to put the group in order" : raftPhrases.wish(request, name),
     },
     ask: [
@@ -96,8 +99,8 @@ export function firstChangeScene(): Scene<Repaired> {
         right: "Remove Colaba",
         rule: "first remove the dead member, because a sixth member makes the majority larger.",
         choices: {
-          "Add Worli, with a vote": ordering("add", worli),
-          "Remove Dadar": ordering("remove", dadar),
+          "Add Worli, with a vote": withRepair("add", worli),
+          "Remove Dadar": withRepair("remove", dadar),
         },
       },
     ],
@@ -105,34 +108,37 @@ export function firstChangeScene(): Scene<Repaired> {
 }
 
 /** Adds a flag for a server that has decided to ignore Dadar from now on. */
-type Wary = TillRaft & { readonly state: { readonly isWary?: boolean } };
+type RaftWithIgnoreFlag = TillRaft & { readonly state: { readonly isWary?: boolean } };
 
 /**
  * Bandra has added Dadar and crashed. Kurla has not heard of the change, and Dadar has the longest log
  * (Ongaro's thesis, section 4.1).
  */
-export function strangerScene(): Scene<Wary> {
+export function strangerScene(): Scene<RaftWithIgnoreFlag> {
   const protocol = protocolWith({ tellsCommit: false });
-  const before = led(protocol, bandra, [kurla, andheri], 4);
-  before.request(bandra, order("add", dadar));
-  before.deliverBetween(bandra, andheri);
-  before.request(bandra, asks(0, "pay 120"));
-  before.deliverBetween(bandra, dadar);
-  const group = goingOn(protocol, { ...before.standing, rings: { [dadar]: { election: milliseconds(10) } } });
-  const wary: Protocol<Wary> = {
-    ...group,
+  const writer = electLeader(protocol, bandra, [kurla, andheri], 4);
+  writer.request(bandra, changeRequest("add", dadar));
+  writer.deliverBetween(bandra, andheri);
+  writer.request(bandra, tillRequest(0, "pay 120"));
+  writer.deliverBetween(bandra, dadar);
+  const cluster = startingFrom(protocol, {
+    ...writer.standing,
+    rings: { [dadar]: { election: milliseconds(10) } },
+  });
+  const ignoringDadar: Protocol<RaftWithIgnoreFlag> = {
+    ...cluster,
     step: (state, input, context) =>
       state.isWary && input.kind === "message" && input.from === dadar
         ? unchanged(state)
-        : group.step(state, input, context),
+        : cluster.step(state, input, context),
   };
   const schedule = [
     crash(bandra, milliseconds(1)),
-    submit(dadar, asks(1, "pay 80"), milliseconds(2)),
-    submit(dadar, asks(2, "pay 10"), milliseconds(150)),
+    submit(dadar, tillRequest(1, "pay 80"), milliseconds(2)),
+    submit(dadar, tillRequest(2, "pay 10"), milliseconds(150)),
   ];
   return {
-    run: staged(wary, [1, 0.2, 0.2, 1], 175, { schedule, properties: [answersInTime] }),
+    run: runScene(ignoringDadar, [1, 0.2, 0.2, 1], 175, { schedule, properties: [answersInTime] }),
     title: "A stranger asks Kurla for its vote",
     you: "Kurla",
     ask: [
@@ -158,30 +164,35 @@ export function strangerScene(): Scene<Wary> {
 export function twoChangesScene(): Scene<TillRaft> {
   const settings = { members: nodes(4), tellsCommit: false };
   const protocol = protocolWith(settings);
-  const before = led(protocol, bandra, [kurla, andheri, dadar], 5);
-  before.request(bandra, order("add", colaba));
-  before.deliverBetween(bandra, colaba);
-  before.crash(bandra);
-  before.restart(bandra);
-  before.fireTimer(bandra, "election");
-  before.crash(bandra);
-  before.fireTimer(kurla, "election");
-  before.deliverBetween(kurla, dadar, 2);
-  before.deliverBetween(kurla, andheri);
+  const writer = electLeader(protocol, bandra, [kurla, andheri, dadar], 5);
+  writer.request(bandra, changeRequest("add", colaba));
+  writer.deliverBetween(bandra, colaba);
+  writer.crash(bandra);
+  writer.restart(bandra);
+  writer.fireTimer(bandra, "election");
+  writer.crash(bandra);
+  writer.fireTimer(kurla, "election");
+  writer.deliverBetween(kurla, dadar, 2);
+  writer.deliverBetween(kurla, andheri);
   const groups = [
     [kurla, andheri],
     [bandra, dadar, colaba],
   ];
-  const rings = { [bandra]: { election: milliseconds(70) } };
-  const run = staged(goingOn(protocol, { ...before.standing, rings }), [1, 1, 0.2, 0.2, 0.2], 135, {
-    schedule: [
-      separate("flood", groups),
-      submit(kurla, order("remove", bandra), milliseconds(5)),
-      submit(kurla, asks(1, "pay 80"), milliseconds(30)),
-      submit(bandra, asks(2, "pay 120"), milliseconds(60)),
-    ],
-  });
-  const hasty = protocolWith({ ...settings, rules: { mayReconfigure: () => true } });
+  const timers = { [bandra]: { election: milliseconds(70) } };
+  const run = runScene(
+    startingFrom(protocol, { ...writer.standing, rings: timers }),
+    [1, 1, 0.2, 0.2, 0.2],
+    135,
+    {
+      schedule: [
+        separate("flood", groups),
+        submit(kurla, changeRequest("remove", bandra), milliseconds(5)),
+        submit(kurla, tillRequest(1, "pay 80"), milliseconds(30)),
+        submit(bandra, tillRequest(2, "pay 120"), milliseconds(60)),
+      ],
+    },
+  );
+  const buggy = protocolWith({ ...settings, rules: { mayReconfigure: () => true } });
   return {
     run,
     title: "Kurla has just been elected, and gets an order",
@@ -193,7 +204,7 @@ export function twoChangesScene(): Scene<TillRaft> {
           "You lead term 2 of four members. Bandra is silent, and you are to remove it. Your log has no other change. What do you do?",
         right: "Wait until an entry of my own term is committed",
         rule: "a leader changes the members only after it has committed an entry of its own term.",
-        choices: { "Remove Bandra now: it is only one change": hasty },
+        choices: { "Remove Bandra now: it is only one change": buggy },
       },
     ],
   };

@@ -56,22 +56,22 @@ export const bmcReadIndex: Scenario<ReadIndexOptions, WardRaft, ReadIndexSummary
   defaults: { seed: 2, by: "ReadIndex", isCutOff: true },
   story(options) {
     const { by } = options;
-    const seed = options.isCutOff ? seedWithOldAnswer(options.seed) : options.seed;
+    const seed = options.isCutOff ? findStaleReadSeed(options.seed) : options.seed;
     const run = play({ ...options, seed }, reads(by));
-    const unread = play({ ...options, seed }, []);
-    const { quiet, flood: begins, ebb } = readIndexMoments;
+    const runWithoutReads = play({ ...options, seed }, []);
+    const { quiet, flood: partitionAt, ebb: healAt } = readIndexMoments;
     const history = raftHistory(run.trace);
     const answers = run.decisions.filter(
       ({ decision }) =>
         (decision.kind === "answered" || decision.kind === "read") && decision.client >= firstReader,
     );
-    const isCalm = ({ at }: { readonly at: Time }): boolean => at >= quiet && at < begins;
-    const inCalm = answers.filter(isCalm).length;
-    const each = (kind: "send" | "persist"): number => {
-      const [some, none] = [run, unread].map(
-        ({ trace }) => trace.events.filter((event) => event.kind === kind && isCalm(event)).length,
+    const isInQuietPeriod = ({ at }: { readonly at: Time }): boolean => at >= quiet && at < partitionAt;
+    const quietReads = answers.filter(isInQuietPeriod).length;
+    const costPerRead = (kind: "send" | "persist"): number => {
+      const [withReads, withoutReads] = [run, runWithoutReads].map(
+        ({ trace }) => trace.events.filter((event) => event.kind === kind && isInQuietPeriod(event)).length,
       );
-      return Math.round((10 * (some! - none!)) / inCalm) / 10;
+      return Math.round((10 * (withReads! - withoutReads!)) / quietReads) / 10;
     };
     return {
       title: `Reads by ${by}`,
@@ -80,9 +80,10 @@ export const bmcReadIndex: Scenario<ReadIndexOptions, WardRaft, ReadIndexSummary
         history,
         isLinearizable: isLinearizable(run),
         answered: answers.length,
-        answeredInFlood: answers.filter(({ node, at }) => node === bandra && at > begins && at < ebb).length,
-        messagesPerRead: each("send"),
-        writesPerRead: each("persist"),
+        answeredInFlood: answers.filter(({ node, at }) => node === bandra && at > partitionAt && at < healAt)
+          .length,
+        messagesPerRead: costPerRead("send"),
+        writesPerRead: costPerRead("persist"),
       },
     };
   },
@@ -90,9 +91,9 @@ export const bmcReadIndex: Scenario<ReadIndexOptions, WardRaft, ReadIndexSummary
 
 function play(
   { seed, by, isCutOff }: ReadIndexOptions,
-  asked: readonly Scheduled<WardRaft>[],
+  readRequests: readonly Scheduled<WardRaft>[],
 ): Run<WardRaft> {
-  const { flood, ebb } = readIndexMoments;
+  const { flood: partitionAt, ebb: healAt } = readIndexMoments;
   const rules: WardRaftRules = by === "own copy" ? { isStillLeader: () => true } : {};
   return simulate<WardRaft>({
     protocol: raft({ members: nodes(3), service: wardLedger, rules }),
@@ -102,15 +103,15 @@ function play(
     schedule: [
       letLead(milliseconds(700), bandra, kurla),
       letLead(milliseconds(700), bandra, andheri),
-      ...paid,
-      ...asked,
-      ...(isCutOff ? partition("flood", [[bandra], [kurla, andheri]], flood, ebb) : []),
+      ...payments,
+      ...readRequests,
+      ...(isCutOff ? partition("flood", [[bandra], [kurla, andheri]], partitionAt, healAt) : []),
     ],
     untilTime: readIndexMoments.end,
   });
 }
 
-const seedWithOldAnswer = (first: number): number =>
+const findStaleReadSeed = (first: number): number =>
   firstSeed(
     first,
     100,
@@ -122,7 +123,7 @@ const isLinearizable = ({ trace }: Run<WardRaft>): boolean =>
   checkLinearizability(raftHistory(trace), accountBook).kind === "linearizable";
 
 /** Each payment has its own client, which waits until the payment completes. */
-const paid: readonly Scheduled<WardRaft>[] = [900, 1_000, 1_440, 1_600, 1_800].map((ms, client) =>
+const payments: readonly Scheduled<WardRaft>[] = [900, 1_000, 1_440, 1_600, 1_800].map((ms, client) =>
   submit(kurla, clientRequest(client, client === 0 ? openFund(50) : pay(5)), milliseconds(ms)),
 );
 

@@ -2,11 +2,11 @@ import { milliseconds, nodes, type NodeId, type Protocol } from "../../../protoc
 import { logEventIn, raft, type Configuration, type Raft } from "../../../protocols/raft/index.ts";
 import type { Run, Setup } from "../../../engine/sim/index.ts";
 import { exactly } from "../effects.ts";
-import { asks, freshAnswers, goingOn, sameLog, till, type Scene } from "../scene.ts";
+import { tillRequest, freshAnswers, startingFrom, sameLog, till, type Scene } from "../scene.ts";
 import {
-  amongWards,
+  simulateCommittee,
   crash,
-  cutLines,
+  cutLinks,
   never,
   reconnect,
   restart,
@@ -20,16 +20,16 @@ import { andheri, bandra, kurla } from "../wards.ts";
 /** Andheri, whose log lacks a committed payment, requests Kurla's vote. */
 export function voteScene(): Scene<TillRaft> {
   const protocol = protocolWith({ hasNoOp: false });
-  const { standing } = led(protocol, bandra, [kurla, andheri]);
-  const rings = { [andheri]: { election: milliseconds(10) } };
+  const { standing } = electLeader(protocol, bandra, [kurla, andheri]);
+  const timers = { [andheri]: { election: milliseconds(10) } };
   const schedule = [
-    cutLines("broken line", [bandra], [andheri], milliseconds(1)),
-    submit(bandra, asks(1, "pay 120"), milliseconds(2)),
+    cutLinks("broken line", [bandra], [andheri], milliseconds(1)),
+    submit(bandra, tillRequest(1, "pay 120"), milliseconds(2)),
     crash(bandra, milliseconds(25)),
-    submit(andheri, asks(2, "pay 80"), milliseconds(30)),
+    submit(andheri, tillRequest(2, "pay 80"), milliseconds(30)),
   ];
   return {
-    run: staged(goingOn(protocol, { ...standing, rings }), [1, 1, 0.2], 150, { schedule }),
+    run: runScene(startingFrom(protocol, { ...standing, rings: timers }), [1, 1, 0.2], 150, { schedule }),
     title: "Bandra leads and crashes. Who may be the next leader?",
     you: "Kurla",
     ask: [
@@ -53,24 +53,26 @@ export function voteScene(): Scene<TillRaft> {
 export function oldEntryScene(): Scene<TillRaft> {
   const plain = { hasNoOp: false, tellsCommit: false };
   const protocol = protocolWith(plain);
-  const before = led(protocol, bandra, [kurla, andheri]);
-  before.request(bandra, asks(1, "pay 120"));
-  before.crash(bandra);
-  before.fireTimer(andheri, "election");
-  before.deliverBetween(andheri, kurla);
-  before.request(andheri, asks(2, "pay 80"));
-  before.restart(bandra);
-  before.fireTimer(bandra, "election");
-  const rings = { [bandra]: { election: milliseconds(5) } };
-  const back = restart(andheri, milliseconds(75));
+  const writer = electLeader(protocol, bandra, [kurla, andheri]);
+  writer.request(bandra, tillRequest(1, "pay 120"));
+  writer.crash(bandra);
+  writer.fireTimer(andheri, "election");
+  writer.deliverBetween(andheri, kurla);
+  writer.request(andheri, tillRequest(2, "pay 80"));
+  writer.restart(bandra);
+  writer.fireTimer(bandra, "election");
+  const timers = { [bandra]: { election: milliseconds(5) } };
+  const andheriRestarts = restart(andheri, milliseconds(75));
   const schedule = [
     crash(andheri, milliseconds(1)),
     crash(bandra, milliseconds(70)),
-    back,
-    submit(andheri, asks(3, "pay 10"), milliseconds(240)),
+    andheriRestarts,
+    submit(andheri, tillRequest(3, "pay 10"), milliseconds(240)),
   ];
   return {
-    run: staged(goingOn(protocol, { ...before.standing, rings }), [1, 0.2, 1], 290, { schedule }),
+    run: runScene(startingFrom(protocol, { ...writer.standing, rings: timers }), [1, 0.2, 1], 290, {
+      schedule,
+    }),
     title: "Bandra leads again. Is its old entry committed?",
     you: "Bandra",
     ask: [
@@ -87,7 +89,7 @@ export function oldEntryScene(): Scene<TillRaft> {
   };
 }
 
-const reads = (client: number) =>
+const readRequest = (client: number) =>
   ({ kind: "read", client, sequence: 0, command: "how much is left?" }) as const;
 
 /**
@@ -95,19 +97,24 @@ const reads = (client: number) =>
  * know that it is committed.
  */
 export function newLeaderScene(): Scene<TillRaft> {
-  const settings = { tellsCommit: false, timing: { ...quiet, heartbeat: milliseconds(40) } };
+  const settings = { tellsCommit: false, timing: { ...quietTiming, heartbeat: milliseconds(40) } };
   const protocol = protocolWith(settings);
-  const run = staged(goingOn(protocol, led(protocol, kurla, [bandra, andheri]).standing), [1, 1, 0.2], 200, {
-    schedule: [
-      submit(kurla, asks(1, "pay 120"), milliseconds(1)),
-      crash(kurla, milliseconds(25)),
-      cutLines("broken line", [bandra], [andheri], milliseconds(85)),
-      reconnect("broken line", milliseconds(93)),
-      submit(bandra, reads(2), milliseconds(95)),
-    ],
-    properties: [freshAnswers],
-  });
-  const hasty = protocolWith({ ...settings, rules: { knowsCommitIndex: () => true } });
+  const run = runScene(
+    startingFrom(protocol, electLeader(protocol, kurla, [bandra, andheri]).standing),
+    [1, 1, 0.2],
+    200,
+    {
+      schedule: [
+        submit(kurla, tillRequest(1, "pay 120"), milliseconds(1)),
+        crash(kurla, milliseconds(25)),
+        cutLinks("broken line", [bandra], [andheri], milliseconds(85)),
+        reconnect("broken line", milliseconds(93)),
+        submit(bandra, readRequest(2), milliseconds(95)),
+      ],
+      properties: [freshAnswers],
+    },
+  );
+  const buggy = protocolWith({ ...settings, rules: { knowsCommitIndex: () => true } });
   return {
     run,
     title: "Bandra has just been elected. What does it know?",
@@ -120,7 +127,7 @@ export function newLeaderScene(): Scene<TillRaft> {
           "do you do?",
         right: "Wait until an entry of my own term is committed",
         rule: "a new leader knows what is committed only when an entry of its own term is.",
-        choices: { "Ask Andheri whether I still lead, and then answer from my own copy": hasty },
+        choices: { "Ask Andheri whether I still lead, and then answer from my own copy": buggy },
       },
     ],
   };
@@ -133,20 +140,25 @@ export function newLeaderScene(): Scene<TillRaft> {
 export function lateYesScene(): Scene<TillRaft> {
   const protocol = protocolWith({ tellsCommit: false });
 
-  const run = staged(goingOn(protocol, led(protocol, bandra, [kurla, andheri]).standing), [1, 1, 0.2], 155, {
-    network: withSlowLinks(
-      tenMilliseconds,
-      milliseconds(140),
-      (from, to) => from === andheri && to === bandra,
-    ),
-    schedule: [
-      submit(bandra, reads(1), milliseconds(1)),
-      cutLines("broken line", [kurla], [bandra], milliseconds(2)),
-      submit(kurla, asks(2, "pay 120"), milliseconds(95)),
-      submit(bandra, reads(3), milliseconds(135)),
-    ],
-    properties: [freshAnswers],
-  });
+  const run = runScene(
+    startingFrom(protocol, electLeader(protocol, bandra, [kurla, andheri]).standing),
+    [1, 1, 0.2],
+    155,
+    {
+      network: withSlowLinks(
+        tenMilliseconds,
+        milliseconds(140),
+        (from, to) => from === andheri && to === bandra,
+      ),
+      schedule: [
+        submit(bandra, readRequest(1), milliseconds(1)),
+        cutLinks("broken line", [kurla], [bandra], milliseconds(2)),
+        submit(kurla, tillRequest(2, "pay 120"), milliseconds(95)),
+        submit(bandra, readRequest(3), milliseconds(135)),
+      ],
+      properties: [freshAnswers],
+    },
+  );
   return {
     run,
     title: "Two clients wait for Bandra's answer",
@@ -180,13 +192,18 @@ export function lateYesScene(): Scene<TillRaft> {
 export type TillRaft = Raft<number, string, string>;
 
 /** Timing without heartbeats or retries, which keeps a scene down to a few steps. */
-export const quiet = { heartbeat: never, retry: never, electionTimeout: exactly(milliseconds(60)) };
+export const quietTiming = { heartbeat: never, retry: never, electionTimeout: exactly(milliseconds(60)) };
 
 export const protocolWith = (changes: Partial<Configuration<number, string, string>>) =>
-  raft({ members: nodes(3), service: till, timing: quiet, isSticky: false, ...changes });
+  raft({ members: nodes(3), service: till, timing: quietTiming, isSticky: false, ...changes });
 
 /** Scripts the election of `leader` in term 1, after which its voters' logs match its own. */
-export function led(protocol: Protocol<TillRaft>, leader: NodeId, voters: readonly NodeId[], count = 3) {
+export function electLeader(
+  protocol: Protocol<TillRaft>,
+  leader: NodeId,
+  voters: readonly NodeId[],
+  count = 3,
+) {
   const writer = new ScriptWriter<TillRaft>(protocol, count);
   writer.fireTimer(leader, "election");
   // The first exchange collects the votes, and the second replicates the leader's first entry.
@@ -198,13 +215,13 @@ export function led(protocol: Protocol<TillRaft>, leader: NodeId, voters: readon
  * Runs the protocol for `ms` milliseconds, with one server per clock rate. A server with a slow clock times
  * out last, so it does not become a candidate.
  */
-export const staged = <V extends TillRaft = TillRaft>(
+export const runScene = <V extends TillRaft = TillRaft>(
   protocol: Protocol<V>,
   clockRates: readonly number[],
   ms: number,
   setup: Partial<Setup<V>>,
 ): Run<V> =>
-  amongWards<V>(clockRates.length, {
+  simulateCommittee<V>(clockRates.length, {
     protocol,
     network: tenMilliseconds,
     clockRates,

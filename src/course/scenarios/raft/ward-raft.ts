@@ -31,13 +31,13 @@ export const withSlowWard = (network: Network, ward: NodeId): Network =>
 /** The history of client operations, each with the times of its request and its answer. */
 export function raftHistory({ events }: Trace<WardRaft>) {
   const lens = sessionsOf<LedgerState, LedgerCommand, LedgerResult>();
-  const told = events.filter((event) => event.kind === "request" || event.kind === "decide");
-  return sessionHistory<WardRaft, LedgerCommand, LedgerResult>(lens, told);
+  const clientEvents = events.filter((event) => event.kind === "request" || event.kind === "decide");
+  return sessionHistory<WardRaft, LedgerCommand, LedgerResult>(lens, clientEvents);
 }
 
-/** Asks the server `asked` to transfer leadership to `to`. */
-export const letLead = (time: Time, to: NodeId, asked: NodeId): Scheduled<WardRaft> =>
-  submit(asked, { kind: "transfer", to }, time);
+/** Asks the server `recipient` to transfer leadership to `to`. */
+export const letLead = (time: Time, to: NodeId, recipient: NodeId): Scheduled<WardRaft> =>
+  submit(recipient, { kind: "transfer", to }, time);
 
 /**
  * Opens the fund, and then has a new client pay 1 from it at regular intervals, at each of the given nodes in
@@ -49,11 +49,11 @@ export function payments(
   firstClient = 0,
 ): readonly Scheduled<WardRaft>[] {
   const count = Math.floor((until - from) / every);
-  return Array.from({ length: count }, (_, nth) =>
+  return Array.from({ length: count }, (_, index) =>
     submit(
-      wards[nth % wards.length]!,
-      clientRequest(firstClient + nth, firstClient + nth === 0 ? openFund(1_000_000) : pay(1)),
-      from + nth * every,
+      wards[index % wards.length]!,
+      clientRequest(firstClient + index, firstClient + index === 0 ? openFund(1_000_000) : pay(1)),
+      from + index * every,
     ),
   );
 }
@@ -99,7 +99,7 @@ const looseCable = [2, 4, 6, 8, 10].flatMap((second) =>
   partition("loose cable", [nodes(4), [colaba]], seconds(second), seconds(second + 0.8)),
 );
 
-const nights: Readonly<Record<string, readonly [what: string, faults: readonly Scheduled<WardRaft>[]]>> = {
+const incidents: Readonly<Record<string, readonly [what: string, faults: readonly Scheduled<WardRaft>[]]>> = {
   Monday: ["a follower crashed", [crash(colaba, milliseconds(3_000))]],
   Tuesday: ["a follower has a loose cable: it fails and heals every two seconds", looseCable],
   Wednesday: ["the leader crashed", [crash(bandra, milliseconds(3_000))]],
@@ -111,7 +111,7 @@ const nights: Readonly<Record<string, readonly [what: string, faults: readonly S
  * first.
  */
 export function nightsOnCall({ preVote = false } = {}) {
-  return Object.entries(nights).map(([night, [what, faults]]) => {
+  return Object.entries(incidents).map(([night, [what, faults]]) => {
     const { trace } = simulate<WardRaft>({
       protocol: raft({ members: nodes(5), service: wardLedger, preVote }),
       nodes: 5,
@@ -130,7 +130,7 @@ export function nightsOnCall({ preVote = false } = {}) {
     const terms = sentIn(trace).flatMap(({ at, message }) =>
       at >= from && message.kind === "append-entries" ? message.term : [],
     );
-    const silence = Math.max(...answers.map((time, nth) => time - (answers[nth - 1] ?? from)));
+    const silence = Math.max(...answers.map((time, index) => time - (answers[index - 1] ?? from)));
     return { night, what, silence, changes: new Set(terms).size - 1 };
   });
 }

@@ -14,7 +14,7 @@ import type { WardRules } from "../multi-paxos/ward-log.ts";
 import { bandra, kurla } from "../wards.ts";
 
 /** A minimal lease protocol, with one heartbeat, one acknowledgement ("promise") and one read. */
-interface Lending {
+interface LeaseProtocol {
   /** When the leader's lease expires, by its own clock. */
   readonly state: { readonly until: Time };
   readonly message: { readonly kind: "heartbeat" | "promise"; readonly sentAt: Time };
@@ -24,7 +24,7 @@ interface Lending {
   readonly decision: "answers" | "pays";
 }
 
-const patience = milliseconds(100);
+const timeout = milliseconds(100);
 const drift = 0.25;
 
 /**
@@ -33,9 +33,9 @@ const drift = 0.25;
  *
  * @param rules - Overrides of the Multi-Paxos lease rules.
  */
-export function leaseModel(rules: Pick<WardRules, "leaseFrom" | "leaseLength"> = {}): Model<Lending> {
+export function leaseModel(rules: Pick<WardRules, "leaseFrom" | "leaseLength"> = {}): Model<LeaseProtocol> {
   const { leaseFrom, leaseLength } = { ...soundRules(), ...rules };
-  const protocol: Protocol<Lending> = {
+  const protocol: Protocol<LeaseProtocol> = {
     name: "a lease",
     initial: () => ({ until: 0 }),
     step(state, input, { now }) {
@@ -46,8 +46,8 @@ export function leaseModel(rules: Pick<WardRules, "leaseFrom" | "leaseLength"> =
       if (input.kind === "start") return { state, effects: [] };
       const { kind, sentAt } = input.message;
       if (kind === "promise")
-        return { state: { until: leaseFrom(sentAt, now) + leaseLength(patience, drift) }, effects: [] };
-      return { state, effects: [setTimer("patience", patience), send(bandra, { kind: "promise", sentAt })] };
+        return { state: { until: leaseFrom(sentAt, now) + leaseLength(timeout, drift) }, effects: [] };
+      return { state, effects: [setTimer("patience", timeout), send(bandra, { kind: "promise", sentAt })] };
     },
   };
   return {
@@ -57,7 +57,7 @@ export function leaseModel(rules: Pick<WardRules, "leaseFrom" | "leaseLength"> =
       { node: bandra, request: "begin" },
       { node: bandra, request: "ask" },
     ],
-    properties: [noOldAnswer],
+    properties: [noStaleRead],
     sometimes: [
       {
         name: "Bandra answers by its lease",
@@ -70,19 +70,20 @@ export function leaseModel(rules: Pick<WardRules, "leaseFrom" | "leaseLength"> =
   };
 }
 
-const noOldAnswer: Property<Lending, "nothing paid" | "paid" | "old answer"> = {
+const noStaleRead: Property<LeaseProtocol, "nothing paid" | "paid" | "old answer"> = {
   name: "no old answer",
   initial: "nothing paid",
   watches: ["decide"],
-  observe(known, _, event) {
-    if (event.kind !== "decide" || known === "old answer") return known;
+  observe(status, _, event) {
+    if (event.kind !== "decide" || status === "old answer") return status;
     if (event.decision === "pays") return "paid";
-    return known === "paid" ? "old answer" : known;
+    return status === "paid" ? "old answer" : status;
   },
-  violation: (known) => (known === "old answer" ? "Bandra answers from its copy after Kurla has paid" : null),
+  violation: (status) =>
+    status === "old answer" ? "Bandra answers from its copy after Kurla has paid" : null,
 };
 
-const phrases: Partial<Phrasebook<Lending>> = {
+const phrases: Partial<Phrasebook<LeaseProtocol>> = {
   label: ({ kind }) => kind,
   letter: ({ kind }) => `the ${kind}`,
   wish: (request) => (request === "begin" ? "to lead" : "how much is left"),
@@ -116,7 +117,7 @@ export interface LeaseExample {
   readonly faults: readonly string[];
 }
 
-const [keeps, sure, wrong] = [
+const [promiseHeld, leaseValid, leaseUnsafe] = [
   "Kurla keeps its promise",
   "the leader is sure of it",
   "sure, and wrong",
@@ -134,16 +135,21 @@ export interface HeartbeatTimes {
  * Charts the lease from one heartbeat, counted from when it was sent (safe) and from when its reply arrived
  * (unsafe).
  */
-export function leaseByCount({ sentAt, heardAt, answeredAt, patience }: HeartbeatTimes): LeaseExample {
+export function leaseByCount({
+  sentAt,
+  heardAt,
+  answeredAt,
+  patience: timeout,
+}: HeartbeatTimes): LeaseExample {
   const promise = "Kurla's promise";
   const [fromSending, fromAnswer] = ["counted from the sending", "counted from the answer"];
-  const end = heardAt + patience;
+  const end = heardAt + timeout;
   return {
     spans: [
-      { row: promise, from: heardAt, until: end, kind: keeps },
-      { row: fromSending, from: answeredAt, until: sentAt + patience, kind: sure },
-      { row: fromAnswer, from: answeredAt, until: end, kind: sure },
-      { row: fromAnswer, from: end, until: answeredAt + patience, kind: wrong },
+      { row: promise, from: heardAt, until: end, kind: promiseHeld },
+      { row: fromSending, from: answeredAt, until: sentAt + timeout, kind: leaseValid },
+      { row: fromAnswer, from: answeredAt, until: end, kind: leaseValid },
+      { row: fromAnswer, from: end, until: answeredAt + timeout, kind: leaseUnsafe },
     ],
     marks: [
       ...[fromSending, fromAnswer].flatMap((row) => [
@@ -152,41 +158,41 @@ export function leaseByCount({ sentAt, heardAt, answeredAt, patience }: Heartbea
       ]),
       { row: promise, at: heardAt, kind: "heartbeat received" },
     ],
-    faults: [wrong],
+    faults: [leaseUnsafe],
   };
 }
 
 /** The longest safe lease when clock rates are off by at most the fraction `drift`. */
-export const longestLease = (patience: Duration, drift: number): Duration =>
-  (patience * (1 - drift)) / (1 + drift);
+export const longestLease = (timeout: Duration, drift: number): Duration =>
+  (timeout * (1 - drift)) / (1 + drift);
 
 /**
  * Splits a function that computes a lease's expiry into the protocol's two rules: its start and its length.
  */
 export const leaseRulesFrom = (
-  until: (sentAt: Time, answeredAt: Time, patience: Duration, drift: number) => Time,
+  until: (sentAt: Time, answeredAt: Time, timeout: Duration, drift: number) => Time,
 ): WardRules => ({
   leaseFrom: (sentAt, answeredAt) => until(sentAt, answeredAt, 0, 0),
-  leaseLength: (patience, drift) => until(0, 0, patience, drift),
+  leaseLength: (timeout, drift) => until(0, 0, timeout, drift),
 });
 
 /**
  * Charts the worst case: the heartbeat is instantaneous, the follower's clock is fast by `drift`, and the
  * leader's is slow by `drift`.
  */
-export function leaseOnWorstClocks(patience: Duration, drift: number): LeaseExample {
+export function leaseOnWorstClocks(timeout: Duration, drift: number): LeaseExample {
   const percent = `${100 * drift} %`;
-  const [fast, slow] = [patience / (1 + drift), patience / (1 - drift)];
-  const careless = `${percent}: no margin, slow clock`;
-  const careful = longestLease(patience, drift) / (1 - drift);
+  const [fast, slow] = [timeout / (1 + drift), timeout / (1 - drift)];
+  const noMarginRow = `${percent}: no margin, slow clock`;
+  const safeLease = longestLease(timeout, drift) / (1 - drift);
   return {
     spans: [
-      { row: `${percent}: promise, fast clock`, from: 0, until: fast, kind: keeps },
-      { row: careless, from: 0, until: fast, kind: sure },
-      { row: careless, from: fast, until: slow, kind: wrong },
-      { row: `${percent}: with margin, slow clock`, from: 0, until: careful, kind: sure },
+      { row: `${percent}: promise, fast clock`, from: 0, until: fast, kind: promiseHeld },
+      { row: noMarginRow, from: 0, until: fast, kind: leaseValid },
+      { row: noMarginRow, from: fast, until: slow, kind: leaseUnsafe },
+      { row: `${percent}: with margin, slow clock`, from: 0, until: safeLease, kind: leaseValid },
     ],
     marks: [],
-    faults: [wrong],
+    faults: [leaseUnsafe],
   };
 }

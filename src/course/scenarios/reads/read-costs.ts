@@ -40,7 +40,7 @@ export const reading: Scenario<ReadingOptions, CounterPaxos, ReadingSummary> = s
     const meter = new Meter<CounterPaxos>(lens);
     let reader: NodeId | null = null;
     let sent = 0;
-    const readers = asking(options, () => (reader ??= readerFor(options, meter.leader)));
+    const readers = scheduleReads(options, () => (reader ??= readerFor(options, meter.leader)));
     return {
       protocol,
       nodes,
@@ -49,7 +49,7 @@ export const reading: Scenario<ReadingOptions, CounterPaxos, ReadingSummary> = s
       trace,
       observer: (event) => {
         meter.observe(event);
-        if (event.kind === "send" && event.at >= begins && !isHeartbeat(event.message)) sent++;
+        if (event.kind === "send" && event.at >= startsAt && !isHeartbeat(event.message)) sent++;
       },
       untilTime: endsAt,
       untilSteps: Infinity,
@@ -70,7 +70,7 @@ export const reading: Scenario<ReadingOptions, CounterPaxos, ReadingSummary> = s
   },
 });
 
-const begins: Time = seconds(1);
+const startsAt: Time = seconds(1);
 
 /** Early enough to reach all nodes before the first read. */
 const firstWrite: Moment<CounterPaxos> = {
@@ -83,15 +83,15 @@ const firstWrite: Moment<CounterPaxos> = {
 const isHeartbeat = ({ kind }: CounterPaxos["message"]): boolean => kind === "heartbeat" || kind === "alive";
 
 /** Each client reads once; the last ones a second before the end. */
-function asking(
+function scheduleReads(
   { rate, by, endsAt }: ReadingOptions,
-  readerNow: () => NodeId | null,
+  currentReader: () => NodeId | null,
 ): readonly Moment<CounterPaxos>[] {
-  const count = Math.floor(((endsAt - seconds(1) - begins) * rate) / 1e6);
+  const count = Math.floor(((endsAt - seconds(1) - startsAt) * rate) / 1e6);
   return Array.from({ length: count }, (_, client) => ({
-    at: begins + Math.floor((client * 1e6) / rate),
+    at: startsAt + Math.floor((client * 1e6) / rate),
     happens: () => {
-      const node = readerNow();
+      const node = currentReader();
       if (node === null) return [];
       return [
         { kind: "request", node, request: { kind: "read", client: client + 1, sequence: 0, command: 0, by } },

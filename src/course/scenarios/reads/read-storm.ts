@@ -21,7 +21,7 @@ import {
   type WardRules,
 } from "../multi-paxos/ward-log.ts";
 import { numbersBelow, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
-import { cutLines, outage, pause, reconnect, resume, separate, submit } from "../schedule.ts";
+import { cutLinks, outage, pause, reconnect, resume, separate, submit } from "../schedule.ts";
 import { bandra, committee } from "../wards.ts";
 
 export interface ReadStormOptions extends SeededOptions {
@@ -97,11 +97,11 @@ function randomReadStorm(clockDrift: number, seed: number): Storm<WardLog> {
       strikesAmong: 60,
       lengths: [700, 1_000].map(milliseconds),
       wakeUps: [milliseconds(500)],
-      requests: (everybody, calm, random) => [
-        ...everybody.flatMap((node) => balanceReads(node, calm, random)),
-        ...[0, 1].flatMap((client) => payments(client, everybody, calm, random)),
+      requests: (everybody, faultsEndAt, random) => [
+        ...everybody.flatMap((node) => balanceReads(node, faultsEndAt, random)),
+        ...[0, 1].flatMap((client) => payments(client, everybody, faultsEndAt, random)),
         ...(targetsLeader
-          ? leaseFaults<WardLog>(bandra, everybody, { from: begin, until: calm }, random)
+          ? leaseFaults<WardLog>(bandra, everybody, { from: begin, until: faultsEndAt }, random)
           : []),
       ],
     },
@@ -115,8 +115,8 @@ function randomReadStorm(clockDrift: number, seed: number): Storm<WardLog> {
 const noFaults = { crashes: 0, pauses: 0, partitions: 0, cuts: 0 };
 
 /** A client that repeatedly reads the balance at one node. */
-function balanceReads(node: NodeId, calm: Time, random: Random): readonly Scheduled<WardLog>[] {
-  return moments(calm, milliseconds(20), random).map((at, sequence) => {
+function balanceReads(node: NodeId, faultsEndAt: Time, random: Random): readonly Scheduled<WardLog>[] {
+  return requestTimes(faultsEndAt, milliseconds(20), random).map((at, sequence) => {
     const command: LedgerCommand = { kind: "balance", account: "fund" };
     const request: Read<LedgerCommand> = { kind: "read", client: 10 + node, sequence, command, by: "lease" };
     return submit(node, request, at);
@@ -127,16 +127,16 @@ function balanceReads(node: NodeId, calm: Time, random: Random): readonly Schedu
  * Sends each payment to every node, because an unanswered payment tells the linearizability checker little.
  * All payments are equal, so unanswered ones are interchangeable, which greatly reduces the orders to check.
  */
-function payments(client: number, everybody: readonly NodeId[], calm: Time, random: Random) {
-  return moments(calm, milliseconds(70), random).flatMap((at, sequence) => {
+function payments(client: number, everybody: readonly NodeId[], faultsEndAt: Time, random: Random) {
+  return requestTimes(faultsEndAt, milliseconds(70), random).flatMap((at, sequence) => {
     const request = clientRequest(client, client === 0 && sequence === 0 ? openFund(500) : pay(1), sequence);
     return everybody.map((node) => submit(node, request, at + random.integer(0, milliseconds(10))));
   });
 }
 
-function moments(calm: Time, every: Time, random: Random): readonly Time[] {
-  const count = Math.floor((calm + milliseconds(200) - begin) / every);
-  return Array.from({ length: count }, (_, nth) => begin + nth * every + random.integer(0, every - 1));
+function requestTimes(faultsEndAt: Time, every: Time, random: Random): readonly Time[] {
+  const count = Math.floor((faultsEndAt + milliseconds(200) - begin) / every);
+  return Array.from({ length: count }, (_, index) => begin + index * every + random.integer(0, every - 1));
 }
 
 /**
@@ -173,20 +173,20 @@ export function leaseFaults<V extends Vocabulary>(
   random: Random,
 ): readonly Scheduled<V>[] {
   const others = everybody.filter((node) => node !== leader);
-  const obstacle = random.pick<(at: Time) => readonly Scheduled<V>[]>([
+  const electionTrigger = random.pick<(at: Time) => readonly Scheduled<V>[]>([
     // The leader is paused for longer than the election timeout.
     (at) => [pause(leader, at), resume(leader, at + milliseconds(220))],
     // The others receive nothing from the leader; the leader may still receive their messages.
     (at) => [
       random.chance(0.5)
-        ? cutLines("siege", [leader], others, at)
+        ? cutLinks("siege", [leader], others, at)
         : separate("siege", [[leader], others], at),
       reconnect("siege", until),
     ],
     // One node is partitioned from the leader; a while later, the leader receives nothing from any node.
     (at) => [
       separate("one parted", [[leader], [random.pick(others)]], at),
-      cutLines("deaf", others, [leader], at + milliseconds(100)),
+      cutLinks("deaf", others, [leader], at + milliseconds(100)),
       reconnect("one parted", until),
       reconnect("deaf", until),
     ],
@@ -194,7 +194,7 @@ export function leaseFaults<V extends Vocabulary>(
   return [
     // The others start late, because a leader with a slow clock would otherwise never win the first election.
     ...others.flatMap((node) => [pause(node), resume(node, milliseconds(260))]),
-    ...obstacle(random.integer(from, until - milliseconds(250))),
+    ...electionTrigger(random.integer(from, until - milliseconds(250))),
     ...numbersBelow(random.integer(0, 3)).flatMap(() => {
       const [node, at] = [random.pick(everybody), random.integer(from, until)];
       // It restarts before any timeout.

@@ -46,11 +46,14 @@ export interface Answer {
 export function summariseReads(run: Run<WardLog>, by: Answer["by"]): ReadSummary {
   const calls = callsIn(run);
   const payments = paymentsIn(calls);
-  const answers = calls.flatMap(({ node, askedAt, told, command }): readonly Answer[] => {
+  const answers = calls.flatMap(({ node, askedAt, told: answered, command }): readonly Answer[] => {
     if (command.kind !== "balance") return [];
     const known = payments.findLast(({ answeredAt }) => answeredAt < askedAt);
-    const isStale = known !== undefined && typeof told?.result === "number" && told.result > known.left;
-    return [{ node, askedAt, answeredAt: told?.at ?? null, by, amount: told?.result ?? null, isStale }];
+    const isStale =
+      known !== undefined && typeof answered?.result === "number" && answered.result > known.left;
+    return [
+      { node, askedAt, answeredAt: answered?.at ?? null, by, amount: answered?.result ?? null, isStale },
+    ];
   });
   return { reigns: leaderPeriodsIn(run), payments, answers, verdict: linearizabilityProblem(run) };
 }
@@ -64,54 +67,54 @@ interface Call {
 
 function callsIn({ trace, decisions }: Run<WardLog>): readonly Call[] {
   const lens = sessionsOf<LedgerState, LedgerCommand, LedgerResult>();
-  const nameOf = ({ client, sequence }: { readonly client: number; readonly sequence: number }): string =>
+  const requestKey = ({ client, sequence }: { readonly client: number; readonly sequence: number }): string =>
     `${client}.${sequence}`;
-  const told = new Map(
+  const answered = new Map(
     decisions.flatMap(({ at, decision }) => {
       const answer = lens.answered(decision);
-      return answer === null ? [] : [[nameOf(answer), { at, result: answer.result }] as const];
+      return answer === null ? [] : [[requestKey(answer), { at, result: answer.result }] as const];
     }),
   );
   return trace.events.flatMap((event): readonly Call[] => {
-    const wish = event.kind === "request" ? lens.asked(event.request) : null;
-    if (event.kind !== "request" || wish === null) return [];
+    const request = event.kind === "request" ? lens.asked(event.request) : null;
+    if (event.kind !== "request" || request === null) return [];
     const { node, at: askedAt } = event;
-    return [{ node, askedAt, command: wish.operation, told: told.get(nameOf(wish)) ?? null }];
+    return [{ node, askedAt, command: request.operation, told: answered.get(requestKey(request)) ?? null }];
   });
 }
 
 /** Assumes that payments do not overlap: each is answered before the next is requested. */
 function paymentsIn(calls: readonly Call[]): readonly Payment[] {
   let left = 0;
-  return calls.flatMap(({ node, askedAt, command, told }): readonly Payment[] => {
-    if (told === null || (command.kind !== "open" && command.kind !== "withdraw")) return [];
-    if (told.result === "refused") return [];
+  return calls.flatMap(({ node, askedAt, command, told: answered }): readonly Payment[] => {
+    if (answered === null || (command.kind !== "open" && command.kind !== "withdraw")) return [];
+    if (answered.result === "refused") return [];
     left += command.kind === "open" ? command.amount : -command.amount;
-    return [{ node, askedAt, answeredAt: told.at, left }];
+    return [{ node, askedAt, answeredAt: answered.at, left }];
   });
 }
 
 /** A node cancels its election timer when it is elected, and sets it again when it steps down. */
 function leaderPeriodsIn({ trace, endedAt }: Run<WardLog>): readonly LeaderPeriod[] {
-  const reigns: LeaderPeriod[] = [];
-  const open = new Map<NodeId, Time>();
+  const periods: LeaderPeriod[] = [];
+  const electedAt = new Map<NodeId, Time>();
   for (const event of trace.events) {
-    if (event.kind === "cancel-timer" && event.timer === "election") open.set(event.node, event.at);
+    if (event.kind === "cancel-timer" && event.timer === "election") electedAt.set(event.node, event.at);
     const isOver = event.kind === "crash" || (event.kind === "set-timer" && event.timer === "election");
-    if (isOver && open.delete(event.node)) {
-      const last = reigns.findLastIndex(({ node }) => node === event.node);
-      reigns[last] = { ...reigns[last]!, until: event.at };
+    if (isOver && electedAt.delete(event.node)) {
+      const last = periods.findLastIndex(({ node }) => node === event.node);
+      periods[last] = { ...periods[last]!, until: event.at };
     }
     if (event.kind === "send" && event.message.kind === "heartbeat") {
       const { round, node } = event.message.ballot;
       const ballot = `${round}.${node}`;
-      const from = open.get(node);
-      if (from !== undefined && !reigns.some((reign) => reign.ballot === ballot)) {
-        reigns.push({ node, ballot, from, until: endedAt });
+      const from = electedAt.get(node);
+      if (from !== undefined && !periods.some((period) => period.ballot === ballot)) {
+        periods.push({ node, ballot, from, until: endedAt });
       }
     }
   }
-  return reigns;
+  return periods;
 }
 
 /** The promises and leases of a run, in simulation time rather than by the nodes' clocks. */
@@ -139,18 +142,18 @@ export interface LeaseTerms {
 
 /** @param run - A run of the protocol with its default lease rules. */
 export function leaseSpansIn({ trace }: Run<WardLog>, terms: LeaseTerms): LeaseSpans {
-  const { patience, clockDrift, clockRates } = terms;
+  const { patience: timeout, clockDrift, clockRates } = terms;
   const rate = (node: NodeId): number => clockRates[node] ?? 1;
   const { leaseFrom, leaseLength } = soundRules();
   const promises: LeaseSpan[] = [];
   const leases: LeaseSpan[] = [];
-  const loyalSince = new Map<NodeId, Map<NodeId, Time>>();
+  const acknowledgedAt = new Map<NodeId, Map<NodeId, Time>>();
   const renew = (leader: NodeId, node: NodeId, since: Time, at: Time): void => {
-    const known = loyalSince.get(leader) ?? new Map<NodeId, Time>();
-    loyalSince.set(leader, known.set(node, Math.max(since, known.get(node) ?? 0)));
-    const from = sinceQuorum(known, terms.quorums);
+    const known = acknowledgedAt.get(leader) ?? new Map<NodeId, Time>();
+    acknowledgedAt.set(leader, known.set(node, Math.max(since, known.get(node) ?? 0)));
+    const from = quorumAcknowledgedAt(known, terms.quorums);
     if (from === null) return;
-    const until = (from + leaseLength(patience, clockDrift)) / rate(leader);
+    const until = (from + leaseLength(timeout, clockDrift)) / rate(leader);
     if (until > at) extend(leases, { node: leader, leader, from: at, until });
   };
   for (const event of trace.events) {
@@ -160,7 +163,7 @@ export function leaseSpansIn({ trace }: Run<WardLog>, terms: LeaseTerms): LeaseS
     if (event.kind !== "deliver") continue;
     const { at, node, from, message } = event;
     if (message.kind === "heartbeat") {
-      extend(promises, { node, leader: from, from: at, until: at + patience / rate(node) });
+      extend(promises, { node, leader: from, from: at, until: at + timeout / rate(node) });
     }
     if (message.kind === "alive" && message.sentAt !== null) {
       renew(node, from, leaseFrom(message.sentAt, at * rate(node)), at);
@@ -172,11 +175,11 @@ export function leaseSpansIn({ trace }: Run<WardLog>, terms: LeaseTerms): LeaseS
 /**
  * The latest time, by the leader's clock, that a whole quorum has acknowledged. The lease is counted from it.
  */
-function sinceQuorum(loyalSince: ReadonlyMap<NodeId, Time>, quorums: QuorumSystem): Time | null {
-  const latestFirst = [...loyalSince].toSorted(([, one], [, other]) => other - one);
-  for (const [nth, [, since]] of latestFirst.entries()) {
-    const loyal = latestFirst.slice(0, nth + 1).map(([node]) => node);
-    if (quorums.isPhase2Quorum(loyal.toSorted((one, other) => one - other))) return since;
+function quorumAcknowledgedAt(acknowledgedAt: ReadonlyMap<NodeId, Time>, quorums: QuorumSystem): Time | null {
+  const latestFirst = [...acknowledgedAt].toSorted(([, a], [, b]) => b - a);
+  for (const [index, [, since]] of latestFirst.entries()) {
+    const acknowledgers = latestFirst.slice(0, index + 1).map(([node]) => node);
+    if (quorums.isPhase2Quorum(acknowledgers.toSorted((a, b) => a - b))) return since;
   }
   return null;
 }
@@ -184,7 +187,7 @@ function sinceQuorum(loyalSince: ReadonlyMap<NodeId, Time>, quorums: QuorumSyste
 /** Merges a span with the last one of its node if they overlap or touch. */
 function extend(spans: LeaseSpan[], span: LeaseSpan): void {
   const last = spans.findLastIndex(({ node, leader }) => node === span.node && leader === span.leader);
-  const before = spans[last];
-  if (before === undefined || before.until < span.from) spans.push(span);
-  else spans[last] = { ...before, until: Math.max(before.until, span.until) };
+  const previous = spans[last];
+  if (previous === undefined || previous.until < span.from) spans.push(span);
+  else spans[last] = { ...previous, until: Math.max(previous.until, span.until) };
 }

@@ -1,8 +1,8 @@
 import { majority, milliseconds, nodes, type NodeId } from "../../../protocols/core/index.ts";
 import { multiPaxos, type MultiPaxos, type Rules } from "../../../protocols/multi-paxos/index.ts";
 import { simulate, type Network, type Scheduled } from "../../../engine/sim/index.ts";
-import { asks, freshAnswers, goingOn, till, without, type Scene } from "../scene.ts";
-import { amongWards, never, separate, submit, tenMilliseconds, withSlowLinks } from "../schedule.ts";
+import { tillRequest, freshAnswers, startingFrom, till, withoutMessages, type Scene } from "../scene.ts";
+import { simulateCommittee, never, separate, submit, tenMilliseconds, withSlowLinks } from "../schedule.ts";
 import { ScriptWriter } from "../script-writer.ts";
 import { andheri, bandra, committee, kurla } from "../wards.ts";
 
@@ -21,17 +21,17 @@ const protocolWith = (rules: Partial<Rules<number, string, string>> = {}) =>
   });
 
 /** Message kinds that are irrelevant to these scenes. */
-const unsaid = ["heartbeat", "alive", "forward", "missing"];
+const omittedKinds = ["heartbeat", "alive", "forward", "missing"];
 
 function bandraLeads(): ScriptWriter<TillPaxos> {
   const writer = new ScriptWriter<TillPaxos>(protocolWith(), 3, clock);
-  for (const ward of [kurla, andheri, bandra]) writer.fireTimer(ward, "election");
+  for (const node of [kurla, andheri, bandra]) writer.fireTimer(node, "election");
   writer.fireTimer(bandra, "election");
   writer.meet(bandra, [kurla, andheri]);
   return writer;
 }
 
-const asked = (ms: number, node: NodeId, client: number, by: "lease" | "quorum"): Scheduled<TillPaxos> =>
+const submitRead = (ms: number, node: NodeId, client: number, by: "lease" | "quorum"): Scheduled<TillPaxos> =>
   submit(node, { kind: "read", client, sequence: 0, command: "how much is left?", by }, milliseconds(ms));
 
 /**
@@ -40,7 +40,7 @@ const asked = (ms: number, node: NodeId, client: number, by: "lease" | "quorum")
  */
 export function leaseScene(): Scene<TillPaxos> {
   const run = simulate<TillPaxos>({
-    protocol: goingOn(without(unsaid, protocolWith()), {
+    protocol: startingFrom(withoutMessages(omittedKinds, protocolWith()), {
       ...bandraLeads().standing,
       clock,
       rings: { [kurla]: { election: milliseconds(201) }, [andheri]: { election: milliseconds(201) } },
@@ -51,14 +51,14 @@ export function leaseScene(): Scene<TillPaxos> {
     clockRates: [1, 1, 0.98],
     schedule: [
       separate("flood", [[bandra], [kurla, andheri]], milliseconds(20)),
-      asked(150, bandra, 1, "lease"),
-      submit(kurla, asks(2, "pay 120"), milliseconds(230)),
-      asked(260, bandra, 3, "lease"),
+      submitRead(150, bandra, 1, "lease"),
+      submit(kurla, tillRequest(2, "pay 120"), milliseconds(230)),
+      submitRead(260, bandra, 3, "lease"),
     ],
     properties: [freshAnswers],
     untilTime: milliseconds(300),
   });
-  const answers = protocolWith({ mayServe: () => true });
+  const alwaysServes = protocolWith({ mayServe: () => true });
   return {
     run,
     title: "Bandra hears nobody, and somebody asks how much is left.",
@@ -79,7 +79,7 @@ export function leaseScene(): Scene<TillPaxos> {
           "leader. Again somebody asks how much is left. What do you do?",
         right: "Wait until the others answer me",
         rule: "without a lease, a leader asks a majority before it answers.",
-        choices: { "Answer “500 crore”": answers },
+        choices: { "Answer “500 crore”": alwaysServes },
       },
     ],
   };
@@ -94,10 +94,16 @@ export function quorumReadScene(): Scene<TillPaxos> {
     milliseconds(60),
     (from, to) => from === bandra && to === kurla,
   );
-  const run = amongWards<TillPaxos>(3, {
-    protocol: goingOn(without(unsaid, protocolWith()), { ...bandraLeads().standing, clock }),
+  const run = simulateCommittee<TillPaxos>(3, {
+    protocol: startingFrom(withoutMessages(omittedKinds, protocolWith()), {
+      ...bandraLeads().standing,
+      clock,
+    }),
     network: slow,
-    schedule: [submit(bandra, asks(1, "pay 120"), milliseconds(1)), asked(30, kurla, 2, "quorum")],
+    schedule: [
+      submit(bandra, tillRequest(1, "pay 120"), milliseconds(1)),
+      submitRead(30, kurla, 2, "quorum"),
+    ],
     properties: [freshAnswers],
     untilTime: milliseconds(120),
   });

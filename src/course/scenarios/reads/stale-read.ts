@@ -38,7 +38,7 @@ export type StaleReadSummary = ReadSummary & LeaseSpans;
 const others = [1, 2, 3, 4];
 const quorums = majority(nodes(committee.length));
 /** How long the followers wait for a silent leader, by their own clocks. */
-const patience = milliseconds(200);
+const electionTimeout = milliseconds(200);
 
 /** The scenario's timeline, in virtual time. */
 export const staleReadMoments = {
@@ -68,7 +68,12 @@ export const bmcStaleRead: Scenario<StaleReadOptions, WardLog, StaleReadSummary>
   story(options) {
     const { seed, run, summary } = runWhereKurlaFollows(options);
     const { clockDrift, bandraClock } = options;
-    const spans = leaseSpansIn(run, { quorums, patience, clockDrift, clockRates: [bandraClock] });
+    const spans = leaseSpansIn(run, {
+      quorums,
+      patience: electionTimeout,
+      clockDrift,
+      clockRates: [bandraClock],
+    });
     return { title: `${bmcStaleRead.title} (seed ${seed})`, run, summary: { ...summary, ...spans } };
   },
 });
@@ -78,21 +83,32 @@ function runWhereKurlaFollows(options: StaleReadOptions) {
   for (let seed = first; seed < first + 100; seed++) {
     const run = play({ ...options, seed });
     const summary = summariseReads(run, options.by);
-    const [one, other] = summary.reigns;
-    if (one?.node === bandra && other?.node === kurla) return { seed, run, summary };
+    const [firstLeader, secondLeader] = summary.reigns;
+    if (firstLeader?.node === bandra && secondLeader?.node === kurla) return { seed, run, summary };
   }
   throw new RangeError(`None of the 100 seeds starting at ${first} makes Kurla the leader after Bandra.`);
 }
 
 function play({ seed, bandraClock, clockDrift, by, rules }: StaleReadOptions): Run<WardLog> {
-  const flood = partition("flood", [[bandra], others], staleReadMoments.partition, staleReadMoments.ebb);
+  const bandraPartitioned = partition(
+    "flood",
+    [[bandra], others],
+    staleReadMoments.partition,
+    staleReadMoments.ebb,
+  );
   return simulate<WardLog>({
-    protocol: multiPaxos({ quorums, service: wardLedger, timing: { patience }, clockDrift, rules }),
+    protocol: multiPaxos({
+      quorums,
+      service: wardLedger,
+      timing: { patience: electionTimeout },
+      clockDrift,
+      rules,
+    }),
     nodes: committee,
     seed,
     network: fiveMilliseconds,
     clockRates: [bandraClock],
-    schedule: [...lateStarts, ...payments, ...balanceReads(by), ...flood],
+    schedule: [...lateStarts, ...payments, ...balanceReads(by), ...bandraPartitioned],
     properties: wardLogSafety(),
     untilTime: staleReadMoments.end,
   });
@@ -135,8 +151,8 @@ const nameOf = (node: NodeId): string => committee[node] ?? `node ${node}`;
 
 /** Converts a `bmcStaleRead` summary to a span chart of leadership, leases, promises and read results. */
 export function floodSpans({ reigns, leases, promises, answers }: StaleReadSummary) {
-  const bar = ({ node, from, until }: Omit<LeaseSpan, "leader">, words: string, kind: string) => ({
-    row: nameOf(node) + words,
+  const bar = ({ node, from, until }: Omit<LeaseSpan, "leader">, suffix: string, kind: string) => ({
+    row: nameOf(node) + suffix,
     kind,
     from,
     until,
@@ -175,7 +191,7 @@ export const questioners = ["treasurer", "Asha", "Farhan"] as const;
  * @param ashaAsks - When Asha's read starts, in milliseconds. Each read takes 10 ms.
  */
 export function twoQuestions(ashaAsks: number, farhanAsks: number): History<BookOperation, BookResult> {
-  const asks = (client: number, at: number, result: number) => ({
+  const read = (client: number, at: number, result: number) => ({
     client,
     operation: { kind: "balance" as const, account: "fund" },
     invokedAt: at,
@@ -185,7 +201,7 @@ export function twoQuestions(ashaAsks: number, farhanAsks: number): History<Book
   return [
     { client: 0, operation: openFund(500), invokedAt: 0, returnedAt: 10, result: "ok" },
     { client: 0, operation: pay(120), invokedAt: 20, returnedAt: 70, result: "paid" },
-    asks(1, ashaAsks, 500),
-    asks(2, farhanAsks, 380),
+    read(1, ashaAsks, 500),
+    read(2, farhanAsks, 380),
   ];
 }

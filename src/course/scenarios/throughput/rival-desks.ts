@@ -75,11 +75,11 @@ export const rivalDesks: Scenario<DeskOptions, LeaderlessLog, DeskSummary> = sce
   story(options) {
     const { nodes, trace, work, cutOff } = options;
     const events: TraceEvent<LeaderlessLog>[] = [];
-    const flood =
+    const faults =
       cutOff === null
         ? []
         : partition("flood", [[0], nodesOf(nodes.length).slice(1)], cutOff.from, cutOff.to);
-    const load = loadOf(options);
+    const load = buildWorkload(options);
     return {
       protocol: leaderlessLog({
         ...options,
@@ -89,7 +89,7 @@ export const rivalDesks: Scenario<DeskOptions, LeaderlessLog, DeskSummary> = sce
       nodes,
       network: reliableNetwork(options.latency),
       ...load,
-      schedule: [...(load.schedule ?? []), ...flood],
+      schedule: [...(load.schedule ?? []), ...faults],
       ...(work === null ? {} : { work: costs<LeaderlessLog>(work) }),
       observer: (event) => {
         if (event.kind === "request" || event.kind === "decide") events.push(event);
@@ -113,7 +113,7 @@ export type DeskLoad =
    */
   | { readonly kind: "closed loop"; readonly latency: Duration };
 
-function loadOf(options: DeskOptions): Pick<Setup<LeaderlessLog>, "schedule" | "clients"> {
+function buildWorkload(options: DeskOptions): Pick<Setup<LeaderlessLog>, "schedule" | "clients"> {
   const { clients, desks, load, seed } = options;
   const ask = (time: number, client: number, number: number): Scheduled<LeaderlessLog> =>
     submit(client % desks, { kind: "ask", client, number }, time);
@@ -186,23 +186,23 @@ function summarise(events: readonly TraceEvent<LeaderlessLog>[]): DeskSummary {
       settled.push({ desk: node, slot: decision.slot, mine: decision.mine, chosen: decision.chosen });
     else
       for (const command of decision.batch.commands)
-        if (!waits.has(nameOf(command))) waits.set(nameOf(command), at - command.askedAt);
+        if (!waits.has(commandKey(command))) waits.set(commandKey(command), at - command.askedAt);
   }
   const log = logs.reduce((longest, log) => (log.length > longest.length ? log : longest), []);
-  const names = new Set<string>();
+  const seenKeys = new Set<string>();
   /** The highest command number seen so far from each client. */
   const last = new Map<number, number>();
   const [doubled, overtaken]: [Command[], Command[]] = [[], []];
   for (const command of log.flatMap((batch) => batch.commands)) {
-    if (names.has(nameOf(command))) doubled.push(command);
-    names.add(nameOf(command));
+    if (seenKeys.has(commandKey(command))) doubled.push(command);
+    seenKeys.add(commandKey(command));
     if (command.number < (last.get(command.client) ?? -1)) overtaken.push(command);
     else last.set(command.client, command.number);
   }
   return {
     asked: asked.length,
-    executed: names.size,
-    lost: asked.filter((command) => !names.has(nameOf(command))),
+    executed: seenKeys.size,
+    lost: asked.filter((command) => !seenKeys.has(commandKey(command))),
     doubled,
     overtaken,
     slots: log.length,
@@ -213,14 +213,14 @@ function summarise(events: readonly TraceEvent<LeaderlessLog>[]): DeskSummary {
   };
 }
 
-const nameOf = ({ client, number }: Pick<Command, "client" | "number">): string => `${client}.${number}`;
+const commandKey = ({ client, number }: Pick<Command, "client" | "number">): string => `${client}.${number}`;
 
 /**
  * Batching as some articles describe it, with two errors: a batch is closed only when it is full, and it is
  * dropped after *any* decision, even one for another batch. One batch is in flight at a time.
  */
 export const naiveBatching: Batching = {
-  nextBatch: ({ queue, underWay, size }) =>
-    underWay.length === 0 && queue.length >= size ? queue.slice(0, size) : [],
+  nextBatch: ({ queue, underWay: inFlight, size }) =>
+    inFlight.length === 0 && queue.length >= size ? queue.slice(0, size) : [],
   afterDecision: (queue) => queue,
 };

@@ -95,10 +95,10 @@ export type StorePaxos = MultiPaxos<KeyValueState, KeyValueCommand, Result>;
 type Store = Vocabulary & { readonly decision: Decision<KeyValueState, KeyValueCommand, Result> };
 
 /** Long enough that a busy leader is not suspected. */
-const patience = seconds(1);
+const electionTimeout = seconds(1);
 
 /** When clients start; the leader has been elected by then. */
-export const opening: Time = 2 * patience;
+export const opening: Time = 2 * electionTimeout;
 
 export function storePaxos(
   { nodes, batch, delay, window }: ThroughputOptions,
@@ -112,7 +112,7 @@ export function storePaxos(
     snapshotEvery,
     // The others start late and vote at once, so node 0 becomes leader.
     isSticky: false,
-    timing: { heartbeat: milliseconds(50), patience, spread: 0, retry: patience },
+    timing: { heartbeat: milliseconds(50), patience: electionTimeout, spread: 0, retry: electionTimeout },
   });
 }
 
@@ -137,11 +137,11 @@ function withBatchRule(options: ThroughputOptions): Protocol<StorePaxos> {
     const held = isBusy ? holding.step(state, input, context) : unchanged(withoutTimer(state));
     const { role } = held.state;
     if (role.kind !== "leading") return held;
-    let underWay = role.inFlight.length;
-    for (let waiting = lengthOf(role.queue); waiting > 0; waiting -= size, underWay++)
-      if (!maySend({ waiting, size, underWay, window, isBusy })) break;
-    if (underWay === role.inFlight.length) return held;
-    const sent = storePaxos({ ...options, delay: 0, window: underWay }).step(state, input, context);
+    let inFlight = role.inFlight.length;
+    for (let waiting = lengthOf(role.queue); waiting > 0; waiting -= size, inFlight++)
+      if (!maySend({ waiting, size, underWay: inFlight, window, isBusy })) break;
+    if (inFlight === role.inFlight.length) return held;
+    const sent = storePaxos({ ...options, delay: 0, window: inFlight }).step(state, input, context);
     return isBusy ? sent : { ...sent, state: withoutTimer(sent.state) };
   };
   return { ...holding, step };
@@ -161,7 +161,7 @@ export function cluster<V extends Store>(protocol: Protocol<V>, options: Through
     work: costs<V>(work),
     schedule: [
       ...others.map((node) => crash(node)),
-      ...others.map((node) => restart(node, patience / 2)),
+      ...others.map((node) => restart(node, electionTimeout / 2)),
       // Spread over a round trip, so that they do not all arrive at once.
       ...Array.from({ length: clients }, (_, client) =>
         ask(opening + Math.floor((2 * latency * client) / clients), client, 0),
@@ -205,30 +205,30 @@ export interface Throughput {
 
 /** Measures the maximum throughput of a cluster, with a closed loop of clients. */
 export function saturate(options: Partial<ThroughputOptions> = {}): Throughput {
-  const settled: ThroughputOptions = { ...throughputDefaults, ...options };
-  const protocol = withBatchRule(settled);
-  const { packing } = settled;
+  const resolved: ThroughputOptions = { ...throughputDefaults, ...options };
+  const protocol = withBatchRule(resolved);
+  const { packing } = resolved;
   return packing === null
-    ? measured(protocol, settled)
-    : measured(packed(protocol, { delay: packing }), settled);
+    ? measureThroughput(protocol, resolved)
+    : measureThroughput(packed(protocol, { delay: packing }), resolved);
 }
 
 /** Measures from the end of the warm-up on. */
-function measured<V extends Store>(protocol: Protocol<V>, options: ThroughputOptions): Throughput {
+function measureThroughput<V extends Store>(protocol: Protocol<V>, options: ThroughputOptions): Throughput {
   const { length, latency } = options;
   const from = opening + options.warmUp;
   const meter = options.wire === null ? null : new WireMeter<V>(options.wire);
   /** When each client sent its outstanding command. */
   const sent = new Map<number, Time>();
   const latencies: Duration[] = [];
-  const sum = { commands: 0, busy: 0, slots: 0, inSlots: 0, packets: 0, messages: 0, campaigns: 0 };
+  const totals = { commands: 0, busy: 0, slots: 0, inSlots: 0, packets: 0, messages: 0, campaigns: 0 };
 
   /** A client gets its answer one latency after the decision, and sends its next command at once. */
   function answer(client: number, at: Time): void {
     const since = sent.get(client);
     sent.set(client, at + latency);
     if (at < from) return;
-    sum.commands++;
+    totals.commands++;
     if (since !== undefined) latencies.push(at + latency - since);
   }
 
@@ -239,29 +239,31 @@ function measured<V extends Store>(protocol: Protocol<V>, options: ThroughputOpt
     meter?.see(event);
     if (event.kind === "send") {
       const messages = isPacket(event.message) ? event.message.messages : [event.message];
-      sum.packets++;
-      sum.messages += messages.length;
-      sum.campaigns += messages.filter((message) => (message as { kind: string }).kind === "prepare").length;
-    } else if ("work" in event && event.node === 0) sum.busy += Math.min(event.work ?? 0, event.at - from);
+      totals.packets++;
+      totals.messages += messages.length;
+      totals.campaigns += messages.filter(
+        (message) => (message as { kind: string }).kind === "prepare",
+      ).length;
+    } else if ("work" in event && event.node === 0) totals.busy += Math.min(event.work ?? 0, event.at - from);
     else if (event.kind === "decide" && event.node === 0 && event.decision.kind === "applied") {
-      sum.slots++;
-      sum.inSlots += event.decision.executed.length;
+      totals.slots++;
+      totals.inSlots += event.decision.executed.length;
     }
   }
 
   simulate({ ...cluster(protocol, options), observer });
-  const { commands } = sum;
+  const { commands } = totals;
   const wire = meter?.reading ?? null;
   return {
     commands,
     perSecond: (commands * 1e6) / length,
     latency: distributionOf(latencies),
-    utilisation: sum.busy / length,
-    commandsPerSlot: sum.inSlots / sum.slots,
-    messagesPerCommand: sum.messages / commands,
-    packetsPerCommand: sum.packets / commands,
+    utilisation: totals.busy / length,
+    commandsPerSlot: totals.inSlots / totals.slots,
+    messagesPerCommand: totals.messages / commands,
+    packetsPerCommand: totals.packets / commands,
     bytesPerCommand: wire === null ? null : wire.total.bytes / commands,
     wire,
-    campaigns: sum.campaigns,
+    campaigns: totals.campaigns,
   };
 }

@@ -59,8 +59,8 @@ export const storageDefaults: StorageOptions = {
 
 /** The size of a follower's disk, and the bytes written to it, under a steady load. */
 export function storage(options: Partial<StorageOptions> = {}): Storage {
-  const settled = { ...storageDefaults, ...options };
-  const { length, every, encoding, snapshotEvery, ...rest } = settled;
+  const resolved = { ...storageDefaults, ...options };
+  const { length, every, encoding, snapshotEvery, ...rest } = resolved;
   const load: ThroughputOptions = { ...throughputDefaults, ...rest, warmUp: 0, length };
   const meter = new DiskMeter<StorePaxos>({ encoding });
   const samples: StorageSample[] = [];

@@ -64,14 +64,14 @@ type Voting = Vocabulary & {
   readonly decision: { readonly value: string };
 };
 
-const patience = seconds(2);
+const retryTimeout = seconds(2);
 
-/** Counts how often each outcome occurs over runs with seeds 1 to `evenings`. */
+/** Counts how often each outcome occurs over runs with seeds 1 to `runs`. */
 export function outcomesOf(
   scenario: { run(options: { readonly seed: number }): { readonly summary: VoteSummary } },
-  evenings: number,
+  runs: number,
 ): readonly { readonly outcome: string; readonly evenings: number }[] {
-  const outcomes = seedsUpTo(evenings).map(
+  const outcomes = seedsUpTo(runs).map(
     (seed) => Object.keys(scenario.run({ seed }).summary.decided).join(" and ") || "no result at all",
   );
   return tally(outcomes).map(([outcome, count]) => ({ outcome, evenings: count }));
@@ -107,7 +107,7 @@ export const naiveMajority: Scenario<PlainMajorityScenarioOptions, NaiveVote<str
     story({ askAgain, mayVote }) {
       const protocol = plainMajority<string>({
         everyone: corporators,
-        askAgainAfter: askAgain ? patience : null,
+        askAgainAfter: askAgain ? retryTimeout : null,
         mayVote,
       });
       if (!askAgain) {

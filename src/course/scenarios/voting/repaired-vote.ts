@@ -16,7 +16,7 @@ import {
 } from "../../../protocols/naive-votes/index.ts";
 import { agreement, validity } from "../../../protocols/properties/index.ts";
 import { simulate, type Scheduled, type Setup } from "../../../engine/sim/index.ts";
-import { ballotOf, firstWrong, sameRound, type Asked } from "../learner-functions.ts";
+import { ballotOf, findFailingCase, sameRound, type TestCase } from "../learner-functions.ts";
 import { scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import type { YourTurn } from "../scene.ts";
 import { crashBeforeSending, steadyNetwork, submit } from "../schedule.ts";
@@ -31,18 +31,18 @@ export type Rules = Partial<
 >;
 
 const noPlan = "no plan";
-const reported = (vote: Vote): ReportedVote => ({ ...vote, ballot: vote.attempt });
+const withBallot = (vote: Vote): ReportedVote => ({ ...vote, ballot: vote.attempt });
 
 function vote(rules: Rules, everyone = nodes(3), askAgainAfter = milliseconds(300)): Protocol<RepairedVote> {
   const { planToPropose, counts, mayAnswer } = { ...noRules, ...rules };
   const own: VotingRules = {
-    planToPropose(...given) {
+    planToPropose(...args) {
       // A learner's function may return nothing. Voters would take a null result for no result and never
       // finish.
-      const plan = planToPropose(...given);
+      const plan = planToPropose(...args);
       return typeof plan === "string" && plan !== "" ? plan : noPlan;
     },
-    counts: (one, other) => counts(reported(one), reported(other)),
+    counts: (one, other) => counts(withBallot(one), withBallot(other)),
     mayAnswer,
   };
   return repairedVote({ everyone, rules: own, askAgainAfter });
@@ -70,46 +70,46 @@ export function voteAmong(
 
 type Seats = readonly [first: NodeId, second: NodeId, third: NodeId];
 
-const three = committee.slice(0, 3);
+const threeNames = committee.slice(0, 3);
 
 const propose = (node: NodeId, ms: number, value: string): Scheduled<RepairedVote> =>
   submit(node, { kind: "propose", value }, milliseconds(ms));
 
-const failsBeforeItTells = (node: NodeId) => crashBeforeSending<RepairedVote>(node, "result");
+const crashBeforeAnnouncing = (node: NodeId) => crashBeforeSending<RepairedVote>(node, "result");
 
-type Told = Pick<Setup<RepairedVote>, "schedule" | "crashBefore" | "messageFaults">;
+type RunScript = Pick<Setup<RepairedVote>, "schedule" | "crashBefore" | "messageFaults">;
 
-const stories: Record<VoteStory, (...seats: Seats) => Told> = {
+const stories: Record<VoteStory, (...seats: Seats) => RunScript> = {
   "a dead phone": (first, second) => ({
     schedule: [propose(first, 0, "drains"), propose(second, 60, "pumps")],
-    crashBefore: [failsBeforeItTells(first)],
+    crashBefore: [crashBeforeAnnouncing(first)],
   }),
   // Only the first proposer votes for "drains", and the other two choose "pumps".
   "two old votes": (first, second, third) => ({
     schedule: [propose(first, 0, "drains"), propose(second, 40, "pumps"), propose(third, 100, "a promenade")],
-    crashBefore: [failsBeforeItTells(second)],
+    crashBefore: [crashBeforeAnnouncing(second)],
     messageFaults: [
-      { from: first, to: second, message: drainsOf(first) },
-      { from: first, to: third, message: drainsOf(first) },
-      { from: second, to: first, message: questionOf(second) },
-      { from: second, to: first, message: { ...questionOf(second), kind: "proposal", plan: "pumps" } },
+      { from: first, to: second, message: drainsProposal(first) },
+      { from: first, to: third, message: drainsProposal(first) },
+      { from: second, to: first, message: secondRoundQuery(second) },
+      { from: second, to: first, message: { ...secondRoundQuery(second), kind: "proposal", plan: "pumps" } },
     ],
   }),
   // The first proposal reaches the third voter between the second proposer's query and its proposal.
   "a late proposal": (first, second, third) => ({
     schedule: [propose(first, 0, "drains"), propose(second, 40, "pumps")],
     messageFaults: [
-      { from: first, to: second, message: drainsOf(first) },
-      { from: first, to: third, message: drainsOf(first), delay: milliseconds(35) },
-      { from: second, to: first, message: questionOf(second) },
+      { from: first, to: second, message: drainsProposal(first) },
+      { from: first, to: third, message: drainsProposal(first), delay: milliseconds(35) },
+      { from: second, to: first, message: secondRoundQuery(second) },
     ],
   }),
 };
 
-const drainsOf = (node: NodeId) =>
+const drainsProposal = (node: NodeId) =>
   ({ kind: "proposal", attempt: { round: 1, node }, plan: "drains" }) as const;
 
-const questionOf = (node: NodeId) => ({ kind: "ask", attempt: { round: 2, node } }) as const;
+const secondRoundQuery = (node: NodeId) => ({ kind: "ask", attempt: { round: 2, node } }) as const;
 
 /** The learner's turn in each run. The other nodes follow all three rules. */
 const turns: Record<VoteStory, YourTurn<RepairedVote>[1]> = {
@@ -164,7 +164,7 @@ const turns: Record<VoteStory, YourTurn<RepairedVote>[1]> = {
 
 /** A three-node vote in which the learner plays one node. */
 export const yourVote = (story: VoteStory): YourTurn<RepairedVote> => [
-  voteAmong(three, story, allRules),
+  voteAmong(threeNames, story, allRules),
   turns[story],
 ];
 
@@ -185,7 +185,7 @@ export const repairedMajority: Scenario<RepairedMajorityOptions, RepairedVote, V
       ...assembly,
       protocol: vote(rules, corporators, seconds(2)),
       schedule: [plan("Bandra", 0, drains), plan("Dadar", 2000, pumps)],
-      crashBefore: [failsBeforeItTells(representativeOf("Bandra"))],
+      crashBefore: [crashBeforeAnnouncing(representativeOf("Bandra"))],
     };
   },
 });
@@ -197,7 +197,7 @@ export function tryRules(
   return (Object.keys(stories) as VoteStory[]).map((story) => {
     // Try both orders, since a rule must not depend on whose report is read first.
     const outcomes = [[0, 1, 2] as const, [2, 1, 0] as const].map((seats) => [
-      ...new Set(voteAmong(three, story, rules, seats).decisions.map(({ decision }) => decision.value)),
+      ...new Set(voteAmong(threeNames, story, rules, seats).decisions.map(({ decision }) => decision.value)),
     ]);
     if (outcomes.flat().includes(noPlan))
       return { evening: story, decided: "nothing", verdict: "no plan was proposed!" };
@@ -211,24 +211,24 @@ export function tryRules(
 export const checkRules = (rules: Rules): string =>
   Object.entries(rules)
     .map(([name, own]) => {
-      const wrong = firstWrong(questions[name], name, own);
+      const wrong = findFailingCase(testCases[name], name, own);
       return wrong === null ? `${name} is right.` : `Not yet: ${wrong.name}. ${wrong.sentence}`;
     })
     .join("\n");
 
-const cast = (plan: string, ballot: Ballot) => ({ plan, ballot, attempt: ballot });
+const voteFor = (plan: string, ballot: Ballot) => ({ plan, ballot, attempt: ballot });
 const higherVote = "The vote with the higher ballot counts.";
 
-const questions: Readonly<Record<string, readonly Asked[]>> = {
+const testCases: Readonly<Record<string, readonly TestCase[]>> = {
   planToPropose: [
     [["pumps", "drains"], "drains", "The reported plan may be decided already."],
     [["pumps", null], "pumps", "Nobody reports a vote, so you propose your own plan."],
   ],
   counts: [
-    [[cast("drains", ballotOf(1, 2)), cast("pumps", ballotOf(2, 1))], false, higherVote],
-    [[cast("drains", ballotOf(10, 0)), cast("pumps", ballotOf(9, 1))], true, higherVote],
-    [[cast("pumps", ballotOf(2, 1)), cast("drains", ballotOf(2, 0))], true, sameRound],
-    [[cast("pumps", ballotOf(2, 0)), cast("drains", ballotOf(2, 1))], false, sameRound],
+    [[voteFor("drains", ballotOf(1, 2)), voteFor("pumps", ballotOf(2, 1))], false, higherVote],
+    [[voteFor("drains", ballotOf(10, 0)), voteFor("pumps", ballotOf(9, 1))], true, higherVote],
+    [[voteFor("pumps", ballotOf(2, 1)), voteFor("drains", ballotOf(2, 0))], true, sameRound],
+    [[voteFor("pumps", ballotOf(2, 0)), voteFor("drains", ballotOf(2, 1))], false, sameRound],
   ],
   mayAnswer: [
     [[ballotOf(1, 2), ballotOf(2, 1)], false, "The higher ballot relies on your answer."],

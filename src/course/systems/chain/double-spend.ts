@@ -52,8 +52,8 @@ export interface DoubleSpend {
   readonly endedAt: Time;
 }
 
-const apart = { from: milliseconds(500), until: seconds(6) };
-const asked = seconds(1);
+const partitionPeriod = { from: milliseconds(500), until: seconds(6) };
+const paymentAt = seconds(1);
 const endedAt = seconds(10);
 
 /** A double spend: the same coin is paid to shops in Bandra and in Andheri while the two are partitioned. */
@@ -67,23 +67,24 @@ export function doubleSpend({ rule = 7, isKurlaLying = false }: DoubleSpendOptio
   const sides = [everybody.filter(isWithBandra), everybody.filter((node) => !isWithBandra(node))];
   const shops = ["Bandra", "Andheri"].map((shop, client) => ({ shop, client, node: seats.indexOf(shop) }));
   const payment = (to: string): Payment => ({ coin: "a coin", to });
-  const faults = partition("the sea link is closed", sides, apart.from, apart.until);
+  const faults = partition("the sea link is closed", sides, partitionPeriod.from, partitionPeriod.until);
   const setup = { nodes: names.length, seed: 1, untilTime: endedAt };
-  const heard: { readonly node: NodeId; readonly at: Time; readonly owner: string | null }[] = [];
+  const observations: { readonly node: NodeId; readonly at: Time; readonly owner: string | null }[] = [];
   if (rule === "longest chain") {
     const run = simulate<LongestChain>({
       ...setup,
       protocol: withTwins(longestChain({ nodes: seats.length }), names),
-      schedule: [...faults, ...shops.map(({ shop, node }) => submit(node, payment(shop), asked))],
+      schedule: [...faults, ...shops.map(({ shop, node }) => submit(node, payment(shop), paymentAt))],
     });
-    for (const { node, at, decision } of run.decisions) heard.push({ node, at, owner: decision.owner });
+    for (const { node, at, decision } of run.decisions)
+      observations.push({ node, at, owner: decision.owner });
   } else {
     const group = { ...byzantineGroup(seats.length), quorum: rule };
     // A commit needs three consecutive successful views, and a leader across the partition is silent, so each
     // leader keeps its role for several views.
     const protocol = hotStuff({ group, service: coinService, tenure: 4, timing: { doublings: 1 } });
     const payments = shops.map(({ shop, client, node }) =>
-      submit(node, { kind: "execute", client, sequence: 1, command: payment(shop) }, asked),
+      submit(node, { kind: "execute", client, sequence: 1, command: payment(shop) }, paymentAt),
     );
     const run = simulate<HotStuff<Coins, Payment, string>>({
       ...setup,
@@ -91,22 +92,22 @@ export function doubleSpend({ rule = 7, isKurlaLying = false }: DoubleSpendOptio
       schedule: [...faults, ...payments],
     });
     for (const { node, at, decision } of run.decisions) {
-      if (decision.kind === "answered") heard.push({ node, at, owner: decision.result });
+      if (decision.kind === "answered") observations.push({ node, at, owner: decision.result });
     }
   }
   const views = shops.map(({ shop, node }): Shop => {
-    const news = heard.filter((one) => one.node === node);
-    const paid = news.find(({ owner }) => owner === shop)?.at ?? null;
-    const lost = news.findLast(({ owner }) => owner !== null && owner !== shop)?.at ?? null;
-    return { shop, asked, paid, lost };
+    const shopObservations = observations.filter((observation) => observation.node === node);
+    const paid = shopObservations.find(({ owner }) => owner === shop)?.at ?? null;
+    const lost = shopObservations.findLast(({ owner }) => owner !== null && owner !== shop)?.at ?? null;
+    return { shop, asked: paymentAt, paid, lost };
   });
-  return { apart, endedAt, shops: views, beliefs: views.flatMap(beliefsOf) };
+  return { apart: partitionPeriod, endedAt, shops: views, beliefs: views.flatMap(beliefsOf) };
 }
 
-function beliefsOf({ shop: row, asked, paid, lost }: Shop): readonly Belief[] {
+function beliefsOf({ shop: row, asked: paymentAt, paid, lost }: Shop): readonly Belief[] {
   const end = lost ?? endedAt;
   return [
-    { row, kind: "waits", from: asked, until: paid ?? end },
+    { row, kind: "waits", from: paymentAt, until: paid ?? end },
     ...(paid === null ? [] : [{ row, kind: "has the coin", from: paid, until: end } as const]),
     ...(lost === null ? [] : [{ row, kind: "has no coin", from: lost, until: endedAt } as const]),
   ];

@@ -96,12 +96,12 @@ export function longestChain(configuration: LongestChainConfiguration): Protocol
           return onSlot(state, context, settings);
         case "request":
           return {
-            state: pooled(state, input.request),
+            state: addToPool(state, input.request),
             effects: broadcast(others(context, settings), { kind: "payment", payment: input.request }),
           };
         case "message": {
           const { message } = input;
-          if (message.kind === "payment") return { state: pooled(state, message.payment), effects: [] };
+          if (message.kind === "payment") return { state: addToPool(state, message.payment), effects: [] };
           return message.chain.length > state.chain.length
             ? adopt(state, message.chain, settings)
             : { state, effects: [] };
@@ -121,8 +121,8 @@ function onSlot(state: ChainState, context: Context, settings: Settings): Transi
   );
   const chain = [...state.chain, { slot, payments }];
   const result = adopt(state, chain, settings);
-  const news = broadcast(others(context, settings), { kind: "chain" as const, chain });
-  return { state: result.state, effects: [...result.effects, ...news, timer] };
+  const announcements = broadcast(others(context, settings), { kind: "chain" as const, chain });
+  return { state: result.state, effects: [...result.effects, ...announcements, timer] };
 }
 
 /** Switches to `chain`, and announces each coin whose settled owner changes as a result. */
@@ -131,8 +131,10 @@ function adopt(
   chain: readonly ChainBlock[],
   { confirmations }: Settings,
 ): Transition<LongestChain> {
-  const deep = chain.slice(0, Math.max(0, chain.length - confirmations)).flatMap(({ payments }) => payments);
-  const settled = deep.reduce<Coins>((coins, payment) => coinService.apply(coins, payment).state, {});
+  const confirmed = chain
+    .slice(0, Math.max(0, chain.length - confirmations))
+    .flatMap(({ payments }) => payments);
+  const settled = confirmed.reduce<Coins>((coins, payment) => coinService.apply(coins, payment).state, {});
   const coins = [...new Set([...Object.keys(state.settled), ...Object.keys(settled)])];
   const effects = coins
     .filter((coin) => settled[coin] !== state.settled[coin])
@@ -140,7 +142,7 @@ function adopt(
   return { state: { ...state, chain, settled }, effects };
 }
 
-const pooled = (state: ChainState, payment: Payment): ChainState => ({
+const addToPool = (state: ChainState, payment: Payment): ChainState => ({
   ...state,
   pool: [...state.pool, payment],
 });
@@ -161,7 +163,7 @@ export function withTwins<V extends Vocabulary>(
   protocol: Protocol<V>,
   names: readonly NodeId[],
 ): Protocol<V> {
-  const nodesCalled = (name: NodeId): readonly NodeId[] =>
+  const nodesWithIdentity = (name: NodeId): readonly NodeId[] =>
     names.flatMap((other, node) => (other === name ? [node] : []));
   return {
     name: `${protocol.name} with twins`,
@@ -171,7 +173,7 @@ export function withTwins<V extends Vocabulary>(
       const named = input.kind === "message" ? { ...input, from: names[input.from]! } : input;
       const result = protocol.step(state, named, { ...context, self: names[context.self]! });
       const effects = result.effects.flatMap((effect): readonly Effect<V>[] =>
-        effect.kind === "send" ? nodesCalled(effect.to).map((to) => ({ ...effect, to })) : [effect],
+        effect.kind === "send" ? nodesWithIdentity(effect.to).map((to) => ({ ...effect, to })) : [effect],
       );
       return { state: result.state, effects };
     },

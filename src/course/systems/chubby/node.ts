@@ -74,7 +74,7 @@ export function chubbyCell(options: CellOptions): Protocol<Chubby> {
   const programs: Protocol<Programs> = {
     name: "Chubby",
     initial: (self) =>
-      self === ledgerNode ? { kind: "ledger", balance: fund, generation: 0 } : officeAt(self % replicas),
+      self === ledgerNode ? { kind: "ledger", balance: fund, generation: 0 } : initialOffice(self % replicas),
     step(state, input, context) {
       if (state.kind === "office") return officeStep(state, input, context, settings);
       if (input.kind !== "message") return { state, effects: [] };
@@ -127,16 +127,16 @@ export interface Served {
 export const checksSequencers: LedgerRule = (ledger, request) => {
   const { generation } = request.sequencer;
   if (generation < ledger.generation) return { ledger, isAccepted: false };
-  return { ledger: { ...ledger, ...change(request), generation }, isAccepted: true };
+  return { ledger: { ...ledger, ...ledgerUpdate(request), generation }, isAccepted: true };
 };
 
 /** A legacy server that ignores sequencers. */
 export const checksNothing: LedgerRule = (ledger, request) => ({
-  ledger: { ...ledger, ...change(request) },
+  ledger: { ...ledger, ...ledgerUpdate(request) },
   isAccepted: true,
 });
 
-const change = (request: LedgerRequest): Partial<Ledger> =>
+const ledgerUpdate = (request: LedgerRequest): Partial<Ledger> =>
   request.kind === "write" ? { balance: request.balance } : {};
 
 export function answer(
@@ -187,18 +187,18 @@ export function cellRules({ acquire, release, expire, serve }: FencedLock) {
       if (command.kind === "expire") {
         const next = Object.entries(state).map(([name, lock]) => [
           name,
-          stored(expire(offered(lock), command.clients)),
+          fromLock(expire(toLock(lock), command.clients)),
         ]);
         return { state: Object.fromEntries(next), result: null };
       }
       const name = command.lock;
-      const lock = offered(state[name] ?? { holder: null, generation: 0 });
+      const lock = toLock(state[name] ?? { holder: null, generation: 0 });
       if (command.kind === "release") {
-        return { state: { ...state, [name]: stored(release(lock, command.generation)) }, result: null };
+        return { state: { ...state, [name]: fromLock(release(lock, command.generation)) }, result: null };
       }
       const { lock: next, token } = acquire(lock, command.client);
       const result = token === null ? null : { lock: name, generation: token };
-      return { state: { ...state, [name]: stored(next) }, result };
+      return { state: { ...state, [name]: fromLock(next) }, result };
     },
   };
   const ledger: LedgerRule = ({ generation, ...before }, { sequencer, ...request }) => {
@@ -211,9 +211,9 @@ export function cellRules({ acquire, release, expire, serve }: FencedLock) {
   return { locks, ledger };
 }
 
-const offered = ({ holder, generation }: Locks[string]): Lock => ({ holder, token: generation });
+const toLock = ({ holder, generation }: Locks[string]): Lock => ({ holder, token: generation });
 
-const stored = ({ holder, token }: Lock) => ({ holder, generation: token });
+const fromLock = ({ holder, token }: Lock) => ({ holder, generation: token });
 
 interface OfficeSettings {
   readonly servers: number;
@@ -222,7 +222,7 @@ interface OfficeSettings {
   readonly work: Duration;
 }
 
-const officeAt = (server: NodeId): Office => ({
+const initialOffice = (server: NodeId): Office => ({
   kind: "office",
   caller: callerAt(server),
   amount: null,
@@ -250,8 +250,8 @@ function officeStep(
   if (input.kind !== "message") {
     switch (input.kind === "start" ? "keep-alive" : input.timer) {
       case "keep-alive": {
-        const signs = broadcast(nodes(servers), { kind: "keep-alive" as const });
-        return { state: office, effects: [...signs, setTimer("keep-alive", keepAliveEvery)] };
+        const keepAlives = broadcast(nodes(servers), { kind: "keep-alive" as const });
+        return { state: office, effects: [...keepAlives, setTimer("keep-alive", keepAliveEvery)] };
       }
       case "call":
         return withCall(office, callAgain(caller, servers));
@@ -279,7 +279,10 @@ function officeStep(
       return { state: { ...office, balance: message.balance }, effects: [setTimer("work", work)] };
     case "written": {
       if (sequencer === null || amount === null) return unchanged(office);
-      const { state, effects } = withCall(officeAt(0), call(caller, { kind: "release", ...sequencer }, now));
+      const { state, effects } = withCall(
+        initialOffice(0),
+        call(caller, { kind: "release", ...sequencer }, now),
+      );
       return { state, effects: [decide({ kind: "paid", amount }), ...effects] };
     }
     case "refused":

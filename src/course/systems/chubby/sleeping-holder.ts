@@ -40,7 +40,7 @@ const [bandra, kurla, ledger] = [replicas, replicas + 1, replicas + 2] as const;
 const fund = 500;
 
 /** When Bandra's client is paused: after it has read the balance, and before it writes. */
-const fallsAsleep = milliseconds(1_060);
+const pausedAt = milliseconds(1_060);
 
 /**
  * Bandra's client acquires the lock, reads the balance and is then paused, as if by a long garbage
@@ -64,11 +64,11 @@ export const sleepingHolder: Scenario<SleepingHolderOptions, Chubby, SleepingHol
     nodes: names,
     schedule: [
       submit(bandra, { kind: "pay", amount: 100 }, seconds(1)),
-      pause(bandra, fallsAsleep),
+      pause(bandra, pausedAt),
       submit(kurla, { kind: "pay", amount: 300 }, milliseconds(1_100)),
-      resume(bandra, fallsAsleep + sleep),
+      resume(bandra, pausedAt + sleep),
     ],
-    untilTime: fallsAsleep + sleep + seconds(1),
+    untilTime: pausedAt + sleep + seconds(1),
     summary: summarise,
   }),
 });
@@ -88,18 +88,18 @@ function summarise({ states, decisions, trace }: Run<Chubby>): SleepingHolderSum
 /** The labels of space-time diagrams: `spaceTime(trace, { words: chubbyLabels, roles: chubbyRoles })`. */
 export const chubbyLabels = {
   message(message: unknown): string {
-    const told = message as Message;
-    switch (told.kind) {
+    const typed = message as Message;
+    switch (typed.kind) {
       case "call":
-        return told.command.kind;
+        return typed.command.kind;
       case "reply":
-        return told.result === null ? "no" : `lock, token ${told.result.generation}`;
+        return typed.result === null ? "no" : `lock, token ${typed.result.generation}`;
       case "write":
-        return `write ${told.balance}`;
+        return `write ${typed.balance}`;
       case "balance":
-        return `${told.balance}`;
+        return `${typed.balance}`;
       default:
-        return told.kind;
+        return typed.kind;
     }
   },
   request: (request: unknown): string => `pay ${(request as Programs["request"]).amount}`,

@@ -96,17 +96,17 @@ export const lockService: Service<Locks, LockCommand, LockResult> = {
         return { state: { ...locks, [lock]: { holder: null, generation } }, result: null };
       }
       case "expire":
-        return { state: without(locks, command.clients), result: null };
+        return { state: releaseLocksOf(locks, command.clients), result: null };
     }
   },
 };
 
-function without(locks: Locks, clients: readonly NodeId[]): Locks {
-  const isOver = (holder: NodeId | null): boolean => holder !== null && clients.includes(holder);
+function releaseLocksOf(locks: Locks, clients: readonly NodeId[]): Locks {
+  const hasExpired = (holder: NodeId | null): boolean => holder !== null && clients.includes(holder);
   return Object.fromEntries(
     Object.entries(locks).map(([name, lock]) => [
       name,
-      isOver(lock.holder) ? { ...lock, holder: null } : lock,
+      hasExpired(lock.holder) ? { ...lock, holder: null } : lock,
     ]),
   );
 }

@@ -45,27 +45,27 @@ type CallEffect<C> =
   | { readonly kind: "set-timer"; readonly timer: "call"; readonly after: { min: Duration; max: Duration } }
   | { readonly kind: "cancel-timer"; readonly timer: "call" };
 
-interface CallTurn<C> {
+interface CallResult<C> {
   readonly caller: Caller<C>;
   readonly effects: readonly CallEffect<C>[];
 }
 
 /** How long a client waits for a reply before it tries the next server. */
-const patience: Duration = 400_000;
+const callTimeout: Duration = 400_000;
 
 /** Sends a command, abandoning any call that is still outstanding. */
-export function call<C>(caller: Caller<C>, command: C, now: Time): CallTurn<C> {
+export function call<C>(caller: Caller<C>, command: C, now: Time): CallResult<C> {
   // Derived from the clock, so that a restarted client never reuses a sequence number.
   const sequence = Math.max(now, caller.sequence + 1);
   const next = { ...caller, sequence, waiting: command };
-  return { caller: next, effects: sent(next, command) };
+  return { caller: next, effects: sendCall(next, command) };
 }
 
 /** Handles the `call` timeout by resending the command to the next server. */
-export function callAgain<C>(caller: Caller<C>, servers: number): CallTurn<C> {
+export function callAgain<C>(caller: Caller<C>, servers: number): CallResult<C> {
   if (caller.waiting === null) return { caller, effects: [] };
   const next = { ...caller, server: (caller.server + 1) % servers };
-  return { caller: next, effects: sent(next, caller.waiting) };
+  return { caller: next, effects: sendCall(next, caller.waiting) };
 }
 
 /** Whether this reply is for the outstanding call. A retried call may be answered twice. */
@@ -74,13 +74,13 @@ export function isAwaited(caller: Caller<unknown>, reply: Reply<unknown>): boole
 }
 
 /** Completes the outstanding call and cancels its timeout. */
-export function answered<C>(caller: Caller<C>): CallTurn<C> {
+export function answered<C>(caller: Caller<C>): CallResult<C> {
   return { caller: { ...caller, waiting: null }, effects: [{ kind: "cancel-timer", timer: "call" }] };
 }
 
-const sent = <C>({ server, sequence }: Caller<C>, command: C): readonly CallEffect<C>[] => [
+const sendCall = <C>({ server, sequence }: Caller<C>, command: C): readonly CallEffect<C>[] => [
   send(server, { kind: "call", sequence, command }),
-  setTimer("call", patience),
+  setTimer("call", callTimeout),
 ];
 
 /**

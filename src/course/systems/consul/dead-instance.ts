@@ -11,7 +11,7 @@ const servers = names.length - machines.length;
 const kurla = names.indexOf("Kurla");
 const malad = names.indexOf("Malad");
 /** The server that gets partitioned, which is the one that Malad's agent queries. */
-const cutOff = malad % servers;
+const partitionedServer = malad % servers;
 
 export interface DeadInstanceSummary {
   /** Kurla's status over time, according to each server's catalogue and each machine's gossip. */
@@ -50,12 +50,12 @@ export const deadInstance: Scenario<SeededOptions, Consul, DeadInstanceSummary> 
   defaults: { seed: 1 },
   story() {
     const moments = deadInstanceMoments;
-    const others = nodes(servers).filter((server) => server !== cutOff);
+    const others = nodes(servers).filter((server) => server !== partitionedServer);
     return {
       protocol: consul(),
       nodes: names,
       schedule: [
-        ...partition("cut off", [[cutOff], others], moments.partition, moments.heal),
+        ...partition("cut off", [[partitionedServer], others], moments.partition, moments.heal),
         crash(kurla, moments.crash),
         submit(malad, { find: "stale" }, moments.reads[0]),
         submit(malad, { find: "consistent" }, moments.reads[1]),
@@ -78,9 +78,9 @@ export const deadInstance: Scenario<SeededOptions, Consul, DeadInstanceSummary> 
 function viewsOf(node: number, { decisions, endedAt }: Run<Consul>): readonly View[] {
   const row = names[node]!;
   const views: View[] = [{ row, kind: "alive", from: deadInstanceMoments.partition, until: endedAt }];
-  for (const { node: speaker, at, decision } of decisions) {
+  for (const { node: reporter, at, decision } of decisions) {
     const last = views.at(-1)!;
-    if (speaker !== node || at < last.from || decision.kind === "found") continue;
+    if (reporter !== node || at < last.from || decision.kind === "found") continue;
     if (decision.kind === "hears" && decision.about !== kurla) continue;
     const kind =
       decision.kind === "hears" ? decision.status : decision.healthy.includes(kurla) ? "alive" : "failed";

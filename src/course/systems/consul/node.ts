@@ -31,7 +31,7 @@ const servers = 3;
 /** The machines; their nodes come after the servers. */
 export const machines = ["Bandra", "Kurla", "Andheri", "Dadar", "Colaba", "Malad"] as const;
 
-const everybody = servers + machines.length;
+const nodeCount = servers + machines.length;
 
 /** Three servers that replicate a catalogue with Raft, and machines that monitor each other by gossip. */
 export function consul(rules: HealthRules = untilFailed): Protocol<Consul> {
@@ -68,27 +68,27 @@ export const serverFront = ({
       };
     }
     if (message.kind !== "ping") return { front: beliefs };
-    const heard = merged(beliefs, message.beliefs, null);
-    return { front: heard, send: [{ to: client, message: { kind: "ack", beliefs: heard } }] };
+    const mergedBeliefs = merged(beliefs, message.beliefs, null);
+    return { front: mergedBeliefs, send: [{ to: client, message: { kind: "ack", beliefs: mergedBeliefs } }] };
   },
   onChange: (beliefs, _, { service }) => ({
     front: beliefs,
     announce: { kind: "catalogue", healthy: healthyIn(service) },
   }),
   onTick(beliefs, { isLeader, service }) {
-    const news = Object.entries(beliefs).flatMap(([id, { status }]) => {
+    const updates = Object.entries(beliefs).flatMap(([id, { status }]) => {
       const known = service[Number(id)];
       return known === undefined || known === isHealthy(status) ? [] : [[id, isHealthy(status)]];
     });
-    const isBehind = isLeader && news.length > 0;
+    const isBehind = isLeader && updates.length > 0;
     return {
       front: beliefs,
-      command: isBehind ? { kind: "health", healthy: Object.fromEntries(news) } : null,
+      command: isBehind ? { kind: "health", healthy: Object.fromEntries(updates) } : null,
     };
   },
 });
 
-const strength: Readonly<Record<Status, number>> = { alive: 0, suspect: 1, failed: 2 };
+const severity: Readonly<Record<Status, number>> = { alive: 0, suspect: 1, failed: 2 };
 
 /**
  * Whether a belief overrides the known one: a higher incarnation wins, and within an incarnation the worse
@@ -97,7 +97,7 @@ const strength: Readonly<Record<Status, number>> = { alive: 0, suspect: 1, faile
 export function isNews({ status, incarnation }: Belief, known: Belief | undefined): boolean {
   if (known === undefined || incarnation !== known.incarnation)
     return incarnation > (known?.incarnation ?? -1);
-  return strength[status] > strength[known.status];
+  return severity[status] > severity[known.status];
 }
 
 /**
@@ -107,9 +107,9 @@ export function isNews({ status, incarnation }: Belief, known: Belief | undefine
  * @param self - This member, which refutes any suspicion of itself. Null for a listener that is not a member.
  */
 export function merged(mine: Beliefs, theirs: Beliefs, self: NodeId | null): Beliefs {
-  const news = Object.entries(theirs).filter(([member, belief]) => isNews(belief, mine[Number(member)]));
-  if (news.length === 0) return mine;
-  const all: Beliefs = { ...mine, ...Object.fromEntries(news) };
+  const updates = Object.entries(theirs).filter(([member, belief]) => isNews(belief, mine[Number(member)]));
+  if (updates.length === 0) return mine;
+  const all: Beliefs = { ...mine, ...Object.fromEntries(updates) };
   const own = self === null ? undefined : all[self];
   if (self === null || own === undefined || own.status === "alive") return all;
   return { ...all, [self]: { status: "alive", incarnation: own.incarnation + 1 } };
@@ -118,11 +118,11 @@ export function merged(mine: Beliefs, theirs: Beliefs, self: NodeId | null): Bel
 type Result = StepResult<Agent, Effect<Programs>>;
 
 /** The number of ping intervals after which an agent declares a suspected member failed. */
-const patience = 6;
+const suspicionIntervals = 6;
 
 function newAgent(self: NodeId): Agent {
   const alive: Belief = { status: "alive", incarnation: 0 };
-  const beliefs = Object.fromEntries(machines.map((_, nth) => [servers + nth, alive]));
+  const beliefs = Object.fromEntries(machines.map((_, index) => [servers + index, alive]));
   return { caller: callerAt(self % servers), beliefs, pinged: null, next: self, suspectFor: {} };
 }
 
@@ -130,7 +130,7 @@ function agentStep(agent: Agent, input: Input<Programs>, { self, now }: Context)
   const { caller } = agent;
   switch (input.kind) {
     case "start":
-      return withCall(agent, call(caller, { kind: "register", machine: self }, now), pingLater);
+      return withCall(agent, call(caller, { kind: "register", machine: self }, now), pingTimer);
     case "request":
       if (input.request.find !== "stale") return withCall(agent, call(caller, { kind: "find" }, now));
       return { state: agent, effects: [send(caller.server, { kind: "find" })] };
@@ -149,30 +149,34 @@ function ping(agent: Agent, self: NodeId): Result {
   const { pinged, beliefs } = agent;
   const known = pinged === null ? undefined : beliefs[pinged];
   const isSilent = pinged !== null && known?.status === "alive";
-  const doubts: Beliefs = isSilent ? { [pinged]: { ...known, status: "suspect" } } : {};
+  const suspicions: Beliefs = isSilent ? { [pinged]: { ...known, status: "suspect" } } : {};
   const suspects = Object.entries(beliefs).flatMap(([id, { status }]) =>
     status === "suspect" ? [Number(id)] : [],
   );
   const suspectFor = Object.fromEntries(suspects.map((id) => [id, (agent.suspectFor[id] ?? 0) + 1]));
-  const gaveUp = suspects
-    .filter((id) => suspectFor[id]! > patience)
+  const failures = suspects
+    .filter((id) => suspectFor[id]! > suspicionIntervals)
     .map((id) => [id, { ...beliefs[id]!, status: "failed" }] as const);
-  const news = { ...doubts, ...Object.fromEntries(gaveUp) };
-  const { state, effects } = hear({ ...agent, suspectFor }, news, self);
-  const next = (agent.next + 1) % everybody;
-  const target = next === self ? (next + 1) % everybody : next;
-  const question = send(target, { kind: "ping", beliefs: state.beliefs });
-  return { state: { ...state, next: target, pinged: target }, effects: [...effects, question, pingLater] };
+  const updates = { ...suspicions, ...Object.fromEntries(failures) };
+  const { state, effects } = applyGossip({ ...agent, suspectFor }, updates, self);
+  const next = (agent.next + 1) % nodeCount;
+  const target = next === self ? (next + 1) % nodeCount : next;
+  const probe = send(target, { kind: "ping", beliefs: state.beliefs });
+  return { state: { ...state, next: target, pinged: target }, effects: [...effects, probe, pingTimer] };
 }
 
 function onMessage(agent: Agent, from: NodeId, message: Programs["message"], self: NodeId): Result {
   switch (message.kind) {
     case "ping": {
-      const { state, effects } = hear(agent, message.beliefs, self);
+      const { state, effects } = applyGossip(agent, message.beliefs, self);
       return { state, effects: [...effects, send(from, { kind: "ack", beliefs: state.beliefs })] };
     }
     case "ack":
-      return hear({ ...agent, pinged: agent.pinged === from ? null : agent.pinged }, message.beliefs, self);
+      return applyGossip(
+        { ...agent, pinged: agent.pinged === from ? null : agent.pinged },
+        message.beliefs,
+        self,
+      );
     case "instances": {
       const found = { kind: "found", mode: "stale", machines: message.machines } as const;
       return { state: agent, effects: [decide(found)] };
@@ -189,8 +193,8 @@ function onMessage(agent: Agent, from: NodeId, message: Programs["message"], sel
 }
 
 /** Merges updates into the agent's beliefs, and announces each change of status. */
-function hear(agent: Agent, news: Beliefs, self: NodeId): Result {
-  const beliefs = merged(agent.beliefs, news, self);
+function applyGossip(agent: Agent, updates: Beliefs, self: NodeId): Result {
+  const beliefs = merged(agent.beliefs, updates, self);
   const changes = Object.entries(beliefs).flatMap(([id, { status }]) => {
     const about = Number(id);
     return agent.beliefs[about]?.status === status ? [] : [{ kind: "hears", about, status } as const];
@@ -198,7 +202,7 @@ function hear(agent: Agent, news: Beliefs, self: NodeId): Result {
   return { state: { ...agent, beliefs }, effects: changes.map((decision) => decide(decision)) };
 }
 
-const pingLater: Effect<Programs> = {
+const pingTimer: Effect<Programs> = {
   kind: "set-timer",
   timer: "ping",
   after: { min: milliseconds(40), max: milliseconds(60) },
@@ -274,8 +278,8 @@ export const catalogue: Service<Catalogue, CatalogueCommand, readonly NodeId[]> 
   initial: {},
   apply(state, command) {
     if (command.kind === "find") return { state, result: healthyIn(state) };
-    const news = command.kind === "register" ? { [command.machine]: true } : command.healthy;
-    const next = { ...state, ...news };
+    const updates = command.kind === "register" ? { [command.machine]: true } : command.healthy;
+    const next = { ...state, ...updates };
     return { state: next, result: healthyIn(next) };
   },
 };

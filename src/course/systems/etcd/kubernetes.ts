@@ -52,7 +52,7 @@ export const controller = members;
  */
 export const kubernetes: Protocol<Kubernetes> = {
   name: "Kubernetes on etcd",
-  initial: (self) => ({ view: viewFrom(self % members), caller: callerAt(self % members), running: [] }),
+  initial: (self) => ({ view: emptyView(self % members), caller: callerAt(self % members), running: [] }),
   step(state, input, { self, now }) {
     const { caller } = state;
     if (input.kind === "request")
@@ -61,7 +61,7 @@ export const kubernetes: Protocol<Kubernetes> = {
     if (input.kind !== "message") return watchAgain(state);
     const { message } = input;
     if (message.kind === "changes")
-      return reconcile({ ...state, view: seen(state.view, message) }, self, now);
+      return reconcile({ ...state, view: applyChanges(state.view, message) }, self, now);
     const isReply = message.kind === "reply" && isAwaited(caller, message);
     return isReply ? withCall(state, answered(caller)) : unchanged(state);
   },
@@ -71,10 +71,10 @@ export const kubernetes: Protocol<Kubernetes> = {
 function reconcile(before: Program, self: NodeId, now: Time): Transition<Kubernetes> {
   const { view, caller } = before;
   const running = self === controller ? [] : pumpsOf(view, self);
-  const news = running.join() === before.running.join() ? [] : [decide({ running })];
-  const command = caller.waiting === null ? missingStep(view, self) : null;
+  const announcements = running.join() === before.running.join() ? [] : [decide({ running })];
+  const command = caller.waiting === null ? nextCommand(view, self) : null;
   const called = command === null ? { caller, effects: [] } : call(caller, command, now);
-  return { state: { view, caller: called.caller, running }, effects: [...news, ...called.effects] };
+  return { state: { view, caller: called.caller, running }, effects: [...announcements, ...called.effects] };
 }
 
 /**
@@ -92,7 +92,7 @@ function pumpsOf({ entries }: View, self: number): readonly string[] {
  * The controller assigns pumps to machines. A kubelet only makes sure that its machine is registered, with a
  * lease.
  */
-function missingStep({ entries }: View, self: NodeId): StoreCommand | null {
+function nextCommand({ entries }: View, self: NodeId): StoreCommand | null {
   if (self !== members) {
     const key = `machine ${self}`;
     if (entries[key] !== undefined) return null;
@@ -100,8 +100,8 @@ function missingStep({ entries }: View, self: NodeId): StoreCommand | null {
   }
   const machines = Object.keys(entries).flatMap((key) => (key.startsWith("machine ") ? [key.slice(8)] : []));
   const wanted = Number(entries["wanted"]?.value ?? 0);
-  for (let nth = 0; nth < wanted; nth++) {
-    const key = `pump ${nth}`;
+  for (let index = 0; index < wanted; index++) {
+    const key = `pump ${index}`;
     const pump = entries[key];
     if (machines.length === 0 || (pump !== undefined && machines.includes(pump.value))) continue;
     return put(key, leastBusy(machines, entries), pump?.revision ?? 0);
@@ -123,7 +123,7 @@ const put = (key: string, value: string | null, ifRevision: number | null): Stor
 function leastBusy(machines: readonly string[], entries: View["entries"]): string {
   const load = (machine: string): number =>
     Object.values(entries).filter(({ value }) => value === machine).length;
-  return machines.reduce((least, machine) => (load(machine) < load(least) ? machine : least));
+  return machines.reduce((best, machine) => (load(machine) < load(best) ? machine : best));
 }
 
 /** A program's cached copy of the store, kept current by a watch that resumes from the last revision seen. */
@@ -135,10 +135,10 @@ interface View {
   readonly isAnswered: boolean;
 }
 
-const viewFrom = (member: NodeId): View => ({ revision: 0, entries: {}, member, isAnswered: true });
+const emptyView = (member: NodeId): View => ({ revision: 0, entries: {}, member, isAnswered: true });
 
 /** Applies changes in revision order, ignoring duplicates and any that follow a gap. */
-function seen(view: View, { changes }: Extract<Message, { readonly kind: "changes" }>): View {
+function applyChanges(view: View, { changes }: Extract<Message, { readonly kind: "changes" }>): View {
   let { revision, entries } = view;
   for (const change of changes) {
     if (change.revision !== revision + 1) continue;

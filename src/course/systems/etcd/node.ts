@@ -88,10 +88,10 @@ export const store: Service<Store, StoreCommand, StoreResult> = {
   apply(state, command) {
     if (command.kind === "revoke") {
       const { leases } = command;
-      const lost = Object.entries(state.entries).filter(
+      const expired = Object.entries(state.entries).filter(
         ([, { lease }]) => lease !== null && leases.includes(lease),
       );
-      const next = lost.reduce((store, [key]) => changed(store, key, null), state);
+      const next = expired.reduce((store, [key]) => applyChange(store, key, null), state);
       return { state: next, result: { isDone: true, revision: next.revision } };
     }
     const { key, value, ifRevision, lease } = command;
@@ -99,12 +99,12 @@ export const store: Service<Store, StoreCommand, StoreResult> = {
     if (ifRevision !== null && ifRevision !== current) {
       return { state, result: { isDone: false, revision: state.revision } };
     }
-    const next = changed(state, key, value === null ? null : { value, lease });
+    const next = applyChange(state, key, value === null ? null : { value, lease });
     return { state: next, result: { isDone: true, revision: next.revision } };
   },
 };
 
-function changed(
+function applyChange(
   { revision: last, entries, history }: Store,
   key: string,
   content: Omit<Entry, "revision"> | null,

@@ -49,7 +49,7 @@ export const quorumLost: Scenario<QuorumLostOptions, Etcd<Kubernetes>, QuorumLos
   defaults: { seed: 1, crashes: 2 },
   story({ crashes }) {
     const moments = quorumLostMoments;
-    const victims = Array.from({ length: crashes }, (_, nth) => members - 1 - nth);
+    const victims = Array.from({ length: crashes }, (_, index) => members - 1 - index);
 
     return {
       protocol: etcd(kubernetes),
@@ -73,9 +73,7 @@ function pumpsIn(run: Run<Etcd<Kubernetes>>): readonly PumpSpan[] {
       ({ item, from, until }) => ({ pump: item, machine, from, until }),
     ),
   );
-  return spans.toSorted((one, other) =>
-    one.pump < other.pump ? -1 : one.pump > other.pump ? 1 : one.from - other.from,
-  );
+  return spans.toSorted((a, b) => (a.pump < b.pump ? -1 : a.pump > b.pump ? 1 : a.from - b.from));
 }
 
 /** Converts the summary to bars and marks for `spanChart`. */

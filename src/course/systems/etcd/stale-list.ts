@@ -34,14 +34,14 @@ export const staleList: Scenario<StaleListOptions, Etcd<Editors>, StaleListSumma
   title: "A program works from a stale list",
   defaults: { seed: 1, compares: true },
   story({ compares }) {
-    const cutOff = robot % members;
-    const others = [0, 1, 2].filter((member) => member !== cutOff);
+    const partitionedMember = robot % members;
+    const others = [0, 1, 2].filter((member) => member !== partitionedMember);
     return {
       protocol: etcd(editors(compares)),
       nodes: names,
       schedule: [
         submit(operator, { pumps: 3, version: "v1" }, seconds(1)),
-        separate("cut off", [[cutOff], others], milliseconds(1_500)),
+        separate("cut off", [[partitionedMember], others], milliseconds(1_500)),
         submit(autoscaler, { pumps: 5 }, seconds(2)),
         submit(robot, { version: "v2" }, seconds(3)),
         reconnect("cut off", seconds(4)),
@@ -95,7 +95,7 @@ export interface Editor {
 }
 
 const key = "spec";
-const listAgain = milliseconds(20);
+const retryDelay = milliseconds(20);
 
 /**
  * An editor reads the object, changes its own field, and writes the whole object back.
@@ -127,7 +127,7 @@ export function editors(compares: boolean): Protocol<Editors> {
       if (message.result.isDone && state.written !== null)
         return withCall({ caller, change: null, written: null }, answered(caller), decide(state.written));
       // Another writer got there first, so read again from the member that answered.
-      return withCall(state, answered(caller), setTimer("watch", listAgain));
+      return withCall(state, answered(caller), setTimer("watch", retryDelay));
     },
   };
 }

@@ -29,7 +29,7 @@ export interface Replay {
 }
 
 /** The limit on a schedule's length. Twenty steps are enough to expose each suspect. */
-const mostSteps = 500;
+const maxSteps = 500;
 
 /**
  * Replays a learner's schedule against one of the buggy implementations. A schedule is text with one step per
@@ -50,13 +50,13 @@ export function replay(name: SuspectName, schedule: string): Replay {
   let { state } = initialOutcome(model);
   const script: ScriptAction<V>[] = [];
   const result = (ending: Partial<Pick<Replay, "broken" | "impossible">>): Replay => {
-    const possible = possibleIn(suspect, state);
+    const possible = enabledActions(suspect, state);
     const next = possible.map((action) => formatStep(action, model.nodes, possible));
     const chosen = chosenIn(suspect, state);
     return { suspect: name, script, broken: null, impossible: null, state, chosen, next, ...ending };
   };
   for (const [index, line] of linesOf(schedule).entries()) {
-    if (index === mostSteps) return result({ impossible: `The schedule has more than ${mostSteps} steps.` });
+    if (index === maxSteps) return result({ impossible: `The schedule has more than ${maxSteps} steps.` });
     try {
       const action = actionFor(parseStep(line, model.nodes), suspect, state);
       const outcome = apply(model, state, action);
@@ -79,8 +79,8 @@ function chosenIn({ model }: Suspect, { memories }: SystemState<V>): readonly st
 }
 
 /** Every enabled action, including those that would change nothing. */
-function possibleIn({ model }: Suspect, state: SystemState<V>): readonly ScriptAction<V>[] {
-  const wards = state.nodes.flatMap(({ isUp, timers }, node): readonly ScriptAction<V>[] => {
+function enabledActions({ model }: Suspect, state: SystemState<V>): readonly ScriptAction<V>[] {
+  const nodeActions = state.nodes.flatMap(({ isUp, timers }, node): readonly ScriptAction<V>[] => {
     if (!isUp) return [{ kind: "restart", node, disk: "kept" }];
     const mayCrash =
       state.faultsLeft.crashes > 0 &&
@@ -98,7 +98,7 @@ function possibleIn({ model }: Suspect, state: SystemState<V>): readonly ScriptA
     ...state.inFlight
       .filter(({ to }) => state.nodes[to]!.isUp)
       .map((envelope) => ({ kind: "deliver" as const, ...envelope })),
-    ...wards,
+    ...nodeActions,
   ];
 }
 
@@ -108,19 +108,19 @@ function possibleIn({ model }: Suspect, state: SystemState<V>): readonly ScriptA
  * @throws StepError if there is none, or more than one.
  */
 function actionFor(step: Step, suspect: Suspect, state: SystemState<V>): ScriptAction<V> {
-  const possible = possibleIn(suspect, state);
-  const found = possible.filter((action) => isMeant(step, action));
+  const possible = enabledActions(suspect, state);
+  const found = possible.filter((action) => matchesStep(step, action));
   const [action, ...others] = found;
-  if (action === undefined) throw new StepError(whyNot(step, suspect, state));
+  if (action === undefined) throw new StepError(explainImpossible(step, suspect, state));
   if (others.length > 0) {
     const { nodes } = suspect.model;
-    const lines = found.map((one) => `“${formatStep(one, nodes)}”`);
+    const lines = found.map((candidate) => `“${formatStep(candidate, nodes)}”`);
     throw new StepError(`several such messages are in flight; write ${lines.join(" or ")}`);
   }
   return action;
 }
 
-function isMeant(step: Step, action: ScriptAction<V>): boolean {
+function matchesStep(step: Step, action: ScriptAction<V>): boolean {
   if (step.kind !== "deliver") {
     const kind = step.kind === "ask" ? "request" : step.kind;
     return action.kind === kind && action.node === step.ward;
@@ -134,28 +134,28 @@ function isMeant(step: Step, action: ScriptAction<V>): boolean {
   );
 }
 
-function whyNot(step: Step, { model }: Suspect, state: SystemState<V>): string {
+function explainImpossible(step: Step, { model }: Suspect, state: SystemState<V>): string {
   const name = (node: number): string => model.nodes[node]!;
   const isDown = (node: number): boolean => !state.nodes[node]!.isUp;
   if (step.kind === "deliver") {
     const { from, to } = step;
     if (isDown(to)) return `${name(to)} is down`;
-    const coming = state.inFlight.filter((envelope) => envelope.from === from && envelope.to === to);
-    const words = coming.map(({ message }) => `${message.kind} ${formatBallot(message.ballot)}`);
-    return `no such message is in flight (from ${name(from)} to ${name(to)}: ${formatList(words) || "none"})`;
+    const inFlight = state.inFlight.filter((envelope) => envelope.from === from && envelope.to === to);
+    const descriptions = inFlight.map(({ message }) => `${message.kind} ${formatBallot(message.ballot)}`);
+    return `no such message is in flight (from ${name(from)} to ${name(to)}: ${formatList(descriptions) || "none"})`;
   }
-  const ward = name(step.ward);
-  if (step.kind === "restart") return `${ward} is not down`;
-  if (isDown(step.ward)) return `${ward} is down`;
-  if (model.listeners?.includes(step.ward) === true) return `${ward} is only a learner`;
+  const nodeName = name(step.ward);
+  if (step.kind === "restart") return `${nodeName} is not down`;
+  if (isDown(step.ward)) return `${nodeName} is down`;
+  if (model.listeners?.includes(step.ward) === true) return `${nodeName} is only a learner`;
   switch (step.kind) {
     case "ask":
-      return `${ward} has already been asked to propose`;
+      return `${nodeName} has already been asked to propose`;
     case "timer":
-      return `${ward} has no timer running`;
+      return `${nodeName} has no timer running`;
     case "crash": {
-      const most = model.crashes?.most ?? 0;
-      return most === 0 ? "this suspect allows no crashes" : "only one crash is allowed";
+      const maxCrashes = model.crashes?.most ?? 0;
+      return maxCrashes === 0 ? "this suspect allows no crashes" : "only one crash is allowed";
     }
   }
 }
@@ -164,25 +164,25 @@ function whyNot(step: Step, { model }: Suspect, state: SystemState<V>): string {
 export function replayText(replay: Replay): string {
   const { suspect, script, broken, impossible, next } = replay;
   const { protocol, nodes } = suspects[suspect].model;
-  const story = tell(play({ protocol, nodes, script }).trace, singleDecreePhrases);
+  const narration = tell(play({ protocol, nodes, script }).trace, singleDecreePhrases);
   return [
-    ...story.map(({ text }, index) => `${String(index + 1).padStart(3)}. ${text}`),
-    ...(story.length === 0 ? ["Nothing has happened yet."] : []),
+    ...narration.map(({ text }, index) => `${String(index + 1).padStart(3)}. ${text}`),
+    ...(narration.length === 0 ? ["Nothing has happened yet."] : []),
     "",
     ...(broken === null ? [] : [`Violation: ${broken.problem}.`]),
     ...(impossible === null ? [] : [impossible]),
     ...(broken === null
-      ? [...wardsIn(replay), "", "What can happen next:", ...next.map((line) => `  ${line}`)]
+      ? [...describeAcceptors(replay), "", "What can happen next:", ...next.map((line) => `  ${line}`)]
       : []),
   ].join("\n");
 }
 
-function wardsIn({ suspect, state }: Replay): readonly string[] {
+function describeAcceptors({ suspect, state }: Replay): readonly string[] {
   const { nodes, listeners = [] } = suspects[suspect].model;
-  return state.nodes.flatMap(({ isUp, state: known }, node) => {
+  return state.nodes.flatMap(({ isUp, state: nodeState }, node) => {
     if (listeners.includes(node)) return [];
-    if (!isUp || known === null) return [`${nodes[node]} is down`];
-    const { promised, accepted } = known.acceptor;
+    if (!isUp || nodeState === null) return [`${nodes[node]} is down`];
+    const { promised, accepted } = nodeState.acceptor;
     return [`${nodes[node]}: promised ${formatBallot(promised)}, accepted ${inWords(accepted)}`];
   });
 }
@@ -209,8 +209,8 @@ class StepError extends Error {
   override readonly name = "StepError";
 }
 
-const ofWard = /^(ask|timer|crash|restart)\s+(.+)$/i;
-const ofMessage = /^deliver\s+([\w]+)(?:\s+(\d+[.:]\d+))?\s+from\s+(.+?)\s+to\s+(.+)$/i;
+const nodeStepPattern = /^(ask|timer|crash|restart)\s+(.+)$/i;
+const deliverPattern = /^deliver\s+([\w]+)(?:\s+(\d+[.:]\d+))?\s+from\s+(.+?)\s+to\s+(.+)$/i;
 
 /** The message names that a schedule may use, including the phase names of *Paxos Made Simple*. */
 const messages: Readonly<Record<string, string>> = {
@@ -241,9 +241,9 @@ function linesOf(schedule: string): readonly string[] {
 
 /** @throws StepError if the line is not a valid step. */
 function parseStep(line: string, names: readonly string[]): Step {
-  const [, verb, ward] = ofWard.exec(line) ?? [];
-  if (verb !== undefined) return { kind: verb.toLowerCase() as Verb, ward: nodeNamed(ward!, names) };
-  const [, word, ballot = null, from, to] = ofMessage.exec(line) ?? [];
+  const [, verb, nodeName] = nodeStepPattern.exec(line) ?? [];
+  if (verb !== undefined) return { kind: verb.toLowerCase() as Verb, ward: nodeNamed(nodeName!, names) };
+  const [, word, ballot = null, from, to] = deliverPattern.exec(line) ?? [];
   if (word === undefined) {
     throw new StepError(
       "expected “ask NODE”, “timer NODE”, “crash NODE”, “restart NODE” or “deliver MESSAGE from NODE to NODE”",
@@ -265,8 +265,8 @@ function parseStep(line: string, names: readonly string[]): Step {
 
 /** Finds a node by its name or a prefix of it, ignoring case and a leading "the". */
 function nodeNamed(text: string, names: readonly string[]): NodeId {
-  const plain = (name: string): string => name.toLowerCase().replace(/^the\s+/, "");
-  const node = names.findIndex((name) => plain(name).startsWith(plain(text)));
+  const normalise = (name: string): string => name.toLowerCase().replace(/^the\s+/, "");
+  const node = names.findIndex((name) => normalise(name).startsWith(normalise(text)));
   if (node !== -1) return node;
   throw new StepError(`unknown node “${text}”; expected ${formatList(names, "or")}`);
 }
@@ -290,7 +290,7 @@ export function formatStep(
     case "duplicate":
     case "drop": {
       const { from, to, message } = action;
-      const isAlone =
+      const isUnique =
         others.filter(
           (other) =>
             other.kind === "deliver" &&
@@ -298,7 +298,7 @@ export function formatStep(
             other.to === to &&
             other.message.kind === message.kind,
         ).length === 1;
-      const ballot = isAlone ? "" : ` ${formatBallot(message.ballot)}`;
+      const ballot = isUnique ? "" : ` ${formatBallot(message.ballot)}`;
       return `deliver ${message.kind}${ballot} from ${names[from]} to ${names[to]}`;
     }
   }

@@ -16,18 +16,18 @@ export interface Suspect {
 
 export type SuspectName = "acceptor" | "disk" | "proposer";
 
-const wards = nodes(3);
-const clerk = wards.length;
-export const quorums = majority(wards);
-const plans = [drains, pumps, "₹90 crore for the street lights of Andheri"];
+const acceptors = nodes(3);
+const learner = acceptors.length;
+export const quorums = majority(acceptors);
+const values = [drains, pumps, "₹90 crore for the street lights of Andheri"];
 
 const suspect = (name: SuspectName, roles: Partial<Roles<string>>, crashes = 0): Suspect => ({
   name,
   model: {
-    protocol: singleDecree({ quorums, learners: [clerk], roles }),
+    protocol: singleDecree({ quorums, learners: [learner], roles }),
     nodes: ["Bandra", "Kurla", "Andheri", "the clerk"],
-    listeners: [clerk],
-    requests: wards.map((node) => ({ node, request: { kind: "propose", value: plans[node]! } })),
+    listeners: [learner],
+    requests: acceptors.map((node) => ({ node, request: { kind: "propose", value: values[node]! } })),
     properties: singleDecreeSafety(quorums),
     crashes: { most: crashes, strikes: "between steps" },
   },

@@ -47,8 +47,8 @@ export function audit(
     }),
   );
   const coordinated = latest.flatMap((state) => Object.values(state?.coordinated ?? {}));
-  const transfersThat = (isSo: (transfer: Coordinated) => boolean) =>
-    coordinated.filter(isSo).map(({ wish }) => wish.transfer);
+  const transfersThat = (predicate: (transfer: Coordinated) => boolean) =>
+    coordinated.filter(predicate).map(({ wish: request }) => request.transfer);
   return {
     before: sumOf(accounts, ({ before }) => before),
     after: sumOf(accounts, ({ after }) => after),
@@ -58,12 +58,16 @@ export function audit(
   };
 }
 
-const isFinished = ({ wish, finished }: Coordinated): boolean => finished.length === branchesOf(wish).length;
+const isFinished = ({ wish: request, finished }: Coordinated): boolean =>
+  finished.length === branchesOf(request).length;
 
-function isBooked({ wish, result }: Coordinated, branches: readonly (BranchState | null)[]): boolean {
-  return branchesOf(wish).every((branch) => {
-    const entries = branches[branch]?.entries.filter(({ transfer }) => transfer === wish.transfer) ?? [];
-    const { changes } = orderFor(branch, wish);
+function isBooked(
+  { wish: request, result }: Coordinated,
+  branches: readonly (BranchState | null)[],
+): boolean {
+  return branchesOf(request).every((branch) => {
+    const entries = branches[branch]?.entries.filter(({ transfer }) => transfer === request.transfer) ?? [];
+    const { changes } = orderFor(branch, request);
     const isSame = ({ account, amount }: Change): boolean =>
       entries.some((entry) => entry.account === account && entry.amount === amount);
     return result?.outcome === "commit"
@@ -75,7 +79,7 @@ function isBooked({ wish, result }: Coordinated, branches: readonly (BranchState
 /** The state of the branch member that has applied the most slots. All members apply the same log. */
 function latestIn(states: readonly (MemberState | null)[]): BranchState | null {
   const groups = states.flatMap((state) => (state === null ? [] : [state.group.replica]));
-  return groups.toSorted((one, other) => other.next - one.next)[0]?.service ?? null;
+  return groups.toSorted((a, b) => b.next - a.next)[0]?.service ?? null;
 }
 
 /** All of the bank's entries in timestamp order, which is how a snapshot read sees them. */
@@ -90,14 +94,14 @@ export function entriesIn(
         branch,
       })),
     )
-    .toSorted((one, other) => one.timestamp - other.timestamp);
+    .toSorted((a, b) => a.timestamp - b.timestamp);
 }
 
-interface Answers {
+interface TimestampMonitor {
   /** The highest timestamp returned to any client so far, and its transfer. */
   readonly highest: { readonly transfer: number; readonly timestamp: Time } | null;
   /** For each transfer, the value of `highest` when it was first requested. */
-  readonly before: Readonly<Record<number, Answers["highest"]>>;
+  readonly before: Readonly<Record<number, TimestampMonitor["highest"]>>;
   readonly problem: string | null;
 }
 
@@ -105,7 +109,7 @@ interface Answers {
  * If a transfer is requested after another was answered, it must get a higher timestamp (Corbett et al. 2012,
  * section 4.1.2).
  */
-export const externalConsistency: Property<Ledger, Answers> = {
+export const externalConsistency: Property<Ledger, TimestampMonitor> = {
   name: "external consistency",
   initial: { highest: null, before: {}, problem: null },
   watches: ["request", "decide"],
@@ -143,12 +147,13 @@ export const threeBranches: readonly Branch[] = names.map((_, branch) => ({
 }));
 
 export const memberNames: readonly string[] = names.flatMap((name) =>
-  [1, 2, 3].map((nth) => `${name} ${nth}`),
+  [1, 2, 3].map((index) => `${name} ${index}`),
 );
 
 const profile: StormProfile<Ledger> = {
   nodes: memberNames,
-  requests: (_, calm, random) => nodes(12).flatMap((transfer) => wishes(transfer, calm, random)),
+  requests: (_, faultsEndAt, random) =>
+    nodes(12).flatMap((transfer) => transferRequests(transfer, faultsEndAt, random)),
   network: {
     latency: { kind: "log-normal", median: milliseconds(5), sigma: 0.7 },
     loss: 0.05,
@@ -186,9 +191,9 @@ export function bankStorm({
   const storm = drawStorm(profile, seed);
   const properties = [externalConsistency];
   const run = runStorm({ protocol: ledger(configuration), properties, untilTime: seconds(8), trace }, storm);
-  const ends = [...new Map(run.decisions.map(({ decision }) => [decision.transfer, decision])).values()];
+  const outcomes = [...new Map(run.decisions.map(({ decision }) => [decision.transfer, decision])).values()];
   const count = (outcome: Outcome) =>
-    ends.filter((end) => end.kind === "settled" && end.outcome === outcome).length;
+    outcomes.filter((end) => end.kind === "settled" && end.outcome === outcome).length;
   const [committed, aborted] = [count("commit"), count("abort")];
   return { run, audit: audit(configuration, run.states), committed, aborted };
 }
@@ -197,9 +202,9 @@ export function bankStorm({
  * The requests for one transfer, which the client retries at another member after a second. Amounts are large
  * enough that an account can afford only a few.
  */
-function wishes(transfer: number, calm: Time, random: Random): readonly Scheduled<Ledger>[] {
+function transferRequests(transfer: number, faultsEndAt: Time, random: Random): readonly Scheduled<Ledger>[] {
   const [from, to] = random.shuffle(names.map((_, branch) => branch));
-  const first = random.integer(milliseconds(400), calm);
+  const first = random.integer(milliseconds(400), faultsEndAt);
   const request = {
     transfer,
     from: { branch: from!, account: random.pick(accounts) },

@@ -42,7 +42,7 @@ export interface BookRules {
   readonly decide: (standing: Standing) => Outcome | null;
 }
 
-interface SoundBook {
+interface DefaultBook {
   readonly balances: Readonly<Record<string, number>>;
   /**
    * The changes of each transfer that this branch has voted "yes" to and whose outcome it does not yet know.
@@ -52,40 +52,40 @@ interface SoundBook {
 }
 
 export const soundBook: BookRules = {
-  opened: (balances): SoundBook => ({ balances, prepared: {}, outcomes: {} }),
-  balance: (book, account) => balanceOf(book as SoundBook, account),
-  prepare: (book, order) => prepare(book as SoundBook, order),
-  finish: (book, transfer, outcome) => finish(book as SoundBook, transfer, outcome),
+  opened: (balances): DefaultBook => ({ balances, prepared: {}, outcomes: {} }),
+  balance: (book, account) => balanceOf(book as DefaultBook, account),
+  prepare: (book, order) => prepare(book as DefaultBook, order),
+  finish: (book, transfer, outcome) => finish(book as DefaultBook, transfer, outcome),
   decide,
 };
 
 function prepare(
-  book: SoundBook,
+  book: DefaultBook,
   { transfer, changes }: Order,
-): { readonly book: SoundBook; readonly vote: Vote } {
+): { readonly book: DefaultBook; readonly vote: Vote } {
   const { outcomes, prepared } = book;
   // The outcome can overtake the prepare request, and the request can be duplicated.
   if (transfer in outcomes) return { book, vote: outcomes[transfer] === "commit" ? "yes" : "no" };
   if (transfer in prepared) return { book, vote: "yes" };
-  if (!changes.every(({ account }) => isPossible(book, changes, account))) return { book, vote: "no" };
+  if (!changes.every(({ account }) => canAfford(book, changes, account))) return { book, vote: "no" };
   return { book: { ...book, prepared: { ...prepared, [transfer]: changes } }, vote: "yes" };
 }
 
 /** Checks own properties only, so that "toString" and "constructor" are not mistaken for accounts. */
-const balanceOf = ({ balances }: SoundBook, account: string): number | null =>
+const balanceOf = ({ balances }: DefaultBook, account: string): number | null =>
   Object.hasOwn(balances, account) ? balances[account]! : null;
 
 /** Prepared withdrawals count as already spent, but prepared deposits do not count until they commit. */
-function isPossible(book: SoundBook, changes: readonly Change[], account: string): boolean {
+function canAfford(book: DefaultBook, changes: readonly Change[], account: string): boolean {
   const balance = balanceOf(book, account);
   if (balance === null) return false;
-  const taken = [...Object.values(book.prepared).flat(), ...changes]
+  const reserved = [...Object.values(book.prepared).flat(), ...changes]
     .filter((change) => change.account === account && change.amount < 0)
     .reduce((sum, { amount }) => sum - amount, 0);
-  return taken <= balance;
+  return reserved <= balance;
 }
 
-function finish(book: SoundBook, transfer: number, outcome: Outcome): SoundBook {
+function finish(book: DefaultBook, transfer: number, outcome: Outcome): DefaultBook {
   if (transfer in book.outcomes) return book;
   const { [transfer]: changes = [], ...prepared } = book.prepared;
   const balances = { ...book.balances };

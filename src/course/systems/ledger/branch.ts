@@ -17,7 +17,7 @@ export interface Place {
 
 /** The commands in a branch's replicated log. */
 export type BranchCommand =
-  /** A client has requested the transfer `wish` from this branch, which becomes its coordinator. */
+  /** A client has requested the transfer `request` from this branch, which becomes its coordinator. */
   | { readonly kind: "begin"; readonly wish: Transfer; readonly latest: Time }
   | { readonly kind: "prepare"; readonly order: Order; readonly latest: Time }
   | ({ readonly kind: "vote"; readonly transfer: number; readonly branch: number } & Prepared)
@@ -110,19 +110,19 @@ export function branchService(
         case "vote":
           return { state: withVote(state, command, rules), result: null };
         case "give up":
-          return { state: decided(state, command.transfer, true, rules), result: null };
+          return { state: tryToDecide(state, command.transfer, true, rules), result: null };
         case "finish":
           return { state: finish(state, command, Object.keys(balances), rules), result: null };
         case "finished":
-          return { state: noted(state, command.transfer, command.branch), result: null };
+          return { state: recordFinished(state, command.transfer, command.branch), result: null };
       }
     },
   };
 }
 
-function begin(state: BranchState, wish: Transfer, asked: Time): BranchState {
-  if (wish.transfer in state.coordinated) return state;
-  return withCoordinated(state, { wish, asked, votes: {}, result: null, finished: [] });
+function begin(state: BranchState, request: Transfer, asked: Time): BranchState {
+  if (request.transfer in state.coordinated) return state;
+  return withCoordinated(state, { wish: request, asked, votes: {}, result: null, finished: [] });
 }
 
 /** A prepare timestamp is higher than any earlier one in this branch (Corbett et al. 2012, section 4.2.1). */
@@ -145,14 +145,14 @@ function withVote(
   const known = state.coordinated[transfer];
   if (known === undefined || known.result !== null) return state;
   const votes = { ...known.votes, [branch]: { vote, timestamp } };
-  return decided(withCoordinated(state, { ...known, votes }), transfer, false, rules);
+  return tryToDecide(withCoordinated(state, { ...known, votes }), transfer, false, rules);
 }
 
 /**
  * Decides the transfer if the rules allow. The commit timestamp is at least every prepare timestamp and the
  * time of the request, and higher than any earlier timestamp in this branch (section 4.2.1).
  */
-function decided(state: BranchState, transfer: number, isLate: boolean, rules: BookRules): BranchState {
+function tryToDecide(state: BranchState, transfer: number, isLate: boolean, rules: BookRules): BranchState {
   const known = state.coordinated[transfer];
   if (known === undefined) return state;
   const votes = branchesOf(known.wish).map((branch) => known.votes[branch] ?? null);
@@ -176,7 +176,7 @@ function finish(
 ): BranchState {
   const { outcome, timestamp } = result;
   const book = rules.finish(state.book, transfer, outcome);
-  const balance = (of: Book, account: string): number => rules.balance(of, account) ?? 0;
+  const balance = (branchBook: Book, account: string): number => rules.balance(branchBook, account) ?? 0;
   const changes = accounts
     .map((account) => ({ account, amount: balance(book, account) - balance(state.book, account) }))
     .filter(({ amount }) => amount !== 0);
@@ -188,13 +188,13 @@ function finish(
   };
 }
 
-function noted(state: BranchState, transfer: number, branch: number): BranchState {
+function recordFinished(state: BranchState, transfer: number, branch: number): BranchState {
   const known = state.coordinated[transfer];
   if (known === undefined || known.finished.includes(branch)) return state;
   return withCoordinated(state, { ...known, finished: [...known.finished, branch] });
 }
 
-const withCoordinated = (state: BranchState, one: Coordinated): BranchState => ({
+const withCoordinated = (state: BranchState, record: Coordinated): BranchState => ({
   ...state,
-  coordinated: { ...state.coordinated, [one.wish.transfer]: one },
+  coordinated: { ...state.coordinated, [record.wish.transfer]: record },
 });

@@ -88,26 +88,26 @@ export function ledger(configuration: LedgerConfiguration): Protocol<Ledger> {
       round: 0,
       sequence: 0,
     }),
-    step(state, input, given) {
-      const context = { ...given, branch: branchAt(given.self), settings };
-      const partial = andThen(react(state, input, context), (state) => sendOpenTasks(state, context));
+    step(state, input, baseContext) {
+      const context = { ...baseContext, branch: branchAt(baseContext.self), settings };
+      const partial = andThen(handleInput(state, input, context), (state) => sendOpenTasks(state, context));
       return andThen(partial, (state) => answerClients(state, context));
     },
     needs: () => branches.map(({ members }) => needsMajority(members)),
   };
 }
 
-function react(state: MemberState, input: Input<Ledger>, context: StepContext): Result {
+function handleInput(state: MemberState, input: Input<Ledger>, context: StepContext): Result {
   switch (input.kind) {
     case "start":
-      return inGroup(state, input, context);
+      return stepGroup(state, input, context);
     case "request":
       return onRequest(state, input.request, context);
     case "message":
       return onMessage(state, input.from, input.message, context);
     case "timer": {
       const { timer } = input;
-      if (isGroupTimer(timer)) return inGroup(state, { kind: "timer", timer }, context);
+      if (isGroupTimer(timer)) return stepGroup(state, { kind: "timer", timer }, context);
       if (timer === "commit wait") return { state: { ...state, alarm: null }, effects: [] };
       return { state: { ...state, sent: [], round: state.round + 1 }, effects: [] };
     }
@@ -122,7 +122,7 @@ function onMessage(
 ): Result {
   switch (message.kind) {
     case "paxos":
-      return inGroup(state, { kind: "message", from, message: message.message }, context);
+      return stepGroup(state, { kind: "message", from, message: message.message }, context);
     case "ask": {
       const { task } = message;
       const command = task.kind === "prepare" ? { ...task, latest: latest(context) } : task;
@@ -133,17 +133,17 @@ function onMessage(
   }
 }
 
-function onRequest(state: MemberState, wish: Transfer, context: StepContext): Result {
-  const { transfer } = wish;
-  const problem = problemWith(wish, context);
+function onRequest(state: MemberState, request: Transfer, context: StepContext): Result {
+  const { transfer } = request;
+  const problem = validateTransfer(request, context);
   if (problem !== null) {
     return { state, effects: [decide({ kind: "refused", transfer, problem })] };
   }
   const clients = state.clients.includes(transfer) ? state.clients : [...state.clients, transfer];
-  return submit({ ...state, clients }, { kind: "begin", wish, latest: latest(context) }, context);
+  return submit({ ...state, clients }, { kind: "begin", wish: request, latest: latest(context) }, context);
 }
 
-function problemWith(
+function validateTransfer(
   { transfer, from, to, amount }: Transfer,
   { branch, settings }: StepContext,
 ): string | null {
@@ -179,22 +179,22 @@ function submit(
   // A client may have only one command outstanding, so each transfer and member gets two client IDs: one for
   // commands whose result is needed for a reply, and one for the rest.
   const client = 2 * (transferOf(command) * members.length + members.indexOf(context.self)) + (asked ? 1 : 0);
-  const noted = asked === undefined ? state.asked : [...state.asked, asked(sequence)];
+  const pendingReplies = asked === undefined ? state.asked : [...state.asked, asked(sequence)];
   const request = { kind: "execute", client, sequence, command } as const;
-  return inGroup({ ...state, sequence, asked: noted }, { kind: "request", request }, context);
+  return stepGroup({ ...state, sequence, asked: pendingReplies }, { kind: "request", request }, context);
 }
 
-function inGroup(state: MemberState, input: Input<Group>, context: StepContext): Result {
+function stepGroup(state: MemberState, input: Input<Group>, context: StepContext): Result {
   const protocol = context.settings.groups[context.branch]!;
   const { state: group, effects, answers } = stepOfGroup(protocol, state.group, input, context);
   let partial: Result = { state: { ...state, group }, effects };
   for (const { sequence, result } of answers) {
     partial = andThen(partial, (state) => {
-      const about = state.asked.find((one) => one.sequence === sequence);
-      if (about === undefined) return { state, effects: [] };
-      const asked = state.asked.filter((one) => one !== about);
-      const command = replyTo(about.task, result, context.branch);
-      return say({ ...state, asked }, about.from, { kind: "reply", command }, context);
+      const pendingReply = state.asked.find((item) => item.sequence === sequence);
+      if (pendingReply === undefined) return { state, effects: [] };
+      const asked = state.asked.filter((item) => item !== pendingReply);
+      const command = replyTo(pendingReply.task, result, context.branch);
+      return sendOrHandle({ ...state, asked }, pendingReply.from, { kind: "reply", command }, context);
     });
   }
   return partial;
@@ -207,7 +207,12 @@ function replyTo(task: Question["task"], result: BranchResult, branch: number): 
 }
 
 /** Sends a message, or handles it directly if it is addressed to this node. */
-function say(state: MemberState, to: NodeId, message: Ledger["message"], context: StepContext): Result {
+function sendOrHandle(
+  state: MemberState,
+  to: NodeId,
+  message: Ledger["message"],
+  context: StepContext,
+): Result {
   return to === context.self
     ? onMessage(state, to, message, context)
     : { state, effects: [send(to, message)] };
@@ -215,23 +220,23 @@ function say(state: MemberState, to: NodeId, message: Ledger["message"], context
 
 /** The branch's leader sends out the unfinished tasks in its log, and times out transfers that lack votes. */
 function sendOpenTasks(before: MemberState, context: StepContext): Result {
-  const { branches, patience } = context.settings;
+  const { branches, patience: voteTimeout } = context.settings;
   if (before.group.role.kind !== "leading") {
     return { state: before.sent.length === 0 ? before : { ...before, sent: [] }, effects: [] };
   }
   const { service } = before.group.replica;
-  const open = openTasksOf(service).filter((task) => !before.sent.includes(nameOf(task)));
+  const open = openTasksOf(service).filter((task) => !before.sent.includes(taskKey(task)));
   if (open.length === 0) return { state: before, effects: [] };
   let partial: Result = {
-    state: { ...before, sent: [...before.sent, ...open.map(nameOf)] },
+    state: { ...before, sent: [...before.sent, ...open.map(taskKey)] },
     effects: before.sent.length === 0 ? [setTimer("errands", retryEvery)] : [],
   };
   for (const { branch, task } of open) {
     const { members } = branches[branch]!;
     const to = branch === context.branch ? context.self : members[before.round % members.length]!;
-    partial = andThen(partial, (state) => say(state, to, { kind: "ask", task }, context));
+    partial = andThen(partial, (state) => sendOrHandle(state, to, { kind: "ask", task }, context));
   }
-  for (const command of lateIn(service, context.now, patience)) {
+  for (const command of timedOutTransfers(service, context.now, voteTimeout)) {
     partial = andThen(partial, (state) => submit(state, command, context));
   }
   return partial;
@@ -250,8 +255,8 @@ function answerClients(state: MemberState, context: StepContext): Result {
   });
   const mustWait = ({ outcome, timestamp }: (typeof ended)[number]): boolean =>
     context.settings.commitWait && outcome === "commit" && earliest(context) <= timestamp;
-  const settled = ended.filter((one) => !mustWait(one));
-  const clients = state.clients.filter((one) => !settled.some(({ transfer }) => transfer === one));
+  const settled = ended.filter((item) => !mustWait(item));
+  const clients = state.clients.filter((item) => !settled.some(({ transfer }) => transfer === item));
   const effects: Effect<Ledger>[] = settled.map((decision) => decide(decision));
   const next = Math.min(...ended.filter(mustWait).map(({ timestamp }) => timestamp));
   if (next === Infinity || (state.alarm !== null && state.alarm <= next)) {
@@ -272,26 +277,32 @@ interface OpenTask {
  * leader of the branch finds the same ones.
  */
 function openTasksOf({ coordinated }: BranchState): readonly OpenTask[] {
-  return Object.values(coordinated).flatMap(({ wish, votes, result, finished }): readonly OpenTask[] => {
-    const branches = branchesOf(wish);
-    if (result === null) {
+  return Object.values(coordinated).flatMap(
+    ({ wish: request, votes, result, finished }): readonly OpenTask[] => {
+      const branches = branchesOf(request);
+      if (result === null) {
+        return branches
+          .filter((branch) => votes[branch] === undefined)
+          .map((branch) => ({ branch, task: { kind: "prepare", order: orderFor(branch, request) } }));
+      }
       return branches
-        .filter((branch) => votes[branch] === undefined)
-        .map((branch) => ({ branch, task: { kind: "prepare", order: orderFor(branch, wish) } }));
-    }
-    return branches
-      .filter((branch) => !finished.includes(branch))
-      .map((branch) => ({ branch, task: { kind: "finish", transfer: wish.transfer, result } }));
-  });
+        .filter((branch) => !finished.includes(branch))
+        .map((branch) => ({ branch, task: { kind: "finish", transfer: request.transfer, result } }));
+    },
+  );
 }
 
 /** A "give up" command for each transfer whose wait for votes has timed out. */
-function lateIn({ coordinated }: BranchState, now: Time, patience: Duration): readonly BranchCommand[] {
-  const isLate = ({ asked, result }: Coordinated): boolean => result === null && now > asked + patience;
+function timedOutTransfers(
+  { coordinated }: BranchState,
+  now: Time,
+  voteTimeout: Duration,
+): readonly BranchCommand[] {
+  const isLate = ({ asked, result }: Coordinated): boolean => result === null && now > asked + voteTimeout;
   return Object.values(coordinated)
     .filter(isLate)
-    .map(({ wish }) => ({ kind: "give up", transfer: wish.transfer }));
+    .map(({ wish: request }) => ({ kind: "give up", transfer: request.transfer }));
 }
 
-const nameOf = ({ branch, task }: OpenTask): string =>
+const taskKey = ({ branch, task }: OpenTask): string =>
   `${task.kind} ${task.kind === "prepare" ? task.order.transfer : task.transfer} at ${branch}`;

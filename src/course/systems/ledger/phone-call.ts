@@ -83,8 +83,8 @@ const start = milliseconds(800);
  * crashes before telling Kurla.
  */
 export function coordinatorCrash(): Run<Ledger> {
-  const calm = simulate(setupWith([], []));
-  const leader = calm.states.findIndex((state) => state?.group.role.kind === "leading");
+  const faultFree = simulate(setupWith([], []));
+  const leader = faultFree.states.findIndex((state) => state?.group.role.kind === "leading");
   const other = threeBranches[0]!.members.find((node) => node !== leader)!;
   return simulate(setupWith([leader], [submit(other, first, start)]));
 }
@@ -107,15 +107,15 @@ function setupWith(crashing: readonly NodeId[], schedule: readonly Scheduled<Led
 /** Labels for space-time diagrams of the messages between branches and with clients. */
 export const ledgerWords = {
   message(message: unknown): string {
-    const said = message as Ledger["message"];
-    if (said.kind === "paxos") return said.message.kind;
-    if (said.kind === "ask") return said.task.kind === "prepare" ? "prepare?" : said.task.result.outcome;
-    return said.command.kind === "vote" ? said.command.vote : "done";
+    const typed = message as Ledger["message"];
+    if (typed.kind === "paxos") return typed.message.kind;
+    if (typed.kind === "ask") return typed.task.kind === "prepare" ? "prepare?" : typed.task.result.outcome;
+    return typed.command.kind === "vote" ? typed.command.vote : "done";
   },
   request: (request: unknown): string => `wants ${(request as Ledger["request"]).amount}`,
   decision(decision: unknown): string {
-    const told = decision as Ledger["decision"];
-    return told.kind === "settled" ? told.outcome : told.problem;
+    const typed = decision as Ledger["decision"];
+    return typed.kind === "settled" ? typed.outcome : typed.problem;
   },
 };
 

@@ -32,14 +32,14 @@ export interface LockedLedger {
     /** At the ledger: the highest token seen in a write. */
     readonly highest: number;
   };
-  readonly message: { readonly kind: "acquire" | "release" } | Tokened;
+  readonly message: { readonly kind: "acquire" | "release" } | MessageWithToken;
   readonly request: { readonly kind: "write" };
   readonly persisted: never;
   readonly timer: "lease";
   readonly decision: { readonly kind: "written"; readonly by: NodeId; readonly token: number };
 }
 
-interface Tokened {
+interface MessageWithToken {
   readonly kind: "granted" | "write" | "written";
   readonly token: number;
 }
@@ -51,7 +51,7 @@ const [service, ledger] = [0, 1] as const;
 
 export function lockedLedger({ hasLease, mayWrite }: LockRules): Protocol<LockedLedger> {
   /** Grants the lock, if it is free, to the first waiting client. */
-  function give(state: State): Step {
+  function grantLock(state: State): Step {
     const [next, ...waiting] = state.waiting;
     if (state.owner !== null || next === undefined) return { state, effects: [] };
     const token = state.token + 1;
@@ -71,14 +71,14 @@ export function lockedLedger({ hasLease, mayWrite }: LockRules): Protocol<Locked
       if (input.kind === "request") {
         return { state, effects: [send(service, { kind: "acquire" })] };
       }
-      if (input.kind === "timer") return give({ ...state, owner: null });
+      if (input.kind === "timer") return grantLock({ ...state, owner: null });
       if (input.kind === "start") return unchanged(state);
       const { from, message } = input;
       switch (message.kind) {
         case "acquire":
-          return give({ ...state, waiting: [...state.waiting, from] });
+          return grantLock({ ...state, waiting: [...state.waiting, from] });
         case "release":
-          return state.owner === from ? give({ ...state, owner: null }) : unchanged(state);
+          return state.owner === from ? grantLock({ ...state, owner: null }) : unchanged(state);
         case "granted":
           return { state, effects: [send(ledger, { ...message, kind: "write" })] };
         case "write": {
@@ -119,13 +119,13 @@ export const lockPhrases: Phrasebook<LockedLedger> = {
       ...(highest > 0 && { "highest lock number seen": `${highest}` }),
     }),
   },
-  letter: (message) => wordsFor(message).letter,
-  act: (message) => wordsFor(message).act,
+  letter: (message) => describeMessage(message).letter,
+  act: (message) => describeMessage(message).act,
   wish: () => "to write to the ledger",
   decision: ({ token }) => `accepts the write with lock number ${token}`,
 };
 
-function wordsFor(message: LockedLedger["message"]) {
+function describeMessage(message: LockedLedger["message"]) {
   const number = "token" in message ? `number ${message.token}` : "";
   return {
     acquire: { letter: "the request for the lock", act: "requests the lock" },

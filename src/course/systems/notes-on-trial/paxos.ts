@@ -31,9 +31,9 @@ import {
 import { send } from "../../scenarios/effects.ts";
 
 /** The roles of single-decree Paxos with some rules replaced. */
-export function rolesBy(changed: Partial<PaxosRules>): Pick<Roles<string>, "acceptor" | "proposer"> {
-  const rules = { ...soundPaxosRules, ...changed };
-  return { acceptor: acceptorBy(rules), proposer: proposerBy(rules) };
+export function rolesBy(overrides: Partial<PaxosRules>): Pick<Roles<string>, "acceptor" | "proposer"> {
+  const rules = { ...soundPaxosRules, ...overrides };
+  return { acceptor: createAcceptor(rules), proposer: createProposer(rules) };
 }
 
 /** A reply to a prepare request. */
@@ -59,7 +59,7 @@ export function counting(
 type State = AcceptorState<string>;
 
 /** An acceptor that follows the given rules. */
-function acceptorBy(rules: PaxosRules): AcceptorRole<string> {
+function createAcceptor(rules: PaxosRules): AcceptorRole<string> {
   /** Whether the acceptor has promised a higher ballot than this one. */
   const isTooLow = ({ promised }: State, ballot: Ballot): boolean =>
     promised !== null && !sameBallot(promised, ballot) && !rules.isHigher(ballot, promised);
@@ -100,25 +100,29 @@ type Preparing = Extract<Proposing["phase"], { kind: "preparing" }> & { readonly
 export type Heard = "promise" | "refusal" | "timeout";
 
 /** Starts phase 2 if the rules find the responses so far sufficient. */
-function goOn(
+function tryPhase2(
   rules: PaxosRules,
   state: Proposing,
   phase: Preparing,
   context: ProposerContext,
 ): ProposerTransition<string> {
   const { promises, refusals = 0, ballot, highestAccepted } = phase;
-  const answers = context.quorums.acceptors.map((_, nth): Heard => {
-    if (nth < promises.length) return "promise";
-    return nth < promises.length + refusals ? "refusal" : "timeout";
+  const answers = context.quorums.acceptors.map((_, index): Heard => {
+    if (index < promises.length) return "promise";
+    return index < promises.length + refusals ? "refusal" : "timeout";
   });
   return (rules.mayAsk?.(answers, answers.length) ?? rules.isEnough(promises, context.quorums))
-    ? ask(state, ballot, highestAccepted?.value ?? state.task!.value, context)
+    ? sendAccepts(state, ballot, highestAccepted?.value ?? state.task!.value, context)
     : { state: { ...state, phase }, effects: [] };
 }
 
 /** A proposer that follows the given rules. */
-function proposerBy(rules: PaxosRules): ProposerRole<string> {
-  function begin(state: Proposing, value: string, context: ProposerContext): ProposerTransition<string> {
+function createProposer(rules: PaxosRules): ProposerRole<string> {
+  function startBallot(
+    state: Proposing,
+    value: string,
+    context: ProposerContext,
+  ): ProposerTransition<string> {
     const ballot = rules.nextBallot(context.self, state.highest);
     const attempt = (state.task?.attempt ?? 0) + 1;
     const next: Proposing = {
@@ -126,7 +130,7 @@ function proposerBy(rules: PaxosRules): ProposerRole<string> {
       task: { value, attempt },
       phase: { kind: "preparing", ballot, promises: [], highestAccepted: null },
     };
-    const opening = rules.needsPhase1()
+    const firstPhase = rules.needsPhase1()
       ? {
           state: next,
           effects: broadcast(rules.asks(context.quorums.acceptors, attempt), {
@@ -134,51 +138,51 @@ function proposerBy(rules: PaxosRules): ProposerRole<string> {
             ballot,
           }),
         }
-      : ask(next, ballot, value, context);
+      : sendAccepts(next, ballot, value, context);
     return {
-      state: opening.state,
+      state: firstPhase.state,
       effects: [
         { kind: "persist", value: { highest: ballot } },
-        ...opening.effects,
+        ...firstPhase.effects,
         { kind: "set-timer", timer: "retry", after: context.retry.patience(attempt) },
       ],
     };
   }
 
-  const sound = proposerRole<string>();
+  const standard = proposerRole<string>();
   return {
-    ...sound,
+    ...standard,
     onNack(state, message, context) {
       const { phase } = state;
       if (rules.mayAsk && phase.kind === "preparing" && sameBallot(phase.ballot, message.ballot)) {
         const refusals = ((phase as Preparing).refusals ?? 0) + 1;
         const highest = highestBallot(state.highest, message.promised);
-        return goOn(rules, { ...state, highest }, { ...phase, refusals }, context);
+        return tryPhase2(rules, { ...state, highest }, { ...phase, refusals }, context);
       }
-      return rules.givesUp() ? sound.onNack(state, message, context) : unchanged(state);
+      return rules.givesUp() ? standard.onNack(state, message, context) : unchanged(state);
     },
     onPropose: (state, value, context) =>
-      state.task === null ? begin(state, value, context) : unchanged(state),
+      state.task === null ? startBallot(state, value, context) : unchanged(state),
     onRetry: (state, context) =>
-      state.task === null ? unchanged(state) : begin(state, state.task.value, context),
+      state.task === null ? unchanged(state) : startBallot(state, state.task.value, context),
     onPromise(state, from, { ballot, accepted }, context) {
       const { phase, task } = state;
       if (phase.kind === "idle" || task === null || !rules.isMine(ballot, phase.ballot))
         return unchanged(state);
       if (phase.kind === "accepting") {
         const value = rules.askAgain(phase.value, accepted);
-        return value === null ? unchanged(state) : ask(state, phase.ballot, value, context);
+        return value === null ? unchanged(state) : sendAccepts(state, phase.ballot, value, context);
       }
       const promises = rules.withVoter(phase.promises, from);
       if (promises === phase.promises) return unchanged(state);
       const highestAccepted = rules.keep(phase.highestAccepted, accepted);
-      return goOn(rules, state, { ...phase, promises, highestAccepted }, context);
+      return tryPhase2(rules, state, { ...phase, promises, highestAccepted }, context);
     },
   };
 }
 
 /** Phase 2a. */
-function ask(
+function sendAccepts(
   state: Proposing,
   ballot: Ballot,
   value: string,
@@ -212,7 +216,7 @@ export interface PaxosRules {
   /** Proposer: its next ballot, given the highest that it has seen. */
   readonly nextBallot: (self: NodeId, highest: Ballot | null) => Ballot;
   /** Proposer: the acceptors to which it sends prepare requests on the given attempt. */
-  readonly asks: (wards: readonly NodeId[], attempt: number) => readonly NodeId[];
+  readonly asks: (acceptors: readonly NodeId[], attempt: number) => readonly NodeId[];
   /** Proposer: whether this reply to a prepare request counts as a promise. */
   readonly isPromise: (answer: Reply) => boolean;
   /** Proposer: whether these promises form a quorum. */
@@ -220,7 +224,7 @@ export interface PaxosRules {
   /**
    * Proposer: replaces `isEnough` if present. It receives one response per acceptor, in no particular order.
    */
-  readonly mayAsk?: (answers: readonly Heard[], wards: number) => boolean;
+  readonly mayAsk?: (answers: readonly Heard[], acceptors: number) => boolean;
   /** Proposer: whether it abandons its ballot on the first nack. */
   readonly givesUp: () => boolean;
   /** Proposer: whether it runs phase 1 before phase 2. */
@@ -251,7 +255,7 @@ export const soundPaxosRules: PaxosRules = {
   reported: (accepted) => accepted,
   writesToDisk: () => true,
   nextBallot,
-  asks: (wards) => wards,
+  asks: (acceptors) => acceptors,
   isPromise: (answer) => answer.kind === "promise",
   isEnough: (promises, quorums) => quorums.isPhase1Quorum(promises),
   givesUp: () => true,

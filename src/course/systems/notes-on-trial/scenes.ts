@@ -12,9 +12,9 @@ import { send } from "../../scenarios/effects.ts";
 import { committee, committeeRun, hasty, propose } from "../../scenarios/index.ts";
 import type { Scene } from "../../scenarios/scene.ts";
 import {
-  amongWards,
+  simulateCommittee,
   crash,
-  cutLines,
+  cutLinks,
   reconnect,
   restart,
   steadyNetwork as network,
@@ -37,14 +37,14 @@ const protocolWith = (roles: Partial<Roles<string>> = {}) =>
     roles,
   });
 
-const short = (schedule: readonly Scheduled<V>[], others: Partial<Setup<V>> = {}): Run<V> =>
-  amongWards<V>(3, {
+const runScene = (schedule: readonly Scheduled<V>[], overrides: Partial<Setup<V>> = {}): Run<V> =>
+  simulateCommittee<V>(3, {
     protocol: protocolWith(),
     network: tenMilliseconds,
     properties: singleDecreeSafety(quorums),
     schedule,
     untilTime: milliseconds(800),
-    ...others,
+    ...overrides,
   });
 
 /**
@@ -54,7 +54,7 @@ const short = (schedule: readonly Scheduled<V>[], others: Partial<Setup<V>> = {}
 export function unpromisedVoteScene(): Scene<V> {
   const ballot = { round: 1, node: bandra };
   return {
-    run: short([propose(bandra, "the drains"), crash(kurla, milliseconds(15))], {
+    run: runScene([propose(bandra, "the drains"), crash(kurla, milliseconds(15))], {
       messageFaults: [{ from: bandra, to: andheri, message: { kind: "prepare", ballot } }],
     }),
     title: "Bandra asks for a vote in a ballot that Andheri has never heard of",
@@ -85,7 +85,7 @@ export function secondVoteScene(): Scene<V> {
   const schedule = [
     propose(bandra, "the drains"),
     propose(kurla, "the pumps", milliseconds(5)),
-    cutLines("bad line", [kurla], [bandra], milliseconds(22)),
+    cutLinks("bad line", [kurla], [bandra], milliseconds(22)),
     crash(kurla, milliseconds(60)),
   ];
   const lost = (from: number, to: number) => {
@@ -93,7 +93,7 @@ export function secondVoteScene(): Scene<V> {
   };
   const messageFaults = [lost(bandra, kurla), lost(kurla, andheri)];
   return {
-    run: short(schedule, { messageFaults, untilTime: milliseconds(1_500) }),
+    run: runScene(schedule, { messageFaults, untilTime: milliseconds(1_500) }),
     title: "A second request for your vote",
     you: "Andheri",
     ask: [
@@ -116,8 +116,8 @@ export function secondVoteScene(): Scene<V> {
 /** Bandra gets ₹300 crore chosen, and crashes. Then Kurla, which heard nothing of it, proposes ₹500 crore. */
 export function minutesScene(): Scene<V> {
   return {
-    run: short([
-      cutLines("bad line", [bandra, andheri], [kurla]),
+    run: runScene([
+      cutLinks("bad line", [bandra, andheri], [kurla]),
       propose(bandra, "₹300 crore"),
       crash(bandra, milliseconds(45)),
       reconnect("bad line", milliseconds(48)),
@@ -144,7 +144,7 @@ export function minutesScene(): Scene<V> {
  */
 export function powerFailureScene(): Scene<V> {
   return {
-    run: short(
+    run: runScene(
       [
         crash(kurla),
         propose(bandra, "the drains", milliseconds(1)),
@@ -184,8 +184,8 @@ export function powerFailureScene(): Scene<V> {
  */
 export function bothPhases(): { readonly run: Run<SingleDecree<string>>; readonly delays: number } {
   const run = committeeRun([propose(bandra, "drains")], { wards: 3, network });
-  const known = run.decisions.find(({ node }) => node === bandra);
-  return { run, delays: (known?.at ?? Infinity) / milliseconds(10) };
+  const learned = run.decisions.find(({ node }) => node === bandra);
+  return { run, delays: (learned?.at ?? Infinity) / milliseconds(10) };
 }
 
 /** A leader proposes a write after the last `down` of its followers have crashed. */

@@ -81,9 +81,9 @@ type State = Sequence["state"];
  * Every node is an acceptor, and the first two are also learners that keep a log. The node that receives the
  * request leads ballot 1, which all acceptors have already promised.
  */
-export function sequence(wards: number, numbering: Numbering): Protocol<Sequence> {
-  const everybody = nodes(wards);
-  const readers = everybody.slice(0, 2);
+export function sequence(nodeCount: number, numbering: Numbering): Protocol<Sequence> {
+  const acceptors = nodes(nodeCount);
+  const learners = acceptors.slice(0, 2);
   return {
     name: "a leader with several values",
     initial: () => ({ promised: 1, votes: [], length: 0 }),
@@ -92,30 +92,30 @@ export function sequence(wards: number, numbering: Numbering): Protocol<Sequence
         const sent = input.request.values.map((value, index) => ({ ...numbering(1, index), value }));
         return {
           state,
-          effects: sent.flatMap((one) => broadcast(everybody, { kind: "accept" as const, ...one })),
+          effects: sent.flatMap((item) => broadcast(acceptors, { kind: "accept" as const, ...item })),
         };
       }
       if (input.kind !== "message") return unchanged(state);
       const { kind, ...sent } = input.message;
-      if (kind === "accepted") return count(state, input.from, sent, wards);
+      if (kind === "accepted") return countVote(state, input.from, sent, nodeCount);
       if (sent.ballot < state.promised) return unchanged(state);
       return {
         state: { ...state, promised: sent.ballot },
-        effects: broadcast(readers, { kind: "accepted" as const, ...sent }),
+        effects: broadcast(learners, { kind: "accepted" as const, ...sent }),
       };
     },
   };
 }
 
 /** Counts a vote, and appends the value to the log once a majority has accepted it. */
-function count(state: State, from: NodeId, sent: Sent, wards: number): Transition<Sequence> {
+function countVote(state: State, from: NodeId, sent: Sent, nodeCount: number): Transition<Sequence> {
   const before = state.votes.find((votes) => votes.sent.value === sent.value);
   const voters = withNode(before?.voters ?? [], from);
   if (voters === before?.voters) return unchanged(state);
-  const votes = [...state.votes.filter((one) => one !== before), { sent, voters }].sort((a, b) =>
+  const votes = [...state.votes.filter((item) => item !== before), { sent, voters }].sort((a, b) =>
     a.sent.value < b.sent.value ? -1 : 1,
   );
-  if (voters.length !== majoritySize(wards)) return { state: { ...state, votes }, effects: [] };
+  if (voters.length !== majoritySize(nodeCount)) return { state: { ...state, votes }, effects: [] };
   return {
     state: { ...state, votes, length: state.length + 1 },
     effects: [decide({ slot: sent.slot ?? state.length, value: sent.value })],

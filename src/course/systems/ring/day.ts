@@ -23,14 +23,14 @@ export const ringNames: readonly string[] = [
 
 const replicas = [0, 2, 4];
 
-interface Work {
+interface ReplacementMonitor {
   /** For each replaced node, the node that took over its work. */
   readonly replaced: Readonly<Record<NodeId, NodeId>>;
   readonly problem: string | null;
 }
 
 /** No node is replaced while it is still running. */
-export const oneAtWork: Property<Ring, Work> = {
+export const oneAtWork: Property<Ring, ReplacementMonitor> = {
   name: "one node for each part of the work",
   initial: { replaced: {}, problem: null },
   watches: ["decide", "send"],
@@ -38,9 +38,12 @@ export const oneAtWork: Property<Ring, Work> = {
     if (event.kind === "decide" && event.decision.kind === "replaces") {
       return { ...memory, replaced: { ...memory.replaced, [event.decision.gone]: node } };
     }
-    const by = memory.replaced[node];
-    if (event.kind !== "send" || event.message.kind !== "renew" || by === undefined) return memory;
-    return { ...memory, problem: `node ${by} does the work of node ${node}, which has not stopped.` };
+    const replacement = memory.replaced[node];
+    if (event.kind !== "send" || event.message.kind !== "renew" || replacement === undefined) return memory;
+    return {
+      ...memory,
+      problem: `node ${replacement} does the work of node ${node}, which has not stopped.`,
+    };
   },
   violation: ({ problem }) => problem,
 };
@@ -83,7 +86,7 @@ export function ringDay({
     nodes: ringNames,
     seed,
     schedule: [
-      ...nodes(60).map((nth) => submit(0, `text ${nth + 1}`, milliseconds(700 + 50 * nth))),
+      ...nodes(60).map((index) => submit(0, `text ${index + 1}`, milliseconds(700 + 50 * index))),
       ...faults,
     ],
     properties: [oneAtWork],
@@ -92,7 +95,7 @@ export function ringDay({
   const events = run.trace.events;
   const endOf = (node: NodeId): Time =>
     events.find((event) => event.kind === "crash" && event.node === node)?.at ??
-    run.decisions.find((one) => one.node === node && one.decision.kind === "leaves")?.at ??
+    run.decisions.find((entry) => entry.node === node && entry.decision.kind === "leaves")?.at ??
     run.endedAt;
 
   const rowOf = (node: NodeId): string =>

@@ -64,29 +64,29 @@ export function ring(configuration: RingConfiguration): Protocol<Ring> {
       leases: {},
       leaving: [],
     }),
-    step(state, input, given) {
+    step(state, input, baseContext) {
       if (state.hasLeft) return { state, effects: [] };
-      const context = { ...given, settings };
-      return andThen(react(state, input, context), (state) => repair(state, context));
+      const context = { ...baseContext, settings };
+      return andThen(handleInput(state, input, context), (state) => repair(state, context));
     },
     needs: () => [needsMajority(replicas)],
   };
 }
 
-function react(state: RingNode, input: Input<Ring>, context: StepContext): Result {
+function handleInput(state: RingNode, input: Input<Ring>, context: StepContext): Result {
   switch (input.kind) {
     case "start": {
       // A restarted node must not rejoin, because others may have taken over its work.
       if (input.persisted !== null) return leave(state, "restart");
       const { promised, log, logStart, snapshot } = state.group;
       const value = { promised, log, logStart, snapshot, chosenBelow: 0 };
-      const result = inGroup(state, input, context);
+      const result = stepGroup(state, input, context);
       return { ...result, effects: [{ kind: "persist", value }, ...result.effects, ringTimer] };
     }
     case "timer": {
       const { timer } = input;
       return isGroupTimer(timer)
-        ? inGroup(state, { kind: "timer", timer }, context)
+        ? stepGroup(state, { kind: "timer", timer }, context)
         : onRingTimer(state, context);
     }
     case "request":
@@ -99,7 +99,7 @@ function react(state: RingNode, input: Input<Ring>, context: StepContext): Resul
 function onMessage(state: RingNode, from: NodeId, message: Ring["message"], context: StepContext): Result {
   switch (message.kind) {
     case "paxos":
-      return inGroup(state, { kind: "message", from, message: message.message }, context);
+      return stepGroup(state, { kind: "message", from, message: message.message }, context);
     case "renew":
       return onRenew(state, from, message.sentAt, context);
     case "renewed":
@@ -120,10 +120,10 @@ function submit(state: RingNode, command: RingCommand, context: StepContext): Re
     command.kind === "report"
       ? { client: count + command.by * count + command.about, sequence: 0 }
       : { client: context.self, sequence: context.now };
-  return inGroup(state, { kind: "request", request: { kind: "execute", ...request, command } }, context);
+  return stepGroup(state, { kind: "request", request: { kind: "execute", ...request, command } }, context);
 }
 
-function inGroup(state: RingNode, input: Input<RingGroup>, context: StepContext): Result {
+function stepGroup(state: RingNode, input: Input<RingGroup>, context: StepContext): Result {
   const count = context.settings.nodes;
   const { state: group, effects, answers } = stepOfGroup(context.settings.group, state.group, input, context);
   const verdicts = answers.flatMap(({ client, result: out }) =>
@@ -153,7 +153,7 @@ function repair(state: RingNode, context: StepContext): Result {
   );
   const next = [...staying, ...spare.slice(0, members.length - staying.length)].toSorted((a, b) => a - b);
   const request = newMembers(number + 1, next);
-  return andThen(result, (state) => inGroup(state, { kind: "request", request }, context));
+  return andThen(result, (state) => stepGroup(state, { kind: "request", request }, context));
 }
 
 type Result = StepResult<RingNode, Effect<Ring>>;
@@ -184,15 +184,15 @@ function onRingTimer(state: RingNode, context: StepContext): Result {
     state: { ...state, leases },
     effects: [...broadcast(partners, { kind: "renew" as const, sentAt: now }), ringTimer],
   };
-  for (const node of partners) result = andThen(result, (state) => look(state, node, context));
-  return andThen(result, (state) => replaceThoseGone(state, now));
+  for (const node of partners) result = andThen(result, (state) => checkLease(state, node, context));
+  return andThen(result, (state) => replaceDeparted(state, now));
 }
 
-function look(state: RingNode, about: NodeId, context: StepContext): Result {
+function checkLease(state: RingNode, suspect: NodeId, context: StepContext): Result {
   const { now, settings } = context;
-  const lease = state.leases[about];
+  const lease = state.leases[suspect];
   if (lease === undefined || state.hasLeft) return { state, effects: [] };
-  const report = broadcast(nodes(settings.nodes), { kind: "report" as const, about });
+  const report = broadcast(nodes(settings.nodes), { kind: "report" as const, about: suspect });
   if (lease.suspectedAt !== null) {
     return now - lease.suspectedAt > settings.patience
       ? leave(state, "no verdict")
@@ -200,12 +200,12 @@ function look(state: RingNode, about: NodeId, context: StepContext): Result {
   }
   if (now - Math.min(lease.heardAt, lease.grantedAt) <= settings.lease) return { state, effects: [] };
   const suspicious: Result = {
-    state: withLease(state, about, { ...lease, suspectedAt: now }),
-    effects: [decide({ kind: "suspects", about })],
+    state: withLease(state, suspect, { ...lease, suspectedAt: now }),
+    effects: [decide({ kind: "suspects", about: suspect })],
   };
   return settings.arbitration
     ? { ...suspicious, effects: [...suspicious.effects, ...report] }
-    : andThen(suspicious, (state) => onVerdict(state, [...state.out, about], context));
+    : andThen(suspicious, (state) => onVerdict(state, [...state.out, suspect], context));
 }
 
 /** A node grants no lease to a neighbour that it suspects, so that the neighbour's lease expires too. */
@@ -231,29 +231,29 @@ function onRenewed(state: RingNode, from: NodeId, sentAt: Time): Result {
 function onVerdict(state: RingNode, out: readonly NodeId[], context: StepContext): Result {
   const { now, self, settings } = context;
   if (out.includes(self)) return leave(state, "verdict");
-  const news = out.filter((node) => !state.out.includes(node));
-  const left = settings.arbitration ? settings.lease + settings.patience + 3 * tick : 0;
-  const leaving = news
+  const newlyExpelled = out.filter((node) => !state.out.includes(node));
+  const gracePeriod = settings.arbitration ? settings.lease + settings.patience + 3 * tick : 0;
+  const leaving = newlyExpelled
     .filter((node) => node in state.leases)
-    .map((gone) => ({ gone, until: (state.leases[gone]!.suspectedAt ?? now) + left }));
+    .map((gone) => ({ gone, until: (state.leases[gone]!.suspectedAt ?? now) + gracePeriod }));
   return {
-    state: { ...state, out: [...state.out, ...news], leaving: [...state.leaving, ...leaving] },
+    state: { ...state, out: [...state.out, ...newlyExpelled], leaving: [...state.leaving, ...leaving] },
     effects: [],
   };
 }
 
 /** Takes over the work of expelled neighbours that have certainly stopped. */
-function replaceThoseGone(state: RingNode, now: Time): Result {
+function replaceDeparted(state: RingNode, now: Time): Result {
   const due = state.leaving.filter(({ until }) => until <= now);
   if (due.length === 0 || state.hasLeft) return { state, effects: [] };
   return {
-    state: { ...state, leaving: state.leaving.filter((one) => !due.includes(one)) },
+    state: { ...state, leaving: state.leaving.filter((entry) => !due.includes(entry)) },
     effects: due.map(({ gone }) => decide({ kind: "replaces", gone })),
   };
 }
 
-function leave(state: RingNode, why: LeavingReason): Result {
-  return { state: { ...state, hasLeft: true }, effects: [decide({ kind: "leaves", why })] };
+function leave(state: RingNode, reason: LeavingReason): Result {
+  return { state: { ...state, hasLeft: true }, effects: [decide({ kind: "leaves", why: reason })] };
 }
 
 const freshLease = (now: Time): Lease => ({ heardAt: now, grantedAt: now, suspectedAt: null });

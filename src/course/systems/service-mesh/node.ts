@@ -108,10 +108,12 @@ const front: Front<readonly number[], Configuration, Publish, Message> = {
   initial: [],
   onMessage(subscribers, proxy, message, { service }) {
     if (message.kind !== "discover") return { front: subscribers };
-    const isNews = service.version > Math.max(message.version, message.rejected ?? 0);
+    const hasNewer = service.version > Math.max(message.version, message.rejected ?? 0);
     return {
       front: subscribers.includes(proxy) ? subscribers : [...subscribers, proxy],
-      send: [{ to: proxy, message: isNews ? { kind: "configuration", ...service } : { kind: "up to date" } }],
+      send: [
+        { to: proxy, message: hasNewer ? { kind: "configuration", ...service } : { kind: "up to date" } },
+      ],
     };
   },
   onChange: (subscribers, _, { service }) => ({
@@ -186,10 +188,10 @@ export function proxyStep(proxy: Proxy, input: Input<Programs>, servers: number,
     }
     case "message": {
       const { message } = input;
-      const heard = { ...proxy, isAnswered: true };
+      const answeredProxy = { ...proxy, isAnswered: true };
       return message.kind === "configuration"
-        ? receive(heard, message, rules)
-        : { state: heard, effects: [] };
+        ? receive(answeredProxy, message, rules)
+        : { state: answeredProxy, effects: [] };
     }
   }
 }

@@ -103,7 +103,7 @@ function calls(from: Time, until: Time): readonly Scheduled<ServiceMesh>[] {
   const every = milliseconds(20);
   const count = Math.floor((until - from) / every);
   return proxies.flatMap((node) =>
-    Array.from({ length: count }, (_, nth) => submit(node, { kind: "call" }, from + nth * every)),
+    Array.from({ length: count }, (_, index) => submit(node, { kind: "call" }, from + index * every)),
   );
 }
 
@@ -151,7 +151,7 @@ export function brokenVersionScene(): Scene<ServiceMesh> {
       untilTime: milliseconds(1_450),
     }),
     schedule: [publish(milliseconds(1), ""), submit(proxy, { kind: "call" }, milliseconds(60))],
-    properties: [callsWork],
+    properties: [callsAreRouted],
     untilTime: milliseconds(90),
   });
   return {
@@ -174,16 +174,17 @@ export function brokenVersionScene(): Scene<ServiceMesh> {
   };
 }
 
-const callsWork: Property<ServiceMesh, boolean> = {
+const callsAreRouted: Property<ServiceMesh, boolean> = {
   name: "calls find their service",
   initial: true,
   watches: ["decide"],
-  observe: (isFine, _, event) =>
-    isFine && !(event.kind === "decide" && event.decision.kind === "call" && !event.decision.isServed),
-  violation: (isFine) => (isFine ? null : "A call in Kurla fails: the proxy does not know where to send it"),
+  observe: (allRouted, _, event) =>
+    allRouted && !(event.kind === "decide" && event.decision.kind === "call" && !event.decision.isServed),
+  violation: (allRouted) =>
+    allRouted ? null : "A call in Kurla fails: the proxy does not know where to send it",
 };
 
-function words(message: Message): string {
+function describeMessage(message: Message): string {
   switch (message.kind) {
     case "configuration":
       return `version ${message.version}${message.route === "" ? ", which is broken" : ""}`;
@@ -206,8 +207,8 @@ const phrases: Phrasebook<ServiceMesh> = {
     memory: (state) =>
       state.kind === "proxy" ? { uses: `version ${state.configuration?.version ?? "–"}` } : {},
   },
-  letter: words,
-  act: (message) => `sends ${words(message)}`,
+  letter: describeMessage,
+  act: (message) => `sends ${describeMessage(message)}`,
   wish: ({ kind }) => (kind === "publish" ? "to publish a broken configuration" : "to forward a call"),
   decision: (decision) =>
     decision.kind === "uses"

@@ -21,7 +21,7 @@ import type {
 type Result = StepResult<ExtentNode, Effect<StreamLayer>>;
 type Message = StreamLayer["message"];
 
-const empty: Replica = { blocks: [], isClosed: false, sealedAt: null };
+const emptyReplica: Replica = { blocks: [], isClosed: false, sealedAt: null };
 
 const syncTimer = setTimer("sync", milliseconds(500));
 
@@ -49,25 +49,25 @@ function onMessage(state: ExtentNode, from: NodeId, message: Message, rules: Str
     case "stored":
       return onStored(state, from, message, rules);
     case "length?": {
-      const replica = state.replicas[message.extent] ?? empty;
-      const closed = written(state, message.extent, { ...replica, isClosed: true });
+      const replica = state.replicas[message.extent] ?? emptyReplica;
+      const closed = persistReplica(state, message.extent, { ...replica, isClosed: true });
       const answer = { kind: "length", extent: message.extent, length: replica.blocks.length } as const;
-      return and(closed, from, answer);
+      return andSend(closed, from, answer);
     }
     case "sealed":
       return onSealed(state, message);
     case "copy?": {
       const { extent, from: offset } = message;
-      const { blocks, sealedAt } = state.replicas[extent] ?? empty;
+      const { blocks, sealedAt } = state.replicas[extent] ?? emptyReplica;
       if (sealedAt === null || blocks.length <= offset) return { state, effects: [] };
       const copy = send(from, { kind: "copy", extent, from: offset, blocks: blocks.slice(offset) });
       return { state, effects: [copy] };
     }
     case "copy": {
-      const replica = state.replicas[message.extent] ?? empty;
+      const replica = state.replicas[message.extent] ?? emptyReplica;
       if (replica.blocks.length !== message.from || replica.sealedAt === null) return { state, effects: [] };
       const blocks = [...replica.blocks, ...message.blocks].slice(0, replica.sealedAt);
-      return written(state, message.extent, { ...replica, blocks });
+      return persistReplica(state, message.extent, { ...replica, blocks });
     }
     default:
       return { state, effects: [] };
@@ -80,11 +80,11 @@ function onAppend(
   writer: NodeId,
   { extent: { extent, replicas }, block }: Extract<Message, { readonly kind: "append" }>,
 ): Result {
-  const replica = state.replicas[extent] ?? empty;
+  const replica = state.replicas[extent] ?? emptyReplica;
   if (replica.isClosed || replica.blocks.some(({ id }) => id === block.id)) return { state, effects: [] };
   const offset = replica.blocks.length;
   const [self, ...secondaries] = replicas;
-  const result = written(state, extent, { ...replica, blocks: [...replica.blocks, block] });
+  const result = persistReplica(state, extent, { ...replica, blocks: [...replica.blocks, block] });
   const pending = { offset, writer, replicas, by: [self!] };
   return {
     state: { ...result.state, pending: { ...state.pending, [extent]: pending } },
@@ -100,10 +100,10 @@ function onReplicate(
   primary: NodeId,
   { extent, offset, block }: Extract<Message, { readonly kind: "replicate" }>,
 ): Result {
-  const replica = state.replicas[extent] ?? empty;
+  const replica = state.replicas[extent] ?? emptyReplica;
   if (replica.isClosed || replica.blocks.length !== offset) return { state, effects: [] };
-  const stored = written(state, extent, { ...replica, blocks: [...replica.blocks, block] });
-  return and(stored, primary, { kind: "stored", extent, offset });
+  const stored = persistReplica(state, extent, { ...replica, blocks: [...replica.blocks, block] });
+  return andSend(stored, primary, { kind: "stored", extent, offset });
 }
 
 function onStored(
@@ -114,12 +114,12 @@ function onStored(
 ): Result {
   const pending = state.pending[extent];
   if (pending?.offset !== offset || pending.by.includes(from)) return { state, effects: [] };
-  const by = [...pending.by, from];
-  const after = { ...state, pending: { ...state.pending, [extent]: { ...pending, by } } };
+  const storedBy = [...pending.by, from];
+  const after = { ...state, pending: { ...state.pending, [extent]: { ...pending, by: storedBy } } };
   const wasStored = rules.isStored(pending.by, pending.replicas);
-  if (wasStored || !rules.isStored(by, pending.replicas)) return { state: after, effects: [] };
+  if (wasStored || !rules.isStored(storedBy, pending.replicas)) return { state: after, effects: [] };
   const { id } = state.replicas[extent]!.blocks[offset]!;
-  return and({ state: after, effects: [] }, pending.writer, { kind: "appended", extent, offset, id });
+  return andSend({ state: after, effects: [] }, pending.writer, { kind: "appended", extent, offset, id });
 }
 
 /** Brings the replica to the sealed length, by truncating it or by copying from a peer (section 4.3.2). */
@@ -127,12 +127,12 @@ function onSealed(
   state: ExtentNode,
   { extent: { extent, replicas }, length }: Extract<Message, { readonly kind: "sealed" }>,
 ): Result {
-  const replica = state.replicas[extent] ?? empty;
+  const replica = state.replicas[extent] ?? emptyReplica;
   const blocks = replica.blocks.slice(0, length);
-  const result = written(state, extent, { blocks, isClosed: true, sealedAt: length });
+  const result = persistReplica(state, extent, { blocks, isClosed: true, sealedAt: length });
   if (blocks.length === length) return result;
   const peer = replicas[state.round % replicas.length]!;
-  return and(result, peer, { kind: "copy?", extent, from: blocks.length });
+  return andSend(result, peer, { kind: "copy?", extent, from: blocks.length });
 }
 
 /** Periodically tells a manager which sealed extents this node holds in full (section 4.1). */
@@ -145,19 +145,19 @@ function onSyncTimer(state: ExtentNode, { managers }: StreamConfiguration): Resu
   return { state: { ...state, round: state.round + 1 }, effects };
 }
 
-function written(state: ExtentNode, extent: number, replica: Replica): Result {
+function persistReplica(state: ExtentNode, extent: number, replica: Replica): Result {
   const replicas = { ...state.replicas, [extent]: replica };
   return { state: { ...state, replicas }, effects: [{ kind: "persist", value: replicas }] };
 }
 
-const and = ({ state, effects }: Result, to: NodeId, message: Message): Result => ({
+const andSend = ({ state, effects }: Result, to: NodeId, message: Message): Result => ({
   state,
   effects: [...effects, send(to, message)],
 });
 
 type WriterResult = StepResult<Writer, Effect<StreamLayer>>;
 
-const patience = milliseconds(50);
+const appendTimeout = milliseconds(50);
 
 /** The writer appends one block at a time. */
 export function writerStep(
@@ -173,7 +173,7 @@ export function writerStep(
   if (input.kind === "timer") {
     // Some replica is not responding. Ask for a new extent, trying a different manager each time.
     const failed = send(managers[round % managers.length]!, { kind: "failed", extent: extent.extent });
-    return { state: { ...state, round: round + 1 }, effects: [failed, setTimer("patience", patience)] };
+    return { state: { ...state, round: round + 1 }, effects: [failed, setTimer("patience", appendTimeout)] };
   }
   if (input.kind !== "message") return unchanged(state);
   const { message } = input;
@@ -193,7 +193,10 @@ function sendFirst(state: Writer): WriterResult {
   const { extent } = state;
   return {
     state,
-    effects: [send(extent.replicas[0]!, { kind: "append", extent, block }), setTimer("patience", patience)],
+    effects: [
+      send(extent.replicas[0]!, { kind: "append", extent, block }),
+      setTimer("patience", appendTimeout),
+    ],
   };
 }
 

@@ -12,7 +12,7 @@ import { resumed, type Scene } from "../../scenarios/scene.ts";
 import {
   constantNetwork,
   crash,
-  cutLines,
+  cutLinks,
   reliableNetwork,
   restart,
   submit,
@@ -26,7 +26,7 @@ const extentNodes = [3, 4, 5, 6, 7];
 const writer = 8;
 
 export const streamNodes: readonly string[] = [
-  ...managers.map((nth) => `manager ${nth + 1}`),
+  ...managers.map((index) => `manager ${index + 1}`),
   "Bandra",
   "Kurla",
   "Andheri",
@@ -65,7 +65,7 @@ export interface StreamDay {
 const start = milliseconds(600);
 
 /** The latency within one data centre. */
-const usualNetwork: Network = reliableNetwork({
+const defaultNetwork: Network = reliableNetwork({
   kind: "uniform",
   min: milliseconds(0.5),
   max: milliseconds(1.5),
@@ -73,9 +73,9 @@ const usualNetwork: Network = reliableNetwork({
 
 /** A writer appends to a stream that is stored on five extent nodes and managed by three managers. */
 export function streamDay(options: StreamDayOptions = {}): StreamDay {
-  const { blocks = 100, faults = [], rules = {}, seed = 1, network = usualNetwork } = options;
-  const payments = nodes(blocks).map((nth) =>
-    submit(writer, `payment ${nth + 1}`, start + nth * milliseconds(10)),
+  const { blocks = 100, faults = [], rules = {}, seed = 1, network = defaultNetwork } = options;
+  const payments = nodes(blocks).map((index) =>
+    submit(writer, `payment ${index + 1}`, start + index * milliseconds(10)),
   );
   const run = simulate<StreamLayer>({
     protocol: streamLayer({ managers, extentNodes, writer, rules }),
@@ -92,11 +92,11 @@ export function streamDay(options: StreamDayOptions = {}): StreamDay {
     run,
     acknowledged: run.decisions.flatMap(({ at, decision }) => (decision.kind === "acknowledged" ? [at] : [])),
     messages: { managers: toManagers.length, data: sent.length - toManagers.length },
-    hosted: hostedIn(run),
+    hosted: hostingPeriods(run),
   };
 }
 
-function hostedIn(run: Run<StreamLayer>): readonly Hosted[] {
+function hostingPeriods(run: Run<StreamLayer>): readonly Hosted[] {
   const hosted: Hosted[] = [];
   let current = { extent: 0, replicas: extentNodes.slice(0, 3) as readonly NodeId[], from: start };
   const crashOf = (node: NodeId): Time =>
@@ -192,7 +192,7 @@ export function twoOfThreeScene(): Scene<StreamLayer> {
     ...setup,
     protocol: resumed({ ...setup, untilTime: milliseconds(600) }),
     schedule: [
-      cutLines("broken line", [bandra], [andheri]),
+      cutLinks("broken line", [bandra], [andheri]),
       submit(writer, "payment 1", milliseconds(1)),
       submit(writer, "payment 2", milliseconds(8)),
     ],
@@ -223,7 +223,7 @@ export function twoOfThreeScene(): Scene<StreamLayer> {
   };
 }
 
-function words(message: StreamLayer["message"]): string {
+function describeMessage(message: StreamLayer["message"]): string {
   switch (message.kind) {
     case "append":
       return `the request to append “${message.block.text}”`;
@@ -262,8 +262,8 @@ const phrases: Phrasebook<StreamLayer> = {
       );
     },
   },
-  letter: words,
-  act: (message) => `sends ${words(message)}`,
+  letter: describeMessage,
+  act: (message) => `sends ${describeMessage(message)}`,
   wish: (text) => `to store “${text}”`,
   decision: (decision) =>
     decision.kind === "acknowledged"

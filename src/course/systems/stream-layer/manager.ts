@@ -29,8 +29,8 @@ import {
   type StreamRules,
 } from "./vocabulary.ts";
 
-const soundRules: StreamRules = {
-  isStored: (by, replicas) => replicas.every((node) => by.includes(node)),
+const defaultRules: StreamRules = {
+  isStored: (storedBy, replicas) => replicas.every((node) => storedBy.includes(node)),
   sealAt: (lengths) => Math.min(...lengths),
 };
 
@@ -48,7 +48,7 @@ export function streamLayer(configuration: StreamConfiguration): Protocol<Stream
   const { managers, extentNodes } = configuration;
   const service = managerService(extentNodes);
   const group = multiPaxos({ quorums: majority(managers), service });
-  const rules = { ...soundRules, ...configuration.rules };
+  const rules = { ...defaultRules, ...configuration.rules };
   return {
     name: "stream layer",
     initial(self) {
@@ -74,16 +74,15 @@ function managerStep(state: ManagerNode, input: Input<StreamLayer>, settings: Ma
   switch (input.kind) {
     case "start": {
       const persisted = input.persisted as Durable<ManagerState, ManagerCommand, ManagerResult> | null;
-      return inManagers(state, { kind: "start", persisted }, settings);
+      return stepGroup(state, { kind: "start", persisted }, settings);
     }
     case "timer":
-      if (isGroupTimer(input.timer))
-        return inManagers(state, { kind: "timer", timer: input.timer }, settings);
+      if (isGroupTimer(input.timer)) return stepGroup(state, { kind: "timer", timer: input.timer }, settings);
       return onSealingTimer(state, settings);
     case "message": {
       const { from, message } = input;
       if (message.kind === "paxos") {
-        return inManagers(state, { kind: "message", from, message: message.message }, settings);
+        return stepGroup(state, { kind: "message", from, message: message.message }, settings);
       }
       if (message.kind === "failed") return onFailed(state, from, message.extent);
       if (message.kind === "length") return onLength(state, from, message, settings);
@@ -103,9 +102,9 @@ interface ManagerContext extends Context {
   readonly rules: StreamRules;
 }
 
-const patience = milliseconds(20);
+const sealingTimeout = milliseconds(20);
 
-function inManagers(state: ManagerNode, input: Input<Managers>, settings: ManagerContext): Result {
+function stepGroup(state: ManagerNode, input: Input<Managers>, settings: ManagerContext): Result {
   const { state: group, effects, answers } = stepOfGroup(settings.group, state.group, input, settings);
   let partial: Result = { state: { ...state, group }, effects };
   for (const { result } of answers) partial = andThen(partial, (state) => announce(state, result));
@@ -130,7 +129,7 @@ function onFailed(state: ManagerNode, writer: NodeId, extent: number): Result {
     state: { ...state, sealing: { ...state.sealing, [extent]: { writer, lengths: {} } } },
     effects: [
       ...broadcast(known.replicas, { kind: "length?" as const, extent }),
-      setTimer("sealing", patience),
+      setTimer("sealing", sealingTimeout),
     ],
   };
 }
@@ -171,7 +170,7 @@ function seal(state: ManagerNode, extent: number, settings: ManagerContext): Res
   const { managers } = settings.configuration;
   const client = extent * managers.length + managers.indexOf(settings.self);
   const request = { kind: "execute", client, sequence: 0, command } as const;
-  return inManagers(state, { kind: "request", request }, settings);
+  return stepGroup(state, { kind: "request", request }, settings);
 }
 
 function announce(state: ManagerNode, { length, next }: ManagerResult): Result {

@@ -177,23 +177,27 @@ export interface ManagerResult {
   readonly next: Extent;
 }
 
-const copies = 3;
+const replicationFactor = 3;
 
 export function managerService(
   extentNodes: readonly NodeId[],
 ): Service<ManagerState, ManagerCommand, ManagerResult> {
   return {
     name: "stream manager",
-    initial: { extents: [{ extent: 0, replicas: extentNodes.slice(0, copies) }], lengths: [], silent: {} },
+    initial: {
+      extents: [{ extent: 0, replicas: extentNodes.slice(0, replicationFactor) }],
+      lengths: [],
+      silent: {},
+    },
     apply(state, { extent, length, silent }) {
       // Another manager sealed it first, and a sealed length never changes.
       if (extent < state.lengths.length) return { state, result: resultOf(state, extent) };
-      const lately = { ...state.silent, ...Object.fromEntries(silent.map((node) => [node, extent])) };
-      const next = { extent: extent + 1, replicas: chosen(extentNodes, lately, extent + 1) };
+      const lastSilent = { ...state.silent, ...Object.fromEntries(silent.map((node) => [node, extent])) };
+      const next = { extent: extent + 1, replicas: chooseReplicas(extentNodes, lastSilent, extent + 1) };
       const after = {
         extents: [...state.extents, next],
         lengths: [...state.lengths, length],
-        silent: lately,
+        silent: lastSilent,
       };
       return { state: after, result: resultOf(after, extent) };
     },
@@ -205,7 +209,11 @@ function resultOf({ extents, lengths }: ManagerState, extent: number): ManagerRe
 }
 
 /** Prefers the nodes that failed least recently, and rotates among equals to spread the load. */
-function chosen(nodes: readonly NodeId[], silent: ManagerState["silent"], extent: number): readonly NodeId[] {
-  const turned = nodes.map((_, nth) => nodes[(nth + extent) % nodes.length]!);
-  return turned.toSorted((a, b) => (silent[a] ?? -1) - (silent[b] ?? -1)).slice(0, copies);
+function chooseReplicas(
+  nodes: readonly NodeId[],
+  silent: ManagerState["silent"],
+  extent: number,
+): readonly NodeId[] {
+  const rotated = nodes.map((_, index) => nodes[(index + extent) % nodes.length]!);
+  return rotated.toSorted((a, b) => (silent[a] ?? -1) - (silent[b] ?? -1)).slice(0, replicationFactor);
 }

@@ -88,8 +88,8 @@ export const plans: Service<Plan, PlanCommand, Plan["tasks"]> = {
   initial: { wanted: 0, tasks: {} },
   apply(plan, command) {
     if (command.kind === "list") return { state: plan, result: plan.tasks };
-    const { kind: _, ...news } = command;
-    const next = { ...plan, ...news };
+    const { kind: _, ...update } = command;
+    const next = { ...plan, ...update };
     return { state: next, result: next.tasks };
   },
 };
@@ -104,8 +104,8 @@ export function assigned({ wanted, tasks }: Plan, alive: readonly NodeId[]): Pla
     if (worker !== undefined && alive.includes(worker)) next[task] = worker;
   }
   for (const task of numbers) {
-    const [idlest] = alive.toSorted((a, b) => load(a) - load(b) || a - b);
-    if (idlest !== undefined) next[task] ??= idlest;
+    const [leastLoaded] = alive.toSorted((a, b) => load(a) - load(b) || a - b);
+    if (leastLoaded !== undefined) next[task] ??= leastLoaded;
   }
   return next;
 }
@@ -138,8 +138,8 @@ const manager = (workers: readonly NodeId[]): Front<Leases, Plan, PlanCommand, M
     if (!server.isLeader) return { front: leases };
     const alive = workers.filter((worker) => !ended.includes(worker));
     const tasks = assigned(server.service, alive);
-    const isNews = JSON.stringify(tasks) !== JSON.stringify(server.service.tasks);
-    return { front: leases, command: isNews ? { kind: "assign", tasks } : null };
+    const hasChanged = JSON.stringify(tasks) !== JSON.stringify(server.service.tasks);
+    return { front: leases, command: hasChanged ? { kind: "assign", tasks } : null };
   },
 });
 
@@ -194,10 +194,10 @@ function workerStep(worker: Worker, input: Input<Programs>, managers: number): R
   }
   if (input.kind !== "message" || input.message.kind !== "tasks") return { state: worker, effects: [] };
   const { tasks } = input.message;
-  const isNews = tasks.join() !== worker.tasks.join();
+  const hasChanged = tasks.join() !== worker.tasks.join();
   return {
     state: { ...worker, tasks, isAnswered: true },
-    effects: isNews ? [decide({ kind: "runs", tasks })] : [],
+    effects: hasChanged ? [decide({ kind: "runs", tasks })] : [],
   };
 }
 

@@ -66,8 +66,8 @@ export const clientElection: Scenario<ElectionOptions, ZooKeeper<Election>, Elec
       protocol: ensemble(candidates(watches)),
       nodes: names,
       schedule: [
-        ...Array.from({ length: count }, (_, nth) =>
-          submit(first + nth, "stand", seconds(1) + milliseconds(50 * nth)),
+        ...Array.from({ length: count }, (_, index) =>
+          submit(first + index, "stand", seconds(1) + milliseconds(50 * index)),
         ),
         crash(first, leaderCrashesAt),
       ],
@@ -138,24 +138,24 @@ function step(
 }
 
 function onMessage(state: Candidate, message: Message, self: NodeId, watches: WatchedNode): Result {
-  const look = ask(self, { kind: "get-children", path });
+  const getChildren = ask(self, { kind: "get-children", path });
   switch (message.kind) {
     case "reply":
       if (!isAwaited(state.caller, message)) return unchanged(state);
-      return withCall({ ...state, own: message.result }, answered(state.caller), look);
+      return withCall({ ...state, own: message.result }, answered(state.caller), getChildren);
     case "children": {
-      const place = message.children.indexOf(state.own ?? "");
-      if (place === 0) return { state, effects: [decide("leads")] };
+      const rank = message.children.indexOf(state.own ?? "");
+      if (rank === 0) return { state, effects: [decide("leads")] };
       // Its own znode has not reached its server yet, or its session has expired.
-      if (place === -1) return { state, effects: [] };
-      const watched = message.children[watches === "leader" ? 0 : place - 1]!;
+      if (rank === -1) return { state, effects: [] };
+      const watched = message.children[watches === "leader" ? 0 : rank - 1]!;
       return { state, effects: [ask(self, { kind: "watch", path: watched })] };
     }
     case "version":
       // The znode was deleted before the watch was set.
-      return { state, effects: message.version === null ? [look] : [] };
+      return { state, effects: message.version === null ? [getChildren] : [] };
     case "event":
-      return { state, effects: [look] };
+      return { state, effects: [getChildren] };
     default:
       return { state, effects: [] };
   }

@@ -155,8 +155,8 @@ const pingEvery: Duration = milliseconds(50);
  * server.
  */
 export function ping(): readonly Exclude<Effect<Clients>, { readonly kind: "decide" }>[] {
-  const signs = broadcast(nodes(servers), { kind: "ping" as const });
-  return [...signs, setTimer("ping", pingEvery)];
+  const pings = broadcast(nodes(servers), { kind: "ping" as const });
+  return [...pings, setTimer("ping", pingEvery)];
 }
 
 /** A server's volatile state about its clients. */
@@ -180,7 +180,7 @@ export const watchOnce: WatchRules = {
   remaining: (watches, fired) => watches.filter((watch) => !fired.includes(watch)),
 };
 
-const session = milliseconds(200);
+const sessionTimeout = milliseconds(200);
 
 /** Each server serves reads and watches from its own copy, without going through the log (section 4.4). */
 export function serverFront({ remaining }: WatchRules): Front<Connections, Znodes, ZnodeCommand, Message> {
@@ -189,7 +189,7 @@ export function serverFront({ remaining }: WatchRules): Front<Connections, Znode
     onMessage(front, client, message, server) {
       switch (message.kind) {
         case "ping":
-          return { front: { ...front, leases: renewed(front.leases, client, session, server) } };
+          return { front: { ...front, leases: renewed(front.leases, client, sessionTimeout, server) } };
         case "get-children": {
           const children = sequenceOf(server.service, message.path);
           return { front, send: [{ to: client, message: { kind: "children", children } }] };
@@ -214,12 +214,12 @@ export function serverFront({ remaining }: WatchRules): Front<Connections, Znode
       };
     },
     onTick(front, server) {
-      const { leases, ended } = checked(front.leases, ownersIn(server.service), session, server);
+      const { leases, ended } = checked(front.leases, ownersIn(server.service), sessionTimeout, server);
       const command: ZnodeCommand | null = ended.length === 0 ? null : { kind: "close", clients: ended };
       return { front: { ...front, leases }, command };
     },
   };
 }
 
-const isSame = (one: Znode | undefined, other: Znode | undefined): boolean =>
-  one?.version === other?.version && one?.owner === other?.owner;
+const isSame = (a: Znode | undefined, b: Znode | undefined): boolean =>
+  a?.version === b?.version && a?.owner === b?.owner;

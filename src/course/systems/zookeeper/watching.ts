@@ -117,22 +117,24 @@ export function followers(looksAgain: (client: NodeId) => boolean): Protocol<Con
     initial: (self) => callerAt(serverOf(self)),
     step(state, input, { self, now }) {
       const watch = ask(self, { kind: "watch", path });
-      const only = (...effects: readonly Effect<Configuration>[]) => ({ state, effects });
-      const calling = ({ caller, effects }: ReturnType<typeof call<ZnodeCommand>>) => ({
+      const withEffects = (...effects: readonly Effect<Configuration>[]) => ({ state, effects });
+      const fromCall = ({ caller, effects }: ReturnType<typeof call<ZnodeCommand>>) => ({
         state: caller,
         effects,
       });
       if (input.kind === "request") {
-        if (input.request === "follow") return only(watch);
+        if (input.request === "follow") return withEffects(watch);
         const create = { kind: "create", path, isSequential: false, owner: null } as const;
-        return calling(call(state, input.request === "create" ? create : { kind: "set", path }, now));
+        return fromCall(call(state, input.request === "create" ? create : { kind: "set", path }, now));
       }
-      if (input.kind === "timer" && input.timer === "call") return calling(callAgain(state, servers));
-      if (input.kind !== "message") return only(...ping());
+      if (input.kind === "timer" && input.timer === "call") return fromCall(callAgain(state, servers));
+      if (input.kind !== "message") return withEffects(...ping());
       const { message } = input;
-      if (message.kind === "version") return only(decide({ version: message.version }));
-      if (message.kind === "event") return looksAgain(self) ? only(watch) : only();
-      return message.kind === "reply" && isAwaited(state, message) ? calling(answered(state)) : only();
+      if (message.kind === "version") return withEffects(decide({ version: message.version }));
+      if (message.kind === "event") return looksAgain(self) ? withEffects(watch) : withEffects();
+      return message.kind === "reply" && isAwaited(state, message)
+        ? fromCall(answered(state))
+        : withEffects();
     },
   };
 }

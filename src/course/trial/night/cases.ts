@@ -16,7 +16,7 @@ export const cityOf = (place: Place): Place =>
   place === "Frankfurt" || place === "Singapore" ? place : "Mumbai";
 
 /** The one-way latency between two sites. */
-export function distance(from: Place, to: Place): Duration {
+export function siteLatency(from: Place, to: Place): Duration {
   if (from === to) return milliseconds(0.5);
   const cities = new Set([from, to].map(cityOf));
   if (cities.size === 1) return milliseconds(1);
@@ -25,7 +25,7 @@ export function distance(from: Place, to: Place): Duration {
 }
 
 /** A fault. It always hits whichever node leads at that moment, so that no design can dodge it. */
-export interface Blow {
+export interface SiteFault {
   readonly at: Time;
   readonly what:
     /** The machine stays down until somebody repairs it. */
@@ -43,7 +43,7 @@ export interface Case {
   /** Writes per second; `reads` is likewise a rate. */
   readonly writes: number;
   readonly reads: number;
-  readonly blows: readonly Blow[];
+  readonly blows: readonly SiteFault[];
   /** What a duplicate number or a stale read means in this business, such as "seats sold twice". */
   readonly damage: string;
   readonly goals: Goals;
@@ -123,7 +123,7 @@ export interface Answer {
 }
 
 /** How long a customer waits before retrying at another machine. */
-const patience: Duration = milliseconds(600);
+const retryTimeout: Duration = milliseconds(600);
 
 /**
  * Customers send requests to the nearest machine. A write takes the next number from a counter, such as a
@@ -138,7 +138,7 @@ export class Customers<V extends Vocabulary> {
   readonly #down = new Set<NodeId>();
   /** The counter's value in each machine's local copy. */
   readonly #copies: number[];
-  #told = 0;
+  #highestReturned = 0;
   #count = 0;
 
   constructor(places: readonly Place[], system: ComparedSystem<V>, read: (client: number) => V["request"]) {
@@ -166,21 +166,25 @@ export class Customers<V extends Vocabulary> {
   };
 
   come(to: "read" | "write", place: Place, now: Time): readonly Scheduled<V>["action"][] {
-    return this.#ask(this.#count++, { place, isWrite: to === "write", askedAt: now, known: this.#told }, now);
+    return this.#ask(
+      this.#count++,
+      { place, isWrite: to === "write", askedAt: now, known: this.#highestReturned },
+      now,
+    );
   }
 
   /** A local read: the nearest machine answers immediately from its own copy. */
   readCopy(place: Place, now: Time): void {
     const node = this.#nearest(place, []);
     if (node === null) return;
-    const customer = { place, isWrite: false, askedAt: now, known: this.#told, node, since: now };
-    this.#answer(customer, node, now + distance(place, this.#places[node]!), this.#copies[node]!);
+    const customer = { place, isWrite: false, askedAt: now, known: this.#highestReturned, node, since: now };
+    this.#answer(customer, node, now + siteLatency(place, this.#places[node]!), this.#copies[node]!);
   }
 
   /** Retries at another machine for each customer that has timed out or whose machine is down. */
   askAgain(now: Time): readonly Scheduled<V>["action"][] {
     return [...this.#waiting].flatMap(([client, customer]) =>
-      customer.since + patience > now && !this.#down.has(customer.node)
+      customer.since + retryTimeout > now && !this.#down.has(customer.node)
         ? []
         : this.#ask(client, customer, now, [customer.node]),
     );
@@ -190,9 +194,9 @@ export class Customers<V extends Vocabulary> {
     client: number,
     customer: Omit<Customer, "node" | "since">,
     now: Time,
-    not: readonly NodeId[] = [],
+    excluded: readonly NodeId[] = [],
   ): readonly Scheduled<V>["action"][] {
-    const node = this.#nearest(customer.place, not) ?? 0;
+    const node = this.#nearest(customer.place, excluded) ?? 0;
     this.#waiting.set(client, { ...customer, node, since: now });
     const request = customer.isWrite
       ? this.#system.sessions.ask({ kind: "execute", client, sequence: 0, command: 1 })
@@ -200,18 +204,18 @@ export class Customers<V extends Vocabulary> {
     return [{ kind: "request", node, request }];
   }
 
-  #nearest(place: Place, not: readonly NodeId[]): NodeId | null {
+  #nearest(place: Place, excluded: readonly NodeId[]): NodeId | null {
     const up = this.#places.flatMap((_, node) => (this.#down.has(node) ? [] : [node]));
-    const others = up.filter((node) => !not.includes(node));
-    const far = (node: NodeId): Duration => distance(place, this.#places[node]!);
-    return (others.length > 0 ? others : up).toSorted((a, b) => far(a) - far(b))[0] ?? null;
+    const others = up.filter((node) => !excluded.includes(node));
+    const latencyTo = (node: NodeId): Duration => siteLatency(place, this.#places[node]!);
+    return (others.length > 0 ? others : up).toSorted((a, b) => latencyTo(a) - latencyTo(b))[0] ?? null;
   }
 
   #answer(customer: Customer, node: NodeId, at: Time, result: number): void {
     const { place, isWrite, askedAt, known } = customer;
     // Add the round trip to the machine, because the simulator delivers requests instantly.
-    const took = at - askedAt + 2 * distance(place, this.#places[node]!);
+    const took = at - askedAt + 2 * siteLatency(place, this.#places[node]!);
     this.answers.push({ place, isWrite, askedAt, node, at, took, result, isOld: !isWrite && result < known });
-    if (isWrite) this.#told = Math.max(this.#told, result);
+    if (isWrite) this.#highestReturned = Math.max(this.#highestReturned, result);
   }
 }

@@ -14,7 +14,7 @@ import type { ComparedSystem } from "../../scenarios/comparison/compared-protoco
 import { findComparedProtocol } from "../../scenarios/index.ts";
 import { counterSystem, type CounterPaxos } from "../../scenarios/monitoring/clients.ts";
 import { anyGroupOf } from "../../scenarios/quorums.ts";
-import { distance, type Answer, type Case, type Place } from "./cases.ts";
+import { siteLatency, type Answer, type Case, type Place } from "./cases.ts";
 
 /** The choices that a learner makes when designing a system. */
 export interface Design {
@@ -41,11 +41,11 @@ export interface Design {
 
 /** Builds the designed system and passes it to `use`, along with a function that creates a read request. */
 export function withSystem<T>(
-  { protocol, places, quorums, reads, patience = 300 }: Design,
+  { protocol, places, quorums, reads, patience: electionTimeout = 300 }: Design,
   use: <V extends Vocabulary>(system: ComparedSystem<V>, read: (client: number) => V["request"]) => T,
 ): T {
   const count = places.length;
-  const timing = timingFor(protocol, places, milliseconds(patience));
+  const timing = timingFor(protocol, places, milliseconds(electionTimeout));
   if (protocol === "Raft" || protocol === "PBFT") {
     if (quorums !== undefined)
       throw new RangeError(`${protocol} has fixed quorums; only Multi-Paxos lets you choose their sizes.`);
@@ -79,11 +79,11 @@ function quorumsFor(protocol: Design["protocol"], count: number, sizes: Design["
 }
 
 /** Sends several heartbeats per election timeout, and retries only when no reply can still be in flight. */
-function timingFor(protocol: Design["protocol"], places: readonly Place[], patience: Duration) {
-  const farthest = Math.max(...places.flatMap((one) => places.map((other) => distance(one, other))));
+function timingFor(protocol: Design["protocol"], places: readonly Place[], electionTimeout: Duration) {
+  const farthest = Math.max(...places.flatMap((from) => places.map((to) => siteLatency(from, to))));
   return {
-    heartbeat: Math.max(milliseconds(20), Math.round(patience / 5)),
-    patience,
+    heartbeat: Math.max(milliseconds(20), Math.round(electionTimeout / 5)),
+    patience: electionTimeout,
     // Raft needs a spread of more than two round trips, or candidates in two cities keep splitting the vote.
     spread: Math.max(milliseconds(150), (protocol === "Raft" ? 5 : 3) * farthest),
     retry: Math.max(milliseconds(200), 4 * farthest),
@@ -125,13 +125,13 @@ export interface ShownNight extends Night {
   readonly isGood: boolean;
 }
 
-export function shown(story: Case, design: Design, night: Night): ShownNight {
-  const checks = checksOf(story, design, night);
+export function withReport(businessCase: Case, design: Design, night: Night): ShownNight {
+  const checks = checksOf(businessCase, design, night);
   const missed = checks.filter(({ reached }) => reached === "no").map(({ goal }) => goal);
   const isGood = missed.length === 0;
   const verdict = isGood ? "Each goal is reached." : `Not reached: ${missed.join("; ")}.`;
   const { answers, messages, woken, log } = night;
-  const bill = [
+  const costs = [
     {
       machines: design.places.length,
       "messages for each answer": Math.round((10 * messages) / Math.max(1, answers.length)) / 10,
@@ -139,12 +139,12 @@ export function shown(story: Case, design: Design, night: Night): ShownNight {
         woken.length === 0 ? "never" : woken.length === 1 ? "once" : `${woken.length} times`,
     },
   ];
-  const happened = log.map(({ at, what }) => ({
+  const events = log.map(({ at, what: label }) => ({
     "after (s)": Math.round(at / 100_000) / 10,
-    "what happened": what,
+    "what happened": label,
   }));
   return withDisplay({ ...night, checks, isGood }, () => {
-    const parts = [checks, bill, happened].map((rows) => mimeBundle(table(rows)));
+    const parts = [checks, costs, events].map((rows) => mimeBundle(table(rows)));
     return {
       "text/html": `<p><b>${verdict}</b></p>${parts.map((part) => part["text/html"]).join("")}`,
       "text/plain": [verdict, ...parts.map((part) => part["text/plain"])].join("\n\n"),
@@ -154,25 +154,25 @@ export function shown(story: Case, design: Design, night: Night): ShownNight {
 
 function checksOf({ damage, goals, reads }: Case, { places }: Design, night: Night): readonly Check[] {
   const { doubled, lost, old, silence, unanswered, write, read } = night;
-  const row = (goal: string, most: number, is: number, unit = ""): Check => {
-    const words = (value: number): string => `${Math.round(value).toLocaleString("en")}${unit}`;
+  const row = (goal: string, limit: number, actual: number, unit = ""): Check => {
+    const format = (value: number): string => `${Math.round(value).toLocaleString("en")}${unit}`;
     return {
       goal,
-      wanted: most === 0 ? "0" : `at most ${words(most)}`,
-      "that night": words(is),
-      reached: is <= most ? "yes" : "no",
+      wanted: limit === 0 ? "0" : `at most ${format(limit)}`,
+      "that night": format(actual),
+      reached: actual <= limit ? "yes" : "no",
     };
   };
   const ms = (span: Duration): number => span / 1_000;
-  const times = (what: string, waits: Night["write"], most: Duration): readonly Check[] =>
-    Object.entries(waits).map(([place, wait]) => row(`${what} from ${place}`, ms(most), ms(wait), " ms"));
+  const latencyChecks = (label: string, waits: Night["write"], limit: Duration): readonly Check[] =>
+    Object.entries(waits).map(([place, wait]) => row(`${label} from ${place}`, ms(limit), ms(wait), " ms"));
   return [
     // The number of a lost write is given out again, so it is among the doubled ones if the system goes on.
     row(damage, 0, old + Math.max(doubled, lost)),
     row("longest time without an answer", ms(goals.silence), ms(silence), " ms"),
     row("customers without any answer", 0, unanswered),
-    ...times(reads > 0 ? "a change" : "a request", write, goals.write),
-    ...(goals.read === undefined ? [] : times("a question", read, goals.read)),
+    ...latencyChecks(reads > 0 ? "a change" : "a request", write, goals.write),
+    ...(goals.read === undefined ? [] : latencyChecks("a question", read, goals.read)),
     row("machines", goals.machines, places.length),
   ];
 }

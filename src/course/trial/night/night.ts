@@ -14,21 +14,21 @@ import {
   cases,
   cityOf,
   Customers,
-  distance,
+  siteLatency,
   type Answer,
-  type Blow,
+  type SiteFault,
   type Case,
   type CaseName,
   type Place,
 } from "./cases.ts";
-import { shown, withSystem, type Design, type Night, type ShownNight } from "./design.ts";
+import { withReport, withSystem, type Design, type Night, type ShownNight } from "./design.ts";
 
-const opens = seconds(2);
-const closes = seconds(13);
-const ends = seconds(14);
+const opensAt = seconds(2);
+const closesAt = seconds(13);
+const endsAt = seconds(14);
 
 /** The time from an alarm until the crashed machine is repaired. */
-const repair = seconds(2);
+const repairTime = seconds(2);
 
 /**
  * Runs a design through the faults of a case. Every design faces the same faults, which always hit the
@@ -41,25 +41,32 @@ const repair = seconds(2);
  * @throws RangeError if the design is invalid.
  */
 export function playNight(name: CaseName, design: Design): ShownNight {
-  const story: Case = cases[name];
-  const nightOf = (blows: Case["blows"], places: readonly Place[]): Night =>
-    withSystem(design, (system, read) => play({ ...story, blows }, { ...design, places }, system, read));
-  const first = shown(story, design, nightOf(story.blows, design.places));
+  const businessCase: Case = cases[name];
+  const runWith = (faults: Case["blows"], places: readonly Place[]): Night =>
+    withSystem(design, (system, read) =>
+      play({ ...businessCase, blows: faults }, { ...design, places }, system, read),
+    );
+  const first = withReport(businessCase, design, runWith(businessCase.blows, design.places));
   if (!first.isGood) return first;
   for (const place of new Set(design.places)) {
     const places = [place, ...design.places.toSpliced(design.places.indexOf(place), 1)];
-    for (const blow of story.blows.filter(({ what }) => what !== "the leader's machine dies")) {
-      const night = nightOf([blow], places);
-      const log = [{ at: 0, what: `in a further night, ${place} leads` }, ...night.log];
-      const again = shown(story, design, { ...night, write: first.write, read: first.read, log });
-      if (!again.isGood) return again;
+    for (const fault of businessCase.blows.filter(({ what }) => what !== "the leader's machine dies")) {
+      const result = runWith([fault], places);
+      const log = [{ at: 0, what: `in a further night, ${place} leads` }, ...result.log];
+      const rerun = withReport(businessCase, design, {
+        ...result,
+        write: first.write,
+        read: first.read,
+        log,
+      });
+      if (!rerun.isGood) return rerun;
     }
   }
   return first;
 }
 
 function play<V extends Vocabulary>(
-  story: Case,
+  businessCase: Case,
   design: Design,
   system: ComparedSystem<V>,
   read: (client: number) => V["request"],
@@ -67,7 +74,7 @@ function play<V extends Vocabulary>(
   const { places, alarm = "none" } = design;
   const customers = new Customers(places, system, read);
   const meter = new Meter(system.lens);
-  const watch = new AlarmMonitor(
+  const alarms = new AlarmMonitor(
     system.lens,
     alarm === "none"
       ? []
@@ -79,21 +86,24 @@ function play<V extends Vocabulary>(
   const woken: Time[] = [];
   // When customers are in several cities, a fault takes out a whole city, whichever buildings the design
   // names.
-  const sites = new Set(story.customersIn.map(cityOf)).size > 1 ? places.map(cityOf) : places;
-  const placeOf = (nth: number): Place => story.customersIn[nth % story.customersIn.length]!;
+  const sites = new Set(businessCase.customersIn.map(cityOf)).size > 1 ? places.map(cityOf) : places;
+  const customerSite = (index: number): Place =>
+    businessCase.customersIn[index % businessCase.customersIn.length]!;
   let messages = 0;
-  const answerAlarm = onCall(watch, damage, woken);
+  const answerAlarm = onCall(alarms, damage, woken);
 
   const moments: Moment<V>[] = [
-    ...every(seconds(1) / story.writes, (at, nth) => customers.come("write", placeOf(nth), at)),
-    ...every(seconds(1) / story.reads, (at, nth) => {
-      if (design.reads !== "from any copy") return customers.come("read", placeOf(nth), at);
-      customers.readCopy(placeOf(nth), at);
+    ...every(seconds(1) / businessCase.writes, (at, index) =>
+      customers.come("write", customerSite(index), at),
+    ),
+    ...every(seconds(1) / businessCase.reads, (at, index) => {
+      if (design.reads !== "from any copy") return customers.come("read", customerSite(index), at);
+      customers.readCopy(customerSite(index), at);
       return [];
     }),
-    ...every(milliseconds(50), (at) => customers.askAgain(at), ends),
-    ...every(milliseconds(100), answerAlarm, ends),
-    ...story.blows.flatMap((blow) => momentsOf<V>(blow, sites, () => meter.leader ?? 0, damage)),
+    ...every(milliseconds(50), (at) => customers.askAgain(at), endsAt),
+    ...every(milliseconds(100), answerAlarm, endsAt),
+    ...businessCase.blows.flatMap((fault) => faultActions<V>(fault, sites, () => meter.leader ?? 0, damage)),
   ];
   simulate<V>({
     protocol: system.protocol,
@@ -105,17 +115,17 @@ function play<V extends Vocabulary>(
     decisions: "off",
     observer: (event) => {
       meter.observe(event);
-      watch.observe(event);
+      alarms.observe(event);
       customers.observe(event);
       if (event.kind === "send" && event.to !== event.node) messages++;
     },
-    untilTime: ends,
+    untilTime: endsAt,
     untilSteps: Infinity,
   });
   const lost = customers.answers.filter(
     ({ isWrite, node, askedAt }) => isWrite && askedAt >= (damage.burning.get(node) ?? Infinity),
   ).length;
-  return reportOf(customers.answers, story, { messages, woken, log, lost });
+  return reportOf(customers.answers, businessCase, { messages, woken, log, lost });
 }
 
 /**
@@ -124,22 +134,22 @@ function play<V extends Vocabulary>(
  * @param woken - Receives the time of each page.
  */
 function onCall<V extends Vocabulary>(
-  watch: AlarmMonitor<V>,
+  alarms: AlarmMonitor<V>,
   { dead, log }: Damage,
   woken: Time[],
 ): (at: Time) => Actions<V> {
   let isAwake = false;
   return (at) => {
-    if ((woken.at(-1) ?? -Infinity) + repair > at) return [];
+    if ((woken.at(-1) ?? -Infinity) + repairTime > at) return [];
     if (isAwake) {
       isAwake = false;
-      const back = dead.splice(0);
+      const repaired = dead.splice(0);
       const what =
-        back.length === 0 ? "there is nothing that one can repair" : "the dead machine has been repaired";
+        repaired.length === 0 ? "there is nothing that one can repair" : "the dead machine has been repaired";
       log.push({ at, what });
-      return back.map((node) => ({ kind: "restart", node }));
+      return repaired.map((node) => ({ kind: "restart", node }));
     }
-    isAwake = watch.report(at).alarms.some(({ clearedAt }) => clearedAt === null);
+    isAwake = alarms.report(at).alarms.some(({ clearedAt }) => clearedAt === null);
     if (isAwake) {
       woken.push(at);
       log.push({ at, what: "an alarm wakes somebody" });
@@ -160,8 +170,8 @@ interface Damage {
 type Actions<V extends Vocabulary> = readonly Scheduled<V>["action"][];
 
 /** The actions that start and end a fault. */
-function momentsOf<V extends Vocabulary>(
-  { at, what }: Blow,
+function faultActions<V extends Vocabulary>(
+  { at, what }: SiteFault,
   sites: readonly Place[],
   leaderNow: () => NodeId,
   { dead, burning, log }: Damage,
@@ -209,7 +219,7 @@ function seedWhereFirstLeads<V extends Vocabulary>(
       network: networkOf(places),
       trace: "off",
       observer: meter.observe,
-      untilTime: opens,
+      untilTime: opensAt,
     });
     if (meter.leader === 0) return seed;
   }
@@ -218,12 +228,12 @@ function seedWhereFirstLeads<V extends Vocabulary>(
 
 function every<V extends Vocabulary>(
   step: Duration,
-  happens: (at: Time, nth: number) => Actions<V>,
-  until = closes,
+  happens: (at: Time, index: number) => Actions<V>,
+  until = closesAt,
 ): readonly Moment<V>[] {
-  return Array.from({ length: Math.floor((until - opens) / step) }, (_, nth) => ({
-    at: opens + Math.floor(nth * step),
-    happens: (at: Time) => happens(at, nth),
+  return Array.from({ length: Math.floor((until - opensAt) / step) }, (_, index) => ({
+    at: opensAt + Math.floor(index * step),
+    happens: (at: Time) => happens(at, index),
   }));
 }
 
@@ -234,15 +244,15 @@ function networkOf(places: readonly Place[]): Network {
     duplication: 0,
     ordering: "fifo",
     link: (from, to) => {
-      const far = distance(places[from]!, places[to]!);
-      return { latency: { kind: "uniform", min: far, max: Math.round(far * 1.2) } };
+      const latency = siteLatency(places[from]!, places[to]!);
+      return { latency: { kind: "uniform", min: latency, max: Math.round(latency * 1.2) } };
     },
   };
 }
 
 function reportOf(
   answers: readonly Answer[],
-  { writes, reads, customersIn, blows }: Case,
+  { writes, reads, customersIn, blows: faults }: Case,
   rest: Pick<Night, "messages" | "woken" | "log" | "lost">,
 ): Night {
   const written = answers.filter(({ isWrite }) => isWrite);
@@ -250,20 +260,22 @@ function reportOf(
     Object.fromEntries(
       customersIn.map((place) => {
         const took = answers
-          .filter((one) => one.place === place && one.isWrite === isWrite && one.at < blows[0]!.at)
-          .map((one) => one.took);
+          .filter(
+            (answer) => answer.place === place && answer.isWrite === isWrite && answer.at < faults[0]!.at,
+          )
+          .map((answer) => answer.took);
         return [place, took.length === 0 ? Infinity : distributionOf(took).p50];
       }),
     );
-  const moments = [opens, ...written.map(({ at }) => at).toSorted((a, b) => a - b), closes];
-  const asked = ((closes - opens) / seconds(1)) * (writes + reads);
+  const moments = [opensAt, ...written.map(({ at }) => at).toSorted((a, b) => a - b), closesAt];
+  const asked = ((closesAt - opensAt) / seconds(1)) * (writes + reads);
   return {
     ...rest,
     answers,
     doubled: written.length - new Set(written.map(({ result }) => result)).size,
     old: answers.filter(({ isOld }) => isOld).length,
     unanswered: Math.round(asked) - answers.length,
-    silence: Math.max(...moments.slice(1).map((at, nth) => Math.min(at, closes) - moments[nth]!)),
+    silence: Math.max(...moments.slice(1).map((at, index) => Math.min(at, closesAt) - moments[index]!)),
     write: median(true),
     read: median(false),
   };

@@ -17,7 +17,7 @@ import { separateRoles, verify, type SeparateRoles, type VerificationResult } fr
 type V = SingleDecree<string>;
 
 /** A fault scenario for testing liveness on five nodes. A majority of them is up at the end. */
-interface Evening {
+interface FaultScenario {
   readonly name: string;
   readonly schedule: readonly Scheduled<V>[];
   readonly loss?: number;
@@ -25,7 +25,7 @@ interface Evening {
 
 const [bandra, kurla, andheri, dadar, colaba] = nodes(5) as [NodeId, NodeId, NodeId, NodeId, NodeId];
 
-const evenings: readonly Evening[] = [
+const faultScenarios: readonly FaultScenario[] = [
   { name: "nothing fails", schedule: [propose(bandra, "drains")] },
   {
     name: "two wards are down",
@@ -49,8 +49,13 @@ const evenings: readonly Evening[] = [
 /**
  * Runs `count` nodes under the given rules for a minute, or until every live node has learned the decision.
  */
-function playEvening(changed: Partial<PaxosRules>, evening: Evening, seed: number, count = 5): Run<V> {
-  const rules = { ...soundPaxosRules, ...changed };
+function simulateScenario(
+  overrides: Partial<PaxosRules>,
+  faultScenario: FaultScenario,
+  seed: number,
+  count = 5,
+): Run<V> {
+  const rules = { ...soundPaxosRules, ...overrides };
   // Start at round 9, so that a rule which compares ballots as strings fails at round 10.
   const nextBallot: PaxosRules["nextBallot"] = (node, highest) =>
     rules.nextBallot(node, highest ?? { round: 8, node });
@@ -64,8 +69,8 @@ function playEvening(changed: Partial<PaxosRules>, evening: Evening, seed: numbe
     protocol: counting(protocol, rules.isPromise),
     nodes: committee.slice(0, count),
     seed,
-    network: { ...steadyNetwork, loss: evening.loss ?? 0 },
-    schedule: evening.schedule.filter(({ action }) => !("node" in action) || action.node < count),
+    network: { ...steadyNetwork, loss: faultScenario.loss ?? 0 },
+    schedule: faultScenario.schedule.filter(({ action }) => !("node" in action) || action.node < count),
     untilTime: seconds(60),
   });
 }
@@ -114,27 +119,27 @@ export async function trial<Version extends string>(
 ): Promise<Findings<Version>> {
   const found: [string, Finding][] = [];
   for (const [version, rules] of Object.entries<Partial<PaxosRules>>(versions)) {
-    found.push([version, await tried(rules, bounds)]);
+    found.push([version, await judgeRules(rules, bounds)]);
   }
   return findings(Object.fromEntries(found) as Findings<Version>);
 }
 
-async function tried(rules: Partial<PaxosRules>, bounds: Bounds): Promise<Finding> {
+async function judgeRules(rules: Partial<PaxosRules>, bounds: Bounds): Promise<Finding> {
   const result = await allRuns(rules, bounds);
   if (result.outcome.kind === "violated") {
     const steps = result.counterexample?.story.length ?? 0;
     return { verdict: "unsafe", because: `two plans are chosen after ${steps} steps`, run: result };
   }
-  const lived = evenings.map((evening) => live(rules, evening));
-  const endless = lived.find(({ isStuck }) => isStuck);
-  if (endless !== undefined) {
-    const { evening } = endless;
-    const because = `when ${evening.name}, nothing is chosen in a minute`;
-    return { verdict: "stuck", because, run: playEvening(rules, evening, 1, 3) };
+  const results = faultScenarios.map((faultScenario) => testLiveness(rules, faultScenario));
+  const stuck = results.find(({ isStuck }) => isStuck);
+  if (stuck !== undefined) {
+    const { evening: faultScenario } = stuck;
+    const because = `when ${faultScenario.name}, nothing is chosen in a minute`;
+    return { verdict: "stuck", because, run: simulateScenario(rules, faultScenario, 1, 3) };
   }
   const states = `${result.report.states.toLocaleString("en")} states`;
-  const [worst] = lived.toSorted((a, b) => b.share - a.share);
-  if (worst!.share > muchMore) {
+  const [worst] = results.toSorted((a, b) => b.share - a.share);
+  if (worst!.share > wastefulRatio) {
     const percent = Math.round((worst!.share - 1) * 100);
     const because = `when ${worst!.evening.name}, it needs ${percent} % more messages`;
     return { verdict: "wasteful", because, run: null };
@@ -142,7 +147,7 @@ async function tried(rules: Partial<PaxosRules>, bounds: Bounds): Promise<Findin
   return { verdict: "sound", because: `no bad run among ${states}, and every evening ends`, run: null };
 }
 
-const heard = ["promise", "refusal", "timeout"] as const;
+const responses = ["promise", "refusal", "timeout"] as const;
 const refusal = { kind: "nack", ballot: { round: 1, node: 3 }, promised: { round: 1, node: 4 } } as const;
 
 /** Model-checks Paxos with three acceptors and two proposers, with some rules replaced. */
@@ -151,18 +156,18 @@ export async function allRuns(
   bounds: Bounds = {},
 ): Promise<VerificationResult<SingleDecree<string>>> {
   const { isPromise, mayAsk } = { ...soundPaxosRules, ...rules };
-  const isSwayed = heard.some((a) =>
-    heard.some((b) => mayAsk?.([a, b, "refusal"], 3) !== mayAsk?.([a, b, "timeout"], 3)),
+  const reactsToNacks = responses.some((a) =>
+    responses.some((b) => mayAsk?.([a, b, "refusal"], 3) !== mayAsk?.([a, b, "timeout"], 3)),
   );
-  const isAlike = rules.asks === undefined && !("crashes" in bounds) && !("duplicate" in bounds);
+  const isSymmetric = rules.asks === undefined && !("crashes" in bounds) && !("duplicate" in bounds);
   const size: SeparateRoles = {
     acceptors: 3,
     proposers: 2,
-    ballots: isAlike ? 3 : 2,
+    ballots: isSymmetric ? 3 : 2,
     // Leaving out nacks saves many states, and loses nothing unless the rules treat a nack differently from
     // silence.
-    nacks: isPromise(refusal) || isSwayed ? "said" : "unsaid",
-    acceptorsAre: isAlike ? "alike" : "told apart",
+    nacks: isPromise(refusal) || reactsToNacks ? "said" : "unsaid",
+    acceptorsAre: isSymmetric ? "alike" : "told apart",
     ...bounds,
   };
   const model = separateRoles(size, rolesBy(rules));
@@ -173,23 +178,23 @@ export async function allRuns(
 }
 
 /** The ratio of messages to the correct rules above which a version counts as wasteful. */
-const muchMore = 1.25;
+const wastefulRatio = 1.25;
 const seeds = seedsUpTo(20);
 
-interface Lived {
-  readonly evening: Evening;
+interface LivenessResult {
+  readonly evening: FaultScenario;
   readonly isStuck: boolean;
   /** The number of messages, relative to the correct rules. */
   readonly share: number;
 }
 
-function live(rules: Partial<PaxosRules>, evening: Evening): Lived {
-  const runs = seeds.map((seed) => playEvening(rules, evening, seed));
-  const usual = seeds.map((seed) => playEvening({}, evening, seed));
+function testLiveness(rules: Partial<PaxosRules>, faultScenario: FaultScenario): LivenessResult {
+  const runs = seeds.map((seed) => simulateScenario(rules, faultScenario, seed));
+  const baseline = seeds.map((seed) => simulateScenario({}, faultScenario, seed));
   return {
-    evening,
+    evening: faultScenario,
     isStuck: runs.some(({ decisions }) => decisions.length === 0),
-    share: messagesIn(runs) / messagesIn(usual),
+    share: messagesIn(runs) / messagesIn(baseline),
   };
 }
 
@@ -204,9 +209,9 @@ export function wrongStep(result: VerificationResult<SingleDecree<string>> | und
   if (run === undefined) return "No run breaks this rule.";
   return player(run, {
     title: "Two plans are chosen. In which step does a node go wrong?",
-    diagnose: usualRoles,
+    diagnose: correctProtocol,
   });
 }
 
 /** The correct protocol for the model in `allRuns`: three acceptors, two proposers and a learner. */
-const usualRoles = separateRoles({ acceptors: 3, proposers: 2, ballots: 3, nacks: "unsaid" }).protocol;
+const correctProtocol = separateRoles({ acceptors: 3, proposers: 2, ballots: 3, nacks: "unsaid" }).protocol;

@@ -29,7 +29,7 @@ export async function whoGoesOn(): Promise<Findings<"as written" | "mended">> {
       protocol: monitored,
       nodes: ["Bandra", "Kurla", "the monitor"],
       requests: [0, 1].map((node) => ({ node, request: { kind: "pay" as const } })),
-      properties: [onePays],
+      properties: [noSplitBrain],
     },
     { phrases: monitorPhrases },
   );
@@ -55,15 +55,15 @@ export function phasesForEach(): Findings<"as written" | "mended"> {
   const { run, delays } = bothPhases();
   const messages = sentIn(run.trace).filter(({ node, to }) => to !== node).length;
   const leader = comparedProtocols[0]!.calm({ f: 1, seed: 1 }).atLeader!;
-  const words = (sent: number, waits: number): string =>
+  const describeCost = (sent: number, waits: number): string =>
     `a command needs ${sent} messages, and ${waits} message delays`;
   return findings({
     "as written": {
       verdict: messages > leader.messages ? "wasteful" : "sound",
-      because: words(messages, delays),
+      because: describeCost(messages, delays),
       run,
     },
-    mended: { verdict: "sound", because: words(leader.messages, leader.delays), run: null },
+    mended: { verdict: "sound", because: describeCost(leader.messages, leader.delays), run: null },
   });
 }
 
@@ -81,7 +81,7 @@ export interface Monitored {
 }
 
 const [bandra, kurla, monitor] = [0, 1, 2] as const;
-const patience = 100_000;
+const monitorTimeout = 100_000;
 
 const monitored: Protocol<Monitored> = {
   name: "two wards and a monitor",
@@ -90,7 +90,7 @@ const monitored: Protocol<Monitored> = {
     switch (input.kind) {
       case "start":
         if (self !== monitor) return unchanged(state);
-        return { state, effects: [setTimer("no answer", patience)] };
+        return { state, effects: [setTimer("no answer", monitorTimeout)] };
       case "timer":
         return { state, effects: [send(bandra, { kind: "off" }), send(kurla, { kind: "on" })] };
       case "message":
@@ -105,7 +105,7 @@ const monitored: Protocol<Monitored> = {
 /**
  * No split brain: once Kurla has made a payment, Bandra, which does not know of it, must not make another.
  */
-const onePays: Property<Monitored, { readonly last: NodeId; readonly isBroken: boolean }> = {
+const noSplitBrain: Property<Monitored, { readonly last: NodeId; readonly isBroken: boolean }> = {
   name: "only one ward pays out of the fund",
   initial: { last: bandra, isBroken: false },
   watches: ["decide"],
@@ -127,24 +127,24 @@ const monitorPhrases: Phrasebook<Monitored> = {
 
 /** Computes the verdict on each of several short claims by running it. Lesson 12 quizzes on most of them. */
 export async function quizVerdicts(): Promise<Readonly<Record<string, Verdict>>> {
-  const { note: deaf } = await trial({ note: { givesUp: () => false } });
+  const { note: ignoresNacks } = await trial({ note: { givesUp: () => false } });
   return {
-    "next ballot for the next value": await searched(numbered),
-    "one refusal is ignored": deaf.verdict,
-    "three of four have answered": await searched(anyThree),
+    "next ballot for the next value": await checkSafety(ballotPerValue),
+    "one refusal is ignored": ignoresNacks.verdict,
+    "three of four have answered": await checkSafety(anyThreeVotes),
     "the batch is done": lostPayments() > 0 ? "unsafe" : "sound",
     "new members from the next slot on": isLogBroken() ? "unsafe" : "sound",
     "half of the followers": commitsWithoutOne() ? "sound" : "stuck",
-    "the ledger compares lock numbers": await searched(fenced),
+    "the ledger compares lock numbers": await checkSafety(fenced),
   };
 }
 
-async function searched<V extends Vocabulary>(model: Model<V>): Promise<Verdict> {
+async function checkSafety<V extends Vocabulary>(model: Model<V>): Promise<Verdict> {
   const { outcome } = await verify(model, { onProgress: () => undefined });
   return outcome.kind === "held" ? "sound" : "unsafe";
 }
 
-const numbered = {
+const ballotPerValue = {
   protocol: sequence(3, (ballot, index) => ({ ballot: ballot + index })),
   nodes: 3,
   requests: [{ node: 0, request: { kind: "propose" as const, values: ["drains", "pumps"] } }],
@@ -152,7 +152,7 @@ const numbered = {
 };
 
 /** Fast Paxos with four acceptors and a wrong rule: any three votes choose a value, even if they differ. */
-const anyThree = fastPaxosModel({
+const anyThreeVotes = fastPaxosModel({
   quorums: fastPaxosQuorums(nodes(4)),
   rounds: 1,
   configuration: {

@@ -10,7 +10,7 @@ import {
 import { distributionOf, type Distribution } from "../../../../engine/monitoring/index.ts";
 import { costs, simulate } from "../../../../engine/sim/index.ts";
 import { WireMeter } from "../../../../engine/wire/index.ts";
-import { numbersBelow, protocolCalled } from "../../scenario.ts";
+import { numbersBelow, findProtocol } from "../../scenario.ts";
 import { constantNetwork, reliableNetwork } from "../../schedule.ts";
 import {
   opening,
@@ -44,16 +44,16 @@ const delay: Duration = milliseconds(1);
 const commands = 100;
 
 /** Long enough for all messages of one command to arrive before the next command. */
-const every: Duration = milliseconds(40);
-const endsAt: Time = opening + (commands + 1) * every;
+const interval: Duration = milliseconds(40);
+const endsAt: Time = opening + (commands + 1) * interval;
 
 /** Measures the cost per command by subtracting an idle run from a run with commands. */
-function commandCost<V extends Vocabulary>(served: ServedProtocol<V>, f: number): CommandCost {
-  const replicas = served.replicasFor(f);
-  const [idle, busy] = [measuredRun(served, replicas, 0), measuredRun(served, replicas, commands)];
+function commandCost<V extends Vocabulary>(system: ServedProtocol<V>, f: number): CommandCost {
+  const replicas = system.replicasFor(f);
+  const [idle, busy] = [measuredRun(system, replicas, 0), measuredRun(system, replicas, commands)];
   if (busy.answers < commands)
-    throw new Error(`${served.name} answered only ${busy.answers} of ${commands} commands.`);
-  const perCommand = (what: keyof typeof busy): number => (busy[what] - idle[what]) / commands;
+    throw new Error(`${system.name} answered only ${busy.answers} of ${commands} commands.`);
+  const perCommand = (metric: keyof typeof busy): number => (busy[metric] - idle[metric]) / commands;
   return {
     replicas,
     delays: perCommand("waited") / delay,
@@ -64,17 +64,17 @@ function commandCost<V extends Vocabulary>(served: ServedProtocol<V>, f: number)
   };
 }
 
-function measuredRun<V extends Vocabulary>(served: ServedProtocol<V>, replicas: number, count: number) {
-  const { meter, setup, ask, answerIn } = servedGroup(served, replicas, { patience: delay * 200, batch: 1 });
+function measuredRun<V extends Vocabulary>(system: ServedProtocol<V>, replicas: number, count: number) {
+  const { meter, setup, ask, answerIn } = servedGroup(system, replicas, { patience: delay * 200, batch: 1 });
   const wire = new WireMeter<V>({ encoding: realSizes() });
-  const askedAt = (client: number): Time => opening + client * every;
-  let [answers, waited] = [0, 0];
+  const askedAt = (client: number): Time => opening + client * interval;
+  let [answers, totalLatency] = [0, 0];
   simulate<V>({
     ...setup,
     seed: 1,
     network: constantNetwork(delay, "fifo"),
     schedule: [
-      ...served.opening(replicas),
+      ...system.opening(replicas),
       ...numbersBelow(count).map((client) => ask(askedAt(client), client)),
     ],
     untilTime: endsAt,
@@ -83,11 +83,11 @@ function measuredRun<V extends Vocabulary>(served: ServedProtocol<V>, replicas: 
       const answer = answerIn(event);
       if (answer === null) return;
       answers++;
-      waited += event.at - askedAt(answer.client);
+      totalLatency += event.at - askedAt(answer.client);
     },
   });
   const { messages, bytes } = wire.reading.total;
-  return { answers, waited, messages, bytes, ...meter.count };
+  return { answers, waited: totalLatency, messages, bytes, ...meter.count };
 }
 
 /** A protocol in the comparison of crash tolerance with Byzantine fault tolerance. */
@@ -108,15 +108,15 @@ export const faultTolerantProtocols: readonly FaultTolerantProtocol[] = [
   measurable(servedQuickHotStuff),
 ];
 
-function measurable<V extends Vocabulary>(served: ServedProtocol<V>): FaultTolerantProtocol {
-  const { name, tolerates, replicasFor } = served;
-  const loaded: FaultTolerantProtocol["loaded"] = (load) => measureLoad(served, { ...loadDefaults, ...load });
-  return { name, tolerates, replicasFor, alone: (f) => commandCost(served, f), loaded };
+function measurable<V extends Vocabulary>(system: ServedProtocol<V>): FaultTolerantProtocol {
+  const { name, tolerates, replicasFor } = system;
+  const loaded: FaultTolerantProtocol["loaded"] = (load) => measureLoad(system, { ...loadDefaults, ...load });
+  return { name, tolerates, replicasFor, alone: (f) => commandCost(system, f), loaded };
 }
 
 /** @throws RangeError for an unknown name. */
 export const findFaultTolerantProtocol = (name: string): FaultTolerantProtocol =>
-  protocolCalled(name, faultTolerantProtocols);
+  findProtocol(name, faultTolerantProtocols);
 
 export interface LoadOptions {
   readonly f: number;
@@ -160,10 +160,10 @@ export const loadDefaults: Omit<LoadOptions, "f" | "seed"> = {
 };
 
 /** Measures the maximum throughput. The clients' node does its work in no time, so it is never the bottleneck. */
-function measureLoad<V extends Vocabulary>(served: ServedProtocol<V>, options: LoadOptions): Load {
+function measureLoad<V extends Vocabulary>(system: ServedProtocol<V>, options: LoadOptions): Load {
   const { f, seed, clients, batch, signatures, handle, send, latency, jitter, warmUp, length } = options;
-  const replicas = served.replicasFor(f);
-  const { meter, setup, ask, answerIn } = servedGroup(served, replicas, { patience: seconds(2), batch });
+  const replicas = system.replicasFor(f);
+  const { meter, setup, ask, answerIn } = servedGroup(system, replicas, { patience: seconds(2), batch });
   const plainWork = costs<V>({ handle, send, persist: 0 });
   const start = (client: number) => ask(opening + Math.floor((4 * latency * client) / clients), client);
   // Answers arrive in bursts, one per block, so a fixed measurement window would bias every seed alike.
@@ -183,9 +183,9 @@ function measureLoad<V extends Vocabulary>(served: ServedProtocol<V>, options: L
       before = meter.count;
       return meter.last === replicas ? 0 : plainWork(input, effects) + signing;
     },
-    schedule: [...served.opening(replicas), ...numbersBelow(clients).map(start)],
+    schedule: [...system.opening(replicas), ...numbersBelow(clients).map(start)],
     clients: ({ at, node, decision }) => {
-      const answer = node === replicas ? served.answered(decision) : null;
+      const answer = node === replicas ? system.answered(decision) : null;
       return answer === null ? [] : [ask(at, answer.client, answer.sequence + 1)];
     },
     decisions: "off",

@@ -107,12 +107,12 @@ export const servedPbft: ServedProtocol<Pbft<number, number, number>> = {
   opening: () => [],
 };
 
-export const servedHotStuff = hotStuffWith("HotStuff", "leader");
+export const servedHotStuff = createServedHotStuff("HotStuff", "leader");
 
 /** HotStuff with votes sent straight to the next leader, which saves one message delay per view. */
-export const servedQuickHotStuff = hotStuffWith("HotStuff, votes to the next leader", "next leader");
+export const servedQuickHotStuff = createServedHotStuff("HotStuff, votes to the next leader", "next leader");
 
-function hotStuffWith(
+function createServedHotStuff(
   name: string,
   votesTo: "leader" | "next leader",
 ): ServedProtocol<HotStuff<number, number, number>> {
@@ -134,14 +134,16 @@ function hotStuffWith(
   };
 }
 
-type Tally = MultiPaxos<number, number, number>;
+type CounterPaxos = MultiPaxos<number, number, number>;
 
 /** Messages between a client and the leader. PBFT and HotStuff have such messages of their own. */
 type ClientMessage =
   | { readonly kind: "ask"; readonly command: Execute<number> }
   | { readonly kind: "answer"; readonly client: number; readonly sequence: number; readonly result: number };
 
-type ServedPaxos = Omit<Tally, "message"> & { readonly message: Tally["message"] | ClientMessage };
+type ServedPaxos = Omit<CounterPaxos, "message"> & {
+  readonly message: CounterPaxos["message"] | ClientMessage;
+};
 
 /** Node 0 becomes leader: the others start after it, and their election timers are too long to compete. */
 const leader: NodeId = 0;
@@ -163,14 +165,14 @@ function paxosWithClients(replicas: number, { batch }: ServedOptions): Protocol<
     name: inner.name,
     initial: (self) => inner.initial(self),
     step(state, input, context) {
-      if (context.self === replicas) return stepOfClients(state, input);
-      const { state: next, effects } = inner.step(state, withoutClientMessage(input), context);
+      if (context.self === replicas) return stepClientNode(state, input);
+      const { state: next, effects } = inner.step(state, toReplicaInput(input), context);
       return { state: next, effects: effects.map((effect) => sendAnswer(effect, replicas)) };
     },
   };
 }
 
-function stepOfClients(state: Tally["state"], input: Input<ServedPaxos>): Transition<ServedPaxos> {
+function stepClientNode(state: CounterPaxos["state"], input: Input<ServedPaxos>): Transition<ServedPaxos> {
   if (input.kind === "request" && input.request.kind === "execute") {
     return { state, effects: [send(leader, { kind: "ask", command: input.request })] };
   }
@@ -178,7 +180,7 @@ function stepOfClients(state: Tally["state"], input: Input<ServedPaxos>): Transi
   return { state, effects: [decide({ ...input.message, kind: "answered" })] };
 }
 
-function withoutClientMessage(input: Input<ServedPaxos>): Input<Tally> {
+function toReplicaInput(input: Input<ServedPaxos>): Input<CounterPaxos> {
   if (input.kind !== "message") return input;
   const { from, message } = input;
   if (message.kind === "ask") return { kind: "request", request: message.command };
@@ -186,8 +188,8 @@ function withoutClientMessage(input: Input<ServedPaxos>): Input<Tally> {
   return { kind: "message", from, message };
 }
 
-function sendAnswer(effect: Effect<Tally>, desk: NodeId): Effect<ServedPaxos> {
+function sendAnswer(effect: Effect<CounterPaxos>, clientNode: NodeId): Effect<ServedPaxos> {
   if (effect.kind !== "decide" || effect.decision.kind !== "answered") return effect;
   const { client, sequence, result } = effect.decision;
-  return send(desk, { kind: "answer", client, sequence, result });
+  return send(clientNode, { kind: "answer", client, sequence, result });
 }

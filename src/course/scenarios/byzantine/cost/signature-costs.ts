@@ -72,15 +72,15 @@ export class SignatureMeter {
   #isNew(author: string, seal: Seal): boolean {
     let known = this.#known.get(this.#self);
     if (known === undefined) this.#known.set(this.#self, (known = new Set()));
-    const signature = `${author} ${seal}`;
-    if (known.has(signature)) return false;
-    known.add(signature);
+    const signatureBytes = `${author} ${seal}`;
+    if (known.has(signatureBytes)) return false;
+    known.add(signatureBytes);
     return true;
   }
 }
 
 /** The length of an Ed25519 signature (RFC 8032) and of a SHA-256 digest, in bytes. */
-const [signature, digest] = [64, 32];
+const [signatureBytes, digestBytes] = [64, 32];
 
 /** Whether a certificate lists its signatures, or holds one threshold signature, as in HotStuff's paper (section 3). */
 export type Certificates = "listed" | "threshold";
@@ -101,8 +101,8 @@ const isSignature = (name: string, certificates: Certificates): boolean =>
  * @param name - The name of the field that holds `data`.
  */
 function withRealLengths(data: unknown, certificates: Certificates, name = ""): unknown {
-  if (isSignature(name, certificates)) return "x".repeat(signature);
-  if ((name === "digest" || name === "block") && typeof data === "string") return "x".repeat(digest);
+  if (isSignature(name, certificates)) return "x".repeat(signatureBytes);
+  if ((name === "digest" || name === "block") && typeof data === "string") return "x".repeat(digestBytes);
   if (typeof data !== "object" || data === null) return data;
   if (Array.isArray(data)) return data.map((item) => withRealLengths(item, certificates));
   return Object.fromEntries(

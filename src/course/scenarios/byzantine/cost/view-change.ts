@@ -35,8 +35,8 @@ export interface ReplicaTraffic {
   readonly signatures: number;
 }
 
-const asksAt: Time = opening + milliseconds(200);
-const crashesAt: Time = asksAt - milliseconds(1);
+const requestAt: Time = opening + milliseconds(200);
+const crashesAt: Time = requestAt - milliseconds(1);
 
 /**
  * One command is executed without faults; then the current or next leader crashes, and a second command
@@ -53,7 +53,7 @@ function viewChangeCost<V extends Vocabulary>(
       { kind: "uniform", min: milliseconds(1), max: milliseconds(1.2) },
       "fifo",
     );
-    const schedule = [...faults, ask(opening, first), ask(asksAt, second)];
+    const schedule = [...faults, ask(opening, firstClient), ask(requestAt, secondClient)];
     simulate<V>({ ...setup, seed, network, schedule, decisions: "off", untilTime, observer });
   }
   // Find out which node to crash by doing a fault-free run first.
@@ -64,22 +64,23 @@ function viewChangeCost<V extends Vocabulary>(
   });
   const sent: V["message"][] = [];
   let executedAt: Time | null = null;
-  run([crash(leader!, crashesAt)], asksAt + milliseconds(3_000), (event) => {
+  run([crash(leader!, crashesAt)], requestAt + milliseconds(3_000), (event) => {
     if (executedAt !== null || event.at < crashesAt) return;
     const executed = event.kind === "decide" ? served.executed(event.decision) : null;
-    if (executed?.some(({ client }) => client === second)) executedAt = event.at;
+    if (executed?.some(({ client }) => client === secondClient)) executedAt = event.at;
     if (event.kind === "send" && !served.isOfClients(event.message)) sent.push(event.message);
   });
   if (executedAt === null)
     throw new Error(`${served.name}: the view change among ${replicas} replicas did not complete.`);
-  const change = trafficOf(sent.filter(served.isOfChange), certificates);
-  return { change, toCommit: trafficOf(sent, certificates), time: executedAt - crashesAt };
+  const change = measureTraffic(sent.filter(served.isOfChange), certificates);
+  return { change, toCommit: measureTraffic(sent, certificates), time: executedAt - crashesAt };
 }
 
-function trafficOf(messages: readonly unknown[], certificates: Certificates): ReplicaTraffic {
+function measureTraffic(messages: readonly unknown[], certificates: Certificates): ReplicaTraffic {
   // A broadcast sends one message object many times, so encode it only once.
   const copies = [...groupedBy(messages, (message) => message)];
-  const total = (of: (message: unknown) => number) => sumOf(copies, ([one, all]) => all.length * of(one));
+  const total = (measure: (message: unknown) => number) =>
+    sumOf(copies, ([message, recipients]) => recipients.length * measure(message));
   return {
     messages: messages.length,
     bytes: total((message) => framed(realSizes(certificates).encode(message).length)),
@@ -88,7 +89,7 @@ function trafficOf(messages: readonly unknown[], certificates: Certificates): Re
 }
 
 /** The clients of the two commands. */
-const [first, second] = [0, 1];
+const [firstClient, secondClient] = [0, 1];
 
 /** How to recognise the messages of a view change. */
 interface ViewChangeProtocol<V extends Vocabulary> extends ServedProtocol<V> {

@@ -73,7 +73,7 @@ export {
   type StormyNights,
   stormyNights,
   recordedCluster,
-} from "./capstone/storm.ts";
+} from "./capstone/fault-run.ts";
 export {
   commitProtocols,
   type CommitProtocol,
@@ -262,7 +262,7 @@ export {
   type RandomReconfigurationOptions,
   randomReconfigurations,
   memberRules,
-} from "./membership/moving-storm.ts";
+} from "./membership/fault-run.ts";
 export { nextSlotScene, newMembersScene } from "./membership/scenes.ts";
 export {
   type SeatOptions,
@@ -297,7 +297,7 @@ export {
   forgetsSessions,
   type LedgerStormOptions,
   type LedgerStormSummary,
-} from "./multi-paxos/ledger-storm.ts";
+} from "./multi-paxos/fault-run.ts";
 export {
   type PaydayOptions,
   type PaydaySummary,
@@ -370,7 +370,7 @@ export {
   unaskedVoter,
   type UnnamedEvening,
   unnamedEvening,
-} from "./paxos/evenings.ts";
+} from "./paxos/scripted-runs.ts";
 export {
   type PowerCut,
   powerCut,
@@ -410,7 +410,7 @@ export {
   bandraIsBack,
   bandraWasNotAsked,
 } from "./paxos/seats.ts";
-export { type StormOptions, bmcStorm } from "./paxos/storm.ts";
+export { type StormOptions, bmcStorm } from "./paxos/fault-run.ts";
 export {
   type TakeoverOptions,
   bmcTakeover,
@@ -498,7 +498,7 @@ export {
   readNights,
   type LeaseFaultPeriod,
   leaseFaults,
-} from "./reads/read-storm.ts";
+} from "./reads/fault-run.ts";
 export {
   type LeaseSpans,
   type LeaseSpan,

@@ -95,7 +95,7 @@ export const withoutMessages = <V extends HasMessageKind>(
 
 export interface StartingState<V extends Vocabulary> extends ClusterSnapshot<V> {
   /** For each node, the timers that are pending at the start, and how soon each fires. */
-  readonly rings?: Readonly<Partial<Record<NodeId, Partial<Record<V["timer"], Time>>>>>;
+  readonly pendingTimers?: Readonly<Partial<Record<NodeId, Partial<Record<V["timer"], Time>>>>>;
   /** The time on the nodes' clocks at the start. */
   readonly clock?: Time;
 }
@@ -106,7 +106,7 @@ export interface StartingState<V extends Vocabulary> extends ClusterSnapshot<V> 
  */
 export function startingFrom<V extends Vocabulary>(
   protocol: Protocol<V>,
-  { states, disks, rings: pendingTimers = {}, clock = 0 }: StartingState<V>,
+  { states, disks, pendingTimers = {}, clock = 0 }: StartingState<V>,
 ): Protocol<V> {
   return {
     ...protocol,

@@ -25,7 +25,7 @@ interface InFlight<V extends Vocabulary> {
  *
  *   const writer = new ScriptWriter(protocol, 3);
  *   writer.fireTimer(0, "election"); // node 0 sends its vote requests
- *   writer.meet(0, [1]); // node 1 votes; the request to node 2 stays in flight
+ *   writer.exchange(0, [1]); // node 1 votes; the request to node 2 stays in flight
  *
  * Invariant: every message that was sent is either delivered or dropped in `script`, or still in flight.
  */
@@ -100,12 +100,12 @@ export class ScriptWriter<V extends Vocabulary> {
   }
 
   /** Exchanges all pending messages between `node` and each of `peers` in turn. */
-  meet(node: NodeId, peers: readonly NodeId[]): void {
+  exchange(node: NodeId, peers: readonly NodeId[]): void {
     for (const peer of peers) this.deliverBetween(node, peer);
   }
 
   /** A snapshot of the nodes' current states and disks. */
-  get standing(): ClusterSnapshot<V> {
+  get snapshot(): ClusterSnapshot<V> {
     return { states: [...this.#states], disks: [...this.#disks] };
   }
 

@@ -119,11 +119,11 @@ test("nonsense is refused in a sentence", () => {
   );
   expect(() => bmcDuel.run({ jitter: 2 })).toThrow("from 0 to 1; got 2.");
   expect(() => bmcDuel.run({ apart: 0.5 })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: apart is a whole number of microseconds, such as milliseconds(5); got 0.5.]`,
+    `[RangeError: apart must be a whole number of microseconds, such as milliseconds(5); got 0.5.]`,
   );
-  expect(() => bmcDuel.run({ untilTime: Infinity })).toThrow("untilTime must be a moment");
+  expect(() => bmcDuel.run({ untilTime: Infinity })).toThrow("untilTime must be finite");
   expect(() => bmcDuel.run({ deaths: [{ node: 2, at: 0 }] })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: deaths are of rivals, 0 to 1; got 2.]`,
+    `[RangeError: A node in deaths must be a proposer, from 0 to 1; got 2.]`,
   );
 });
 

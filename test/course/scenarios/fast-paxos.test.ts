@@ -91,10 +91,13 @@ describe("cities", () => {
 it.each([
   { options: { proposers: 0 }, says: "proposers must be a whole number from 1 to 6; got 0." },
   { options: { acceptors: 2.5 }, says: "acceptors must be a whole number from 1 to 24; got 2.5." },
-  { options: { gap: 0.1 }, says: "gap is a whole number of microseconds, such as milliseconds(5); got 0.1." },
+  {
+    options: { gap: 0.1 },
+    says: "gap must be a whole number of microseconds, such as milliseconds(5); got 0.1.",
+  },
   {
     options: { untilTime: Infinity },
-    says: "untilTime must be a moment, so that every run ends; got Infinity.",
+    says: "untilTime must be finite, so that every run ends; got Infinity.",
   },
 ])("nonsense is refused: $says", ({ options, says }) => {
   expect(() => contention.run(options)).toThrow(says);

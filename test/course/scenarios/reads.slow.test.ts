@@ -72,7 +72,7 @@ describe.each([
 
 it("says so when there is no such afternoon", () => {
   expect(() => bmcStaleRead.run({ bandraClock: 0.1 })).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: None of the 100 seeds from 1 on has Kurla as the leader after Bandra.]`,
+    `[RangeError: None of the 100 seeds starting at 1 makes Kurla the leader after Bandra.]`,
   );
 });
 

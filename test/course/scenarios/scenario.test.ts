@@ -55,6 +55,6 @@ it("a figure names messages without a kind by the phrases of their protocol", ()
 it("a search for a seed gives the first that fits, or says what it wanted", () => {
   expect(firstSeed(3, 5, "an even seed", (seed) => seed % 2 === 0)).toBe(4);
   expect(() => firstSeed(3, 1, "an even seed", (seed) => seed % 2 === 0)).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: None of the 1 seeds from 3 on has an even seed.]`,
+    `[RangeError: None of the 1 seeds starting at 3 gives a run with an even seed.]`,
   );
 });

@@ -19,7 +19,7 @@ describe("seatsOf", () => {
 
   it("refuses a stake that is no whole number", () => {
     expect(() => seatsOf({ Bandra: 1.5 })).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: A stake is a whole number above 0; Bandra has 1.5.]`,
+      `[RangeError: A stake must be a positive whole number, but Bandra has 1.5.]`,
     );
   });
 });

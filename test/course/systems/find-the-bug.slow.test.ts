@@ -49,7 +49,7 @@ describe("a schedule", () => {
   it("says which step is not possible, why, and what is", () => {
     const run = replay("acceptor", "ask Bandra\ndeliver accept from Bandra to Kurla");
     expect(run.impossible).toMatchInlineSnapshot(
-      `"Step 2, “deliver accept from Bandra to Kurla”: no such message is on its way; from Bandra to Kurla there is prepare 1:0."`,
+      `"Step 2, “deliver accept from Bandra to Kurla”: no such message is in flight (from Bandra to Kurla: prepare 1:0)."`,
     );
     expect(run.next).toContain("deliver prepare from Bandra to Kurla");
   });
@@ -57,7 +57,7 @@ describe("a schedule", () => {
   it("asks for the ballot if there are two such messages", () => {
     const run = replay("acceptor", "ask B\ntimer B\ndeliver prepare from B to K");
     expect(run.impossible).toMatchInlineSnapshot(
-      `"Step 3, “deliver prepare from B to K”: there are several such messages: write “deliver prepare 1:0 from Bandra to Kurla” or “deliver prepare 2:0 from Bandra to Kurla”."`,
+      `"Step 3, “deliver prepare from B to K”: several such messages are in flight; write “deliver prepare 1:0 from Bandra to Kurla” or “deliver prepare 2:0 from Bandra to Kurla”."`,
     );
   });
 

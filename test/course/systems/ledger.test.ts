@@ -97,10 +97,13 @@ describe("a transfer between two branches", () => {
   });
 
   it.each([
-    [{ ...wish, amount: -5 }, "An amount is a whole number above 0; got -5."],
-    [{ ...wish, to: wish.from }, "Both accounts are the same."],
-    [{ ...wish, from: wish.to }, "Branch 0 does not pay this: ask a member of branch 1."],
-    [{ ...wish, to: { branch: 7, account: "drains" } }, "There is no branch 7."],
+    [{ ...wish, amount: -5 }, "The amount must be a positive whole number; got -5."],
+    [{ ...wish, to: wish.from }, "The source and destination accounts must differ."],
+    [
+      { ...wish, from: wish.to },
+      "Branch 0 does not hold the source account: submit the transfer to a member of branch 1.",
+    ],
+    [{ ...wish, to: { branch: 7, account: "drains" } }, "Branch 7 does not exist."],
   ])("refuses a wish that makes no sense", (request, problem) => {
     expect(outcomes(day([asked(request)]))).toEqual([{ kind: "refused", transfer: 1, problem }]);
   });

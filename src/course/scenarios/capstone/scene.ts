@@ -34,11 +34,11 @@ const protocolWith = (joints: Partial<Joints<string>> = {}) =>
 export function newSlotScene(): Scene<TillLog> {
   const writer = new ScriptWriter<TillLog>(protocolWith(), 3);
   writer.fireTimer(bandra, "campaign");
-  writer.meet(bandra, [bandra, kurla, andheri]);
+  writer.exchange(bandra, [bandra, kurla, andheri]);
   const run = simulateCommittee<TillLog>(3, {
     protocol: startingFrom(protocolWith(), {
-      ...writer.standing,
-      rings: { [kurla]: { campaign: milliseconds(10) } },
+      ...writer.snapshot,
+      pendingTimers: { [kurla]: { campaign: milliseconds(10) } },
     }),
     network: withSlowLinks(
       tenMilliseconds,

@@ -97,7 +97,7 @@ function measuredRun<V extends Vocabulary>(
     story: (_clients, meter) =>
       [warmUp, ...(at === null ? [] : requestTimes)].map((moment, client) => ({
         at: moment,
-        happens: () => {
+        actions: () => {
           const leader: NodeId = meter.leader ?? 0;
           const node = at === "leader" ? leader : (leader + 1) % nodes;
           const request = system.sessions.ask({ kind: "execute", client, sequence: 0, command: 1 });

@@ -162,16 +162,16 @@ function nodeFault<V extends Vocabulary>(
   }
   const others = () => nodesOf(nodes).filter((node) => !victims().includes(node));
   const pause = (at: Time, until: Time): readonly Moment<V>[] => [
-    { at, happens: () => victims().map((node) => ({ kind: "pause", node })) },
-    { at: until, happens: () => victims().map((node) => ({ kind: "resume", node })) },
+    { at, actions: () => victims().map((node) => ({ kind: "pause", node })) },
+    { at: until, actions: () => victims().map((node) => ({ kind: "resume", node })) },
   ];
   switch (fault.kind) {
     case "crash":
       return crashAndRestart({ at: from, restartAt: to, victims }, clients);
     case "cut off":
       return [
-        { at: from, happens: () => [{ kind: "partition", label, groups: [victims(), others()] }] },
-        { at: to, happens: () => [{ kind: "heal", label }] },
+        { at: from, actions: () => [{ kind: "partition", label, groups: [victims(), others()] }] },
+        { at: to, actions: () => [{ kind: "heal", label }] },
       ];
     case "standstill":
       return pause(from, to);

@@ -142,7 +142,7 @@ function administrator({ way, crashes, seed, endsAt }: MovingOptions, clients: C
   const moments = numbersBelow(Math.floor((endsAt - startsAt) / retryInterval)).map(
     (index): Moment<CounterPaxos> => ({
       at: startsAt + index * retryInterval,
-      happens: (at) => {
+      actions: (at) => {
         if (index === 0) firstSlot = nextSlot;
         return [...clients.leaveCrashedNodes(at), ...submitNextConfiguration(at).map(({ action }) => action)];
       },

@@ -36,21 +36,21 @@ function beforeTheChange(): ScriptWriter<TillPaxos> {
   const writer = new ScriptWriter<TillPaxos>(protocolWith(), 4);
   writer.fireTimer(bandra, "election");
   writer.fireTimer(bandra, "election");
-  writer.meet(bandra, [kurla, andheri]);
+  writer.exchange(bandra, [kurla, andheri]);
   writer.request(bandra, tillRequest(0, "pay 10"));
-  writer.meet(bandra, [kurla, andheri]);
+  writer.exchange(bandra, [kurla, andheri]);
   return writer;
 }
 
 function runScene(
-  { standing }: ScriptWriter<TillPaxos>,
+  { snapshot }: ScriptWriter<TillPaxos>,
   schedule: readonly Scheduled<TillPaxos>[],
   untilTime: Time,
 ): Run<TillPaxos> {
   return simulateCommittee<TillPaxos>(4, {
     protocol: startingFrom(protocolWith(), {
-      ...standing,
-      rings: { [kurla]: { election: milliseconds(70) } },
+      ...snapshot,
+      pendingTimers: { [kurla]: { election: milliseconds(70) } },
     }),
     network: tenMilliseconds,
     schedule: [
@@ -99,7 +99,7 @@ export function nextSlotScene(): Scene<TillPaxos> {
 export function newMembersScene(): Scene<TillPaxos> {
   const writer = beforeTheChange();
   writer.request(bandra, change);
-  writer.meet(bandra, [kurla, andheri, dadar]);
+  writer.exchange(bandra, [kurla, andheri, dadar]);
   const schedule = [
     cutLinks("broken line", [bandra], [kurla, andheri], milliseconds(14)),
     cutLinks("the way back", [kurla, andheri], [bandra], milliseconds(15)),

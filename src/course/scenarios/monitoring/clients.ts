@@ -100,7 +100,7 @@ export function counterSystem({ nodes: count, ...options }: CounterOptions): Cou
 /** Actions that are chosen when their time comes, because they depend on earlier events. */
 export interface Moment<V extends Vocabulary> {
   readonly at: Time;
-  readonly happens: (at: Time) => readonly Scheduled<V>["action"][];
+  readonly actions: (at: Time) => readonly Scheduled<V>["action"][];
 }
 
 /** How long a client takes to notice that its node is down and to connect to another one. */
@@ -147,7 +147,7 @@ export class Clients<V extends Vocabulary> {
     const count = Math.floor(((until - from) * rate) / 1e6);
     return Array.from({ length: count }, (_, client) => ({
       at: from + Math.floor((client * 1e6) / rate),
-      happens: (at) => [this.#ask(client, this.#nextUp(nodeOf(client)), at)],
+      actions: (at) => [this.#ask(client, this.#nextUp(nodeOf(client)), at)],
     }));
   }
 
@@ -157,7 +157,7 @@ export class Clients<V extends Vocabulary> {
     const polls = Math.ceil((until - from) / pollInterval);
     return Array.from({ length: polls }, (_, index) => ({
       at: from + index * pollInterval,
-      happens: (at) => this.#moveClients(({ since }) => since + timeout <= at, at),
+      actions: (at) => this.#moveClients(({ since }) => since + timeout <= at, at),
     }));
   }
 
@@ -187,8 +187,8 @@ export class Clients<V extends Vocabulary> {
 
 /** A schedule that is computed while the simulation runs. */
 export function* lazySchedule<V extends Vocabulary>(moments: readonly Moment<V>[]): Generator<Scheduled<V>> {
-  for (const { at, happens } of moments.toSorted((a, b) => a.at - b.at)) {
-    for (const action of happens(at)) yield { at, action };
+  for (const { at, actions } of moments.toSorted((a, b) => a.at - b.at)) {
+    for (const action of actions(at)) yield { at, action };
   }
 }
 
@@ -247,13 +247,13 @@ export function crashAndRestart<V extends Vocabulary>(
   let down: readonly NodeId[] = [];
   const crash: Moment<V> = {
     at,
-    happens: () => {
+    actions: () => {
       down = victims();
       return down.map((node) => ({ kind: "crash" as const, node }));
     },
   };
-  const reconnect: Moment<V> = { at: at + reconnectDelay, happens: (now) => clients.leaveCrashedNodes(now) };
+  const reconnect: Moment<V> = { at: at + reconnectDelay, actions: (now) => clients.leaveCrashedNodes(now) };
   if (restartAt === null) return [crash, reconnect];
   const restartVictims = () => down.map((node) => ({ kind: "restart" as const, node }));
-  return [crash, reconnect, { at: restartAt, happens: restartVictims }];
+  return [crash, reconnect, { at: restartAt, actions: restartVictims }];
 }

@@ -120,12 +120,12 @@ function partitions(
       return [
         {
           at: startsAt + (index + 1) * every,
-          happens: () => {
+          actions: () => {
             const others = nodesOf(nodes).filter((node) => node !== victim(index));
             return [{ kind: "partition", label, groups: [[victim(index)], others] }];
           },
         },
-        { at: startsAt + (2 * cutOff - index) * every, happens: () => [{ kind: "heal", label }] },
+        { at: startsAt + (2 * cutOff - index) * every, actions: () => [{ kind: "heal", label }] },
       ];
     },
   );
@@ -214,8 +214,8 @@ function flappingLinks(
   const times = Math.ceil((endsAt - startsAt) / period);
   return Array.from({ length: times }, (_, index) => startsAt + index * period + milliseconds(10)).flatMap(
     (at): readonly Moment<CounterPaxos>[] => [
-      { at, happens: () => [{ kind: "cut", label, from: others(), to: [flapper()] }] },
-      { at: at + deafFor, happens: () => [{ kind: "heal", label }] },
+      { at, actions: () => [{ kind: "cut", label, from: others(), to: [flapper()] }] },
+      { at: at + deafFor, actions: () => [{ kind: "heal", label }] },
     ],
   );
 }

@@ -192,14 +192,14 @@ function figure8Script(protocol: Protocol<Journal>, ending: "d" | "e") {
   /** Sends vote requests to these voters, whether they grant them or not. */
   function elect(candidate: NodeId, voters: readonly NodeId[]): void {
     writer.fireTimer(candidate, "election");
-    writer.meet(candidate, voters);
+    writer.exchange(candidate, voters);
   }
   const appendEntry = (server: NodeId, term: number, index: number): void =>
     writer.request(server, { kind: "execute", client: term, sequence: 0, command: lineOf(term, index) });
 
   elect(s1, [s5, s2]);
   appendEntry(s1, 2, 2);
-  writer.meet(s1, [s2]);
+  writer.exchange(s1, [s2]);
   recordStage("(a) S1 leads term 2; only S2 has its entry");
 
   writer.crash(s1);
@@ -212,11 +212,11 @@ function figure8Script(protocol: Protocol<Journal>, ending: "d" | "e") {
   // The first attempt is for term 3, in which S3 and S4 have already voted for S5.
   elect(s1, []);
   elect(s1, [s2, s3]);
-  writer.meet(s1, [s2, s3]);
+  writer.exchange(s1, [s2, s3]);
   appendEntry(s1, 4, 3);
   recordStage("(c) S5 crashes; S1 leads term 4, and a majority has the entry of term 2");
 
-  if (ending !== "d") writer.meet(s1, [s2, s3]);
+  if (ending !== "d") writer.exchange(s1, [s2, s3]);
   writer.crash(s1);
   writer.restart(s5);
   elect(s5, []);
@@ -224,9 +224,9 @@ function figure8Script(protocol: Protocol<Journal>, ending: "d" | "e") {
   if (ending === "d") {
     writer.restart(s1);
     appendEntry(s5, 5, 3);
-    writer.meet(s5, [s2, s3, s4, s1]);
+    writer.exchange(s5, [s2, s3, s4, s1]);
     writer.fireTimer(s5, "heartbeat");
-    writer.meet(s5, [s2, s3, s4, s1]);
+    writer.exchange(s5, [s2, s3, s4, s1]);
     recordStage("(d) S1 crashes; S5 leads term 5 and replaces the entry of term 2; S1 comes back");
   } else recordStage("(e) a majority has S1's entry of term 4: S5 is not elected");
   return { script: writer.script, moments, logs };

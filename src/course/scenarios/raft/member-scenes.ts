@@ -51,7 +51,7 @@ export function firstChangeScene(): Scene<RaftWithRepair> {
   const protocol = protocolWith({ members: nodes(5), tellsCommit: false, timing });
   const cluster = startingFrom(
     protocol,
-    electLeader(protocol, bandra, [kurla, andheri, dadar, colaba], 6).standing,
+    electLeader(protocol, bandra, [kurla, andheri, dadar, colaba], 6).snapshot,
   );
   /** The protocol in which the administrator's "repair" request stands for the given membership change. */
   const withRepair = (change: "add" | "remove", server: NodeId): Protocol<RaftWithRepair> => ({
@@ -122,8 +122,8 @@ export function strangerScene(): Scene<RaftWithIgnoreFlag> {
   writer.request(bandra, tillRequest(0, "pay 120"));
   writer.deliverBetween(bandra, dadar);
   const cluster = startingFrom(protocol, {
-    ...writer.standing,
-    rings: { [dadar]: { election: milliseconds(10) } },
+    ...writer.snapshot,
+    pendingTimers: { [dadar]: { election: milliseconds(10) } },
   });
   const ignoringDadar: Protocol<RaftWithIgnoreFlag> = {
     ...cluster,
@@ -178,9 +178,9 @@ export function twoChangesScene(): Scene<TillRaft> {
     [kurla, andheri],
     [bandra, dadar, colaba],
   ];
-  const timers = { [bandra]: { election: milliseconds(70) } };
+  const pendingTimers = { [bandra]: { election: milliseconds(70) } };
   const run = runScene(
-    startingFrom(protocol, { ...writer.standing, rings: timers }),
+    startingFrom(protocol, { ...writer.snapshot, pendingTimers }),
     [1, 1, 0.2, 0.2, 0.2],
     135,
     {

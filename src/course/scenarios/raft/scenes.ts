@@ -20,8 +20,8 @@ import { andheri, bandra, kurla } from "../wards.ts";
 /** Andheri, whose log lacks a committed payment, requests Kurla's vote. */
 export function voteScene(): Scene<TillRaft> {
   const protocol = protocolWith({ hasNoOp: false });
-  const { standing } = electLeader(protocol, bandra, [kurla, andheri]);
-  const timers = { [andheri]: { election: milliseconds(10) } };
+  const { snapshot } = electLeader(protocol, bandra, [kurla, andheri]);
+  const pendingTimers = { [andheri]: { election: milliseconds(10) } };
   const schedule = [
     cutLinks("broken line", [bandra], [andheri], milliseconds(1)),
     submit(bandra, tillRequest(1, "pay 120"), milliseconds(2)),
@@ -29,7 +29,7 @@ export function voteScene(): Scene<TillRaft> {
     submit(andheri, tillRequest(2, "pay 80"), milliseconds(30)),
   ];
   return {
-    run: runScene(startingFrom(protocol, { ...standing, rings: timers }), [1, 1, 0.2], 150, { schedule }),
+    run: runScene(startingFrom(protocol, { ...snapshot, pendingTimers }), [1, 1, 0.2], 150, { schedule }),
     title: "Bandra leads and crashes. Who may be the next leader?",
     you: "Kurla",
     ask: [
@@ -61,7 +61,7 @@ export function oldEntryScene(): Scene<TillRaft> {
   writer.request(andheri, tillRequest(2, "pay 80"));
   writer.restart(bandra);
   writer.fireTimer(bandra, "election");
-  const timers = { [bandra]: { election: milliseconds(5) } };
+  const pendingTimers = { [bandra]: { election: milliseconds(5) } };
   const andheriRestarts = restart(andheri, milliseconds(75));
   const schedule = [
     crash(andheri, milliseconds(1)),
@@ -70,7 +70,7 @@ export function oldEntryScene(): Scene<TillRaft> {
     submit(andheri, tillRequest(3, "pay 10"), milliseconds(240)),
   ];
   return {
-    run: runScene(startingFrom(protocol, { ...writer.standing, rings: timers }), [1, 0.2, 1], 290, {
+    run: runScene(startingFrom(protocol, { ...writer.snapshot, pendingTimers }), [1, 0.2, 1], 290, {
       schedule,
     }),
     title: "Bandra leads again. Is its old entry committed?",
@@ -100,7 +100,7 @@ export function newLeaderScene(): Scene<TillRaft> {
   const settings = { tellsCommit: false, timing: { ...quietTiming, heartbeat: milliseconds(40) } };
   const protocol = protocolWith(settings);
   const run = runScene(
-    startingFrom(protocol, electLeader(protocol, kurla, [bandra, andheri]).standing),
+    startingFrom(protocol, electLeader(protocol, kurla, [bandra, andheri]).snapshot),
     [1, 1, 0.2],
     200,
     {
@@ -141,7 +141,7 @@ export function lateYesScene(): Scene<TillRaft> {
   const protocol = protocolWith({ tellsCommit: false });
 
   const run = runScene(
-    startingFrom(protocol, electLeader(protocol, bandra, [kurla, andheri]).standing),
+    startingFrom(protocol, electLeader(protocol, bandra, [kurla, andheri]).snapshot),
     [1, 1, 0.2],
     155,
     {
@@ -207,7 +207,7 @@ export function electLeader(
   const writer = new ScriptWriter<TillRaft>(protocol, count);
   writer.fireTimer(leader, "election");
   // The first exchange collects the votes, and the second replicates the leader's first entry.
-  writer.meet(leader, [...voters, ...voters]);
+  writer.exchange(leader, [...voters, ...voters]);
   return writer;
 }
 

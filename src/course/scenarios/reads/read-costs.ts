@@ -75,7 +75,7 @@ const startsAt: Time = seconds(1);
 /** Early enough to reach all nodes before the first read. */
 const firstWrite: Moment<CounterPaxos> = {
   at: milliseconds(800),
-  happens: () => [
+  actions: () => [
     { kind: "request", node: 0, request: { kind: "execute", client: 0, sequence: 0, command: 1 } },
   ],
 };
@@ -90,7 +90,7 @@ function scheduleReads(
   const count = Math.floor(((endsAt - seconds(1) - startsAt) * rate) / 1e6);
   return Array.from({ length: count }, (_, client) => ({
     at: startsAt + Math.floor((client * 1e6) / rate),
-    happens: () => {
+    actions: () => {
       const node = currentReader();
       if (node === null) return [];
       return [

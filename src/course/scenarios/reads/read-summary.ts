@@ -46,7 +46,7 @@ export interface Answer {
 export function summariseReads(run: Run<WardLog>, by: Answer["by"]): ReadSummary {
   const calls = callsIn(run);
   const payments = paymentsIn(calls);
-  const answers = calls.flatMap(({ node, askedAt, told: answered, command }): readonly Answer[] => {
+  const answers = calls.flatMap(({ node, askedAt, answered, command }): readonly Answer[] => {
     if (command.kind !== "balance") return [];
     const known = payments.findLast(({ answeredAt }) => answeredAt < askedAt);
     const isStale =
@@ -62,7 +62,7 @@ interface Call {
   readonly node: NodeId;
   readonly askedAt: Time;
   readonly command: LedgerCommand;
-  readonly told: { readonly at: Time; readonly result: LedgerResult } | null;
+  readonly answered: { readonly at: Time; readonly result: LedgerResult } | null;
 }
 
 function callsIn({ trace, decisions }: Run<WardLog>): readonly Call[] {
@@ -79,14 +79,16 @@ function callsIn({ trace, decisions }: Run<WardLog>): readonly Call[] {
     const request = event.kind === "request" ? lens.asked(event.request) : null;
     if (event.kind !== "request" || request === null) return [];
     const { node, at: askedAt } = event;
-    return [{ node, askedAt, command: request.operation, told: answered.get(requestKey(request)) ?? null }];
+    return [
+      { node, askedAt, command: request.operation, answered: answered.get(requestKey(request)) ?? null },
+    ];
   });
 }
 
 /** Assumes that payments do not overlap: each is answered before the next is requested. */
 function paymentsIn(calls: readonly Call[]): readonly Payment[] {
   let left = 0;
-  return calls.flatMap(({ node, askedAt, command, told: answered }): readonly Payment[] => {
+  return calls.flatMap(({ node, askedAt, command, answered }): readonly Payment[] => {
     if (answered === null || (command.kind !== "open" && command.kind !== "withdraw")) return [];
     if (answered.result === "refused") return [];
     left += command.kind === "open" ? command.amount : -command.amount;

@@ -27,7 +27,7 @@ function bandraLeads(): ScriptWriter<TillPaxos> {
   const writer = new ScriptWriter<TillPaxos>(protocolWith(), 3, clock);
   for (const node of [kurla, andheri, bandra]) writer.fireTimer(node, "election");
   writer.fireTimer(bandra, "election");
-  writer.meet(bandra, [kurla, andheri]);
+  writer.exchange(bandra, [kurla, andheri]);
   return writer;
 }
 
@@ -41,9 +41,9 @@ const submitRead = (ms: number, node: NodeId, client: number, by: "lease" | "quo
 export function leaseScene(): Scene<TillPaxos> {
   const run = simulate<TillPaxos>({
     protocol: startingFrom(withoutMessages(omittedKinds, protocolWith()), {
-      ...bandraLeads().standing,
+      ...bandraLeads().snapshot,
       clock,
-      rings: { [kurla]: { election: milliseconds(201) }, [andheri]: { election: milliseconds(201) } },
+      pendingTimers: { [kurla]: { election: milliseconds(201) }, [andheri]: { election: milliseconds(201) } },
     }),
     nodes: committee.slice(0, 3),
     seed: 2,
@@ -96,7 +96,7 @@ export function quorumReadScene(): Scene<TillPaxos> {
   );
   const run = simulateCommittee<TillPaxos>(3, {
     protocol: startingFrom(withoutMessages(omittedKinds, protocolWith()), {
-      ...bandraLeads().standing,
+      ...bandraLeads().snapshot,
       clock,
     }),
     network: slow,

@@ -2,7 +2,7 @@
  * A ring of nodes that monitor their neighbours, as in Azure Service Fabric. Read vocabulary.ts first (what
  * the arbitrators agree on), and then node.ts (failure detection, and how a lost replica is rebuilt).
  */
-export { ringNames, oneAtWork, type RingDayOptions, type RingDay, ringDay } from "./day.ts";
+export { ringNames, oneAtWork, type RingDayOptions, type RingDay, ringDay } from "./scenario.ts";
 export { ring } from "./node.ts";
 export {
   type RingGroup,

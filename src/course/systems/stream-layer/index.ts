@@ -11,7 +11,7 @@ export {
   acknowledgedStays,
   managersFail,
   twoOfThreeScene,
-} from "./day.ts";
+} from "./scenarios.ts";
 export { streamLayer } from "./manager.ts";
 export {
   type Managers,

@@ -133,15 +133,15 @@ async function judgeRules(rules: Partial<PaxosRules>, bounds: Bounds): Promise<F
   const results = faultScenarios.map((faultScenario) => testLiveness(rules, faultScenario));
   const stuck = results.find(({ isStuck }) => isStuck);
   if (stuck !== undefined) {
-    const { evening: faultScenario } = stuck;
+    const { faultScenario } = stuck;
     const because = `when ${faultScenario.name}, nothing is chosen in a minute`;
     return { verdict: "stuck", because, run: simulateScenario(rules, faultScenario, 1, 3) };
   }
   const states = `${result.report.states.toLocaleString("en")} states`;
-  const [worst] = results.toSorted((a, b) => b.share - a.share);
-  if (worst!.share > wastefulRatio) {
-    const percent = Math.round((worst!.share - 1) * 100);
-    const because = `when ${worst!.evening.name}, it needs ${percent} % more messages`;
+  const [worst] = results.toSorted((a, b) => b.messageRatio - a.messageRatio);
+  if (worst!.messageRatio > wastefulRatio) {
+    const percent = Math.round((worst!.messageRatio - 1) * 100);
+    const because = `when ${worst!.faultScenario.name}, it needs ${percent} % more messages`;
     return { verdict: "wasteful", because, run: null };
   }
   return { verdict: "sound", because: `no bad run among ${states}, and every evening ends`, run: null };
@@ -182,19 +182,19 @@ const wastefulRatio = 1.25;
 const seeds = seedsUpTo(20);
 
 interface LivenessResult {
-  readonly evening: FaultScenario;
+  readonly faultScenario: FaultScenario;
   readonly isStuck: boolean;
   /** The number of messages, relative to the correct rules. */
-  readonly share: number;
+  readonly messageRatio: number;
 }
 
 function testLiveness(rules: Partial<PaxosRules>, faultScenario: FaultScenario): LivenessResult {
   const runs = seeds.map((seed) => simulateScenario(rules, faultScenario, seed));
   const baseline = seeds.map((seed) => simulateScenario({}, faultScenario, seed));
   return {
-    evening: faultScenario,
+    faultScenario,
     isStuck: runs.some(({ decisions }) => decisions.length === 0),
-    share: messagesIn(runs) / messagesIn(baseline),
+    messageRatio: messagesIn(runs) / messagesIn(baseline),
   };
 }
 

@@ -31,7 +31,7 @@ describe("a sweep over two parameters as a map", () => {
   it("refuses a sweep that has more to show", () => {
     const sweep = sweepHere(collisions, { set: { gap: [1], jitter: [1], proposers: [2, 3] }, seeds: 2 });
     expect(() => sweepMap(sweep, options)).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: sweepMap draws gap and jitter; give "proposers" one value, or a map for each.]`,
+      `[RangeError: sweepMap can vary only gap and jitter. Give "proposers" a single value, or draw one map for each of its values.]`,
     );
   });
 });

@@ -143,11 +143,11 @@ describe("a schedule of faults", () => {
 
   it("says what does not fit", () => {
     expect(() => randomSchedule({ f: 0, seed: 1 })).toThrowErrorMatchingInlineSnapshot(
-      `[RangeError: f is how many nodes may be faulty, a whole number from 1 on; got 0.]`,
+      `[RangeError: f, the number of faulty nodes, must be a whole number of at least 1; got 0.]`,
     );
     const schedule = { troubles: [{ kind: "slow", from: 0, to: 1, places: [3] }], until: 2 } as const;
     expect(() => compare({ protocol: "Zab", f: 1, seed: 1, schedule })).toThrow(
-      "3 nodes have the places 0 to 2",
+      "with 3 nodes they must be from 0 to 2",
     );
   });
 });

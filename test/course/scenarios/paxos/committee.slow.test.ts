@@ -154,6 +154,6 @@ describe("Bandra dies between the phases", () => {
     expect(() => bmcTakeover.run({ acceptsSent: 5 })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: acceptsSent must be a whole number from 0 to 4; got 5.]`,
     );
-    expect(() => bmcTakeover.run({ successor: 0 })).toThrow("successor must be a ward from 1 (Kurla)");
+    expect(() => bmcTakeover.run({ successor: 0 })).toThrow("successor must be a node from 1 (Kurla)");
   });
 });

@@ -62,10 +62,10 @@ describe("the corporation's meeting", () => {
   });
 
   test("options that make no sense get one sentence", () => {
-    expect(() => bmcMeeting.run({ cutOffWard: "Atlantis" as Ward })).toThrow('There is no ward "Atlantis"');
-    expect(() => bmcMeeting.run({ lateWard: "Atlantis" as Ward })).toThrow('There is no ward "Atlantis"');
+    expect(() => bmcMeeting.run({ cutOffWard: "Atlantis" as Ward })).toThrow('Unknown ward "Atlantis"');
+    expect(() => bmcMeeting.run({ lateWard: "Atlantis" as Ward })).toThrow('Unknown ward "Atlantis"');
     expect(() => bmcMeeting.run({ healAt: milliseconds(10) })).toThrow("healAt must come after cutOffAt");
-    expect(() => bmcMeeting.run({ lateBy: -1 })).toThrow("lateBy is a whole number of microseconds");
+    expect(() => bmcMeeting.run({ lateBy: -1 })).toThrow("lateBy must be a whole number of microseconds");
     expect(() => bmcMeeting.run({ loss: 2 })).toThrow("a probability from 0 to 1; got 2");
     expect(() => bmcMeeting.run({ seed: 1.5 })).toThrow("A seed must be an integer; got 1.5");
   });

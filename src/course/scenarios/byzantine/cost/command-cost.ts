@@ -56,7 +56,7 @@ function commandCost<V extends Vocabulary>(system: ServedProtocol<V>, f: number)
   const perCommand = (metric: keyof typeof busy): number => (busy[metric] - idle[metric]) / commands;
   return {
     replicas,
-    delays: perCommand("waited") / delay,
+    delays: perCommand("totalLatency") / delay,
     messages: perCommand("messages"),
     bytes: perCommand("bytes"),
     signaturesMade: perCommand("made"),
@@ -87,7 +87,7 @@ function measuredRun<V extends Vocabulary>(system: ServedProtocol<V>, replicas: 
     },
   });
   const { messages, bytes } = wire.reading.total;
-  return { answers, waited: totalLatency, messages, bytes, ...meter.count };
+  return { answers, totalLatency, messages, bytes, ...meter.count };
 }
 
 /** A protocol in the comparison of crash tolerance with Byzantine fault tolerance. */

@@ -68,11 +68,11 @@ function viewChangeCost<V extends Vocabulary>(
     if (executedAt !== null || event.at < crashesAt) return;
     const executed = event.kind === "decide" ? served.executed(event.decision) : null;
     if (executed?.some(({ client }) => client === secondClient)) executedAt = event.at;
-    if (event.kind === "send" && !served.isOfClients(event.message)) sent.push(event.message);
+    if (event.kind === "send" && !served.isClientMessage(event.message)) sent.push(event.message);
   });
   if (executedAt === null)
     throw new Error(`${served.name}: the view change among ${replicas} replicas did not complete.`);
-  const change = measureTraffic(sent.filter(served.isOfChange), certificates);
+  const change = measureTraffic(sent.filter(served.isViewChangeMessage), certificates);
   return { change, toCommit: measureTraffic(sent, certificates), time: executedAt - crashesAt };
 }
 
@@ -99,9 +99,9 @@ interface ViewChangeProtocol<V extends Vocabulary> extends ServedProtocol<V> {
    */
   readonly leaderAfter: (message: V["message"] | null, replicas: number) => NodeId | null;
   /** Whether a message goes to or from a client, or is forwarded for one. */
-  readonly isOfClients: (message: V["message"]) => boolean;
+  readonly isClientMessage: (message: V["message"]) => boolean;
   /** Whether a message is part of the view change. */
-  readonly isOfChange: (message: V["message"]) => boolean;
+  readonly isViewChangeMessage: (message: V["message"]) => boolean;
   readonly executed: (decision: V["decision"]) => readonly { readonly client: number }[] | null;
 }
 
@@ -112,8 +112,8 @@ interface ViewChangeProtocol<V extends Vocabulary> extends ServedProtocol<V> {
 const pbftViewChange: ViewChangeProtocol<Pbft<number, number, number>> = {
   ...servedPbft,
   leaderAfter: (message) => (message === null ? 0 : null),
-  isOfClients: ({ kind }) => kind === "request" || kind === "reply",
-  isOfChange: ({ kind }) => kind === "view-change" || kind === "new-view",
+  isClientMessage: ({ kind }) => kind === "request" || kind === "reply",
+  isViewChangeMessage: ({ kind }) => kind === "view-change" || kind === "new-view",
   executed: pbftAskedAndExecuted<number, number, number>().executed,
 };
 
@@ -124,8 +124,8 @@ const hotStuffViewChange: ViewChangeProtocol<HotStuff<number, number, number>> =
   ...servedHotStuff,
   leaderAfter: (message, replicas) =>
     message?.kind === "generic" ? (message.block.view + 1) % replicas : null,
-  isOfClients: ({ kind }) => kind === "forward" || kind === "reply",
-  isOfChange(message) {
+  isClientMessage: ({ kind }) => kind === "forward" || kind === "reply",
+  isViewChangeMessage(message) {
     if (message.kind === "generic") return message.entry !== null;
     return message.kind !== "vote";
   },

@@ -165,7 +165,7 @@ export class Customers<V extends Vocabulary> {
     this.#answer(customer, event.node, event.at, answer.result);
   };
 
-  come(to: "read" | "write", place: Place, now: Time): readonly Scheduled<V>["action"][] {
+  arrive(to: "read" | "write", place: Place, now: Time): readonly Scheduled<V>["action"][] {
     return this.#ask(
       this.#count++,
       { place, isWrite: to === "write", askedAt: now, known: this.#highestReturned },
@@ -182,7 +182,7 @@ export class Customers<V extends Vocabulary> {
   }
 
   /** Retries at another machine for each customer that has timed out or whose machine is down. */
-  askAgain(now: Time): readonly Scheduled<V>["action"][] {
+  retry(now: Time): readonly Scheduled<V>["action"][] {
     return [...this.#waiting].flatMap(([client, customer]) =>
       customer.since + retryTimeout > now && !this.#down.has(customer.node)
         ? []

@@ -106,6 +106,6 @@ test("a design that cannot be built is refused in one sentence", () => {
     `[RangeError: PBFT needs at least 4 machines; you have 3.]`,
   );
   expect(night({ protocol: "Raft", places: inMumbai, reads: "by lease" })).toThrow(
-    "only Multi-Paxos reads by lease",
+    "only Multi-Paxos supports lease reads",
   );
 });

@@ -21,7 +21,7 @@ import {
   paymentStorm,
   summariseStorm,
   type LedgerStormSummary,
-} from "../multi-paxos/ledger-storm.ts";
+} from "../multi-paxos/fault-run.ts";
 import {
   findProblem,
   wardLogSafety,

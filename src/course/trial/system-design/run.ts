@@ -94,14 +94,14 @@ function play<V extends Vocabulary>(
 
   const moments: Moment<V>[] = [
     ...every(seconds(1) / businessCase.writes, (at, index) =>
-      customers.come("write", customerSite(index), at),
+      customers.arrive("write", customerSite(index), at),
     ),
     ...every(seconds(1) / businessCase.reads, (at, index) => {
-      if (design.reads !== "from any copy") return customers.come("read", customerSite(index), at);
+      if (design.reads !== "from any copy") return customers.arrive("read", customerSite(index), at);
       customers.readCopy(customerSite(index), at);
       return [];
     }),
-    ...every(milliseconds(50), (at) => customers.askAgain(at), endsAt),
+    ...every(milliseconds(50), (at) => customers.retry(at), endsAt),
     ...every(milliseconds(100), answerAlarm, endsAt),
     ...businessCase.blows.flatMap((fault) => faultActions<V>(fault, sites, () => meter.leader ?? 0, damage)),
   ];
@@ -200,8 +200,8 @@ function faultActions<V extends Vocabulary>(
     return each(isFire ? "crash" : "restart");
   };
   return [
-    { at, happens: begin },
-    { at: at + (isFire ? milliseconds(500) : seconds(2)), happens: end },
+    { at, actions: begin },
+    { at: at + (isFire ? milliseconds(500) : seconds(2)), actions: end },
   ];
 }
 
@@ -228,12 +228,12 @@ function seedWhereFirstLeads<V extends Vocabulary>(
 
 function every<V extends Vocabulary>(
   step: Duration,
-  happens: (at: Time, index: number) => Actions<V>,
+  actions: (at: Time, index: number) => Actions<V>,
   until = closesAt,
 ): readonly Moment<V>[] {
   return Array.from({ length: Math.floor((until - opensAt) / step) }, (_, index) => ({
     at: opensAt + Math.floor(index * step),
-    happens: (at: Time) => happens(at, index),
+    actions: (at: Time) => actions(at, index),
   }));
 }
 

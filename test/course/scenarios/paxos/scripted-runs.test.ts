@@ -86,7 +86,7 @@ test.each([1, 2, 3, 4])("on evening %i without a name, a step can be found that 
 
 test("there is no fifth evening", () => {
   expect(() => unnamedEvening(5)).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: There are evenings 1 to 4, and no 5.]`,
+    `[RangeError: The run number must be from 1 to 4; got 5.]`,
   );
 });
 

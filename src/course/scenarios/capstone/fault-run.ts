@@ -18,7 +18,7 @@ import {
 } from "../../../protocols/services/index.ts";
 import type { AcceptorRole } from "../../../protocols/single-decree/index.ts";
 import { drawStorm, runStorm, type Run, type StormProfile } from "../../../engine/sim/index.ts";
-import { lateClient } from "../multi-paxos/ledger-storm.ts";
+import { lateClient } from "../multi-paxos/fault-run.ts";
 import { clientRequest, openFund, pay } from "../multi-paxos/ward-log.ts";
 import { requireIntegerInRange, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import { submit } from "../schedule.ts";

@@ -332,6 +332,8 @@ export {
   keepBook,
   executedBy,
   wardLogView,
+} from "./multi-paxos/ledger-phrases.ts";
+export {
   wardHistory,
   linearizabilityProblem,
   findProblem,

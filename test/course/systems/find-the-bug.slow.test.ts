@@ -9,7 +9,7 @@ import {
   suspects,
   type SuspectName,
 } from "../../../src/course/systems/find-the-bug/index.ts";
-import { formatStep } from "../../../src/course/systems/find-the-bug/replay.ts";
+import { formatStep } from "../../../src/course/systems/find-the-bug/steps.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const names = Object.keys(suspects) as readonly SuspectName[];

@@ -28,15 +28,8 @@ import { setTimer } from "../effects.ts";
 import { filterEffects } from "../scene.ts";
 import { simulateCommittee, crash, submit } from "../schedule.ts";
 import { andheri, bandra, committee, kurla } from "../wards.ts";
-import {
-  clientRequest,
-  openFund,
-  pay,
-  wardLogPhrases,
-  wardPaxos,
-  type WardLog,
-  type WardRules,
-} from "./ward-log.ts";
+import { clientRequest, openFund, pay, wardPaxos, type WardLog, type WardRules } from "./ward-log.ts";
+import { wardLogPhrases } from "./ledger-phrases.ts";
 
 const wards = committee.slice(0, 3);
 

@@ -1,16 +1,11 @@
-import {
-  formatBallot,
-  inWords,
-  type NodeId,
-  type Script,
-  type ScriptAction,
-} from "../../../protocols/core/index.ts";
+import { formatBallot, inWords, type Script, type ScriptAction } from "../../../protocols/core/index.ts";
 import type { Tallies } from "../../../protocols/properties/index.ts";
 import { singleDecreePhrases } from "../../../protocols/single-decree/index.ts";
 import { apply, initialOutcome, type SystemState } from "../../../engine/check/index.ts";
 import { play, tell } from "../../../engine/sim/index.ts";
 import { formatList } from "../../../text/index.ts";
 import { quorums, suspects, type Suspect, type SuspectName, type V } from "./suspects.ts";
+import { formatStep, linesOf, parseStep, StepError, type Step } from "./steps.ts";
 
 /** The result of replaying a schedule. */
 export interface Replay {
@@ -185,121 +180,4 @@ function describeAcceptors({ suspect, state }: Replay): readonly string[] {
     const { promised, accepted } = nodeState.acceptor;
     return [`${nodes[node]}: promised ${formatBallot(promised)}, accepted ${inWords(accepted)}`];
   });
-}
-
-type Verb = "ask" | "timer" | "crash" | "restart";
-
-/** A parsed line of a schedule. */
-export type Step =
-  | { readonly kind: Verb; readonly ward: NodeId }
-  | {
-      readonly kind: "deliver";
-      readonly message: string;
-      /** May be null if only one such message is in flight. */
-      readonly ballot: string | null;
-      readonly from: NodeId;
-      readonly to: NodeId;
-    };
-
-/**
- * A schedule line that cannot be parsed or played. The message is a clause, which `replay` completes to a
- * sentence.
- */
-class StepError extends Error {
-  override readonly name = "StepError";
-}
-
-const nodeStepPattern = /^(ask|timer|crash|restart)\s+(.+)$/i;
-const deliverPattern = /^deliver\s+([\w]+)(?:\s+(\d+[.:]\d+))?\s+from\s+(.+?)\s+to\s+(.+)$/i;
-
-/** The message names that a schedule may use, including the phase names of *Paxos Made Simple*. */
-const messages: Readonly<Record<string, string>> = {
-  prepare: "prepare",
-  promise: "promise",
-  accept: "accept",
-  accepted: "accepted",
-  nack: "nack",
-  "1a": "prepare",
-  "1b": "promise",
-  "2a": "accept",
-  "2b": "accepted",
-};
-
-/** Splits a schedule into steps, dropping blank lines, comments, list markers and trailing punctuation. */
-function linesOf(schedule: string): readonly string[] {
-  return schedule
-    .split(/\r?\n/)
-    .map((line) =>
-      line
-        .replace(/(#|\/\/).*$/, "")
-        .replace(/^\s*(\d+[.):]\s|[-*•]\s)/, "")
-        .trim()
-        .replace(/[.,;]$/, ""),
-    )
-    .filter((line) => line !== "");
-}
-
-/** @throws StepError if the line is not a valid step. */
-function parseStep(line: string, names: readonly string[]): Step {
-  const [, verb, nodeName] = nodeStepPattern.exec(line) ?? [];
-  if (verb !== undefined) return { kind: verb.toLowerCase() as Verb, ward: nodeNamed(nodeName!, names) };
-  const [, word, ballot = null, from, to] = deliverPattern.exec(line) ?? [];
-  if (word === undefined) {
-    throw new StepError(
-      "expected “ask NODE”, “timer NODE”, “crash NODE”, “restart NODE” or “deliver MESSAGE from NODE to NODE”",
-    );
-  }
-  const message = messages[word.toLowerCase()];
-  if (message === undefined) {
-    throw new StepError(`unknown message “${word}”; expected prepare, promise, accept, accepted or nack`);
-  }
-  // Stored schedules from earlier releases write ballots as 2.0 instead of 2:0.
-  return {
-    kind: "deliver",
-    message,
-    ballot: ballot?.replace(".", ":") ?? null,
-    from: nodeNamed(from!, names),
-    to: nodeNamed(to!, names),
-  };
-}
-
-/** Finds a node by its name or a prefix of it, ignoring case and a leading "the". */
-function nodeNamed(text: string, names: readonly string[]): NodeId {
-  const normalise = (name: string): string => name.toLowerCase().replace(/^the\s+/, "");
-  const node = names.findIndex((name) => normalise(name).startsWith(normalise(text)));
-  if (node !== -1) return node;
-  throw new StepError(`unknown node “${text}”; expected ${formatList(names, "or")}`);
-}
-
-/**
- * Formats an action as a schedule line. The ballot is omitted if it is the only such message among `others`.
- */
-export function formatStep(
-  action: ScriptAction<V>,
-  names: readonly string[],
-  others: readonly ScriptAction<V>[] = [],
-): string {
-  switch (action.kind) {
-    case "request":
-      return `ask ${names[action.node]}`;
-    case "timer":
-    case "crash":
-    case "restart":
-      return `${action.kind} ${names[action.node]}`;
-    case "deliver":
-    case "duplicate":
-    case "drop": {
-      const { from, to, message } = action;
-      const isUnique =
-        others.filter(
-          (other) =>
-            other.kind === "deliver" &&
-            other.from === from &&
-            other.to === to &&
-            other.message.kind === message.kind,
-        ).length === 1;
-      const ballot = isUnique ? "" : ` ${formatBallot(message.ballot)}`;
-      return `deliver ${message.kind}${ballot} from ${names[from]} to ${names[to]}`;
-    }
-  }
 }

@@ -4,29 +4,17 @@ import {
   milliseconds,
   needsMajority,
   type Context,
-  type Duration,
   type Effect,
   type Input,
   type NodeId,
   type Protocol,
   type StepResult,
-  type Time,
 } from "../../../protocols/core/index.ts";
 import { multiPaxos } from "../../../protocols/multi-paxos/index.ts";
 import { decide, send, setTimer } from "../../scenarios/effects.ts";
 import { isGroupTimer, stepOfGroup } from "../shared.ts";
 import { soundBook } from "./book.ts";
-import {
-  branchesOf,
-  branchService,
-  orderFor,
-  transferOf,
-  type BranchCommand,
-  type BranchResult,
-  type BranchState,
-  type Coordinated,
-  type Transfer,
-} from "./branch.ts";
+import { branchService, transferOf, type BranchCommand, type BranchResult, type Transfer } from "./branch.ts";
 import type {
   Asked,
   Group,
@@ -36,6 +24,7 @@ import type {
   Question,
   Settings,
 } from "./vocabulary.ts";
+import { openTasksOf, taskKey, timedOutTransfers } from "./tasks.ts";
 
 type Result = StepResult<MemberState, Effect<Ledger>>;
 
@@ -266,43 +255,3 @@ function answerClients(state: MemberState, context: StepContext): Result {
   effects.push(setTimer("commit wait", after));
   return { state: { ...state, clients, alarm: next }, effects };
 }
-
-interface OpenTask {
-  readonly branch: number;
-  readonly task: Question["task"];
-}
-
-/**
- * The unfinished tasks of the transfers that a branch coordinates. They follow from the log alone, so every
- * leader of the branch finds the same ones.
- */
-function openTasksOf({ coordinated }: BranchState): readonly OpenTask[] {
-  return Object.values(coordinated).flatMap(
-    ({ wish: request, votes, result, finished }): readonly OpenTask[] => {
-      const branches = branchesOf(request);
-      if (result === null) {
-        return branches
-          .filter((branch) => votes[branch] === undefined)
-          .map((branch) => ({ branch, task: { kind: "prepare", order: orderFor(branch, request) } }));
-      }
-      return branches
-        .filter((branch) => !finished.includes(branch))
-        .map((branch) => ({ branch, task: { kind: "finish", transfer: request.transfer, result } }));
-    },
-  );
-}
-
-/** A "give up" command for each transfer whose wait for votes has timed out. */
-function timedOutTransfers(
-  { coordinated }: BranchState,
-  now: Time,
-  voteTimeout: Duration,
-): readonly BranchCommand[] {
-  const isLate = ({ asked, result }: Coordinated): boolean => result === null && now > asked + voteTimeout;
-  return Object.values(coordinated)
-    .filter(isLate)
-    .map(({ wish: request }) => ({ kind: "give up", transfer: request.transfer }));
-}
-
-const taskKey = ({ branch, task }: OpenTask): string =>
-  `${task.kind} ${task.kind === "prepare" ? task.order.transfer : task.transfer} at ${branch}`;

@@ -153,5 +153,5 @@ describe("a schedule of faults", () => {
 });
 
 it("says which protocols there are", () => {
-  expect(() => findComparedProtocol("Two-phase commit")).toThrow(/there are Multi-Paxos, /);
+  expect(() => findComparedProtocol("Two-phase commit")).toThrow(/Choose one of: Multi-Paxos, /);
 });

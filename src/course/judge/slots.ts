@@ -38,7 +38,8 @@ export function slotLabels(random: Random): SlotLabels {
     { client: 3, sequence: 4, command: c },
   ];
   const singles = commands.slice(0, 4).map((command) => batchOf(command));
-  const values = [...singles, noOp, batchOf(first, second), batchOf<string>()];
+  const lookalikes = [batchOf(second, first), batchOf(first, first), batchOf(commands[4]!)];
+  const values = [...singles, noOp, batchOf(first, second), batchOf<string>(), ...lookalikes];
   return { ballots: ballotFamilies(random), commands, values };
 }
 
@@ -48,7 +49,10 @@ export interface Vote {
   readonly value: number;
 }
 
-export const voteFields = { ballot: fc.nat(4), value: fc.nat(6) };
+/** The first value and the no-op are more likely, so that slots often hold equal values. */
+export const valuePosition = fc.constantFrom(0, 0, 0, 1, 2, 3, 4, 4, 5, 6, 7, 8, 9);
+
+export const voteFields = { ballot: fc.nat(4), value: valuePosition };
 
 export const proposalOf = (labels: SlotLabels, family: number, vote: Vote): Proposal<string> => ({
   ballot: labels.ballots[family]![vote.ballot]!,

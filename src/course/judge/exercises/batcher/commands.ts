@@ -8,7 +8,8 @@ interface Family {
   readonly desk: number;
   readonly otherDesk: number;
   readonly clients: readonly number[];
-  readonly firstNumber: number;
+  /** By position of the client. */
+  readonly firstNumbers: readonly number[];
   readonly start: Time;
 }
 
@@ -19,10 +20,16 @@ export function labels(random: Random): Labels {
   const client = random.integer(2, 5);
   const start = 100 * random.integer(1, 8);
   return [
-    { desk: 1, otherDesk: 2, clients: range(4).map((nth) => client + nth), firstNumber: 0, start },
-    { desk: 0, otherDesk: 1, clients: [10, 0, 1, 9], firstNumber: 9, start: 997 },
-    { desk: 1, otherDesk: 0, clients: [0, 33, 1, 32], firstNumber: 0, start: 2 ** 32 - 3 },
-    { desk: 0, otherDesk: 1, clients: [11, 1, 0, 2], firstNumber: 1, start: 0 },
+    {
+      desk: 1,
+      otherDesk: 2,
+      clients: range(4).map((nth) => client + nth),
+      firstNumbers: [0, 0, 0, 0],
+      start,
+    },
+    { desk: 0, otherDesk: 1, clients: [10, 0, 1, 9], firstNumbers: [9, 9, 9, 99], start: 997 },
+    { desk: 1, otherDesk: 0, clients: [0, 33, 1, 32], firstNumbers: [0, 3, 0, 1], start: 2 ** 32 - 3 },
+    { desk: 0, otherDesk: 1, clients: [11, 1, 0, 2], firstNumbers: [1, 12, 1, 1], start: 0 },
   ];
 }
 
@@ -32,7 +39,10 @@ export interface Arrival {
   readonly after: number;
 }
 
-export const arrivalFields = { client: fc.nat(3), after: fc.constantFrom(1, 0, 0, 2) };
+export const arrivalFields = {
+  client: fc.nat(3),
+  after: fc.constantFrom(1, 1, 1, 0, 0, 0, 0, 0, 0, 2, 2, 2, 2 ** 31 + 1),
+};
 
 /** Numbers the commands of each client, and keeps the time. Only commands of one client can arrive at the same time. */
 export class Clients {
@@ -49,7 +59,9 @@ export class Clients {
     const client = this.#family.clients[position] ?? 40 + position;
     const last = this.#commands.at(-1);
     if (last !== undefined) this.now += Math.max(after, last.client === client ? 0 : 1);
-    const number = this.#family.firstNumber + this.#commands.filter((one) => one.client === client).length;
+    const number =
+      (this.#family.firstNumbers[position] ?? 9) +
+      this.#commands.filter((one) => one.client === client).length;
     this.#commands.push({ client, number, askedAt: this.now });
     return this.#commands.at(-1)!;
   }
@@ -75,9 +87,10 @@ export const losses: readonly Outcome[] = outcomes.slice(1);
  * The batch that is chosen in the slot of `mine`. A rival resembles `mine` as closely as the contract allows: it shares no command
  * with it, and if it is from the same desk, it dates from before a restart.
  */
-export function chosenFor(mine: Batch, outcome: Outcome, { otherDesk, firstNumber }: Family): Batch {
+export function chosenFor(mine: Batch, outcome: Outcome, { otherDesk, firstNumbers }: Family): Batch {
   const { desk, commands } = mine;
-  const strangers = commands.map((command) => ({ ...command, client: command.client + 100 }));
+  // No client of this desk has an id of 1,000 or more.
+  const strangers = commands.map((command) => ({ ...command, client: command.client + 1_000 }));
   const own = (others: readonly Command[]): Batch => ({
     desk,
     commands: others.map((command, askedAt) => ({ ...command, askedAt })),
@@ -93,13 +106,16 @@ export function chosenFor(mine: Batch, outcome: Outcome, { otherDesk, firstNumbe
     case "own empty":
       return own([]);
     case "own earlier":
-      return { desk, commands: commands.slice(0, firstNumber).map((one, number) => ({ ...one, number })) };
+      return {
+        desk,
+        commands: commands.slice(0, Math.min(...firstNumbers)).map((one, number) => ({ ...one, number })),
+      };
     case "own others":
       return own(strangers);
     case "own shorter":
       return own(strangers.slice(0, -1));
     case "own longer":
-      return own([...strangers, { client: 99, number: 0, askedAt: 0 }]);
+      return own([...strangers, { client: 999, number: 0, askedAt: 0 }]);
     case "own swapped":
       // Joined into one key, client 11 with number 1 equals client 1 with number 11.
       return own(

@@ -27,10 +27,13 @@ interface Input {
 
 const inputs: fc.Arbitrary<Input> = fc.record({
   family: fc.nat(3),
-  commands: fc.array(fc.record({ ...arrivalFields, isQueued: fc.constantFrom(false, false, true) }), {
-    maxLength: 7,
-    size: "max",
-  }),
+  commands: fc.array(
+    fc.record({ ...arrivalFields, isQueued: fc.constantFrom(false, false, false, true, true) }),
+    {
+      maxLength: 7,
+      size: "max",
+    },
+  ),
   outcome: fc.constantFrom<Outcome>("won", "won", "other desk", ...losses),
 });
 
@@ -89,7 +92,7 @@ export const decisions = generated<BatcherModule, Input, Labels>({
   labels,
   examples,
   inputs,
-  count: 200,
+  count: 400,
   large,
   faults: { afterDecision: "lost" },
   play,

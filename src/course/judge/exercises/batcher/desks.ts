@@ -29,6 +29,8 @@ interface Input {
   /** How many more batches fit into the window. */
   readonly room: number;
   readonly queue: readonly Arrival[];
+  /** How many commands at the head of the queue are older than the batches in flight, because they have lost a slot. */
+  readonly requeued: number;
   /** The time since the last command arrived. */
   readonly idle: number;
   readonly delay: number;
@@ -37,17 +39,18 @@ interface Input {
 const inputs: fc.Arbitrary<Input> = fc.record({
   family: fc.nat(3),
   size: fc.constantFrom(2, 3, 3, 4, 1),
-  inFlight: fc.array(fc.array(fc.nat(5), { maxLength: 2, size: "max" }), { maxLength: 3, size: "max" }),
+  inFlight: fc.array(fc.array(fc.nat(6), { maxLength: 3, size: "max" }), { maxLength: 3, size: "max" }),
   room: fc.constantFrom(1, 1, 1, 1, 2, 3, 0, 0, -1),
   queue: fc.array(fc.record(arrivalFields), { maxLength: 6, size: "max" }),
+  requeued: fc.constantFrom(0, 0, 1, 2),
   idle: fc.nat(3),
-  delay: fc.constantFrom(3, 2, 4, 5, 20, 0),
+  delay: fc.constantFrom(3, 2, 4, 5, 20, 1, 0, 2 ** 32),
 });
 
 const arrivals = (...clients: readonly number[]): readonly Arrival[] =>
   clients.map((client) => ({ client, after: 1 }));
 
-const idle: Input = { family: 0, size: 3, inFlight: [], room: 1, queue: [], idle: 0, delay: 5 };
+const idle: Input = { family: 0, size: 3, inFlight: [], room: 1, queue: [], requeued: 0, idle: 0, delay: 5 };
 
 const examples: readonly Input[] = [
   // Around the deadline of the oldest command, for each length of the queue.
@@ -82,10 +85,12 @@ const large: readonly Input[] = [
 ];
 
 function deskOf(
-  { family, size, inFlight, room, queue, idle, delay }: Input,
+  { family, size, inFlight, room, queue, requeued, idle, delay }: Input,
   families: Labels,
 ): BatchingInput {
   const clients = new Clients(families[family]!);
+  const older = queue.slice(0, requeued).filter(({ client }) => !inFlight.flat().includes(client));
+  const waiting = older.map((arrival) => clients.next(arrival));
   const underWay = inFlight.map((positions, nth) => ({
     desk: families[family]!.desk,
     commands: positions
@@ -93,7 +98,7 @@ function deskOf(
       .slice(0, size)
       .map((client) => clients.next({ client, after: 1 })),
   }));
-  const waiting = queue.map((arrival) => clients.next(arrival));
+  waiting.push(...queue.slice(older.length).map((arrival) => clients.next(arrival)));
   const window = Math.max(1, underWay.length + room);
   return { queue: waiting, underWay, now: clients.now + idle, size, delay, window };
 }
@@ -142,7 +147,7 @@ export const desks = generated<BatcherModule, Input, Labels>({
   labels,
   examples,
   inputs,
-  count: 400,
+  count: 800,
   large,
   faults: { nextBatch: "full" },
   play(module, input, trial, families) {

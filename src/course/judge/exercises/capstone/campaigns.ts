@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { sameData } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
 import { literal } from "../../literal.ts";
-import { slotLabels, valueText, type SlotLabels } from "../../slots.ts";
+import { slotLabels, valuePosition, valueText, type SlotLabels } from "../../slots.ts";
 import { reference as leader } from "../leader/mutants.ts";
 import {
   agendaDifference,
@@ -35,15 +35,15 @@ const fromSecondSlot = (one: TakeoverInput): Input => [{ ...one, slots: [[], ...
 export const campaigns = generated<CapstoneCalls, Input, SlotLabels>({
   labels: slotLabels,
   examples: takeoverExamples.map(fromSecondSlot),
-  inputs: fc.tuple(takeovers, fc.constantFrom(4, 0, 1, 6)),
-  count: 120,
+  inputs: fc.tuple(takeovers, valuePosition),
+  count: 250,
   large: largeTakeovers.map(fromSecondSlot),
   faults: { proposals: "proposals" },
   play(module, [input, free], trial, labels) {
     const takeover = takeoverOf({ ...input, early: 0 }, labels);
     const { promises, from, own } = takeover;
     const first = highestIn(takeover, from)?.value ?? labels.values[free]!;
-    const ids = input.isDescending ? [10, 2, 0, 9, 1, 3, 4, 5, 6] : [0, 1, 2, 3, 4, 5, 6, 9, 10];
+    const ids = input.order === "ascending" ? [0, 1, 2, 3, 4, 5, 6, 9, 10] : [10, 2, 0, 9, 1, 3, 4, 5, 6];
     const campaign = {
       slot: from,
       promises: promises.map((accepted, nth) => ({ node: ids[nth]!, accepted })),

@@ -1,7 +1,6 @@
 /** A node's stable storage: the acceptor's view of one slot, and recovery after a crash. */
 import * as fc from "fast-check";
 import {
-  formatBallot,
   isAbove,
   itemAt,
   itemsFrom,
@@ -19,6 +18,7 @@ import {
   proposalOf,
   slotLabels,
   sparseOf,
+  valuePosition,
   valueText,
   voteFields,
   type SlotLabels,
@@ -35,16 +35,17 @@ interface Input {
   readonly family: number;
   /** The slot of the first item in `slots`. Nothing is known about earlier ones. */
   readonly start: Slot;
-  readonly slots: readonly { readonly vote: Vote | null; readonly chosen: number | null }[];
-  /** The promise is the highest of this ballot and the accepted ones. */
+  readonly slots: readonly { readonly vote: Vote | null; readonly chosen: number | "accepted" | null }[];
   readonly promised: number | null;
+  /** Whether accepting a proposal also promises its ballot, which the acceptor's contract leaves open. */
+  readonly acceptPromises: boolean;
   readonly highest: number | null;
   /** The slot of the request, counted from `start`. */
   readonly asked: number;
   /** The value that the request carries, or null for a prepare. */
   readonly value: number | null;
-  /** Whether the request has a new ballot, or the promised one. */
-  readonly isNewBallot: boolean;
+  /** How many positions the request's ballot is above the highest one that the acceptor has promised or accepted. */
+  readonly raise: number;
 }
 
 const inputs: fc.Arbitrary<Input> = fc.record({
@@ -53,15 +54,16 @@ const inputs: fc.Arbitrary<Input> = fc.record({
   slots: fc.array(
     fc.record({
       vote: fc.option(fc.record(voteFields), { freq: 4 }),
-      chosen: fc.option(fc.nat(6), { freq: 3 }),
+      chosen: fc.option(fc.oneof(fc.constant("accepted" as const), valuePosition), { freq: 3 }),
     }),
-    { maxLength: 4, size: "max" },
+    { maxLength: 5, size: "max" },
   ),
   promised: fc.option(fc.nat(4), { freq: 4 }),
+  acceptPromises: fc.constantFrom(true, true, true, false),
   highest: fc.option(fc.nat(4), { freq: 4 }),
   asked: fc.constantFrom(0, 0, 1, 1, 2, 3, 5),
-  value: fc.option(fc.nat(6), { freq: 3 }),
-  isNewBallot: fc.boolean(),
+  value: fc.option(valuePosition, { freq: 3 }),
+  raise: fc.constantFrom(1, 0, 0, 2),
 });
 
 const blank: Input = {
@@ -69,10 +71,11 @@ const blank: Input = {
   start: 0,
   slots: [],
   promised: null,
+  acceptPromises: true,
   highest: null,
   asked: 0,
   value: null,
-  isNewBallot: true,
+  raise: 1,
 };
 
 const voted = (value: number, chosen: number | null) => ({ vote: { ballot: 1, value }, chosen });
@@ -80,8 +83,13 @@ const voted = (value: number, chosen: number | null) => ({ vote: { ballot: 1, va
 const examples: readonly Input[] = [
   blank,
   { ...blank, highest: 0 },
-  { ...blank, slots: [voted(0, null)], value: 0 },
   { ...blank, slots: [voted(0, 0)], value: 1 },
+  // Each ballot meets the next one: in a prepare, in an accept of the same or another value, and as the proposer's highest.
+  ...range(16).flatMap((n) => {
+    const [family, ballot] = [Math.floor(n / 4), n % 4];
+    const slots = [{ vote: { ballot, value: 0 }, chosen: null }];
+    return [null, 0, 1].map((value) => ({ ...blank, family, slots, value, highest: ballot + (value ?? 0) }));
+  }),
 ];
 
 /** A sparse array has leaves of 16 slots, and a third level from slot 256 on. */
@@ -91,17 +99,23 @@ const large: readonly Input[] = [
   { ...blank, slots: range(270).map((slot) => ({ vote: null, chosen: slot % 2 === 0 ? 4 : 6 })) },
 ];
 
-function diskOf({ family, start, slots, promised, highest }: Input, labels: SlotLabels): Disk<string> {
+const highestSeen = ({ promised, slots }: Input): number =>
+  Math.max(promised ?? -1, ...slots.map(({ vote }) => vote?.ballot ?? -1));
+
+function diskOf(input: Input, labels: SlotLabels): Disk<string> {
+  const { family, start, slots, promised, highest } = input;
   const ballotAt = (nth: number | null): Ballot | null => labels.ballots[family]![nth ?? -1] ?? null;
   return {
-    promised: ballotAt(Math.max(promised ?? -1, ...slots.map(({ vote }) => vote?.ballot ?? -1))),
+    promised: ballotAt(input.acceptPromises ? highestSeen(input) : promised),
     log: sparseOf(
       slots.map(({ vote }) => vote && proposalOf(labels, family, vote)),
       start,
     ),
     highest: ballotAt(highest),
     chosen: sparseOf(
-      slots.map(({ chosen }) => (chosen === null ? null : labels.values[chosen]!)),
+      slots.map(
+        ({ vote, chosen }) => labels.values[(chosen === "accepted" ? vote?.value : chosen) ?? -1] ?? null,
+      ),
       start,
     ),
   };
@@ -138,15 +152,17 @@ function checkUpdate(
 ): void {
   const slot = input.start + input.asked;
   const before = itemAt(memory.log, slot);
-  const promised = (input.isNewBallot ? null : memory.promised) ?? ballotAbove(labels, input.family);
+  const position = Math.max(0, highestSeen(input) + input.raise);
+  const ballot = labels.ballots[input.family]![position] ?? ballotAbove(labels, input.family);
+  const promised = input.value === null || input.acceptPromises ? ballot : memory.promised;
   // A ballot has only one value in each slot.
-  const isUnchanged = input.value === null || sameData(before?.ballot, promised);
-  const accepted = isUnchanged ? before : { ballot: promised, value: labels.values[input.value]! };
+  const isUnchanged = input.value === null || sameData(before?.ballot, ballot);
+  const accepted = isUnchanged ? before : { ballot, value: labels.values[input.value]! };
   const got = module.withAcceptor(memory, slot, { promised, accepted });
   const wanted = { promised, log: accepted === null ? memory.log : withItem(memory.log, slot, accepted) };
   const difference = differenceOf(got, wanted);
   trial.check("update", difference === null, () => ({
-    sentence: `In slot ${slot}, the acceptor ${isUnchanged ? `promises ballot ${formatBallot(promised)}` : `accepts ${acceptedText(accepted)}`}. Afterwards ${difference}.`,
+    sentence: `In slot ${slot}, the acceptor has accepted ${acceptedText(accepted)}, and its promise is now ${ballotOrNone(promised)}. Afterwards ${difference}.`,
     expected: `the acceptor's promise, and the old log${isUnchanged ? "" : ` with the new proposal in slot ${slot}`}`,
   }));
   checkMemory(trial, got, wanted);
@@ -190,7 +206,7 @@ const suiteOf = (check: Check) =>
     labels: slotLabels,
     examples,
     inputs,
-    count: 150,
+    count: 250,
     large,
     faults: { acceptorAt: "view", withAcceptor: "update", recovered: "recovery" },
     play(module, input, trial, labels) {

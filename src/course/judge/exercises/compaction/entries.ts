@@ -19,6 +19,7 @@ function labels(random: Random): Labels {
     // As text, 9 sorts after 10.
     [0, 9, 10, 100, 5_000],
     [1, 2 ** 31 - 1, 2 ** 31, 2 ** 31 + 1, 2 ** 32 + 1],
+    [2, 2 ** 32 - 1, 2 ** 32, 2 ** 32 + 1, 2 ** 40],
   ];
 }
 
@@ -32,15 +33,15 @@ interface Input {
 }
 
 const inputs: fc.Arbitrary<Input> = fc.record({
-  family: fc.nat(3),
-  slot: fc.constantFrom(0, 1, 1, 2, 3),
-  bounds: fc.tuple(fc.constantFrom(4, 3, 2, 1, 0), fc.constantFrom(4, 3, 2)),
+  family: fc.nat(4),
+  slot: fc.constantFrom(0, 1, 1, 2, 2, 3, 4),
+  bounds: fc.tuple(fc.constantFrom(4, 3, 2, 1, 0), fc.constantFrom(4, 4, 3, 2, 1)),
   needs: fc.array(fc.constantFrom(4, 4, 4, 3, 3, null, null, 2, 1, 0), { maxLength: 6, size: "max" }),
 });
 
 const needsOfOne = [0, 1, 2, null];
 
-/** Every situation of three slots and up to one other node, every pair of other nodes, and each position among many. */
+/** Every situation of three slots and up to one other node, every pair and triple of other nodes, and each position among many. */
 const examples: readonly Input[] = [
   ...[0, 1].flatMap((family) =>
     range(27)
@@ -51,7 +52,7 @@ const examples: readonly Input[] = [
       ),
   ),
   ...[
-    ...needsOfOne.flatMap((a) => needsOfOne.map((b) => [a, b])),
+    ...needsOfOne.flatMap((a) => needsOfOne.flatMap((b) => [[a, b], ...needsOfOne.map((c) => [a, b, c])])),
     ...range(12).map((last) => [...range(last).map(() => 4), 1]),
     [null, null, null, null],
   ].map((needs): Input => ({ family: 1, slot: 1, bounds: [3, 4], needs })),
@@ -108,7 +109,7 @@ export const entries = generated<CompactionModule, Input, Labels>({
   labels,
   examples,
   inputs,
-  count: 400,
+  count: 900,
   faults: { mayForget: "redundant" },
   play,
 });

@@ -45,7 +45,7 @@ export const agendas = generated<LeaderModule, TakeoverInput, SlotLabels>({
   labels: slotLabels,
   examples: takeoverExamples,
   inputs: takeovers,
-  count: 250,
+  count: 400,
   large: largeTakeovers,
   faults: { agenda: "highest" },
   play(module, input, trial, labels) {

@@ -3,6 +3,7 @@ import * as fc from "fast-check";
 import { itemAt, itemsFrom, sameData } from "../../../../protocols/core/index.ts";
 import type { Proposal, Slot, SlotProposal } from "../../../../protocols/multi-paxos/index.ts";
 import { generated } from "../../generated.ts";
+import { campaigning, leading } from "../../node-roles.ts";
 import {
   acceptedText,
   ballotAbove,
@@ -24,13 +25,16 @@ import { range } from "../../labels.ts";
 interface Input {
   readonly family: number;
   readonly logStart: Slot;
-  readonly applied: readonly Vote[];
+  readonly applied: readonly (Vote | null)[];
+  /** How many of the applied slots the snapshot covers, although they are still in the log. */
+  readonly covered: number;
   /** The slots after the applied ones. */
   readonly later: readonly (Vote | null)[];
   /** The first slot that a candidate asks about, counted from `logStart`. */
   readonly asked: number;
-  /** Whether the node's promise is above its family of ballots, or is the highest of them. */
+  /** Whether the node's promise is above its family of ballots, or is the highest ballot in its log. */
   readonly hasNewPromise: boolean;
+  readonly role: "following" | "campaigning" | "leading";
 }
 
 const vote = fc.record(voteFields);
@@ -38,28 +42,55 @@ const vote = fc.record(voteFields);
 const inputs: fc.Arbitrary<Input> = fc.record({
   family: fc.nat(3),
   logStart: fc.constantFrom(0, 0, 8, 14, 254),
-  applied: fc.array(vote, { maxLength: 3, size: "max" }),
+  applied: fc.array(fc.option(vote, { freq: 8 }), { maxLength: 3, size: "max" }),
+  covered: fc.nat(3),
   later: fc.array(fc.option(vote, { freq: 3 }), { maxLength: 4, size: "max" }),
-  asked: fc.constantFrom(0, 0, 1, 2, 3, 5),
-  hasNewPromise: fc.constantFrom(true, true, false),
+  asked: fc.constantFrom(0, 0, 1, 2, 3, 5, 8, -1, -8),
+  hasNewPromise: fc.boolean(),
+  role: fc.constantFrom("following", "campaigning", "leading"),
 });
 
-const empty: Input = { family: 0, logStart: 0, applied: [], later: [], asked: 0, hasNewPromise: true };
+const empty: Input = {
+  family: 0,
+  logStart: 0,
+  applied: [],
+  covered: 0,
+  later: [],
+  asked: 0,
+  hasNewPromise: true,
+  role: "following",
+};
 
 const large: readonly Input[] = [
   { ...empty, later: range(70).map((slot) => ({ ballot: slot % 5, value: slot % 7 })) },
   { ...empty, later: [...range(300).map(() => null), { ballot: 0, value: 0 }] },
 ];
 
-function nodeOf({ family, logStart, applied, later, hasNewPromise }: Input, labels: SlotLabels): TextLogNode {
-  const proposals = [...applied, ...later].map((one) => one && proposalOf(labels, family, one));
+function nodeOf(input: Input, labels: SlotLabels): TextLogNode {
+  const { family, logStart, applied, later } = input;
+  const votes = [...applied, ...later];
+  const next = logStart + applied.length;
+  const highest = labels.ballots[family]![Math.max(...votes.map((one) => one?.ballot ?? -1))] ?? null;
+  const ballot = input.hasNewPromise || highest === null ? ballotAbove(labels, family) : highest;
+  // What others have reported to this node is not something that it has accepted.
+  const reported = sparseOf([proposalOf(labels, family, { ballot: 0, value: 1 })], next + 1);
+  const inFlight = later.map((one) => ({ value: labels.values[one?.value ?? 4]!, acceptors: [] }));
+  const roles = {
+    following: freshNode.role,
+    campaigning: campaigning(ballot.node, { ballot, reported }),
+    leading: leading(ballot.node, { ballot, reported, inFlight, sentBefore: next + later.length }),
+  };
   return {
     ...freshNode,
-    promised: hasNewPromise ? ballotAbove(labels, family) : labels.ballots[family]!.at(-1)!,
-    log: sparseOf(proposals, logStart),
+    promised: input.role === "following" && !input.hasNewPromise ? highest : ballot,
+    role: roles[input.role],
+    log: sparseOf(
+      votes.map((one) => one && proposalOf(labels, family, one)),
+      logStart,
+    ),
     logStart,
-    replica: { ...freshNode.replica, next: logStart + applied.length },
-    snapshot: { ...freshNode.snapshot, next: logStart },
+    replica: { ...freshNode.replica, next },
+    snapshot: { ...freshNode.snapshot, next: Math.min(next, logStart + input.covered) },
   };
 }
 
@@ -106,7 +137,7 @@ function checkAsking(module: LeaderModule, trial: Trial, state: TextLogNode): vo
   if (asked <= next) return;
   // The other acceptors have chosen a value at a ballot that this node has missed.
   const value = batchOf({ client: 7, sequence: 0, command: "missed" });
-  const ballot = { round: state.promised!.round + 1, node: 1 };
+  const ballot = { round: (state.promised?.round ?? 0) + 1, node: 1 };
   const other = { ...freshNode, promised: ballot, log: sparseOf([{ ballot, value }], next) };
   const promises = () => {
     const from = module.asksFrom(state);
@@ -149,12 +180,12 @@ const suiteOf = (check: (module: LeaderModule, trial: Trial, state: TextLogNode,
     labels: slotLabels,
     examples: [empty],
     inputs,
-    count: 120,
+    count: 220,
     large,
     faults: { asksFrom: "asks", reports: "reports", agenda: "agreement" },
     play(module, input, trial, labels) {
       trial.covers("agreement");
-      check(module, trial, nodeOf(input, labels), input.logStart + input.asked);
+      check(module, trial, nodeOf(input, labels), Math.max(0, input.logStart + input.asked));
     },
   });
 

@@ -22,20 +22,24 @@ export interface TakeoverInput {
   /** For each slot, its reports and the promises that they are in. */
   readonly slots: readonly (readonly (Vote & { readonly by: number })[])[];
   readonly own: readonly number[];
-  readonly isDescending: boolean;
+  /** The order of the reports within each promise. */
+  readonly order: "ascending" | "descending" | "mixed";
 }
 
-const reportsOfSlot = fc.array(fc.record({ by: fc.nat(4), ...voteFields }), { maxLength: 3, size: "max" });
+const reportsOfSlot = fc.array(fc.record({ by: fc.nat(4), ...voteFields }), { maxLength: 4, size: "max" });
 
 export const takeovers: fc.Arbitrary<TakeoverInput> = fc.record({
   family: fc.nat(3),
   // Slot 0 is falsy, and as text, 9 sorts after 10.
-  from: fc.constantFrom(0, 0, 0, 2, 8, 98),
-  early: fc.nat(2),
-  quorum: fc.constantFrom(2, 2, 3, 3, 1, 5),
-  slots: fc.array(reportsOfSlot, { maxLength: 5, size: "max" }),
+  from: fc.constantFrom(0, 0, 0, 1, 2, 8, 98, 70_000),
+  early: fc.constantFrom(0, 0, 1, 2, 4),
+  quorum: fc.constantFrom(2, 2, 3, 3, 1, 4, 5),
+  slots: fc.array(fc.oneof(fc.constant([]), reportsOfSlot, reportsOfSlot, reportsOfSlot), {
+    maxLength: 6,
+    size: "max",
+  }),
   own: fc.array(fc.nat(5), { maxLength: 3, size: "max" }),
-  isDescending: fc.boolean(),
+  order: fc.constantFrom("ascending", "descending", "mixed"),
 });
 
 const plain: TakeoverInput = {
@@ -45,7 +49,7 @@ const plain: TakeoverInput = {
   quorum: 2,
   slots: [],
   own: [],
-  isDescending: false,
+  order: "ascending",
 };
 
 const contest = (family: number, ...votes: readonly (readonly [number, number])[]): TakeoverInput => ({
@@ -61,19 +65,30 @@ export const takeoverExamples: readonly TakeoverInput[] = [
   plain,
   { ...plain, own: [0], slots: [report(0)] },
   // Each value wins and loses, and each pair of ballots meets in both orders.
-  ...range(7).flatMap((value) => [
-    contest(0, [0, (value + 1) % 7], [1, value]),
-    contest(0, [1, value], [0, (value + 6) % 7]),
+  ...range(10).flatMap((value) => [
+    contest(0, [0, (value + 1) % 10], [1, value]),
+    contest(0, [1, value], [0, (value + 9) % 10]),
   ]),
   ...range(100)
     .map((n) => [Math.floor(n / 25), Math.floor(n / 5) % 5, n % 5] as const)
     .filter(([, a, b]) => a !== b)
     .map(([family, a, b]) => contest(family, [a, 0], [b, 1])),
-  // The highest report is outvoted, in each position.
-  ...range(3).map((top) =>
-    contest(0, ...range(3).map((by): [number, number] => (by === top ? [2, 1] : [0, 0]))),
+  // Three reports of three ballots, in every order and with every pattern of equal values that the ballots allow.
+  ...range(27).flatMap((n) =>
+    [
+      [0, 1, 2],
+      [0, 0, 1],
+      [0, 1, 0],
+      [1, 0, 0],
+    ].map((values) =>
+      contest(
+        0,
+        ...[n % 3, Math.floor(n / 3) % 3, Math.floor(n / 9)].map(
+          (ballot) => [ballot, values[ballot]!] as const,
+        ),
+      ),
+    ),
   ),
-  contest(0, [2, 1], [0, 2], [1, 0]),
 ];
 
 /** In long lists, the last item counts. */
@@ -85,7 +100,7 @@ export const largeTakeovers: readonly TakeoverInput[] = [
 ];
 
 export function takeoverOf(input: TakeoverInput, labels: SlotLabels): Takeover {
-  const { family, from, early, quorum, slots, own, isDescending } = input;
+  const { family, from, early, quorum, slots, own, order } = input;
   const promises = range(quorum).map((promise) => {
     const reports = slots.flatMap((votes, nth) => {
       const vote = votes.find(({ by }) => by % quorum === promise);
@@ -94,7 +109,8 @@ export function takeoverOf(input: TakeoverInput, labels: SlotLabels): Takeover {
       const first = votes.find(({ ballot }) => ballot === vote.ballot)!;
       return [{ slot: Math.max(0, from - early) + nth, ...proposalOf(labels, family, first) }];
     });
-    return isDescending ? reports.toReversed() : reports;
+    if (order !== "mixed") return order === "ascending" ? reports : reports.toReversed();
+    return [1, 0].flatMap((parity) => reports.filter((_, nth) => (nth + promise) % 2 === parity));
   });
   const commands = [...new Set(own)].map(
     (nth) => labels.commands[nth] ?? { client: 20 + nth, sequence: 0, command: labels.commands[0]!.command },

@@ -109,7 +109,7 @@ export const exercise = exerciseWithPort(port, {
       points: 3,
       isRun: true,
       why: "While a leader is partitioned, the others elect a new one and go on writing. By then the old leader must have stopped serving reads.",
-      run: allOf(takeoverRuns(60), ifSuspect(takeoverRuns(700))),
+      run: allOf(takeoverRuns(60), ifSuspect(takeoverRuns(1_200))),
     },
   ],
   mutants,

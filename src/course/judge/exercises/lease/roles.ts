@@ -1,42 +1,14 @@
 /** `isLoyal` and `mayServe`: the two functions that read a node's state. */
 import * as fc from "fast-check";
-import { emptyArray, emptyQueue, majority, nodes, type NodeId } from "../../../../protocols/core/index.ts";
-import { multiPaxos, type Lease, type Tenure } from "../../../../protocols/multi-paxos/index.ts";
+import { emptyArray, majority, nodes, type NodeId } from "../../../../protocols/core/index.ts";
+import { multiPaxos, noOp, type Lease, type Tenure } from "../../../../protocols/multi-paxos/index.ts";
 import { wardLedger } from "../../../../protocols/services/index.ts";
 import { generated } from "../../generated.ts";
+import { range } from "../../labels.ts";
+import { campaigning, following, leading } from "../../node-roles.ts";
+import { sparseOf } from "../../slots.ts";
 import type { Trial } from "../../trial.ts";
 import type { LeaseCalls, LeaseNode, LeaseRole } from "./port.ts";
-
-export const following = (leader: NodeId | null, isPatient: boolean): LeaseRole => ({
-  kind: "following",
-  leader: leader === null ? null : { round: 2, node: leader },
-  isPatient,
-});
-
-const campaigning = (node: NodeId): LeaseRole => ({
-  kind: "campaigning",
-  ballot: { round: 2, node },
-  promises: [node],
-  reported: emptyArray,
-});
-
-export const leading = (node: NodeId, lease: Lease | null, prepared = 0, isBusy = false): LeaseRole => ({
-  kind: "leading",
-  ballot: { round: 2, node },
-  promises: [node],
-  prepared,
-  reported: emptyArray,
-  inFlight: isBusy ? [{ value: { kind: "no-op" }, acceptors: [node] }] : [],
-  sentBefore: 0,
-  queue: emptyQueue,
-  held: "no",
-  seen: emptyArray,
-  reconfigurations: emptyArray,
-  heard: [node],
-  unheard: 0,
-  responsive: [node],
-  lease,
-});
 
 export const leaseOf = (until: number, servesFrom = 0): Lease => ({
   servesFrom,
@@ -75,9 +47,12 @@ export const loyalty = generated<LeaseCalls, readonly [NodeId, NodeId], null>({
     ask("a follower that has just started, and whose timeout is still running", following(null, true), true);
     ask("a follower without a leader whose timeout has expired", following(null, false), false);
     if (node === candidate) return;
-    ask(`node ${node}, which is a candidate itself`, campaigning(node), false);
-    for (const lease of [null, leaseOf(0), leaseOf(900_000)])
-      ask(`node ${node}, which is the leader`, leading(node, lease), true);
+    for (const promises of [[node], [node, candidate].sort((a, b) => a - b)]) {
+      ask(`node ${node}, which is a candidate itself`, campaigning(node, { promises }), false);
+      const contact = { promises, heard: promises, responsive: promises, unheard: 2 - promises.length };
+      for (const lease of [null, leaseOf(0), leaseOf(900_000, 3)])
+        ask(`node ${node}, which is the leader`, leading(node, { ...contact, lease }), true);
+    }
   },
 });
 
@@ -87,48 +62,84 @@ const moments = fc.record({
   lease: fc.constantFrom(...Array<"granted">(8).fill("granted"), "not begun", "none"),
   /** The time until the lease ends. */
   left: fc.constantFrom(1, 1, 1, 2, 400_000, 400_000, 0, -1, -2_000_000),
-  isLate: fc.boolean(),
+  epoch: fc.constantFrom("usual", "usual", "late", "zero"),
   next: fc.constantFrom(0, 1, 9, 10, 100),
   /** `next - servesFrom` and `prepared - tenures[0].number`. */
   applied: fc.constantFrom(0, 0, 0, 1, 8, -1, -9),
   prepared: fc.constantFrom(0, 0, 0, 1, 2, -1),
   tenure: fc.constantFrom(0, 1, 10),
   laterTenures: fc.nat(2),
-  isBusy: fc.boolean(),
+  /** The distance in slots between tenures. */
+  gap: fc.constantFrom(3, 1),
+  // The remaining fields must make no difference.
+  node: fc.constantFrom(0, 1),
+  /** How many slots the log extends beyond the applied ones. A leader has these in flight. */
+  unapplied: fc.constantFrom(0, 0, 1, 9),
+  hasSnapshot: fc.boolean(),
+  hasReports: fc.boolean(),
+  hasContact: fc.boolean(),
 });
 
 type Moment = typeof moments extends fc.Arbitrary<infer Value> ? Value : never;
 
-function tenuresOf({ tenure, laterTenures, next }: Moment): readonly Tenure[] {
+function tenuresOf({ tenure, laterTenures, next, gap }: Moment): readonly Tenure[] {
   // Slot 0 always belongs to the initial members.
   const first = next === 0 ? 0 : tenure;
   return nodes(1 + laterTenures).map((nth) => ({
     number: first + nth,
-    from: first + nth === 0 ? 0 : next + 3 * nth,
+    from: first + nth === 0 ? 0 : Math.max(1, next + gap * nth - (nth === 0 ? gap - 1 : 0)),
     membership: first + nth === 0 ? { kind: "initial" } : { kind: "majority", nodes: [0, 1, 3 + nth] },
   }));
 }
 
+function nodeOf(moment: Moment, lease: Lease | null, prepared: number): LeaseNode {
+  const { node, next, unapplied } = moment;
+  const proposal = { ballot: { round: 2, node }, value: noOp };
+  const heard = moment.hasContact ? [0, 1, 2] : [node];
+  const roles: Record<Moment["role"], LeaseRole> = {
+    leader: leading(node, {
+      lease,
+      prepared,
+      inFlight: range(unapplied).map(() => ({ value: noOp, acceptors: [node] })),
+      reported: sparseOf(moment.hasReports ? [proposal] : [], Math.max(0, (lease?.servesFrom ?? 0) - 1)),
+      promises: [0, 1],
+      heard,
+      responsive: heard,
+      unheard: moment.hasContact ? 0 : 2,
+    }),
+    follower: following(2, true),
+    "idle follower": following(null, false),
+    candidate: campaigning(node),
+  };
+  const replica = { ...initialState.replica, next, tenures: tenuresOf(moment) };
+  const logStart = Math.max(0, next - 1);
+  return {
+    ...initialState,
+    role: roles[moment.role],
+    promised: proposal.ballot,
+    log: sparseOf(
+      range(next - logStart + unapplied).map(() => proposal),
+      logStart,
+    ),
+    logStart,
+    replica,
+    snapshot: moment.hasSnapshot ? replica : { ...initialState.snapshot, next: logStart },
+  };
+}
+
 function play(module: LeaseCalls, moment: Moment, trial: Trial, start: number): void {
-  const { next, lease: kind, isBusy } = moment;
+  const { next, lease: kind } = moment;
   const tenures = tenuresOf(moment);
   const { number } = tenures[0]!;
   const prepared = Math.max(0, number + Math.min(moment.prepared, moment.laterTenures));
   const servesFrom = Math.max(0, next - moment.applied);
-  // After two hours, the microseconds no longer fit into 32 bits.
-  const end = start + (moment.isLate ? 7_200_000_000 : 0);
+  // Time 0 is falsy, and after two hours, the microseconds no longer fit into 32 bits.
+  const end = { usual: start, late: start + 7_200_000_000, zero: Math.max(1, moment.left) }[moment.epoch];
   const now = end - moment.left;
   const lease = kind === "none" ? null : leaseOf(kind === "granted" ? end : 0, servesFrom);
-  const role = {
-    leader: leading(0, lease, prepared, isBusy),
-    follower: following(1, true),
-    "idle follower": following(null, false),
-    candidate: campaigning(0),
-  }[moment.role];
-  const mayServe = module.mayServe(
-    { ...initialState, role, replica: { ...initialState.replica, next, tenures } },
-    now,
-  );
+  const state = nodeOf(moment, lease, prepared);
+  const { role } = state;
+  const mayServe = module.mayServe(state, now);
   const staleRead = (rule: string, situation: string, write: string): boolean =>
     trial.invariant(rule, !mayServe, () => ({
       sentence: `${situation}, and mayServe returns true. This is a stale read in the following run: ${write} in slot ${next} and acknowledges it, and a client then reads from this node, which has not applied that slot.`,
@@ -162,7 +173,7 @@ function play(module: LeaseCalls, moment: Moment, trial: Trial, start: number): 
     );
   else
     trial.check("serves", mayServe, () => ({
-      sentence: `${facts}. Its replica.next is ${next} and servesFrom is ${servesFrom}. It has completed phase 1 for tenure ${prepared}, and the tenures are numbered [${tenures.map((one) => one.number).join(", ")}], of which the first is in force. ${isBusy ? "A proposal is in flight, and " : ""}mayServe returns false.`,
+      sentence: `${facts}. Its replica.next is ${next} and servesFrom is ${servesFrom}. It has completed phase 1 for tenure ${prepared}, and the tenures are numbered [${tenures.map((one) => one.number).join(", ")}], of which the first is in force. ${moment.unapplied > 0 ? "Later slots are in flight, and " : ""}mayServe returns false.`,
       expected: "true",
     }));
 }
@@ -170,7 +181,7 @@ function play(module: LeaseCalls, moment: Moment, trial: Trial, start: number): 
 export const serving = generated<LeaseCalls, Moment, number>({
   labels: (random) => 1_000_000 * random.integer(3, 7),
   inputs: moments,
-  count: 300,
+  count: 450,
   faults: { mayServe: "serves" },
   play,
 });

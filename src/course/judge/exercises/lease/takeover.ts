@@ -6,11 +6,12 @@ import * as fc from "fast-check";
 import type { NodeId, Time } from "../../../../protocols/core/index.ts";
 import type { Run } from "../../exercise.ts";
 import { generated } from "../../generated.ts";
+import { following, leading } from "../../node-roles.ts";
 import { quorumSystem } from "../../port.ts";
 import { membersText, nodesText } from "../../quorum-specs.ts";
 import type { Trial } from "../../trial.ts";
-import type { Answered, LeaseCalls } from "./port.ts";
-import { following, initialState, leading, leaseOf } from "./roles.ts";
+import type { Answered, LeaseCalls, LeaseNode } from "./port.ts";
+import { initialState, leaseOf } from "./roles.ts";
 import {
   answersOf,
   flexibleQuorums,
@@ -62,10 +63,10 @@ function play(module: LeaseCalls, takeover: Takeover, trial: Trial, origin: Time
   const until = leaseEnd(module, takeover, answers);
   if (until === null) return;
   const now = Math.max(Math.ceil(until) + readAt, ...answers.map(({ answeredAt }) => answeredAt));
-  const state = {
+  const state: LeaseNode = {
     ...initialState,
     replica: { ...initialState.replica, next: 1 },
-    role: leading(leader, leaseOf(until)),
+    role: leading(leader, { lease: leaseOf(until) }),
   };
   // A solution that never serves a read under its lease has not been put to the test.
   if (!trial.probe(() => module.mayServe(state, now))) return;

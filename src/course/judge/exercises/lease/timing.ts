@@ -14,7 +14,10 @@ export const safeLength = ({ patience, clockDrift }: Terms): number =>
 
 /** With a drift, no safe length is a whole number, so that floating-point errors cannot change how it is rounded. */
 const allTerms = [100_000, 1_000, 250_000, 123_457, 5_000_000_000].flatMap((patience) =>
-  [0.1, 0, 0.05, 0.001, 0.0001, 0.02, 0.2, 0.5].map((clockDrift): Terms => ({ patience, clockDrift })),
+  [0.1, 0, 0.05, 0.001, 0.0001, 0.02, 0.2, 0.5, 0.000_012_3].map((clockDrift): Terms => ({
+    patience,
+    clockDrift,
+  })),
 );
 
 export const start = generated<LeaseCalls, readonly [sentAt: Time, delay: number], null>({
@@ -70,8 +73,16 @@ export const majorities = [
   [10, 2, 33, 9, 1, 226, 0],
 ].map((acceptors): QuorumSpec => ({ kind: "majority", acceptors }));
 
-/** In the last two, a set can intersect every phase-1 quorum without being a phase-2 quorum. */
+/** A wheel: the hub together with any other node intersects both the hub alone and the whole rim. */
+const spokes = [0, 1, 2, 3].map((node) => [node, 4]);
+const hubOrRim = [[4], [0, 1, 2, 3]];
+
+/** In some of these, a set can intersect every phase-1 quorum without being a phase-2 quorum. */
 export const flexibleQuorums: readonly QuorumSpec[] = [
+  { kind: "sizes", acceptors: [0, 1, 2], phase1: 1, phase2: 3 },
+  { kind: "sizes", acceptors: [0, 1, 2], phase1: 3, phase2: 1 },
+  { kind: "listed", acceptors: [0, 1, 2, 3, 4], phase1: hubOrRim, phase2: spokes },
+  { kind: "listed", acceptors: [0, 1, 2, 3, 4], phase1: spokes, phase2: hubOrRim },
   { kind: "sizes", acceptors: [0, 1, 2, 3, 4], phase1: 2, phase2: 4 },
   { kind: "sizes", acceptors: [0, 1, 2, 3, 4], phase1: 4, phase2: 2 },
   { kind: "sizes", acceptors: [3, 2, 1, 0], phase1: 3, phase2: 3 },
@@ -103,12 +114,12 @@ export interface Heartbeats {
 export const heartbeats = (specs: readonly QuorumSpec[]): fc.Arbitrary<Heartbeats> =>
   fc.record({
     quorums: fc.constantFrom(...specs),
-    terms: fc.constantFrom(...allTerms.slice(0, 3), allTerms.at(-1)!),
+    terms: fc.constantFrom(...allTerms.filter(({ clockDrift }) => [0.1, 0, 0.5].includes(clockDrift))),
     // From 80,000, the times grow by a digit. The last origin does not fit into 32 bits.
     origin: fc.constantFrom(null, 0, 0, 80_000, 7_200_000_000),
     replies: fc.array(
-      fc.record({ node: fc.nat(8), beat: fc.nat(3), delay: fc.constantFrom(5_000, 80_000, 2_000_000) }),
-      { maxLength: 10 },
+      fc.record({ node: fc.nat(8), beat: fc.nat(3), delay: fc.constantFrom(5_000, 0, 80_000, 2_000_000) }),
+      { maxLength: 14, size: "max" },
     ),
     padding: fc.constantFrom(0, 0, 0, 0, 0, 0, 0, 24),
   });
@@ -119,7 +130,7 @@ export function answersOf(
   { quorums, origin, replies, padding }: Heartbeats,
   usual: Time,
 ): readonly Answered[] {
-  const senders = [...quorums.acceptors, 7, 8];
+  const senders = [...quorums.acceptors, 7, quorums.acceptors.includes(0) ? 8 : 0];
   const repeated = Array.from({ length: replies.length === 0 ? 0 : padding }, () => ({
     node: 0,
     beat: 0,
@@ -213,5 +224,5 @@ function ends(specs: readonly QuorumSpec[], count: number): Run<LeaseCalls> {
   })(rule);
 }
 
-export const endWithMajorities = ends(majorities, 250);
-export const endWithOtherQuorums = ends(flexibleQuorums, 150);
+export const endWithMajorities = ends(majorities, 300);
+export const endWithOtherQuorums = ends(flexibleQuorums, 300);

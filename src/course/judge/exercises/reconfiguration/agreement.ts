@@ -14,7 +14,7 @@ import type { Trial } from "../../trial.ts";
 import {
   firstTenure,
   flexibleQuorums,
-  joint,
+  joints,
   majorities,
   membershipText,
   simpleMemberships,
@@ -136,6 +136,6 @@ export const oneReplacement = runs(majorities.slice(0, 1), fc.constant([simpleMe
 
 export const severalChanges = runs(
   [...majorities, ...flexibleQuorums],
-  fc.array(fc.constantFrom(...simpleMemberships, joint), { maxLength: 6 }),
+  fc.array(fc.constantFrom(...simpleMemberships, ...joints), { maxLength: 6 }),
   300,
 );

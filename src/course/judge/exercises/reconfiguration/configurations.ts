@@ -19,7 +19,7 @@ export const memberLists: readonly (readonly NodeId[])[] = [
 
 export const majorities = memberLists.map((acceptors): QuorumSpec => ({ kind: "majority", acceptors }));
 
-/** Phase 1 needs more than a majority, less than a majority, or a row of a grid. */
+/** Phase 1 needs more than a majority, less than a majority, a row of a grid, or particular nodes. */
 export const flexibleQuorums: readonly QuorumSpec[] = [
   { kind: "sizes", acceptors: [0, 1, 2], phase1: 3, phase2: 1 },
   { kind: "sizes", acceptors: [0, 1, 2], phase1: 1, phase2: 3 },
@@ -36,12 +36,26 @@ export const flexibleQuorums: readonly QuorumSpec[] = [
       [1, 3],
     ],
   },
+  // Node 5 is a member that no quorum needs.
+  {
+    kind: "listed",
+    acceptors: [5, 0, 1, 2],
+    phase1: [[0], [1, 2]],
+    phase2: [
+      [0, 1],
+      [0, 2],
+    ],
+  },
 ];
 
 export const simpleMemberships = memberLists.map((nodes): Membership => ({ kind: "majority", nodes }));
 
-/** There is only one, so that the printed `quorumsOf` can tell memberships apart by their kind. */
-export const joint: Membership = { kind: "joint", old: [0, 1, 2], new: [2, 3, 4] };
+/** Groups that overlap, nest and are disjoint. The printed `quorumsOf` tells them apart by the size of `old`. */
+export const joints: readonly Membership[] = [
+  { kind: "joint", old: [0, 1, 2], new: [2, 3, 4] },
+  { kind: "joint", old: [3, 0, 1, 2], new: [0, 1, 2] },
+  { kind: "joint", old: [10], new: [4, 0, 5, 1] },
+];
 
 export const firstTenure: Tenure = { number: 0, from: 0, membership: { kind: "initial" } };
 
@@ -59,12 +73,12 @@ export const membershipText = (membership: Membership, initial: QuorumSpec): str
 function quorumsOfSource(tenures: readonly Tenure[], initial: QuorumSpec): string {
   const branches = new Map(
     tenures.map(({ membership }) => [
-      membership.kind,
+      `m.kind === "${membership.kind}"${membership.kind === "joint" ? ` && m.old.length === ${membership.old.length}` : ""}`,
       membership.kind === "majority" ? "core.majority(m.nodes)" : quorumsSource(specOf(membership, initial)),
     ]),
   );
   const last = branches.size - 1;
-  return `(m) => ${[...branches].map(([kind, source], nth) => (nth === last ? source : `m.kind === "${kind}" ? ${source} : `)).join("")}`;
+  return `(m) => ${[...branches].map(([test, source], nth) => (nth === last ? source : `${test} ? ${source} : `)).join("")}`;
 }
 
 export const sources: CallSources<ReconfigurationCalls> = {

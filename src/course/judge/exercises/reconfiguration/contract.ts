@@ -11,7 +11,7 @@ import type { Trial } from "../../trial.ts";
 import {
   firstTenure,
   flexibleQuorums,
-  joint,
+  joints,
   majorities,
   memberLists,
   membershipText,
@@ -86,7 +86,10 @@ function onTenures(
   memberships: readonly Membership[],
   play: (module: ReconfigurationCalls, situation: Situation, trial: Trial) => void,
 ): Run<ReconfigurationCalls> {
-  const change = fc.record({ membership: fc.constantFrom(...memberships), gap: fc.constantFrom(4, 1, 9) });
+  const change = fc.record({
+    membership: fc.constantFrom(...memberships),
+    gap: fc.constantFrom(4, 1, 9, 1_000),
+  });
   const inputs = fc.record({
     initial: fc.constantFrom(...initials),
     changes: fc.oneof(
@@ -97,9 +100,9 @@ function onTenures(
     // A node forgets the tenures whose slots it has applied, so the first number need not be 0.
     firstNumber: fc.constantFrom(0, 0, 1, 8),
     nth: fc.nat(7),
-    offset: fc.constantFrom(0, 100, 1),
+    offset: fc.constantFrom(0, 5_000, 1),
     someMembers: fc.nat(31),
-    nonMembers: fc.constantFrom([], everybody, [3], [0, 33]),
+    nonMembers: fc.oneof(fc.constantFrom([], everybody), fc.subarray(everybody)),
   });
   return generated({
     labels: (random) => 10 * random.integer(2, 3),
@@ -121,9 +124,9 @@ function onTenures(
 }
 
 export const inForce = onTenures(
-  { call: "governs", rule: "in force", count: 120 },
+  { call: "governs", rule: "in force", count: 160 },
   majorities.slice(0, 1),
-  [...simpleMemberships.slice(1, 3), joint],
+  [...simpleMemberships.slice(1, 3), ...joints],
   (module, { tenures, slot, current }, trial) => {
     const tenure = module.governs(tenures, slot);
     const isKnown = tenures.some((one) => sameData(one, tenure));
@@ -135,9 +138,9 @@ export const inForce = onTenures(
 );
 
 export const recipients = onTenures(
-  { call: "asksWhom", rule: "asks", count: 120 },
+  { call: "asksWhom", rule: "asks", count: 200 },
   [...majorities, ...flexibleQuorums],
-  [...simpleMemberships, joint],
+  [...simpleMemberships, ...joints],
   (module, { tenures, initial, slot, current }, trial) => {
     const members = tenures.map(({ membership }) => specOf(membership, initial).acceptors);
     const wanted = [...new Set(members.slice(current).flat())];
@@ -154,7 +157,7 @@ export const recipients = onTenures(
 );
 
 const proposals = (rule: string, initials: readonly QuorumSpec[], memberships: readonly Membership[]) =>
-  onTenures({ call: "mayPropose", rule, count: 250 }, initials, memberships, (module, situation, trial) => {
+  onTenures({ call: "mayPropose", rule, count: 400 }, initials, memberships, (module, situation, trial) => {
     const { tenures, initial, slot, current, someMembers, nonMembers } = situation;
     const { membership } = tenures[current]!;
     const quorums = quorumSystem(specOf(membership, initial));
@@ -173,6 +176,6 @@ const proposals = (rule: string, initials: readonly QuorumSpec[], memberships: r
 
 export const withMajorities = proposals("majority promises", majorities, simpleMemberships);
 export const withOtherQuorums = proposals("flexible promises", flexibleQuorums, [
-  joint,
+  ...joints,
   simpleMemberships[2]!,
 ]);

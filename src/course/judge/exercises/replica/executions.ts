@@ -16,6 +16,7 @@ import type { Trial } from "../../trial.ts";
 import {
   differenceOf,
   entryFields,
+  familyPosition,
   labels,
   Log,
   replicaText,
@@ -32,7 +33,7 @@ interface Input {
 }
 
 const inputs: fc.Arbitrary<Input> = fc.record({
-  family: fc.nat(3),
+  family: familyPosition,
   slots: fc.array(slotOf(fc.record(entryFields)), { maxLength: 5, size: "max" }),
 });
 
@@ -40,7 +41,7 @@ const ofOneClient = (...steps: readonly number[]): readonly Entry[] =>
   steps.map((step) => ({ client: 0, step }));
 const ofManyClients = (step: number): readonly Entry[] => range(20).map((client) => ({ client, step }));
 
-const examples: readonly Input[] = range(4).flatMap((family) =>
+const examples: readonly Input[] = range(6).flatMap((family) =>
   [ofOneClient(1, 0), ofOneClient(1, 1, -1, 0), ofOneClient(1, 2, -1)].flatMap((entries) => [
     { family, slots: entries.map((entry) => [entry]) },
     { family, slots: [entries] },
@@ -112,7 +113,7 @@ export const executions = generated<ReplicaCalls, Input, Labels>({
   labels,
   examples,
   inputs,
-  count: 110,
+  count: 150,
   large,
   faults: { initial: "executes", execute: "executes" },
   play(module, input, trial, families) {
@@ -127,7 +128,7 @@ export const executions = generated<ReplicaCalls, Input, Labels>({
         sentence: `In the initial replica, ${difference}.`,
         expected: "a state whose `replica` is `blank(service)`",
       }));
-    if (input.family === 1) replica = { ...replica, tenures };
+    if (input.family % 2 === 1) replica = { ...replica, tenures };
     for (const value of log.values) {
       isCorrect &&= checkSlot(module, trial, replica, value, family.service);
       ({ replica } = module.execute(replica, value, family.service));

@@ -1,16 +1,26 @@
 /** The state may have any design, so the only way to see that it keeps executed slots is that it grows. */
 import * as fc from "fast-check";
+import { commandsIn } from "../../../../protocols/multi-paxos/index.ts";
 import { generated } from "../../generated.ts";
 import { labels, Log, type Labels } from "./logs.ts";
 import { serviceSources, type ReplicaCalls } from "./port.ts";
 import { range } from "../../labels.ts";
 
-/** The orders in which the two slots of each round arrive. */
-const patterns = [
-  [0, 1],
-  [1, 0],
-  [0, 0, 1, 1],
-  [1, 1, 0, 0],
+/** A round has two slots. The first holds a new command, and `second` is the step of the other's, or null for a no-op. */
+interface Round {
+  readonly second: number | null;
+  /** The slots as they arrive, and the requests for the first slot's command. */
+  readonly events: readonly (0 | 1 | "request")[];
+}
+
+const patterns: readonly Round[] = [
+  { second: 1, events: [0, 1] },
+  { second: 1, events: [1, 0] },
+  { second: 1, events: [0, 0, 1, 1] },
+  { second: 1, events: [1, 1, 0, 0] },
+  { second: 1, events: ["request", 0, 1] },
+  { second: 0, events: ["request", "request", 1, 0, "request", 1] },
+  { second: null, events: [1, 0, 1, 0] },
 ];
 
 const rounds = 4;
@@ -22,24 +32,31 @@ function sizeOf(data: unknown): number {
   return fields.reduce((sum, [, item]) => sum + sizeOf(item), 0);
 }
 
-export const growth = generated<ReplicaCalls, readonly number[], Labels>({
+export const growth = generated<ReplicaCalls, Round, Labels>({
   labels,
   examples: patterns,
   inputs: fc.constantFrom(...patterns),
   count: 0,
-  faults: { initial: "bounded", onChosen: "bounded" },
-  play(module, pattern, trial, families) {
+  faults: { initial: "bounded", onChosen: "bounded", onAsked: "bounded" },
+  play(module, { second, events }, trial, families) {
     // With one client and a register, the replica itself has a constant size.
     const family = families.find(({ service }) => service === "register")!;
     const log = new Log(
-      range(2 * rounds).map(() => [{ client: 0, step: 1 }]),
+      range(rounds).flatMap(() => [
+        [{ client: 0, step: 1 }],
+        second === null ? null : [{ client: 0, step: second }],
+      ]),
       family,
     );
     trial.define(serviceSources.register);
     let state = module.initial("register");
     const sizes = range(rounds).map((round) => {
-      for (const slot of pattern.map((nth) => 2 * round + nth))
-        ({ state } = module.onChosen(state, slot, log.values[slot]!, "register"));
+      const first = 2 * round;
+      for (const event of events)
+        ({ state } =
+          event === "request"
+            ? module.onAsked(state, commandsIn(log.values[first]!)[0]!)
+            : module.onChosen(state, first + event, log.values[first + event]!, "register"));
       return sizeOf({ ...state, replica: null });
     });
     trial.check(
@@ -47,7 +64,7 @@ export const growth = generated<ReplicaCalls, readonly number[], Labels>({
       sizes.some((size, nth) => size <= (sizes[nth - 1] ?? -1)),
       () => ({
         sentence: `After 2, 4, 6 and 8 slots without a gap, the state holds ${sizes.join(", ")} values outside \`replica\`, so it grows with the log.`,
-        expected: "a state that keeps nothing about executed slots",
+        expected: "a state that keeps nothing about executed slots or answered requests",
         why: "A replica runs for millions of slots, so whatever it keeps about each executed one eventually fills its memory.",
       }),
     );

@@ -8,6 +8,7 @@ import {
   commandOf,
   differenceOf,
   entryFields,
+  familyPosition,
   labels,
   Log,
   replicaText,
@@ -35,27 +36,53 @@ interface Request {
 }
 
 const request = fc.record({
-  at: fc.constantFrom(-0.5, -0.5, -9, 0.25, 1.25, 20),
+  at: fc.constantFrom(-0.5, -0.5, -9, -1.5, 0.25, 1.25, 2.25, 20),
   shift: fc.constantFrom(0, 0, 0, 0, -1, 1),
 });
 
-const inputs: fc.Arbitrary<History> = fc.record({
-  family: fc.nat(3),
-  slots: fc.array(
-    fc.record({
-      entries: slotOf(
-        fc.record({ ...entryFields, requests: fc.array(request, { maxLength: 2, size: "max" }) }),
-      ),
-      arrivals: fc.constantFrom([0], [0], [0], [1.5], [2.6], [9], [0, 0], [0, 1.5], [0, 9]),
-    }),
-    { maxLength: 4, size: "max" },
-  ),
-});
+const arrivalTimes = fc.constantFrom(0, 0, 0, 1.5, 2.6, 9, -2.4);
+
+const historiesOf = (clients: number): fc.Arbitrary<History> =>
+  fc.record({
+    family: familyPosition,
+    slots: fc.array(
+      fc.record({
+        entries: slotOf(
+          fc.record({
+            ...entryFields,
+            client: fc.nat(clients - 1),
+            requests: fc.array(request, { maxLength: clients === 1 ? 3 : 2, size: "max" }),
+          }),
+        ),
+        arrivals: fc.oneof(
+          fc.tuple(arrivalTimes),
+          fc.array(arrivalTimes, { minLength: 1, maxLength: 3, size: "max" }),
+        ),
+      }),
+      { maxLength: clients === 1 ? 3 : 5, size: "max" },
+    ),
+  });
+
+/** With fewer clients, the requests of each one interact more. */
+const inputs = fc.oneof(historiesOf(1), historiesOf(2), historiesOf(3));
 
 const entry = (client: number, step: number, ...times: readonly number[]) => ({
   client,
   step,
   requests: times.map((at) => ({ at, shift: 0 })),
+});
+
+/** Every history of four events about two commands of one client with equal contents: each is requested, or its slot arrives. */
+const shortHistories: readonly History[] = range(4 ** 4).map((code) => {
+  const timesOf = (event: number): readonly number[] =>
+    range(4).filter((at) => (code >> (2 * at)) % 4 === event);
+  return {
+    family: 4,
+    slots: [0, 1].map((slot) => ({
+      entries: [entry(0, 1, ...timesOf(2 + slot).map((at) => at - slot))],
+      arrivals: timesOf(slot).map((at) => at - slot),
+    })),
+  };
 });
 
 const inOrder = (family: number, ...entries: readonly ReturnType<typeof entry>[]): History => ({
@@ -64,6 +91,7 @@ const inOrder = (family: number, ...entries: readonly ReturnType<typeof entry>[]
 });
 
 const large: readonly History[] = [
+  ...shortHistories,
   // A command is requested before and after its slot, is chosen again, and is requested once more after its successor.
   ...range(4).map((family) => inOrder(family, entry(0, 1, -0.5, 0.25, 20), entry(0, 0), entry(0, 1, -0.5))),
   // Each falsy result is sent, and sent again.
@@ -158,7 +186,7 @@ function play(module: ReplicaCalls, history: History, trial: Trial, families: La
 export const histories = generated<ReplicaCalls, History, Labels>({
   labels,
   inputs,
-  count: 130,
+  count: 170,
   large,
   faults: { initial: "order", execute: "order", onChosen: "order", onAsked: "answers" },
   play,

@@ -19,21 +19,29 @@ import { range } from "../../labels.ts";
 export interface Family {
   readonly service: ServiceName;
   readonly clients: readonly number[];
-  readonly firstSequence: number;
+  /** By position of the client. */
+  readonly firstSequences: readonly number[];
+  /** The content of every command, if they are all alike. */
+  readonly content?: string;
 }
 
 export type Labels = readonly Family[];
 
-/** 0 is falsy, and as text, 9 sorts after 10. */
+/** 0 is falsy. As text, 9 sorts after 10, and client 1 with sequence 10 equals client 11 with sequence 0. */
 export function labels(random: Random): Labels {
   const client = random.integer(1, 5);
   return [
-    { service: "journal", clients: range(3).map((nth) => client + nth), firstSequence: 1 },
-    { service: "journal", clients: [0, 300, 10], firstSequence: 9 },
-    { service: "journal", clients: [11, 0, 1], firstSequence: 0 },
-    { service: "register", clients: [client + 1, 0, client], firstSequence: 0 },
+    { service: "journal", clients: range(3).map((nth) => client + nth), firstSequences: [1, 1, 1] },
+    { service: "journal", clients: [0, 300, 10], firstSequences: [9, 9, 2 ** 32 - 1] },
+    { service: "journal", clients: [11, 0, 1], firstSequences: [0, 0, 10] },
+    { service: "register", clients: [client + 1, 0, client], firstSequences: [0, 0, 0] },
+    { service: "journal", clients: [client, 16, 0], firstSequences: [0, 1, 0], content: "tick" },
+    // After the first command, the state and the result never change.
+    { service: "register", clients: [0, client, 16], firstSequences: [1, 0, 5], content: "x" },
   ];
 }
+
+export const familyPosition = fc.nat(5);
 
 /** A command of the client at this position. Its sequence number is `step` above the client's highest one so far. */
 export interface Entry {
@@ -41,7 +49,7 @@ export interface Entry {
   readonly step: number;
 }
 
-export const entryFields = { client: fc.nat(2), step: fc.constantFrom(1, 1, 1, 1, 0, 0, -1, 2) };
+export const entryFields = { client: fc.nat(2), step: fc.constantFrom(1, 1, 1, 1, 1, 0, 0, -1, -2, 2, 3) };
 
 /** The commands of a slot, or null for a no-op. */
 export const slotOf = <T>(entry: fc.Arbitrary<T>): fc.Arbitrary<readonly T[] | null> =>
@@ -55,12 +63,16 @@ export const slotOf = <T>(entry: fc.Arbitrary<T>): fc.Arbitrary<readonly T[] | n
 /** Different commands have equal contents, and follow both truthy and falsy states. */
 const registerValues = ["x", 0, "x", null, "", false, "x"];
 
-export function commandOf({ service, clients }: Family, position: number, sequence: number): ClientCommand {
+export function commandOf(
+  { service, clients, content }: Family,
+  position: number,
+  sequence: number,
+): ClientCommand {
   const command =
     service === "journal"
       ? `${"abcdefghijklmnopqrstuvwxyz"[position]}${sequence}`
       : registerValues[(2 * position + sequence) % registerValues.length];
-  return { client: clients[position] ?? 20 + position, sequence, command };
+  return { client: clients[position] ?? 20 + position, sequence, command: content ?? command };
 }
 
 /** A log, executed correctly. */
@@ -76,7 +88,9 @@ export class Log {
     const numbered = ({ client, step }: Entry): ClientCommand => {
       const last = highest.get(client);
       const sequence =
-        last === undefined ? family.firstSequence + Math.max(0, step - 1) : Math.max(0, last + step);
+        last === undefined
+          ? (family.firstSequences[client] ?? 0) + Math.max(0, step - 1)
+          : Math.max(0, last + step);
       highest.set(client, Math.max(sequence, last ?? 0));
       return commandOf(family, client, sequence);
     };

@@ -29,7 +29,8 @@ function combinations<T>(size: number, members: readonly T[]): readonly (readonl
   );
 }
 
-const intersects = (a: readonly NodeId[], b: readonly NodeId[]): boolean => a.some((one) => b.includes(one));
+const intersects = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
+  a.some((node) => b.includes(node));
 
 /**
  * Searches exhaustively for disjoint groups of sizes `a` and `b` among `voters` nodes. Returns null if there
@@ -40,9 +41,9 @@ export function groupsApart(
   b: number,
   voters: number,
 ): readonly [readonly NodeId[], readonly NodeId[]] | null {
-  for (const one of combinations(a, nodes(voters))) {
-    const other = combinations(b, nodes(voters)).find((group) => !intersects(one, group));
-    if (other !== undefined) return [one, other];
+  for (const first of combinations(a, nodes(voters))) {
+    const other = combinations(b, nodes(voters)).find((group) => !intersects(first, group));
+    if (other !== undefined) return [first, other];
   }
   return null;
 }
@@ -60,7 +61,7 @@ export function drawPairs(size: number): Readonly<Record<"size" | "missed, of 10
   for (let trial = 0; trial < 1000; trial++) {
     const a = new Set(random.shuffle(corporators).slice(0, size));
     const b = random.shuffle(corporators).slice(0, size);
-    if (!b.some((one) => a.has(one))) missed++;
+    if (!b.some((node) => a.has(node))) missed++;
   }
   // The probability that every member of the second group lies outside the first.
   let share = 1;
@@ -89,9 +90,9 @@ function searchSmallestQuorum(count: number, liars: number): number | null {
   return (
     possible.find((size) => {
       // By symmetry, it is enough to fix one of the two quorums.
-      const one = nodes(size);
+      const first = nodes(size);
       return combinations(size, nodes(count)).every(
-        (other) => other.filter((node) => one.includes(node)).length > liars,
+        (other) => other.filter((node) => first.includes(node)).length > liars,
       );
     }) ?? null
   );

@@ -39,7 +39,7 @@ const crashAt: Time = opening + milliseconds(500);
 const endsAt: Time = crashAt + seconds(2);
 
 /**
- * All clients use the leader, one message in ten is lost, and then the leader crashes for good. Clients
+ * All clients use the leader, one message in ten is lost, and then the leader crashes permanently. Clients
  * without an answer try the next node, in the same order. Messages between two nodes arrive in order, so only
  * the crashed leader's proposals can break the order.
  */

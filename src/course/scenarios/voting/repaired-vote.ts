@@ -42,7 +42,7 @@ function vote(rules: Rules, everyone = nodes(3), askAgainAfter = milliseconds(30
       const plan = planToPropose(...args);
       return typeof plan === "string" && plan !== "" ? plan : noPlan;
     },
-    counts: (one, other) => counts(withBallot(one), withBallot(other)),
+    counts: (a, b) => counts(withBallot(a), withBallot(b)),
     mayAnswer,
   };
   return repairedVote({ everyone, rules: own, askAgainAfter });

@@ -162,7 +162,7 @@ function onCall<V extends Vocabulary>(
 interface Damage {
   /** The machines that stay down until they are repaired. */
   readonly dead: NodeId[];
-  /** For each machine at a burning site, when it lost contact with the other sites for good. */
+  /** For each machine at a burning site, when it lost contact with the other sites permanently. */
   readonly burning: Map<NodeId, Time>;
   readonly log: { at: Time; what: string }[];
 }

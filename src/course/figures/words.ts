@@ -55,7 +55,7 @@ export function formatValue(value: unknown, maxLength?: number): string {
   return shortened(typeof value === "string" ? value : inWords(value), maxLength);
 }
 
-/** Shortens a text to at most `maxLength` characters. */
+/** Truncates a string to at most `maxLength` characters. */
 export function shortened(text: string, maxLength = 40): string {
   return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
 }

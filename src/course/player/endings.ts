@@ -71,7 +71,7 @@ function clientOf(data: unknown): number | undefined {
   return typeof client === "number" ? client : undefined;
 }
 
-/** `All three wards decide: drains.` */
+/** Describes a unanimous outcome: `All 3 decide: drains.` */
 function oneDecision<V extends Vocabulary>(
   decisions: readonly Decided<V>[],
   names: readonly string[],

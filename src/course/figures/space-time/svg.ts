@@ -41,7 +41,7 @@ export function textWidth(content: string, fontSize: number): number {
   return content.length * fontSize * 0.56;
 }
 
-/** Breaks a text into lines of at most `width` pixels. */
+/** Breaks a string into lines of at most `width` pixels. */
 export function wrapText(content: string, fontSize: number, width: number): readonly string[] {
   const lines: string[] = [];
   for (const word of content.split(" ")) {
@@ -52,7 +52,7 @@ export function wrapText(content: string, fontSize: number, width: number): read
   return lines;
 }
 
-/** Shortens a text to at most `width` pixels. */
+/** Truncates a string to at most `width` pixels. */
 export function fitText(content: string, fontSize: number, width: number): string {
   if (textWidth(content, fontSize) <= width) return content;
   return `${content.slice(0, Math.max(1, Math.floor(width / fontSize / 0.56) - 1))}…`;

@@ -29,7 +29,7 @@ export interface SpaceTimeOptions {
   /** The nodes that get a lane, from the top. By default all. */
   readonly nodes?: readonly NodeId[];
   /**
-   * The group of a node, such as its ward: each lane then stands for a group, and messages are combined into
+   * The group of a node, such as its region: each lane then stands for a group, and messages are combined into
    * bands. Meant for more than a dozen nodes.
    */
   readonly groupBy?: (node: NodeId) => string;

@@ -15,7 +15,17 @@ import {
 } from "./reference.ts";
 
 /** Stretches of a log, as the number of leader changes before each entry. */
-const stretch = fc.constantFrom<readonly number[]>([], [0], [1], [0, 0], [0, 1], [0, 1, 1, 2]);
+const stretch = fc.constantFrom<readonly number[]>(
+  [],
+  [0],
+  [1],
+  [0, 0],
+  [0, 1],
+  [1, 1],
+  [0, 0, 0],
+  [0, 0, 1],
+  [0, 1, 1, 2],
+);
 const twelve = Array<number>(12).fill(0);
 
 /** Two logs with a common prefix, and a message from the leader that owns one of them. It may be old, and so end within the prefix. */
@@ -29,16 +39,37 @@ const inputs = fc.record({
   /** Different leaders may log the same command, and a command may be falsy, or an object. */
   commands: fc.constantFrom("distinct", "distinct", "repeated", "objects"),
   /** `prevLogIndex`, relative to the end of the prefix. */
-  prev: fc.constantFrom(0, 0, -Infinity, -Infinity, -1, -2, 1, 2),
-  size: fc.constantFrom(Infinity, Infinity, 1, 0, 2),
+  prev: fc.constantFrom(0, 0, -Infinity, -Infinity, -1, -2, -3, 1, 2, 3),
+  size: fc.constantFrom(Infinity, Infinity, 1, 0, 2, 3),
   /** The message's term minus the follower's. */
-  lead: fc.constantFrom(0, 0, 0, 0, 1, 2, -1),
+  lead: fc.constantFrom(0, 0, 0, 0, 0, 1, 1, 2, -1, -2),
   /** How far each commit index is from its upper bound. */
-  followerLag: fc.constantFrom(Infinity, 0, 0, 1),
+  followerLag: fc.constantFrom(Infinity, 0, 0, 1, 2),
   leaderLag: fc.constantFrom(Infinity, 0, 0, 1, 2),
 });
 
 type Input = typeof inputs extends fc.Arbitrary<infer Value> ? Value : never;
+
+/** The follower's log is a prefix of the leader's, and a message ends at any point within it. Random logs are rarely so alike. */
+const delayed = [[], [0], [1]].flatMap((leaderOnly) =>
+  [0, -1, -2, -3].flatMap((prev) =>
+    [0, 1, Infinity].flatMap((size) =>
+      [Infinity, 1].map((followerLag): Input => ({
+        common: [0, 0, 0],
+        leaderOnly,
+        followerOnly: [],
+        long: null,
+        isFollowerLater: true,
+        commands: "distinct",
+        prev,
+        size,
+        lead: 0,
+        followerLag,
+        leaderLag: 0,
+      })),
+    ),
+  ),
+);
 
 function situationOf(input: Input, word: string): readonly [Follower, AppendEntries] {
   const { long, commands, isFollowerLater, lead } = input;
@@ -148,8 +179,9 @@ function checkIndices(
 
 export const appending = generated<CommitRuleModule, Input, readonly string[]>({
   labels: valueLabels,
+  examples: delayed,
   inputs,
-  count: 500,
+  count: 580,
   faults: { onAppendEntries: "accepts" },
   play,
 });

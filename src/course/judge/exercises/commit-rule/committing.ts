@@ -7,7 +7,7 @@ import { nodesText } from "../../quorum-specs.ts";
 import type { Trial } from "../../trial.ts";
 import { groupsOf, reference, type CommitRuleModule, type Configuration, type Leader } from "./reference.ts";
 
-const members = fc.constantFrom<readonly NodeId[]>(
+const commonMembers = fc.constantFrom<readonly NodeId[]>(
   [0, 1, 2],
   [0],
   [0, 1],
@@ -19,6 +19,13 @@ const members = fc.constantFrom<readonly NodeId[]>(
   nodes(6),
   [10, 2, 9],
   nodes(12).toReversed(),
+);
+
+const members = fc.oneof(
+  { withCrossShrink: true },
+  commonMembers,
+  commonMembers,
+  fc.shuffledSubarray([...nodes(7)], { minLength: 1 }),
 );
 
 const simple = fc.record({ kind: fc.constant("simple"), members });
@@ -78,7 +85,7 @@ const agreedOn = (rule: Configuration["kind"], configurations: fc.Arbitrary<Conf
       levels,
       spare,
     }),
-    count: 120,
+    count: 150,
     faults: { agreedIndex: rule },
     play(module: CommitRuleModule, { configuration, family, ...input }, trial) {
       const indices = input.levels.map((level) => family[level]!);
@@ -94,6 +101,7 @@ const leaders: fc.Arbitrary<Leader> = fc
     configuration: fc.oneof({ withCrossShrink: true }, simple, simple, joint),
     levels,
     spare,
+    leader: fc.constantFrom(0, 1, 2, Infinity),
     firstTerm: fc.constantFrom(1, 1, 8),
     /** By how much the term rises at each entry, and after the last one. */
     rises: fc.array(fc.constantFrom(0, 0, 0, 1, 2), { maxLength: 5 }),
@@ -105,12 +113,12 @@ const leaders: fc.Arbitrary<Leader> = fc
     let term = firstTerm;
     const terms = [...Array<number>(prefix).fill(term), ...rises.map((rise) => (term += rise))];
     const indices = input.levels.map((level) => (level === 4 ? 0 : Math.max(0, terms.length - level)));
+    const matchIndex = byServer(configuration, input.spare, indices);
     return {
       currentTerm: term + lastRise,
       commitIndex: Math.max(0, terms.length - uncommitted),
       terms,
-      // Server 0 is the leader.
-      matchIndex: byServer(configuration, input.spare, indices).with(0, terms.length),
+      matchIndex: matchIndex.with(Math.min(input.leader, matchIndex.length - 1), terms.length),
       configuration,
     };
   });
@@ -175,7 +183,7 @@ function playLeader(module: CommitRuleModule, leader: Leader, trial: Trial): voi
 export const committing = generated<CommitRuleModule, Leader, null>({
   labels: () => null,
   inputs: leaders,
-  count: 250,
+  count: 400,
   faults: { mayCommitUpTo: "commits", agreedIndex: "simple" },
   play: playLeader,
 });

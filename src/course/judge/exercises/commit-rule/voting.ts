@@ -23,6 +23,7 @@ const logs = [
   [2, 8],
   [3, 9],
   [2, 10],
+  [1, 65_536],
 ].map(([index, term]): LastEntry => ({ lastLogIndex: index!, lastLogTerm: term! }));
 
 /** Unlike `constantFrom`, this shrinks step by step towards the shorter logs. */
@@ -82,7 +83,7 @@ function noteLoss(voter: Voter, request: RequestVote, trial: Trial): void {
 export const voting = generated({
   labels: () => null,
   inputs: requests,
-  count: 400,
+  count: 420,
   faults: { grantsVote: "votes", isUpToDate: "up to date" },
   play(module: CommitRuleModule, { voterLog, lead, slack, candidateId, ...input }, trial) {
     const candidateLog = input.candidateLog ?? voterLog;

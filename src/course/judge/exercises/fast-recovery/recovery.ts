@@ -140,7 +140,7 @@ export const recovery = generated<FastRecoveryCalls, Input, readonly string[]>({
   labels,
   examples,
   inputs,
-  count: 250,
+  count: 550,
   faults: { mayBeChosen: "silent acceptors", pick: "collision" },
   play(module, input, trial, values) {
     const situation = situationOf(input, values);

@@ -1,6 +1,6 @@
 /** What a coordinator can hear in phase 1: a quorum system, and the last votes of the acceptors that answer. */
 import * as fc from "fast-check";
-import { nodes, type NodeId, type Random } from "../../../../protocols/core/index.ts";
+import { createRandom, nodes, type NodeId, type Random } from "../../../../protocols/core/index.ts";
 import {
   withVote,
   type FastQuorums,
@@ -37,6 +37,9 @@ const specs: readonly FastQuorumSpec[] = [
   bySize(nodes(7), 4, 4, 6),
   bySize([1, 2, 3, 4, 5, 6, 7], 5, 3, 5),
   { kind: "listed", acceptors: [2, 9, 10, 11, 12], phase1: [[2, 10], [9, 10, 12]], classic: [[10], [2, 9]], fast: [[10, 11], [2, 9, 10]] },
+  bySize([5], 1, 1, 1),
+  bySize(nodes(2), 2, 1, 2),
+  bySize(nodes(7), 7, 1, 4),
 ];
 const systems = specs.map((spec) => ({ spec, quorums: fastQuorums(spec) }));
 
@@ -61,14 +64,23 @@ const older: readonly Answer[] = [
   [2, 1],
 ];
 
+/** These replace the first labels: a falsy value, an inherited key, the text of `null`, and strings that are equal as numbers. */
+const oddValues: readonly (readonly string[])[] = [
+  [],
+  [""],
+  ["toString", "null", ""],
+  ["1", "01", "11", "0"],
+];
+
 export interface Input {
   readonly system: number;
   readonly schedule: number;
   /** By the acceptor's position. Those beyond the end vote like the first. */
   readonly answers: readonly Answer[];
-  /** The list of reports is rotated by this much. */
+  /** The list of reports is rotated by this much, or shuffled if it is 4 or more. */
   readonly rotation: number;
-  readonly hasEmptyValue: boolean;
+  /** The position of the values in `oddValues`. */
+  readonly family: number;
 }
 
 export const inputs: fc.Arbitrary<Input> = fc.record({
@@ -78,12 +90,12 @@ export const inputs: fc.Arbitrary<Input> = fc.record({
     fc.constantFrom<Answer>(a, b, "silent", "never voted", a, a, b, c, "silent", "silent", ...older),
     {
       minLength: 3,
-      maxLength: 7,
+      maxLength: 9,
       size: "max",
     },
   ),
-  rotation: fc.nat(3),
-  hasEmptyValue: fc.boolean(),
+  rotation: fc.nat(7),
+  family: fc.nat(oddValues.length - 1),
 });
 
 function allAnswers(options: readonly Answer[], length: number): readonly (readonly Answer[])[] {
@@ -102,7 +114,7 @@ const example = (
   schedule,
   answers,
   rotation: 0,
-  hasEmptyValue: false,
+  family: 0,
   ...rest,
 });
 
@@ -118,7 +130,13 @@ export const examples: readonly Input[] = [
   ...allAnswers([a, b], 3).map((answers) => example(2, 0, [...answers, b, b])),
   // Four values collide, and only the silent acceptor can complete a quorum for one of them.
   ...[0, 1, 2, 3].flatMap((rotation) =>
-    [false, true].map((hasEmptyValue) => example(3, 3, [a, b, c, d, "silent"], { rotation, hasEmptyValue })),
+    [0, 1, 2, 3].map((family) => example(3, 3, [a, b, c, d, "silent"], { rotation, family })),
+  ),
+  // Two acceptors are silent, and two others have every mix of current votes, older votes and none.
+  ...[6, 9].flatMap((system) =>
+    allAnswers([a, b, "never voted", [1, 0], [1, 1]], 2).map((answers) =>
+      example(system, 4, [b, ...answers, "silent", "silent"]),
+    ),
   ),
   // A single vote in the latest round, against a value that would satisfy O4 in an earlier one.
   ...[2, 3, 4, 5].flatMap((schedule) =>
@@ -142,7 +160,7 @@ export interface Situation {
 export function situationOf(input: Input, labelled: readonly string[]): Situation {
   const { spec, quorums } = systems[input.system]!;
   const { rounds, fast } = schedules[input.schedule]!;
-  const values = input.hasEmptyValue ? labelled.with(0, "") : labelled;
+  const values = labelled.map((label, nth) => oddValues[input.family]![nth] ?? label);
   let heard = spec.acceptors;
   let reports: readonly Report<string>[] = [];
   for (const [nth, node] of spec.acceptors.entries()) {
@@ -159,6 +177,7 @@ export function situationOf(input: Input, labelled: readonly string[]): Situatio
     const fixed = fast.includes(vrnd) ? undefined : reports.find((report) => report.vrnd === vrnd)?.vval;
     reports = withVote(reports, node, { vrnd, vval: vrnd === 0 ? null : (fixed ?? values[value]!) });
   }
+  if (input.rotation >= 4) reports = createRandom(input.rotation, "reports").shuffle(reports);
   const start = input.rotation % reports.length;
   return { spec, quorums, rounds, fast, reports: [...reports.slice(start), ...reports.slice(0, start)] };
 }

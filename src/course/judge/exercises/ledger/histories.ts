@@ -10,6 +10,7 @@ import { audit, Monitor } from "./monitor.ts";
 
 interface Family {
   readonly accounts: readonly string[];
+  readonly unopened: string;
   readonly opening: readonly number[];
   /** All amounts are multiples of this. */
   readonly unit: number;
@@ -19,11 +20,25 @@ interface Family {
 function labels(random: Random): readonly Family[] {
   const [a, b] = valueLabels(random).slice(0, 2).toSorted() as [string, string];
   return [
-    { accounts: [a, b], opening: [10, 6], unit: 10, transfers: [1, 2, 3, 4] },
+    { accounts: [a, b], unopened: "unknown", opening: [10, 6], unit: 10, transfers: [1, 2, 3, 4] },
     // 0 and "" are falsy, and transfer numbers do not arrive in order.
-    { accounts: [b, "", a], opening: [10, 0, 6], unit: 1, transfers: [10, 0, 9, 1] },
+    {
+      accounts: [b, "", a],
+      unopened: a.toUpperCase(),
+      opening: [10, 0, 6],
+      unit: 1,
+      transfers: [10, 0, 9, 1],
+    },
     // Neither amounts nor transfer numbers fit into 32 bits.
-    { accounts: ["", a], opening: [10, 6], unit: 2 ** 31, transfers: [2 ** 32 + 1, 1, 2 ** 31, 0] },
+    {
+      accounts: ["", a],
+      unopened: "length",
+      opening: [10, 6],
+      unit: 2 ** 31,
+      transfers: [2 ** 32 + 1, 1, 2 ** 31, 0],
+    },
+    // Names and transfer numbers concatenate alike, and the balances are equal.
+    { accounts: ["1", "11"], unopened: "", opening: [10, 10], unit: 1, transfers: [11, 1, 111, 2] },
   ];
 }
 
@@ -31,7 +46,6 @@ function labels(random: Random): readonly Family[] {
 type Changes = readonly (readonly [account: number, amount: number])[];
 
 const unopened = -1;
-const unopenedName = "unknown";
 
 // prettier-ignore
 const affordable: readonly Changes[] = [
@@ -45,6 +59,20 @@ const unusual: readonly Changes[] = [
   [[0, -11]], [[0, -6], [0, -6]], [[0, -4], [1, -7]], [[0, 5], [0, -12]], [[0, -6], [1, 1], [0, -1], [0, -4]], [], [[0, 0]],
   [[unopened, 1]], [[unopened, -1]], [[unopened, 0]], [[0, -1], [unopened, 1]],
 ];
+
+/** Two of these can cancel, repeat each other, or overdraw an account only together. */
+const smallChanges = [0, unopened].flatMap((account) =>
+  [-6, 6, 0].map((amount) => [account, amount] as const),
+);
+
+const anyChanges: fc.Arbitrary<Changes> = fc.array(
+  fc.tuple(fc.constantFrom(0, 0, 0, 0, 1, 1, 1, 2, unopened), fc.constantFrom(-3, 3, -5, 5, -10, 10, -1, 0)),
+  { maxLength: 4 },
+);
+
+/** Every sequence of prepares and outcomes of this length. */
+const allMessages = (length: number): readonly string[] =>
+  length === 0 ? [""] : allMessages(length - 1).flatMap((start) => [`${start}p`, `${start}f`]);
 
 interface Transfer {
   readonly changes: Changes;
@@ -66,11 +94,20 @@ interface History {
 }
 
 const inputs: fc.Arbitrary<History> = fc.record({
-  family: fc.nat(2),
+  family: fc.nat(3),
   transfers: fc.array(
     fc.record({
-      changes: fc.constantFrom(...affordable, ...affordable, ...unusual),
-      messages: fc.constantFrom("p", "pf", "ppf", "pff", "pfp", "pfpf", "fp", "fpf"),
+      changes: fc.oneof(fc.constantFrom(...affordable, ...affordable, ...unusual), anyChanges),
+      messages: fc.constantFrom(
+        "p",
+        "pf",
+        "pf",
+        "pf",
+        "ppf",
+        "fp",
+        "fpp",
+        ...allMessages(4).map((rest) => `p${rest}`),
+      ),
       outcome: fc.constantFrom<Outcome>("commit", "commit", "abort"),
       pace: fc.constantFrom(0, 1.1, 2.3, 3.7),
     }),
@@ -102,11 +139,20 @@ const examples: readonly History[] = [
     history([transfer(changes, "pfpf")]),
     history([transfer(changes, "pffp", "abort")]),
   ]),
-  ...[0, 1, 2].flatMap((family) =>
+  ...smallChanges.flatMap((first) =>
+    smallChanges.map((second) => history([transfer([first, second], "pf")])),
+  ),
+  ...allMessages(5).flatMap((messages) => [
+    history([transfer(withdrawal, messages)]),
+    history([transfer(withdrawal, messages, "abort")]),
+    // The transfer is refused at first, and the money arrives after its second message.
+    history([transfer([[0, -11]], messages, "commit", 0.7), transfer(deposit, "pf")]),
+  ]),
+  ...[0, 1, 2, 3].flatMap((family) =>
     ["ppff", "fp"].map((messages) =>
       history([transfer(withdrawal, messages, "abort"), transfer(withdrawal, messages)], {
         family,
-        probe: family + 1,
+        probe: (family + 1) % 4,
       }),
     ),
   ),
@@ -118,13 +164,11 @@ const examples: readonly History[] = [
       ),
     ),
   ),
-  // A refused transfer is sent again after the money has arrived.
-  history([transfer([[0, -11]], "ppf", "commit", 2), transfer(deposit, "pf")]),
-  history([transfer(withdrawal, "pfpf")], { unrelated: 130 }),
+  ...["pfpf", "fp"].map((messages) => history([transfer(withdrawal, messages)], { unrelated: 130 })),
 ];
 
 /** The numbers of the transfers that only probe the branch, or only fill its memory. */
-const [probeTransfer, firstUnrelated] = [99, 100];
+const [probeTransfer, firstUnrelated] = [99, 200];
 
 function monitorOf(branch: Branch, trial: Trial, { accounts }: Family, probe: number): Monitor {
   const order = (...changes: Order["changes"]): Order => ({ transfer: probeTransfer, changes });
@@ -149,7 +193,7 @@ function play(module: BookRules, input: History, trial: Trial, families: readonl
     const order: Order = {
       transfer: family.transfers[nth]!,
       changes: changes.map(([at, amount]) => ({
-        account: at === unopened ? unopenedName : accounts[at % accounts.length]!,
+        account: at === unopened ? family.unopened : accounts[at % accounts.length]!,
         amount: amount * unit,
       })),
     };
@@ -165,7 +209,7 @@ function play(module: BookRules, input: History, trial: Trial, families: readonl
     if (branch.outcomes.size === 1)
       for (let nth = 0; nth < input.unrelated; nth++) branch.finish(firstUnrelated + nth, "abort");
   }
-  monitor.checkBalance(unopenedName, "commits", () => "All messages have arrived.");
+  monitor.checkBalance(family.unopened, "commits", () => "All messages have arrived.");
   audit(branch, trial, () => "commit");
 }
 
@@ -173,7 +217,7 @@ export const histories = generated<BookRules, History, readonly Family[]>({
   labels,
   examples,
   inputs,
-  count: 35,
+  count: 40,
   faults: { opened: "votes", balance: "commits", prepare: "votes", finish: "commits" },
   play,
 });

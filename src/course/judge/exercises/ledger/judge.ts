@@ -93,7 +93,7 @@ export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
       name: "waits for a missing vote, and aborts after the timeout",
       points: 2,
       hint: inContract,
-      why: "A silent branch may have voted either way, so the coordinator cannot commit. It gives the vote time to arrive, and then aborts so that the other branches are not blocked for ever.",
+      why: "A silent branch may have voted either way, so the coordinator cannot commit. It gives the vote time to arrive, and then aborts so that the other branches are not blocked forever.",
       run: singleDecisions("waits"),
     },
     {

@@ -11,7 +11,8 @@ interface Shape {
   readonly steps: readonly number[];
 }
 
-const steps = [1, 2, 3, 9];
+/** The last two look like a step of 1 in the last digit, or in 32 bits. */
+const steps = [1, 2, 3, 9, 11, 2 ** 32 + 1];
 const allSteps = [...steps.flatMap((a) => steps.map((b) => [a, b])), ...steps.map((a) => [a]), []];
 
 const blockText = (block: Certified | null): string => (block === null ? "nothing" : `block ${block.view}`);
@@ -26,10 +27,10 @@ function chainText({ b2, b1, b0 }: CertifiedChain): string {
 
 export const chains = generated<ChainChoices, Shape, readonly number[]>({
   // View 0 is falsy, and as text, view 10 sorts before view 9.
-  labels: (random) => [12 * random.integer(1, 5) + 1, 0, 1, 8, 9, 2 ** 31],
-  examples: [0, 1, 2, 3, 4].flatMap((start) => allSteps.map((one) => ({ start, steps: one }))),
-  inputs: fc.record({ start: fc.nat(5), steps: fc.array(fc.constantFrom(1, ...steps), { maxLength: 2 }) }),
-  count: 30,
+  labels: (random) => [12 * random.integer(1, 5) + 1, 0, 1, 8, 9, 2 ** 31 - 1, 2 ** 32 - 2],
+  examples: [0, 1, 2, 3, 4, 5, 6].flatMap((start) => allSteps.map((one) => ({ start, steps: one }))),
+  inputs: fc.record({ start: fc.nat(6), steps: fc.array(fc.constantFrom(1, ...steps), { maxLength: 2 }) }),
+  count: 0,
   faults: { locks: "locks in time", commits: "commits" },
   play(module, shape, trial, starts) {
     const views = [starts[shape.start]!];

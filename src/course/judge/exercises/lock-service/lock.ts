@@ -3,28 +3,32 @@ import * as fc from "fast-check";
 import type { NodeId } from "../../../../protocols/core/index.ts";
 import type { FencedLock, Lock } from "../../../systems/chubby/index.ts";
 import { generated } from "../../generated.ts";
+import { range } from "../../labels.ts";
 import type { Trial } from "../../trial.ts";
 
 export const initialLock: Lock = { holder: null, token: 0 };
 
-/** 0 is falsy, 1 and 33 collide in a 32-bit mask, and "10" contains both "1" and "0". */
-const clients = [1, 2, 0, 33, 10];
+/** 0 is falsy, 1 collides with 33 in a bit mask and with 2³² + 1 in 32 bits, and "10" contains both "1" and "0". */
+const clients = [1, 2, 0, 33, 10, 2 ** 32 + 1];
 
 type Step =
   | { readonly kind: "acquire"; readonly client: NodeId }
   /** `age` counts back from the latest grant. */
   | { readonly kind: "release"; readonly age: number }
-  /** `holder` is its position in the list, from 0 (first) to 1 (last), or null if its lease does not expire. */
-  | { readonly kind: "expire"; readonly holder: number | null; readonly others: number };
+  /** The list may repeat a client, and has `padding` clients that never ask for the lock on either side. */
+  | { readonly kind: "expire"; readonly expired: readonly (NodeId | "holder")[]; readonly padding: number };
 
 const step: fc.Arbitrary<Step> = fc.oneof(
   { arbitrary: fc.record({ kind: fc.constant("acquire"), client: fc.constantFrom(...clients) }), weight: 3 },
-  { arbitrary: fc.record({ kind: fc.constant("release"), age: fc.constantFrom(0, 0, 0, 1, 2) }), weight: 2 },
+  {
+    arbitrary: fc.record({ kind: fc.constant("release"), age: fc.constantFrom(0, 0, 0, 0, 1, 1, 2, 3) }),
+    weight: 2,
+  },
   {
     arbitrary: fc.record({
       kind: fc.constant("expire"),
-      holder: fc.constantFrom(0, 1, 0.5, null, null, null),
-      others: fc.constantFrom(0, 1, 12),
+      expired: fc.array(fc.constantFrom<NodeId | "holder">("holder", "holder", ...clients), { maxLength: 3 }),
+      padding: fc.constantFrom(0, 0, 0, 1, 20),
     }),
     weight: 2,
   },
@@ -111,12 +115,15 @@ class Monitor {
         );
   }
 
-  #expire({ holder: position, others: count }: Step & { readonly kind: "expire" }): boolean {
+  #expire({ expired: listed, padding }: Step & { readonly kind: "expire" }): boolean {
     const holder = this.#holder;
-    const bystanders = [...clients, 40, 41, 42, 43, 44, 45, 46, 47];
-    const others = bystanders.filter((client) => client !== holder?.client).slice(0, count);
-    const isAffected = holder !== null && position !== null;
-    const expired = isAffected ? others.toSpliced(Math.floor(position * count), 0, holder.client) : others;
+    const bystanders = (first: NodeId): readonly NodeId[] => range(padding).map((nth) => first + nth);
+    const expired = [
+      ...bystanders(70),
+      ...listed.map((client) => (client === "holder" ? (this.#grants.at(-1)?.client ?? 1) : client)),
+      ...bystanders(40),
+    ];
+    const isAffected = holder !== null && expired.includes(holder.client);
     this.#lock = this.#module.expire(this.#lock, expired);
     const situation = `${holder === null ? "The lock is free" : grantText(holder)}, and the leases of the clients [${expired.join(", ")}] expire`;
     return holder === null || isAffected
@@ -167,7 +174,7 @@ export const lockHistories = generated<FencedLock, readonly Step[], NodeId>({
     { arbitrary: fc.array(step, { maxLength: 14, size: "max" }), weight: 49 },
     { arbitrary: fc.constant(manyGrants), weight: 1 },
   ),
-  count: 250,
+  count: 350,
   faults: { acquire: "grants", release: "late release", expire: "expiry" },
   play(module, steps, trial, outsider) {
     const monitor = new Monitor(module, trial, outsider);

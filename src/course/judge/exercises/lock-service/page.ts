@@ -17,6 +17,7 @@ const tokenFamilies = [
   [1, 2, 3, 4],
   [2, 9, 10, 100],
   [2 ** 16 - 1, 2 ** 16, 2 ** 31, 2 ** 32 + 1],
+  [1, 2 ** 32, 2 ** 40 - 1, 2 ** 40],
 ];
 
 interface History {
@@ -66,11 +67,14 @@ export const pageHistories = generated<FencedLock, History, number>({
   inputs: fc.record({
     tokens: fc.constantFrom(...tokenFamilies),
     startsEmpty: fc.boolean(),
-    steps: fc.array(fc.record({ token: fc.nat(3), balance: fc.constantFrom(null, 30, null, 0, 1_000) }), {
-      maxLength: 7,
-    }),
+    steps: fc.array(
+      fc.record({ token: fc.nat(3), balance: fc.constantFrom(null, 30, null, 0, null, 30, 2, 2 ** 32 + 30) }),
+      {
+        maxLength: 9,
+      },
+    ),
   }),
-  count: 300,
+  count: 450,
   faults: { serve: "serves" },
   play: playHistory,
 });

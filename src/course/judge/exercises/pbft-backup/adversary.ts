@@ -1,14 +1,15 @@
 import { digestOf } from "../../../../protocols/byzantine/index.ts";
 import type { Cluster } from "./cluster.ts";
 import { prePrepare, votes, type Batch } from "./messages.ts";
-import { senders, type Certificate, type ViewChange } from "./reference.ts";
+import type { Certificate, ViewChange } from "./reference.ts";
 
 /** How the faulty primary gets to its next view. */
 // prettier-ignore
 export const tricks = [
   "none", "same view", "no view change", "no new view",
   "replaces the orders", "nullifies the orders", "omits the orders", "shifts the orders",
-  "too few view changes", "repeated view changes", "old view changes", "reports the rival", "invents a certificate",
+  "too few view changes", "repeated view changes", "old view changes", "repeated and old view changes",
+  "reports the rival", "invents a certificate",
 ] as const;
 
 /** The primary proposes a request, and the replicas vote. Sets of correct replicas are given by their positions. */
@@ -84,7 +85,10 @@ export class Adversary {
     const earlier = this.#viewChanges;
     this.#viewChanges = this.#cluster.changeView(view);
     if (trick === "no new view") return;
-    const viewChanges = this.#quorum(stage, trick === "old view changes" ? earlier : this.#viewChanges);
+    const viewChanges = [
+      ...this.#quorum(stage, trick === "old view changes" ? earlier : this.#viewChanges),
+      ...(trick === "repeated and old view changes" ? earlier.slice(0, 1) : []),
+    ];
     const due = this.#cluster.ask("ordersOf", viewChanges);
     const orders = due.map(({ sequence, digest }) => ({
       sequence: trick === "shifts the orders" ? sequence + 1 : sequence,
@@ -101,9 +105,10 @@ export class Adversary {
   #quorum(stage: Stage, available: readonly ViewChange[]): readonly ViewChange[] {
     const { faults, faulty } = this.#cluster;
     const { trick, usesFirst } = stage;
-    const count = trick === "too few view changes" || trick === "repeated view changes" ? faults : faults + 1;
+    const isRepeated = trick === "repeated view changes" || trick === "repeated and old view changes";
+    const count = trick === "too few view changes" || isRepeated ? faults : faults + 1;
     const genuine = usesFirst ? available.slice(0, count) : available.slice(-count);
-    const signers = trick === "repeated view changes" ? [...faulty, 0] : faulty;
+    const signers = isRepeated ? [...faulty, 0] : faulty;
     const own = signers.map((replica) => ({
       view: this.#view,
       replica,
@@ -126,6 +131,8 @@ export class Adversary {
     );
     const view = prepares[0]?.view;
     if (trick !== "reports the rival" || view === undefined) return [];
-    return [{ view, sequence, digest, backups: senders(prepares.filter((vote) => vote.view === view)) }];
+    // A faulty replica that has repeated its vote is named as often.
+    const backups = prepares.filter((vote) => vote.view === view).map(({ replica }) => replica);
+    return [{ view, sequence, digest, backups: backups.sort((a, b) => a - b) }];
   }
 }

@@ -94,6 +94,7 @@ function scripts(faults: number): readonly (readonly Stage[])[] {
 const settings: readonly Omit<Attack, "stages">[] = [
   { faults: 1, sequence: 1, forgery: "none", isFaultyFirst: true },
   { faults: 1, sequence: 2, forgery: "repeated votes", isFaultyFirst: false },
+  { faults: 1, sequence: 1, forgery: "repeated votes", isFaultyFirst: true },
   { faults: 2, sequence: 1, forgery: "none", isFaultyFirst: true },
 ];
 

@@ -1,7 +1,17 @@
 /** The certificates that a view change reports from a log (Castro and Liskov, section 4.4). */
 import * as fc from "fast-check";
 import { generated } from "../../generated.ts";
-import { logOf, prePrepareStates, slot, tallies, tally, type Slot, type Tally } from "./logs.ts";
+import {
+  arranged,
+  logOf,
+  prePrepareStates,
+  slot,
+  strays,
+  tallies,
+  tally,
+  type Slot,
+  type Tally,
+} from "./logs.ts";
 import { evidenceText, labels, orderingText, replicasText, type Batch } from "./messages.ts";
 import { reference, type Certificate, type PbftBackupModule } from "./reference.ts";
 
@@ -10,14 +20,14 @@ interface Report {
   readonly stable: number;
   /** Their sequence numbers count from `stable`. */
   readonly slots: readonly Slot[];
-  readonly isReversed: boolean;
+  readonly order: number;
 }
 
 const reportOf = (slots: readonly Partial<Slot>[], stable = 0): Report => ({
   faults: 1,
   stable,
   slots: slots.map(slot),
-  isReversed: false,
+  order: 0,
 });
 
 /** Any 2f of the backups that prepared are a proof, in any order. */
@@ -67,15 +77,16 @@ export const reports = generated<PbftBackupModule, Report, readonly Batch[]>({
         prePrepare: fc.constantFrom<Slot["prePrepare"]>("present", "present", "present", "twice", "missing"),
         prepares: tally,
         commits: fc.constantFrom<Tally>("none", "none", "enough"),
+        strays,
         rotation: fc.nat(3),
       }),
       { maxLength: 5, size: "max" },
     ),
-    isReversed: fc.boolean(),
+    order: fc.nat(4),
   }),
-  count: 80,
+  count: 130,
   faults: { certificates: "reports" },
-  play(module, { faults, stable, slots, isReversed }, trial, batches) {
+  play(module, { faults, stable, slots, order }, trial, batches) {
     // A backup accepts only one digest for each view and sequence number.
     const distinct = [
       ...new Map(
@@ -85,7 +96,7 @@ export const reports = generated<PbftBackupModule, Report, readonly Batch[]>({
     const messages = distinct
       .filter(({ sequence }) => sequence > 0)
       .flatMap((one) => logOf(one, faults, batches));
-    const log = isReversed ? messages.toReversed() : messages;
+    const log = arranged(messages, order);
     const wanted = reference.certificates(log, stable, faults);
     const got = module.certificates(log, stable, faults);
     const nth = [...wanted, undefined].findIndex((one, index) =>

@@ -1,7 +1,7 @@
 /** What a log proves: *prepared* and *committed-local* (Castro and Liskov, section 4.2). */
 import * as fc from "fast-check";
 import { digestOf } from "../../../../protocols/byzantine/index.ts";
-import { nodes, type NodeId } from "../../../../protocols/core/index.ts";
+import { createRandom, nodes, type NodeId } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
 import { backupsIn, evidenceText, labels, prePrepare, rotated, votes, type Batch } from "./messages.ts";
 import {
@@ -33,6 +33,29 @@ export const tallies = [
 ] as const;
 export type Tally = (typeof tallies)[number];
 
+/** How a vote can differ from the ordering in question. Swapped, view 11 and sequence number 1 concatenate alike. */
+const deviations = ["none", "digest", "view", "sequence", "swapped"] as const;
+
+/** A further vote, from the primary, from a replica that has already voted, or from the one that completes the quorum. */
+interface Stray {
+  readonly kind: Vote["kind"];
+  readonly sender: "primary" | "first" | "last";
+  readonly deviation: (typeof deviations)[number];
+}
+
+const straysOf = (kind: Vote["kind"]): readonly Stray[] =>
+  (["primary", "first", "last"] as const).flatMap((sender) =>
+    deviations.map((deviation) => ({ kind, sender, deviation })),
+  );
+
+export const strays = fc.array(fc.constantFrom(...straysOf("prepare"), ...straysOf("commit")), {
+  maxLength: 3,
+});
+
+/** Order 0 leaves the messages as they are, 1 reverses them, and any other shuffles them. */
+export const arranged = (log: Log, order: number): Log =>
+  order === 0 ? log : order === 1 ? log.toReversed() : createRandom(order, "log").shuffle(log);
+
 /** The messages for one view and sequence number. */
 export interface Slot {
   readonly view: number;
@@ -41,6 +64,7 @@ export interface Slot {
   readonly prePrepare: (typeof prePrepareStates)[number];
   readonly prepares: Tally;
   readonly commits: Tally;
+  readonly strays: readonly Stray[];
   /** Selects the replicas that vote. */
   readonly rotation: number;
 }
@@ -58,7 +82,12 @@ function tallied(
   kind: Vote["kind"],
   tally: Tally,
   ordering: Ordering,
-  { faults, rotation, other }: { faults: number; rotation: number; other: Batch },
+  {
+    faults,
+    rotation,
+    other,
+    extra,
+  }: { faults: number; rotation: number; other: Batch; extra: readonly Stray[] },
 ): Log {
   const { view, sequence } = ordering;
   const replicas = rotated(kind === "prepare" ? backupsIn(view, faults) : nodes(3 * faults + 1), rotation);
@@ -86,11 +115,26 @@ function tallied(
     "same primary": () => plus({ view: view + 3 * faults + 1 }),
     "other sequence": () => plus({ sequence: sequence + 1 }),
   };
-  return logs[tally]();
+  const sendersBy = { primary: primaryOf(view, faults), first: replicas[0]!, last: replicas[needed - 1]! };
+  const changes: Record<Stray["deviation"], Partial<Ordering>> = {
+    none: {},
+    digest: { digest: digestOf(other) },
+    view: { view: view + 1 },
+    sequence: { sequence: sequence + 1 },
+    swapped: { view: sequence, sequence: Math.max(1, view) },
+  };
+  return [
+    ...logs[tally](),
+    ...extra
+      .filter((one) => one.kind === kind)
+      .flatMap(({ sender, deviation }) =>
+        votes(kind, { ...ordering, ...changes[deviation] }, [sendersBy[sender]]),
+      ),
+  ];
 }
 
 export function logOf(slot: Slot, faults: number, batches: readonly Batch[]): Log {
-  const { view, sequence, rotation } = slot;
+  const { view, sequence, rotation, strays: extra } = slot;
   const [batch, other] = rotated(batches, slot.batch) as [Batch, Batch];
   const ordered = prePrepare(view, sequence, batch, faults);
   const accepted = {
@@ -103,8 +147,8 @@ export function logOf(slot: Slot, faults: number, batches: readonly Batch[]): Lo
   }[slot.prePrepare];
   return [
     ...accepted,
-    ...tallied("prepare", slot.prepares, ordered, { faults, rotation, other }),
-    ...tallied("commit", slot.commits, ordered, { faults, rotation: 2 * rotation, other }),
+    ...tallied("prepare", slot.prepares, ordered, { faults, rotation, other, extra }),
+    ...tallied("commit", slot.commits, ordered, { faults, rotation: 2 * rotation, other, extra }),
   ];
 }
 
@@ -115,6 +159,7 @@ export const slot = (fields: Partial<Slot>): Slot => ({
   prePrepare: "present",
   prepares: "enough",
   commits: "none",
+  strays: [],
   rotation: 0,
   ...fields,
 });
@@ -130,7 +175,7 @@ interface Input {
   readonly slot: Slot;
   /** Whether the log also has complete slots next to this one. */
   readonly hasNeighbours: boolean;
-  readonly isReversed: boolean;
+  readonly order: number;
 }
 
 const variations: readonly Partial<Slot>[] = [
@@ -144,20 +189,39 @@ const variations: readonly Partial<Slot>[] = [
   ...prePrepareStates.map((one) => ({ prePrepare: one, commits: "enough" as const })),
 ];
 
+/** With f = 1: every stray vote before and after a bare quorum, and pairs of them in place of its last vote. */
+const strayInputs = (["prepare", "commit"] as const).flatMap((kind) => {
+  const input = (count: Tally, extra: readonly Stray[], order = 0): Input => ({
+    faults: 1,
+    slot: slot({ view: 11, [kind === "prepare" ? "prepares" : "commits"]: count, strays: extra }),
+    hasNeighbours: false,
+    order,
+  });
+  return straysOf(kind).flatMap((one, nth, all) => [
+    ...[0, 1].map((order) => input("enough", [one], order)),
+    ...all
+      .slice(nth)
+      .filter((other) => one.deviation === "none" || other.deviation === "none" || one === other)
+      .map((other) => input("one short", [one, other])),
+  ]);
+});
+
 export const quorums = generated<PbftBackupModule, Input, readonly Batch[]>({
   labels,
   examples: [
     [1, 0],
     [2, 5],
     [3, 13],
-  ].flatMap(([faults, view]) =>
-    variations.map((one) => ({
-      faults: faults!,
-      slot: slot({ view: view!, ...one }),
-      hasNeighbours: false,
-      isReversed: false,
-    })),
-  ),
+  ]
+    .flatMap(([faults, view]) =>
+      variations.map((one) => ({
+        faults: faults!,
+        slot: slot({ view: view!, ...one }),
+        hasNeighbours: false,
+        order: 0,
+      })),
+    )
+    .concat(strayInputs),
   inputs: fc.record({
     faults: fc.constantFrom(1, 1, 2, 3),
     slot: fc.record({
@@ -178,10 +242,11 @@ export const quorums = generated<PbftBackupModule, Input, readonly Batch[]>({
         { arbitrary: fc.constant<Tally>("none"), weight: 1 },
         { arbitrary: tally, weight: 9 },
       ),
+      strays,
       rotation: fc.nat(6),
     }),
     hasNeighbours: fc.boolean(),
-    isReversed: fc.boolean(),
+    order: fc.nat(4),
   }),
   count: 130,
   faults: { isPrepared: "prepared", isCommittedLocal: "committed" },
@@ -194,7 +259,7 @@ export const quorums = generated<PbftBackupModule, Input, readonly Batch[]>({
       ? [next({ view: view + 2, batch: batch + 1 }), input.slot, next({ sequence: sequence + 2 })]
       : [input.slot];
     const messages = slots.flatMap((one) => logOf(one, faults, batches));
-    const log = input.isReversed ? messages.toReversed() : messages;
+    const log = arranged(messages, input.order);
     const ordering = { view, sequence, digest: digestOf(batches[batch]!) };
     const ask = (call: "isPrepared" | "isCommittedLocal", rule: string, wanted: boolean): boolean =>
       trial.probe(() =>

@@ -1,4 +1,4 @@
-/** Which pre-prepares a backup accepts (Castro and Liskov, section 4.2). Each input is acceptable, except for at most one defect. */
+/** Which pre-prepares a backup accepts (Castro and Liskov, section 4.2). Each input is an acceptable one after up to three edits. */
 import * as fc from "fast-check";
 import { digestOf } from "../../../../protocols/byzantine/index.ts";
 import { generated } from "../../generated.ts";
@@ -18,31 +18,33 @@ interface Question {
 }
 
 /** @param other a batch that differs from the message's. */
-type Defect = (question: Question, other: Batch) => Question;
+type Edit = (question: Question, other: Batch) => Question;
 
 const changed =
-  (change: (backup: Backup, message: PrePrepare, other: Batch) => Partial<PrePrepare>): Defect =>
+  (change: (backup: Backup, message: PrePrepare, other: Batch) => Partial<PrePrepare>): Edit =>
   ({ backup, message }, other) => ({ backup, message: { ...message, ...change(backup, message, other) } });
 
-const inView = (viewOf: (backup: Backup) => number): Defect =>
+const inView = (viewOf: (backup: Backup) => number): Edit =>
   changed((backup) => {
     const view = Math.max(0, viewOf(backup));
     return { view, replica: primaryOf(view, backup.faults) };
   });
 
-/** The log already has another pre-prepare for this view and sequence number, at the given share of its length. */
-const conflictAt =
-  (share: number): Defect =>
+/** Puts a pre-prepare for the message's view and sequence number into the log, at a share of its length, if the backup can have accepted one. */
+const loggedAt =
+  (share: number, batchOf: (message: PrePrepare, other: Batch) => Batch): Edit =>
   ({ backup, message }, other) => {
     const { view, sequence } = message;
+    if (view > backup.view || sequence < 1 || sequence > backup.low + backup.logSize)
+      return { backup, message };
     const log = backup.log.filter(
       (one) => one.kind !== "pre-prepare" || one.view !== view || one.sequence !== sequence,
     );
-    const rival = prePrepare(view, sequence, other, backup.faults);
-    return { backup: { ...backup, log: log.toSpliced(Math.floor(share * log.length), 0, rival) }, message };
+    const entry = prePrepare(view, sequence, batchOf(message, other), backup.faults);
+    return { backup: { ...backup, log: log.toSpliced(Math.floor(share * log.length), 0, entry) }, message };
   };
 
-const defects: readonly Defect[] = [
+const allEdits: readonly Edit[] = [
   inView(({ view }) => view + 1),
   inView(({ view }) => view - 1),
   // These views have the same primary as the backup's.
@@ -58,7 +60,10 @@ const defects: readonly Defect[] = [
   changed((_, __, other) => ({ batch: other })),
   changed((_, { batch }, other) => ({ batch: [...batch, ...other] })),
   changed(() => ({ batch: [] })),
-  ...[0, 0.5, 1].map(conflictAt),
+  changed((_, { batch }) => ({ batch: batch.toReversed() })),
+  ...[0, 0.5, 1].map((share) => loggedAt(share, (_, other) => other)),
+  loggedAt(1, () => []),
+  loggedAt(1, ({ batch }) => batch as Batch),
 ];
 
 /** Messages in the log, relative to the pre-prepare in question. */
@@ -74,7 +79,7 @@ interface Input {
   readonly marks: readonly [low: number, logSize: number, sequence: number];
   readonly requests: number;
   readonly neighbours: readonly Neighbour[];
-  readonly defect: Defect | null;
+  readonly edits: readonly Edit[];
 }
 
 const inputs: fc.Arbitrary<Input> = fc.record({
@@ -98,10 +103,10 @@ const inputs: fc.Arbitrary<Input> = fc.record({
     }),
     { maxLength: 3, size: "max" },
   ),
-  defect: fc.option(fc.constantFrom(...defects), { freq: 2 }),
+  edits: fc.array(fc.constantFrom(...allEdits), { maxLength: 3 }),
 });
 
-const simplest: Input = { faults: 1, view: 0, marks: [0, 4, 1], requests: 1, neighbours: [], defect: null };
+const simplest: Input = { faults: 1, view: 0, marks: [0, 4, 1], requests: 1, neighbours: [], edits: [] };
 
 const neighbour = (place: Neighbour["place"], isSameBatch = false): Neighbour => ({
   kind: "pre-prepare",
@@ -120,7 +125,7 @@ const surroundings: readonly Partial<Input>[] = [
 ];
 
 function questionOf(
-  { faults, view, marks, requests, neighbours, defect }: Input,
+  { faults, view, marks, requests, neighbours, edits }: Input,
   batches: readonly Batch[],
 ): Question {
   const [low, logSize, sequence] = marks;
@@ -135,7 +140,7 @@ function questionOf(
     else if (!isContradicted([...log, message], entry)) log.push(entry);
   }
   const question = { backup: { faults, view, isActive: true, low, logSize, log }, message };
-  return defect?.(question, other) ?? question;
+  return edits.reduce<Question>((current, edit) => edit(current, other), question);
 }
 
 /** The rule that forbids the pre-prepare, and why; null if the backup has to accept it. */
@@ -156,9 +161,20 @@ function objectionTo({ backup, message }: Question): readonly [rule: string, rea
 
 export const prePrepares = generated<PbftBackupModule, Input, readonly Batch[]>({
   labels,
-  examples: surroundings.flatMap((one) =>
-    [null, ...defects].map((defect) => ({ ...simplest, ...one, defect })),
-  ),
+  examples: [
+    ...surroundings.flatMap((one) =>
+      [[], ...allEdits.map((edit) => [edit])].map((edits) => ({ ...simplest, ...one, edits })),
+    ),
+    ...allEdits.flatMap((first, nth) =>
+      allEdits.slice(nth + 1).map((second): Input => ({
+        ...simplest,
+        view: 5,
+        marks: [8, 4, 10],
+        requests: 2,
+        edits: [first, second],
+      })),
+    ),
+  ],
   inputs,
   count: 200,
   faults: { mayAccept: "accepts" },

@@ -18,7 +18,7 @@ type Claim = readonly [sender: number, offset: number, age: number];
 export interface Quorum {
   readonly faults: number;
   readonly view: number;
-  /** The latest stable checkpoint. One sender has it, and the others are `lag` behind. */
+  /** The latest stable checkpoint. One sender has it, and the others are up to twice `lag` behind. */
   readonly stable: number;
   readonly lag: number;
   /** Whether all 3f + 1 replicas send a view change, instead of 2f + 1. */
@@ -92,7 +92,9 @@ export function viewChangesOf(input: Quorum, batches: readonly Batch[]): readonl
   }
   return senders.map((replica, nth) => {
     const stable =
-      nth === (2 * rotation + 1) % senders.length ? input.stable : Math.max(0, input.stable - lag);
+      nth === (2 * rotation + 1) % senders.length
+        ? input.stable
+        : Math.max(0, input.stable - lag * [1, 1, 2, 0][(nth * rotation) % 4]!);
     const own = claims.filter(
       ([sender, offset]) => nodes(senders.length).at(sender) === nth && input.stable + offset > stable,
     );
@@ -105,7 +107,7 @@ export const orders = generated<PbftBackupModule, Quorum, readonly Batch[]>({
   labels,
   examples: quorumExamples,
   inputs: quorumInputs,
-  count: 120,
+  count: 160,
   faults: { ordersOf: "orders" },
   play(module, input, trial, batches) {
     const viewChanges = viewChangesOf(input, batches);

@@ -56,3 +56,10 @@ export const proposalText = (proposal: { readonly ballot: Ballot; readonly value
 
 /** The positions 0 to `length - 1`. */
 export const range = (length: number): readonly number[] => Array.from({ length }, (_, nth) => nth);
+
+/** Every way to pick one item from each list, in order. */
+export const product = <Item>(...lists: readonly (readonly Item[])[]): readonly (readonly Item[])[] =>
+  lists.reduce<readonly (readonly Item[])[]>(
+    (starts, list) => starts.flatMap((start) => list.map((item) => [...start, item])),
+    [[]],
+  );

@@ -162,6 +162,9 @@ export function checkGap(
   }));
 }
 
+/** Large quorums have few gaps, so that a search has to find the only one. */
+const lists = fc.oneof(quorumLists(1, 3), quorumLists(2, 4), quorumLists(3, 7));
+
 /** The suite for a function that searches two lists for a disjoint pair. Its rules are `gap` and `no gap`. */
 export const disjointPairs = <Calls extends object>(
   name: keyof Calls & string,
@@ -170,8 +173,8 @@ export const disjointPairs = <Calls extends object>(
   generated<Calls, TwoLists, Labels>({
     labels,
     examples: twoListExamples,
-    inputs: fc.record({ family, phase1: quorumLists(1, 4), phase2: quorumLists(2, 4) }),
-    count: 150,
+    inputs: fc.record({ family, phase1: lists, phase2: lists }),
+    count: 250,
     faults: faultsOf(name, "gap"),
     play(module, input, trial, label) {
       const phase1 = label.quorums(input.family, input.phase1);

@@ -23,6 +23,8 @@ export function labels(random: Random): Labels {
     // In a mask of 32 bits, 0, 32 and 64 collide, and so do 8 and 40.
     [0, 8, 32, 40, 64, 226],
     range(300 + shift, 306 + shift),
+    // Without a separator, 1 and 23 run together like 12 and 3.
+    [1, 2, 3, 12, 23, 123],
   ];
   const node = (family: number, position: number): NodeId => families[family]![position] ?? position;
   return {
@@ -32,9 +34,15 @@ export function labels(random: Random): Labels {
   };
 }
 
-export const family = fc.nat(3);
+export const family = fc.nat(4);
 
 export const clamp = (value: number, min: number, max: number): number => Math.min(max, Math.max(min, value));
+
+/** A number from 0 to 1, which is often at either end or in the middle. */
+export const share: fc.Arbitrary<number> = fc.oneof(
+  { weight: 1, arbitrary: fc.constantFrom(0, 0.5, 1) },
+  { weight: 3, arbitrary: fc.nat(1_000).map((thousandths) => thousandths / 1_000) },
+);
 
 type Faults<Calls> = Readonly<Partial<Record<keyof Calls, string>>>;
 
@@ -81,7 +89,7 @@ export function onSizes<Calls extends object>(
     );
   const sizings = fc.record({
     count: fc.constantFrom(6, 7, 8, 9, 10, 11, 12, 13, 100, 226, 227, 1_000, 1_001),
-    position: fc.nat(10_000),
+    share,
     slacks: fc.tuple(...kinds.map(() => fc.constantFrom(0, -1, 0, -1, 1, -2, 5, 1_000))),
   });
   return generated<Calls, Sizing, Labels>({
@@ -91,8 +99,12 @@ export function onSizes<Calls extends object>(
         allSlacks(count, phase1).map((slacks) => ({ count, phase1, slacks })),
       ),
     ),
-    inputs: sizings.map(({ count, position, slacks }) => ({ count, phase1: 1 + (position % count), slacks })),
-    count: 50 + 70 * kinds.length,
+    inputs: sizings.map(({ count, slacks, ...drawn }) => ({
+      count,
+      phase1: 1 + Math.floor(drawn.share * (count - 1)),
+      slacks,
+    })),
+    count: 80 + 90 * kinds.length,
     faults,
     play(module, { phase1, slacks, ...input }, trial, label) {
       const count = label.count(input.count);
@@ -106,9 +118,9 @@ export function onSizes<Calls extends object>(
 export const quorumLists = (minSize: number, maxLength: number): fc.Arbitrary<readonly NodeSet[]> =>
   fc.array(fc.subarray([...nodes(6)], { minLength: minSize }), { minLength: 1, maxLength });
 
-/** Twelve quorums over six positions. Each lacks one node, except those at the given indexes, which lack the given nodes. */
-export const nearlyFull = (lacking: Readonly<Record<number, NodeSet>>): readonly NodeSet[] =>
-  nodes(12).map((nth) => nodes(6).filter((node) => !(lacking[nth] ?? [nth % 6]).includes(node)));
+/** A long list of quorums over six positions. Each lacks one node, except those at the given indexes, which lack the given nodes. */
+export const nearlyFull = (lacking: Readonly<Record<number, NodeSet>>, length = 12): readonly NodeSet[] =>
+  nodes(length).map((nth) => nodes(6).filter((node) => !(lacking[nth] ?? [nth % 6]).includes(node)));
 
 /** Nodes 0 and 1 block all of these quorums, but a greedy search starts with node 2, which is in most of them, and needs three. */
 export const greedyTrap: readonly NodeSet[] = [
@@ -126,6 +138,43 @@ export const triangle: readonly NodeSet[] = [
   [1, 2],
   [0, 2],
 ];
+
+/** Different quorums that a careless key, mask or comparison takes for the same one. */
+const confusable: readonly string[] = [
+  // Their digits, joined or as a part of a string.
+  "1 2 | 12",
+  "1 23 | 123",
+  "1 2 34 | 12 34",
+  "1 2 | 1 21",
+  "1 2 | 11 21",
+  // Their sum, their size and ends, or a part of them.
+  "0 3 | 1 2",
+  "0 1 3 | 0 2 3",
+  "0 1 | 0 1 2",
+  "0 1 | 1",
+  // Their masks, in 32 or 64 bits or in a floating-point number.
+  "1 7 | 1 39",
+  "1 31 | 1 63",
+  "0 1 | 1 64",
+  "1 999 | 2 999",
+];
+
+export interface Lookalikes {
+  /** Two confusable quorums. */
+  readonly pair: readonly NodeSet[];
+  /** Intersects only one of them. */
+  readonly witness: NodeSet;
+}
+
+/** Each pair in both orders, so that the answer changes whichever of the two a solution drops. */
+export const lookalikes: readonly Lookalikes[] = confusable.flatMap((text) => {
+  const pair = text.split(" | ").map((quorum) => quorum.split(" ").map(Number));
+  const orders = [pair, pair.toReversed()];
+  const witnesses = orders.map(([one, other]) => one!.filter((node) => !other!.includes(node)));
+  return witnesses
+    .filter(({ length }) => length > 0)
+    .flatMap((witness) => orders.map((order) => ({ pair: order, witness })));
+});
 
 export interface TwoLists extends ByPhase<readonly NodeSet[]> {
   readonly family: number;
@@ -150,6 +199,12 @@ export const twoListExamples: readonly TwoLists[] = [
   { family: 0, phase1: triangle, phase2: triangle },
   { family: 0, phase1: [], phase2: [[0]] },
   { family: 0, phase1: [[0]], phase2: [] },
+  { family: 0, phase1: [], phase2: [] },
+  ...lookalikes.flatMap(({ pair, witness }) => [
+    { family: 0, phase1: pair, phase2: [witness] },
+    { family: 0, phase1: [witness], phase2: pair },
+    { family: 0, phase1: pair.slice(0, 1), phase2: pair.slice(1) },
+  ]),
   ...[1, 2].flatMap((ids) =>
     nodes(5).flatMap((one) => nodes(5).map((other) => ({ family: ids, phase1: [[one]], phase2: [[other]] }))),
   ),

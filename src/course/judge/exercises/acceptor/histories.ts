@@ -93,23 +93,28 @@ export const crashPoint = (oneIn: number): fc.Arbitrary<number | null> =>
   );
 
 /** Sorting by ballot plus a random lag gives mostly ascending ballots. In a uniform order, nearly every request would be refused. */
+const stepsAt = (ballots: readonly number[], crashAfter: fc.Arbitrary<number | null>) =>
+  fc
+    .array(
+      fc.record({
+        kind: fc.constantFrom("prepare", "accept"),
+        ballot: fc.constantFrom(...ballots),
+        lag: fc.constantFrom(0, 0, 1, 2, 4),
+        crashAfter,
+      }),
+      { maxLength: 12, size: "max" },
+    )
+    .map((steps) => steps.toSorted((a, b) => a.ballot + a.lag - (b.ballot + b.lag)));
+
+/** Some histories use only a few ballots, so that the same request arrives several times, with others in between. */
 export const historyWith = (crashAfter: fc.Arbitrary<number | null>): fc.Arbitrary<History> =>
   fc.record({
     family: fc.nat(3),
-    steps: fc
-      .array(
-        fc.record({
-          kind: fc.constantFrom("prepare", "accept"),
-          ballot: fc.nat(4),
-          lag: fc.constantFrom(0, 0, 1, 2, 4),
-          crashAfter,
-        }),
-        {
-          maxLength: 12,
-          size: "max",
-        },
-      )
-      .map((steps) => steps.toSorted((a, b) => a.ballot + a.lag - (b.ballot + b.lag))),
+    steps: fc.oneof(
+      { weight: 4, arbitrary: stepsAt([0, 1, 2, 3, 4], crashAfter) },
+      { weight: 1, arbitrary: stepsAt([0, 1], crashAfter) },
+      { weight: 1, arbitrary: stepsAt([1, 2, 3], crashAfter) },
+    ),
   });
 
 /** Plays a history up to its first violation, and returns whether there was none. `observe` sees each step that kept the contract. */
@@ -133,6 +138,8 @@ export function play(
   });
 }
 
+export const silent: Report = { check: (_, holds) => holds, covers() {} };
+
 /** A history that also fails without its crashes shows a mistake in the protocol, and says nothing about the disk. */
 export function passesWithoutCrashes(
   module: AcceptorCalls,
@@ -141,14 +148,13 @@ export function passesWithoutCrashes(
   families: Labels,
 ): boolean {
   const steps = history.steps.map(({ kind, ballot }) => ({ kind, ballot }));
-  const silent: Report = { check: (_, holds) => holds, covers() {} };
   return trial.probe(() => play(module, { ...history, steps }, trial, families, silent));
 }
 
 export const withoutCrashes = generated<AcceptorCalls, History, Labels>({
   labels,
   inputs: historyWith(fc.constant(null)),
-  count: 300,
+  count: 500,
   faults: { initial: "promises", onPrepare: "promises", onAccept: "accepts" },
   play: (module, history, trial, chosen) => play(module, history, trial, chosen, trial),
 });
@@ -156,7 +162,7 @@ export const withoutCrashes = generated<AcceptorCalls, History, Labels>({
 export const withCrashes = generated<AcceptorCalls, History, Labels>({
   labels,
   inputs: historyWith(crashPoint(3)),
-  count: 200,
+  count: 400,
   faults: { initial: "durable", onPrepare: "durable", onAccept: "durable" },
   play(module, history, trial, chosen) {
     if (!passesWithoutCrashes(module, history, trial, chosen)) return;

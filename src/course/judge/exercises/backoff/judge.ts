@@ -6,15 +6,13 @@ import { generated } from "../../generated.ts";
 import { endsOnSlowNetwork, endsWithConstantLatency, isQuick } from "./duels.ts";
 import { mutants, type BackoffModule, type Refusal } from "./mutants.ts";
 
-const settings: readonly Omit<Refusal, "attempt">[] = [
-  { roundTrip: 20_000, cap: 1_280_000 },
-  // Odd numbers leave fractions when they are divided.
-  { roundTrip: 333, cap: 12_347 },
-  // The cap may be less than one round trip.
-  { roundTrip: 20_003, cap: 1_009 },
-  // An hour has more microseconds than 31 bits can count.
-  { roundTrip: 3_000_000, cap: 3_600_000_000 },
-];
+/** Odd numbers leave fractions when they are divided, and an hour has more microseconds than 31 bits can count. */
+const roundTrips = [20_000, 333, 1, 2, 3, 20_003, 3_000_000];
+const caps = [1_280_000, 12_347, 1, 2, 3, 1_009, 20_000, 3_600_000_000];
+
+const settings: readonly Omit<Refusal, "attempt">[] = roundTrips.flatMap((roundTrip) =>
+  caps.map((cap) => ({ roundTrip, cap })),
+);
 
 const attempts = [
   ...nodes(12).map((nth) => nth + 1),
@@ -40,8 +38,11 @@ const ranges = generated<BackoffModule, { setting: number; attempt: number }, ty
     return [...settings, { roundTrip, cap: 64 * roundTrip }];
   },
   examples: nodes(settings.length).flatMap((setting) => attempts.map((attempt) => ({ setting, attempt }))),
-  inputs: fc.record({ setting: fc.nat(settings.length), attempt: fc.integer({ min: 1, max: 70 }) }),
-  count: 100,
+  inputs: fc.record({
+    setting: fc.nat(settings.length),
+    attempt: fc.oneof(fc.integer({ min: 1, max: 70 }), fc.integer({ min: 1, max: 2_000 })),
+  }),
+  count: 300,
   faults: { backoff: "range" },
   play(module, { setting, attempt }, trial, chosen) {
     const { roundTrip, cap } = chosen[setting]!;

@@ -33,6 +33,12 @@ const examples: readonly Duel[] = [
     [2, 0].flatMap((node) => [1, 2, 3, 0].map((self) => duel(ballotOf(round, node), true, self))),
   ),
   ...overflows.map((limit) => duel(ballotOf(limit - 1, 10), true, 9, 9, 9)),
+  // As text, 9 sorts after 10. Packed into one number, the large ballots are rounded.
+  ...[9, 10, 100, 10 ** 15].flatMap((node) =>
+    [1, 10 ** 15].flatMap((round) =>
+      [0, 9, 10, node - 1, node + 1].map((self) => duel(ballotOf(round, node), true, self)),
+    ),
+  ),
   duel(ballotOf(seeded, 2 ** 32), false, 0, 256, 65_536, 2 ** 32),
   duel(null, true, ...Array.from({ length: 110 }, (_, turn) => turn % 2)),
 ];
@@ -93,7 +99,7 @@ export const duels = generated<BallotsCalls, Duel, Label>({
     start: fc.option(fc.record({ round: fc.constantFrom(...numbers.filter((round) => round > 0)), node })),
     turns: fc.array(fc.record({ self: node, hears: fc.boolean() }), { minLength: 1, maxLength: 5 }),
   }),
-  count: 25,
+  count: 50,
   faults: { nextBallot: "higher" },
   play,
 });

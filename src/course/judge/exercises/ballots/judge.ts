@@ -55,7 +55,7 @@ export const exercise = exerciseWithPort(port, {
       name: "picks a ballot above the one that it has seen",
       points: 2,
       hint: 2,
-      why: "Acceptors refuse ballots below their promise, so a proposer that does not outbid what it has seen may retry for ever.",
+      why: "Acceptors refuse ballots below their promise, so a proposer that does not outbid what it has seen may retry forever.",
       run: duels("higher"),
     },
     {

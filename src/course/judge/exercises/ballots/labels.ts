@@ -34,4 +34,6 @@ export const numbers: readonly number[] = [
   70_000,
   2 ** 32,
   timestamp,
+  timestamp + 1,
+  10 ** 15,
 ];

@@ -22,6 +22,7 @@ const examples: readonly (readonly Ballot[])[] = [
   [ballotOf(1, 11), ballotOf(11, 1)],
   [ballotOf(1, 1), ballotOf(1, 10)],
   [ballotOf(10 ** 15, 1), ballotOf(10 ** 15, 2), ballotOf(timestamp, 1)],
+  [ballotOf(2e15 - 1, 2e15), ballotOf(2e15, 2e15 - 1), ballotOf(2e15, 2e15)],
   [ballotOf(1, 1), ballotOf(2 ** 32 + 1, 1), ballotOf(1, 2 ** 32 + 1)],
 ];
 
@@ -73,7 +74,7 @@ export const order = generated<BallotsCalls, readonly Ballot[], Label>({
     maxLength: 3,
     selector: formatBallot,
   }),
-  count: 30,
+  count: 60,
   faults: { compareBallots: "rounds" },
   play(module, input, trial, label) {
     const ballots = input.map(label);

@@ -8,6 +8,7 @@ import {
   family,
   greedyTrap,
   labels,
+  lookalikes,
   nearlyFull,
   quorumLists,
   triangle,
@@ -68,15 +69,17 @@ export const splits = generated<ByzantineQuorumModule, Input & { readonly family
     [[0], [1]],
     triangle,
     [nodes(12), range(7, 19)],
+    [nodes(40), range(36, 76)],
+    ...lookalikes.map(({ pair }) => pair),
     // In long lists, only the two quorums at these indexes share as few as two nodes.
     ...(
       [
-        [0, 11],
-        [10, 11],
+        [0, 14],
+        [13, 14],
         [3, 8],
         [0, 1],
       ] as const
-    ).map(([one, other]) => nearlyFull({ [one]: [0, 1], [other]: [2, 3] })),
+    ).map(([one, other]) => nearlyFull({ [one]: [0, 1], [other]: [2, 3] }, 15)),
   ].flatMap((quorums) => aroundLimit(quorums).map((input) => ({ ...input, family: 0 }))),
   inputs: fc.record({ family, quorums: fc.oneof(quorumLists(3, 5), quorumLists(1, 3)), excess }),
   count: 200,
@@ -136,6 +139,10 @@ export const stalls = generated<ByzantineQuorumModule, Input & { readonly unused
     [...nodes(11).map((node) => [node, 33]), [11, 34], [12, 34]],
     [[0], [32]],
     [[1], [10], [11]],
+    [...nodes(14).map(() => [0, 1]), [2]],
+    ...lookalikes
+      .map(({ pair, witness }) => [...pair, witness])
+      .filter((list) => Math.max(...list.flat()) < 40),
   ].flatMap((quorums) => aroundLimit(quorums).map((input) => ({ ...input, unused: 0 }))),
   inputs: fc.record({
     quorums: fc.array(fc.subarray([...nodes(7)], { minLength: 1, maxLength: 4 }), {
@@ -144,7 +151,7 @@ export const stalls = generated<ByzantineQuorumModule, Input & { readonly unused
       size: "max",
     }),
     excess,
-    unused: fc.nat(1),
+    unused: fc.nat(3),
   }),
   count: 150,
   faults: { findStall: "stall" },

@@ -81,9 +81,13 @@ function playCluster(module: ByzantineQuorumModule, count: number, faults: numbe
 
 export const quorumSizes = generated<ByzantineQuorumModule, Cluster, Labels>({
   labels,
-  examples: range(1, 14).flatMap((count) =>
-    nodes(count + 1).map((faults) => ({ count, excess: faults - reference.mostFaults(count) })),
-  ),
+  examples: range(1, 14)
+    .flatMap((count) =>
+      nodes(count + 1).map((faults) => ({ count, excess: faults - reference.mostFaults(count) })),
+    )
+    .concat(
+      [3_000_000, 3_000_001, 3_000_002].flatMap((count) => [0, 1, -1].map((excess) => ({ count, excess }))),
+    ),
   inputs: fc.record({
     count: fc.integer({ min: 1, max: 2_000 }),
     excess: fc.constantFrom(0, 1, -1, 2, -2, -7, -100, -1_000),

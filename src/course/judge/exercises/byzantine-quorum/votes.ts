@@ -15,6 +15,7 @@ const digests: readonly (readonly string[])[] = [
   ["1", "11", "01", "0", "null"],
   ["", "toString", "__proto__", "constructor", "drains"],
   ["drains", "drain", "Drains", "drains ", "a:b,c"],
+  ["2", "23", "3", "", "12"],
 ];
 
 /** Senders and digests are positions in a family. */
@@ -28,30 +29,35 @@ interface Tally {
 const votesFor = (senders: NodeSet, digest: number): Tally["votes"] =>
   senders.map((sender) => [sender, digest]);
 
+/** Every node votes for one digest, after all nodes but one have voted for each of the others. No vote may be mistaken for another. */
+const crowded: readonly Tally[] = nodes(digests.length).flatMap((ids) =>
+  nodes(5).flatMap((winner) => {
+    const losers = nodes(5).filter((digest) => digest !== winner);
+    const votes = [
+      ...losers.flatMap((digest) => votesFor(nodes(5), digest)),
+      ...votesFor([5, 3, 1, 0, 2, 4], winner),
+    ];
+    return [...new Set([0, 1, winner])].map((choice) => ({ family: ids, votes, choice }));
+  }),
+);
+
 const tallies = {
   labels,
-  examples: [0, 1].flatMap((choice): readonly Tally[] => [
-    { family: 0, votes: [], choice },
-    { family: 0, votes: votesFor([1, 1], 0), choice },
-    // One node sends more votes than the two that agree.
-    { family: 0, votes: [...votesFor([1, 1, 1], 0), ...votesFor([2, 3], 1)], choice },
-    ...nodes(4).map((digest) => ({ family: 2, votes: votesFor([2, 0], digest), choice })),
-    {
-      family: 1,
-      votes: [
-        [4, 0],
-        [0, 1],
-        [1, 1],
-      ],
-      choice,
-    },
-    // The last of many votes decides.
-    {
-      family: 0,
-      votes: [...[1, 2, 3, 4].flatMap((digest) => votesFor(nodes(11), digest)), ...votesFor(nodes(12), 0)],
-      choice,
-    },
-  ]),
+  examples: [0, 1]
+    .flatMap((choice): readonly Tally[] => [
+      { family: 0, votes: [], choice },
+      { family: 0, votes: votesFor([1, 1], 0), choice },
+      // One node sends more votes than the two that agree.
+      { family: 0, votes: [...votesFor([1, 1, 1], 0), ...votesFor([2, 3], 1)], choice },
+      ...nodes(4).map((digest) => ({ family: 2, votes: votesFor([2, 0], digest), choice })),
+      // The last of many votes decides.
+      {
+        family: 0,
+        votes: [...[1, 2, 3, 4].flatMap((digest) => votesFor(nodes(11), digest)), ...votesFor(nodes(12), 0)],
+        choice,
+      },
+    ])
+    .concat(crowded),
   inputs: fc.record({
     family,
     votes: fc.array(fc.tuple(fc.nat(5), fc.constantFrom(0, 0, 0, 1, 1, 2, 3, 4)), {
@@ -60,7 +66,7 @@ const tallies = {
     }),
     choice: fc.constantFrom(0, 1, 0, 1, 2, 3),
   }),
-  count: 150,
+  count: 200,
 };
 
 const votesOf = (tally: Tally, label: Labels): readonly Vote[] =>

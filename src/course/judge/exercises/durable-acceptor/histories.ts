@@ -3,11 +3,13 @@ import * as fc from "fast-check";
 import { nodes } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
 import { ballotText } from "../../labels.ts";
+import type { Trial } from "../../trial.ts";
 import {
   historyWith,
   labels,
   passesWithoutCrashes,
   play,
+  silent,
   type History,
   type Labels,
 } from "../acceptor/histories.ts";
@@ -17,32 +19,57 @@ import type { AcceptorCalls } from "../acceptor/port.ts";
 const requestText = ({ kind, proposal }: Request): string => `the ${kind} for ${ballotText(proposal.ballot)}`;
 const isGranted = (sent: readonly Sent[]): boolean => sent.some(({ message }) => message.kind !== "nack");
 
-/** Histories without crashes: the protocol itself, and the number of writes. */
+/** Plays a history and counts the writes of each step. Returns whether the acceptor kept the protocol. */
+function countWrites(
+  module: AcceptorCalls,
+  history: History,
+  trial: Trial,
+  families: Labels,
+  report: Report,
+): boolean {
+  const granted = new Set<string>();
+  return play(module, history, trial, families, report, (request, { sent, writes, isDiskChanged }) => {
+    const text = requestText(request);
+    const writesAtMost = (rule: string, max: number, situation: string): boolean =>
+      trial.check(rule, writes <= max, () => ({
+        sentence: `The acceptor ${situation}, and writes to its disk ${writes === 1 ? "once" : `${writes} times`}.`,
+        expected: max === 0 ? "no persist effect" : "at most one persist effect",
+      }));
+    if (!isGranted(sent)) return void writesAtMost("refusal", 0, `refuses ${text}`);
+    if (granted.has(text)) writesAtMost("repeat", 0, `grants ${text} for the second time`);
+    else if (writes > 0 && !isDiskChanged && granted.size > 0)
+      writesAtMost("repeat", 0, `grants ${text}, which adds nothing to what its disk holds`);
+    else writesAtMost("once", 1, `grants ${text}`);
+    granted.add(text);
+  });
+}
+
+/** The protocol itself, and the number of writes: first without crashes, and then with restarts between the steps. */
 export const writes = generated<AcceptorCalls, History, Labels>({
   labels,
-  inputs: historyWith(fc.constant(null)),
-  count: 300,
+  inputs: historyWith(fc.constantFrom(null, null, null, Infinity)),
+  count: 400,
   faults: { initial: "protocol", onPrepare: "protocol", onAccept: "protocol" },
   play(module, history, trial, families) {
-    const granted = new Set<string>();
+    const steps = history.steps.map(({ kind, ballot }) => ({ kind, ballot }));
     const report: Report = {
       check: (_, holds, explain) => trial.check("protocol", holds, explain),
       covers() {},
     };
-    play(module, history, trial, families, report, (request, { sent, writes, isDiskChanged }) => {
-      const text = requestText(request);
-      const writesAtMost = (rule: string, max: number, situation: string): boolean =>
-        trial.check(rule, writes <= max, () => ({
-          sentence: `The acceptor ${situation}, and writes to its disk ${writes === 1 ? "once" : `${writes} times`}.`,
-          expected: max === 0 ? "no persist effect" : "at most one persist effect",
-        }));
-      if (!isGranted(sent)) return void writesAtMost("refusal", 0, `refuses ${text}`);
-      if (granted.has(text)) writesAtMost("repeat", 0, `grants ${text} for the second time`);
-      else if (writes > 0 && !isDiskChanged && granted.size > 0)
-        writesAtMost("repeat", 0, `grants ${text}, which adds nothing to what its disk holds`);
-      else writesAtMost("once", 1, `grants ${text}`);
-      granted.add(text);
-    });
+    if (!trial.probe(() => countWrites(module, { ...history, steps }, trial, families, report))) return;
+    // An acceptor that has forgotten a request has to write it again, and other checks report the forgetting.
+    const remembers = (_: unknown, last: number): boolean => {
+      const start = history.steps.slice(0, last + 1);
+      if (start[last]!.crashAfter === null) return true;
+      const probes = [
+        { kind: "prepare", ballot: 0 },
+        { kind: "prepare", ballot: 4 },
+      ] as const;
+      return trial.probe(() =>
+        play(module, { ...history, steps: [...start, ...probes] }, trial, families, silent),
+      );
+    };
+    if (history.steps.every(remembers)) countWrites(module, history, trial, families, silent);
   },
 });
 

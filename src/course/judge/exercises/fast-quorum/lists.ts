@@ -6,6 +6,7 @@ import { checkGap, type Witness } from "../../quorum-checks.ts";
 import {
   family,
   labels,
+  lookalikes,
   nearlyFull,
   quorumLists,
   triangle,
@@ -34,11 +35,23 @@ const examples: readonly Input[] = [
     const asClassic = { ...rest, classic: phase2, fast: all };
     return phase2.length > 1 ? [asClassic] : [asClassic, { ...rest, classic: all, fast: phase2 }];
   }),
+  { family: 0, phase1: [], classic: [[2]], fast: [[0], [1]] },
+  ...lookalikes.flatMap(({ pair, witness }) => [
+    { family: 0, phase1: [witness], classic: [], fast: pair },
+    // Only the two fast quorums together leave a gap.
+    {
+      family: 0,
+      phase1: [union(pair).filter((node) => !pair.every((one) => one.includes(node)))],
+      classic: [],
+      fast: pair,
+    },
+    { family: 0, phase1: pair, classic: [], fast: [union([witness, [500]]), union([witness, [501]])] },
+  ]),
   // In long lists, only the three quorums at these indexes have no member in common.
   ...(
     [
-      [0, 0, 11],
-      [11, 10, 11],
+      [0, 0, 39],
+      [11, 38, 39],
       [5, 3, 8],
       [11, 0, 1],
     ] as const
@@ -46,7 +59,7 @@ const examples: readonly Input[] = [
     family: ids,
     phase1: nearlyFull({ [asked]: [0, 1] }),
     classic: nearlyFull({}),
-    fast: nearlyFull({ [first]: [2, 3], [second]: [4, 5] }),
+    fast: nearlyFull({ [first]: [2, 3], [second]: [4, 5] }, Math.max(12, second + 1)),
   })),
 ];
 
@@ -74,11 +87,12 @@ export const lists = generated<FastQuorumModule, Input, Labels>({
   examples,
   inputs: fc.record({
     family,
-    phase1: quorumLists(2, 3),
-    classic: quorumLists(2, 3),
-    fast: quorumLists(3, 4),
+    phase1: fc.oneof(quorumLists(2, 3), quorumLists(4, 5)),
+    // Without classic quorums, no classic gap can hide a mistake about the fast ones.
+    classic: fc.oneof(quorumLists(2, 3), quorumLists(4, 3), fc.constant([])),
+    fast: fc.oneof(quorumLists(3, 4), quorumLists(4, 6), quorumLists(1, 2)),
   }),
-  count: 200,
+  count: 350,
   faults: { findGap: "classic" },
   play(module, input, trial, label) {
     const listed = {

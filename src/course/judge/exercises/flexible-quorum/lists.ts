@@ -4,7 +4,15 @@ import { nodes, sameData, type NodeSet } from "../../../../protocols/core/index.
 import { generated } from "../../generated.ts";
 import { literal } from "../../literal.ts";
 import { checkSafety, disjointPairs, paxosWith, protocolRun, twoValuesRun } from "../../quorum-checks.ts";
-import { family, greedyTrap, labels, quorumLists, triangle, type Labels } from "../../quorum-inputs.ts";
+import {
+  family,
+  greedyTrap,
+  labels,
+  lookalikes,
+  quorumLists,
+  triangle,
+  type Labels,
+} from "../../quorum-inputs.ts";
 import { firstDisjoint, intersect, range, setText, smallestBlockingSet, subsets } from "../../quorums.ts";
 import { reference } from "./mutants.ts";
 import type { FlexibleQuorumModule } from "./port.ts";
@@ -19,7 +27,13 @@ const plausible = (quorums: readonly NodeSet[]): readonly NodeSet[] =>
 
 export const grids = generated<FlexibleQuorumModule, Shape, Labels>({
   labels,
-  examples: [2, 3, 1, 4].flatMap((rows) => [3, 2, 1, 4].map((columns): Shape => [rows, columns])),
+  examples: [2, 3, 1, 4]
+    .flatMap((rows) => [3, 2, 1, 4].map((columns): Shape => [rows, columns]))
+    .concat([
+      [1, 15],
+      [15, 1],
+      [15, 15],
+    ]),
   inputs: fc.tuple(fc.integer({ min: 1, max: 15 }), fc.integer({ min: 1, max: 15 })),
   count: 15,
   faults: { grid: "grid" },
@@ -72,8 +86,12 @@ export const outages = generated<FlexibleQuorumModule, Outage, Labels>({
     ...subsets(nodes(4)).map((down) => ({ family: 0, quorums: separatePairs(2), down })),
     { family: 0, quorums: [], down: [] },
     { family: 0, quorums: [], down: [0] },
+    ...lookalikes.flatMap(({ pair, witness }) => [
+      { family: 0, quorums: pair, down: witness },
+      { family: 0, quorums: pair.slice(0, 1), down: pair[1]! },
+    ]),
     // The last quorum of a long list decides, or the last member of a large quorum.
-    ...[38, 39].map((end) => ({ family: 0, quorums: separatePairs(20), down: nodes(end) })),
+    ...[78, 79].map((end) => ({ family: 0, quorums: separatePairs(40), down: nodes(end) })),
     ...[39, 40].map((node) => ({ family: 0, quorums: [nodes(40)], down: [node] })),
   ],
   inputs: fc.record({
@@ -109,17 +127,25 @@ export const tolerance = generated<FlexibleQuorumModule, readonly NodeSet[], Lab
     [nodes(9), range(8, 12)],
     subsets(nodes(6)).filter(({ length }) => length === 4),
     separatePairs(6),
+    nodes(12).map((node) => [node]),
+    [...subsets(nodes(7)).filter(({ length }) => length === 5), [998, 999]],
+    [...nodes(39).map(() => [0, 1]), [2]],
+    ...lookalikes.map(({ pair, witness }) => [...pair, witness]),
   ],
   // Many small quorums make it hard to find the smallest blocking set.
   inputs: fc.oneof(
     quorumLists(1, 5),
+    fc.array(fc.subarray([0, 1, 2, 9, 10, 12, 32, 33, 999], { minLength: 1, maxLength: 4 }), {
+      minLength: 1,
+      maxLength: 8,
+    }),
     fc.array(fc.subarray([...nodes(8)], { minLength: 2, maxLength: 3 }), {
       minLength: 1,
       maxLength: 10,
       size: "max",
     }),
   ),
-  count: 150,
+  count: 220,
   faults: { tolerates: "tolerates" },
   play(module, quorums, trial) {
     const [actual, blocking] = [module.tolerates(quorums), smallestBlockingSet(quorums)];

@@ -12,7 +12,7 @@ import {
   protocolRun,
   sizeVerdicts,
 } from "../../quorum-checks.ts";
-import { clamp, labels, onSizes, type Labels } from "../../quorum-inputs.ts";
+import { clamp, labels, onSizes, share, type Labels } from "../../quorum-inputs.ts";
 import { bySize } from "../../quorums.ts";
 import { reference } from "./mutants.ts";
 import type { FlexibleQuorumModule, Target } from "./port.ts";
@@ -58,11 +58,11 @@ const smallTargets = [3, 4, 5, 2, 1].flatMap((count) =>
 const targetsNearLimit = fc
   .record({
     count: fc.constantFrom(6, 7, 8, 9, 12, 13, 100, 227),
-    position: fc.nat(10_000),
+    share,
     slack: fc.constantFrom(-1, 0, -2, 1, -5, -1_000),
   })
-  .map(({ count, position, slack }) => {
-    const takeover = position % (count + 1);
+  .map(({ count, slack, ...drawn }) => {
+    const takeover = Math.floor(drawn.share * count);
     return { count, steady: clamp(count - takeover + slack, 0, count), takeover };
   });
 
@@ -70,7 +70,7 @@ export const targets = generated<FlexibleQuorumModule, Target & { readonly count
   labels,
   examples: smallTargets,
   inputs: targetsNearLimit,
-  count: 60,
+  count: 100,
   faults: { cheapest: "feasible" },
   play(module, { count, ...target }, trial) {
     const { steady, takeover } = target;

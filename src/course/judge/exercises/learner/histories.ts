@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { nodes, sameData, type NodeId, type Random } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
-import { ballotFamilies, proposalText, valueLabels } from "../../labels.ts";
+import { ballotFamilies, product, proposalText, valueLabels } from "../../labels.ts";
 import { nothing } from "../../shapes.ts";
 import type { Trial } from "../../trial.ts";
 import { Acceptors, type Proposal } from "../proposer/acceptors.ts";
@@ -174,6 +174,8 @@ const history = (messages: History["messages"], more: Partial<History> = {}): Hi
   ...more,
 });
 
+const fewMessages = [0, 1].flatMap((ballot) => votes(ballot, 0, 1, "learner"));
+
 const examples: readonly History[] = [
   ...quorumSystems.flatMap(({ spec }, quorums) => {
     const order = nodes(spec.acceptors.length);
@@ -203,6 +205,10 @@ const examples: readonly History[] = [
       ),
     ),
   ),
+  // Every short history of two ballots, followed by the votes that complete both.
+  ...product(fewMessages, fewMessages, fewMessages).map((start) =>
+    history([...start, ...votes(0, 2, 0), ...votes(1, 2, 0)], { family: 1, isContested: true }),
+  ),
   ...[0, longLength - 1].map((ballot) =>
     history([...nodes(longLength).flatMap((each) => votes(each, 0)), ...votes(ballot, 1)], {
       family: longFamily,
@@ -210,25 +216,26 @@ const examples: readonly History[] = [
   ),
 ];
 
+/** Messages about these ballots only. With few ballots, large quorums are completed and duplicates are frequent. */
+const messagesAbout = (...ballots: readonly number[]): fc.Arbitrary<History["messages"]> =>
+  fc.array(
+    fc.record({
+      ballot: fc.constantFrom(...ballots),
+      from: fc.oneof({ arbitrary: fc.nat(5), weight: 24 }, { arbitrary: fc.constant("learner"), weight: 1 }),
+    }),
+    { maxLength: 16, size: "max" },
+  );
+
 export const histories = generated<LearnerCalls, History, Labels>({
   labels,
   examples,
   inputs: fc.record({
-    quorums: fc.oneof(fc.constant(majorityOf.three), fc.nat(majorityOf.many - 1)),
+    quorums: fc.nat(majorityOf.many - 1),
     family: fc.nat(longFamily - 1),
     isContested: fc.boolean(),
-    messages: fc.array(
-      fc.record({
-        ballot: fc.constantFrom(0, 1, 1, 1, 2, 2, 3, 4),
-        from: fc.oneof(
-          { arbitrary: fc.nat(5), weight: 24 },
-          { arbitrary: fc.constant("learner"), weight: 1 },
-        ),
-      }),
-      { maxLength: 16, size: "max" },
-    ),
+    messages: fc.oneof(messagesAbout(0, 1, 1, 1, 2, 2, 3, 4), messagesAbout(0, 1), messagesAbout(1, 2, 3)),
   }),
-  count: 110,
+  count: 220,
   faults: { initial: "quorum", onAccepted: "quorum", onChosen: "chosen" },
   play,
 });

@@ -53,7 +53,7 @@ export const exercise = exerciseWithPort(port, {
       name: "keeps a timeout running while it waits for replies",
       points: 1,
       hint: { none: "The stub already does this." },
-      why: "Messages can be lost. Without the timer that the retry policy prescribes, the proposer may wait for ever or interrupt itself.",
+      why: "Messages can be lost. Without the timer that the retry policy prescribes, the proposer may wait forever or interrupt itself.",
       run: runs("timer"),
     },
     {

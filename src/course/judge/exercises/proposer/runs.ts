@@ -261,5 +261,5 @@ const suite = (count: number) =>
     },
   });
 
-export const runs = suite(60);
+export const runs = suite(80);
 export const manyRuns = suite(400);

@@ -1,7 +1,7 @@
 /** The schedules of the runs in which a proposer is judged. Acceptors, ballots and values are given by position. */
 import * as fc from "fast-check";
 import { nodes, type Ballot, type NodeId, type Random } from "../../../../protocols/core/index.ts";
-import { valueLabels } from "../../labels.ts";
+import { product, valueLabels } from "../../labels.ts";
 import type { Proposal } from "./acceptors.ts";
 import { majorityOf, quorumSystems } from "./quorums.ts";
 
@@ -51,30 +51,32 @@ const ballotsOf = (text: string): readonly Ballot[] =>
 
 export function labels(random: Random): Labels {
   const [a, b, c, d, e, f] = valueLabels(random) as [string, string, string, string, string, string];
-  const family = (proposers: NodeId[], own: string, ballots: string, values: string[]): Family => ({
+  const family = (proposers: NodeId[], own: string[], ballots: string, values: string[]): Family => ({
     proposers,
-    requests: [own, "pumps", "buses"],
+    requests: [...own, "pumps", "buses"],
     rivals: ballotsOf(ballots).map((ballot, nth) => ({ ballot, value: values[nth]! })),
   });
   return {
     roundTrip: 1_000 * random.integer(2, 40),
     families: [
-      family([3, 4], f, "1:1 1:2 1:5 2:1 3:6", [a, b, c, d, e]),
+      family([3, 4], [f], "1:1 1:2 1:5 2:1 3:6", [a, b, c, d, e]),
       // Round 0, node 0 and "" are all falsy. These proposers are acceptors too.
-      family([1, 2], f, "0:0 0:5 1:0 2:7 3:0", [a, "", b, d, c]),
+      family([1, 2], [f], "0:0 0:5 1:0 2:7 3:0", [a, "", b, d, c]),
       // As text, 9 sorts after 10; as decimal numbers, 9.1 and 9.10 are equal.
-      family([0, 3], "", "9:1 9:9 9:10 10:2 100:1", [e, d, c, b, a]),
+      family([0, 3], [""], "9:1 9:9 9:10 10:2 100:1", [e, d, c, b, a]),
       // A round and a node packed into one number overflow, and a round may come from a clock.
-      family([12, 3], f, "1:99 1:226 2:0 2147483647:1001 1700000000000:2", [b, a, d, c, e]),
+      family([12, 3], [f], "1:99 1:226 2:0 2147483647:1001 1700000000000:2", [b, a, d, c, e]),
+      // Different ballots and different requests have the same value.
+      family([3, 4], [f, f], "1:1 1:2 1:5 2:1 3:6", [f, b, f, b, a]),
     ],
   };
 }
 
 const voters = fc.array(fc.nat(5), { maxLength: 2 });
 
-export const schedules: fc.Arbitrary<Schedule> = fc.record({
+const freeSchedules: fc.Arbitrary<Schedule> = fc.record({
   quorums: fc.nat(majorityOf.many - 1),
-  family: fc.nat(3),
+  family: fc.nat(4),
   steps: fc.array(
     fc.oneof(
       { weight: 3, arbitrary: fc.record({ kind: fc.constantFrom("start", "lead") }) },
@@ -154,6 +156,63 @@ const interruptions = [
   ),
 );
 
+/** How far an attempt gets: which promises arrive, and which acceptors its accept reaches. */
+const progress: readonly (readonly Step[])[] = [
+  [],
+  [replies([2])],
+  [replies([0, 1], { voters: [] })],
+  [replies([0, 1], { voters: [0] })],
+  [replies([2, 0], { voters: [] })],
+  [replies([0, 1])],
+];
+
+const preempt: Step = { kind: "preempt", acceptor: 2 };
+
+/** How an attempt ends and the next one starts. */
+const restarts: readonly (readonly Step[])[] = [
+  [timer],
+  [preempt, nacks([2]), timer],
+  [preempt, nacks([2]), replies([2], { age: 1 }), timer],
+  [rival(0, [1]), timer],
+  [rival(4), nacks([1]), all, timer],
+  [crash, request],
+  [learned, request],
+  [learned, preempt, nacks([2]), request],
+];
+
+/** A quorum answers the current ballot, and replies to the previous one arrive before or among its promises. */
+const completions: readonly (readonly Step[])[] = [
+  [replies([0, 1])],
+  [replies([2, 1])],
+  [replies([2, 0], { age: 1 }), replies([1, 0])],
+  [replies([1]), replies([2, 1], { age: 1 }), replies([0])],
+  [replies([2]), replies([2], { age: 1 }), nacks([0], 1), replies([2, 0])],
+];
+
+/** Only acceptor 2 knows of a rival's proposal, so two attempts can hear different reports. Nothing may leak between them. */
+const twoAttempts = product(progress, restarts, completions).map((parts) =>
+  run([rival(3, [2]), lead, ...parts.flat()]),
+);
+
+const oneOf = (parts: readonly (readonly Step[])[]) => fc.constantFrom(...parts);
+
+/** Up to four attempts in a row. Free schedules rarely get that far. */
+const chainedAttempts: fc.Arbitrary<Schedule> = fc
+  .tuple(
+    fc.nat(4),
+    fc.nat(4),
+    fc.array(fc.tuple(oneOf([...progress, ...completions]), oneOf(restarts)), { minLength: 1, maxLength: 3 }),
+    oneOf(completions),
+  )
+  .map(([family, first, attempts, last]) =>
+    run([rival(first, [2]), lead, ...attempts.flat(2), ...last], family),
+  );
+
+export const schedules: fc.Arbitrary<Schedule> = fc.oneof(
+  { weight: 2, arbitrary: freeSchedules },
+  { weight: 1, arbitrary: chainedAttempts },
+);
+
 /** In each quorum system, a value is chosen by the acceptors that answer last. */
 const countings = quorumSystems.flatMap(({ spec }, quorums) => {
   const order = nodes(spec.acceptors.length);
@@ -181,12 +240,14 @@ const comparisons = nodes(4).flatMap((family) =>
   ),
 );
 
-/** Three reports in every order, of which the lower two agree or differ. */
-const threeReports = ["012", "021", "102", "120", "201", "210"].flatMap((order) =>
-  [[rival(0, [0, 1])], [rival(0, [0]), rival(1, [1])]].map((minority) =>
-    run([...minority, rival(2), lead, replies(Array.from(order, Number))], 0, majorityOf.five),
-  ),
-);
+/** Three reports in every order, of which any two may have the same value. */
+const threeReports = ["012", "021", "102", "120", "201", "210"].flatMap((order) => {
+  const ending = [rival(2), lead, replies(Array.from(order, Number))];
+  return [
+    run([rival(0, [0, 1]), ...ending], 0, majorityOf.five),
+    ...[0, 4].map((family) => run([rival(0, [0]), rival(1, [1]), ...ending], family, majorityOf.five)),
+  ];
+});
 
 /** Runs in which the proposer's own earlier ballots or its nacks decide whether it is safe. */
 const secondAttempts: readonly (readonly Step[])[] = [
@@ -213,6 +274,7 @@ export const examples: readonly Schedule[] = [
   ...interruptions,
   ...comparisons,
   ...threeReports,
-  ...nodes(4).map((family) => run([start, request, timer, all, learned, request, all], family)),
+  ...twoAttempts,
+  ...nodes(5).map((family) => run([start, request, timer, all, learned, request, all], family)),
   run([start, ...nodes(24).flatMap(() => [rival(2, []), nacks([0]), timer])]),
 ];

@@ -95,6 +95,8 @@ const criticalRuns = [
   "p0:AB a0:A p1:BC p2:AC a1:AB a1:AB a2:AC",
   // A late accept repeats the chosen value at a lower ballot.
   "p0:AB p1:BC a1:B p2:AC a2:AC a0:A p3:AB a3:AB",
+  // A accepts the same value again, and only the higher ballot outranks what B has accepted in between.
+  "p0:AB a0:A p1:BC a1:B p2:AC a2:AC p3:AB a3:AB a3:AB",
 ];
 
 /** The ascending sequences of `length` positions below `limit`. */
@@ -106,7 +108,7 @@ const ascending = (length: number, limit: number): readonly (readonly number[])[
         .flatMap((last) => ascending(length - 1, last).map((start) => [...start, last]));
 
 /** Each critical run, with every choice of ballots from every family. */
-function criticalSchedules(crashAfter: number | null): readonly Schedule[] {
+function criticalSchedules(crashAfter: number | null, inPrepare = crashAfter): readonly Schedule[] {
   const runs = criticalRuns.flatMap((run) => {
     const words = run.split(" ");
     return ascending(new Set(words.map((word) => word[1])).size, 5).map((ballots) =>
@@ -114,7 +116,7 @@ function criticalSchedules(crashAfter: number | null): readonly Schedule[] {
         kind: word.startsWith("p") ? "prepare" : "accept",
         ballot: ballots[Number(word[1])]!,
         to: Array.from(word.slice(3), (name) => names.indexOf(name)),
-        crashAfter,
+        crashAfter: word.startsWith("p") ? inPrepare : crashAfter,
       })),
     );
   });
@@ -222,7 +224,12 @@ export const agreementWithCrashes = withPlayableRun(
       runs(
         crashing,
         800,
-        [...criticalSchedules(Infinity), ...criticalSchedules(1), ...orderlySchedules(Infinity)],
+        [
+          ...criticalSchedules(Infinity),
+          ...criticalSchedules(1),
+          ...criticalSchedules(1, null),
+          ...orderlySchedules(Infinity),
+        ],
         playIfCrashesMatter,
       ),
     ),

@@ -11,7 +11,7 @@ const large = [
   `${timestamp}_70000`,
   `${2 ** 31}_${2 ** 32}`,
   `${10 ** 15}_${10 ** 15 - 1}`,
-  `${2e15 - 1}_${2e15}`,
+  "1999999999999999_2000000000000000",
 ];
 /** Leading zeros make a string of any length valid. */
 const padded = [20, 400].flatMap((length) => [

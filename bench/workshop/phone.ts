@@ -1,11 +1,11 @@
 import type { Answer, Reply } from "../../src/course/evening/moves.ts";
-import type { WardView } from "../../src/course/evening/views.ts";
+import type { NodeView } from "../../src/course/evening/views.ts";
 import type { EveningNews, Joined, RoomView } from "../../src/programs/lab/host/room.ts";
 import { ask, pause, type Method } from "./room-client.ts";
 import type { RunningRoom } from "./running-room.ts";
 
 /** How somebody answers a call, and when. Each of the answers is sent. */
-export type Habit = (view: WardView) => Promise<readonly Answer[]>;
+export type Habit = (view: NodeView) => Promise<readonly Answer[]>;
 
 /** What the page of a participant asks and sends while the room is the cluster, without the page. */
 export class SimulatedPhone {
@@ -51,7 +51,7 @@ export class SimulatedPhone {
   async #followEvening(step: number): Promise<void> {
     const begun = new Set<string>();
     for (let seen = ""; this.#isOn && this.#wanted === step;) {
-      const news = await this.#ask<EveningNews<WardView>>("GET", `evenings/${step}/ward?seen=${seen}`);
+      const news = await this.#ask<EveningNews<NodeView>>("GET", `evenings/${step}/ward?seen=${seen}`);
       if (news === undefined || this.#wanted !== step) continue;
       [seen, this.step] = [news.mark, step];
       const { round, view } = news;
@@ -62,7 +62,7 @@ export class SimulatedPhone {
     }
   }
 
-  async #answer(step: number, round: number, view: WardView): Promise<void> {
+  async #answer(step: number, round: number, view: NodeView): Promise<void> {
     if (view.phase === "asking") await this.#send(step, round, { kind: "believe", belief: "One plan" });
     if (view.call === null) return;
     const call = view.call.number;

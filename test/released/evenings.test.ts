@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { openEvening } from "../../src/course/evening/saved.ts";
+import { openGame } from "../../src/course/evening/saved.ts";
 import { folderOfTest } from "../folders.ts";
 import { outcomeOf } from "./evening-outcome.ts";
 import { unpackSamples } from "./samples.ts";
@@ -15,7 +15,7 @@ it("evenings saved by 0.2.0 replay with the same votes and steps", async () => {
     .split("\n")
     .map((line) => JSON.parse(line) as { readonly file: unknown; readonly outcome: unknown });
   expect(recorded).toHaveLength(30);
-  expect(recorded.map(({ file }) => outcomeOf(openEvening(file)))).toEqual(
+  expect(recorded.map(({ file }) => outcomeOf(openGame(file)))).toEqual(
     recorded.map(({ outcome }) => outcome),
   );
 });

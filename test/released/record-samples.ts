@@ -2,8 +2,8 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type * as Evenings from "../../src/course/evening/evening.ts";
-import { eveningKinds, presses, type Press } from "../../src/course/evening/moves.ts";
+import type { Game } from "../../src/course/evening/evening.ts";
+import { gameKinds, presses, type Press } from "../../src/course/evening/moves.ts";
 import type * as HandIn from "../../src/programs/grader/intake/hand-in.ts";
 import { createRandom, nodes } from "../../src/protocols/core/index.ts";
 import { outcomeOf } from "./evening-outcome.ts";
@@ -43,7 +43,9 @@ export async function recordSamples(release: string, root: string, folder: strin
   mkdirSync(join(folder, "hand-in"));
   writeFileSync(join(folder, "hand-in", handedIn.name), handedIn.text);
 
-  const { Evening } = await sourceOf<typeof Evenings>("course/evening/evening.ts");
+  // Up to 0.2.0 the class was called `Evening`.
+  const games = await sourceOf<Partial<Record<"Game" | "Evening", typeof Game>>>("course/evening/evening.ts");
+  const Evening = (games.Game ?? games.Evening)!;
   const evenings = nodes(30).map((seed) => playedAtRandom(Evening, seed));
   const lines = evenings.map(
     (evening) => `${JSON.stringify({ file: evening.saved, outcome: outcomeOf(evening) })}\n`,
@@ -62,11 +64,11 @@ export async function recordSamples(release: string, root: string, folder: strin
 }
 
 /** Every button is pressed, and every kind of answer is given. */
-function playedAtRandom(Evening: typeof Evenings.Evening, seed: number): Evenings.Evening {
+function playedAtRandom(Evening: typeof Game, seed: number): Game {
   const random = createRandom(seed, "people");
   const faults = Object.keys(presses).filter((press) => press !== "ask" && press !== "tell") as Press[];
   const evening = new Evening({
-    kind: eveningKinds[seed % 3]!,
+    kind: gameKinds[seed % 3]!,
     wards: 3 + (seed % 5),
     people: 1 + (seed % 4),
     seed,

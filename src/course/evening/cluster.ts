@@ -137,3 +137,14 @@ export class GameCluster implements Environment<Paxos> {
     return false;
   }
 }
+
+/** Picks a node by applying the preferences in order, skipping any that no remaining candidate satisfies. */
+export function pickPreferred(
+  candidates: readonly NodeId[],
+  preferences: readonly ((nodeId: NodeId) => boolean)[],
+): NodeId | undefined {
+  return preferences.reduce(
+    (left, preference) => (left.some(preference) ? left.filter(preference) : left),
+    candidates,
+  )[0];
+}

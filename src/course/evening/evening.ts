@@ -13,13 +13,13 @@ import {
   plans,
   scripts,
   type Answer,
-  type EveningMove,
-  type EveningSetup,
+  type GameMove,
+  type GameSetup,
   type Press,
   type Reply,
-  type SavedEvening,
+  type SavedGame,
 } from "./moves.ts";
-import { GameCluster } from "./cluster.ts";
+import { GameCluster, pickPreferred } from "./cluster.ts";
 
 /** A message that is waiting for its recipient to answer. */
 export interface InboxItem {
@@ -36,11 +36,11 @@ export type Phase = "playing" | "asking" | "told";
  * `#settle` runs the simulation until only players can make progress.
  *
  * Invariant: the state is a deterministic function of the setup and the accepted moves. Saved games and workshop rooms
- * store nothing else, so any change in behaviour, including the order of random draws, needs a new {@link
- * eveningFormat}.
+ * store nothing else, so any change in behaviour, including the order of random draws, needs a new
+ * {@link eveningFormat}.
  */
-export class Evening {
-  readonly setup: EveningSetup;
+export class Game {
+  readonly setup: GameSetup;
   readonly wards: GameCluster;
   /** Each node's inbox. Its player sees only the first message. */
   readonly calls: InboxItem[][];
@@ -53,7 +53,7 @@ export class Evening {
   people: number;
   /** The number of messages that players have answered. */
   answered = 0;
-  readonly #moves: EveningMove[] = [];
+  readonly #moves: GameMove[] = [];
   readonly #random: Random;
   /** The nodes, in the order in which they are assigned to players. */
   readonly #seats: readonly NodeId[];
@@ -62,7 +62,7 @@ export class Evening {
   /** The number of rival proposers started by the script rather than by the instructor. */
   #scripted = 0;
 
-  constructor({ kind, wards, people, seed }: EveningSetup) {
+  constructor({ kind, wards, people, seed }: GameSetup) {
     this.setup = { kind, wards, people, seed };
     this.wards = new GameCluster(wards);
     this.people = people;
@@ -76,7 +76,7 @@ export class Evening {
     this.#settle();
   }
 
-  get saved(): SavedEvening {
+  get saved(): SavedGame {
     const chosen = this.wards.chosen.map(({ plan }) => plan);
     return { format: eveningFormat, ...this.setup, moves: [...this.#moves], chosen };
   }
@@ -96,7 +96,7 @@ export class Evening {
   }
 
   /** Applies a move and returns true, or returns false and changes nothing if the move is stale or a duplicate. */
-  take(move: EveningMove): boolean {
+  take(move: GameMove): boolean {
     if (this.#moves.length >= gameLimits.moves) return false;
     if (move.kind === "sit") this.people++;
     else if (!(move.kind === "reply" ? this.#reply(move.seat, move.reply) : this.#applyAction(move.kind)))
@@ -290,15 +290,4 @@ export class Evening {
     this.#answerAsBot(this.calls[bot]!.shift()!.sent);
     return true;
   }
-}
-
-/** Picks a node by applying the preferences in order, skipping any that no remaining candidate satisfies. */
-function pickPreferred(
-  wards: readonly NodeId[],
-  preferences: readonly ((nodeId: NodeId) => boolean)[],
-): NodeId | undefined {
-  return preferences.reduce(
-    (left, preference) => (left.some(preference) ? left.filter(preference) : left),
-    wards,
-  )[0];
 }

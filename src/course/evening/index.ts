@@ -1,23 +1,23 @@
 /** The Paxos game that a class plays together: its moves, views and file format. */
-export { Evening } from "./evening.ts";
+export { Game } from "./evening.ts";
 export {
-  eveningKinds,
+  gameKinds,
   scripts,
-  type EveningMove,
-  type EveningSetup,
+  type GameMove,
+  type GameSetup,
   type Press,
   type Reply,
   beliefs,
   beliefLabels,
   plans,
   presses,
-  type EveningKind,
-  type SavedEvening,
+  type GameKind,
+  type SavedGame,
   eveningFormat,
   pressSchema,
   replySchema,
   wardCount,
 } from "./moves.ts";
-export { EveningError, openEvening, requireFormat } from "./saved.ts";
-export { boardView, wardView, type BoardView, type WardView, type WardDot } from "./views.ts";
+export { GameError, openGame, requireFormat } from "./saved.ts";
+export { boardView, nodeView, type BoardView, type NodeView, type NodeStatus } from "./views.ts";
 export { review } from "./review.ts";

@@ -1,8 +1,8 @@
 /** The setup, moves and file format of a game. Browsers load this module without the simulator. */
 import * as v from "valibot";
 
-export const eveningKinds = ["free", "rules", "liar"] as const;
-export type EveningKind = (typeof eveningKinds)[number];
+export const gameKinds = ["free", "rules", "liar"] as const;
+export type GameKind = (typeof gameKinds)[number];
 
 const rules = [
   "Promise a ballot unless you have promised a higher one, and report your last vote.",
@@ -19,7 +19,7 @@ interface Script {
   readonly callers: readonly ("rival" | "liar")[];
 }
 
-export const scripts: Readonly<Record<EveningKind, Script>> = {
+export const scripts: Readonly<Record<GameKind, Script>> = {
   free: {
     title: "Vote as you like",
     task: "The city can fund only one project. Vote for any value you like; you may change your mind.",
@@ -91,7 +91,7 @@ const move = v.variant("kind", [
   v.object({ kind: v.literal("sit") }),
   v.object({ kind: v.literal("reply"), seat: count, reply: replySchema }),
 ]);
-export type EveningMove = v.InferOutput<typeof move>;
+export type GameMove = v.InferOutput<typeof move>;
 
 /**
  * Identifies the rules by which moves are replayed. A change to the effect of any move needs a new format, and the old
@@ -109,7 +109,7 @@ export const savedSchema = v.object({
   format: v.literal(eveningFormat),
   /** The release that wrote the file. Missing up to 0.2.0. */
   paxoslab: v.exactOptional(v.string()),
-  kind: v.picklist(eveningKinds),
+  kind: v.picklist(gameKinds),
   wards: wardCount,
   /** The number of players at the start. */
   people: v.pipe(count, v.maxValue(10_000)),
@@ -120,5 +120,5 @@ export const savedSchema = v.object({
 });
 
 /** Everything needed to replay a game, whether in the room, after a server restart or from a file. */
-export type SavedEvening = v.InferOutput<typeof savedSchema>;
-export type EveningSetup = Pick<SavedEvening, "kind" | "wards" | "people" | "seed">;
+export type SavedGame = v.InferOutput<typeof savedSchema>;
+export type GameSetup = Pick<SavedGame, "kind" | "wards" | "people" | "seed">;

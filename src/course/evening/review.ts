@@ -7,7 +7,7 @@ import { initialCard, stepsOf } from "../player/steps.ts";
 import { Store } from "../player/store.ts";
 import { describeDeviation } from "../player/turns.ts";
 import { refuses, type Paxos } from "./answers.ts";
-import { plans, type SavedEvening } from "./moves.ts";
+import { plans, type SavedGame } from "./moves.ts";
 import { replay } from "./saved.ts";
 import { endingOf } from "./views.ts";
 import type { GameCluster } from "./cluster.ts";
@@ -35,7 +35,7 @@ const networkEvents: Partial<Record<TraceEvent["kind"], string>> = {
   heal: "The partition heals.",
 };
 
-export function review(saved: SavedEvening): Review {
+export function review(saved: SavedGame): Review {
   const evening = replay(saved);
   const { wards } = evening;
   const { names, chosen } = wards;

@@ -1,10 +1,10 @@
 /** Opens saved games. A file holds only a seed and moves, so a replay must reproduce the game exactly or fail. */
 import * as v from "valibot";
-import { Evening } from "./evening.ts";
-import { eveningFormat, gameLimits, savedSchema, type SavedEvening } from "./moves.ts";
+import { Game } from "./evening.ts";
+import { eveningFormat, gameLimits, savedSchema, type SavedGame } from "./moves.ts";
 
 /** The message is a clause that follows "FILE cannot be opened:". */
-export class EveningError extends Error {
+export class GameError extends Error {
   override readonly name = "EveningError";
 }
 
@@ -15,39 +15,37 @@ const stampSchema = v.object({
 });
 
 /** Validates the JSON of a saved game and replays it. @throws EveningError */
-export function openEvening(data: unknown): Evening {
+export function openGame(data: unknown): Game {
   const stamp = v.safeParse(stampSchema, data);
-  if (!stamp.success) throw new EveningError("it is not a saved game; choose a file from “Save the game”");
+  if (!stamp.success) throw new GameError("it is not a saved game; choose a file from “Save the game”");
   const { format, paxoslab, moves } = stamp.output;
   requireFormat(format, paxoslab);
   if (moves.length > gameLimits.moves) throw tooLong(gameLimits.moves, "moves");
   const read = v.safeParse(savedSchema, data, { abortEarly: true });
-  if (!read.success) throw new EveningError(`it is damaged at "${v.getDotPath(read.issues[0])}"`);
+  if (!read.success) throw new GameError(`it is damaged at "${v.getDotPath(read.issues[0])}"`);
   return replay(read.output);
 }
 
 /** @throws EveningError unless this release implements the rules of that format. */
 export function requireFormat(format: string, release = "a later version"): void {
   if (format !== eveningFormat)
-    throw new EveningError(`it was played under the rules of paxoslab ${release}, so update to that version`);
+    throw new GameError(`it was played under the rules of paxoslab ${release}, so update to that version`);
 }
 
 /** @throws EveningError if a move is invalid, or if the outcome differs from the recorded one. */
-export function replay({ moves, chosen, ...setup }: SavedEvening): Evening {
-  const evening = new Evening(setup);
+export function replay({ moves, chosen, ...setup }: SavedGame): Game {
+  const evening = new Game(setup);
   const invalidMove = moves.findIndex((move) => !evening.take(move));
   // Files without `chosen` predate the length limit, so the original game may have continued beyond it.
   if (evening.isFull && (invalidMove >= 0 || chosen === undefined))
     throw tooLong(gameLimits.events, "events and moves");
   if (invalidMove >= 0)
-    throw new EveningError(
-      `move ${invalidMove + 1} of ${moves.length} is not valid after the preceding moves`,
-    );
+    throw new GameError(`move ${invalidMove + 1} of ${moves.length} is not valid after the preceding moves`);
   const outcome = evening.saved.chosen;
   if (chosen !== undefined && JSON.stringify(chosen) !== JSON.stringify(outcome))
-    throw new EveningError("replaying its moves gives a different result from the recorded one");
+    throw new GameError("replaying its moves gives a different result from the recorded one");
   return evening;
 }
 
-const tooLong = (limit: number, unit: string): EveningError =>
-  new EveningError(`it exceeds the limit of ${limit.toLocaleString("en")} ${unit}`);
+const tooLong = (limit: number, unit: string): GameError =>
+  new GameError(`it exceeds the limit of ${limit.toLocaleString("en")} ${unit}`);

@@ -2,19 +2,19 @@
 import { formatBallot, type NodeId } from "../../protocols/core/index.ts";
 import type { Ending, Fact } from "../figures/playback/data.ts";
 import { formatList } from "../../text/index.ts";
-import type { InboxItem, Evening, Phase } from "./evening.ts";
-import { beliefs, type Answer, type EveningKind, type SavedEvening } from "./moves.ts";
+import type { InboxItem, Game, Phase } from "./evening.ts";
+import { beliefs, type Answer, type GameKind, type SavedGame } from "./moves.ts";
 
 interface Common {
-  readonly kind: EveningKind;
+  readonly kind: GameKind;
   readonly phase: Phase;
   readonly majority: number;
   /** Null until the instructor reveals the result. */
-  readonly result: { readonly ending: Ending; readonly run: SavedEvening } | null;
+  readonly result: { readonly ending: Ending; readonly run: SavedGame } | null;
 }
 
 /** What the player of one node may see. `notebook` holds the node's state, and `call` the message to answer. */
-export interface WardView extends Common {
+export interface NodeView extends Common {
   readonly name: string;
   readonly wards: number;
   readonly isDown: boolean;
@@ -33,7 +33,7 @@ export interface AskedCall {
   readonly answers: readonly (readonly [Answer, words: string])[];
 }
 
-export interface WardDot {
+export interface NodeStatus {
   readonly name: string;
   readonly hasPerson: boolean;
   readonly isDown: boolean;
@@ -49,18 +49,18 @@ export interface BoardView extends Common {
   readonly isFlooded: boolean;
   readonly isLossy: boolean;
   readonly isFull: boolean;
-  readonly wards: readonly WardDot[];
+  readonly wards: readonly NodeStatus[];
   readonly tallies: readonly { readonly ballot: string; readonly plan: string; readonly votes: number }[];
   readonly beliefs: readonly (readonly [belief: string, count: number])[];
 }
 
-function common(evening: Evening): Common {
+function common(evening: Game): Common {
   const { phase, setup, wards } = evening;
   const result = phase === "told" ? { ending: endingOf(evening), run: evening.saved } : null;
   return { kind: setup.kind, phase, majority: wards.majority, result };
 }
 
-export function endingOf({ wards }: Evening): Ending {
+export function endingOf({ wards }: Game): Ending {
   const chosen = wards.chosen.map(({ plan }) => `the ${plan}`);
   const list = formatList(chosen);
   if (chosen.length === 0) return { verdict: "undecided", text: "No value was chosen." };
@@ -68,7 +68,7 @@ export function endingOf({ wards }: Evening): Ending {
   return { verdict: "broken", text: `${chosen.length === 2 ? "Two" : "Three"} values were chosen: ${list}.` };
 }
 
-export function wardView(evening: Evening, seat: number): WardView {
+export function nodeView(evening: Game, seat: number): NodeView {
   const nodeId = evening.wardAt(seat);
   const [call, ...more] = evening.phase === "playing" ? evening.calls[nodeId]! : [];
   return {
@@ -84,7 +84,7 @@ export function wardView(evening: Evening, seat: number): WardView {
   };
 }
 
-function nodeFacts({ wards, setup }: Evening, nodeId: NodeId): readonly Fact[] {
+function nodeFacts({ wards, setup }: Game, nodeId: NodeId): readonly Fact[] {
   const { disk, state } = wards.cluster.host(nodeId);
   const { promised = null, accepted = null } = disk?.acceptor ?? {};
   const hasBallots = setup.kind !== "free";
@@ -100,7 +100,7 @@ function nodeFacts({ wards, setup }: Evening, nodeId: NodeId): readonly Fact[] {
 }
 
 /** Words a message and its answers for the player, without giving away which answer is correct. */
-function describeRequest(evening: Evening, { number, sent }: InboxItem): AskedCall {
+function describeRequest(evening: Game, { number, sent }: InboxItem): AskedCall {
   const { message, node } = sent;
   const possible = evening.answersTo(sent);
   const ballot = formatBallot(message.ballot);
@@ -128,7 +128,7 @@ function describeRequest(evening: Evening, { number, sent }: InboxItem): AskedCa
   );
 }
 
-export function boardView(evening: Evening, viewer: "projector" | "instructor"): BoardView {
+export function boardView(evening: Game, viewer: "projector" | "instructor"): BoardView {
   const { wards, people, answered } = evening;
   const isRevealed = viewer === "instructor" || evening.phase === "told";
   const playerNodes = new Set(evening.wardsOfPeople);

@@ -4,16 +4,16 @@ import { EventEmitter } from "node:events";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as v from "valibot";
 import {
-  Evening,
+  Game,
   eveningFormat,
   pressSchema,
   replySchema,
-  type EveningMove,
-  type EveningSetup,
-  EveningError,
+  type GameMove,
+  type GameSetup,
+  GameError,
   requireFormat,
   boardView,
-  wardView,
+  nodeView,
 } from "../../course/evening/index.ts";
 import { version } from "../../notebook/runtime/index.ts";
 import { createRandom } from "../../protocols/core/index.ts";
@@ -27,19 +27,19 @@ import { WriteBatches, type RoomStore } from "./store.ts";
 /** An entry in the game log. Only this log maps participants to seats, so saved games are anonymous. */
 type LogEntry = { readonly step: number } & (
   | {
-      readonly setup: EveningSetup;
+      readonly setup: GameSetup;
       readonly participants: readonly number[];
       /** The game's format, and the release that started it. Both are missing up to 0.2.0. */
       readonly format?: string;
       readonly paxoslab?: string;
     }
-  | { readonly move: EveningMove; readonly participant?: number }
+  | { readonly move: GameMove; readonly participant?: number }
 );
 
 interface PlayedGame {
   /** Counts how often the step has been played, so that answers to an earlier game are ignored. */
   readonly round: number;
-  readonly evening: Evening;
+  readonly evening: Game;
   /** The seat of each participant. */
   readonly seats: Map<number, number>;
   /** Whether it was started by a release up to 0.2.0, which had no length limit. */
@@ -101,10 +101,10 @@ class GameLog {
       const isAccepted = this.#apply(entry);
       const played = this.byStep.get(entry.step);
       if (played?.evening.isFull && (played.wasUnlimited || !isAccepted))
-        throw new EveningError("it exceeds the length limit");
-      if (!isAccepted) throw new EveningError("one of its moves is not valid");
+        throw new GameError("it exceeds the length limit");
+      if (!isAccepted) throw new GameError("one of its moves is not valid");
     } catch (error) {
-      if (!(error instanceof EveningError)) throw error;
+      if (!(error instanceof GameError)) throw error;
       this.byStep.delete(entry.step);
       this.rejected.set(entry.step, error.message);
     }
@@ -116,7 +116,7 @@ class GameLog {
       const seats = new Map(entry.participants.map((participant, seat) => [participant, seat]));
       this.byStep.set(entry.step, {
         round: (played?.round ?? 0) + 1,
-        evening: new Evening(entry.setup),
+        evening: new Game(entry.setup),
         seats,
         wasUnlimited: entry.format === undefined,
       });
@@ -167,7 +167,7 @@ export function addGameRoutes(
     return longPoll(games, request, { step, cluster, participant }, async ({ evening: game, seats }) => {
       // A latecomer takes over a bot's node, or shares a node if there is no bot left.
       if (!seats.has(participant)) await games.add({ step, participant, move: { kind: "sit" } });
-      return wardView(game, seats.get(participant)!);
+      return nodeView(game, seats.get(participant)!);
     });
   });
 
@@ -211,7 +211,7 @@ export function addGameRoutes(
 }
 
 /** By default every player gets their own node, and the number of nodes is rounded up to be odd. */
-function setupFor({ evening: kind, wards }: PlannedCluster, people: number): EveningSetup {
+function setupFor({ evening: kind, wards }: PlannedCluster, people: number): GameSetup {
   const odd = people + 1 - (people % 2);
   return { kind, wards: wards ?? Math.min(Math.max(odd, 3), 227), people, seed: randomInt(2 ** 32) };
 }

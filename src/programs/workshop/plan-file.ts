@@ -1,6 +1,6 @@
 /** The schema of workshop plan files, and how they are located and stored. */
 import * as v from "valibot";
-import { eveningKinds, wardCount } from "../../course/evening/index.ts";
+import { gameKinds, wardCount } from "../../course/evening/index.ts";
 import { parseYaml } from "../../notebook/files/yaml/index.ts";
 import { nearest } from "../../protocols/core/index.ts";
 import { existsSync } from "node:fs";
@@ -25,7 +25,7 @@ const ownQuestion = v.strictObject({
   anonymous: v.optional(v.boolean()),
 });
 
-const evening = v.picklist(eveningKinds);
+const evening = v.picklist(gameKinds);
 const cluster = v.union([
   v.pipe(
     evening,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { Evening } from "../../../src/course/evening/evening.ts";
-import { beliefs, type Answer, type EveningKind, type Press } from "../../../src/course/evening/moves.ts";
+import { Game } from "../../../src/course/evening/evening.ts";
+import { beliefs, type Answer, type GameKind, type Press } from "../../../src/course/evening/moves.ts";
 import { review } from "../../../src/course/evening/review.ts";
-import { boardView, endingOf, wardView } from "../../../src/course/evening/views.ts";
+import { boardView, endingOf, nodeView } from "../../../src/course/evening/views.ts";
 import { isPossible } from "../../../src/course/player/too-late.ts";
 import { apply, initialOutcome, type Model } from "../../../src/engine/check/index.ts";
 import {
@@ -14,10 +14,10 @@ import {
 } from "../../../src/protocols/core/index.ts";
 import { singleDecreeSafety, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
 import { byTheCard } from "./by-the-card.ts";
-import { openEvening } from "../../../src/course/evening/saved.ts";
+import { openGame } from "../../../src/course/evening/saved.ts";
 
 interface Room {
-  readonly kind: EveningKind;
+  readonly kind: GameKind;
   readonly wards: number;
   readonly people: number;
   readonly seed?: number;
@@ -28,8 +28,8 @@ interface Room {
 }
 
 /** People answer in an order from the seed, until no telephone rings. */
-function played({ kind, wards, people, seed = 1, faults = [], slips = 0 }: Room): Evening {
-  const evening = new Evening({ kind, wards, people, seed });
+function played({ kind, wards, people, seed = 1, faults = [], slips = 0 }: Room): Game {
+  const evening = new Game({ kind, wards, people, seed });
   const random = createRandom(seed, "people");
   for (let left = faults.length > 0 ? 8 : 0; ;) {
     const called = [...Array(people).keys()].filter(
@@ -41,14 +41,14 @@ function played({ kind, wards, people, seed = 1, faults = [], slips = 0 }: Room)
     } else if (called.length === 0) return evening;
     else {
       const seat = random.pick(called);
-      const view = wardView(evening, seat);
+      const view = nodeView(evening, seat);
       answer(evening, seat, random.chance(slips) ? random.pick(view.call!.answers)[0] : byTheCard(view));
     }
   }
 }
 
-function answer(evening: Evening, seat: number, given: Answer): void {
-  const reply = { kind: "answer", call: wardView(evening, seat).call!.number, answer: given } as const;
+function answer(evening: Game, seat: number, given: Answer): void {
+  const reply = { kind: "answer", call: nodeView(evening, seat).call!.number, answer: given } as const;
   expect(evening.take({ kind: "reply", seat, reply })).toBe(true);
 }
 
@@ -78,7 +78,7 @@ describe.each([
 });
 
 /** Whether the model checker can take each step of the evening, and its wards write the same. */
-function isRunOfModel({ wards }: Evening): boolean {
+function isRunOfModel({ wards }: Game): boolean {
   const actions = wards.cluster.events.flatMap((event, place): ScriptAction<SingleDecree<string>>[] => {
     const step = wards.steps.find((one) => one.event === place);
     const isSilent = step?.transition.effects.length === 0 && step.transition.state === step.before;
@@ -133,14 +133,14 @@ it("is the same evening after its moves are played again", () => {
     const faults: readonly Press[] = [...weather, "forget", "liar"];
     const kind = seed % 2 ? "liar" : "free";
     const evening = played({ kind, wards: 3 + (seed % 4), people: 3, seed, faults, slips: 0.3 });
-    const again = openEvening(JSON.parse(JSON.stringify(evening.saved)));
+    const again = openGame(JSON.parse(JSON.stringify(evening.saved)));
     expect(again.wards.cluster.events).toEqual(evening.wards.cluster.events);
     expect(review(evening.saved).playback.lanes.length).toBeLessThanOrEqual(5);
   }
 });
 
 it("lets one person among three wards bring two plans about, by a hidden vote", () => {
-  const evening = new Evening({ kind: "rules", wards: 3, people: 1, seed: 1 });
+  const evening = new Game({ kind: "rules", wards: 3, people: 1, seed: 1 });
   for (const given of ["yes", "yes", "hide", "yes"] as const) answer(evening, 0, given);
   expect(endingOf(evening).verdict).toBe("broken");
   expect(review(evening.saved).mistakes[0]!.text).toMatch(
@@ -149,7 +149,7 @@ it("lets one person among three wards bring two plans about, by a hidden vote", 
 });
 
 it("sends its liar also after a rival of the instructor's", () => {
-  const evening = new Evening({ kind: "liar", wards: 7, people: 7, seed: 1 });
+  const evening = new Game({ kind: "liar", wards: 7, people: 7, seed: 1 });
   for (const kind of ["rival", "retry"] as const) {
     evening.take({ kind });
     while (evening.calls.some((calls) => calls.length > 0)) evening.take({ kind: "hurry" });
@@ -158,7 +158,7 @@ it("sends its liar also after a rival of the instructor's", () => {
 });
 
 it("takes the first answer of two who share a ward, and none after the end", () => {
-  const evening = new Evening({ kind: "free", wards: 3, people: 6, seed: 1 });
+  const evening = new Game({ kind: "free", wards: 3, people: 6, seed: 1 });
   const reply = { kind: "answer", call: 1, answer: "no" } as const;
   const taken = [0, 3, 0, 6].map((seat) => evening.take({ kind: "reply", seat, reply }));
   expect(taken).toEqual([true, false, false, false]);
@@ -168,7 +168,7 @@ it("takes the first answer of two who share a ward, and none after the end", () 
 });
 
 it("waits for people who say nothing, until machines answer for them", () => {
-  const evening = new Evening({ kind: "rules", wards: 5, people: 4, seed: 1 });
+  const evening = new Game({ kind: "rules", wards: 5, people: 4, seed: 1 });
   expect(endingOf(evening).verdict).toBe("undecided");
   for (const _ of ["promises", "votes"]) evening.take({ kind: "hurry" });
   expect(endingOf(evening).verdict).toBe("good");
@@ -189,9 +189,9 @@ it.each(["free", "rules", "liar"] as const)(
   (kind) => {
     const { moves, ...setup } = played({ kind, wards: 7, people: 5, faults: weather, slips: 0.2 }).saved;
     const believe = { kind: "reply", seat: 0, reply: { kind: "believe", belief: beliefs[0] } } as const;
-    const evening = new Evening(setup);
+    const evening = new Game(setup);
     const seen = () =>
-      nodes(5).map((seat) => [evening.revisions[evening.wardAt(seat)], wardView(evening, seat)]);
+      nodes(5).map((seat) => [evening.revisions[evening.wardAt(seat)], nodeView(evening, seat)]);
     let unchanged = 0;
     for (const move of [...moves, { kind: "ask" }, believe, { kind: "tell" }, { kind: "sit" }] as const) {
       const before = seen();

@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
-import { Evening } from "../../../src/course/evening/evening.ts";
+import { Game } from "../../../src/course/evening/evening.ts";
 import { gameLimits } from "../../../src/course/evening/moves.ts";
-import { openEvening } from "../../../src/course/evening/saved.ts";
+import { openGame } from "../../../src/course/evening/saved.ts";
 
-const decided = new Evening({ kind: "rules", wards: 3, people: 0, seed: 1 });
+const decided = new Game({ kind: "rules", wards: 3, people: 0, seed: 1 });
 decided.take({ kind: "ask" });
 const { saved } = decided;
 
 it("records which plans were chosen", () => {
   expect(saved.chosen).toEqual(["drains"]);
-  expect(openEvening(saved).saved).toEqual(saved);
+  expect(openGame(saved).saved).toEqual(saved);
 });
 
 it("says why a file cannot be opened", () => {
@@ -26,7 +26,7 @@ it("says why a file cannot be opened", () => {
   };
   const reasons = Object.entries(files).map(([name, file]) => {
     try {
-      return `${name} opens with ${openEvening(file).saved.moves.length} moves`;
+      return `${name} opens with ${openGame(file).saved.moves.length} moves`;
     } catch (error) {
       return `${name}: ${(error as Error).message}`;
     }
@@ -44,7 +44,7 @@ it("says why a file cannot be opened", () => {
 });
 
 it("stops live play at the limit, so that each evening can be opened again", () => {
-  const evening = new Evening({ kind: "rules", wards: 227, people: 1, seed: 1 });
+  const evening = new Game({ kind: "rules", wards: 227, people: 1, seed: 1 });
   const moves = Array.from({ length: 2000 }, (_, nth) => ({
     kind: (["flood", "rival", "lose", "retry", "hurry"] as const)[nth % 5]!,
   }));
@@ -52,6 +52,6 @@ it("stops live play at the limit, so that each evening can be opened again", () 
   expect(evening.isFull).toBe(true);
   expect(evening.wards.cluster.events.length).toBeLessThan(1.1 * gameLimits.events);
   expect([evening.take({ kind: "ask" }), evening.take({ kind: "tell" })]).toEqual([true, true]);
-  expect(openEvening(evening.saved).phase).toBe("told");
-  expect(() => openEvening({ ...evening.saved, moves })).toThrow(/limit of 150,000 events/);
+  expect(openGame(evening.saved).phase).toBe("told");
+  expect(() => openGame({ ...evening.saved, moves })).toThrow(/limit of 150,000 events/);
 });

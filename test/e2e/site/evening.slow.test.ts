@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { whyNoBrowser } from "../browser.ts";
 import { LabVisit } from "../lab/lab-page.ts";
 import { SiteVisit } from "./site-visit.ts";
-import { Evening } from "../../../src/course/evening/evening.ts";
+import { Game } from "../../../src/course/evening/evening.ts";
 import { needs } from "../../needs.ts";
 
 const pictures = process.env["PAXOSLAB_PICTURES"];
@@ -48,7 +48,7 @@ describe("an evening alone", needs(whyNoBrowser), () => {
       ["no", "does not allow this step"],
       ["yes", "allows every step"],
     ] as const) {
-      const evening = new Evening({ kind: "rules", wards: 3, people: 1, seed: 1 });
+      const evening = new Game({ kind: "rules", wards: 3, people: 1, seed: 1 });
       evening.take({ kind: "reply", seat: 0, reply: { kind: "answer", call: 1, answer } });
       for (const kind of ["ask", "tell"] as const) evening.take({ kind });
       const buffer = Buffer.from(JSON.stringify(evening.saved));
@@ -62,7 +62,7 @@ describe("an evening alone", needs(whyNoBrowser), () => {
       kind: ["rival", "retry", "hurry"][nth % 3],
     }));
     const endless = {
-      ...new Evening({ kind: "rules", wards: 227, people: 1, seed: 1 }).saved,
+      ...new Game({ kind: "rules", wards: 227, people: 1, seed: 1 }).saved,
       moves: presses,
     };
     await open.setInputFiles({

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { SimulatedPhone, type Habit } from "../../../bench/workshop/phone.ts";
 import { ask } from "../../../bench/workshop/room-client.ts";
 import { startRoom, type RunningRoom } from "../../../bench/workshop/running-room.ts";
-import type { BoardView, WardView } from "../../../src/course/evening/views.ts";
+import type { BoardView, NodeView } from "../../../src/course/evening/views.ts";
 import type { EveningNews } from "../../../src/programs/lab/host/room.ts";
 import { joinLink } from "../../../src/programs/lab/shared/room-links.ts";
 import { byTheCard } from "../../course/evening/by-the-card.ts";
@@ -56,7 +56,7 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     (await ask<EveningNews<View>>(room, key, "GET", `evenings/${step}/${screen}`)).view!;
   const board = async () => news<BoardView>(room.instructorKey, "board");
   const wardOf = async (page: Page) =>
-    news<WardView>(await page.evaluate(() => localStorage.getItem("paxoslab:room:key")!), "ward");
+    news<NodeView>(await page.evaluate(() => localStorage.getItem("paxoslab:room:key")!), "ward");
 
   async function look(name: string): Promise<void> {
     expect(await phone.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { Answer } from "../../../src/course/evening/moves.ts";
-import type { BoardView, WardView } from "../../../src/course/evening/views.ts";
+import type { BoardView, NodeView } from "../../../src/course/evening/views.ts";
 import type { EveningNews } from "../../../src/programs/lab/host/room.ts";
 import { addGameRoutes } from "../../../src/programs/workshop/games.ts";
 import { readPlan } from "../../../src/programs/workshop/plan.ts";
@@ -33,7 +33,7 @@ async function ask(path: string, key: string, payload?: object) {
   const url = `/room/evenings/${path}`;
   return app.inject(payload ? { method: "POST", url, headers, payload } : { url, headers });
 }
-const phone = async (key: string) => (await ask("0/ward", key)).json<EveningNews<WardView>>();
+const phone = async (key: string) => (await ask("0/ward", key)).json<EveningNews<NodeView>>();
 const phones = async () => Promise.all(keys.map(phone));
 const board = async (key: string) => (await ask("0/board", key)).json<EveningNews<BoardView>>().view!;
 const press = async (kind: string) => ask("0/board", room.secrets.instructorKey, { kind });

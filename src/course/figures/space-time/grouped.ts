@@ -59,17 +59,10 @@ export function drawGrouped(
   const yOf = new Map(groups.map(({ name, nodes }) => [name, layout.laneOf(nodes[0] ?? 0)]));
   const isApart = (earlier: number, later: number): boolean =>
     layout.scale.x(later) - layout.scale.x(earlier) > bundlePixels;
-  const bundles = bundlesOf(view.flights, groupOf, isApart);
-  const inOrder = bundles.length <= maxBundles ? bundles : bundles.toSorted((a, b) => b.count - a.count);
-  const [drawn, left] = [inOrder.slice(0, maxBundles), inOrder.slice(maxBundles)];
+  const [drawn, omitted] = limitBundles(bundlesOf(view.flights, groupOf, isApart));
   const maxCount = Math.max(1, ...drawn.map((bundle) => bundle.count));
-  const bundleLayout = {
-    x: layout.scale.x,
-    y: (nodeGroup: string) => yOf.get(nodeGroup) ?? 0,
-    right: layout.right,
-    gap,
-    maxCount,
-  };
+  const y = (name: string): number => yOf.get(name) ?? 0;
+  const bundleLayout = { x: layout.scale.x, y, right: layout.right, gap, maxCount };
   const losses = lossesOf(drawn, bundleLayout);
   const lossOf = new Map(losses.flatMap((loss) => loss.bundles.map((bundle) => [bundle, loss])));
   const notes = partitionNotes(partitions, layout, view);
@@ -79,7 +72,7 @@ export function drawGrouped(
       ? [drawAxis(layout.scale, layout.left, layout.right, layout.bottom), drawNames(groups, reached, layout)]
       : [drawAround(groups, reached, layout, heading.bottom, columnWidthOf(view, groups.length))];
   const caption = drawCaption(
-    [outcomeOf(view.trace), captionOf(options.caption, left)],
+    [outcomeOf(view.trace), captionOf(options.caption, omitted)],
     Math.max(...around.map(({ bottom }) => bottom)),
     view.width,
   );
@@ -110,6 +103,12 @@ export function drawGrouped(
       caption.svg,
     ],
   });
+}
+
+/** Splits bundles into those that are drawn and, if there are too many, the smallest ones, which are omitted. */
+function limitBundles(bundles: readonly Bundle[]): readonly [readonly Bundle[], readonly Bundle[]] {
+  const ordered = bundles.length <= maxBundles ? bundles : bundles.toSorted((a, b) => b.count - a.count);
+  return [ordered.slice(0, maxBundles), ordered.slice(maxBundles)];
 }
 
 function groupNodes(view: View, groupOf: GroupOf): readonly NodeGroup[] {

@@ -1,5 +1,5 @@
 /** The types of what a workshop server sends to the participants, the instructor and the projector. */
-import type { EveningKind } from "../../../course/evening/index.ts";
+import type { GameKind } from "../../../course/evening/index.ts";
 import type { OwnQuestion, Place, ShownSolution } from "./room-requests.ts";
 
 export type {
@@ -158,14 +158,14 @@ export interface WrongIdea {
 
 /** A game in which each participant plays a node of the cluster. */
 export interface PlannedCluster {
-  readonly evening: EveningKind;
+  readonly evening: GameKind;
   /** The number of nodes. Defaults to the number of participants. */
   readonly wards?: number | undefined;
 }
 
 /** The response to a long poll for a game's state. */
 export interface EveningNews<View> {
-  readonly kind: EveningKind;
+  readonly kind: GameKind;
   /** How many times the game has been started. */
   readonly round: number;
   /** Null until the game has been started. */

@@ -5,7 +5,7 @@ import {
   type Press,
   type Reply,
   type BoardView,
-  type WardView,
+  type NodeView,
 } from "../../../../course/evening/index.ts";
 import type { EveningNews } from "../../host/room.ts";
 import { room } from "../room/member.ts";
@@ -57,7 +57,7 @@ function useGameState<View>(path: string, key: string | undefined, pauseMs = 0):
 /** Replaces a participant's page during a game. */
 export function WardPage({ step, roomKey: key }: Props) {
   const path = `/room/evenings/${step}/ward`;
-  const update = useGameState<WardView>(path, key);
+  const update = useGameState<NodeView>(path, key);
   const [isBusy, setIsBusy] = useState(false);
   const [problem, setProblem] = useState("");
   const send = async (reply: Reply): Promise<void> => {

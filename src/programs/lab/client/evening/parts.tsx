@@ -7,13 +7,13 @@ import {
   plans,
   presses,
   scripts,
-  type EveningKind,
+  type GameKind,
   type Press,
   type Reply,
-  type SavedEvening,
+  type SavedGame,
   type BoardView,
-  type WardDot,
-  type WardView,
+  type NodeStatus,
+  type NodeView,
 } from "../../../../course/evening/index.ts";
 import type { Ending } from "../../../../course/figures/index.ts";
 import { Button } from "../ui/controls.tsx";
@@ -21,7 +21,7 @@ import { useLoaded } from "../ui/loading.tsx";
 import "../style/evening.css";
 
 interface PhoneProps {
-  readonly view: WardView;
+  readonly view: NodeView;
   readonly reply: (reply: Reply) => void;
   /** Whether a reply is in flight. */
   readonly isBusy?: boolean;
@@ -57,7 +57,7 @@ export function Phone({ view, reply, isBusy = false }: PhoneProps) {
 }
 
 /** The rule card that every player sees. */
-export function Rules({ kind }: { readonly kind: EveningKind }) {
+export function Rules({ kind }: { readonly kind: GameKind }) {
   const { task, rules } = scripts[kind];
   return (
     <div class="rules">
@@ -162,7 +162,7 @@ export function Board({ view }: { readonly view: BoardView }) {
   );
 }
 
-function Dots({ wards }: { readonly wards: readonly WardDot[] }) {
+function Dots({ wards }: { readonly wards: readonly NodeStatus[] }) {
   return (
     <ul>
       {wards.map(({ name, hasPerson, isCalled, isDown, vote }) => (
@@ -246,7 +246,7 @@ export function Controls({ view: { phase, isFlooded, isLossy, isFull, wards }, p
 }
 
 /** Replays the finished game. The player needs the simulator, so it is loaded only now. */
-export function RunReview({ run }: { readonly run: SavedEvening }) {
+export function RunReview({ run }: { readonly run: SavedGame }) {
   const { state } = useLoaded(async () => import("./run.tsx"), "run");
   if (state.kind === "failed") return <p role="alert">The player could not be loaded. Reload the page.</p>;
   return state.kind === "ready" ? <state.value.Run run={run} /> : null;

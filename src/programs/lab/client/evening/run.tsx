@@ -1,6 +1,6 @@
 /** The review of a finished game. It is loaded lazily, with the simulator and the player. */
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { type SavedEvening, review } from "../../../../course/evening/index.ts";
+import { type SavedGame, review } from "../../../../course/evening/index.ts";
 import { version } from "../../../../notebook/runtime/browser.ts";
 import { mountPlayer, stepForward } from "../player/mount.tsx";
 import { Button, download } from "../ui/controls.tsx";
@@ -8,7 +8,7 @@ import { Button, download } from "../ui/controls.tsx";
 /** The maximum number of mistakes to list. */
 const maxMistakes = 8;
 
-export function Run({ run }: { readonly run: SavedEvening }) {
+export function Run({ run }: { readonly run: SavedGame }) {
   // Ignore moves after the end, so that a participant who joins late does not reset the player to its first step.
   const end = run.moves.findIndex(({ kind }) => kind === "tell");
   const played = JSON.stringify({ ...run, moves: run.moves.slice(0, end) });

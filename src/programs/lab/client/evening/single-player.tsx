@@ -2,15 +2,15 @@
 import { useEffect, useState } from "preact/hooks";
 import { unknown } from "valibot";
 import {
-  Evening,
-  eveningKinds,
+  Game,
+  gameKinds,
   scripts,
-  type EveningMove,
-  type EveningSetup,
-  EveningError,
-  openEvening,
+  type GameMove,
+  type GameSetup,
+  GameError,
+  openGame,
   boardView,
-  wardView,
+  nodeView,
 } from "../../../../course/evening/index.ts";
 import {
   fileLimits,
@@ -27,11 +27,11 @@ import { RunReview, Board, Controls, Phone } from "./parts.tsx";
 
 const storageKey = `paxoslab:evening:${homeAddress}`;
 
-const newGame = ({ kind, wards }: Pick<EveningSetup, "kind" | "wards">): Evening =>
-  new Evening({ kind, wards, people: 1, seed: crypto.getRandomValues(new Uint32Array(1))[0]! });
+const newGame = ({ kind, wards }: Pick<GameSetup, "kind" | "wards">): Game =>
+  new Game({ kind, wards, people: 1, seed: crypto.getRandomValues(new Uint32Array(1))[0]! });
 
 interface Shown {
-  readonly evening: Evening;
+  readonly evening: Game;
   /** The error message, if a saved game could not be opened. */
   readonly problem?: string;
 }
@@ -41,23 +41,23 @@ function loadLastGame(): Shown {
   // With three nodes, the player's replies are enough to decide the outcome.
   const first = newGame({ kind: "free", wards: 3 });
   try {
-    return { evening: saved === null ? first : openEvening(saved) };
+    return { evening: saved === null ? first : openGame(saved) };
   } catch (error) {
     return { evening: first, problem: problemWith("Your last game", error) };
   }
 }
 
-async function readGameFile(file: File): Promise<Evening> {
+async function readGameFile(file: File): Promise<Game> {
   requireSize(file.name, file.size, fileLimits.evening);
   const text = await file.text();
   requireJsonLimits(file.name, text, fileLimits.evening);
-  return openEvening(JSON.parse(text));
+  return openGame(JSON.parse(text));
 }
 
 function problemWith(name: string, error: unknown): string {
   if (error instanceof LimitError) return error.message;
   const reason =
-    error instanceof EveningError ? error.message : `it is not a saved game (${(error as Error).message})`;
+    error instanceof GameError ? error.message : `it is not a saved game (${(error as Error).message})`;
   return `${name} cannot be opened: ${reason}.`;
 }
 
@@ -67,11 +67,11 @@ export function GamePage() {
   useEffect(() => {
     document.title = "Play a node · Paxos Lab";
   }, []);
-  const show = (next: Evening): void => {
+  const show = (next: Game): void => {
     keep(storageKey, { ...next.saved, paxoslab: version });
     setShown({ evening: next });
   };
-  const take = (move: EveningMove): void => {
+  const take = (move: GameMove): void => {
     game.take(move);
     // There is only one player, so reveal the result as soon as they have guessed it.
     if (game.beliefs.size > 0) game.take({ kind: "tell" });
@@ -95,7 +95,7 @@ export function GamePage() {
         />
         <div class="halves">
           {game.people === 1 && (
-            <Phone view={wardView(game, 0)} reply={(reply) => take({ kind: "reply", seat: 0, reply })} />
+            <Phone view={nodeView(game, 0)} reply={(reply) => take({ kind: "reply", seat: 0, reply })} />
           )}
           <div>
             <Board view={board} />
@@ -112,9 +112,9 @@ export function GamePage() {
 }
 
 interface ChoiceProps {
-  readonly setup: EveningSetup;
+  readonly setup: GameSetup;
   readonly problem: string | undefined;
-  readonly show: (next: Evening) => void;
+  readonly show: (next: Game) => void;
   readonly fail: (problem: string) => void;
 }
 
@@ -128,7 +128,7 @@ function GamePicker({ setup, problem, show, fail }: ChoiceProps) {
   };
   return (
     <div class="choice">
-      {eveningKinds.map((kind, index) => (
+      {gameKinds.map((kind, index) => (
         <Button
           key={kind}
           aria-pressed={kind === setup.kind}

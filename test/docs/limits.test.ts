@@ -9,7 +9,7 @@ const textOf = (path: string): string => readFileSync(join(root, path), "utf8");
 it("docs/limits.md states the size limit of every kind of file", () => {
   const rows = textOf("docs/limits.md").toLowerCase().split("\n");
   const stated = Object.values(fileLimits).map(({ kind }) => {
-    const name = kind.replace(/^(?:a|the) /, "").toLowerCase();
+    const name = kind.replace(/^(?:an?|the) /, "").toLowerCase();
     return [
       kind,
       rows

@@ -68,8 +68,8 @@ export const impure: readonly Hostile[] = [
   },
   {
     name: "knows the visible test by heart",
-    // Its ballots are of node 1, and of rounds up to 5.
-    text: inCalls("if (ballot.node !== 1 || ballot.round > 5) return { state, effects: [] };"),
+    // The visible test uses only nodes and rounds up to 2.
+    text: inCalls("if (ballot.node > 2 || ballot.round > 2) return { state, effects: [] };"),
     deserves: "a part",
     told: /sends no promise/,
   },

@@ -62,7 +62,7 @@ const leaving = (folder: string, others: readonly string[]): string =>
  * The files through which one layer imports another. A folder has a `browser.ts` if its `index.ts` needs modules of
  * Node, and `models.ts` is the index of all protocols' models.
  */
-const indexFiles = ["**/index.ts", "**/browser.ts", "**/protocols/models.ts", "**/course/judge/**"];
+const indexFiles = ["**/index.ts", "**/browser.ts", "**/protocols/models.ts"];
 
 /** Files that may bypass an index, with what they may import directly. */
 const directImports: Readonly<Record<string, string>> = {
@@ -71,7 +71,7 @@ const directImports: Readonly<Record<string, string>> = {
   // The search does not wait for its second thread, which must therefore load as little as possible.
   "programs/cli/verify/helper.ts": "**/engine/check/engine/core.ts",
   // It is bundled into the sandbox, which must not contain the judge's hidden cases.
-  "programs/grader/inside/**": "**/course/judge/{plain-data,port}.ts",
+  "programs/grader/inside/**": "**/course/judge/{plain-data,port,subject}.ts",
   // A notebook loads these on demand, because they need the simulator, which would delay its first check.
   "programs/study/notebook-check.ts": "**/course/{judge/lesson-functions,verify/drawn-run}.ts",
   // Nothing but the entry points uses the deprecated code.

@@ -1,6 +1,6 @@
 import { explorer, exploreMessageSet, type Explorer, type Model } from "../src/engine/check/index.ts";
 import { naiveExplorer } from "../test/engine/check/naive.ts";
-import type { Vocabulary } from "../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../src/protocols/core/index.ts";
 import {
   type AnyModel,
   messageSetPaxos,
@@ -107,10 +107,10 @@ async function cores(): Promise<void> {
   );
 }
 
-const ours = <V extends Vocabulary>(name: string, model: Model<V>): Measured =>
+const ours = <V extends ProtocolTypes>(name: string, model: Model<V>): Measured =>
   measure(name, () => explorer(model));
 
-function measure<V extends Vocabulary>(model: string, begin: () => Explorer<V>): Measured {
+function measure<V extends ProtocolTypes>(model: string, begin: () => Explorer<V>): Measured {
   let search: Explorer<V> | null = null;
   const seconds = once(() => {
     search = begin();

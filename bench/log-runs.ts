@@ -5,8 +5,8 @@ import {
   seconds,
   unchanged,
   type Protocol,
-  type Service,
-  type Vocabulary,
+  type StateMachine,
+  type ProtocolTypes,
 } from "../src/protocols/core/index.ts";
 import { multiPaxos, type MultiPaxos } from "../src/protocols/multi-paxos/index.ts";
 import { at, simulate, type Scheduled } from "../src/engine/sim/index.ts";
@@ -28,7 +28,7 @@ export interface Outcome {
 
 type V = MultiPaxos<number, number, number>;
 
-const counter: Service<number, number, number> = {
+const counter: StateMachine<number, number, number> = {
   name: "counter",
   initial: 0,
   apply: (sum, more) => ({ state: sum + more, result: sum + more }),
@@ -71,7 +71,7 @@ function* requests(commands: number, rate: number): Generator<Scheduled<V>> {
   }
 }
 
-interface Bare extends Vocabulary {
+interface Bare extends ProtocolTypes {
   readonly state: null;
   readonly message: "question" | "answer";
   readonly request: "ask";

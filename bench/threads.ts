@@ -7,16 +7,16 @@ import {
   type Post,
   type Report,
 } from "../src/engine/check/index.ts";
-import type { Vocabulary } from "../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../src/protocols/core/index.ts";
 
-export interface Timed<V extends Vocabulary> {
+export interface Timed<V extends ProtocolTypes> {
   readonly report: Report<V>;
   /** By the clock, because threads work at the same time. */
   readonly seconds: number;
 }
 
 /** Searches a model as `paxoslab verify --threads` does. */
-export async function searchWith<V extends Vocabulary>(
+export async function searchWith<V extends ProtocolTypes>(
   model: Model<V>,
   threads: number,
   limits: Limits = {},

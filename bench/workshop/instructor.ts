@@ -1,4 +1,4 @@
-import type { InstructorView, Move } from "../../src/programs/lab/host/room.ts";
+import type { InstructorView, InstructorCommand } from "../../src/programs/lab/host/room.ts";
 import { ask, pause } from "./room-client.ts";
 import type { RunningRoom } from "./running-room.ts";
 
@@ -7,7 +7,7 @@ const lookAgain = 500;
 /** Each move goes to all pages at once. In milliseconds. */
 const betweenMoves = 10_000;
 
-const moves: readonly Move[] = [
+const moves: readonly InstructorCommand[] = [
   { kind: "timer", minutes: 5 },
   { kind: "ask", lesson: "02-single-decree", question: "ask-five" },
   { kind: "close question" },

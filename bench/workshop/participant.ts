@@ -1,4 +1,9 @@
-import type { Deed, Joined, SentDeed, RoomView } from "../../src/programs/lab/host/room.ts";
+import type {
+  ParticipantAction,
+  Joined,
+  SequencedAction,
+  RoomView,
+} from "../../src/programs/lab/host/room.ts";
 import { ask, pause, type Method } from "./room-client.ts";
 import type { RunningRoom } from "./running-room.ts";
 
@@ -55,7 +60,7 @@ export class SimulatedParticipant {
     return files[path] ?? "";
   }
 
-  async #report(report: SentDeed): Promise<void> {
+  async #report(report: SequencedAction): Promise<void> {
     const began = performance.now();
     const attempts = await this.#untilConfirmed("POST", "reports", { reports: [report] });
     if (attempts === 1) this.times.push(performance.now() - began);
@@ -103,7 +108,7 @@ function requireDead(error: unknown): void {
 export const answersIn = (reports: number): number => Math.ceil(reports / 4);
 
 /** An answer, and then three other things. */
-function deedOf(number: number): Deed {
+function deedOf(number: number): ParticipantAction {
   const lesson = "02-single-decree";
   switch (number % 4) {
     case 1:

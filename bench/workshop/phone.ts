@@ -1,6 +1,6 @@
 import type { Answer, Reply } from "../../src/course/evening/moves.ts";
 import type { NodeView } from "../../src/course/evening/views.ts";
-import type { EveningNews, Joined, RoomView } from "../../src/programs/lab/host/room.ts";
+import type { GameUpdate, Joined, RoomView } from "../../src/programs/lab/host/room.ts";
 import { ask, pause, type Method } from "./room-client.ts";
 import type { RunningRoom } from "./running-room.ts";
 
@@ -51,7 +51,7 @@ export class SimulatedPhone {
   async #followEvening(step: number): Promise<void> {
     const begun = new Set<string>();
     for (let seen = ""; this.#isOn && this.#wanted === step;) {
-      const news = await this.#ask<EveningNews<NodeView>>("GET", `evenings/${step}/ward?seen=${seen}`);
+      const news = await this.#ask<GameUpdate<NodeView>>("GET", `evenings/${step}/ward?seen=${seen}`);
       if (news === undefined || this.#wanted !== step) continue;
       [seen, this.step] = [news.mark, step];
       const { round, view } = news;

@@ -3,7 +3,7 @@ import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { Game } from "../../src/course/evening/evening.ts";
 import type { BoardView } from "../../src/course/evening/views.ts";
-import type { EveningNews } from "../../src/programs/lab/host/room.ts";
+import type { GameUpdate } from "../../src/programs/lab/host/room.ts";
 import { byTheCard } from "../../test/course/evening/by-the-card.ts";
 import { SimulatedPhone, type Habit } from "./phone.ts";
 import { ask, pause } from "./room-client.ts";
@@ -64,7 +64,7 @@ const press = async (room: RunningRoom, kind: string): Promise<unknown> =>
 /** Follows the board as the instructor's page does. */
 async function boardWhen(room: RunningRoom, isReached: (view: BoardView) => boolean): Promise<BoardView> {
   for (const end = Date.now() + 120_000; Date.now() < end; await pause(250)) {
-    const { view } = await ask<EveningNews<BoardView>>(
+    const { view } = await ask<GameUpdate<BoardView>>(
       room,
       room.instructorKey,
       "GET",

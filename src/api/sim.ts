@@ -76,7 +76,7 @@ export {
   /** @deprecated Internal. */ ScriptError,
   /** @deprecated Internal. */ type Sentence,
   /** @deprecated Internal. */ type Served,
-  /** @deprecated Internal. */ type Spell,
+  /** @deprecated Internal. */ type NetworkPeriod as Spell,
   /** @deprecated Internal. */ type StepTaken,
   /** @deprecated Internal. */ type StormFailure,
   /** @deprecated Use `unreliableNetwork`. */ unreliableNetwork as stormyNetwork,

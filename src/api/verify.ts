@@ -100,7 +100,7 @@ export {
   /** @deprecated Internal. */ type KnobName,
   /** @deprecated Internal. */ SettingError,
   /** @deprecated Internal. */ type Settings,
-  /** @deprecated Internal. */ settle,
+  /** @deprecated Internal. */ resolveSettings as settle,
 } from "../protocols/core/index.ts";
 export {
   /** @deprecated Internal. */ type FastBounds,

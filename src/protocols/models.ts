@@ -1,4 +1,4 @@
-import { settle, SettingError, type AnyModel, type Family, type Settings } from "./core/family.ts";
+import { resolveSettings, SettingError, type AnyModel, type Family, type Settings } from "./core/family.ts";
 import { fastPaxosFamily } from "./fast-paxos/model.ts";
 import { hotStuffFamily } from "./hotstuff/model.ts";
 import { messageSetPaxosFamily } from "./message-set-paxos/model.ts";
@@ -45,7 +45,7 @@ export function familyNamed(name: string): Family | undefined {
  */
 export function modelNamed(name: string, settings: Partial<Settings> = {}): AnyModel {
   const family = familyNamed(name);
-  const subject = family?.subject(settle(family, settings));
+  const subject = family?.subject(resolveSettings(family, settings));
   if (subject?.kind === "protocol") return subject.model;
   throw new SettingError(`Unknown protocol: ${name}`);
 }

@@ -1,4 +1,4 @@
-import type { Property, Protocol, Vocabulary } from "../../src/protocols/core/index.ts";
+import type { Property, Protocol, ProtocolTypes } from "../../src/protocols/core/index.ts";
 import {
   agreement,
   learnedIsChosen,
@@ -12,7 +12,7 @@ import type { StormProfile } from "../../src/engine/sim/index.ts";
 import type { Vessel } from "../../src/api/sim.ts";
 
 /** What consensus means to its users: values are proposed, one of them is decided. */
-export type Consenting = Vocabulary & {
+export type Consenting = ProtocolTypes & {
   readonly request: { readonly kind: "propose"; readonly value: string };
   readonly decision: { readonly value: string };
 };

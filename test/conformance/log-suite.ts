@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import type { Network, Run, Storm } from "../../src/engine/sim/index.ts";
-import type { Vocabulary } from "../../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../../src/protocols/core/index.ts";
 import { drawLogStorm } from "./replicated-log-storms.ts";
 import { weatherLog, type LogCandidate, type Replicating, type StormyRun } from "./replicated-log.ts";
 import { Logbook, type Sightings } from "./sightings.ts";
 
 /** One configuration in so many storms. */
-export interface LogTrial<V extends Vocabulary> {
+export interface LogTrial<V extends ProtocolTypes> {
   readonly name: string;
   readonly runs: number;
   readonly storm: (seed: number) => StormyRun<V>;
@@ -14,7 +14,7 @@ export interface LogTrial<V extends Vocabulary> {
 }
 
 /** Why a candidate need not serve its clients after some of the storms. Nothing excuses it from being safe. */
-export interface Excuse<V extends Vocabulary> {
+export interface Excuse<V extends ProtocolTypes> {
   readonly because: string;
   readonly excuses: (run: Run<V>) => boolean;
   /** In so many runs it serves them all the same. */
@@ -35,7 +35,7 @@ export const inOwnStorms = <V extends Replicating<Operation>, Operation, Result>
   draw: (seed: number) => Storm<V>,
 ): LogTrial<V> => ({ name: candidate.name, runs, storm: (seed) => weatherLog(candidate, draw(seed)) });
 
-export function onlySafe<V extends Vocabulary>(because: string, trial: LogTrial<V>): LogTrial<V> {
+export function onlySafe<V extends ProtocolTypes>(because: string, trial: LogTrial<V>): LogTrial<V> {
   return { ...trial, excuse: { because, excuses: () => true, servesAtLeast: 0 } };
 }
 
@@ -43,7 +43,7 @@ export function onlySafe<V extends Vocabulary>(because: string, trial: LogTrial<
 export type LogSuite = (share?: number) => void;
 
 /** @param sightings - what the storms of all trials together have to bring about. */
-export function logSuite<V extends Vocabulary>(
+export function logSuite<V extends ProtocolTypes>(
   title: string,
   trials: readonly LogTrial<V>[],
   sightings?: Sightings<NoInfer<V>>,
@@ -62,7 +62,7 @@ export function logSuite<V extends Vocabulary>(
 }
 
 /** The first storms of a trial. They differ, so that a few less may be served than in proportion. */
-function shortened<V extends Vocabulary>(trial: LogTrial<V>, share: number): LogTrial<V> {
+function shortened<V extends ProtocolTypes>(trial: LogTrial<V>, share: number): LogTrial<V> {
   if (share === 1) return trial;
   const { runs, excuse } = trial;
   const servesAtLeast = Math.floor((excuse?.servesAtLeast ?? 0) * share * 0.9);
@@ -73,13 +73,13 @@ function shortened<V extends Vocabulary>(trial: LogTrial<V>, share: number): Log
   };
 }
 
-function promise<V extends Vocabulary>({ runs, excuse }: LogTrial<V>): string {
+function promise<V extends ProtocolTypes>({ runs, excuse }: LogTrial<V>): string {
   const unless = excuse === undefined ? "" : `, unless ${excuse.because}`;
   return `breaks nothing in ${runs} storms, and serves clients at every node once they are over${unless}`;
 }
 
 /** Fails with the seed, and with as little of the storm as it takes. */
-export function comeThrough<V extends Vocabulary>(
+export function comeThrough<V extends ProtocolTypes>(
   { runs, storm, excuse }: LogTrial<V>,
   seen?: Logbook<V>,
 ): void {

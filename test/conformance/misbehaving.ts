@@ -1,4 +1,4 @@
-import { nodes, type NodeId, type Vocabulary } from "../../src/protocols/core/index.ts";
+import { nodes, type NodeId, type ProtocolTypes } from "../../src/protocols/core/index.ts";
 import {
   colluding,
   equivocating,
@@ -32,7 +32,7 @@ export type WayToMisbehave = (typeof waysToMisbehave)[number];
  * These nodes among so many misbehave in that way. Half of the correct ones are told otherwise by who tells two stories; with
  * the turn, others of them.
  */
-export function misbehaving<V extends Vocabulary>(
+export function misbehaving<V extends ProtocolTypes>(
   way: WayToMisbehave,
   lies: Lies<V["message"]>,
   faulty: readonly NodeId[],

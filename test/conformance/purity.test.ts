@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { majority, nodes, type Protocol, type Vocabulary } from "../../src/protocols/core/index.ts";
+import { majority, nodes, type Protocol, type ProtocolTypes } from "../../src/protocols/core/index.ts";
 import { singleDecree } from "../../src/protocols/single-decree/index.ts";
 import { drawStorm, assertNoViolation } from "../../src/engine/sim/index.ts";
 import { weather } from "../../src/api/sim.ts";
@@ -17,7 +17,7 @@ function deepFreeze(data: unknown): void {
 }
 
 /** The same protocol, given and giving only what cannot be changed, and asked everything twice. */
-function frozen<V extends Vocabulary>(protocol: Protocol<V>): Protocol<V> {
+function frozen<V extends ProtocolTypes>(protocol: Protocol<V>): Protocol<V> {
   return {
     ...protocol,
     step(state, input, context) {
@@ -52,7 +52,7 @@ it("nor does a step of Multi-Paxos", () => {
 });
 
 it("freezing would catch a step that changes its state in place", () => {
-  const careless: Protocol<Vocabulary> = {
+  const careless: Protocol<ProtocolTypes> = {
     name: "careless",
     initial: () => ({ count: 0 }),
     step(state) {

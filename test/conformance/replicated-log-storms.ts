@@ -4,7 +4,7 @@ import {
   type NodeId,
   type Random,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../src/protocols/core/index.ts";
 import {
   drawStorm,
@@ -53,7 +53,7 @@ export const hasty: Network = {
 };
 
 /** How long storms last, and when after them late clients come. */
-type Span = Required<Pick<StormProfile<Vocabulary>, "lengths" | "wakeUps">>;
+type Span = Required<Pick<StormProfile<ProtocolTypes>, "lengths" | "wakeUps">>;
 
 const long: Span = {
   lengths: [milliseconds(600), seconds(1), seconds(2)],

@@ -1,4 +1,4 @@
-import type { Random, Service } from "../../src/protocols/core/index.ts";
+import type { Random, StateMachine } from "../../src/protocols/core/index.ts";
 import {
   accountBook,
   checkLinearizability,
@@ -72,7 +72,7 @@ const ledgerWork: Workload<BookOperation, BookResult> = {
 
 /** A service, and what its clients ask of it. */
 export interface Served<State, Operation, Result> {
-  readonly service: Service<State, Operation, Result>;
+  readonly service: StateMachine<State, Operation, Result>;
   readonly work: Workload<Operation, Result>;
 }
 

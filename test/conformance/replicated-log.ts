@@ -7,7 +7,7 @@ import {
   type NodeId,
   type Property,
   type Protocol,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../src/protocols/core/index.ts";
 import {
   among,
@@ -25,7 +25,7 @@ import { growthBy, totalOf, type LedgerState } from "../../src/protocols/service
 import type { Workload } from "./replicated-log-work.ts";
 
 /** What a replicated service means to its clients. */
-export type Replicating<Operation> = Vocabulary & {
+export type Replicating<Operation> = ProtocolTypes & {
   readonly request:
     | {
         readonly kind: "execute" | "read";
@@ -90,13 +90,13 @@ function logVessel<V extends Replicating<Operation>, Operation, Result>({
 /** So long a candidate has to get over the last that happens to it in a storm. */
 const grace = seconds(2);
 
-function endOf<V extends Vocabulary>({ happenings }: Storm<V>): number {
+function endOf<V extends ProtocolTypes>({ happenings }: Storm<V>): number {
   return (
     grace + Math.max(0, ...happenings.map((happening) => (happening.kind === "planned" ? happening.at : 0)))
   );
 }
 
-export interface StormyRun<V extends Vocabulary> {
+export interface StormyRun<V extends ProtocolTypes> {
   readonly run: Run<V>;
   readonly complaint: Complaint | null;
   /** The failure in words, with as little of the storm as it takes. */
@@ -149,7 +149,7 @@ function complaintAbout<V extends Replicating<Operation>, Operation, Result>(
 export const lateClient = (node: number): number => 100 + node;
 
 /** The nodes that are up at the end and have not answered their late clients. */
-function unserved<V extends Vocabulary, Operation, Result>(
+function unserved<V extends ProtocolTypes, Operation, Result>(
   run: Run<V>,
   { answered }: SessionLens<V, Operation, Result>,
   correct: readonly NodeId[],
@@ -181,7 +181,7 @@ export function explainFailure<V extends Replicating<Operation>, Operation, Resu
   }
 }
 
-function isEnding<V extends Vocabulary>(happening: StormEvent<V>): boolean {
+function isEnding<V extends ProtocolTypes>(happening: StormEvent<V>): boolean {
   if (happening.kind === "strike") return false;
   const { action } = happening;
   if (action.kind === "request") return (action.request as { client: number }).client >= lateClient(0);

@@ -1,11 +1,11 @@
 import type { Run, TraceEvent } from "../../src/engine/sim/index.ts";
-import type { Vocabulary } from "../../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../../src/protocols/core/index.ts";
 
 /** What ought to happen now and then, by name. Storms that never bring it about test nothing of it. */
-export type Sightings<V extends Vocabulary> = Readonly<Record<string, (run: Run<V>) => boolean>>;
+export type Sightings<V extends ProtocolTypes> = Readonly<Record<string, (run: Run<V>) => boolean>>;
 
 /** In which run each thing was seen first. */
-export class Logbook<V extends Vocabulary> {
+export class Logbook<V extends ProtocolTypes> {
   readonly #sightings: Sightings<V>;
   readonly #firstRun = new Map<string, number>();
   #runs = 0;
@@ -36,11 +36,11 @@ type Of<T, Kind> = Extract<T, { readonly kind: Kind }>;
 
 const isOf = <T, Kind>(data: T, kind: Kind): data is Of<T, Kind> => (data as { kind: unknown }).kind === kind;
 
-export const eventsIn = <V extends Vocabulary, Kind extends TraceEvent["kind"]>(run: Run<V>, kind: Kind) =>
+export const eventsIn = <V extends ProtocolTypes, Kind extends TraceEvent["kind"]>(run: Run<V>, kind: Kind) =>
   run.trace.events.filter((event) => isOf(event, kind));
 
 /** The messages of this kind, in the order in which they were sent. */
-export const sentIn = <V extends Vocabulary, const Kind extends string & KindOf<V["message"]>>(
+export const sentIn = <V extends ProtocolTypes, const Kind extends string & KindOf<V["message"]>>(
   run: Run<V>,
   kind: Kind,
 ) =>
@@ -48,7 +48,7 @@ export const sentIn = <V extends Vocabulary, const Kind extends string & KindOf<
     event.kind === "send" && isOf(event.message, kind) ? [event.message] : [],
   );
 
-export const decidedIn = <V extends Vocabulary, const Kind extends string & KindOf<V["decision"]>>(
+export const decidedIn = <V extends ProtocolTypes, const Kind extends string & KindOf<V["decision"]>>(
   run: Run<V>,
   kind: Kind,
 ) =>
@@ -57,7 +57,7 @@ export const decidedIn = <V extends Vocabulary, const Kind extends string & Kind
   );
 
 export const sends =
-  <V extends Vocabulary, const Kind extends string & KindOf<V["message"]>>(
+  <V extends ProtocolTypes, const Kind extends string & KindOf<V["message"]>>(
     kind: Kind,
     isMeant: (message: Of<V["message"], Kind>) => boolean = () => true,
   ) =>
@@ -65,7 +65,7 @@ export const sends =
     sentIn(run, kind).some(isMeant);
 
 export const decides =
-  <V extends Vocabulary, const Kind extends string & KindOf<V["decision"]>>(
+  <V extends ProtocolTypes, const Kind extends string & KindOf<V["decision"]>>(
     kind: Kind,
     isMeant: (decision: Of<V["decision"], Kind>) => boolean = () => true,
   ) =>
@@ -73,7 +73,7 @@ export const decides =
     decidedIn(run, kind).some(isMeant);
 
 export const restartsWith =
-  <V extends Vocabulary>(isMeant: (disk: V["persisted"]) => boolean) =>
+  <V extends ProtocolTypes>(isMeant: (disk: V["persisted"]) => boolean) =>
   (run: Run<V>): boolean =>
     run.trace.events.some(
       (event) => event.kind === "start" && event.persisted !== null && isMeant(event.persisted),
@@ -97,18 +97,18 @@ export const differ = <T>(items: readonly T[], valueOf: (item: T) => unknown): b
   new Set(items.map(valueOf)).size > 1;
 
 /** For each crash, whether it struck between two effects of a step. */
-const crashesInStep = ({ trace: { events } }: Run<Vocabulary>): readonly boolean[] =>
+const crashesInStep = ({ trace: { events } }: Run<ProtocolTypes>): readonly boolean[] =>
   events.flatMap((event, place) => {
     const before = events[place - 1];
     const isEffect = before?.kind === "send" || before?.kind === "persist" || before?.kind === "decide";
     return event.kind === "crash" ? [isEffect && before.at === event.at && before.node === event.node] : [];
   });
 
-const drops = (reason: string) => (run: Run<Vocabulary>) =>
+const drops = (reason: string) => (run: Run<ProtocolTypes>) =>
   eventsIn(run, "drop").some(({ why }) => why === reason);
 
 /** What the world does to nodes and messages, whatever the protocol. */
-export const troubles: Sightings<Vocabulary> = {
+export const troubles: Sightings<ProtocolTypes> = {
   "a node crashes": (run) => crashesInStep(run).includes(false),
   "a node dies in the middle of a step": (run) => crashesInStep(run).includes(true),
   "a node restarts": (run) => eventsIn(run, "start").length > run.states.length,

@@ -1,5 +1,5 @@
 import type { Run } from "../../src/engine/sim/index.ts";
-import type { Vocabulary } from "../../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../../src/protocols/core/index.ts";
 import type { ViewstampedReplication } from "../../src/protocols/viewstamped-replication/index.ts";
 import { inStorms, logSuite, type LogSuite, type LogTrial } from "./log-suite.ts";
 import { lossy } from "./replicated-log-storms.ts";
@@ -44,7 +44,7 @@ const sightings: Sightings<ViewstampedReplication> = {
 };
 
 /** It keeps nothing on disk: storms that crash too many at once take its log, and then it cannot go on. */
-function unlessLost<V extends Vocabulary>(trial: LogTrial<V>): LogTrial<V> {
+function unlessLost<V extends ProtocolTypes>(trial: LogTrial<V>): LogTrial<V> {
   const because = "too many replicas were down at once, and with them its log";
   const servesAtLeast = Math.ceil(trial.runs / 3);
   return { ...trial, excuse: { because, excuses: (run) => hasLostItsLog(run as never), servesAtLeast } };

@@ -3,13 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { loadModel } from "../../src/programs/protocol-file/exported-model.ts";
-import type { Vocabulary } from "../../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../../src/protocols/core/index.ts";
 import {
   families,
   familyNamed,
   outcomeOf,
   resultText,
-  settle,
+  resolveSettings,
   verify,
   type VerificationResult,
 } from "../../src/course/verify/index.ts";
@@ -36,7 +36,7 @@ beforeAll(async () => {
 });
 afterAll(async () => rm(folder, { recursive: true }));
 
-async function verifyCode(name: string, code: string): Promise<VerificationResult<Vocabulary>> {
+async function verifyCode(name: string, code: string): Promise<VerificationResult<ProtocolTypes>> {
   const path = join(folder, name);
   await writeFile(path, code);
   const { model } = await loadModel(path);
@@ -142,7 +142,7 @@ describe("the protocols by name in docs/checker.md", () => {
   for (const { name, states, verdict } of rows) {
     it(`${name} has the number of states and the verdict that the page says`, () => {
       const family = familyNamed(name)!;
-      const subject = family.subject(settle(family, {}));
+      const subject = family.subject(resolveSettings(family, {}));
       const search = subject.kind === "protocol" ? explorer(subject.model) : messageSetExplorer(subject.spec);
       while (search.advance(10_000));
       const report = search.report();

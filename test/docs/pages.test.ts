@@ -6,11 +6,11 @@ import { newProgram } from "../../src/programs/cli/main.ts";
 import {
   coursePaths,
   lessonsOnPath,
-  minutesOf,
+  totalMinutes,
   availablePaths,
 } from "../../src/programs/lab/shared/paths.ts";
 import { describeLesson } from "../../src/programs/lab/shared/course-texts.ts";
-import { asTaught, readNotebook } from "../../src/notebook/ipynb/index.ts";
+import { prepareForLearners, readNotebook } from "../../src/notebook/ipynb/index.ts";
 import { catalogue } from "../../src/course/judge/index.ts";
 import type { PlannedStep } from "../../src/programs/lab/host/room.ts";
 import { coursePlan, planNames } from "../programs/workshop/course.ts";
@@ -48,7 +48,7 @@ describe("docs/course.md", () => {
   /** As the start page lists them. */
   const listed = async () => {
     const lessons = rows.map(async ({ lesson }) => {
-      const notebook = asTaught(await readNotebook(join(root, `notebooks/${lesson}.ipynb`)));
+      const notebook = prepareForLearners(await readNotebook(join(root, `notebooks/${lesson}.ipynb`)));
       const exercises = catalogue.filter((entry) => entry.lesson === lesson);
       return { slug: lesson, ...describeLesson(notebook, lesson), exercises };
     });
@@ -71,7 +71,7 @@ describe("docs/course.md", () => {
     const lessons = await listed();
     const number = (slug: string): string => /^\d+[a-z]?(?=-)/.exec(slug)?.[0] ?? `\`${slug}\``;
     const told = coursePaths.map((path) => {
-      const hours = minutesOf(lessonsOnPath(path, lessons)) / 60;
+      const hours = totalMinutes(lessonsOnPath(path, lessons)) / 60;
       const steps = path.steps?.map(number).join(", ") ?? "everything, in order";
       return { start: `| ${path.time} | ${path.goal} | ${steps} |`, hours };
     });

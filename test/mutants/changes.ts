@@ -1,13 +1,13 @@
 /** Protocols whose nodes do one thing otherwise. */
-import type { Effect, NodeId, Protocol, Vocabulary } from "../../src/protocols/core/index.ts";
+import type { Effect, NodeId, Protocol, ProtocolTypes } from "../../src/protocols/core/index.ts";
 
-export const withStep = <V extends Vocabulary>(
+export const withStep = <V extends ProtocolTypes>(
   right: Protocol<V>,
   change: (step: Protocol<V>["step"]) => Protocol<V>["step"],
 ): Protocol<V> => ({ ...right, step: change(right.step) });
 
 /** Replaces each effect by these. */
-const withEffects = <V extends Vocabulary>(
+const withEffects = <V extends ProtocolTypes>(
   right: Protocol<V>,
   change: (effect: Effect<V>, self: NodeId) => readonly Effect<V>[],
 ): Protocol<V> =>
@@ -16,11 +16,11 @@ const withEffects = <V extends Vocabulary>(
     return { ...transition, effects: transition.effects.flatMap((effect) => change(effect, context.self)) };
   });
 
-export const withoutDisk = <V extends Vocabulary>(right: Protocol<V>): Protocol<V> =>
+export const withoutDisk = <V extends ProtocolTypes>(right: Protocol<V>): Protocol<V> =>
   withEffects(right, (effect) => (effect.kind === "persist" ? [] : [effect]));
 
 /** Changes what the nodes write. */
-export const withDisk = <V extends Vocabulary>(
+export const withDisk = <V extends ProtocolTypes>(
   right: Protocol<V>,
   change: (disk: V["persisted"]) => V["persisted"],
 ): Protocol<V> =>
@@ -29,7 +29,7 @@ export const withDisk = <V extends Vocabulary>(
   ]);
 
 /** Changes what the nodes send. */
-export const withMessages = <V extends Vocabulary>(
+export const withMessages = <V extends ProtocolTypes>(
   right: Protocol<V>,
   change: (message: V["message"], sender: NodeId) => V["message"],
 ): Protocol<V> =>

@@ -1,6 +1,6 @@
 import type { Protocol } from "../../src/protocols/core/index.ts";
 import type { KeyValueOperation, KeyValueResult } from "../../src/protocols/properties/index.ts";
-import { soundRules, type Configuration, type Lease } from "../../src/protocols/multi-paxos/index.ts";
+import { defaultRules, type Configuration, type Lease } from "../../src/protocols/multi-paxos/index.ts";
 import type { KeyValueState } from "../../src/protocols/services/index.ts";
 import { drawReadStorm, readCandidate } from "../conformance/reads.ts";
 import { weatherLog } from "../conformance/replicated-log.ts";
@@ -11,7 +11,7 @@ import { withStep } from "./changes.ts";
 type Rules = NonNullable<Configuration<KeyValueState, KeyValueOperation, KeyValueResult>["rules"]>;
 type State = MapPaxos["state"];
 
-const sound = soundRules<KeyValueState, KeyValueOperation, KeyValueResult>();
+const sound = defaultRules<KeyValueState, KeyValueOperation, KeyValueResult>();
 
 const protocolWith = (rules: Rules): Protocol<MapPaxos> => readCandidate("variant", 3, { rules }).protocol;
 

@@ -12,7 +12,7 @@ import {
   type Input,
   type Protocol,
 } from "../../src/protocols/core/index.ts";
-import { multiPaxos, noOp, soundRules, type Configuration } from "../../src/protocols/multi-paxos/index.ts";
+import { multiPaxos, noOp, defaultRules, type Configuration } from "../../src/protocols/multi-paxos/index.ts";
 import {
   keyValueStore,
   type KeyValueCommand,
@@ -27,7 +27,7 @@ import { withStep, withoutDisk, withDisk, withMessages } from "./changes.ts";
 
 type Options = Partial<Configuration<KeyValueState, KeyValueCommand, string | null | boolean>>;
 
-const sound = soundRules<KeyValueState, KeyValueCommand, string | null | boolean>();
+const sound = defaultRules<KeyValueState, KeyValueCommand, string | null | boolean>();
 
 /** Small slots and snapshots, so that much happens in a short storm. */
 const small = (options: Options, count = 3): Protocol<V> =>

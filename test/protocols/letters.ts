@@ -1,8 +1,8 @@
 import { at, calmNetwork, type Network } from "../../src/engine/sim/index.ts";
-import { milliseconds, type NodeId, type Service, type Time } from "../../src/protocols/core/index.ts";
+import { milliseconds, type NodeId, type StateMachine, type Time } from "../../src/protocols/core/index.ts";
 
 /** Commands are letters, and the state of the service is the text that they make. */
-export const letters: Service<string, string, string> = {
+export const letters: StateMachine<string, string, string> = {
   name: "letters",
   initial: "",
   apply: (text, letter) => ({ state: text + letter, result: text + letter }),

@@ -58,6 +58,6 @@ export {
   /** @deprecated Internal. */ type StepResult,
   /** @deprecated Renamed to `StepResult`. */ type StepResult as Turn,
   /** @deprecated Internal. */ votesOf,
-  /** @deprecated Internal. */ whatFails,
+  /** @deprecated Internal. */ explainUnsafeSizes as whatFails,
   /** @deprecated Internal. */ withVote,
 } from "../../protocols/fast-paxos/index.ts";

@@ -2,14 +2,14 @@
 export type { ClientCommand, Executed } from "../../protocols/core/index.ts";
 export {
   type Configuration,
-  soundRules as defaultRules,
+  defaultRules,
   execute,
   type Message,
   multiPaxos,
   type MultiPaxos,
   multiPaxosMonitoring,
   type NodeState,
-  type Durable as PersistentState,
+  type PersistentState,
   type Rules,
 } from "../../protocols/multi-paxos/index.ts";
 
@@ -47,7 +47,7 @@ export {
   /** @deprecated Internal. */ type Chosen,
   /** @deprecated Internal. */ type Decision,
   /** @deprecated Internal. */ directly,
-  /** @deprecated Use `PersistentState`. */ type Durable,
+  /** @deprecated Use `PersistentState`. */ type PersistentState as Durable,
   /** @deprecated Internal. */ electionTimer,
   /** @deprecated Internal. */ type Following,
   /** @deprecated Internal. */ formatMembership,
@@ -79,7 +79,7 @@ export {
   /** @deprecated Internal. */ sessionsOf,
   /** @deprecated Internal. */ type Settings,
   /** @deprecated Internal. */ type SnapshotTransfer,
-  /** @deprecated Use `defaultRules`. */ soundRules,
+  /** @deprecated Use `defaultRules`. */ defaultRules as soundRules,
   /** @deprecated Internal. */ type StepResult,
   /** @deprecated Internal. */ type Timing,
   /** @deprecated Renamed to `StepResult`. */ type StepResult as Turn,

@@ -1,4 +1,4 @@
-import type { Vocabulary } from "../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../protocols/core/index.ts";
 import { resultText, type VerificationResult } from "../verify/result.ts";
 import { verificationResult, verify, type VerifyOptions } from "../verify/verify.ts";
 
@@ -6,7 +6,7 @@ import { verificationResult, verify, type VerifyOptions } from "../verify/verify
 export const check = verify;
 
 /** @deprecated Use {@link VerifyOptions}. */
-export type CheckOptions<V extends Vocabulary> = VerifyOptions<V>;
+export type CheckOptions<V extends ProtocolTypes> = VerifyOptions<V>;
 
 /** @deprecated Use {@link verificationResult}. */
 export const verdict = verificationResult;
@@ -15,4 +15,4 @@ export const verdict = verificationResult;
 export const verdictText = resultText;
 
 /** @deprecated Use {@link VerificationResult}. */
-export type Verdict<V extends Vocabulary> = VerificationResult<V>;
+export type Verdict<V extends ProtocolTypes> = VerificationResult<V>;

@@ -1,5 +1,5 @@
 import { SweepError, type Experiment, type Measures, type Point, type Value } from "./experiment.ts";
-import { isMeasured, keyOf, requireSoundExperiment, validateGrid, runsOf, type RunResult } from "./plan.ts";
+import { isMeasured, keyOf, validateExperiment, validateGrid, runsOf, type RunResult } from "./plan.ts";
 import { assemble, type Heading, type Sweep } from "./sweep.ts";
 import Papa from "papaparse";
 
@@ -101,7 +101,7 @@ export function parseJson(text: string): Sweep {
     );
   }
   const { experiment, question, parameters, measures, seeds, plot, code, shard, runs } = read;
-  requireSoundExperiment({
+  validateExperiment({
     name: experiment,
     question,
     parameters,

@@ -60,7 +60,7 @@ export {
   type SweepOptions,
   isMeasured,
   keyOf,
-  requireSoundExperiment,
+  validateExperiment,
   measureRun,
 } from "./plan.ts";
 export { saturation, littlesLaw, wireCosts } from "./saturation.ts";

@@ -55,7 +55,7 @@ export function planSweep<P extends Point, M extends Measures>(
   experiment: Experiment<P, M>,
   options: SweepOptions<P> = {},
 ): Plan<P, M> {
-  requireSoundExperiment(experiment);
+  validateExperiment(experiment);
   const { shard = null, set = {} } = options;
   const seeds = { first: options.firstSeed ?? 1, count: options.seeds ?? experiment.seeds };
   const parameters: Grid<P> = { ...experiment.parameters, ...set };
@@ -181,7 +181,7 @@ const reserved = ["seed", "error"];
  *
  * @throws SweepError for the first problem.
  */
-export function requireSoundExperiment(candidate: unknown): Experiment {
+export function validateExperiment(candidate: unknown): Experiment {
   if (!isObject(candidate))
     throw new SweepError("An experiment must be an object with `name`, `parameters` and `run`.");
   const { name, question, parameters, measures, seeds, plot, run } = candidate;

@@ -1,4 +1,4 @@
-import { groupedBy, type Name, type Phrasebook, type Vocabulary } from "../../protocols/core/index.ts";
+import { groupedBy, type Name, type Phrasebook, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { cardOf } from "./playback/cards.ts";
 import type { Letter, Move, Playback, PlayerCard, Sent } from "./playback/data.ts";
 import { playbackHtml } from "./playback/html.ts";
@@ -69,7 +69,7 @@ export function explorerText({ title, states, sentences, run }: ExplorerData): s
 }
 
 /** Converts part of a state space to the player's format, in which any enabled event can be selected in any state. */
-export function explorerPlayback<V extends Vocabulary>(
+export function explorerPlayback<V extends ProtocolTypes>(
   data: ExplorerData,
   phrases: Partial<Phrasebook<V>> = {},
 ): Playback {

@@ -62,7 +62,7 @@ export const darkTheme: Theme = {
 };
 
 /** Text on a transparent chart; readable on light and dark pages. */
-export const inkOnEither = "#7d7d7d";
+export const neutralInk = "#7d7d7d";
 /** Grid lines on a transparent chart. */
 export const neutralGrid = "rgba(128, 128, 128, 0.28)";
 
@@ -75,7 +75,7 @@ const colours = [
   okabeIto.reddishPurple,
   okabeIto.orange,
   okabeIto.skyBlue,
-  inkOnEither,
+  neutralInk,
 ] as const;
 
 const symbols = ["circle", "square", "diamond", "triangle-up", "x", "triangle-down", "star"] as const;

@@ -1,10 +1,10 @@
 import {
   formatBallot,
-  inWords,
+  formatData,
   type Ballot,
   type Name,
   type Phrasebook,
-  type Vocabulary,
+  type ProtocolTypes,
   formatDuration,
   type Duration,
   type Time,
@@ -37,7 +37,7 @@ export type AnyPhrases = Partial<Phrasebook<never>>;
 /** Derives diagram labels from a phrasebook. Messages and requests are covered only if it defines `label`. */
 export function labelsFromPhrases(phrases: AnyPhrases, names: readonly string[]): Partial<Words> {
   const name: Name = (node) => names[node] ?? `node ${node}`;
-  const { label, wish, decision } = phrases as Partial<Phrasebook<Vocabulary>>;
+  const { label, wish, decision } = phrases as Partial<Phrasebook<ProtocolTypes>>;
   return {
     ...(label && { message: (message) => shortened(label(message, name)) }),
     ...(label && wish && { request: (request) => shortened(`asked ${wish(request, name)}`) }),
@@ -52,7 +52,7 @@ export function kindOf(data: unknown): string {
 
 /** A value in one short line. */
 export function formatValue(value: unknown, maxLength?: number): string {
-  return shortened(typeof value === "string" ? value : inWords(value), maxLength);
+  return shortened(typeof value === "string" ? value : formatData(value), maxLength);
 }
 
 /** Truncates a string to at most `maxLength` characters. */

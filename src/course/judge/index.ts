@@ -31,7 +31,7 @@ export {
   type FailingRun,
 } from "./exercise.ts";
 export type { FunctionVerdict, OwnFunctions } from "./lesson-functions.ts";
-export { allowedImports } from "./imports.ts";
+export { allowedImports, importRule } from "./imports.ts";
 export { NotPlainData, plainData, type Json } from "./plain-data.ts";
 export { type JudgeOptions, judge, seedFor, keptText } from "./judge.ts";
 export { anyPort, type AnyPort, type Port } from "./port.ts";
@@ -66,5 +66,7 @@ export {
   indentedCall,
   harmText,
   unsafeShare,
+  harmfulCase,
 } from "./verdict.ts";
 export { verdictHtml } from "./verdict-html.ts";
+export { oneLine } from "./sentences.ts";

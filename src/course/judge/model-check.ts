@@ -6,7 +6,7 @@ import {
   type Model,
   type Report,
 } from "../../engine/check/index.ts";
-import type { Phrasebook, Vocabulary } from "../../protocols/core/index.ts";
+import type { Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
 import { counterexample } from "../verify/counterexample.ts";
 import { unsafeRun, type FailingRun, type Finding } from "./exercise.ts";
 import { capitalised } from "./sentences.ts";
@@ -18,7 +18,10 @@ const maxStates = 400_000;
 /**
  * Explores all runs of a model that contains a solution. Returns a shortest violation, or a goal that no run reaches, or null.
  */
-export function modelCheck<V extends Vocabulary>(model: Model<V>, phrases?: Phrasebook<V>): Finding | null {
+export function modelCheck<V extends ProtocolTypes>(
+  model: Model<V>,
+  phrases?: Phrasebook<V>,
+): Finding | null {
   const report = explored(model);
   if (report instanceof StepFault) {
     const why = report.cause instanceof Error ? report.cause.message : report.detail;
@@ -42,7 +45,7 @@ export function modelCheck<V extends Vocabulary>(model: Model<V>, phrases?: Phra
  * A valid answer can still make no sense, such as a message to a node that does not exist. If the solution does not treat all
  * acceptors alike, the search runs again without symmetry reduction.
  */
-function explored<V extends Vocabulary>(model: Model<V>): Report<V> | StepFault {
+function explored<V extends ProtocolTypes>(model: Model<V>): Report<V> | StepFault {
   try {
     // A sandboxed solution has time limits, which need a clock.
     return explore(model, { states: maxStates, surroundings: "not watched" });
@@ -53,12 +56,12 @@ function explored<V extends Vocabulary>(model: Model<V>): Report<V> | StepFault 
   }
 }
 
-function withoutSymmetry<V extends Vocabulary>(model: Model<V>): Model<V> {
+function withoutSymmetry<V extends ProtocolTypes>(model: Model<V>): Model<V> {
   const { symmetry: _, ...rest } = model;
   return rest;
 }
 
-function failingRun<V extends Vocabulary>(
+function failingRun<V extends ProtocolTypes>(
   model: Model<V>,
   violation: Parameters<typeof counterexample<V>>[1],
   phrases?: Phrasebook<V>,

@@ -1,10 +1,10 @@
-import { inWords } from "../../protocols/core/index.ts";
+import { formatData } from "../../protocols/core/index.ts";
 import { revived } from "./plain-data.ts";
 import { literal } from "./literal.ts";
 
 /** Data as text for a sentence, shortened if it is long. */
 export function show(data: unknown, maxLength = 240): string {
-  const text = inWords(revived(data));
+  const text = formatData(revived(data));
   return text.length > maxLength ? `${text.slice(0, maxLength)} …` : text;
 }
 

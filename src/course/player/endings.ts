@@ -1,4 +1,4 @@
-import { formatDuration, sameData, type Vocabulary } from "../../protocols/core/index.ts";
+import { formatDuration, sameData, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { problemIn, type Decided, type Run } from "../../engine/sim/index.ts";
 import { defaultLabels, abbreviateList, valueIn, labelsFromPhrases } from "../figures/words.ts";
 import type { Ending } from "../figures/playback/data.ts";
@@ -9,7 +9,7 @@ import { formatList } from "../../text/index.ts";
  *
  * @param baseline - The run in which every node follows the protocol, used to report what the learner's choice cost.
  */
-export function endingOf<V extends Vocabulary>(run: Run<V>, phrases: object, baseline?: Run<V>): Ending {
+export function endingOf<V extends ProtocolTypes>(run: Run<V>, phrases: object, baseline?: Run<V>): Ending {
   const { decisions, trace, explanation } = run;
   const problem = problemIn(run);
   if (problem !== null) return { verdict: "broken", text: asSentence(problem) };
@@ -36,7 +36,7 @@ export function endingOf<V extends Vocabulary>(run: Run<V>, phrases: object, bas
 }
 
 /** Summarises a replicated log by whether and when its clients got responses. Null if no responses are expected. */
-function endingOfLog<V extends Vocabulary>(
+function endingOfLog<V extends ProtocolTypes>(
   { decisions, trace }: Run<V>,
   baseline: readonly Decided<V>[],
 ): Ending | null {
@@ -60,7 +60,7 @@ function endingOfLog<V extends Vocabulary>(
 }
 
 /** The responses to clients' commands and reads, which all replicated logs report as `decide` effects. */
-const responsesIn = <V extends Vocabulary>(decisions: readonly Decided<V>[]) =>
+const responsesIn = <V extends ProtocolTypes>(decisions: readonly Decided<V>[]) =>
   decisions.flatMap(({ at, decision }) => {
     const [{ kind }, client] = [Object(decision) as { readonly kind?: unknown }, clientOf(decision)];
     return (kind === "answered" || kind === "read") && client !== undefined ? [{ at, client }] : [];
@@ -72,7 +72,7 @@ function clientOf(data: unknown): number | undefined {
 }
 
 /** Describes a unanimous outcome: `All 3 decide: drains.` */
-function oneDecision<V extends Vocabulary>(
+function oneDecision<V extends ProtocolTypes>(
   decisions: readonly Decided<V>[],
   names: readonly string[],
   phrases: object,
@@ -99,7 +99,7 @@ const listOf = (names: readonly string[]): string =>
   names.length > 4 ? abbreviateList(names, 4) : formatList(names);
 
 /** Lists up to three decisions: `Bandra answers its client: paid; Kurla answers its client: refused.` */
-function severalDecisions<V extends Vocabulary>(
+function severalDecisions<V extends ProtocolTypes>(
   decisions: readonly Decided<V>[],
   names: readonly string[],
   phrases: object,

@@ -1,4 +1,4 @@
-import { type NodeId, type Phrasebook, unchanged, type Vocabulary } from "../../protocols/core/index.ts";
+import { type NodeId, type Phrasebook, unchanged, type ProtocolTypes } from "../../protocols/core/index.ts";
 import type { StepTaken, Trace, TraceEvent } from "../../engine/sim/index.ts";
 import type { Playback } from "../figures/playback/data.ts";
 import { initialCard, type TracedRun, stepsOf } from "./steps.ts";
@@ -10,7 +10,7 @@ export const maxLanes = 7;
 /**
  * Selects the nodes to draw. In a large cluster, it picks the requested nodes and those with the most notable events.
  */
-export function selectLanes<V extends Vocabulary>(
+export function selectLanes<V extends ProtocolTypes>(
   { names, events }: Trace<V>,
   requested: readonly string[] = [],
 ): readonly NodeId[] {
@@ -57,7 +57,7 @@ export function selectLanes<V extends Vocabulary>(
  * Projects a run onto one node, up to and including the input of the given step. The result has only that node's
  * events, timed by its local clock, and omits its response to the last input.
  */
-export function localView<V extends Vocabulary>(
+export function localView<V extends ProtocolTypes>(
   { trace, steps }: TracedRun<V>,
   { node, event: last }: StepTaken<V>,
 ): TracedRun<V> {
@@ -92,7 +92,7 @@ const seenKinds: ReadonlySet<TraceEvent["kind"]> = new Set([
 ] as const);
 
 /** Builds the playback of a node's local view. It depends only on `seen`, so other nodes' state cannot leak into it. */
-export function localPlayback<V extends Vocabulary>(
+export function localPlayback<V extends ProtocolTypes>(
   seen: TracedRun<V>,
   you: NodeId,
   phrases: Partial<Phrasebook<V>>,
@@ -123,7 +123,7 @@ export function localPlayback<V extends Vocabulary>(
 }
 
 /** The nodes to draw in a local view: all of a small cluster, or else the first few that the node communicated with. */
-function knownNodes<V extends Vocabulary>(you: NodeId, { trace }: TracedRun<V>): readonly NodeId[] {
+function knownNodes<V extends ProtocolTypes>(you: NodeId, { trace }: TracedRun<V>): readonly NodeId[] {
   const all = [...trace.names.keys()];
   if (all.length <= maxLanes) return all;
   const met = trace.events.flatMap((event) =>

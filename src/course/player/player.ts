@@ -1,4 +1,4 @@
-import type { Name, NodeId, Phrasebook, Protocol, Time, Vocabulary } from "../../protocols/core/index.ts";
+import type { Name, NodeId, Phrasebook, Protocol, Time, ProtocolTypes } from "../../protocols/core/index.ts";
 import { originOf, type Origin, type Run, type StepTaken, type Trace } from "../../engine/sim/index.ts";
 import { withDisplay } from "../figures/index.ts";
 import type { Ending, Move, Playback } from "../figures/playback/data.ts";
@@ -9,10 +9,10 @@ import { endingOf } from "./endings.ts";
 import { selectLanes, maxLanes, localPlayback, localView } from "./local-view.ts";
 import { initialCard, stepsOf, type TracedRun, type Step, type StepOptions } from "./steps.ts";
 import { Store } from "./store.ts";
-import { findPointOfNoReturn } from "./too-late.ts";
+import { findPointOfNoReturn } from "./point-of-no-return.ts";
 import { choicesFor, withDeviation, matchesInput, describeDeviation, type Choice } from "./turns.ts";
 
-export interface PlayerOptions<V extends Vocabulary> {
+export interface PlayerOptions<V extends ProtocolTypes> {
   /** One sentence that says what the run shows or what goes wrong in it. */
   readonly title: string;
   /** The names of the nodes to draw. Default: the most relevant ones. */
@@ -51,7 +51,7 @@ export interface PlayerView {
  * @example
  * show(player(run, { title: "One proposer and no faults" }));
  */
-export function player<V extends Vocabulary>(
+export function player<V extends ProtocolTypes>(
   run: Pick<Run<V>, "trace"> | Trace<V>,
   options: PlayerOptions<V>,
 ): PlayerView {
@@ -63,7 +63,7 @@ export function player<V extends Vocabulary>(
 }
 
 /** Builds the player's data without attaching display hooks. */
-export function playbackOf<V extends Vocabulary>(trace: Trace<V>, options: PlayerOptions<V>): Playback {
+export function playbackOf<V extends ProtocolTypes>(trace: Trace<V>, options: PlayerOptions<V>): Playback {
   return new PlaybackBuilder(trace, options).build();
 }
 
@@ -77,7 +77,7 @@ interface DraftSituation {
 }
 
 /** A step at which the learner is asked to choose. */
-interface Question<V extends Vocabulary> {
+interface Question<V extends ProtocolTypes> {
   readonly situation: DraftSituation;
   readonly seen: Playback;
   readonly taken: StepTaken<V>;
@@ -85,7 +85,7 @@ interface Question<V extends Vocabulary> {
 }
 
 /** A run with the state transitions of its nodes. `run` and `protocol` are null if only a trace is available. */
-interface RecordedRun<V extends Vocabulary> extends TracedRun<V> {
+interface RecordedRun<V extends ProtocolTypes> extends TracedRun<V> {
   readonly run: Run<V> | null;
   readonly protocol: Protocol<V> | null;
 }
@@ -96,7 +96,7 @@ interface RecordedRun<V extends Vocabulary> extends TracedRun<V> {
  *
  * Invariant: the simulator is deterministic, so a branch shares the baseline's events up to the step in question.
  */
-class PlaybackBuilder<V extends Vocabulary> {
+class PlaybackBuilder<V extends ProtocolTypes> {
   readonly #options: PlayerOptions<V>;
   readonly #origin: Origin<V> | null;
   readonly #baseline: RecordedRun<V>;
@@ -288,7 +288,7 @@ class PlaybackBuilder<V extends Vocabulary> {
 }
 
 /** Reruns a simulation with the given protocol and records every state transition. */
-function recordRun<V extends Vocabulary>(origin: Origin<V>, protocol: Protocol<V>): RecordedRun<V> {
+function recordRun<V extends ProtocolTypes>(origin: Origin<V>, protocol: Protocol<V>): RecordedRun<V> {
   const steps: StepTaken<V>[] = [];
   const change = { onStep: (step: StepTaken<V>): void => void steps.push(step) };
   const run = origin.repeat(protocol === origin.protocol ? change : { ...change, protocol });

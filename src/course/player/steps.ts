@@ -1,12 +1,12 @@
 import {
-  inWords,
+  formatData,
   type NodeId,
   type Phrasebook,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { tell, type StepTaken, type Trace, type TraceEvent } from "../../engine/sim/index.ts";
-import type { NodeSeen } from "../figures/playback/cards.ts";
+import type { NodeSnapshot } from "../figures/playback/cards.ts";
 import type { Move, Sent } from "../figures/playback/data.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
 import { defaultLabels, kindOf, labelsFromPhrases } from "../figures/words.ts";
@@ -15,7 +15,7 @@ import type { Store } from "./store.ts";
 import { lastWrite } from "./turns.ts";
 
 /** A trace with the state transitions of its nodes. `steps` is empty if only the trace is available. */
-export interface TracedRun<V extends Vocabulary> {
+export interface TracedRun<V extends ProtocolTypes> {
   readonly trace: Trace<V>;
   readonly steps: readonly StepTaken<V>[];
 }
@@ -27,7 +27,7 @@ export interface Step {
   readonly event: number;
 }
 
-export interface StepOptions<V extends Vocabulary> {
+export interface StepOptions<V extends ProtocolTypes> {
   readonly store: Store<V>;
   readonly phrases: Partial<Phrasebook<V>>;
   /** The lane of each node that is drawn. */
@@ -47,12 +47,15 @@ export interface StepOptions<V extends Vocabulary> {
  * Invariant: skipped events still update the node states, and the change appears on the card of a step that is shown.
  * For example, a proposer's prepare request to itself gets no step, but the step that sent it shows the promise.
  */
-export function stepsOf<V extends Vocabulary>(run: TracedRun<V>, options: StepOptions<V>): readonly Step[] {
+export function stepsOf<V extends ProtocolTypes>(
+  run: TracedRun<V>,
+  options: StepOptions<V>,
+): readonly Step[] {
   return new StepBuilder(run, options).all();
 }
 
 /** The card of a node before its first step. */
-export function initialCard<V extends Vocabulary>(
+export function initialCard<V extends ProtocolTypes>(
   { steps }: TracedRun<V>,
   node: NodeId,
   store: Store<V>,
@@ -64,11 +67,11 @@ export function initialCard<V extends Vocabulary>(
   return store.card({ isUp: true, state: transition.state, disk: lastWrite(transition)?.value ?? found });
 }
 
-class StepBuilder<V extends Vocabulary> {
+class StepBuilder<V extends ProtocolTypes> {
   readonly #run: TracedRun<V>;
   readonly #options: StepOptions<V>;
   readonly #taken: ReadonlyMap<number, StepTaken<V>>;
-  readonly #nodes: NodeSeen<V>[];
+  readonly #nodes: NodeSnapshot<V>[];
   readonly #steps: Step[] = [];
   /** The index just past the events of the last narrated input or fault. */
   #lastEnd = 0;
@@ -165,7 +168,7 @@ class StepBuilder<V extends Vocabulary> {
     }
   }
 
-  #after(before: NodeSeen<V>, event: TraceEvent<V>, index: number): NodeSeen<V> {
+  #after(before: NodeSnapshot<V>, event: TraceEvent<V>, index: number): NodeSnapshot<V> {
     switch (event.kind) {
       case "start":
       case "deliver":
@@ -273,7 +276,7 @@ class StepBuilder<V extends Vocabulary> {
 /**
  * Whether a node persists state and replies, as for a promise or a vote. This is shown even if the sender is not drawn.
  */
-const isBindingAnswer = <V extends Vocabulary>(first: TraceEvent<V>, effects: readonly TraceEvent<V>[]) =>
+const isBindingAnswer = <V extends ProtocolTypes>(first: TraceEvent<V>, effects: readonly TraceEvent<V>[]) =>
   first.kind === "deliver" &&
   first.from !== first.node &&
   effects.some(({ kind }) => kind === "persist") &&
@@ -281,7 +284,7 @@ const isBindingAnswer = <V extends Vocabulary>(first: TraceEvent<V>, effects: re
 
 const formatRequest = (request: unknown): string => {
   const value = Object(request) as Readonly<Record<string, unknown>>;
-  return typeof value["value"] === "string" ? `for ${value["value"]}` : inWords(request).slice(0, 30);
+  return typeof value["value"] === "string" ? `for ${value["value"]}` : formatData(request).slice(0, 30);
 };
 
 const kinds: Partial<Record<TraceEvent["kind"], Move["kind"]>> = {

@@ -1,13 +1,13 @@
-import type { Name, Phrasebook, Vocabulary } from "../../protocols/core/index.ts";
+import type { Name, Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
 import { carriedValue, defaultLabels, kindOf, shortened, labelsFromPhrases } from "../figures/words.ts";
-import { cardOf, type NodeSeen } from "../figures/playback/cards.ts";
+import { cardOf, type NodeSnapshot } from "../figures/playback/cards.ts";
 import type { Letter, PlayerCard } from "../figures/playback/data.ts";
 
 /** Longer values get no colour, since readers would not scan the text for them. */
 const maxValueLength = 24;
 
 /** Interns the cards, messages and values of a playback: each is stored once and referred to by its index. */
-export class Store<V extends Vocabulary> {
+export class Store<V extends ProtocolTypes> {
   readonly cards: PlayerCard[] = [];
   readonly letters: Letter[] = [];
   readonly values: string[] = [];
@@ -28,7 +28,7 @@ export class Store<V extends Vocabulary> {
         : defaultLabel(message);
   }
 
-  card(snapshot: NodeSeen<V>): number {
+  card(snapshot: NodeSnapshot<V>): number {
     return this.#intern(this.cards, cardOf(snapshot, this.#phrases, this.#name));
   }
 

@@ -7,13 +7,13 @@ import {
   sameData,
   type Transition,
   unchanged,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { deedsOf, isLike, type Like, type StepTaken } from "../../engine/sim/index.ts";
 import type { Turn } from "../scenarios/scene.ts";
 
 /** Describes what a correct node would have done in this step, or returns null if the node did exactly that. */
-export function describeDeviation<V extends Vocabulary>(
+export function describeDeviation<V extends ProtocolTypes>(
   { node, before, input, context, transition }: StepTaken<V>,
   rules: Protocol<V>,
   phrases: Partial<Phrasebook<V>>,
@@ -29,7 +29,7 @@ export function describeDeviation<V extends Vocabulary>(
 }
 
 /** A clause that says how a correct node's disk write would differ; empty if it would not. */
-function writesInstead<V extends Vocabulary>(
+function writesInstead<V extends ProtocolTypes>(
   right: Transition<V>,
   done: Transition<V>,
   { card }: Partial<Phrasebook<V>>,
@@ -46,18 +46,18 @@ function writesInstead<V extends Vocabulary>(
 }
 
 /** The last write of a step. */
-export const lastWrite = <V extends Vocabulary>({ effects }: Transition<V>) =>
+export const lastWrite = <V extends ProtocolTypes>({ effects }: Transition<V>) =>
   effects.findLast((effect) => effect.kind === "persist");
 
 /** An option offered to the learner. `isRule` marks the one that the protocol prescribes. */
-export interface Choice<V extends Vocabulary> {
+export interface Choice<V extends ProtocolTypes> {
   readonly label: string;
   readonly transition: Transition<V>;
   readonly isRule: boolean;
 }
 
 /** Lists the options for a turn. @throws RangeError if two of them have the same label or the same transition. */
-export function choicesFor<V extends Vocabulary>(
+export function choicesFor<V extends ProtocolTypes>(
   { node, before: state, input, context, transition }: StepTaken<V>,
   { choices = {}, right }: Turn<V>,
   protocol: Protocol<V>,
@@ -94,7 +94,7 @@ export function choicesFor<V extends Vocabulary>(
 
 const doNothing = "Do nothing";
 
-const isSame = <V extends Vocabulary>(choice: Transition<V>, other: Transition<V>): boolean =>
+const isSame = <V extends ProtocolTypes>(choice: Transition<V>, other: Transition<V>): boolean =>
   sameData(choice.state, other.state) && sameData(choice.effects, other.effects);
 
 /**
@@ -116,7 +116,7 @@ const baseForm = (verb: string): string =>
     .replace(/(?<=[^s])s$/, "");
 
 /** Shuffles choices by the FNV-1a hash of their labels, so that the order is stable but does not reveal the answer. */
-function shuffleByLabel<V extends Vocabulary>(choices: readonly Choice<V>[]): readonly Choice<V>[] {
+function shuffleByLabel<V extends ProtocolTypes>(choices: readonly Choice<V>[]): readonly Choice<V>[] {
   const weight = ({ label }: Choice<V>): number => {
     let hash = 2166136261;
     for (const letter of label) hash = Math.imul(hash ^ letter.codePointAt(0)!, 16777619);
@@ -126,7 +126,7 @@ function shuffleByLabel<V extends Vocabulary>(choices: readonly Choice<V>[]): re
 }
 
 /** Wraps a protocol so that one node takes a different transition in one step. */
-export function withDeviation<V extends Vocabulary>(
+export function withDeviation<V extends ProtocolTypes>(
   protocol: Protocol<V>,
   { node, before, input }: StepTaken<V>,
   transition: Transition<V>,
@@ -142,7 +142,7 @@ export function withDeviation<V extends Vocabulary>(
 }
 
 /** Whether an input matches a turn's `on` pattern. */
-export function matchesInput(input: Input<Vocabulary>, on: Like | string): boolean {
+export function matchesInput(input: Input<ProtocolTypes>, on: Like | string): boolean {
   switch (input.kind) {
     case "timer":
       return input.timer === on;

@@ -8,7 +8,7 @@ import {
   type NodeId,
   type Protocol,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { paxosCommit } from "../../protocols/paxos-commit/index.ts";
 import { agreementOn } from "../../protocols/properties/index.ts";
@@ -63,7 +63,7 @@ export interface CommitCosts {
 }
 
 /** The types that two-phase commit and Paxos Commit share. */
-interface CommitTypes extends Vocabulary {
+interface CommitTypes extends ProtocolTypes {
   readonly message: { readonly kind: string; readonly ballot?: unknown };
   readonly request: { readonly kind: "propose"; readonly value: string };
   readonly decision: { readonly outcome: "commit" | "abort"; readonly value: string };

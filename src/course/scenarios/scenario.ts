@@ -1,8 +1,8 @@
-import { groupedBy, type NodeId, type Vocabulary } from "../../protocols/core/index.ts";
+import { groupedBy, type NodeId, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { simulate, type Run, type Setup, type Trace, type TraceEvent } from "../../engine/sim/index.ts";
 
 /** A named, repeatable run: options in, a trace and a summary out. */
-export interface Scenario<Options extends SeededOptions, V extends Vocabulary, Summary> {
+export interface Scenario<Options extends SeededOptions, V extends ProtocolTypes, Summary> {
   /** The name on the command line, such as `bmc-meeting`. */
   readonly name: string;
   /** The title of its figures. */
@@ -17,7 +17,7 @@ export interface SeededOptions {
 }
 
 /** The result of a scenario. */
-export interface Story<V extends Vocabulary, Summary> {
+export interface Story<V extends ProtocolTypes, Summary> {
   readonly title: string;
   readonly trace: Trace<V>;
   readonly summary: Summary;
@@ -27,7 +27,7 @@ export interface Story<V extends Vocabulary, Summary> {
 }
 
 /** A declarative scenario: the simulator's setup without a seed, and a function that summarises the run. */
-interface ScenarioSetup<V extends Vocabulary, Summary> extends Omit<Setup<V>, "seed">, Labels {
+interface ScenarioSetup<V extends ProtocolTypes, Summary> extends Omit<Setup<V>, "seed">, Labels {
   readonly summary: (run: Run<V>) => Summary;
 }
 
@@ -35,15 +35,15 @@ interface ScenarioSetup<V extends Vocabulary, Summary> extends Omit<Setup<V>, "s
  * The result of a scenario that runs the simulator itself, for example to search for a seed or to compare
  * runs.
  */
-interface CompletedRun<V extends Vocabulary, Summary> extends Labels {
+interface CompletedRun<V extends ProtocolTypes, Summary> extends Labels {
   readonly run: Run<V>;
   readonly summary: Summary;
 }
 
 /** By default the title is the scenario's, and each node is in a group by itself. */
-type Labels = Partial<Pick<Story<Vocabulary, unknown>, "title" | "groupOf">>;
+type Labels = Partial<Pick<Story<ProtocolTypes, unknown>, "title" | "groupOf">>;
 
-interface ScenarioData<Options extends SeededOptions, V extends Vocabulary, Summary> extends Omit<
+interface ScenarioData<Options extends SeededOptions, V extends ProtocolTypes, Summary> extends Omit<
   Scenario<Options, V, Summary>,
   "run"
 > {
@@ -55,7 +55,7 @@ interface ScenarioData<Options extends SeededOptions, V extends Vocabulary, Summ
  * Defines a scenario. Its types are inferred from the variable's annotation: `const name: Scenario<Options,
  * V, Summary> = scenario(…)`.
  */
-export function scenario<Options extends SeededOptions, V extends Vocabulary, Summary>({
+export function scenario<Options extends SeededOptions, V extends ProtocolTypes, Summary>({
   story,
   ...metadata
 }: NoInfer<ScenarioData<Options, V, Summary>>): Scenario<Options, V, Summary> {
@@ -72,7 +72,7 @@ export function scenario<Options extends SeededOptions, V extends Vocabulary, Su
   };
 }
 
-function play<V extends Vocabulary, Summary>(
+function play<V extends ProtocolTypes, Summary>(
   { title: _title, groupOf: _groupOf, summary, ...setup }: ScenarioSetup<V, Summary>,
   seed: number,
 ): CompletedRun<V, Summary> {
@@ -86,7 +86,7 @@ export interface MessageCounts {
   readonly dropped: number;
 }
 
-export function countMessages<V extends Vocabulary & { readonly message: { readonly kind: string } }>(
+export function countMessages<V extends ProtocolTypes & { readonly message: { readonly kind: string } }>(
   trace: Trace<V>,
 ): MessageCounts {
   const sent = Object.fromEntries(tally(sentIn(trace).map(({ message }) => message.kind)));
@@ -121,7 +121,7 @@ export function firstSeed(
 }
 
 /** The result of running one scenario with many seeds. */
-export interface SeedSearch<V extends Vocabulary, Summary> {
+export interface SeedSearch<V extends ProtocolTypes, Summary> {
   readonly runs: number;
   /** The seeds for which a property failed. */
   readonly failingSeeds: readonly number[];
@@ -130,7 +130,7 @@ export interface SeedSearch<V extends Vocabulary, Summary> {
 }
 
 /** Runs a scenario with seeds 1 to `seeds`, and collects the runs that violate a property. */
-export function searchSeeds<Options extends SeededOptions, V extends Vocabulary, Summary>(
+export function searchSeeds<Options extends SeededOptions, V extends ProtocolTypes, Summary>(
   scenario: Scenario<Options, V, Summary>,
   seeds: number,
   options: Partial<Options> = {},
@@ -155,10 +155,10 @@ export const sumOf = <T>(items: readonly T[], valueOf: (item: T) => number): num
 export const tally = (strings: readonly string[]): readonly (readonly [string, number])[] =>
   [...groupedBy(strings, (text) => text)].map(([text, all]) => [text, all.length]);
 
-type SendEvent<V extends Vocabulary> = TraceEvent<V> & { readonly kind: "send" };
+type SendEvent<V extends ProtocolTypes> = TraceEvent<V> & { readonly kind: "send" };
 
 /** The send events of a trace. */
-export const sentIn = <V extends Vocabulary>({ events }: Pick<Trace<V>, "events">): SendEvent<V>[] =>
+export const sentIn = <V extends ProtocolTypes>({ events }: Pick<Trace<V>, "events">): SendEvent<V>[] =>
   events.filter((event): event is SendEvent<V> => event.kind === "send");
 
 /** @throws RangeError for an unknown name. */

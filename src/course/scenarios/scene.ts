@@ -6,10 +6,10 @@ import type {
   Phrasebook,
   Property,
   Protocol,
-  Service,
+  StateMachine,
   Time,
   Transition,
-  Vocabulary,
+  ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import type { LogLens } from "../../protocols/properties/index.ts";
 import { simulate, type Like, type Run, type Setup } from "../../engine/sim/index.ts";
@@ -26,7 +26,7 @@ import { committee } from "./wards.ts";
  *
  * Invariant: `run` is what happens when the learner chooses the protocol's step at every turn.
  */
-export interface Scene<V extends Vocabulary> {
+export interface Scene<V extends ProtocolTypes> {
   readonly run: Run<V>;
   readonly title: string;
   /** The nodes that get a lane in the diagram. Default: those involved in the run. */
@@ -42,7 +42,7 @@ export interface Scene<V extends Vocabulary> {
 }
 
 /** A step in which the learner decides what the node does. */
-export interface Turn<V extends Vocabulary> {
+export interface Turn<V extends ProtocolTypes> {
   /**
    * Pauses at an input that matches this pattern, such as `{ kind: "prepare" }`. A string matches a timer by
    * name.
@@ -61,21 +61,21 @@ export interface Turn<V extends Vocabulary> {
 }
 
 /** An alternative step: either another protocol's step, or a function that modifies the real one. */
-export type OtherStep<V extends Vocabulary> =
+export type OtherStep<V extends ProtocolTypes> =
   | Pick<Protocol<V>, "step">
   | ((moment: Moment<V>) => Transition<V>);
 
-export interface Moment<V extends Vocabulary> {
+export interface Moment<V extends ProtocolTypes> {
   readonly state: V["state"];
   readonly input: Input<V>;
   /** Runs the real protocol's step, by default on this state and input. */
   readonly step: (state?: V["state"], input?: Input<V>) => Transition<V>;
 }
 
-type HasMessageKind = Vocabulary & { readonly message: { readonly kind: string } };
+type HasMessageKind = ProtocolTypes & { readonly message: { readonly kind: string } };
 
 /** Wraps a protocol so that only the effects that satisfy `isKept` take place. */
-export const filterEffects = <V extends Vocabulary>(
+export const filterEffects = <V extends ProtocolTypes>(
   isKept: (effect: Effect<V>, self: NodeId) => boolean,
   protocol: Protocol<V>,
 ): Protocol<V> => ({
@@ -93,7 +93,7 @@ export const withoutMessages = <V extends HasMessageKind>(
 ): Protocol<V> =>
   filterEffects((effect) => effect.kind !== "send" || !kinds.includes(effect.message.kind), protocol);
 
-export interface StartingState<V extends Vocabulary> extends ClusterSnapshot<V> {
+export interface StartingState<V extends ProtocolTypes> extends ClusterSnapshot<V> {
   /** For each node, the timers that are pending at the start, and how soon each fires. */
   readonly pendingTimers?: Readonly<Partial<Record<NodeId, Partial<Record<V["timer"], Time>>>>>;
   /** The time on the nodes' clocks at the start. */
@@ -104,7 +104,7 @@ export interface StartingState<V extends Vocabulary> extends ClusterSnapshot<V> 
  * Wraps a protocol so that its nodes start from the given states, disks and timers. A node that restarts
  * later recovers from its disk as usual.
  */
-export function startingFrom<V extends Vocabulary>(
+export function startingFrom<V extends ProtocolTypes>(
   protocol: Protocol<V>,
   { states, disks, pendingTimers = {}, clock = 0 }: StartingState<V>,
 ): Protocol<V> {
@@ -135,7 +135,7 @@ export function startingFrom<V extends Vocabulary>(
  * A fund that starts at 500 crore. Its commands are readable strings, such as `pay 120` or `how much is
  * left?`
  */
-export const till: Service<number, string, string> = {
+export const till: StateMachine<number, string, string> = {
   name: "till",
   initial: 500,
   apply(balance, command) {
@@ -155,7 +155,7 @@ export const tillRequest = (client: number, command: string): Execute<string> =>
   command,
 });
 
-export interface Till extends Vocabulary {
+export interface Till extends ProtocolTypes {
   readonly request: { readonly kind: string; readonly client?: number; readonly command?: string };
   readonly decision: { readonly kind: string; readonly client?: number; readonly result?: string };
 }
@@ -201,7 +201,7 @@ interface Applied {
 }
 
 /** Log agreement with a message for learners: no two nodes apply different commands at the same position. */
-export function sameLog<V extends Vocabulary>(
+export function sameLog<V extends ProtocolTypes>(
   lens: LogLens<V>,
   position: { readonly name: "Slot" | "Index"; readonly first: 0 | 1 },
 ): Property<V, { readonly log: Readonly<Record<number, Applied>>; readonly problem: string | null }> {
@@ -235,12 +235,12 @@ export function sameLog<V extends Vocabulary>(
  * The arguments of `player(...turn)`. They are defined here rather than in the lesson, where the code would
  * give away the answer.
  */
-export type YourTurn<V extends Vocabulary> = readonly [run: Run<V>, options: Omit<Scene<V>, "run">];
+export type YourTurn<V extends ProtocolTypes> = readonly [run: Run<V>, options: Omit<Scene<V>, "run">];
 
 /**
  * Runs `setup`, and returns a protocol whose nodes start in its final states. Pending timers are discarded.
  */
-export function resumed<V extends Vocabulary>(
+export function resumed<V extends ProtocolTypes>(
   setup: Setup<V> & { readonly untilTime: Time },
   protocol = setup.protocol,
 ): Protocol<V> {

@@ -3,7 +3,7 @@ import {
   type Duration,
   type NodeId,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import {
   simulate,
@@ -74,7 +74,7 @@ export const pause = (node: NodeId, at: Time = 0): At<NodeFault> => ({ at, actio
 export const resume = (node: NodeId, at: Time): At<NodeFault> => ({ at, action: { kind: "resume", node } });
 
 /** The node crashes in the middle of a step, just before it sends its first message of this kind. */
-export const crashBeforeSending = <V extends Vocabulary & { readonly message: { readonly kind: string } }>(
+export const crashBeforeSending = <V extends ProtocolTypes & { readonly message: { readonly kind: string } }>(
   node: NodeId,
   kind: V["message"]["kind"],
 ): CrashBefore<V> => ({ node, effect: (effect) => effect.kind === "send" && effect.message.kind === kind });
@@ -110,7 +110,7 @@ export function withSlowLinks(
 export const never = milliseconds(10_000);
 
 /** Simulates the first `count` nodes of the committee, by default with seed 1 on `steadyNetwork`. */
-export const simulateCommittee = <V extends Vocabulary>(
+export const simulateCommittee = <V extends ProtocolTypes>(
   count: number,
   setup: Pick<Setup<V>, "protocol"> & Partial<Setup<V>>,
 ): Run<V> => simulate<V>({ nodes: committee.slice(0, count), seed: 1, network: steadyNetwork, ...setup });

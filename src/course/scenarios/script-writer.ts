@@ -7,13 +7,13 @@ import {
   type Protocol,
   type ScriptAction,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 
 /** The virtual time between two actions of a script. */
 export const pace: Duration = milliseconds(10);
 
-interface InFlight<V extends Vocabulary> {
+interface InFlight<V extends ProtocolTypes> {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: V["message"];
@@ -29,7 +29,7 @@ interface InFlight<V extends Vocabulary> {
  *
  * Invariant: every message that was sent is either delivered or dropped in `script`, or still in flight.
  */
-export class ScriptWriter<V extends Vocabulary> {
+export class ScriptWriter<V extends ProtocolTypes> {
   readonly script: ScriptAction<V>[] = [];
   readonly #protocol: Protocol<V>;
   readonly #clock: Time;
@@ -128,7 +128,7 @@ export class ScriptWriter<V extends Vocabulary> {
 }
 
 /** The in-memory state and the disk of each node. */
-export interface ClusterSnapshot<V extends Vocabulary> {
+export interface ClusterSnapshot<V extends ProtocolTypes> {
   readonly states: readonly V["state"][];
   readonly disks: readonly (V["persisted"] | null)[];
 }

@@ -6,9 +6,9 @@ import type {
   NodeId,
   Protocol,
   Time,
-  Vocabulary,
+  ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import type { Durable, Message, MultiPaxos, NodeState } from "../../protocols/multi-paxos/index.ts";
+import type { PersistentState, Message, MultiPaxos, NodeState } from "../../protocols/multi-paxos/index.ts";
 import type { Run, TraceEvent } from "../../engine/sim/index.ts";
 
 /**
@@ -20,9 +20,9 @@ export interface GroupMessage<S, C, R> {
 }
 
 /** The types of a Paxos group that is embedded in a larger node and shares its timers and disk. */
-interface GroupVocabulary<S, C, R> extends Vocabulary {
+interface GroupVocabulary<S, C, R> extends ProtocolTypes {
   readonly message: GroupMessage<S, C, R>;
-  readonly persisted: Durable<S, C, R>;
+  readonly persisted: PersistentState<S, C, R>;
   readonly timer: MultiPaxos<S, C, R>["timer"];
   readonly decision: never;
 }
@@ -75,7 +75,7 @@ export const withCall = <State extends { readonly caller: unknown }, Called, con
  *
  * @param after - The items that the node holds after an event, or null if the event does not affect them.
  */
-export function spansOf<V extends Vocabulary, Item>(
+export function spansOf<V extends ProtocolTypes, Item>(
   node: NodeId,
   { trace, endedAt }: Run<V>,
   after: (event: TraceEvent<V>) => readonly Item[] | null,

@@ -21,7 +21,7 @@ import {
   type Script,
   type ScriptAction,
   type StepSeen,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
 import { judgesCalls, type JudgedCalls } from "../../protocols/properties/index.ts";
@@ -39,7 +39,7 @@ import { phrasesOf } from "./story.ts";
 import { timingOf, type Timing } from "./timing.ts";
 
 /** A run that violates a property, in forms that can be read, drawn, replayed and turned into a test. */
-export interface Counterexample<V extends Vocabulary> {
+export interface Counterexample<V extends ProtocolTypes> {
   readonly property: string;
   /** What is wrong, in one sentence. */
   readonly problem: string;
@@ -71,7 +71,7 @@ export interface Counterexample<V extends Vocabulary> {
  * Replays a violation in the simulator and narrates it.
  * @throws ModelFault if the replay does not reproduce the violation.
  */
-export function counterexample<V extends Vocabulary>(
+export function counterexample<V extends ProtocolTypes>(
   model: Model<V>,
   violation: Violation<V>,
   phrases: Partial<Phrasebook<V>> | undefined = phrasesOf(model),
@@ -106,7 +106,7 @@ export function counterexample<V extends Vocabulary>(
 }
 
 /** Describes the drifting clocks, as in "Clocks that run 10 % slow: Ann." */
-function describeClocks<V extends Vocabulary>(model: Model<V>, script: Script<V>): string {
+function describeClocks<V extends ProtocolTypes>(model: Model<V>, script: Script<V>): string {
   const paces = pacesIn(model, script) ?? [];
   const share = `${Number(((model.time?.drift ?? 0) * 100).toPrecision(3))} %`;
   const nodeNames = (isThis: (pace: number) => boolean): string =>
@@ -120,7 +120,7 @@ function describeClocks<V extends Vocabulary>(model: Model<V>, script: Script<V>
   ].join(" ");
 }
 
-function stepsSeen<V extends Vocabulary>(
+function stepsSeen<V extends ProtocolTypes>(
   { trace }: Run<V>,
   story: readonly Sentence[],
 ): readonly StepSeen<V>[] {
@@ -151,7 +151,7 @@ export function lapOf({ from, rise }: Loop, length: number, story: readonly Sent
   };
 }
 
-export interface PlayedRun<V extends Vocabulary> extends Run<V> {
+export interface PlayedRun<V extends ProtocolTypes> extends Run<V> {
   /** If an action was impossible, a sentence that says why; the run then ends before that action. Otherwise null. */
   readonly impossible: string | null;
 }
@@ -162,7 +162,11 @@ export interface PlayedRun<V extends Vocabulary> extends Run<V> {
  *
  * @param loop where the cycle begins, if the end of the script repeats forever.
  */
-export function playIn<V extends Vocabulary>(model: Model<V>, script: Script<V>, loop?: Loop): PlayedRun<V> {
+export function playIn<V extends ProtocolTypes>(
+  model: Model<V>,
+  script: Script<V>,
+  loop?: Loop,
+): PlayedRun<V> {
   const { protocol, nodes, properties = [] } = model;
   const network = model.network?.kind === "set" ? ({ network: "set" } as const) : {};
   const written = script.map((action) => withOriginalKeyOrder(model, action));
@@ -177,7 +181,7 @@ export function playIn<V extends Vocabulary>(model: Model<V>, script: Script<V>,
 }
 
 /** Restores the model's key order in a request, because a script has its keys sorted. */
-function withOriginalKeyOrder<V extends Vocabulary>(
+function withOriginalKeyOrder<V extends ProtocolTypes>(
   { requests = [] }: Model<V>,
   action: ScriptAction<V>,
 ): ScriptAction<V> {
@@ -187,13 +191,13 @@ function withOriginalKeyOrder<V extends Vocabulary>(
 }
 
 /** Formats the result of {@link playIn} as plain text: the steps of the run, followed by any violation. */
-export function playedText<V extends Vocabulary>(run: PlayedRun<V>): string {
+export function playedText<V extends ProtocolTypes>(run: PlayedRun<V>): string {
   const story = storyLines(tellWithDuplicates(run.trace).map(({ text }) => text));
   return [...story, "", endingOf(run)].join("\n");
 }
 
 /** Summarises the outcome of a replay in one sentence. */
-export function endingOf<V extends Vocabulary>(run: PlayedRun<V>): string {
+export function endingOf<V extends ProtocolTypes>(run: PlayedRun<V>): string {
   const { violation, impossible } = run;
   if (violation !== null) return `Violated: ${violation.property}: ${problemIn(run)}.`;
   return impossible === null
@@ -205,7 +209,7 @@ export function endingOf<V extends Vocabulary>(run: PlayedRun<V>): string {
  * Adds the violations that the simulator cannot detect: false invariants, and `eventually` properties that stay
  * pending.
  */
-function withModelViolations<V extends Vocabulary>(
+function withModelViolations<V extends ProtocolTypes>(
   model: Model<V>,
   script: Script<V>,
   run: Run<V>,
@@ -224,14 +228,14 @@ function withModelViolations<V extends Vocabulary>(
   return violated(run, { property: property.name, problem });
 }
 
-const violated = <V extends Vocabulary>(run: Run<V>, broken: Broken): Run<V> => ({
+const violated = <V extends ProtocolTypes>(run: Run<V>, broken: Broken): Run<V> => ({
   ...run,
   ended: "violation",
   violation: { ...broken, seed: null, at: run.endedAt, events: run.trace.events.length },
 });
 
 /** Converts a trace event to an observation; null for faults and for setting a timer. */
-function observationIn<V extends Vocabulary>(event: TraceEvent<V>): Observation<V> | null {
+function observationIn<V extends ProtocolTypes>(event: TraceEvent<V>): Observation<V> | null {
   switch (event.kind) {
     case "deliver":
       return { kind: "message", from: event.from, message: event.message };

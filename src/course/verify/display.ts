@@ -1,6 +1,6 @@
 // Displays a search in a notebook: a progress line, followed by the verdict as HTML.
 import { ModelFault, StepFault, type Model, unlessInterrupted } from "../../engine/check/index.ts";
-import type { Phrasebook, Vocabulary } from "../../protocols/core/index.ts";
+import type { Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
 import type { JudgedCalls } from "../../protocols/properties/index.ts";
 import { historyTimeline, spaceTimeHtml } from "../figures/index.ts";
 import { verdictStyle } from "../figures/verdict-style.ts";
@@ -26,7 +26,7 @@ import {
  * A collapsed section of typical runs to show below a verdict, so that the user can check that the model does what they
  * meant.
  */
-export function typicalRunsHtml<V extends Vocabulary>(
+export function typicalRunsHtml<V extends ProtocolTypes>(
   model: Model<V>,
   phrases?: Partial<Phrasebook<V>>,
 ): string {
@@ -37,7 +37,7 @@ export function typicalRunsHtml<V extends Vocabulary>(
 const tooSlow =
   "Sampling typical runs took too long. <code>exampleRuns(model)</code> and <code>--runs</code> have no time limit.";
 
-function narrated<V extends Vocabulary>(model: Model<V>, phrases?: Partial<Phrasebook<V>>): string {
+function narrated<V extends ProtocolTypes>(model: Model<V>, phrases?: Partial<Phrasebook<V>>): string {
   try {
     const shouldStop = stopCondition({ seconds: followUpSeconds });
     const runs = unlessInterrupted(() => exampleRuns(model, phrases && { phrases }), shouldStop);
@@ -53,7 +53,7 @@ function narrated<V extends Vocabulary>(model: Model<V>, phrases?: Partial<Phras
  * The result as HTML, with the diagram and narration of any counterexample.
  * @param more extra markup to append, such as typical runs.
  */
-export function resultHtml<V extends Vocabulary>(verdict: VerificationResult<V>, more = ""): string {
+export function resultHtml<V extends ProtocolTypes>(verdict: VerificationResult<V>, more = ""): string {
   const { counterexample, outcome } = verdict;
   const warnings = warningsOf(verdict);
   const isDoubtful =
@@ -82,17 +82,17 @@ export function resultHtml<V extends Vocabulary>(verdict: VerificationResult<V>,
 }
 
 /** Warnings that are always visible. */
-const warningsOf = <V extends Vocabulary>(verdict: VerificationResult<V>): readonly string[] => [
+const warningsOf = <V extends ProtocolTypes>(verdict: VerificationResult<V>): readonly string[] => [
   ...timeNotes(verdict),
   ...witnessLines(verdict).filter((line) => line.startsWith("VACUOUS")),
   ...(verdict.report.growth === null ? [] : [verdict.report.growth]),
 ];
 
 /** The property's account of the run: a timeline for client calls, and otherwise one paragraph per line. */
-const historyHtml = <V extends Vocabulary>({ calls, history }: Counterexample<V>): string =>
+const historyHtml = <V extends ProtocolTypes>({ calls, history }: Counterexample<V>): string =>
   calls === null ? history.map((line) => `<p>${escapeXml(line)}</p>`).join("") : callsHtml(calls);
 
-function toDraw<V extends Vocabulary>({ run, story, ...rest }: Counterexample<V>): RunToDraw<V> {
+function toDraw<V extends ProtocolTypes>({ run, story, ...rest }: Counterexample<V>): RunToDraw<V> {
   return { ...rest, trace: run.trace, story: story.map(({ text }) => text) };
 }
 

@@ -1,5 +1,10 @@
 // Kept separate from search results, because exercise verdicts also draw runs and must not load the model checker.
-import { formatDuration, type Phrasebook, type Time, type Vocabulary } from "../../protocols/core/index.ts";
+import {
+  formatDuration,
+  type Phrasebook,
+  type Time,
+  type ProtocolTypes,
+} from "../../protocols/core/index.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
 import { playbackHtml } from "../figures/playback/html.ts";
 import type { Playback } from "../figures/playback/data.ts";
@@ -12,7 +17,7 @@ export interface DrawnLap extends Lap {
 }
 
 /** A failing run to draw as a diagram, with its narration below. */
-export interface RunToDraw<V extends Vocabulary> {
+export interface RunToDraw<V extends ProtocolTypes> {
   /** The name of the violated property. */
   readonly property: string;
   /** What goes wrong, in one sentence. */
@@ -34,12 +39,12 @@ export interface RunToDraw<V extends Vocabulary> {
 }
 
 /** Renders a run as an HTML player, with a fallback list of steps (class `story`) for pages without scripts. */
-export function drawnRun<V extends Vocabulary>(run: RunToDraw<V>): string {
+export function drawnRun<V extends ProtocolTypes>(run: RunToDraw<V>): string {
   return playbackHtml(run.playback ?? playbackOfRun(run));
 }
 
 /** The run as data for the player. */
-export function playbackOfRun<V extends Vocabulary>({
+export function playbackOfRun<V extends ProtocolTypes>({
   property,
   problem = `A run that violates “${property}”`,
   trace,

@@ -1,11 +1,11 @@
 import { tell, type Detail, type Sentence, type Trace } from "../../engine/sim/index.ts";
-import type { Phrasebook, Vocabulary } from "../../protocols/core/index.ts";
+import type { Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
 
 /**
  * Narrates a trace, marking duplicate deliveries. It needs the whole trace, because a single node's view has no message
  * ids.
  */
-export function tellWithDuplicates<V extends Vocabulary>(
+export function tellWithDuplicates<V extends ProtocolTypes>(
   trace: Trace<V>,
   phrases?: Partial<Phrasebook<V>>,
   detail?: Detail,

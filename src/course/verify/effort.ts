@@ -2,7 +2,7 @@
 // not show.
 import { type Model, type Waiting, type WalkEffort, namesOf } from "../../engine/check/index.ts";
 import {
-  type Vocabulary,
+  type ProtocolTypes,
   formatDuration,
   type Time,
   constraintOf,
@@ -44,7 +44,7 @@ export const survivedWalks = (protocol: string, { walks }: WalkEffort): string =
   `No violation in ${formatCount(walks, "random walk")} through the states of ${protocol}. This is evidence, not proof.`;
 
 type Named = readonly { readonly name: string }[];
-type AskedOfEndlessRuns = Pick<Model<Vocabulary>, "eventually"> | { readonly eventually: Named };
+type AskedOfEndlessRuns = Pick<Model<ProtocolTypes>, "eventually"> | { readonly eventually: Named };
 
 /**
  * Lists the properties that random runs cannot check, such as liveness in infinite runs.
@@ -102,7 +102,7 @@ interface RandomRuns {
 }
 
 /** The reasons why random runs without a violation may be weak evidence, one sentence each. */
-export const doubtsAbout = ({ properties, unseen, gaps, steps, silent = [] }: RandomRuns): string[] => [
+export const weakEvidenceNotes = ({ properties, unseen, gaps, steps, silent = [] }: RandomRuns): string[] => [
   ...(properties.length === 0 ? ["Nothing was checked: the model has no `properties`."] : []),
   ...(steps === 0 ? ["No step was ever taken: there are no requests, timers or messages."] : []),
   ...(silent.length === 0
@@ -116,7 +116,7 @@ export const doubtsAbout = ({ properties, unseen, gaps, steps, silent = [] }: Ra
 ];
 
 /** Describes the bounds of a model as a list of phrases. A verdict applies only within them. */
-export function describeBounds<V extends Vocabulary>(model: Model<V>, until?: Time): readonly string[] {
+export function describeBounds<V extends ProtocolTypes>(model: Model<V>, until?: Time): readonly string[] {
   const {
     requests = [],
     network = { kind: "unordered" },
@@ -174,7 +174,7 @@ function timeBounds({ tick, drift = 0, delay = {}, pause = 0 }: TimeBounds, unti
 }
 
 /** Describes the fairness assumptions of a model with `eventually` properties. */
-function fairnessOf<V extends Vocabulary>(model: Model<V>): readonly string[] {
+function fairnessOf<V extends ProtocolTypes>(model: Model<V>): readonly string[] {
   const { eventually = [], timers, crashes, fairness } = model;
   if (eventually.length === 0) return [];
   const restart =
@@ -184,7 +184,7 @@ function fairnessOf<V extends Vocabulary>(model: Model<V>): readonly string[] {
   ];
 }
 
-function networkBounds(network: NonNullable<Model<Vocabulary>["network"]>): readonly string[] {
+function networkBounds(network: NonNullable<Model<ProtocolTypes>["network"]>): readonly string[] {
   if (network.kind === "set") return ["messages may arrive in any order, any number of times, or never"];
   const { kind, loss = 0, duplication = 0 } = network;
   return [
@@ -194,7 +194,7 @@ function networkBounds(network: NonNullable<Model<Vocabulary>["network"]>): read
   ];
 }
 
-function crashBounds(crashes: Model<Vocabulary>["crashes"], names: readonly string[]): readonly string[] {
+function crashBounds(crashes: Model<ProtocolTypes>["crashes"], names: readonly string[]): readonly string[] {
   if (crashes === undefined || crashes.most === 0) return ["no crashes"];
   const { most, disk = "kept", strikes = "within steps" } = crashes;
   const where = strikes === "within steps" ? "also in the middle of a step" : "between steps";

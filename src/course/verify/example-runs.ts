@@ -12,14 +12,14 @@ import {
   checkpoint,
 } from "../../engine/check/index.ts";
 import {
-  inWords,
+  formatData,
   type Name,
   type NodeId,
   type Phrasebook,
   type Property,
   type Script,
   type StepSeen,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { shortened, withDisplay } from "../figures/index.ts";
 import { escapeXml, formatCount } from "../../text/index.ts";
@@ -28,7 +28,7 @@ import { sentenceFor } from "./story.ts";
 import { storyLines, timeOf } from "./drawn-run.ts";
 import { judgesCalls, type JudgedCalls } from "../../protocols/properties/index.ts";
 
-export interface ExampleOptions<V extends Vocabulary> {
+export interface ExampleOptions<V extends ProtocolTypes> {
   /** The number of runs; 5 by default. */
   readonly runs?: number;
   readonly seed?: number;
@@ -49,7 +49,7 @@ export interface ExampleRuns {
  *
  * @throws RangeError if the model is invalid.
  */
-export function exampleRuns<V extends Vocabulary>(
+export function exampleRuns<V extends ProtocolTypes>(
   model: Model<V>,
   { runs: count = 5, seed = 1, phrases }: ExampleOptions<V> = {},
 ): ExampleRuns {
@@ -107,7 +107,7 @@ export interface ToldStep {
   readonly truths: readonly PropertyStatus[];
 }
 
-function narrateRun<V extends Vocabulary>(
+function narrateRun<V extends ProtocolTypes>(
   model: Model<V>,
   script: Script<V>,
   phrases?: Partial<Phrasebook<V>>,
@@ -157,7 +157,7 @@ function narrateRun<V extends Vocabulary>(
   };
 }
 
-const satisfies = <V extends Vocabulary>({ state, seen }: Outcome<V>, one: Sometimes<V>): boolean =>
+const satisfies = <V extends ProtocolTypes>({ state, seen }: Outcome<V>, one: Sometimes<V>): boolean =>
   "event" in one ? seen.some(({ node, event }) => one.event(node, event)) : one.state(state);
 
 function formatStatus({ name, verdict, why }: PropertyStatus): string {
@@ -191,7 +191,7 @@ const obligationStatus: Readonly<Record<Obligation, Omit<PropertyStatus, "name">
  * The status of each `eventually` property.
  * @param before the statuses one step earlier.
  */
-function obligationsIn<V extends Vocabulary>(
+function obligationsIn<V extends ProtocolTypes>(
   { eventually = [] }: Model<V>,
   state: SystemState<V>,
   before: readonly Obligation[],
@@ -206,7 +206,7 @@ function obligationsIn<V extends Vocabulary>(
  * The status of every property in this state.
  * @param run the observations that led to it.
  */
-function propertyStatuses<V extends Vocabulary>(
+function propertyStatuses<V extends ProtocolTypes>(
   { properties = [], eventually = [] }: Model<V>,
   state: SystemState<V>,
   obligations: readonly Obligation[],
@@ -227,14 +227,16 @@ function propertyStatuses<V extends Vocabulary>(
   ];
 }
 
-function reason<V extends Vocabulary>(
+function reason<V extends ProtocolTypes>(
   property: Property<V>,
   memory: unknown,
   run: readonly StepSeen<V>[],
   name: Name,
 ): string {
   if (judgesCalls(property)) return explanation(property.judged(run, name));
-  return property.history === undefined ? `its memory is ${shortened(inWords(memory), maxMemoryLength)}` : "";
+  return property.history === undefined
+    ? `its memory is ${shortened(formatData(memory), maxMemoryLength)}`
+    : "";
 }
 
 function explanation({ calls, verdict, nameOf, describe }: JudgedCalls): string {

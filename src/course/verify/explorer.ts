@@ -10,11 +10,11 @@ import {
   type Outcome,
 } from "../../engine/check/index.ts";
 import {
-  inWords,
+  formatData,
   type Phrasebook,
   type Script,
   type ScriptAction,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import {
   explorerText,
@@ -29,7 +29,7 @@ import { explorerPlayback } from "../figures/explorer.ts";
 import { playbackHtml } from "../figures/playback/html.ts";
 import { phrasesOf, sentenceFor } from "./story.ts";
 
-export interface ExplorerOptions<V extends Vocabulary> {
+export interface ExplorerOptions<V extends ProtocolTypes> {
   readonly title?: string;
   /** The run to begin with, such as a counterexample; by default none. */
   readonly script?: Script<V>;
@@ -50,7 +50,7 @@ export interface ExplorerView {
  *
  * @throws RangeError if the script is not a run of the model.
  */
-export function explorerView<V extends Vocabulary>(
+export function explorerView<V extends ProtocolTypes>(
   model: Model<V>,
   {
     title = `${model.protocol.name}, step by step`,
@@ -66,15 +66,16 @@ export function explorerView<V extends Vocabulary>(
   }));
 }
 
-type GraphOptions<V extends Vocabulary> = ExplorerOptions<V> & Required<Omit<ExplorerOptions<V>, "phrases">>;
+type GraphOptions<V extends ProtocolTypes> = ExplorerOptions<V> &
+  Required<Omit<ExplorerOptions<V>, "phrases">>;
 
-interface Known<V extends Vocabulary> {
+interface Known<V extends ProtocolTypes> {
   readonly outcome: Outcome<V>;
   events: readonly ExplorerEvent[] | null;
 }
 
 /** Builds a bounded part of the state graph, breadth-first outwards from the given run. */
-class Graph<V extends Vocabulary> {
+class Graph<V extends ProtocolTypes> {
   readonly #model: Model<V>;
   readonly #options: GraphOptions<V>;
   readonly #known: Known<V>[] = [];
@@ -151,7 +152,7 @@ class Graph<V extends Vocabulary> {
     const { letter, label } = this.#options.phrases ?? phrasesOf(this.#model) ?? {};
     const names = namesOf(this.#model);
     const narrated = (message: V["message"]): string =>
-      (letter ?? label ?? inWords)(message, (node) => names[node] ?? `node ${node}`);
+      (letter ?? label ?? formatData)(message, (node) => names[node] ?? `node ${node}`);
     return {
       nodes: nodes.map(({ isUp, state, disk, timers }) => this.#views.id({ isUp, state, disk, timers })),
       inFlight: inFlight.map(({ from, to, message }) =>
@@ -163,7 +164,7 @@ class Graph<V extends Vocabulary> {
   }
 }
 
-function isFault<V extends Vocabulary>(action: ScriptAction<V>): boolean {
+function isFault<V extends ProtocolTypes>(action: ScriptAction<V>): boolean {
   switch (action.kind) {
     case "crash":
     case "drop":

@@ -1,13 +1,13 @@
 // Adds a narration of the failing run to the error for a step that breaks its contract.
 import { guardedModel, StepFault, type Model, muted, whileWatched } from "../../engine/check/index.ts";
-import type { Protocol, Script, Vocabulary } from "../../protocols/core/index.ts";
+import type { Protocol, Script, ProtocolTypes } from "../../protocols/core/index.ts";
 import { playIn } from "./counterexample.ts";
 import { datedLines, storyLines } from "./drawn-run.ts";
 import { tellWithDuplicates } from "./duplicates.ts";
 import { phrasesOf } from "./story.ts";
 
 /** Runs `work`. If it throws a StepFault, rethrows that with the run leading to the faulty step in its message. */
-export function explainingFaults<V extends Vocabulary, T>(model: Model<V>, work: () => T): T {
+export function explainingFaults<V extends ProtocolTypes, T>(model: Model<V>, work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -17,7 +17,7 @@ export function explainingFaults<V extends Vocabulary, T>(model: Model<V>, work:
   }
 }
 
-function storyOf<V extends Vocabulary>(model: Model<V>, script: Script<V>): readonly string[] {
+function storyOf<V extends ProtocolTypes>(model: Model<V>, script: Script<V>): readonly string[] {
   const { nodes, network, requests } = model;
   const protocol = ignoringFaults(guardedModel(model).protocol);
   const unchecked = { protocol, nodes, ...(network && { network }), ...(requests && { requests }) };
@@ -29,7 +29,7 @@ function storyOf<V extends Vocabulary>(model: Model<V>, script: Script<V>): read
 }
 
 /** A protocol whose faulty steps do nothing, so that the simulator can play a run to its end. */
-const ignoringFaults = <V extends Vocabulary>(protocol: Protocol<V>): Protocol<V> => ({
+const ignoringFaults = <V extends ProtocolTypes>(protocol: Protocol<V>): Protocol<V> => ({
   ...protocol,
   step(state, input, context) {
     try {

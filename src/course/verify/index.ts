@@ -49,7 +49,7 @@ export {
   type SeparateRoles,
 } from "../../protocols/single-decree/index.ts";
 export {
-  settle,
+  resolveSettings,
   SettingError,
   type AnyModel,
   type Family,
@@ -87,7 +87,7 @@ export {
   progressInWords,
   survivedWalks,
   walksInWords,
-  doubtsAbout,
+  weakEvidenceNotes,
   timesSeen,
 } from "./effort.ts";
 export { messageSetPaxos } from "../../protocols/message-set-paxos/index.ts";

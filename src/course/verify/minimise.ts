@@ -1,5 +1,5 @@
 import { explorer, type Limits, type Model, type Violation } from "../../engine/check/index.ts";
-import type { Vocabulary } from "../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../protocols/core/index.ts";
 import { separateRoles } from "../../protocols/single-decree/index.ts";
 import { swarm, type SwarmReport } from "../../engine/sim/index.ts";
 import { verify } from "./verify.ts";
@@ -7,7 +7,7 @@ import { asStorms } from "./storms.ts";
 import { formatCount } from "../../text/index.ts";
 
 /** A reduced model that still violates the property, with a shortest counterexample in it. */
-export interface Minimised<V extends Vocabulary> {
+export interface Minimised<V extends ProtocolTypes> {
   readonly model: Model<V>;
   readonly violation: Violation<V>;
 }
@@ -18,7 +18,7 @@ export interface Minimised<V extends Vocabulary> {
  * same property.
  * @param limits the limits for each reduced model. A model that reaches them is rejected.
  */
-export function minimise<V extends Vocabulary>(
+export function minimise<V extends ProtocolTypes>(
   model: Model<V>,
   violation: Violation<V>,
   limits: Limits,
@@ -31,7 +31,7 @@ export function minimise<V extends Vocabulary>(
   return { model, violation };
 }
 
-function findViolation<V extends Vocabulary>(
+function findViolation<V extends ProtocolTypes>(
   model: Model<V>,
   property: string,
   limits: Limits,
@@ -43,7 +43,7 @@ function findViolation<V extends Vocabulary>(
 }
 
 /** Every model with one fault or request fewer, starting with the most disruptive faults. */
-function smallerModels<V extends Vocabulary>(model: Model<V>): readonly Model<V>[] {
+function smallerModels<V extends ProtocolTypes>(model: Model<V>): readonly Model<V>[] {
   const { crashes, network = { kind: "unordered" }, requests = [] } = model;
   const { symmetry, ...asymmetric } = model;
   return [
@@ -65,7 +65,7 @@ function smallerModels<V extends Vocabulary>(model: Model<V>): readonly Model<V>
   ];
 }
 
-type NetworkModel = NonNullable<Model<Vocabulary>["network"]>;
+type NetworkModel = NonNullable<Model<ProtocolTypes>["network"]>;
 
 function networksWithFewerFaults(network: NetworkModel): readonly NetworkModel[] {
   if (network.kind === "set") return [];
@@ -126,7 +126,7 @@ export async function stateGrowth({ ballots, crashes, most }: GrowthOptions): Pr
  * Runs random fault schedules with the model's requests and kinds of fault, until one violates a property. After the
  * faults, every node receives the model's first request again.
  */
-export function randomNights<V extends Vocabulary>(model: Model<V>, runs: number): SwarmReport<V> {
+export function randomNights<V extends ProtocolTypes>(model: Model<V>, runs: number): SwarmReport<V> {
   const { protocol, properties = [], stepInvariants = [], requests = [] } = model;
   const [first] = requests;
   const late = first === undefined ? {} : { late: (): V["request"] => first.request };

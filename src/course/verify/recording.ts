@@ -1,4 +1,4 @@
-import type { Script, ScriptAction, Vocabulary, Settings } from "../../protocols/core/index.ts";
+import type { Script, ScriptAction, ProtocolTypes, Settings } from "../../protocols/core/index.ts";
 import type { Loop } from "../../engine/check/index.ts";
 
 /** A counterexample as JSON: the script, the model on which to replay it, and the violated property. */
@@ -10,7 +10,7 @@ export interface Recording {
   readonly subject: RecordedSubject;
   readonly property: string;
   readonly problem: string;
-  readonly script: Script<Vocabulary>;
+  readonly script: Script<ProtocolTypes>;
   /** For an infinite run, where its cycle begins. */
   readonly loop?: Loop;
 }
@@ -71,7 +71,7 @@ function isSubject(subject: RecordedSubject | undefined): boolean {
 
 /** The required fields of each kind of action, and whether each holds a node id or arbitrary data. */
 const fieldsOf: Readonly<
-  Record<ScriptAction<Vocabulary>["kind"], Readonly<Record<string, "node" | "data">>>
+  Record<ScriptAction<ProtocolTypes>["kind"], Readonly<Record<string, "node" | "data">>>
 > = {
   deliver: { from: "node", to: "node", message: "data" },
   duplicate: { from: "node", to: "node", message: "data" },
@@ -83,7 +83,7 @@ const fieldsOf: Readonly<
 };
 
 /** @throws RecordingError */
-function requireFields(action: ScriptAction<Vocabulary>, name: string): void {
+function requireFields(action: ScriptAction<ProtocolTypes>, name: string): void {
   const kinds = Object.keys(fieldsOf);
   if (!kinds.includes(action.kind)) {
     throw new RecordingError(`${name} has the kind "${action.kind}"; expected one of ${kinds.join(", ")}.`);
@@ -112,7 +112,7 @@ export interface ModelSource {
  * Generates a Vitest regression test from a counterexample. It fails as long as the run is possible and violates a
  * property.
  */
-export function asTest<V extends Vocabulary>(
+export function asTest<V extends ProtocolTypes>(
   { property, script, loop }: { readonly property: string; readonly script: Script<V>; readonly loop?: Loop },
   { imports, expression }: ModelSource,
 ): string {

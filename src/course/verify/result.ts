@@ -1,6 +1,6 @@
 // Formats the verdicts of searches, random walks and message-set specifications.
 import type { Ending, MessageSetReport, Report, Waiting } from "../../engine/check/index.ts";
-import { formatDuration, inWords, type Duration, type Vocabulary } from "../../protocols/core/index.ts";
+import { formatDuration, formatData, type Duration, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { formatCount, pluralise } from "../../text/index.ts";
 import { datedLines, storyLines } from "./drawn-run.ts";
 import { formatSeconds, leftToSearch, survivedWalks, walksInWords } from "./effort.ts";
@@ -11,7 +11,7 @@ import type { Counterexample } from "./counterexample.ts";
  * The result of {@link verify}: its outcome, statistics, and a counterexample if a property was violated. It
  * displays itself when it is passed to `show` or is the last expression of a cell.
  */
-export interface VerificationResult<V extends Vocabulary> {
+export interface VerificationResult<V extends ProtocolTypes> {
   readonly outcome: Outcome;
   readonly protocol: string;
   /** The names of the properties that were checked. */
@@ -60,7 +60,7 @@ export function outcomeOf({
 }
 
 /** Formats the result of a verification as plain text for a terminal. */
-export function resultText<V extends Vocabulary>(verdict: VerificationResult<V>): string {
+export function resultText<V extends ProtocolTypes>(verdict: VerificationResult<V>): string {
   const { counterexample } = verdict;
   return [
     headline(verdict),
@@ -81,11 +81,11 @@ export function resultText<V extends Vocabulary>(verdict: VerificationResult<V>)
 }
 
 /** The narration of a counterexample, with timestamps if the model has `time`. */
-const linesOf = <V extends Vocabulary>({ story, clocks }: Counterexample<V>): readonly string[] =>
+const linesOf = <V extends ProtocolTypes>({ story, clocks }: Counterexample<V>): readonly string[] =>
   clocks === undefined ? story.map(({ text }) => text) : datedLines(story);
 
 /** Whether all properties held, but some vacuously. */
-export const isVacuous = <V extends Vocabulary>({
+export const isVacuous = <V extends ProtocolTypes>({
   outcome,
   vacuous,
   gaps,
@@ -93,7 +93,7 @@ export const isVacuous = <V extends Vocabulary>({
   outcome.kind === "held" && vacuous.length + gaps.length > 0;
 
 /** Caveats about clocks that apply to the result, one sentence each. */
-export function timeNotes<V extends Vocabulary>(
+export function timeNotes<V extends ProtocolTypes>(
   verdict: Pick<VerificationResult<V>, "outcome" | "report" | "counterexample">,
 ): readonly string[] {
   const { outcome, report, counterexample } = verdict;
@@ -121,7 +121,7 @@ const otherOrder =
   "With exact clocks, these steps cannot happen in this order. Another order may still violate the property; add `time` to the model to find out (docs/checker.md).";
 
 /** The evidence for a result besides its bounds: the properties, witnesses and search statistics. */
-export function evidenceLines<V extends Vocabulary>(verdict: VerificationResult<V>): readonly string[] {
+export function evidenceLines<V extends ProtocolTypes>(verdict: VerificationResult<V>): readonly string[] {
   const { properties, report } = verdict;
   return [
     `Properties: ${properties.length === 0 ? "none" : properties.join("; ")}.`,
@@ -150,7 +150,7 @@ function describeFrontier({ states, isGrowing }: Waiting, growth: string | null)
 const minStatesForRate = 30_000;
 
 /** The result in one sentence. */
-export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): string {
+export function headline<V extends ProtocolTypes>(verdict: VerificationResult<V>): string {
   const { outcome, protocol, report, properties, vacuous, gaps, counterexample } = verdict;
   const states = formatCount(report.states, "state");
   switch (outcome.kind) {
@@ -184,17 +184,17 @@ export function headline<V extends Vocabulary>(verdict: VerificationResult<V>): 
 }
 
 /** The premises of a verdict that were not checked exhaustively. */
-const assuming = <V extends Vocabulary>({ assumptions = [] }: Report<V>): string =>
+const assuming = <V extends ProtocolTypes>({ assumptions = [] }: Report<V>): string =>
   assumptions.length === 0 ? "" : `, assuming that ${assumptions.join(", and that ")}`;
 
 /** The caveat for hash compaction, in which fingerprints may collide. */
-function omissionCaveat<V extends Vocabulary>({ omissionProbability = 0 }: Report<V>): string {
+function omissionCaveat<V extends ProtocolTypes>({ omissionProbability = 0 }: Report<V>): string {
   if (omissionProbability === 0) return "";
   const oneIn = Math.floor(1 / omissionProbability).toLocaleString("en", { maximumSignificantDigits: 2 });
   return `, unless the search missed some: it ran short of memory and continued with state fingerprints. The probability of a miss is at most 1 in ${oneIn}`;
 }
 
-function whyIncomplete<V extends Vocabulary>(
+function whyIncomplete<V extends ProtocolTypes>(
   { undecided = [] }: Report<V>,
   bound: keyof typeof stopReasons,
 ): string {
@@ -212,7 +212,7 @@ const stopReasons = {
   unfinished: "it is still running",
 } as const;
 
-export function witnessLines<V extends Vocabulary>(verdict: VerificationResult<V>): readonly string[] {
+export function witnessLines<V extends ProtocolTypes>(verdict: VerificationResult<V>): readonly string[] {
   const { report, vacuous, gaps, outcome } = verdict;
   const seen = report.sometimes.filter(({ witness }) => witness !== null).map(({ name }) => name);
   return [
@@ -224,7 +224,7 @@ export function witnessLines<V extends Vocabulary>(verdict: VerificationResult<V
   ];
 }
 
-export function effort<V extends Vocabulary>(
+export function effort<V extends ProtocolTypes>(
   verdict: Pick<VerificationResult<V>, "report" | "seconds" | "statesPerSecond">,
 ): string {
   const { report, seconds, statesPerSecond } = verdict;
@@ -251,13 +251,13 @@ export function specificationText(
       : [
           "Violated.",
           `${violation.property}: ${violation.problem}`,
-          ...storyLines(violation.script.map(inWords)),
+          ...storyLines(violation.script.map(formatData)),
         ]),
     `${formatCount(states, "unique state")} of ${generated.toLocaleString("en")} generated, depth ${depth}, in ${formatSeconds(seconds)}.`,
   ].join("\n");
 }
 
-export type Sources = NonNullable<Report<Vocabulary>["sources"]>;
+export type Sources = NonNullable<Report<ProtocolTypes>["sources"]>;
 
 /** Sources are measured on the first states only. */
 export const sourcesTitle = "Main sources of state explosion, measured near the start of the search:";

@@ -1,6 +1,6 @@
 // Runs a search in time slices, so that it can report progress and be cancelled.
 import { type Limits, type Report, interruptWhen } from "../../engine/check/index.ts";
-import type { Vocabulary } from "../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../protocols/core/index.ts";
 import { stopCondition } from "./deadline.ts";
 import type { Progress } from "./effort.ts";
 import { slice, yieldToEventLoop } from "./walk.ts";
@@ -29,8 +29,8 @@ export interface Drivable<Found> {
   readonly willBeSaved?: boolean;
 }
 
-type Effort = Pick<Report<Vocabulary>, "states" | "depth" | "bytes" | "waiting"> &
-  Partial<Pick<Report<Vocabulary>, "growth" | "warning">>;
+type Effort = Pick<Report<ProtocolTypes>, "states" | "depth" | "bytes" | "waiting"> &
+  Partial<Pick<Report<ProtocolTypes>, "growth" | "warning">>;
 
 export interface SearchResult<Found> {
   readonly report: Found;

@@ -1,9 +1,9 @@
 import {
-  inWords,
+  formatData,
   type NodeId,
   type Observation,
   type Property,
-  type Vocabulary,
+  type ProtocolTypes,
   namesOf,
   type Model,
 } from "../../protocols/core/index.ts";
@@ -25,7 +25,7 @@ export interface ActivityCounts {
 const minShare = 1 / 4;
 
 /** Counts the requests and answers in randomised fault runs, to tell whether the runs exercised the protocol. */
-export class StormActivity<V extends Vocabulary> {
+export class StormActivity<V extends ProtocolTypes> {
   readonly #model: Model<V>;
   readonly #lens: ClientLens<V, unknown, unknown> | null;
   /** Whether a property judges the answer to each request, so that a request without an answer tests little. */
@@ -119,7 +119,7 @@ export class StormActivity<V extends Vocabulary> {
       const index = this.#furthest[node]!;
       if (requestOrder === "any" || index >= own.length) return [];
       return [
-        `Request ${index + 1} of ${own.length} at ${name} was not ${outcome} in any run: ${inWords(own[index]!.request)}.`,
+        `Request ${index + 1} of ${own.length} at ${name} was not ${outcome} in any run: ${formatData(own[index]!.request)}.`,
       ];
     });
     if (unreached.length > 0 || idleStorms < storms) return unreached;

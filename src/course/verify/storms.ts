@@ -8,7 +8,7 @@ import {
   type Random,
   type Time,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
   type StepInvariant,
   type TimeBounds,
   SettingError,
@@ -34,7 +34,7 @@ import {
 } from "../../engine/sim/index.ts";
 
 /** The input of a randomised fault test: a protocol, its clients and faults, and its properties. */
-export interface StormTest<V extends Vocabulary> {
+export interface StormTest<V extends ProtocolTypes> {
   readonly protocol: Protocol<V>;
   readonly properties: readonly Property<V>[];
   readonly stepInvariants?: readonly StepInvariant<V>[];
@@ -47,9 +47,9 @@ export interface StormTest<V extends Vocabulary> {
 export type Subject = FamilyMember & { readonly storms?: () => AnyStormTest };
 
 /** A fault test with its type parameter erased. */
-export type AnyStormTest = StormTest<Vocabulary>;
+export type AnyStormTest = StormTest<ProtocolTypes>;
 
-export function anyStormTest<V extends Vocabulary>(test: StormTest<V>): AnyStormTest {
+export function anyStormTest<V extends ProtocolTypes>(test: StormTest<V>): AnyStormTest {
   return test as unknown as AnyStormTest;
 }
 
@@ -59,7 +59,7 @@ export function anyStormTest<V extends Vocabulary>(test: StormTest<V>): AnyStorm
  *
  * @throws SettingError if the model's timers expire only when the network is quiet.
  */
-export function asStorms<V extends Vocabulary>(model: Model<V>): StormProfile<V> {
+export function asStorms<V extends ProtocolTypes>(model: Model<V>): StormProfile<V> {
   const { crashes, timers } = model;
   if (timers === "when quiet") {
     throw new SettingError(
@@ -86,7 +86,7 @@ export function asStorms<V extends Vocabulary>(model: Model<V>): StormProfile<V>
 }
 
 /** Unordered requests come at any time, and a few never. Ordered ones wait for their turn, so that none is skipped. */
-function drawRequests<V extends Vocabulary>(
+function drawRequests<V extends ProtocolTypes>(
   { requests = [], requestOrder = "any" }: Model<V>,
   calm: Time,
   random: Random,
@@ -124,7 +124,7 @@ const speedDrift = ({ drift = 0 }: TimeBounds): number => drift / (1 + drift);
  * Restricts faults to the model's time bounds: pauses are limited, and there are no partitions if every message must
  * arrive in time.
  */
-function faultsInTime<V extends Vocabulary>({ time, network }: Model<V>): Partial<FaultProfile> {
+function faultsInTime<V extends ProtocolTypes>({ time, network }: Model<V>): Partial<FaultProfile> {
   const { pause = 0, delay = {} } = time!;
   const mayLose = network?.kind === "set" || (network?.loss ?? 0) > 0 || delay.max === undefined;
   return {
@@ -143,7 +143,7 @@ function latencyOf({ tick, delay = {} }: TimeBounds): Latency {
  * The simulated network for a model, with random loss and duplication only if the model allows them. Partitions are
  * configured separately.
  */
-function networkOf<V extends Vocabulary>({ network = { kind: "unordered" }, time }: Model<V>): Network {
+function networkOf<V extends ProtocolTypes>({ network = { kind: "unordered" }, time }: Model<V>): Network {
   const { loss = 0, duplication = 0 } = network.kind === "set" ? { loss: 1, duplication: 1 } : network;
   return {
     ...unreliableNetwork,
@@ -162,7 +162,7 @@ export interface SightingCounts {
 }
 
 /** Counts decisions and `sometimes` properties over a sequence of randomised fault runs. */
-export class StormSightings<V extends Vocabulary> {
+export class StormSightings<V extends ProtocolTypes> {
   readonly #sometimes: readonly Extract<Sometimes<V>, { readonly event: unknown }>[];
   readonly #counts: number[];
   #isSeen: boolean[];
@@ -212,7 +212,7 @@ export class StormSightings<V extends Vocabulary> {
  * setting. Loss is unlimited unless links are FIFO or delays are bounded, because a lost message is indistinguishable
  * from one still in flight.
  */
-export function refereeOf<V extends Vocabulary>(model: Model<V>): Referee<V> {
+export function refereeOf<V extends ProtocolTypes>(model: Model<V>): Referee<V> {
   const tracker = new RequestTracker(model);
   const { crashes: crash, loss, duplication } = faultsOf(model);
   const left = { crash, loss, duplication };
@@ -235,7 +235,7 @@ export function refereeOf<V extends Vocabulary>(model: Model<V>): Referee<V> {
   };
 }
 
-function isWithin<V extends Vocabulary>(
+function isWithin<V extends ProtocolTypes>(
   { within }: Model<V>,
   node: NodeId,
   { state, effects }: Transition<V>,
@@ -247,7 +247,7 @@ function isWithin<V extends Vocabulary>(
 }
 
 /** Which requests have been submitted, and which clients still wait. */
-class RequestTracker<V extends Vocabulary> {
+class RequestTracker<V extends ProtocolTypes> {
   readonly #order: NonNullable<Model<V>["requestOrder"]>;
   #left: readonly ClientRequest<V>[];
   readonly #awaited = new Set<NodeId>();

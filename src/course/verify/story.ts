@@ -1,9 +1,9 @@
 import { namesOf, type Model, type Outcome, muted } from "../../engine/check/index.ts";
 import {
-  inWords,
+  formatData,
   type Phrasebook,
   type ScriptAction,
-  type Vocabulary,
+  type ProtocolTypes,
   type Name,
   type NodeId,
 } from "../../protocols/core/index.ts";
@@ -15,23 +15,23 @@ import {
   type StepTaken,
   type Trace,
 } from "../../engine/sim/index.ts";
-import { cardOf, type NodeSeen } from "../figures/playback/cards.ts";
+import { cardOf, type NodeSnapshot } from "../figures/playback/cards.ts";
 
 /** The phrasebook of a model, falling back to that of its protocol. */
-export const phrasesOf = <V extends Vocabulary>({
+export const phrasesOf = <V extends ProtocolTypes>({
   phrases,
   protocol,
 }: Model<V>): Partial<Phrasebook<V>> | undefined =>
   phrases ?? (protocol.phrases as Partial<Phrasebook<V>> | undefined);
 
 /** One action and the reaction of its node, as a sentence. */
-export function sentenceFor<V extends Vocabulary>(
+export function sentenceFor<V extends ProtocolTypes>(
   model: Model<V>,
   action: ScriptAction<V>,
   { seen, choice }: Outcome<V>,
   phrases: Partial<Phrasebook<V>> | undefined = phrasesOf(model),
 ): string {
-  const chose = choice && { chose: choice.chosen.map(inWords) };
+  const chose = choice && { chose: choice.chosen.map(formatData) };
   const step = seen.map((one, index) => ({ ...asTraceEvent<V>(one), ...(index === 0 && chose) }));
   const events = [...leadingEvents(action), ...step, ...trailingEvents(action)];
   const trace = { protocol: model.protocol.name, seed: null, names: namesOf(model), events };
@@ -43,7 +43,7 @@ export function sentenceFor<V extends Vocabulary>(
 
 const now = { at: 0 } as const;
 
-function leadingEvents<V extends Vocabulary>(action: ScriptAction<V>): readonly TraceEvent<V>[] {
+function leadingEvents<V extends ProtocolTypes>(action: ScriptAction<V>): readonly TraceEvent<V>[] {
   switch (action.kind) {
     case "crash":
     case "restart":
@@ -60,13 +60,13 @@ function leadingEvents<V extends Vocabulary>(action: ScriptAction<V>): readonly 
   }
 }
 
-function trailingEvents<V extends Vocabulary>(action: ScriptAction<V>): readonly TraceEvent<V>[] {
+function trailingEvents<V extends ProtocolTypes>(action: ScriptAction<V>): readonly TraceEvent<V>[] {
   if (!("crashAfter" in action) || action.crashAfter === undefined) return [];
   const node = action.kind === "deliver" || action.kind === "duplicate" ? action.to : action.node;
   return [{ ...now, kind: "crash", node }];
 }
 
-function asTraceEvent<V extends Vocabulary>({ node, event }: Outcome<V>["seen"][number]): TraceEvent<V> {
+function asTraceEvent<V extends ProtocolTypes>({ node, event }: Outcome<V>["seen"][number]): TraceEvent<V> {
   switch (event.kind) {
     case "message":
       return { ...now, kind: "deliver", node, id: 0, from: event.from, message: event.message };
@@ -91,7 +91,7 @@ type Facts = ReadonlyMap<string, string>;
  * Lists the state changes after each sentence of a narration, followed by the final states, for a terminal. Empty if
  * the run cannot be repeated, as when it was read from a file.
  */
-export function stateLines<V extends Vocabulary>(
+export function stateLines<V extends ProtocolTypes>(
   trace: Trace<V>,
   story: readonly Sentence[],
   phrases: Partial<Phrasebook<V>> = {},
@@ -100,7 +100,7 @@ export function stateLines<V extends Vocabulary>(
   muted(() => originOf(trace)?.repeat({ onStep: (step) => steps.set(step.event, step) }));
   if (steps.size === 0) return [];
   const name: Name = (node) => trace.names[node] ?? `node ${node}`;
-  const seen: NodeSeen<V>[] = trace.names.map(() => ({ isUp: false, state: null, disk: null }));
+  const seen: NodeSnapshot<V>[] = trace.names.map(() => ({ isUp: false, state: null, disk: null }));
   const factsOf = (node: NodeId): Facts => {
     const { role, memory, disk } = cardOf(seen[node]!, phrases, name);
     const onDisk = disk.map(([key, value]) => [`${key} (disk)`, value] as const);

@@ -19,16 +19,16 @@ import {
   type Time,
   type TimerSpan,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
   milliseconds,
   seconds,
   type Duration,
   type ScriptAction,
-  inOutcome,
+  runOutcome,
   type SystemState,
 } from "../../protocols/core/index.ts";
 import { play, type StepTaken } from "../../engine/sim/index.ts";
-import { isPossible } from "../player/too-late.ts";
+import { isPossible } from "../player/point-of-no-return.ts";
 import { followUpSeconds, stopCondition } from "./deadline.ts";
 
 /**
@@ -45,7 +45,7 @@ export type Timing = "possible" | "unknown" | "not in this order" | "only with w
  * happen in an instant.
  * @param property the violated property. If it is given, other orders of the steps are considered too.
  */
-export function timingOf<V extends Vocabulary>(
+export function timingOf<V extends ProtocolTypes>(
   model: Model<V>,
   script: Script<V>,
   property?: string,
@@ -119,17 +119,17 @@ interface Running {
   readonly span: TimerSpan;
 }
 
-const spansIn = <V extends Vocabulary>({ effects }: Transition<V>): readonly TimerSpan[] =>
+const spansIn = <V extends ProtocolTypes>({ effects }: Transition<V>): readonly TimerSpan[] =>
   effects.flatMap((effect) => (effect.kind === "set-timer" ? [effect.after] : []));
 
 /** Whether the result of a step depends on its clock. */
-function readsClock<V extends Vocabulary>(
+function readsClock<V extends ProtocolTypes>(
   protocol: Protocol<V>,
   { node: self, before, input, transition }: StepTaken<V>,
   outcome = 0,
 ): boolean {
   const stepAt = (now: Time): Transition<V> =>
-    inOutcome(outcome, (choose) => protocol.step(before, input, { self, now, choose })).result;
+    runOutcome(outcome, (choose) => protocol.step(before, input, { self, now, choose })).result;
   return dependsOnTime(transition, stepAt);
 }
 
@@ -167,7 +167,7 @@ const stateLimits = { guided: 10_000, whole: 20_000 };
  * faults in other runs are not reported in its place.
  * @param spans the durations of the timers in the script.
  */
-export function allowsOtherOrder<V extends Vocabulary>(
+export function allowsOtherOrder<V extends ProtocolTypes>(
   model: Model<V>,
   script: Script<V>,
   property: string,
@@ -203,7 +203,7 @@ const greatestCommonDivisor = (a: number, b: number): number =>
  * A guided search that takes the script's steps in order, as early as exact clocks allow, and lets other timers fire in
  * between.
  */
-function isFeasibleWithExtraTimers<V extends Vocabulary>(
+function isFeasibleWithExtraTimers<V extends ProtocolTypes>(
   model: Model<V>,
   script: Script<V>,
   property: string,
@@ -231,10 +231,10 @@ function isFeasibleWithExtraTimers<V extends Vocabulary>(
   return false;
 }
 
-function later<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): SystemState<V> | null {
+function later<V extends ProtocolTypes>(model: Model<V>, state: SystemState<V>): SystemState<V> | null {
   const next = nextMoment(model, state);
   return next === null ? null : at(state, next);
 }
 
-const timerActions = <V extends Vocabulary>({ time }: SystemState<V>): readonly ScriptAction<V>[] =>
+const timerActions = <V extends ProtocolTypes>({ time }: SystemState<V>): readonly ScriptAction<V>[] =>
   time!.rings.map(({ node, timer }) => ({ kind: "timer", node, timer }));

@@ -11,13 +11,18 @@ import {
   interruptWhen,
   requireKeys,
 } from "../../engine/check/index.ts";
-import { type Phrasebook, type Protocol, type Vocabulary, invariantsOf } from "../../protocols/core/index.ts";
+import {
+  type Phrasebook,
+  type Protocol,
+  type ProtocolTypes,
+  invariantsOf,
+} from "../../protocols/core/index.ts";
 import { withDisplay } from "../figures/index.ts";
 import { escapeXml } from "../../text/index.ts";
 import { counterexample, type Counterexample } from "./counterexample.ts";
 import { followUpSeconds, stopCondition } from "./deadline.ts";
 import { NotebookProgress, resultHtml, typicalRunsHtml } from "./display.ts";
-import { describeBounds, doubtsAbout, type Progress } from "./effort.ts";
+import { describeBounds, weakEvidenceNotes, type Progress } from "./effort.ts";
 import { explainingFaults } from "./faulty-run.ts";
 import { search, type Drivable, type SearchOptions } from "./search.ts";
 import { outcomeOf, resultText, type Outcome, type VerificationResult } from "./result.ts";
@@ -32,7 +37,7 @@ import {
 } from "./walk.ts";
 
 /** Options of {@link verify}: limits on the search, how to save and resume it, and how to describe a counterexample. */
-export interface VerifyOptions<V extends Vocabulary> extends SearchOptions {
+export interface VerifyOptions<V extends ProtocolTypes> extends SearchOptions {
   /** The phrasebook with which to narrate counterexamples. */
   readonly phrases?: Partial<Phrasebook<V>>;
   /**
@@ -53,7 +58,7 @@ export interface VerifyOptions<V extends Vocabulary> extends SearchOptions {
   readonly walkers?: readonly Walker<V>[];
 }
 
-const optionKeys: Readonly<Record<keyof VerifyOptions<Vocabulary>, true>> = {
+const optionKeys: Readonly<Record<keyof VerifyOptions<ProtocolTypes>, true>> = {
   phrases: true,
   depth: true,
   states: true,
@@ -82,7 +87,7 @@ const optionKeys: Readonly<Record<keyof VerifyOptions<Vocabulary>, true>> = {
  * const result = await verify(singleDecreeModel({ nodes: 3, proposers: 2, ballots: 2 }));
  * console.log(result.outcome.kind); // "held"
  */
-export async function verify<V extends Vocabulary>(
+export async function verify<V extends ProtocolTypes>(
   model: Model<V>,
   options: VerifyOptions<V> = {},
 ): Promise<VerificationResult<V>> {
@@ -125,7 +130,7 @@ export async function verify<V extends Vocabulary>(
 }
 
 /** Looks for data that the protocol keeps in its module. Returns false if it was stopped first. */
-async function checkWithFreshCopies<V extends Vocabulary>(
+async function checkWithFreshCopies<V extends ProtocolTypes>(
   exploration: Explorer<V>,
   again: () => Promise<Protocol<V>>,
   shouldStop: () => boolean,
@@ -146,7 +151,7 @@ async function checkWithFreshCopies<V extends Vocabulary>(
  * @throws StepFault if the protocol's code breaks its contract.
  * @throws RangeError if the model is invalid.
  */
-export async function walk<V extends Vocabulary>(
+export async function walk<V extends ProtocolTypes>(
   model: Model<V>,
   options: WalkOptions<V> = {},
 ): Promise<VerificationResult<V>> {
@@ -164,13 +169,13 @@ export async function walk<V extends Vocabulary>(
   const report: Report<V> = {
     ...walked,
     ended: walks.walks < (plan.walks ?? defaultWalks) || shouldStop() ? "stopped" : "walks ended",
-    gaps: doubtsAbout({ properties: propertiesOf(model), unseen: [], gaps, steps: walks.steps }),
+    gaps: weakEvidenceNotes({ properties: propertiesOf(model), unseen: [], gaps, steps: walks.steps }),
     undecided: (model.eventually ?? []).map(({ name }) => name),
   };
   return verificationResult({ ...findings, report, counterexample: null });
 }
 
-export interface SearchFindings<V extends Vocabulary> {
+export interface SearchFindings<V extends ProtocolTypes> {
   readonly model: Model<V>;
   readonly report: Report<V>;
   readonly seconds: number;
@@ -180,7 +185,9 @@ export interface SearchFindings<V extends Vocabulary> {
   readonly phrases?: Partial<Phrasebook<V>> | undefined;
 }
 
-export function verificationResult<V extends Vocabulary>(findings: SearchFindings<V>): VerificationResult<V> {
+export function verificationResult<V extends ProtocolTypes>(
+  findings: SearchFindings<V>,
+): VerificationResult<V> {
   const { model, report, seconds, before = 0, counterexample, phrases } = findings;
   const found: VerificationResult<V> = {
     outcome: outcomeInTime(report, counterexample),
@@ -200,7 +207,7 @@ export function verificationResult<V extends Vocabulary>(findings: SearchFinding
   }));
 }
 
-function outcomeInTime<V extends Vocabulary>(
+function outcomeInTime<V extends ProtocolTypes>(
   report: Report<V>,
   counterexample: Counterexample<V> | null,
 ): Outcome {
@@ -212,7 +219,7 @@ function outcomeInTime<V extends Vocabulary>(
 }
 
 /** The names of all safety and liveness properties of a model. */
-export const propertiesOf = <V extends Vocabulary>(model: Model<V>): readonly string[] =>
+export const propertiesOf = <V extends ProtocolTypes>(model: Model<V>): readonly string[] =>
   [
     ...(model.properties ?? []),
     ...invariantsOf(model),
@@ -221,7 +228,7 @@ export const propertiesOf = <V extends Vocabulary>(model: Model<V>): readonly st
   ].map(({ name }) => name);
 
 /** The results by version. They display themselves together. */
-export type VersionResults<V extends Vocabulary, Version extends string> = Readonly<
+export type VersionResults<V extends ProtocolTypes, Version extends string> = Readonly<
   Record<Version, VerificationResult<V>>
 >;
 
@@ -229,7 +236,7 @@ export type VersionResults<V extends Vocabulary, Version extends string> = Reado
  * Verifies several versions of a protocol for comparison, such as one with a bug and one with its fix. Give all of
  * their models the same bounds.
  */
-export async function verifyVersions<V extends Vocabulary, Version extends string>(
+export async function verifyVersions<V extends ProtocolTypes, Version extends string>(
   versions: Readonly<Record<Version, Model<V>>>,
   options: VerifyOptions<V> = {},
 ): Promise<VersionResults<V, Version>> {

@@ -8,7 +8,7 @@ import {
   defaultMemory,
   interruptWhen,
 } from "../../engine/check/index.ts";
-import type { Phrasebook, Script, Vocabulary } from "../../protocols/core/index.ts";
+import type { Phrasebook, Script, ProtocolTypes } from "../../protocols/core/index.ts";
 import { shorteningSeconds, stopCondition } from "./deadline.ts";
 import { explainingFaults } from "./faulty-run.ts";
 
@@ -32,7 +32,7 @@ export interface WalkPlan {
   readonly isWanted?: (seed: number) => boolean;
 }
 
-export interface WalkOptions<V extends Vocabulary> extends WalkPlan {
+export interface WalkOptions<V extends ProtocolTypes> extends WalkPlan {
   /** The phrasebook with which to narrate counterexamples. */
   readonly phrases?: Partial<Phrasebook<V>>;
   /** The walkers that share the work, such as worker threads. By default, this thread takes all walks. */
@@ -40,7 +40,7 @@ export interface WalkOptions<V extends Vocabulary> extends WalkPlan {
 }
 
 /** Takes the walks of a plan until one violates a property, and resolves with a report for each batch. */
-export type Walker<V extends Vocabulary> = (plan: WalkPlan) => Promise<readonly WalkReport<V>[]>;
+export type Walker<V extends ProtocolTypes> = (plan: WalkPlan) => Promise<readonly WalkReport<V>[]>;
 
 export const defaultWalks = 100_000;
 
@@ -58,7 +58,7 @@ export const yieldToEventLoop = async (): Promise<void> => new Promise((resolve)
 const firstWalks = 1_000;
 
 /** A walker on this thread. @param isBesideSearch whether a search shares the thread. */
-export function localWalker<V extends Vocabulary>(model: Model<V>, isBesideSearch = false): Walker<V> {
+export function localWalker<V extends ProtocolTypes>(model: Model<V>, isBesideSearch = false): Walker<V> {
   return async ({ seed = 1, stride = 1, walks = defaultWalks, megabytes = defaultMegabytes, ...plan }) => {
     const shouldStop = stopCondition(plan);
     const batches: WalkReport<V>[] = [];
@@ -85,7 +85,7 @@ export function localWalker<V extends Vocabulary>(model: Model<V>, isBesideSearc
 }
 
 /** A batch ends when its tables are full, which frees them, or when it has shortened a violation for long enough. */
-function batchStopCondition<V extends Vocabulary>(
+function batchStopCondition<V extends ProtocolTypes>(
   batch: Walks<V>,
   shouldStop: () => boolean,
   megabytes: number,
@@ -102,7 +102,7 @@ function batchStopCondition<V extends Vocabulary>(
  * does not depend on the number of walkers. Resolves with the batches of the walker that found it, or else with all
  * batches.
  */
-export async function shareWalks<V extends Vocabulary>(
+export async function shareWalks<V extends ProtocolTypes>(
   walkers: readonly Walker<V>[],
   { seed = 1, stride = 1, walks = defaultWalks, megabytes, onProgress, signal, ...plan }: WalkPlan,
 ): Promise<readonly WalkReport<V>[]> {
@@ -159,7 +159,7 @@ export const isLong = ({ states, seconds }: { readonly states: number; readonly 
   states >= 100_000 || seconds >= 20;
 
 /** Random walks that begin when a search has become long, and end with it. */
-export class ConcurrentWalks<V extends Vocabulary> {
+export class ConcurrentWalks<V extends ProtocolTypes> {
   readonly #walkers: readonly Walker<V>[];
   readonly #end = new AbortController();
   readonly #plan: WalkPlan;
@@ -207,7 +207,7 @@ export class ConcurrentWalks<V extends Vocabulary> {
 }
 
 /** Combines batches of walks into the report of a search with no states. */
-export function reportOfWalks<V extends Vocabulary>(
+export function reportOfWalks<V extends ProtocolTypes>(
   batches: readonly WalkReport<V>[],
 ): Report<V> & { readonly walks: WalkEffort } {
   const [first, ...others] = batches;

@@ -3,7 +3,7 @@ import type { StormProfile } from "../../engine/sim/index.ts";
 import { byzantineGroup } from "../../protocols/byzantine/index.ts";
 import {
   SettingError,
-  settle,
+  resolveSettings,
   type Settings,
   majority,
   milliseconds,
@@ -12,7 +12,7 @@ import {
   type NodeId,
   type Protocol,
   type Random,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import type { Execute } from "../../protocols/core/service-host/index.ts";
 import {
@@ -78,7 +78,7 @@ export const wholeProtocols: ReadonlyMap<string, () => AnyStormTest> = new Map(
   }),
 );
 
-type Logging = Vocabulary & {
+type Logging = ProtocolTypes & {
   readonly request: { readonly kind: string };
   readonly decision: { readonly kind: string };
 };
@@ -106,7 +106,7 @@ function logFaultTest<V extends Logging>(
  * Three clients with up to four commands each. A client moves on after a while, whether or not it has an answer, and
  * may retry at any node. After the faults, every node gets one more request.
  */
-function payments<V extends Vocabulary>(replicas: number): StormProfile<V> {
+function payments<V extends ProtocolTypes>(replicas: number): StormProfile<V> {
   const execute = (client: number, sequence: number, command: LedgerCommand): V["request"] => {
     const request: Execute<LedgerCommand> = { kind: "execute", client, sequence, command };
     return request;
@@ -145,7 +145,7 @@ const drawCommand = (random: Random): LedgerCommand =>
     { kind: "balance", account: "fund" },
   ]);
 
-type Proposing = Vocabulary & { readonly request: { readonly kind: "propose"; readonly value: string } };
+type Proposing = ProtocolTypes & { readonly request: { readonly kind: "propose"; readonly value: string } };
 
 /** Two to six values are proposed during the faults, and one more at each node afterwards. */
 const proposals = <V extends Proposing>(count: number): StormProfile<V> => ({
@@ -232,7 +232,7 @@ function paxosCommitStorms(): StormTest<PaxosCommit<string>> {
 }
 
 /** A `sometimes` property that holds when a node sends a message of one of these kinds. */
-const sends = <V extends Vocabulary & { readonly message: { readonly kind: string } }>(
+const sends = <V extends ProtocolTypes & { readonly message: { readonly kind: string } }>(
   name: string,
   ...kinds: readonly V["message"]["kind"][]
 ): Sometimes<V> => ({
@@ -250,7 +250,7 @@ export function subjectNamed(name: string, settings: Partial<Settings>): Subject
     const known = families.map((other) => other.name).join(", ");
     throw new SettingError(`Unknown model ${name}; expected one of ${known}.`);
   }
-  const found = family.subject(settle(family, settings));
+  const found = family.subject(resolveSettings(family, settings));
   // Settings bound the model. A user who gives some wants to see the model with these bounds.
   const storms = Object.keys(settings).length === 0 ? wholeProtocols.get(family.name) : undefined;
   return found.kind === "protocol" && storms !== undefined ? { ...found, storms } : found;

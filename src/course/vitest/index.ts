@@ -1,11 +1,11 @@
 import { expect } from "vitest";
 import type { Model } from "../../engine/check/index.ts";
-import type { Vocabulary } from "../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../protocols/core/index.ts";
 import { isVacuous, resultText, verify, type VerifyOptions } from "../verify/index.ts";
 
 /** Limits on the search, besides the model's own bounds. By default it may use two thirds of the test's timeout. */
 export type ToHoldOptions = Pick<
-  VerifyOptions<Vocabulary>,
+  VerifyOptions<ProtocolTypes>,
   "depth" | "states" | "megabytes" | "seconds" | "phrases"
 >;
 
@@ -41,13 +41,13 @@ expect.extend({
 });
 
 /** @throws TypeError */
-function modelIn(value: unknown): Model<Vocabulary> {
+function modelIn(value: unknown): Model<ProtocolTypes> {
   const candidates = [value, (value as { readonly default?: unknown } | null | undefined)?.default].filter(
     (candidate) => typeof candidate === "object" && candidate !== null && "protocol" in candidate,
   );
   // A module may also export its protocol by name, next to the model.
   const model = candidates.find((candidate) => "nodes" in (candidate as object)) ?? candidates[0];
-  if (model !== undefined) return model as Model<Vocabulary>;
+  if (model !== undefined) return model as Model<ProtocolTypes>;
   throw new TypeError(
     "toHold() expects a model, or a module that exports one: an object with `protocol` and `nodes`.",
   );

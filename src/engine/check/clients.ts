@@ -4,24 +4,24 @@ import {
   type NodeId,
   type Protocol,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
   seconds,
   unchanged,
   type ClientRequest,
   type Model,
 } from "../../protocols/core/index.ts";
-import { shown } from "./plain-data.ts";
+import { formatValue } from "./plain-data.ts";
 
-type OperationIn<Server extends Vocabulary> =
+type OperationIn<Server extends ProtocolTypes> =
   Extract<Server["message"], ClientCall<unknown>> extends ClientCall<infer Operation> ? Operation : never;
-type ResultIn<Server extends Vocabulary> =
+type ResultIn<Server extends ProtocolTypes> =
   Extract<Server["message"], ClientReply<unknown>> extends ClientReply<infer Result> ? Result : never;
 
 /**
  * The types of a protocol extended by {@link withClients}. A client takes operations as requests, and reports their
  * results as decisions.
  */
-export interface WithClients<Server extends Vocabulary> {
+export interface WithClients<Server extends ProtocolTypes> {
   readonly state: Server["state"] | ClientState<OperationIn<Server>>;
   readonly message: Server["message"];
   readonly request: OperationIn<Server>;
@@ -68,7 +68,7 @@ export function clientPlanOf(protocol: object): ClientPlan | null {
  *
  * @throws RangeError if there is no server, or `attempts` or `timeout` is not a positive integer.
  */
-export function withClients<Server extends Vocabulary>(
+export function withClients<Server extends ProtocolTypes>(
   server: Protocol<Server>,
   { servers, clients, attempts = 1, timeout = seconds(1), serverFor }: ClientsOptions<OperationIn<Server>>,
 ): Required<Pick<Model<WithClients<Server>>, "protocol" | "nodes" | "requests" | "requestOrder">> {
@@ -76,11 +76,11 @@ export function withClients<Server extends Vocabulary>(
   const count = names.length;
   if (count === 0) throw new RangeError("`servers` must be at least 1, or a list of names.");
   if (!(Number.isInteger(attempts) && attempts >= 1)) {
-    throw new RangeError(`\`attempts\` must be a positive integer; got ${shown(attempts)}.`);
+    throw new RangeError(`\`attempts\` must be a positive integer; got ${formatValue(attempts)}.`);
   }
   if (!(Number.isInteger(timeout) && timeout >= 1)) {
     throw new RangeError(
-      `\`timeout\` must be a positive integer number of microseconds, such as milliseconds(200); got ${shown(timeout)}.`,
+      `\`timeout\` must be a positive integer number of microseconds, such as milliseconds(200); got ${formatValue(timeout)}.`,
     );
   }
   const pickServer =
@@ -112,7 +112,7 @@ export function withClients<Server extends Vocabulary>(
 const serverNames = (count: number): readonly string[] =>
   count === 1 ? ["server"] : Array.from({ length: count }, (_, server) => `server ${server}`);
 
-function clientsAndServers<Server extends Vocabulary>(
+function clientsAndServers<Server extends ProtocolTypes>(
   server: Protocol<Server>,
   servers: number,
   settings: readonly ClientSettings[],

@@ -1,4 +1,4 @@
-import type { Protocol, ScriptAction, Vocabulary, Model } from "../../protocols/core/index.ts";
+import type { Protocol, ScriptAction, ProtocolTypes, Model } from "../../protocols/core/index.ts";
 import { findCoverageGaps, findUnboundedGrowth, type GrowthCache } from "./engine/diagnosis.ts";
 import { createCore, limitWarning } from "./engine/limits.ts";
 import { mayDelayListeners } from "./engine/listener-check.ts";
@@ -29,7 +29,7 @@ import { TimedSpace } from "./time/timed-space.ts";
  * @throws RangeError if the model or the limits are invalid.
  * @throws ChangedModelError if the saved search belongs to a different model.
  */
-export function explorer<V extends Vocabulary>(
+export function explorer<V extends ProtocolTypes>(
   model: Model<V>,
   limits: Limits = {},
   saved?: SavedSearch,
@@ -51,7 +51,7 @@ export function explorer<V extends Vocabulary>(
 }
 
 /** Explores a model until all states have been visited, a property is violated or a limit is reached. */
-export function explore<V extends Vocabulary>(model: Model<V>, limits: Limits = {}): Report<V> {
+export function explore<V extends ProtocolTypes>(model: Model<V>, limits: Limits = {}): Report<V> {
   const search = explorer(model, limits);
   while (search.advance(10_000));
   return search.report();
@@ -64,7 +64,7 @@ const manyStates = 100_000;
 const firstCheckAt = 2_000;
 
 /** One attempt at the search, with a particular set of reductions. */
-interface SearchAttempt<V extends Vocabulary> {
+interface SearchAttempt<V extends ProtocolTypes> {
   readonly model: GuardedModel<V>;
   readonly space: ProtocolSpace<V> | TimedSpace<V>;
   readonly search: Search<ScriptAction<V>>;
@@ -83,7 +83,7 @@ interface SearchAttempt<V extends Vocabulary> {
  * time. If the model's code reads what was left out, the search restarts with exact states. It also restarts without
  * any reduction whose premise cannot be confirmed.
  */
-export class SafetyExplorer<V extends Vocabulary> implements Explorer<V> {
+export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
   readonly #original: Model<V>;
   readonly #limits: Limits;
   #attempt: SearchAttempt<V>;

@@ -63,4 +63,4 @@ export { at, isDue, nextMoment } from "./reference/time.ts";
 export { askInOtherOrders } from "./engine/stepper.ts";
 export { requireKeys, partOfModel, requireNothingElse, unknownKeysIn } from "./schema.ts";
 export { defaultMemory } from "./engine/limits.ts";
-export { shown } from "./plain-data.ts";
+export { formatValue } from "./plain-data.ts";

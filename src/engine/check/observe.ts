@@ -2,7 +2,7 @@ import {
   type NodeId,
   type Observation,
   type Property,
-  type Vocabulary,
+  type ProtocolTypes,
   namesOf,
   type Model,
 } from "../../protocols/core/index.ts";
@@ -19,7 +19,7 @@ export const brokenInvariant = (name: string): Broken => ({
 });
 
 /** Passes the events to every property, and keeps the first violation. */
-export function observeAll<V extends Vocabulary>(
+export function observeAll<V extends ProtocolTypes>(
   properties: readonly Property<V>[],
   before: readonly unknown[],
   seen: readonly { readonly node: NodeId; readonly event: Observation<V> }[],
@@ -43,7 +43,7 @@ export function observeAll<V extends Vocabulary>(
  * Describes a run that violates a liveness property.
  * @param isUp for each node, whether it is up at the end of the run.
  */
-export function waitingProblem<V extends Vocabulary>(
+export function waitingProblem<V extends ProtocolTypes>(
   model: Model<V>,
   property: string,
   isUp: readonly boolean[],

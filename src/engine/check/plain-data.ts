@@ -96,7 +96,7 @@ function formatPath(trail: readonly string[]): string {
 const stringify = configure({ deterministic: false });
 
 /** Formats any value in a JSON-like form, for error messages. */
-export function shown(value: unknown): string {
+export function formatValue(value: unknown): string {
   if (value === undefined) return "nothing";
   if (typeof value === "number") return String(value);
   if (value instanceof Promise) return "a promise";

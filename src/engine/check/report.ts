@@ -1,9 +1,9 @@
-import type { Duration, Script, Time, Vocabulary, Protocol } from "../../protocols/core/index.ts";
+import type { Duration, Script, Time, ProtocolTypes, Protocol } from "../../protocols/core/index.ts";
 import type { SavedSearch } from "./engine/saved-format.ts";
 import type { WorkerPool } from "./engine/core.ts";
 
 /** A breadth-first search in progress. The caller advances it in batches, so it can show progress or stop early. */
-export interface Explorer<V extends Vocabulary> {
+export interface Explorer<V extends ProtocolTypes> {
   /**
    * Expands up to this many more states. Returns whether states are left.
    *
@@ -50,7 +50,7 @@ export interface Limits {
 }
 
 /** The results of a search. */
-export interface Report<V extends Vocabulary> {
+export interface Report<V extends ProtocolTypes> {
   /** The number of distinct states reached, including the initial state. */
   readonly states: number;
   /** States generated, duplicates included. */
@@ -154,7 +154,7 @@ export type Ending =
   | "unfinished";
 
 /** A counterexample. A finite one is a shortest run; an infinite one is short, but may not be the shortest. */
-export interface Violation<V extends Vocabulary> {
+export interface Violation<V extends ProtocolTypes> {
   readonly kind: "always" | "eventually";
   readonly property: string;
   /** What is wrong, in one sentence. */
@@ -172,13 +172,13 @@ export interface Loop {
 }
 
 /** A `sometimes` property of the model, with its witness. */
-export interface Sighting<V extends Vocabulary> {
+export interface Sighting<V extends ProtocolTypes> {
   readonly name: string;
   /** A shortest run to the first time it held, or null. */
   readonly witness: Script<V> | null;
 }
 
 /** Returns the names of the `sometimes` properties for which no witness was found. */
-export function vacuous<V extends Vocabulary>(report: Report<V>): readonly string[] {
+export function vacuous<V extends ProtocolTypes>(report: Report<V>): readonly string[] {
   return report.sometimes.filter(({ witness }) => witness === null).map(({ name }) => name);
 }

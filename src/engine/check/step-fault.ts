@@ -1,5 +1,5 @@
-import type { Input, NodeId, Script, Vocabulary } from "../../protocols/core/index.ts";
-import { shown } from "./plain-data.ts";
+import type { Input, NodeId, Script, ProtocolTypes } from "../../protocols/core/index.ts";
+import { formatValue } from "./plain-data.ts";
 
 /** How `step` can break its contract. (Endless loops must be stopped from outside.) */
 export type FaultKind = "throws" | "changes its input" | "returns garbage" | "is not deterministic";
@@ -11,7 +11,7 @@ interface FaultDetails {
   readonly detail: string;
   readonly node: NodeId;
   readonly state: unknown;
-  readonly input: Input<Vocabulary>;
+  readonly input: Input<ProtocolTypes>;
   /** For a step that calls `choose`, the index of the faulty outcome, if it is not the first. */
   readonly outcome?: number | undefined;
 }
@@ -24,17 +24,17 @@ export class StepFault extends Error {
   readonly detail: string;
   readonly node: NodeId;
   readonly state: unknown;
-  readonly input: Input<Vocabulary>;
+  readonly input: Input<ProtocolTypes>;
   /** A shortest run that ends with the faulty step; null until the search has computed it. */
-  readonly script: Script<Vocabulary> | null;
+  readonly script: Script<ProtocolTypes> | null;
   readonly #details: FaultDetails;
 
   constructor(
     details: FaultDetails,
-    options?: ErrorOptions & { script?: Script<Vocabulary>; lines?: readonly string[] },
+    options?: ErrorOptions & { script?: Script<ProtocolTypes>; lines?: readonly string[] },
   ) {
     const { protocol, fault, detail, node, state, input } = details;
-    const sentence = `${protocol} ${fault === "returns garbage" ? "returns an invalid result" : fault} at node ${node}, in state ${shown(state)}, on input ${shown(input)}: ${detail}`;
+    const sentence = `${protocol} ${fault === "returns garbage" ? "returns an invalid result" : fault} at node ${node}, in state ${formatValue(state)}, on input ${formatValue(input)}: ${detail}`;
     super([sentence, ...(options?.lines ?? [])].join("\n"), options);
     this.fault = fault;
     this.detail = detail;
@@ -52,7 +52,7 @@ export class StepFault extends Error {
   }
 
   /** This fault with the run that leads to it. */
-  after(run: Script<Vocabulary>): StepFault {
+  after(run: Script<ProtocolTypes>): StepFault {
     const { outcome } = this.#details;
     const script = run.map((action, at) =>
       outcome && at === run.length - 1 ? { ...action, outcome } : action,

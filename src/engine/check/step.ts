@@ -5,15 +5,15 @@ import {
   type NodeId,
   type Protocol,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { unfrozenCopy, PlainDataError } from "./canonical.ts";
-import { requirePlainData, shown, formatThrown } from "./plain-data.ts";
+import { requirePlainData, formatValue, formatThrown } from "./plain-data.ts";
 import { StepFault, type FaultKind } from "./step-fault.ts";
 import { callPurely, muted } from "./surroundings.ts";
 
 /** The arguments of a step. */
-export interface StepCall<V extends Vocabulary> {
+export interface StepCall<V extends ProtocolTypes> {
   readonly node: NodeId;
   readonly state: V["state"];
   readonly input: Input<V>;
@@ -28,7 +28,7 @@ export interface StepCall<V extends Vocabulary> {
  * @throws StepFault if the code throws, reads the system clock, draws a random number, or returns anything other than
  *   plain data of the right shape.
  */
-export function takeStep<V extends Vocabulary>(
+export function takeStep<V extends ProtocolTypes>(
   protocol: Protocol<V>,
   nodes: number,
   call: StepCall<V>,
@@ -62,7 +62,7 @@ export function takeStep<V extends Vocabulary>(
 }
 
 /** Wraps a protocol so that every step is validated, for use outside a search, such as in randomised fault runs. */
-export function guardedProtocol<V extends Vocabulary>(protocol: Protocol<V>, nodes: number): Protocol<V> {
+export function guardedProtocol<V extends ProtocolTypes>(protocol: Protocol<V>, nodes: number): Protocol<V> {
   const known = new WeakSet();
   return {
     name: protocol.name,
@@ -72,7 +72,7 @@ export function guardedProtocol<V extends Vocabulary>(protocol: Protocol<V>, nod
   };
 }
 
-export function stepFault<V extends Vocabulary>(
+export function stepFault<V extends ProtocolTypes>(
   { name: protocol }: Protocol<V>,
   { node, state, input, outcome }: StepCall<V>,
   fault: FaultKind,
@@ -82,7 +82,7 @@ export function stepFault<V extends Vocabulary>(
   return new StepFault({ protocol, fault, detail, node, state, input, outcome }, { cause });
 }
 
-function callStep<V extends Vocabulary>(
+function callStep<V extends ProtocolTypes>(
   protocol: Protocol<V>,
   call: StepCall<V>,
   context: Context,
@@ -100,7 +100,7 @@ function callStep<V extends Vocabulary>(
 export const mutationAdvice = "the state and the input belong to the caller; return a new state instead.";
 
 /** Reruns the step on unfrozen copies to find out whether it mutates its arguments. */
-function mutatesArguments<V extends Vocabulary>(
+function mutatesArguments<V extends ProtocolTypes>(
   protocol: Protocol<V>,
   { state, input }: StepCall<V>,
   { self, now, choose }: Context,
@@ -118,7 +118,7 @@ function mutatesArguments<V extends Vocabulary>(
 function shapeProblem(transition: unknown, nodes: number): string | null {
   if (transition instanceof Promise) return "it returned a promise; `step` must be synchronous.";
   if (typeof transition !== "object" || transition === null) {
-    return `it returned ${shown(transition)} instead of { state, effects }.`;
+    return `it returned ${formatValue(transition)} instead of { state, effects }.`;
   }
   if (!("state" in transition)) return `its result has no "state".`;
   if (!("effects" in transition) || !Array.isArray(transition.effects)) {
@@ -133,14 +133,14 @@ function shapeProblem(transition: unknown, nodes: number): string | null {
 
 function problemOfEffect(effect: unknown, nodes: number): string | null {
   if (typeof effect !== "object" || effect === null || !("kind" in effect)) {
-    return `is ${shown(effect)}, which has no "kind"`;
+    return `is ${formatValue(effect)}, which has no "kind"`;
   }
   switch (effect.kind) {
     case "send":
       if (!("message" in effect)) return `has no "message"`;
       return "to" in effect && isNode(effect.to, nodes)
         ? null
-        : `sends to ${shown("to" in effect ? effect.to : undefined)}; the nodes are 0 to ${nodes - 1}`;
+        : `sends to ${formatValue("to" in effect ? effect.to : undefined)}; the nodes are 0 to ${nodes - 1}`;
     case "persist":
       return "value" in effect ? null : `has no "value"`;
     case "set-timer":
@@ -153,7 +153,7 @@ function problemOfEffect(effect: unknown, nodes: number): string | null {
     case "decide":
       return "decision" in effect ? null : `has no "decision"`;
     default:
-      return `has the unknown kind ${shown(effect.kind)}`;
+      return `has the unknown kind ${formatValue(effect.kind)}`;
   }
 }
 

@@ -6,7 +6,7 @@ import {
   type NodeId,
   type Time,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 
 /**
@@ -249,7 +249,7 @@ const otherTimes = [milliseconds(1_000) + 1, milliseconds(1e12) + 1];
  * Whether a step behaves differently at a later time.
  * @param step reruns the step at the given time.
  */
-export function dependsOnTime<V extends Vocabulary>(
+export function dependsOnTime<V extends ProtocolTypes>(
   atZero: Transition<V>,
   step: (now: number) => Transition<V>,
 ): boolean {

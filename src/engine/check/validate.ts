@@ -1,4 +1,4 @@
-import { type Vocabulary, mayCrash, type Model } from "../../protocols/core/index.ts";
+import { type ProtocolTypes, mayCrash, type Model } from "../../protocols/core/index.ts";
 import type { Limits } from "./report.ts";
 import { PlainDataError } from "./canonical.ts";
 import { requirePlainData } from "./plain-data.ts";
@@ -11,7 +11,7 @@ const maxSometimes = 30;
 const maxDriftingNodes = 10;
 
 /** @throws RangeError that names the first invalid setting. */
-export function requireValid<V extends Vocabulary>(model: Model<V>, limits: Limits): void {
+export function requireValid<V extends ProtocolTypes>(model: Model<V>, limits: Limits): void {
   requireModel(model);
   requireLimits(limits);
   const count = typeof model.nodes === "number" ? model.nodes : model.nodes.length;
@@ -38,7 +38,7 @@ function requireRequest(node: number, request: unknown): void {
 
 const isNode = (node: number, count: number): boolean => Number.isInteger(node) && node >= 0 && node < count;
 
-function nodesProblem<V extends Vocabulary>(model: Model<V>, count: number): string | null {
+function nodesProblem<V extends ProtocolTypes>(model: Model<V>, count: number): string | null {
   if (!Number.isInteger(count) || count < 1)
     return `model.nodes must be a whole number of at least 1, or a list of names; got ${count}.`;
   const named = {
@@ -54,7 +54,7 @@ function nodesProblem<V extends Vocabulary>(model: Model<V>, count: number): str
   return "model.crashes.nodes is empty: list the nodes that may crash, or omit crashes.";
 }
 
-function listenersProblem<V extends Vocabulary>(model: Model<V>): string | null {
+function listenersProblem<V extends ProtocolTypes>(model: Model<V>): string | null {
   const { listeners = [], requests = [], sometimes = [], invariants, constraint } = model;
   if (listeners.length === 0) return null;
   const crashing = model.crashes?.nodes?.find((node) => listeners.includes(node));
@@ -68,7 +68,7 @@ function listenersProblem<V extends Vocabulary>(model: Model<V>): string | null 
   return "With model.listeners the checker stores only partial states, so it cannot be combined with `eventually`, `invariants`, `constraint` or a `sometimes` on states.";
 }
 
-function symmetryProblem<V extends Vocabulary>(model: Model<V>, count: number): string | null {
+function symmetryProblem<V extends ProtocolTypes>(model: Model<V>, count: number): string | null {
   const { symmetry, listeners = [], network, crashes, sometimes = [] } = model;
   if (symmetry === undefined) return null;
   const { nodes } = symmetry;
@@ -87,7 +87,7 @@ function symmetryProblem<V extends Vocabulary>(model: Model<V>, count: number): 
   return "With model.symmetry one state represents many, so it cannot be combined with `eventually` or a `sometimes` on states.";
 }
 
-function timeProblem<V extends Vocabulary>(model: Model<V>, count: number): string | null {
+function timeProblem<V extends ProtocolTypes>(model: Model<V>, count: number): string | null {
   const { time, eventually = [], timers, network } = model;
   if (time === undefined) return null;
   const { tick, drift = 0, delay = {}, pause = 0, until } = time;
@@ -111,7 +111,10 @@ function timeProblem<V extends Vocabulary>(model: Model<V>, count: number): stri
   return 'A network of kind "set" keeps messages forever: omit model.time.delay.max, or use another kind of network.';
 }
 
-function countsProblem<V extends Vocabulary>({ network, crashes }: Model<V>, limits: Limits): string | null {
+function countsProblem<V extends ProtocolTypes>(
+  { network, crashes }: Model<V>,
+  limits: Limits,
+): string | null {
   const { loss, duplication } = network === undefined || network.kind === "set" ? {} : network;
   const counts = { "network.loss": loss, "network.duplication": duplication, "crashes.most": crashes?.most };
   for (const [setting, count] of Object.entries(counts)) {
@@ -122,7 +125,7 @@ function countsProblem<V extends Vocabulary>({ network, crashes }: Model<V>, lim
   return wrong === undefined ? null : `limits.${wrong} must be at least 1; got ${limits[wrong]}.`;
 }
 
-function propertiesProblem<V extends Vocabulary>({
+function propertiesProblem<V extends ProtocolTypes>({
   fairness,
   counters,
   sometimes = [],

@@ -6,7 +6,7 @@ import {
   type NodeSet,
   type QuorumSystem,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import type { Trace, TraceEvent } from "../sim/index.ts";
 import type { MonitoringLens } from "./lens.ts";
@@ -56,7 +56,7 @@ export interface AlarmOptions {
 }
 
 /** The alarms that the nodes of this run would have raised. */
-export function alarmsOf<V extends Vocabulary>(
+export function alarmsOf<V extends ProtocolTypes>(
   { events }: Trace<V>,
   lens: MonitoringLens<V>,
   rules: readonly AlarmRule[],
@@ -91,7 +91,7 @@ interface Deadline {
  *
  * A node that sends no requests, such as a follower, detects nothing. A crash or pause resets a node's detector.
  */
-export class AlarmMonitor<V extends Vocabulary> {
+export class AlarmMonitor<V extends ProtocolTypes> {
   readonly #lens: MonitoringLens<V>;
   readonly #rules: readonly AlarmRule[];
   readonly #within: Duration;

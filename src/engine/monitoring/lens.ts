@@ -1,4 +1,4 @@
-import type { Ballot, QuorumSystem, Time, Vocabulary } from "../../protocols/core/index.ts";
+import type { Ballot, QuorumSystem, Time, ProtocolTypes } from "../../protocols/core/index.ts";
 import type { Served } from "../sim/index.ts";
 
 /**
@@ -6,7 +6,7 @@ import type { Served } from "../sim/index.ts";
  * elections. Each function interprets one value, and returns null if it is irrelevant. Terms, views and epochs are
  * reported as ballots, and a leaderless protocol reports no leaders.
  */
-export interface MonitoringLens<V extends Vocabulary> {
+export interface MonitoringLens<V extends ProtocolTypes> {
   /** The quorum system, which is used to log progress towards a quorum and to evaluate alarm rules. */
   readonly quorums: QuorumSystem;
   /** The proposal that a client makes by sending this request to this node. */

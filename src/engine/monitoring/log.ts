@@ -1,4 +1,4 @@
-import { formatBallot, formatDuration, type Vocabulary } from "../../protocols/core/index.ts";
+import { formatBallot, formatDuration, type ProtocolTypes } from "../../protocols/core/index.ts";
 import type { Trace, TraceEvent } from "../sim/index.ts";
 import type { Alarm, AlarmReport } from "./alarms.ts";
 import { reachedAt, type MonitoringLens, type Proposal } from "./lens.ts";
@@ -48,7 +48,7 @@ export interface LogOptions {
 }
 
 /** A run as structured log records, in the order of time. */
-export function logRecords<V extends Vocabulary>(
+export function logRecords<V extends ProtocolTypes>(
   { events, names }: Trace<V>,
   lens: MonitoringLens<V>,
   { level = "info", alarms }: LogOptions = {},
@@ -71,7 +71,7 @@ export function logRecords<V extends Vocabulary>(
 }
 
 /** Formats a run as a structured log with one JSON object on each line, which `jq` and `pino-pretty` can read. */
-export function logLines<V extends Vocabulary>(
+export function logLines<V extends ProtocolTypes>(
   trace: Trace<V>,
   lens: MonitoringLens<V>,
   options: LogOptions = {},
@@ -108,7 +108,7 @@ function cleared({ observer: node, raisedAt, clearedAt: at, rule, why }: Alarm):
 }
 
 /** Turns trace events into log entries, using a protocol's monitoring adapter. */
-class LogFormatter<V extends Vocabulary> {
+class LogFormatter<V extends ProtocolTypes> {
   readonly #lens: MonitoringLens<V>;
   readonly #proposals = new Proposals();
   readonly #leaders = new Leaders();

@@ -5,7 +5,7 @@ import {
   type Duration,
   type NodeId,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import type { Trace, TraceEvent } from "../sim/index.ts";
 import { reachedAt, type MonitoringLens } from "./lens.ts";
@@ -32,7 +32,7 @@ export interface MeterOptions {
  * @example
  * const { messages, proposals } = measure(run.trace, singleDecreeMonitoring<string>(majority(nodes(3))));
  */
-export function measure<V extends Vocabulary>(
+export function measure<V extends ProtocolTypes>(
   { events }: Trace<V>,
   lens: MonitoringLens<V>,
   options: MeterOptions = {},
@@ -46,7 +46,7 @@ export function measure<V extends Vocabulary>(
  * Computes the metrics of a run incrementally, in constant time per event. For a run whose trace is not kept, pass
  * `observe` to the simulator as its observer.
  */
-export class Meter<V extends Vocabulary> {
+export class Meter<V extends ProtocolTypes> {
   readonly #lens: MonitoringLens<V>;
   readonly #proposals = new Proposals();
   readonly #leaders = new Leaders();

@@ -1,4 +1,4 @@
-import type { NodeId, NodeSet, QuorumSystem, Time, Vocabulary } from "../../protocols/core/index.ts";
+import type { NodeId, NodeSet, QuorumSystem, Time, ProtocolTypes } from "../../protocols/core/index.ts";
 import type { Trace, TraceEvent } from "../sim/index.ts";
 import { Partitions } from "../sim/transport.ts";
 
@@ -152,7 +152,7 @@ export interface ActualBreach extends Breaches {
  * are down or paused are ignored.
  * @param observers the nodes to consider; by default all.
  */
-export function actualBreaches<V extends Vocabulary>(
+export function actualBreaches<V extends ProtocolTypes>(
   { events, names }: Trace<V>,
   rule: AlarmRule,
   observers: readonly NodeId[] = names.map((_, node) => node),
@@ -191,7 +191,7 @@ class Reachability {
   }
 
   /** Applies an event and returns whether reachability may have changed. */
-  apply<V extends Vocabulary>(event: TraceEvent<V>): boolean {
+  apply<V extends ProtocolTypes>(event: TraceEvent<V>): boolean {
     switch (event.kind) {
       case "start":
         return this.#down.delete(event.node);

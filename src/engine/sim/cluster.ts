@@ -1,5 +1,5 @@
 import {
-  inWords,
+  formatData,
   type Context,
   type Duration,
   type Effect,
@@ -10,7 +10,7 @@ import {
   type Time,
   type TimerSpan,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
   type StepInvariant,
 } from "../../protocols/core/index.ts";
 import { Host, type Job } from "./host.ts";
@@ -23,7 +23,7 @@ import type { Decided, DropReason, InputEvent, TraceEvent } from "./trace.ts";
  * A filter on steps and faults. It enforces rules that a schedule drawn in advance cannot, such as "ballots up to round
  * 3" or "a client waits for its answer". It is stateful, so each run needs a new one.
  */
-export interface Referee<V extends Vocabulary> {
+export interface Referee<V extends ProtocolTypes> {
   /** Whether the node takes this step. If not, the input is ignored. */
   admits(node: NodeId, input: Input<V>, transition: Transition<V>): boolean;
   /** Whether this fault may happen now. */
@@ -31,7 +31,7 @@ export interface Referee<V extends Vocabulary> {
 }
 
 /** A record of one step: the node's previous state, its input and the resulting transition. */
-export interface StepTaken<V extends Vocabulary> {
+export interface StepTaken<V extends ProtocolTypes> {
   readonly node: NodeId;
   readonly input: Input<V>;
   readonly context: Context;
@@ -43,7 +43,7 @@ export interface StepTaken<V extends Vocabulary> {
 }
 
 /** Everything outside the nodes: it decides when messages arrive, timers fire and nodes crash. */
-export interface Environment<V extends Vocabulary> {
+export interface Environment<V extends ProtocolTypes> {
   /** Takes a message that a node has sent. */
   transmit(sent: Sent<V>): void;
   /** Starts a timer and returns its duration in real time. */
@@ -54,7 +54,7 @@ export interface Environment<V extends Vocabulary> {
   crashesBefore(node: NodeId, effect: Effect<V>): boolean;
 }
 
-export interface ClusterOptions<V extends Vocabulary> {
+export interface ClusterOptions<V extends ProtocolTypes> {
   readonly protocol: Protocol<V>;
   readonly names: readonly string[];
   readonly clockRates: readonly number[];
@@ -70,7 +70,7 @@ export interface ClusterOptions<V extends Vocabulary> {
 }
 
 /** The state of a run at one moment, so that the run can later be reported as if it had ended there. */
-export interface Snapshot<V extends Vocabulary> {
+export interface Snapshot<V extends ProtocolTypes> {
   readonly lastProgressStep: number;
   readonly now: Time;
   readonly steps: number;
@@ -82,7 +82,7 @@ export interface Snapshot<V extends Vocabulary> {
 }
 
 /** The nodes of a run, their steps, and the trace. The environment decides what happens to them and when. */
-export class Cluster<V extends Vocabulary> {
+export class Cluster<V extends ProtocolTypes> {
   readonly hosts: readonly Host<V>[];
   readonly events: TraceEvent<V>[] = [];
   readonly decisions: Decided<V>[] = [];
@@ -233,7 +233,7 @@ export class Cluster<V extends Vocabulary> {
 
   /** Adds the results of `choose` to the step's input event, which was recorded before the step ran. */
   #noteChoices({ chosen }: Host<V>): void {
-    this.events.push({ ...(this.events.pop() as InputEvent<V>), chose: chosen.map(inWords) });
+    this.events.push({ ...(this.events.pop() as InputEvent<V>), chose: chosen.map(formatData) });
   }
 
   #perform(host: Host<V>, effect: Effect<V>): void {

@@ -3,7 +3,7 @@ import type {
   Input,
   NodeId,
   Time,
-  Vocabulary,
+  ProtocolTypes,
   NetworkFault,
   NodeFault,
   Scheduled,
@@ -12,22 +12,22 @@ import { normalised } from "./copy.ts";
 import type { EffectEvent } from "./trace.ts";
 
 /** An event in the simulator's queue. */
-export type Pending<V extends Vocabulary> = PendingInput<V> | WorkDone | PendingFault;
+export type Pending<V extends ProtocolTypes> = PendingInput<V> | WorkDone | PendingFault;
 
 /** An event that makes a node take a step. */
-export type PendingInput<V extends Vocabulary> = Arrival<V> | TimerExpiry<V> | ClientRequest<V>;
+export type PendingInput<V extends ProtocolTypes> = Arrival<V> | TimerExpiry<V> | ClientRequest<V>;
 
 /** A message reaches its receiver. */
-export interface Arrival<V extends Vocabulary> extends Due {
+export interface Arrival<V extends ProtocolTypes> extends Due {
   readonly kind: "arrival";
   readonly sent: Sent<V>;
 }
 
 /** The `send` event of the message. */
-export type Sent<V extends Vocabulary> = Extract<EffectEvent<V>, { kind: "send" }>;
+export type Sent<V extends ProtocolTypes> = Extract<EffectEvent<V>, { kind: "send" }>;
 
 /** A timer expires. It is ignored if the timer has since been cancelled or reset, which gives it a new ticket. */
-interface TimerExpiry<V extends Vocabulary> extends Due {
+interface TimerExpiry<V extends ProtocolTypes> extends Due {
   readonly kind: "timer";
   readonly node: NodeId;
   readonly timer: V["timer"];
@@ -35,7 +35,7 @@ interface TimerExpiry<V extends Vocabulary> extends Due {
 }
 
 /** A client sends a request to a node. */
-export interface ClientRequest<V extends Vocabulary> extends Due {
+export interface ClientRequest<V extends ProtocolTypes> extends Due {
   readonly kind: "request";
   readonly node: NodeId;
   readonly request: V["request"];
@@ -43,15 +43,15 @@ export interface ClientRequest<V extends Vocabulary> extends Due {
 }
 
 /** A message, timer expiry or request, without its scheduling fields. */
-export type Incoming<V extends Vocabulary> =
+export type Incoming<V extends ProtocolTypes> =
   | Pick<Arrival<V>, "kind" | "sent">
   | Pick<TimerExpiry<V>, "kind" | "timer">
   | Pick<ClientRequest<V>, "kind" | "request">;
 
-export type Handled<V extends Vocabulary> = Exclude<Input<V>, { readonly kind: "start" }>;
+export type Handled<V extends ProtocolTypes> = Exclude<Input<V>, { readonly kind: "start" }>;
 
 /** Converts an incoming event to the input of the protocol's `step`. */
-export function inputOf<V extends Vocabulary>(incoming: Incoming<V>): Handled<V> & Input<V> {
+export function inputOf<V extends ProtocolTypes>(incoming: Incoming<V>): Handled<V> & Input<V> {
   switch (incoming.kind) {
     case "arrival":
       return { kind: "message", from: incoming.sent.node, message: incoming.sent.message };

@@ -4,7 +4,7 @@ import {
   type NodeId,
   type Random,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
   type NetworkFault,
   type NodeFault,
   type Scheduled,
@@ -34,7 +34,7 @@ export const everyFault: FaultProfile = { until: seconds(2), crashes: 3, pauses:
  * Generates a random schedule of faults together with their repairs. Every node is up and every partition has healed
  * by `profile.until`, so a live protocol must make progress after that.
  */
-export function randomFaults<V extends Vocabulary>(
+export function randomFaults<V extends ProtocolTypes>(
   nodes: readonly NodeId[],
   profile: FaultProfile,
   random: Random,

@@ -8,8 +8,8 @@ import {
   type NodeId,
   type Time,
   type Transition,
-  type Vocabulary,
-  inOutcome,
+  type ProtocolTypes,
+  runOutcome,
 } from "../../protocols/core/index.ts";
 import { copyOf } from "./copy.ts";
 import type { Handled, PendingInput, WorkDone } from "./event-queue.ts";
@@ -19,7 +19,7 @@ import type { Served } from "./trace.ts";
 const nothing: readonly never[] = [];
 
 /** A simulated machine that runs one process of the protocol, with its memory, disk, clock and timers. */
-export class Host<V extends Vocabulary> {
+export class Host<V extends ProtocolTypes> {
   readonly node: NodeId;
   readonly #code: NodeCode<V>;
   readonly #clockRate: number;
@@ -118,7 +118,7 @@ export class Host<V extends Vocabulary> {
       this.context = { self, now: shown, choose: this.#choose };
       return this.#code.step(this.#state, input, this.context);
     }
-    const { result, chosen } = inOutcome(this.outcome, (choose) => {
+    const { result, chosen } = runOutcome(this.outcome, (choose) => {
       this.context = { self, now: shown, choose };
       return this.#code.step(this.#state, input, this.context);
     });
@@ -172,7 +172,7 @@ export class Host<V extends Vocabulary> {
 }
 
 /** A step in progress, whose transition has been computed but whose effects have not been performed yet. */
-export interface Job<V extends Vocabulary> {
+export interface Job<V extends ProtocolTypes> {
   readonly pending: PendingInput<V>;
   readonly input: Handled<V>;
   readonly transition: Transition<V>;

@@ -17,7 +17,7 @@ export {
   type Latency,
   type Link,
   type Network,
-  type Spell,
+  type NetworkPeriod,
 } from "./network.ts";
 export { type Play, ScriptError, play } from "./play.ts";
 export {

@@ -1,25 +1,25 @@
 import {
-  inWords,
+  formatData,
   type Context,
   type Effect,
   type Input,
   type NodeId,
   type Protocol,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
   isKnownPure,
 } from "../../protocols/core/index.ts";
 import { copyOf, normalised } from "./copy.ts";
 
 /** The code that one node runs. */
-export type NodeCode<V extends Vocabulary> = Pick<Protocol<V>, "initial" | "step">;
+export type NodeCode<V extends ProtocolTypes> = Pick<Protocol<V>, "initial" | "step">;
 
 /**
  * Returns the code for one node, wrapped to isolate its memory unless the protocol is known not to mutate data.
  * @param keepsStates also preserves the state before each step, for step invariants. This costs a copy of the whole
  *   state.
  */
-export function isolated<V extends Vocabulary>(protocol: Protocol<V>, keepsStates = false): NodeCode<V> {
+export function isolated<V extends ProtocolTypes>(protocol: Protocol<V>, keepsStates = false): NodeCode<V> {
   return isKnownPure(protocol) ? protocol : new IsolatedNode(protocol, keepsStates);
 }
 
@@ -27,7 +27,7 @@ export function isolated<V extends Vocabulary>(protocol: Protocol<V>, keepsState
  * Gives a node private memory, like a real process. Everything that enters or leaves the node is copied, so a step that
  * mutates its state cannot alter the disk, a message in flight, or another node's state.
  */
-class IsolatedNode<V extends Vocabulary> implements NodeCode<V> {
+class IsolatedNode<V extends ProtocolTypes> implements NodeCode<V> {
   readonly #protocol: Protocol<V>;
   readonly #keepsStates: boolean;
   /** The latest copies. Their successors share the unchanged parts, which keeps traces and journals small. */
@@ -74,14 +74,14 @@ class IsolatedNode<V extends Vocabulary> implements NodeCode<V> {
         return effect;
       default:
         throw new RangeError(
-          `${this.#protocol.name} returns an unknown effect at node ${self}: ${inWords(effect)}. ` +
+          `${this.#protocol.name} returns an unknown effect at node ${self}: ${formatData(effect)}. ` +
             `The kind of an effect is "send", "persist", "set-timer", "cancel-timer" or "decide".`,
         );
     }
   }
 }
 
-function copyOfInput<V extends Vocabulary>(input: Input<V>): Input<V> {
+function copyOfInput<V extends ProtocolTypes>(input: Input<V>): Input<V> {
   switch (input.kind) {
     case "start":
       return { kind: "start", persisted: copyOf(input.persisted) };

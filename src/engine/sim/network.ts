@@ -36,11 +36,11 @@ export type Latency =
 export interface Network extends Link {
   readonly link?: (from: NodeId, to: NodeId) => Partial<Link> | undefined;
   /** Periods during which the settings of every link are overridden. If two overlap, the first applies. */
-  readonly spells?: readonly Spell[];
+  readonly spells?: readonly NetworkPeriod[];
 }
 
 /** A period in which links have other settings. */
-export interface Spell {
+export interface NetworkPeriod {
   readonly from: Time;
   readonly to: Time;
   readonly link: Partial<Link>;

@@ -1,5 +1,5 @@
 import {
-  inWords,
+  formatData,
   milliseconds,
   sameData,
   type Duration,
@@ -9,7 +9,7 @@ import {
   type Script,
   type ScriptAction,
   type TimerSpan,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { normalised } from "./copy.ts";
 import type { Host } from "./host.ts";
@@ -19,7 +19,7 @@ import { namesOf } from "./setup.ts";
 import { Cluster, type Environment, type StepTaken } from "./cluster.ts";
 
 /** The input of {@link play}: a protocol, and the exact sequence of actions to execute. */
-export interface Play<V extends Vocabulary> {
+export interface Play<V extends ProtocolTypes> {
   readonly protocol: Protocol<V>;
   /** The number of nodes, or their names. */
   readonly nodes: number | readonly string[];
@@ -55,7 +55,7 @@ export class ScriptError extends Error {
  * @throws ScriptError if an action is impossible because its message is not in flight, its timer is not running or
  * its node is down.
  */
-export function play<V extends Vocabulary>(play: Play<V>): Run<V> {
+export function play<V extends ProtocolTypes>(play: Play<V>): Run<V> {
   const { onStep: _, ...base } = play;
   return withOrigin(new ScriptPlayer(play).run(), {
     protocol: play.protocol,
@@ -66,7 +66,7 @@ export function play<V extends Vocabulary>(play: Play<V>): Run<V> {
 }
 
 /** An environment that follows a script: a message stays in flight until the script delivers or drops it. */
-class ScriptPlayer<V extends Vocabulary> implements Environment<V> {
+class ScriptPlayer<V extends ProtocolTypes> implements Environment<V> {
   readonly #play: Play<V>;
   readonly #names: readonly string[];
   readonly #cluster: Cluster<V>;
@@ -207,10 +207,10 @@ class ScriptPlayer<V extends Vocabulary> implements Environment<V> {
   }
 }
 
-type InFlight<V extends Vocabulary> = Extract<ScriptAction<V>, { kind: "deliver" | "duplicate" | "drop" }>;
+type InFlight<V extends ProtocolTypes> = Extract<ScriptAction<V>, { kind: "deliver" | "duplicate" | "drop" }>;
 
 /** The node that an action concerns, and whether that node must be up or down. */
-function actor<V extends Vocabulary>(
+function actor<V extends ProtocolTypes>(
   action: ScriptAction<V>,
 ): { readonly node: NodeId; readonly mustBe?: "up" | "down" } {
   switch (action.kind) {
@@ -228,6 +228,9 @@ function actor<V extends Vocabulary>(
   }
 }
 
-function missing<V extends Vocabulary>({ from, to, message }: InFlight<V>, names: readonly string[]): string {
-  return `no message "${inWords(message)}" is in flight from ${names[from]} to ${names[to]}`;
+function missing<V extends ProtocolTypes>(
+  { from, to, message }: InFlight<V>,
+  names: readonly string[],
+): string {
+  return `no message "${formatData(message)}" is in flight from ${names[from]} to ${names[to]}`;
 }

@@ -2,12 +2,12 @@ import {
   type NodeId,
   type Observation,
   type Property,
-  type Vocabulary,
+  type ProtocolTypes,
   brokenByStep,
   type StepInvariant,
 } from "../../protocols/core/index.ts";
 
-interface Watched<V extends Vocabulary> {
+interface Watched<V extends ProtocolTypes> {
   readonly property: Property<V>;
   memory: unknown;
 }
@@ -18,7 +18,7 @@ export interface BrokenProperty {
 }
 
 /** Passes every observation to the properties that watch its kind, and keeps the first violation. */
-export class PropertyMonitor<V extends Vocabulary> {
+export class PropertyMonitor<V extends ProtocolTypes> {
   #watched: readonly Watched<V>[];
   /** The properties that watch each kind of event. */
   readonly #watching: Partial<Record<Observation<V>["kind"], readonly Watched<V>[]>> = {};

@@ -1,11 +1,11 @@
 import Queue from "yocto-queue";
-import type { NodeId, Time, Vocabulary } from "../../protocols/core/index.ts";
+import type { NodeId, Time, ProtocolTypes } from "../../protocols/core/index.ts";
 import type { ClientRequest } from "./event-queue.ts";
 import type { Host } from "./host.ts";
 import type { InputProcessor } from "./work.ts";
 
 /** Holds the requests that have a `waitsFor` until their node can take them, in order for each node. */
-export class RequestQueues<V extends Vocabulary> {
+export class RequestQueues<V extends ProtocolTypes> {
   readonly #queues = new Map<Host<V>, Queue<ClientRequest<V>>>();
   /** The nodes that have not decided anything since their latest request. */
   readonly #unanswered = new Set<NodeId>();

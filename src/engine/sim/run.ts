@@ -5,7 +5,7 @@ import {
   type Property,
   type Protocol,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import type { Snapshot, Cluster, StepTaken } from "./cluster.ts";
 import type { Setup } from "./setup.ts";
@@ -14,7 +14,7 @@ import type { Setup } from "./setup.ts";
  * The result of a simulation: its trace, the final state and storage of each node, the decisions, and the violation
  * that ended it, if any.
  */
-export interface Run<V extends Vocabulary> {
+export interface Run<V extends ProtocolTypes> {
   /** All events, or none if the setup turned the trace off. */
   readonly trace: Trace<V>;
   /** The state of each node at the end; null for one that is down. */
@@ -35,13 +35,13 @@ export interface Run<V extends Vocabulary> {
   readonly violation: Violation | null;
 }
 
-export interface Heading<V extends Vocabulary> extends Omit<Trace<V>, "events" | "explanation"> {
+export interface Heading<V extends ProtocolTypes> extends Omit<Trace<V>, "events" | "explanation"> {
   readonly ended: Ending;
   readonly explanation: Explanation | null;
 }
 
 /** The run so far, or up to a snapshot. */
-export function report<V extends Vocabulary>(
+export function report<V extends ProtocolTypes>(
   cluster: Cluster<V>,
   { ended, explanation, ...heading }: Heading<V>,
   { events, now, steps, eventCount, ...nodes }: Snapshot<V> = cluster.snapshot(),
@@ -107,7 +107,7 @@ export class PropertyViolation extends Error {
  *
  * @throws PropertyViolation otherwise.
  */
-export function assertNoViolation<V extends Vocabulary>(run: Run<V>): Run<V> {
+export function assertNoViolation<V extends ProtocolTypes>(run: Run<V>): Run<V> {
   if (run.violation !== null) throw new PropertyViolation(run.violation);
   return run;
 }
@@ -116,7 +116,7 @@ export function assertNoViolation<V extends Vocabulary>(run: Run<V>): Run<V> {
  * Describes a run's violation in a sentence without a full stop, or returns null if there is none. Node ids are
  * replaced by names, and so is a client id that equals the id of the node at which the violation occurred.
  */
-export function problemIn<V extends Vocabulary>({ violation, trace }: Run<V>): string | null {
+export function problemIn<V extends ProtocolTypes>({ violation, trace }: Run<V>): string | null {
   const { names, events } = trace;
   const last = events.at(-1);
   const broken = last !== undefined && "node" in last ? last.node : null;
@@ -132,7 +132,7 @@ export function problemIn<V extends Vocabulary>({ violation, trace }: Run<V>): s
 }
 
 /** Overrides for repeating a run. Everything else stays the same. */
-export interface Repetition<V extends Vocabulary> {
+export interface Repetition<V extends ProtocolTypes> {
   /** A replacement for the protocol's code. */
   readonly protocol?: Protocol<V>;
   /** Receives each step of a node before its effects happen. */
@@ -140,7 +140,7 @@ export interface Repetition<V extends Vocabulary> {
 }
 
 /** The inputs of a run, with which it can be repeated under the same faults and delays. */
-export interface Origin<V extends Vocabulary> {
+export interface Origin<V extends ProtocolTypes> {
   readonly protocol: Protocol<V>;
   readonly properties: readonly Property<V>[];
   /** Null if the run followed a script. */
@@ -151,12 +151,12 @@ export interface Origin<V extends Vocabulary> {
 const origins = new WeakMap<object, unknown>();
 
 /** Associates a run with its origin for as long as its trace is reachable. */
-export function withOrigin<V extends Vocabulary>(run: Run<V>, origin: Origin<V>): Run<V> {
+export function withOrigin<V extends ProtocolTypes>(run: Run<V>, origin: Origin<V>): Run<V> {
   origins.set(run.trace, origin);
   return run;
 }
 
 /** Null if the run cannot be repeated: it was read from a file, or its schedule can be used only once. */
-export function originOf<V extends Vocabulary>(trace: Trace<V>): Origin<V> | null {
+export function originOf<V extends ProtocolTypes>(trace: Trace<V>): Origin<V> | null {
   return (origins.get(trace) as Origin<V> | undefined) ?? null;
 }

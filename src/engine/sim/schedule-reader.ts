@@ -1,4 +1,4 @@
-import type { NodeId, Vocabulary, Scheduled } from "../../protocols/core/index.ts";
+import type { NodeId, ProtocolTypes, Scheduled } from "../../protocols/core/index.ts";
 import type { Pending } from "./event-queue.ts";
 import { validateAction } from "./setup.ts";
 import Line from "yocto-queue";
@@ -10,7 +10,7 @@ export const scheduleOrder = -1;
  * Reads a schedule lazily in chronological order, so that a generated schedule of a million requests needs little
  * memory.
  */
-export class ScheduleReader<V extends Vocabulary> {
+export class ScheduleReader<V extends ProtocolTypes> {
   readonly #entries: Iterator<Scheduled<V>>;
   readonly #nodes: number;
   /** Entries that were read ahead. */
@@ -74,7 +74,7 @@ export class ScheduleReader<V extends Vocabulary> {
   }
 }
 
-export function asPending<V extends Vocabulary>(
+export function asPending<V extends ProtocolTypes>(
   { at, action, waitsFor }: Scheduled<V>,
   order: number,
 ): Pending<V> {
@@ -83,7 +83,7 @@ export function asPending<V extends Vocabulary>(
     : { at, order, kind: "fault", fault: action };
 }
 
-function sorted<V extends Vocabulary>(schedule: readonly Scheduled<V>[]): readonly Scheduled<V>[] {
+function sorted<V extends ProtocolTypes>(schedule: readonly Scheduled<V>[]): readonly Scheduled<V>[] {
   const isInOrder = schedule.every(({ at }, index) => index === 0 || schedule[index - 1]!.at <= at);
   return isInOrder ? schedule : schedule.toSorted((a, b) => a.at - b.at);
 }

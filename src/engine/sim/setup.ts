@@ -2,7 +2,7 @@ import type {
   Property,
   Protocol,
   Time,
-  Vocabulary,
+  ProtocolTypes,
   StepInvariant,
   CrashBefore,
   MessageFault,
@@ -17,7 +17,7 @@ import type { WorkModel } from "./work.ts";
  * The input of {@link simulate}. It determines the run completely: the same setup produces the same trace, byte for
  * byte.
  */
-export interface Setup<V extends Vocabulary> {
+export interface Setup<V extends ProtocolTypes> {
   readonly protocol: Protocol<V>;
   /** The number of nodes, or their names. */
   readonly nodes: number | readonly string[];
@@ -85,7 +85,7 @@ export function namesOf(nodes: number | readonly string[]): readonly string[] {
 }
 
 /** @throws RangeError that names the first invalid setting. */
-export function validateSetup<V extends Vocabulary>(setup: Setup<V>): void {
+export function validateSetup<V extends ProtocolTypes>(setup: Setup<V>): void {
   const count = namesOf(setup.nodes).length;
   if (setup.network) validateNetwork(setup.network);
   if (Array.isArray(setup.schedule)) {
@@ -114,7 +114,7 @@ export function validateSetup<V extends Vocabulary>(setup: Setup<V>): void {
 }
 
 /** @throws RangeError if the action is invalid for this number of nodes. */
-export function validateAction<V extends Vocabulary>({ at, action }: Scheduled<V>, nodes: number): void {
+export function validateAction<V extends ProtocolTypes>({ at, action }: Scheduled<V>, nodes: number): void {
   if (!Number.isInteger(at) || at < 0) {
     throw new RangeError(
       `A ${action.kind} is scheduled at ${at}; a time must be a non-negative whole number of microseconds.`,
@@ -159,7 +159,7 @@ function requireLimit(setting: "untilTime" | "untilSteps", limit: number | undef
   }
 }
 
-function nodesIn<V extends Vocabulary>(action: Scheduled<V>["action"]): readonly number[] {
+function nodesIn<V extends ProtocolTypes>(action: Scheduled<V>["action"]): readonly number[] {
   switch (action.kind) {
     case "partition":
       return action.groups.flat();
@@ -177,5 +177,5 @@ function nodesIn<V extends Vocabulary>(action: Scheduled<V>["action"]): readonly
 }
 
 /** Whether a setup can be run again. A generator or a referee is stateful and can be used only once. */
-export const canRepeat = <V extends Vocabulary>({ schedule = [], referee }: Setup<V>): boolean =>
+export const canRepeat = <V extends ProtocolTypes>({ schedule = [], referee }: Setup<V>): boolean =>
   Array.isArray(schedule) && referee === undefined;

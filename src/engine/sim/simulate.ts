@@ -1,4 +1,4 @@
-import type { Vocabulary } from "../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../protocols/core/index.ts";
 import { EventQueue, type Pending, type Queue } from "./event-queue.ts";
 import { withOrigin, type Run } from "./run.ts";
 import { canRepeat, validateSetup, type Setup } from "./setup.ts";
@@ -19,12 +19,12 @@ import { Simulation } from "./simulation.ts";
  *   properties: singleDecreeSafety(quorums),
  * });
  */
-export function simulate<V extends Vocabulary>(setup: Setup<V>): Run<V> {
+export function simulate<V extends ProtocolTypes>(setup: Setup<V>): Run<V> {
   return simulateWith(setup, new EventQueue());
 }
 
 /** {@link simulate} with another event queue, for benchmarks. */
-export function simulateWith<V extends Vocabulary>(setup: Setup<V>, queue: Queue<Pending<V>>): Run<V> {
+export function simulateWith<V extends ProtocolTypes>(setup: Setup<V>, queue: Queue<Pending<V>>): Run<V> {
   validateSetup(setup);
   const run = new Simulation(setup, queue).run();
   if (!canRepeat(setup)) return run;

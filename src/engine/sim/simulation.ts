@@ -7,7 +7,7 @@ import {
   type Random,
   type Time,
   type TimerSpan,
-  type Vocabulary,
+  type ProtocolTypes,
   type CrashBefore,
   type MessageFault,
   type NetworkFault,
@@ -42,7 +42,7 @@ import { InputProcessor } from "./work.ts";
  * Invariant: events are processed in order of time, with ties broken by scheduling order, and all randomness comes from
  * the seed. The same setup therefore always produces the same trace.
  */
-export class Simulation<V extends Vocabulary> implements Environment<V> {
+export class Simulation<V extends ProtocolTypes> implements Environment<V> {
   readonly #setup: Setup<V>;
   readonly #names: readonly string[];
   readonly #cluster: Cluster<V>;

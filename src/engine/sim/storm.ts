@@ -10,7 +10,7 @@ import {
   type Protocol,
   type Random,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
   type StepInvariant,
   type CrashBefore,
   type Scheduled,
@@ -26,7 +26,7 @@ import { simulate } from "./simulate.ts";
  * A fault schedule: the requests and faults of one randomised run, as data. Each can be removed independently, which
  * lets {@link shrinkStorm} minimise a failing run.
  */
-export interface Storm<V extends Vocabulary> {
+export interface Storm<V extends ProtocolTypes> {
   /** Seeds the network and the timers. */
   readonly seed: number;
   /** The number of nodes, or their names. */
@@ -37,10 +37,10 @@ export interface Storm<V extends Vocabulary> {
   readonly happenings: readonly StormEvent<V>[];
 }
 
-export type StormEvent<V extends Vocabulary> = Planned<V> | CrashPoint;
+export type StormEvent<V extends ProtocolTypes> = Planned<V> | CrashPoint;
 
 /** A request or a fault at a moment of virtual time. */
-export interface Planned<V extends Vocabulary> extends Scheduled<V> {
+export interface Planned<V extends ProtocolTypes> extends Scheduled<V> {
   readonly kind: "planned";
 }
 
@@ -48,12 +48,12 @@ export interface Planned<V extends Vocabulary> extends Scheduled<V> {
 export interface CrashPoint {
   readonly kind: "strike";
   readonly node: NodeId;
-  readonly effect: Effect<Vocabulary>["kind"];
+  readonly effect: Effect<ProtocolTypes>["kind"];
   readonly nth: number;
 }
 
 /** The protocol for a randomised test, with the properties to check and the limits of each run. */
-export interface SystemUnderTest<V extends Vocabulary> {
+export interface SystemUnderTest<V extends ProtocolTypes> {
   readonly protocol: Protocol<V>;
   readonly properties: readonly Property<V>[];
   readonly stepInvariants?: readonly StepInvariant<V>[];
@@ -70,7 +70,7 @@ export interface SystemUnderTest<V extends Vocabulary> {
 }
 
 /** Simulates a {@link Storm}, stopping at the first violation. */
-export function runStorm<V extends Vocabulary>(system: SystemUnderTest<V>, storm: Storm<V>): Run<V> {
+export function runStorm<V extends ProtocolTypes>(system: SystemUnderTest<V>, storm: Storm<V>): Run<V> {
   const { protocol, properties, untilSteps = 100_000, untilTime = Infinity } = system;
   const { untilIdle, trace, referee, stepInvariants } = system;
   const { happenings, ...conditions } = storm;
@@ -89,19 +89,19 @@ export function runStorm<V extends Vocabulary>(system: SystemUnderTest<V>, storm
   });
 }
 
-function crashBefore<V extends Vocabulary>(happening: StormEvent<V>): readonly CrashBefore<V>[] {
+function crashBefore<V extends ProtocolTypes>(happening: StormEvent<V>): readonly CrashBefore<V>[] {
   if (happening.kind !== "strike") return [];
   const { node, nth, effect: kind } = happening;
   return [{ node, nth, effect: (effect) => effect.kind === kind }];
 }
 
 /** Converts scheduled requests and faults into the events of a {@link Storm}. */
-export function planned<V extends Vocabulary>(schedule: readonly Scheduled<V>[]): readonly Planned<V>[] {
+export function planned<V extends ProtocolTypes>(schedule: readonly Scheduled<V>[]): readonly Planned<V>[] {
   return schedule.map((scheduled) => ({ kind: "planned", ...scheduled }));
 }
 
 /** Describes the requests and faults from which {@link drawStorm} generates randomised runs. */
-export interface StormProfile<V extends Vocabulary> {
+export interface StormProfile<V extends ProtocolTypes> {
   readonly nodes: number | readonly string[];
   /** Draws the client requests between time 0 and `calm`, when the faults end. */
   readonly requests: (allNodes: readonly NodeId[], calm: Time, random: Random) => readonly Scheduled<V>[];
@@ -139,7 +139,7 @@ const lengths: readonly Time[] = [milliseconds(100), milliseconds(400), everyFau
  * Generates the requests and faults of a randomised run from a seed. After the faults, every node is restarted and
  * receives the profile's `late` request, if it has one.
  */
-export function drawStorm<V extends Vocabulary>(profile: StormProfile<V>, seed: number): Storm<V> {
+export function drawStorm<V extends ProtocolTypes>(profile: StormProfile<V>, seed: number): Storm<V> {
   const random = createRandom(seed);
   const allNodes = nodes(namesOf(profile.nodes).length);
   const {
@@ -194,7 +194,7 @@ function drawCrashPoint(crashing: readonly NodeId[], among: number, random: Rand
 }
 
 /** Restarts a node several times, because a crash in the middle of a step may happen after the fault period. */
-function recoveryEvents<V extends Vocabulary>(
+function recoveryEvents<V extends ProtocolTypes>(
   node: NodeId,
   times: readonly Time[],
   late: ((node: NodeId) => V["request"]) | undefined,

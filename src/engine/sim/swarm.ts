@@ -1,4 +1,4 @@
-import type { Vocabulary } from "../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../protocols/core/index.ts";
 import type { Run, Violation } from "./run.ts";
 import { type Storm, type SystemUnderTest, runStorm, type StormProfile, drawStorm } from "./storm.ts";
 
@@ -6,7 +6,7 @@ import { type Storm, type SystemUnderTest, runStorm, type StormProfile, drawStor
  * The input of {@link swarm}: the system under test, the profile of its faults, and the number of runs, whose seeds
  * count up from `from`.
  */
-export interface Swarm<V extends Vocabulary> extends SystemUnderTest<V> {
+export interface Swarm<V extends ProtocolTypes> extends SystemUnderTest<V> {
   readonly storms: StormProfile<V>;
   /** By default 1. */
   readonly from?: number;
@@ -21,13 +21,13 @@ export interface Swarm<V extends Vocabulary> extends SystemUnderTest<V> {
 }
 
 /** The result of {@link swarm}: the number of runs, and the first one that violated a property, if any. */
-export interface SwarmReport<V extends Vocabulary> {
+export interface SwarmReport<V extends ProtocolTypes> {
   /** The number of runs so far, including the failing one. */
   readonly runs: number;
   readonly failure: StormFailure<V> | null;
 }
 
-export interface StormFailure<V extends Vocabulary> {
+export interface StormFailure<V extends ProtocolTypes> {
   /** The original fault schedule, which its seed reproduces. */
   readonly storm: Storm<V>;
   /** The smallest schedule found that still fails. */
@@ -50,7 +50,7 @@ export interface StormFailure<V extends Vocabulary> {
  *   runs: 100,
  * });
  */
-export function swarm<V extends Vocabulary>(search: Swarm<V>): SwarmReport<V> {
+export function swarm<V extends ProtocolTypes>(search: Swarm<V>): SwarmReport<V> {
   const steps = swarmStepwise(search);
   for (;;) {
     const step = steps.next();
@@ -59,7 +59,7 @@ export function swarm<V extends Vocabulary>(search: Swarm<V>): SwarmReport<V> {
 }
 
 /** {@link swarm} as a generator that yields after every run, so that the caller can show progress or stop early. */
-export function* swarmStepwise<V extends Vocabulary>(
+export function* swarmStepwise<V extends ProtocolTypes>(
   search: Swarm<V>,
 ): Generator<SwarmReport<V>, SwarmReport<V>> {
   const { storms, from = 1, runs, onRun } = search;
@@ -73,7 +73,7 @@ export function* swarmStepwise<V extends Vocabulary>(
   return { runs, failure: null };
 }
 
-function explain<V extends Vocabulary>(system: Swarm<V>, storm: Storm<V>): StormFailure<V> {
+function explain<V extends ProtocolTypes>(system: Swarm<V>, storm: Storm<V>): StormFailure<V> {
   const shrunk = shrinkStorm(
     storm,
     (smaller) => system.shouldStopShrinking?.() !== true && runStorm(system, smaller).violation !== null,
@@ -89,7 +89,7 @@ function explain<V extends Vocabulary>(system: Swarm<V>, storm: Storm<V>): Storm
  * and starts again after each success. Each trial repeats the whole run, because removing a fault changes later random
  * draws.
  */
-export function shrinkStorm<V extends Vocabulary>(
+export function shrinkStorm<V extends ProtocolTypes>(
   storm: Storm<V>,
   fails: (storm: Storm<V>) => boolean,
 ): Storm<V> {
@@ -104,7 +104,7 @@ export function shrinkStorm<V extends Vocabulary>(
 }
 
 /** The schedules obtained by removing each chunk of `size` consecutive events. */
-export function withEachChunkRemoved<V extends Vocabulary>(
+export function withEachChunkRemoved<V extends ProtocolTypes>(
   storm: Storm<V>,
   size: number,
 ): readonly Storm<V>[] {

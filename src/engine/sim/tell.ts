@@ -1,13 +1,13 @@
 import {
   formatDuration,
-  inWords,
+  formatData,
   phrasebook,
   type Effect,
   type Name,
   type NodeId,
   type Phrasebook,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
 import type { EffectEvent, FaultEvent, InputEvent, Trace, TraceEvent } from "./trace.ts";
@@ -35,7 +35,7 @@ export interface Sentence {
  * @example
  * for (const { text } of describeTrace(run.trace)) console.log(text);
  */
-export function tell<V extends Vocabulary>(
+export function tell<V extends ProtocolTypes>(
   trace: Trace<V>,
   phrases?: Partial<Phrasebook<V>>,
   detail: Detail = "full",
@@ -62,7 +62,7 @@ export function tell<V extends Vocabulary>(
 }
 
 /** Describes each effect of a step as a verb phrase, such as "promises ballot 1:0 → Bandra". */
-export function deedsOf<V extends Vocabulary>(
+export function deedsOf<V extends ProtocolTypes>(
   node: NodeId,
   effects: readonly Effect<V>[],
   name: Name,
@@ -80,7 +80,7 @@ export function deedsOf<V extends Vocabulary>(
  * The end index of the step that starts at `from`. A step includes its effects and the immediate loss of messages that
  * it sends.
  */
-function endOfStep<V extends Vocabulary>(events: readonly TraceEvent<V>[], from: number): number {
+function endOfStep<V extends ProtocolTypes>(events: readonly TraceEvent<V>[], from: number): number {
   const first = events[from]!;
   const node = "node" in first ? first.node : null;
   const sent = new Set<number>();
@@ -94,7 +94,7 @@ function endOfStep<V extends Vocabulary>(events: readonly TraceEvent<V>[], from:
   return end;
 }
 
-class Narrator<V extends Vocabulary> {
+class Narrator<V extends ProtocolTypes> {
   readonly #name: Name;
   readonly #phrases: Phrasebook<V>;
   readonly #crashed = new Set<NodeId>();
@@ -193,7 +193,9 @@ class Narrator<V extends Vocabulary> {
   }
 }
 
-function withoutDetails<V extends Vocabulary>(effects: readonly EffectEvent<V>[]): readonly EffectEvent<V>[] {
+function withoutDetails<V extends ProtocolTypes>(
+  effects: readonly EffectEvent<V>[],
+): readonly EffectEvent<V>[] {
   const firstSend = effects.findIndex(({ kind }) => kind === "send");
   return effects.filter((effect, index) => {
     if (effect.kind === "persist") return firstSend !== -1 && index > firstSend;
@@ -211,7 +213,7 @@ function receivers(names: readonly string[]): string {
   return labels.join(", ");
 }
 
-function isEffect<V extends Vocabulary>(event: TraceEvent<V>): event is EffectEvent<V> {
+function isEffect<V extends ProtocolTypes>(event: TraceEvent<V>): event is EffectEvent<V> {
   return ["persist", "send", "set-timer", "cancel-timer", "decide"].includes(event.kind);
 }
 
@@ -231,7 +233,7 @@ const capitalise = (text: string): string => text.charAt(0).toUpperCase() + text
  * Other effects are omitted. A message gets a line when it is delivered or dropped, or when sending it is the last
  * event, as when that violates a property. If the run made no progress, the last line says why.
  */
-export function narrate<V extends Vocabulary>(trace: Trace<V>): readonly string[] {
+export function narrate<V extends ProtocolTypes>(trace: Trace<V>): readonly string[] {
   const crashed = new Set<NodeId>();
   const last = trace.events.at(-1);
   const lines = trace.events.flatMap((event) => {
@@ -245,7 +247,7 @@ export function narrate<V extends Vocabulary>(trace: Trace<V>): readonly string[
 
 const lineAt = (time: Time, words: string): string => `${formatDuration(time).padStart(8)}  ${words}`;
 
-function lineOf<V extends Vocabulary>(
+function lineOf<V extends ProtocolTypes>(
   event: TraceEvent<V>,
   names: readonly string[],
   isLast: boolean,
@@ -254,13 +256,13 @@ function lineOf<V extends Vocabulary>(
   const list = (members: readonly NodeId[]): string => members.map(name).join(", ");
   switch (event.kind) {
     case "deliver":
-      return `${name(event.from)} → ${name(event.node)}: ${inWords(event.message)}`;
+      return `${name(event.from)} → ${name(event.node)}: ${formatData(event.message)}`;
     case "drop":
-      return `${name(event.node)} ⇥ ${name(event.to)}: ${inWords(event.message)} (${dropped[event.why]})`;
+      return `${name(event.node)} ⇥ ${name(event.to)}: ${formatData(event.message)} (${dropped[event.why]})`;
     case "request":
-      return `a client asks ${name(event.node)}: ${inWords(event.request)}`;
+      return `a client asks ${name(event.node)}: ${formatData(event.request)}`;
     case "decide":
-      return `${name(event.node)} decides: ${inWords(event.decision)}`;
+      return `${name(event.node)} decides: ${formatData(event.decision)}`;
     case "timer":
       return `${name(event.node)}: the ${event.timer} timer fires`;
     case "crash":
@@ -278,7 +280,7 @@ function lineOf<V extends Vocabulary>(
     case "heal":
       return `${event.label} heals`;
     case "send":
-      return isLast ? `${name(event.node)} sends: ${inWords(event.message)}` : null;
+      return isLast ? `${name(event.node)} sends: ${formatData(event.message)}` : null;
     case "persist":
     case "set-timer":
     case "cancel-timer":

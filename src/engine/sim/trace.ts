@@ -1,10 +1,10 @@
-import type { Duration, NodeId, Time, Vocabulary, NetworkFault } from "../../protocols/core/index.ts";
+import type { Duration, NodeId, Time, ProtocolTypes, NetworkFault } from "../../protocols/core/index.ts";
 
 /**
  * Every event of a simulated run, in order and as plain data. Diagrams, metrics and narration are all derived from
  * it.
  */
-export interface Trace<V extends Vocabulary = Vocabulary> {
+export interface Trace<V extends ProtocolTypes = ProtocolTypes> {
   /** The protocol's name. */
   readonly protocol: string;
   /** The seed that reproduces this trace with the same setup; null if the run followed a script. */
@@ -22,7 +22,10 @@ export interface Trace<V extends Vocabulary = Vocabulary> {
  * finished. The `send`, `drop` and `deliver` events of a message share an `id`, and a duplicated message is
  * delivered twice.
  */
-export type TraceEvent<V extends Vocabulary = Vocabulary> = InputEvent<V> | EffectEvent<V> | FaultEvent<V>;
+export type TraceEvent<V extends ProtocolTypes = ProtocolTypes> =
+  | InputEvent<V>
+  | EffectEvent<V>
+  | FaultEvent<V>;
 
 interface At {
   /** The virtual time of the event. */
@@ -43,7 +46,7 @@ export interface Served {
 }
 
 /** An input of a node. With a work model, all but `start` have `work` and `waited`. */
-export type InputEvent<V extends Vocabulary = Vocabulary> = Chose &
+export type InputEvent<V extends ProtocolTypes = ProtocolTypes> = Chose &
   (
     | (AtNode & { readonly kind: "start"; readonly persisted: V["persisted"] | null })
     | (AtNode &
@@ -63,7 +66,7 @@ interface Chose {
 }
 
 /** An effect of a step. */
-export type EffectEvent<V extends Vocabulary = Vocabulary> =
+export type EffectEvent<V extends ProtocolTypes = ProtocolTypes> =
   | (AtNode & { readonly kind: "persist"; readonly value: V["persisted"] })
   | (AtNode & {
       readonly kind: "send";
@@ -76,7 +79,7 @@ export type EffectEvent<V extends Vocabulary = Vocabulary> =
   | (AtNode & { readonly kind: "decide"; readonly decision: V["decision"] });
 
 /** A fault of a node or the network. */
-export type FaultEvent<V extends Vocabulary = Vocabulary> =
+export type FaultEvent<V extends ProtocolTypes = ProtocolTypes> =
   | (AtNode & { readonly kind: "crash" })
   | (AtNode & { readonly kind: "pause" })
   | (AtNode & { readonly kind: "resume" })
@@ -184,7 +187,7 @@ export type Cause =
   /** The run reached `untilSteps`. */
   | "step limit";
 
-export interface Decided<V extends Vocabulary> {
+export interface Decided<V extends ProtocolTypes> {
   readonly node: NodeId;
   readonly at: Time;
   readonly decision: V["decision"];

@@ -3,7 +3,7 @@ import {
   type Duration,
   type NodeId,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
   type MessageFault,
   type NodeFault,
 } from "../../protocols/core/index.ts";
@@ -21,7 +21,7 @@ export type Change =
   | { readonly kind: "node"; readonly node: NodeId; readonly at: Time };
 
 /** The fault that an edit injected or removed. */
-export type Changed<V extends Vocabulary> =
+export type Changed<V extends ProtocolTypes> =
   | {
       readonly kind: "lost" | "late" | "as it was";
       readonly from: NodeId;
@@ -32,7 +32,7 @@ export type Changed<V extends Vocabulary> =
     }
   | { readonly kind: "crash" | "restart"; readonly node: NodeId; readonly at: Time };
 
-export interface WhatIf<V extends Vocabulary> {
+export interface WhatIf<V extends ProtocolTypes> {
   readonly trace: Trace<V>;
   readonly changed: readonly Changed<V>[];
 }
@@ -41,7 +41,10 @@ export interface WhatIf<V extends Vocabulary> {
  * Reruns a simulation with edits, each of which refers to the run that the earlier edits produced. Returns null if the
  * run cannot be repeated.
  */
-export function whatIf<V extends Vocabulary>(trace: Trace<V>, changes: readonly Change[]): WhatIf<V> | null {
+export function whatIf<V extends ProtocolTypes>(
+  trace: Trace<V>,
+  changes: readonly Change[],
+): WhatIf<V> | null {
   const origin = originOf(trace);
   if (!origin?.setup) return null;
   let setup: Setup<V> = origin.setup;
@@ -58,12 +61,12 @@ export function whatIf<V extends Vocabulary>(trace: Trace<V>, changes: readonly 
   return result;
 }
 
-interface Step<V extends Vocabulary> {
+interface Step<V extends ProtocolTypes> {
   readonly setup: Setup<V>;
   readonly changed: Changed<V>;
 }
 
-function changeNode<V extends Vocabulary>(
+function changeNode<V extends ProtocolTypes>(
   setup: Setup<V>,
   trace: Trace<V>,
   { node, at }: Extract<Change, { kind: "node" }>,
@@ -82,7 +85,11 @@ function changeNode<V extends Vocabulary>(
   };
 }
 
-function changeMessage<V extends Vocabulary>(setup: Setup<V>, trace: Trace<V>, id: number): Step<V> | null {
+function changeMessage<V extends ProtocolTypes>(
+  setup: Setup<V>,
+  trace: Trace<V>,
+  id: number,
+): Step<V> | null {
   const sends = trace.events.filter((event): event is Sent<V> => event.kind === "send");
   const sent = sends.find((event) => event.id === id);
   if (sent === undefined) return null;

@@ -1,4 +1,4 @@
-import type { Duration, Effect, NodeId, Time, Vocabulary } from "../../protocols/core/index.ts";
+import type { Duration, Effect, NodeId, Time, ProtocolTypes } from "../../protocols/core/index.ts";
 import { inputOf, type Handled, type PendingInput, type WorkDone } from "./event-queue.ts";
 import type { Host, Job } from "./host.ts";
 import type { Cluster } from "./cluster.ts";
@@ -8,10 +8,13 @@ import type { Cluster } from "./cluster.ts";
  * input at a time and queues the rest. Effects happen when the step finishes, so an earlier crash loses the whole
  * step. A start takes no time, because the schedule determines how long a node is down.
  */
-export type WorkModel<V extends Vocabulary> = (input: Handled<V>, effects: readonly Effect<V>[]) => Duration;
+export type WorkModel<V extends ProtocolTypes> = (
+  input: Handled<V>,
+  effects: readonly Effect<V>[],
+) => Duration;
 
 /** What the parts of a step cost. Fractions of a microsecond are fine: only their sum is rounded. */
-export interface Costs<V extends Vocabulary> {
+export interface Costs<V extends ProtocolTypes> {
   /** Handling a message, request or timer. */
   readonly handle: Duration;
   /** Each message sent. */
@@ -26,7 +29,7 @@ export interface Costs<V extends Vocabulary> {
  * Creates a {@link WorkModel} in which a step takes the sum of the costs of handling its input, sending its messages
  * and writing to storage.
  */
-export function costs<V extends Vocabulary>({ handle, send, persist, perByte }: Costs<V>): WorkModel<V> {
+export function costs<V extends ProtocolTypes>({ handle, send, persist, perByte }: Costs<V>): WorkModel<V> {
   const bytes = (message: V["message"]): Duration =>
     perByte === undefined ? 0 : perByte.cost * perByte.sizeOf(message);
   const price = (effect: Effect<V>): Duration => {
@@ -53,7 +56,7 @@ function validateWork(work: Duration, node: NodeId): void {
  *
  * Without a work model steps take no time, so inputs wait only while a node is paused.
  */
-export class InputProcessor<V extends Vocabulary> {
+export class InputProcessor<V extends ProtocolTypes> {
   readonly #cluster: Cluster<V>;
   readonly #work: WorkModel<V> | undefined;
   readonly #scheduleCompletion: (host: Host<V>, at: Time) => WorkDone;

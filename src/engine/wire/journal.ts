@@ -2,7 +2,7 @@ import {
   isSparseArray,
   sparseDifference,
   type SparseDifference,
-  type Vocabulary,
+  type ProtocolTypes,
   withItem,
   withoutItem,
   type Indexed,
@@ -74,7 +74,7 @@ export interface DiskReading {
 }
 
 /** Measures what the nodes of a run write to disk; see {@link journalBytes}. */
-export class DiskMeter<V extends Vocabulary> {
+export class DiskMeter<V extends ProtocolTypes> {
   readonly #options: JournalOptions;
   readonly #disks = new Map<number, V["persisted"]>();
   #writes = 0;

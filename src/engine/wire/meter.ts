@@ -1,4 +1,4 @@
-import type { NodeId, Vocabulary } from "../../protocols/core/index.ts";
+import type { NodeId, ProtocolTypes } from "../../protocols/core/index.ts";
 import { isPacket } from "../../protocols/packets/index.ts";
 import type { TraceEvent } from "../sim/index.ts";
 import {
@@ -49,7 +49,7 @@ export interface WireReading {
  * Measures what the nodes of a run send, lost messages included, but not messages to themselves. A crash
  * closes a node's connections and resets their compressors.
  */
-export class WireMeter<V extends Vocabulary> {
+export class WireMeter<V extends ProtocolTypes> {
   readonly #encoding: Encoding;
   readonly #compression: Compression;
   readonly #links = new Map<string, Link>();
@@ -130,7 +130,7 @@ interface Link {
 type Counted<T> = { -readonly [Field in keyof T]: T[Field] };
 
 /** The traffic of a whole trace. */
-export function wireReading<V extends Vocabulary>(
+export function wireReading<V extends ProtocolTypes>(
   events: Iterable<TraceEvent<V>>,
   options?: WireOptions,
 ): WireReading {

@@ -4,7 +4,7 @@ export {
   LimitError,
   requireJsonLimits,
   requireSize,
-  inMegabytes,
+  formatMegabytes,
   maxCellsInPage,
   requireCount,
   type FileLimit,

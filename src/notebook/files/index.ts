@@ -7,11 +7,11 @@ export { readBytesSync, readTextSync } from "./read-sync.ts";
 export {
   fileLimits,
   LimitError,
-  reasonOf,
+  describeReadError,
   requireJsonLimits,
   type FileLimit,
   requireCount,
-  inMegabytes,
+  formatMegabytes,
   requireSize,
   tooLarge,
   maxCellsInPage,
@@ -19,7 +19,7 @@ export {
   maxJsonDepth,
   tooDeep,
 } from "./limits.ts";
-export { csvOf, csvTable } from "./spreadsheet.ts";
+export { recordsToCsv, csvTable } from "./spreadsheet.ts";
 export { SerialQueue } from "./serial-queue.ts";
-export { linesOf } from "./lines.ts";
+export { readLines } from "./lines.ts";
 export { licenceComment } from "./licences.ts";

@@ -92,7 +92,7 @@ export class LimitError extends RangeError {
 }
 
 /** Describes why a read failed, as a clause that can follow "FILE cannot be read:". */
-export function reasonOf(error: unknown): string {
+export function describeReadError(error: unknown): string {
   if (error instanceof LimitError) return error.reason;
   return isNotFound(error) ? "file not found" : (error as Error).message;
 }
@@ -104,7 +104,7 @@ export function isNotFound(error: unknown): boolean {
 }
 
 /** Formats a size in whole megabytes, rounded up. */
-export const inMegabytes = (bytes: number): string =>
+export const formatMegabytes = (bytes: number): string =>
   `${Math.ceil(bytes / megabyte).toLocaleString("en")} MB`;
 
 /**
@@ -113,11 +113,11 @@ export const inMegabytes = (bytes: number): string =>
  * @param size omitted for a stream, whose full size is unknown.
  */
 export function tooLarge(path: string, { kind, bytes, advice }: FileLimit, size?: number): LimitError {
-  const limit = inMegabytes(bytes);
+  const limit = formatMegabytes(bytes);
   const reason =
-    size === undefined || inMegabytes(size) === limit
+    size === undefined || formatMegabytes(size) === limit
       ? `it is larger than ${limit}, the limit for ${kind}`
-      : `it is ${inMegabytes(size)}, and the limit for ${kind} is ${limit}`;
+      : `it is ${formatMegabytes(size)}, and the limit for ${kind} is ${limit}`;
   return new LimitError(path, advice === undefined ? reason : `${reason}; ${advice}`);
 }
 

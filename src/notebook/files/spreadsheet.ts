@@ -9,7 +9,7 @@ type Cells = Readonly<Record<string, Cell>>;
  *
  * @param columns the column names, in order, which form the header row.
  */
-export function csvOf(rows: readonly Cells[], columns: readonly string[]): string {
+export function recordsToCsv(rows: readonly Cells[], columns: readonly string[]): string {
   const cells = rows.map((row) => columns.map((column) => row[column]));
   return csvTable([columns, ...cells]);
 }

@@ -19,7 +19,7 @@ export {
   foldedTitle,
   isFolded,
 } from "./types.ts";
-export { asTaught, inOtherLanguage, translated, type Translation } from "./lesson.ts";
+export { prepareForLearners, translateNotebook, translated, type Translation } from "./lesson.ts";
 export {
   readNotebook,
   readTranslation,
@@ -29,7 +29,7 @@ export {
 } from "./read.ts";
 export { runNotebook, type CellProgress, type RunEnd, type RunOptions, type RunResult } from "./run.ts";
 export { serializeNotebook } from "./serialize.ts";
-export { policyOfPage, framePolicy } from "./html/policy.ts";
+export { pagePolicy, framePolicy } from "./html/policy.ts";
 export { sanitize } from "./html/sanitize.ts";
 export { createMarkdown, highlightCode, type MarkdownRenderer, titlesIn, slugger } from "./markdown.ts";
 export type { Question } from "./question.ts";

@@ -67,7 +67,7 @@ export const plainText = (markdown: string): string =>
  * `resultsAfterRun`, also lose their stored outputs, so that each result appears only when the learner runs the cell;
  * games are the exception, and are playable from the start. Other notebooks keep their outputs.
  */
-export function asTaught(lesson: Notebook): Notebook {
+export function prepareForLearners(lesson: Notebook): Notebook {
   const { paxoslab, ...metadata } = lesson.metadata;
   const { resultsAfterRun = false, ...settings } = isObject(paxoslab) ? paxoslab : {};
   const own = Object.keys(settings).length > 0 ? { paxoslab: settings } : {};
@@ -120,7 +120,7 @@ export function translated(translation: Translation, id: string, english: string
 }
 
 /** Replaces the source of every Markdown cell that has an up-to-date translation. */
-export function inOtherLanguage(notebook: Notebook, translation: Translation): Notebook {
+export function translateNotebook(notebook: Notebook, translation: Translation): Notebook {
   const cells = notebook.cells.map((cell) => {
     const text =
       cell.cell_type === "markdown" && cell.id ? translated(translation, cell.id, cell.source) : undefined;

@@ -1,4 +1,4 @@
-import { fileLimits, inMegabytes, LimitError, maxJsonValues, requireCount } from "../files/limits.ts";
+import { fileLimits, formatMegabytes, LimitError, maxJsonValues, requireCount } from "../files/limits.ts";
 
 const maxCells = 100_000;
 
@@ -19,7 +19,7 @@ export function requireWritable(path: string, notebook: unknown, cells: number):
     const limit =
       values > maxJsonValues
         ? `${maxJsonValues.toLocaleString("en")} lines`
-        : inMegabytes(fileLimits.notebook.bytes);
+        : formatMegabytes(fileLimits.notebook.bytes);
     throw new LimitError(path, `saved in Jupyter's layout, it would exceed the limit of ${limit}`);
   };
   const add = (value: unknown, depth: number): void => {

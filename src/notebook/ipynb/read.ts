@@ -1,6 +1,12 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { writeAtomically as replaceFile, fileLimits, readBytes, readText, reasonOf } from "../files/index.ts";
+import {
+  writeAtomically as replaceFile,
+  fileLimits,
+  readBytes,
+  readText,
+  describeReadError,
+} from "../files/index.ts";
 import { NotebookFileError, NotebookFormatError, parseNotebook, type OnRepair } from "./parse.ts";
 import { serializeNotebook } from "./serialize.ts";
 import type { Translation } from "./lesson.ts";
@@ -36,7 +42,7 @@ function describeUnreadable(error: NodeJS.ErrnoException): string {
     case "EPERM":
       return "cannot be read: permission denied";
     default:
-      return `cannot be read: ${reasonOf(error)}`;
+      return `cannot be read: ${describeReadError(error)}`;
   }
 }
 
@@ -82,7 +88,9 @@ export async function readTranslation(lesson: string, language: OtherLanguage): 
 export async function readTranslationFile(file: string): Promise<Translation> {
   if (!existsSync(file)) return new Map();
   const text = await readText(file).catch((error: unknown) => {
-    throw new NotebookFileError(file, `${file} cannot be read: ${reasonOf(error)}.`, { cause: error });
+    throw new NotebookFileError(file, `${file} cannot be read: ${describeReadError(error)}.`, {
+      cause: error,
+    });
   });
   const [, ...parts] = text.split(marker);
   const count = parts.length / 3;

@@ -1,6 +1,6 @@
 /** Judges untrusted submissions in a sandbox, so that they can neither deceive the judge nor access anything else. */
 export { comparedWith } from "./class/compare.ts";
-export { oneLine } from "../../course/judge/sentences.ts";
+export { oneLine } from "../../course/judge/index.ts";
 export { gradeClass, listStudents, type ClassOptions } from "./class/grade-class.ts";
 export {
   isMarked,

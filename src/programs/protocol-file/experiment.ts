@@ -1,13 +1,13 @@
 import { experiment, type Experiment } from "../../course/experiments/index.ts";
 import { namesOf, type Model } from "../../engine/check/index.ts";
 import { calmNetwork, simulate } from "../../engine/sim/index.ts";
-import { seconds, type Vocabulary } from "../../protocols/core/index.ts";
+import { seconds, type ProtocolTypes } from "../../protocols/core/index.ts";
 
 /** The limit on simulated time. Clients without an answer by then are excluded from the mean. */
 const timeLimit = seconds(20);
 
 /** A generic experiment for any model, in which each client makes its first call at time 0 and waits for the answer. */
-export function experimentOn({ protocol, requests = [], ...model }: Model<Vocabulary>): Experiment {
+export function experimentOn({ protocol, requests = [], ...model }: Model<ProtocolTypes>): Experiment {
   const nodes = namesOf({ protocol, ...model });
   const clients = [...new Set(requests.map(({ node }) => node))];
   const first = clients.map((client) => requests.find(({ node }) => node === client)!);

@@ -1,15 +1,15 @@
 import { type Model, partOfModel, requireNothingElse, unknownKeysIn } from "../../engine/check/index.ts";
 import {
   type Protocol,
-  type Vocabulary,
-  inWords,
+  type ProtocolTypes,
+  formatData,
   milliseconds,
   type Answered,
   type Execute,
   type LeaderTiming,
   type Phrasebook,
-  type Service,
-  nearest,
+  type StateMachine,
+  closestMatch,
 } from "../../protocols/core/index.ts";
 import { FileError, importAgain, importFile, type Exported, isProtocol, isAnswer } from "./import.ts";
 import {
@@ -21,7 +21,7 @@ import {
 
 /** The model that a user's file defines. */
 export interface FileModel {
-  readonly model: Model<Vocabulary>;
+  readonly model: Model<ProtocolTypes>;
   /**
    * How the file exports it: as the default export, as named exports of its fields, or as a function that builds the
    * protocol.
@@ -37,7 +37,7 @@ export interface FileModel {
  */
 export async function loadModel(
   path: string,
-): Promise<FileModel & { readonly again: () => Promise<Protocol<Vocabulary>> }> {
+): Promise<FileModel & { readonly again: () => Promise<Protocol<ProtocolTypes>> }> {
   return {
     ...modelIn(await importFile(path), path),
     again: async () => modelIn(await importAgain(path), path).model.protocol,
@@ -59,7 +59,7 @@ export function modelIn(module: Exported, path: string): FileModel {
   requireNodes(exported["nodes"], path);
   if (exported === module) {
     return {
-      model: partOfModel(exported, "export") as unknown as Model<Vocabulary>,
+      model: partOfModel(exported, "export") as unknown as Model<ProtocolTypes>,
       form: "parts",
       unknownExports: unknownKeysIn(exported),
     };
@@ -68,7 +68,7 @@ export function modelIn(module: Exported, path: string): FileModel {
   const { phrases } = module;
   const model = phrases === undefined ? exported : { phrases, ...exported };
   requireNothingElse(model);
-  return { model: model as unknown as Model<Vocabulary>, form: "default", unknownExports: [] };
+  return { model: model as unknown as Model<ProtocolTypes>, form: "default", unknownExports: [] };
 }
 
 /** The object that holds the model's fields. A module may export `protocol` by name next to a default model. */
@@ -84,7 +84,7 @@ const isBuilder = ({ protocol }: Exported): boolean => typeof protocol === "func
 
 function requireModel(exported: unknown, module: Exported, path: string): asserts exported is Exported {
   if (isModel(exported)) return;
-  const meant = Object.keys(module).find((name) => nearest(name, ["protocol"]) !== null);
+  const meant = Object.keys(module).find((name) => closestMatch(name, ["protocol"]) !== null);
   const hint = meant === undefined ? "" : ` (it exports \`${meant}\`)`;
   throw new FileError(
     `${path} exports no protocol${hint}: export \`protocol\` and \`nodes\`, or a model as the default export.`,
@@ -107,7 +107,7 @@ export interface ClusterSetup {
   /** How many nodes there are; they are numbered from 0. */
   readonly nodes: number;
   /** The state machine that the nodes replicate. */
-  readonly service: Service;
+  readonly service: StateMachine;
   /** Timeouts that suit real processes. */
   readonly timing: LeaderTiming;
 }
@@ -133,7 +133,7 @@ export const timing: LeaderTiming = {
  * Calls a builder.
  * @throws FileError if it throws or does not return a protocol.
  */
-export function built(builder: Builder, setup: ClusterSetup, path: string): Protocol<Vocabulary> {
+export function buildProtocol(builder: Builder, setup: ClusterSetup, path: string): Protocol<ProtocolTypes> {
   let protocol: unknown;
   try {
     protocol = builder(setup);
@@ -154,7 +154,7 @@ type Command = RegisterOperation<number>;
 const object = register(0);
 
 /** The service for the generated model: a register, the smallest one that exposes a lost write. */
-const registerService: Service<number, Command> = {
+const registerService: StateMachine<number, Command> = {
   name: object.name,
   initial: 0,
   apply: (state, command) => object.outcomes(state, command)[0]!,
@@ -172,7 +172,7 @@ const requests = [
   ask(2, 1, { kind: "write", value: 2 }),
 ];
 
-const calls: ClientLens<Vocabulary, Command, number | boolean | "ok"> = (client, event) => {
+const calls: ClientLens<ProtocolTypes, Command, number | boolean | "ok"> = (client, event) => {
   if (event.kind === "request") {
     return { kind: "invoke", client, operation: (event.request as Execute<Command>).command };
   }
@@ -180,15 +180,15 @@ const calls: ClientLens<Vocabulary, Command, number | boolean | "ok"> = (client,
   return { kind: "return", client, result: (event.decision as Answered<number>).result };
 };
 
-const phrases: Partial<Phrasebook<Vocabulary>> = {
+const phrases: Partial<Phrasebook<ProtocolTypes>> = {
   wish: (request) => `to ${object.describe!((request as Execute<Command>).command, null)}`,
-  decision: (decision) => `answers ${inWords((decision as Answered).result)}`,
+  decision: (decision) => `answers ${formatData((decision as Answered).result)}`,
 };
 
 /** Three nodes replicate a register for two clients, and one of them may crash. */
-function modelOfBuilder(builder: Builder, path: string): Model<Vocabulary> {
-  const setup = { nodes: 3, service: registerService as Service, timing };
-  const protocol = built(builder, setup, path);
+function modelOfBuilder(builder: Builder, path: string): Model<ProtocolTypes> {
+  const setup = { nodes: 3, service: registerService as StateMachine, timing };
+  const protocol = buildProtocol(builder, setup, path);
   return {
     protocol: withAnswersOnly(protocol),
     nodes: setup.nodes,
@@ -196,12 +196,12 @@ function modelOfBuilder(builder: Builder, path: string): Model<Vocabulary> {
     requestOrder: "one at a time",
     crashes: { most: 1 },
     properties: [linearizability(object, calls)],
-    phrases: (protocol.phrases as Partial<Phrasebook<Vocabulary>> | undefined) ?? phrases,
+    phrases: (protocol.phrases as Partial<Phrasebook<ProtocolTypes>> | undefined) ?? phrases,
   };
 }
 
 /** Hides decisions other than answers, such as new log entries, which clients do not see. */
-function withAnswersOnly(protocol: Protocol<Vocabulary>): Protocol<Vocabulary> {
+function withAnswersOnly(protocol: Protocol<ProtocolTypes>): Protocol<ProtocolTypes> {
   return {
     name: protocol.name,
     initial: (self) => protocol.initial(self),

@@ -3,7 +3,7 @@ import { registerHooks } from "node:module";
 import { extname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL, fileURLToPath } from "node:url";
-import { shown } from "../../engine/check/index.ts";
+import { formatValue } from "../../engine/check/index.ts";
 import {
   decodeText,
   fileLimits,
@@ -11,7 +11,7 @@ import {
   readBytesSync,
   setImportRules,
 } from "../../notebook/files/index.ts";
-import type { Answered, Execute, Protocol, Vocabulary } from "../../protocols/core/index.ts";
+import type { Answered, Execute, Protocol, ProtocolTypes } from "../../protocols/core/index.ts";
 import { notFoundMessage } from "../../text/index.ts";
 
 /** A user's file cannot be loaded or lacks something. The message is a sentence that says what. */
@@ -42,7 +42,7 @@ async function importOf(path: string, load: () => Promise<unknown>): Promise<Exp
     return (await Promise.race([load(), rejectAfterTimeout()])) as Exported;
   } catch (error) {
     if (error instanceof LimitError) throw new FileError(error.message, { cause: error });
-    const why = error instanceof Error ? error.message : `it throws ${shown(error)}`;
+    const why = error instanceof Error ? error.message : `it throws ${formatValue(error)}`;
     throw new FileError(`${path} cannot be loaded: ${lineOf(error)}${why}`, { cause: error });
   }
 }
@@ -128,8 +128,8 @@ function lineOf(error: unknown): string {
 
 /** Recognises a protocol in a user's file by its fields. */
 
-export function isProtocol(data: unknown): data is Protocol<Vocabulary> {
-  const { step, initial } = Object(data) as Partial<Protocol<Vocabulary>>;
+export function isProtocol(data: unknown): data is Protocol<ProtocolTypes> {
+  const { step, initial } = Object(data) as Partial<Protocol<ProtocolTypes>>;
   return typeof step === "function" && typeof initial === "function";
 }
 

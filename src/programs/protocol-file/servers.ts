@@ -14,7 +14,7 @@ import type {
   Input,
   NodeId,
   Protocol,
-  Vocabulary,
+  ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { judgesCalls, type Judges } from "../../protocols/properties/index.ts";
 import { FileError, isExecute } from "./import.ts";
@@ -24,13 +24,13 @@ import { FileError, isExecute } from "./import.ts";
  * decides the {@link Answered}.
  */
 export interface Servers {
-  readonly protocol: Protocol<Vocabulary>;
+  readonly protocol: Protocol<ProtocolTypes>;
   /** How many nodes are servers. */
   readonly count: number;
   /** The commands that the model's clients submit. */
   readonly commands: readonly unknown[];
   /** The sequential specification of the service. */
-  readonly specification: Judges<Vocabulary>["specification"];
+  readonly specification: Judges<ProtocolTypes>["specification"];
   /** Translate a command and a result into the terms of the specification. */
   readonly operationOf: (command: unknown) => unknown;
   readonly resultOf: (result: unknown) => unknown;
@@ -45,7 +45,7 @@ export interface Servers {
 }
 
 /** @throws FileError if external clients cannot use the model, or if it has no property that checks their answers. */
-export function serversOf(model: Model<Vocabulary>, path: string): Servers {
+export function serversOf(model: Model<ProtocolTypes>, path: string): Servers {
   const plan = clientPlanOf(model.protocol);
   const { requests = [] } = model;
   if (requests.length === 0 || (plan === null && !requests.every(({ request }) => isExecute(request)))) {
@@ -63,16 +63,19 @@ export function serversOf(model: Model<Vocabulary>, path: string): Servers {
 }
 
 /** The specification and adapter of the model's linearizability property; null if it has none. */
-export const judgesOf = ({ properties = [] }: Model<Vocabulary>): Judges<Vocabulary> | null =>
+export const judgesOf = ({ properties = [] }: Model<ProtocolTypes>): Judges<ProtocolTypes> | null =>
   properties.find(judgesCalls)?.judges ?? null;
 
 const protectedServers = (
-  { crashes }: { readonly crashes?: Model<Vocabulary>["crashes"] },
+  { crashes }: { readonly crashes?: Model<ProtocolTypes>["crashes"] },
   servers: number,
 ): readonly NodeId[] => [...Array(servers).keys()].filter((node) => crashes?.nodes?.includes(node) === false);
 
 /** Adapts a model whose requests are already {@link Execute} commands. */
-function executeServers(model: Model<Vocabulary>, { specification, lens }: Judges<Vocabulary>): Servers {
+function executeServers(
+  model: Model<ProtocolTypes>,
+  { specification, lens }: Judges<ProtocolTypes>,
+): Servers {
   const [sample] = model.requests!;
   return {
     protocol: model.protocol,
@@ -100,9 +103,9 @@ function executeServers(model: Model<Vocabulary>, { specification, lens }: Judge
  * {@link ClientReply}.
  */
 function callReplyServers(
-  { protocol, requests, crashes }: Model<Vocabulary>,
+  { protocol, requests, crashes }: Model<ProtocolTypes>,
   { servers, clients, attempts, timeout, serverFor }: ClientPlan,
-  { specification }: Judges<Vocabulary>,
+  { specification }: Judges<ProtocolTypes>,
 ): Servers {
   return {
     protocol: {
@@ -134,15 +137,15 @@ function callReplyServers(
 }
 
 function callOf(
-  { request }: Extract<Input<Vocabulary>, { readonly kind: "request" }>,
+  { request }: Extract<Input<ProtocolTypes>, { readonly kind: "request" }>,
   servers: number,
-): Input<Vocabulary> {
+): Input<ProtocolTypes> {
   const { client, sequence, command } = request as Execute;
   const message: ClientCall<unknown> = { kind: "call", sequence, operation: command };
   return { kind: "message", from: servers + client, message };
 }
 
-function answerIn(effect: Effect<Vocabulary>, servers: number): readonly Effect<Vocabulary>[] {
+function answerIn(effect: Effect<ProtocolTypes>, servers: number): readonly Effect<ProtocolTypes>[] {
   if (effect.kind !== "send" || effect.to < servers) return [effect];
   const { kind, sequence, result } = effect.message as ClientReply<unknown>;
   if (kind !== "reply") return [];

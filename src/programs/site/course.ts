@@ -1,5 +1,5 @@
 import { NotebookFileError, readTranslation, type Translation } from "../../notebook/ipynb/index.ts";
-import { catalogue as allExercises, type CatalogueEntry } from "../../course/judge/catalogue.ts";
+import { catalogue as allExercises, type CatalogueEntry } from "../../course/judge/index.ts";
 import { HttpError } from "../lab/server/http.ts";
 import { readTask } from "../lab/server/exercises/task.ts";
 import { Catalogue, type LessonFile } from "../lab/server/lessons/catalogue.ts";

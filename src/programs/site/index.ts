@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { searchIndex } from "../lab/front/search-index.ts";
 import {
   declarationsFile,
-  oldQuestionsFile,
-  ownJudgeFile,
+  reviewQuestionsFile,
+  customJudgeFile,
   type SiteIndex,
   searchFile,
 } from "../lab/host/site-index.ts";
@@ -22,8 +22,8 @@ import { readCourse, type SiteCourse } from "./course.ts";
 import { renderPage, type SitePage, exerciseList, exerciseText, header, lessonText } from "./text.ts";
 import { serviceWorkerScript, type OfflineFiles } from "./service-worker.ts";
 import { formerNames } from "../lab/shared/former-names.ts";
-import { numberText } from "../lab/shared/paths.ts";
-import { oldQuestions } from "../lab/shared/recall.ts";
+import { lessonNumber } from "../lab/shared/paths.ts";
+import { reviewQuestions } from "../lab/shared/recall.ts";
 import { siteParts, storyHtml } from "../lab/front/text.ts";
 import { writeFiles, type FileContent, type SiteFiles } from "./write-files.ts";
 
@@ -177,7 +177,10 @@ function dataOf({ lessons, exercises }: SiteCourse): readonly (readonly [string,
   };
   return [
     ["course.json", JSON.stringify(index)],
-    [oldQuestionsFile, JSON.stringify(lessons.flatMap((lesson) => oldQuestions(lesson, lesson.hinglish)))],
+    [
+      reviewQuestionsFile,
+      JSON.stringify(lessons.flatMap((lesson) => reviewQuestions(lesson, lesson.hinglish))),
+    ],
     ...lessons.map(
       ({ slug, hinglish }) => [`notebooks/${slug}.hinglish.json`, JSON.stringify([...hinglish])] as const,
     ),
@@ -189,7 +192,7 @@ function dataOf({ lessons, exercises }: SiteCourse): readonly (readonly [string,
       [`exercises/${slug}/stub.ts`, stub] as const,
       // A hidden solution is an empty file rather than a missing one, because lessons request it even offline.
       [`exercises/${slug}/reference.ts`, reference ?? ""] as const,
-      ...(judge === undefined ? [] : [[ownJudgeFile(slug), judge] as const]),
+      ...(judge === undefined ? [] : [[customJudgeFile(slug), judge] as const]),
     ]),
   ];
 }
@@ -197,7 +200,7 @@ function dataOf({ lessons, exercises }: SiteCourse): readonly (readonly [string,
 function lessonList({ lessons, exercises }: SiteCourse, base: string): string {
   const rows = lessons.map(({ slug, title, summary, minutes }) => {
     const own = exercises.filter(({ lesson }) => lesson === slug);
-    return `<li><a href="${base}${lessonPath(slug)}"><span class="number" aria-hidden="true">${numberText(slug)}</span>
+    return `<li><a href="${base}${lessonPath(slug)}"><span class="number" aria-hidden="true">${lessonNumber(slug)}</span>
 <span class="about"><span class="title">${escapeHtml(title)}</span><span class="summary">${escapeHtml(summary ?? "")}</span></span>
 <span class="facts"><span>${minutes} min</span></span></a>${exerciseList(own, base)}</li>`;
   });

@@ -17,7 +17,7 @@ import {
 } from "../../course/evening/index.ts";
 import { version } from "../../notebook/runtime/index.ts";
 import { createRandom } from "../../protocols/core/index.ts";
-import type { EveningNews, PlannedCluster } from "../lab/host/room.ts";
+import type { GameUpdate, PlannedCluster } from "../lab/host/room.ts";
 import { HttpError } from "../lab/server/http.ts";
 import type { Plan } from "./plan.ts";
 import type { Room } from "./room.ts";
@@ -225,7 +225,7 @@ async function longPoll<View>(
   { query }: StepRequest,
   { step, cluster, participant }: ClusterStep & { readonly participant?: number },
   viewOf: (played: PlayedGame) => Promise<View>,
-): Promise<EveningNews<View>> {
+): Promise<GameUpdate<View>> {
   let isOver = false;
   let wake = (): void => {};
   const onChange = (): void => wake();

@@ -7,9 +7,9 @@ import { networkInterfaces } from "node:os";
 import { join, resolve } from "node:path";
 import staticFiles from "@fastify/static";
 import Fastify from "fastify";
-import { catalogue as exercises } from "../../course/judge/catalogue.ts";
+import { catalogue as exercises } from "../../course/judge/index.ts";
 import { fileLimits, makeFolder, readBytes, readText } from "../../notebook/files/index.ts";
-import { LabStartError, listen, answerErrors } from "../lab/server/http.ts";
+import { LabStartError, listen, addErrorHandlers } from "../lab/server/http.ts";
 import type { SiteCourse } from "../site/course.ts";
 import { courseNotebooks, readCourse, writeCourse } from "../site/index.ts";
 import { hideSolutions } from "../study/stubs.ts";
@@ -19,7 +19,7 @@ import { readPlan, type Plan, type PlannedCourse, questionsIn, minutesNeeded } f
 import { storePlan, loadStoredPlan, planText, type PlanText } from "./plan-file.ts";
 import { Room } from "./room.ts";
 import { addRoomRoutes } from "./routes.ts";
-import { RoomStore, readSetting, storeIn } from "./store.ts";
+import { RoomStore, readSetting, databasePath } from "./store.ts";
 import { notFoundMessage } from "../../text/index.ts";
 
 /** Network options. If none is given, those of the previous start are reused, so that open pages can reconnect. */
@@ -75,7 +75,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   // Validate the plan before creating the folder, so that an invalid one leaves nothing behind.
   const givenPlan = given && read(given);
   makeFolder(folder);
-  const store = new RoomStore(storeIn(folder));
+  const store = new RoomStore(databasePath(folder));
   if (options.name !== undefined) store.setSetting("name", options.name);
   if (courseFile !== undefined) store.setSetting("course", courseFile);
   if (given) storePlan(store, given);
@@ -176,7 +176,7 @@ const readCertificate = async ({ cert, key }: NonNullable<Network["tls"]>): Prom
 /** Creates the HTTP server and serves the static pages. */
 async function createServer(folder: string, https: Certificate | undefined) {
   const app = Fastify({ forceCloseConnections: true, logger: { level: "error" }, ...(https && { https }) });
-  answerErrors(app);
+  addErrorHandlers(app);
   app.addHook("onRequest", async (request, reply) => {
     reply.headers({ "x-content-type-options": "nosniff", "referrer-policy": "no-referrer" });
     if (request.url.startsWith("/room/")) reply.header("cache-control", "no-store");

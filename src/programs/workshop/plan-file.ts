@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { gameKinds, wardCount } from "../../course/evening/index.ts";
 import { parseYaml } from "../../notebook/files/yaml/index.ts";
-import { nearest } from "../../protocols/core/index.ts";
+import { closestMatch } from "../../protocols/core/index.ts";
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
@@ -108,7 +108,7 @@ function describeIssue(issue: v.BaseIssue<unknown>): string {
   const prefix = index === null ? "" : `step ${index + 1}: `;
   const known = index === null ? keysOfPlan : keysOfStep;
   if (!known.includes(key)) {
-    const suggestion = nearest(key, known);
+    const suggestion = closestMatch(key, known);
     return `${prefix}unknown key “${key}”; ${suggestion === null ? `the valid keys are ${known.join(", ")}` : `did you mean “${suggestion}”?`}`;
   }
   const [wanted, example] = keys[key]!;
@@ -134,7 +134,7 @@ export interface ListedPlan extends PlanText {
 }
 
 /** The built-in plans, from the shortest to the longest. */
-export async function coursePlans(): Promise<readonly ListedPlan[]> {
+export async function builtInPlans(): Promise<readonly ListedPlan[]> {
   const files = (await readdir(plansFolder)).filter((file) => file.endsWith(".yaml"));
   const plans = await Promise.all(
     files.map(async (file) => {
@@ -155,14 +155,14 @@ export async function coursePlans(): Promise<readonly ListedPlan[]> {
 /** Loads a plan given its path or the name of a built-in plan. @throws RangeError if it does not exist. */
 export async function planText(wanted: string): Promise<PlanText> {
   const isName = /^[\w-]+$/.test(wanted);
-  const plans = isName ? await coursePlans() : [];
+  const plans = isName ? await builtInPlans() : [];
   const plan = plans.find(({ name }) => name === wanted);
   if (plan) return plan;
   if (existsSync(wanted))
     return { name: basename(wanted), text: await readText(wanted, fileLimits.plan), path: resolve(wanted) };
   if (!isName) throw new RangeError(notFoundMessage("File", wanted));
   const names = plans.map(({ name }) => name);
-  const suggestion = nearest(wanted, names);
+  const suggestion = closestMatch(wanted, names);
   throw new RangeError(
     `Unknown plan ${wanted}.${suggestion === null ? "" : ` Did you mean ${suggestion}?`} Use one of ${names.join(", ")}, or the path of your own plan.`,
   );

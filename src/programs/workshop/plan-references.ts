@@ -1,6 +1,6 @@
 import { titlesIn, slugger, type Notebook } from "../../notebook/ipynb/index.ts";
-import { nearest } from "../../protocols/core/index.ts";
-import { lessonNamed } from "../lab/shared/former-names.ts";
+import { closestMatch } from "../../protocols/core/index.ts";
+import { findLesson } from "../lab/shared/former-names.ts";
 import { originsOf } from "../lab/shared/moved.ts";
 
 export interface LessonText {
@@ -40,7 +40,7 @@ export function resolveReference(
   lessons: readonly LessonText[],
   warn: (sentence: string) => void,
 ): ResolvedReference {
-  const named = lessonNamed(wanted.lesson, lessons) ?? requireSlug(wanted.lesson, lessons, "lesson");
+  const named = findLesson(wanted.lesson, lessons) ?? requireSlug(wanted.lesson, lessons, "lesson");
   const successors = lessons.filter(
     ({ slug, notebook }) => slug !== named.slug && originsOf(slug, notebook).includes(wanted.lesson),
   );
@@ -82,7 +82,7 @@ export function requireSlug<T extends { readonly slug: string }>(
 }
 
 function didYouMean(word: string, candidates: readonly string[]): string {
-  const suggestion = nearest(word, candidates);
+  const suggestion = closestMatch(word, candidates);
   return suggestion === null ? "" : ` Did you mean "${suggestion}"?`;
 }
 
@@ -133,7 +133,7 @@ function closestSection(
   wanted: string,
   sections: readonly Section[],
 ): { readonly section: Section; readonly similarity: number } | undefined {
-  const suggestion = nearest(
+  const suggestion = closestMatch(
     wanted,
     sections.map(({ slug }) => slug),
   );

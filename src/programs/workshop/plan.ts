@@ -1,9 +1,9 @@
 import { scripts } from "../../course/evening/index.ts";
 import { slugger, titlesIn, type Question, studyMinutes } from "../../notebook/ipynb/index.ts";
-import { lessonCells, questionIn } from "../lab/shared/cells.ts";
+import { lessonCells, parseQuestionCell } from "../lab/shared/cells.ts";
 import { originsOf } from "../lab/shared/moved.ts";
 import type { LessonCell } from "../lab/host/lessons.ts";
-import type { OwnQuestion, PlannedStep } from "../lab/host/room.ts";
+import type { CustomQuestion, PlannedStep } from "../lab/host/room.ts";
 import { readPlanFile, type ReadPlanFile, type StepInFile } from "./plan-file.ts";
 import { resolveReference, requireSlug, type LessonText } from "./plan-references.ts";
 import { questionKey } from "./room/state.ts";
@@ -110,7 +110,7 @@ function resolveStep(
 const questionCellOf = (question: StepInFile["question"]): string | null =>
   typeof question === "string" && !/\s/.test(question) ? question : null;
 
-function ownQuestionOf(question: StepInFile["question"]): OwnQuestion | null {
+function ownQuestionOf(question: StepInFile["question"]): CustomQuestion | null {
   if (question === undefined) return null;
   if (typeof question === "string") return { text: question, choices: null };
   const { ask: text, choices = null, scale, ends, anonymous: isAnonymous } = question;
@@ -131,7 +131,7 @@ export function questionsIn(lessons: readonly LessonText[]): CourseQuestions {
   const found = new Map<string, CourseQuestion>();
   for (const { slug, notebook } of lessons) {
     for (const cell of notebook.cells) {
-      const question = questionIn(cell);
+      const question = parseQuestionCell(cell);
       if (question) found.set(questionKey(slug, cell.id ?? ""), question);
     }
   }

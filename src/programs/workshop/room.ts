@@ -2,14 +2,14 @@ import { EventEmitter } from "node:events";
 import type {
   InstructorView,
   Joined,
-  Move,
+  InstructorCommand,
   ProjectorView,
-  RoomFront,
+  PublicRoomInfo,
   RoomView,
-  SentDeed,
+  SequencedAction,
 } from "../lab/host/room.ts";
-import { withoutCase } from "../lab/shared/room-links.ts";
-import { takeIn } from "../lab/shared/work-file.ts";
+import { normaliseAnswer } from "../lab/shared/room-links.ts";
+import { mergeWork } from "../lab/shared/work-file.ts";
 import { WriteBatches, type RoomStore } from "./store.ts";
 import {
   applyEvent,
@@ -120,7 +120,7 @@ export class Room {
   }
 
   hasName(name: string): boolean {
-    return this.#names().has(withoutCase(name));
+    return this.#names().has(normaliseAnswer(name));
   }
 
   hasExercise(slug: string): boolean {
@@ -143,16 +143,16 @@ export class Room {
   }
 
   /** The total size of a participant's reports in bytes, if these were added. */
-  sizeWith(participant: Participant, reports: readonly SentDeed[]): number {
+  sizeWith(participant: Participant, reports: readonly SequencedAction[]): number {
     return (this.#reportedBytes.get(participant.id) ?? 0) + Buffer.byteLength(JSON.stringify(reports));
   }
 
-  hasSpaceFor(reports: readonly SentDeed[]): boolean {
+  hasSpaceFor(reports: readonly SequencedAction[]): boolean {
     return this.#store.hasSpaceFor(reports);
   }
 
   /** Records reports, ignoring duplicates. */
-  async report(participant: Participant, reports: readonly SentDeed[]): Promise<void> {
+  async report(participant: Participant, reports: readonly SequencedAction[]): Promise<void> {
     const at = this.#clock();
     this.#reportedBytes.set(participant.id, this.sizeWith(participant, reports));
     await this.#batches.write(() => {
@@ -163,7 +163,7 @@ export class Room {
     });
   }
 
-  async move(move: Move): Promise<void> {
+  async move(move: InstructorCommand): Promise<void> {
     const at = this.#clock();
     await this.#batches.write(() => {
       if (move.kind === "unite") this.#mergeWork(move.participant, move.other, new Date(at));
@@ -198,12 +198,12 @@ export class Room {
     const { participants } = this.#state;
     if (participant === other || !participants.has(participant) || !participants.has(other)) return;
     const theirs = this.#store.work(other);
-    const joined = new Map([...theirs, ...takeIn(theirs, this.#store.work(participant), now)]);
+    const joined = new Map([...theirs, ...mergeWork(theirs, this.#store.work(participant), now)]);
     this.#store.changeWork(participant, Object.fromEntries(joined));
     this.#store.giveKeys(other, participant);
   }
 
-  get front(): RoomFront {
+  get front(): PublicRoomInfo {
     return roomFront(this.#settings, this.#state);
   }
 
@@ -277,7 +277,7 @@ export class Room {
   }
 
   #names(): ReadonlySet<string> {
-    return new Set([...this.#state.participants.values()].map(({ name }) => withoutCase(name)));
+    return new Set([...this.#state.participants.values()].map(({ name }) => normaliseAnswer(name)));
   }
 
   /** Makes a name unique by appending a number, so that the instructor can tell namesakes apart. */
@@ -285,7 +285,7 @@ export class Room {
     const taken = this.#names();
     for (let index = 1; ; index++) {
       const name = index === 1 ? wanted : `${wanted} (${index})`;
-      if (!taken.has(withoutCase(name))) return name;
+      if (!taken.has(normaliseAnswer(name))) return name;
     }
   }
 }

@@ -1,12 +1,12 @@
 import rateLimit from "@fastify/rate-limit";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as v from "valibot";
-import { loadExercise } from "../../course/judge/catalogue.ts";
-import type { NameTaken, NewKey, SentDeed } from "../lab/host/room.ts";
+import { loadExercise } from "../../course/judge/index.ts";
+import type { NameTaken, NewKey, SequencedAction } from "../lab/host/room.ts";
 import { HttpError } from "../lab/server/http.ts";
 import type { Room } from "./room.ts";
 import { type Participant, questionKey, type RoomState } from "./room/state.ts";
-import { csvOf } from "../../notebook/files/index.ts";
+import { recordsToCsv } from "../../notebook/files/index.ts";
 import {
   joinRequest,
   linkRequest,
@@ -106,7 +106,7 @@ async function addEntryRoutes(app: FastifyInstance, room: Room, limits: Limits):
 }
 
 /** Explains why a report is impossible, or returns null. Judging happens in the browser, so no more can be verified. */
-async function whyImpossible({ deed }: SentDeed, room: Room): Promise<string | null> {
+async function whyImpossible({ deed }: SequencedAction, room: Room): Promise<string | null> {
   if (deed.kind !== "checked") return null;
   const { exercise, points, of } = deed;
   if (!room.hasExercise(exercise)) return `This room has no exercise “${exercise}”.`;
@@ -252,7 +252,7 @@ export function resultsCsv({ participants, ownQuestions }: RoomState): string {
       .toSorted((a, b) => a.answer.localeCompare(b.answer));
   });
   // Excel needs the byte order mark.
-  return `\uFEFF${csvOf([...everybody.flatMap(exerciseRows), ...answers], csvColumns)}`;
+  return `\uFEFF${recordsToCsv([...everybody.flatMap(exerciseRows), ...answers], csvColumns)}`;
 }
 
 function exerciseRows({ name, answers, checks }: Participant): readonly CsvRow[] {

@@ -2,7 +2,7 @@ import { chmodSync, closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { requireCount, requireSize } from "../../notebook/files/index.ts";
-import type { Move, SentDeed } from "../lab/host/room.ts";
+import type { InstructorCommand, SequencedAction } from "../lab/host/room.ts";
 import type { RoomEvent } from "./room/state.ts";
 
 interface StoredEvent {
@@ -13,7 +13,7 @@ interface StoredEvent {
 }
 
 /** The path of the room's database. */
-export const storeIn = (folder: string): string => join(folder, "room.sqlite");
+export const databasePath = (folder: string): string => join(folder, "room.sqlite");
 
 /**
  * Limits on the event log, which is replayed in memory on startup. Participants' work stays on disk and is not counted.
@@ -53,7 +53,7 @@ export class RoomStore {
   }
 
   /** Whether these reports fit within the share of the limits that reports may use. */
-  hasSpaceFor(reports: readonly SentDeed[]): boolean {
+  hasSpaceFor(reports: readonly SequencedAction[]): boolean {
     return (
       this.#events.count + reports.length <= shareOfReports * eventLimit.count &&
       this.#events.bytes + Buffer.byteLength(JSON.stringify(reports)) <= shareOfReports * eventLimit.bytes
@@ -173,7 +173,7 @@ export class RoomStore {
 
 /** Reads a setting without starting the room. Returns undefined if the room or the setting does not exist. */
 export function readSetting(folder: string, name: string): string | undefined {
-  const file = storeIn(folder);
+  const file = databasePath(folder);
   if (!existsSync(file)) return undefined;
   const store = new RoomStore(file);
   try {
@@ -197,9 +197,9 @@ function parsedEvent({ kind, at, participant, data }: StoredEvent): RoomEvent {
     case "joined":
       return { kind, at, participant: participant!, name: value as string };
     case "reported":
-      return { kind, at, participant: participant!, report: value as SentDeed };
+      return { kind, at, participant: participant!, report: value as SequencedAction };
     case "moved":
-      return { kind, at, move: value as Move };
+      return { kind, at, move: value as InstructorCommand };
   }
 }
 

@@ -2,7 +2,7 @@ import {
   type Effect,
   type Input,
   type NodeId,
-  type Vocabulary,
+  type ProtocolTypes,
   unchanged,
   type Protocol,
   type Transition,
@@ -15,7 +15,7 @@ import {
  * is one example. It consists of plain data and a pure function, so that runs can be replayed, searched and shrunk.
  * Timing remains under the control of the network, as it is for correct nodes.
  */
-export interface Behaviour<V extends Vocabulary, Memory = unknown> {
+export interface Behaviour<V extends ProtocolTypes, Memory = unknown> {
   readonly name: string;
   /** The behaviour's memory at the start and after a crash. */
   readonly initial: Memory;
@@ -23,14 +23,14 @@ export interface Behaviour<V extends Vocabulary, Memory = unknown> {
 }
 
 /** What a correct node would do in this step. */
-export interface HonestStep<V extends Vocabulary> {
+export interface HonestStep<V extends ProtocolTypes> {
   readonly self: NodeId;
   readonly input: Input<V>;
   readonly effects: readonly Effect<V>[];
 }
 
 /** What a faulty node does in a step instead. */
-export interface FaultyStep<V extends Vocabulary, Memory> {
+export interface FaultyStep<V extends ProtocolTypes, Memory> {
   /** The same reference as before if the memory has not changed. */
   readonly memory: Memory;
   readonly effects: readonly Effect<V>[];
@@ -79,10 +79,10 @@ export function onlyInView<M extends { readonly kind: string }>(view: number, li
 }
 
 /** The behaviour of each faulty node. */
-export type Faulty<V extends Vocabulary> = Readonly<Record<NodeId, Behaviour<V>>>;
+export type Faulty<V extends ProtocolTypes> = Readonly<Record<NodeId, Behaviour<V>>>;
 
 /** A faulty node also runs the real protocol, to find out what it is expected to do. */
-interface FaultyState<V extends Vocabulary> {
+interface FaultyState<V extends ProtocolTypes> {
   readonly inner: V["state"];
   readonly memory: unknown;
 }
@@ -91,7 +91,7 @@ interface FaultyState<V extends Vocabulary> {
  * Wraps a protocol so that the given nodes behave in a Byzantine way while the others run it unchanged. Despite its
  * type, the state of a faulty node is not a state of the protocol, so properties must not read it.
  */
-export function withFaulty<V extends Vocabulary>(protocol: Protocol<V>, faulty: Faulty<V>): Protocol<V> {
+export function withFaulty<V extends ProtocolTypes>(protocol: Protocol<V>, faulty: Faulty<V>): Protocol<V> {
   const named = Object.entries(faulty).map(([node, { name }]) => `node ${node} ${name}`);
   return {
     name: named.length === 0 ? protocol.name : `${protocol.name}; ${named.join(", ")}`,
@@ -125,7 +125,7 @@ export function isFaultyState(state: unknown): boolean {
   return typeof state === "object" && state !== null && "inner" in state && "memory" in state;
 }
 
-function transition<V extends Vocabulary>(
+function transition<V extends ProtocolTypes>(
   before: FaultyState<V>,
   after: FaultyState<V>,
   effects: Transition<V>["effects"],
@@ -147,7 +147,7 @@ export interface Letter<M> {
  * The model checker chooses whether and when each one arrives, so this covers *every* behaviour of a faulty node that
  * sends no other messages.
  */
-export function sayingAll<V extends Vocabulary>(
+export function sayingAll<V extends ProtocolTypes>(
   letters: readonly Letter<V["message"]>[],
 ): Behaviour<V, null> {
   return {

@@ -1,13 +1,13 @@
-import { sameData, type Effect, type Input, type NodeId, type Vocabulary } from "../core/index.ts";
+import { sameData, type Effect, type Input, type NodeId, type ProtocolTypes } from "../core/index.ts";
 import type { Message as Votes } from "../naive-votes/index.ts";
 import type { Message as Ballots } from "../single-decree/index.ts";
 import type { Behaviour, Lies, FaultyStep } from "./behaviour.ts";
 
 /** The messages that a faulty node has recently received or sent, oldest first. */
-export type Known<V extends Vocabulary> = readonly V["message"][];
+export type Known<V extends ProtocolTypes> = readonly V["message"][];
 
 /** Adds the messages of this step and keeps the last `reach`. Returns the same array if none of them is new. */
-function withKnown<V extends Vocabulary>(
+function withKnown<V extends ProtocolTypes>(
   known: Known<V>,
   reach: number,
   input: Input<V>,
@@ -23,12 +23,12 @@ function withKnown<V extends Vocabulary>(
 }
 
 /** Sends the same lie to every node. */
-export function lying<V extends Vocabulary>(lies: Lies<V["message"]>): Behaviour<V, Known<V>> {
+export function lying<V extends ProtocolTypes>(lies: Lies<V["message"]>): Behaviour<V, Known<V>> {
   return liar("lies", (to, self) => (to === self ? "truth" : "lie"), lies);
 }
 
 /** Sends a lie to the listed nodes, and the truth to all others. */
-export function equivocating<V extends Vocabulary>(
+export function equivocating<V extends ProtocolTypes>(
   lies: Lies<V["message"]>,
   toldOtherwise: readonly NodeId[],
 ): Behaviour<V, Known<V>> {
@@ -45,7 +45,7 @@ export interface Plan {
  * Several faulty nodes send the same lie to the same nodes. They send both versions to each other, so that each can
  * corroborate the others.
  */
-export function colluding<V extends Vocabulary>(
+export function colluding<V extends ProtocolTypes>(
   lies: Lies<V["message"]>,
   { faulty, toldOtherwise }: Plan,
 ): Behaviour<V, Known<V>> {
@@ -58,7 +58,7 @@ export function colluding<V extends Vocabulary>(
 
 type Says = "truth" | "lie" | "both";
 
-function liar<V extends Vocabulary>(
+function liar<V extends ProtocolTypes>(
   name: string,
   says: (to: NodeId, self: NodeId) => Says,
   lies: Lies<V["message"]>,
@@ -86,10 +86,10 @@ function liar<V extends Vocabulary>(
   };
 }
 
-type Sends<V extends Vocabulary> = readonly Extract<Effect<V>, { readonly kind: "send" }>[];
+type Sends<V extends ProtocolTypes> = readonly Extract<Effect<V>, { readonly kind: "send" }>[];
 
 /** Sends no messages at all or, if `towards` is given, none to those nodes. */
-export function silent<V extends Vocabulary>(towards?: readonly NodeId[]): Behaviour<V, null> {
+export function silent<V extends ProtocolTypes>(towards?: readonly NodeId[]): Behaviour<V, null> {
   const hears = (node: NodeId): boolean => towards !== undefined && !towards.includes(node);
   return {
     name: towards === undefined ? "is silent" : `is silent towards ${towards.join(" and ")}`,
@@ -102,10 +102,10 @@ export function silent<V extends Vocabulary>(towards?: readonly NodeId[]): Behav
 }
 
 /** The delayed messages, grouped by the input that caused them, oldest first. */
-type Held<V extends Vocabulary> = readonly Sends<V>[];
+type Held<V extends ProtocolTypes> = readonly Sends<V>[];
 
 /** Follows the protocol, but delays every message until this many further inputs have arrived. */
-export function slow<V extends Vocabulary>(inputs: number): Behaviour<V, Held<V>> {
+export function slow<V extends ProtocolTypes>(inputs: number): Behaviour<V, Held<V>> {
   if (!Number.isInteger(inputs) || inputs < 1) {
     throw new RangeError(
       `The argument of slow is a number of inputs, and must be a positive integer; got ${inputs}.`,
@@ -172,7 +172,7 @@ export function voteLies<T>(values: readonly T[]): Lies<Votes<T>> {
 }
 
 /** Also sends a copy of each message in the name of each victim. */
-export function forging<V extends Vocabulary>(
+export function forging<V extends ProtocolTypes>(
   lies: Lies<V["message"]>,
   victims: readonly NodeId[],
 ): Behaviour<V, null> {
@@ -182,12 +182,12 @@ export function forging<V extends Vocabulary>(
 }
 
 /** Also sends a copy of each message for a later view, round or ballot. */
-export function inWrongRound<V extends Vocabulary>(lies: Lies<V["message"]>, by = 1): Behaviour<V, null> {
+export function inWrongRound<V extends ProtocolTypes>(lies: Lies<V["message"]>, by = 1): Behaviour<V, null> {
   return withExtraMessages("is in a wrong round", (message, self) => [lies.inRound(message, by, self)]);
 }
 
 /** Follows the protocol, and sends extra messages along with each real one. */
-function withExtraMessages<V extends Vocabulary>(
+function withExtraMessages<V extends ProtocolTypes>(
   name: string,
   besides: (message: V["message"], self: NodeId) => readonly (V["message"] | null)[],
 ): Behaviour<V, null> {
@@ -213,7 +213,7 @@ function withExtraMessages<V extends Vocabulary>(
   };
 }
 
-interface ReplayMemory<V extends Vocabulary> {
+interface ReplayMemory<V extends ProtocolTypes> {
   readonly known: Known<V>;
   /** A counter that selects the next message to replay and its receiver. */
   readonly turn: number;
@@ -223,7 +223,7 @@ interface ReplayMemory<V extends Vocabulary> {
 const reach = 32;
 
 /** Follows the protocol, and on every input also replays an old message that it has sent or received. */
-export function replaying<V extends Vocabulary>(to: readonly NodeId[]): Behaviour<V, ReplayMemory<V>> {
+export function replaying<V extends ProtocolTypes>(to: readonly NodeId[]): Behaviour<V, ReplayMemory<V>> {
   return {
     name: "replays",
     initial: { known: [], turn: 0 },

@@ -24,14 +24,14 @@ function textOf(data: unknown): string {
 }
 
 /** Formats plain data for people to read: `promise (ballot 2:1, accepted nothing)`. */
-export function inWords(data: unknown): string {
+export function formatData(data: unknown): string {
   if (data === null || data === undefined) return "nothing";
   if (typeof data === "string") return `“${data}”`;
   if (typeof data === "number" || typeof data === "bigint" || typeof data === "boolean") return `${data}`;
   if (typeof data !== "object") return `a ${typeof data}`;
-  if (Array.isArray(data)) return `[${data.map(inWords).join(", ")}]`;
-  if (data instanceof Set) return `{${[...data].map(inWords).join(", ")}}`;
-  if (data instanceof Map) return `{${pairs([...data], inWords)}}`;
+  if (Array.isArray(data)) return `[${data.map(formatData).join(", ")}]`;
+  if (data instanceof Set) return `{${[...data].map(formatData).join(", ")}}`;
+  if (data instanceof Map) return `{${pairs([...data], formatData)}}`;
   if (isBallot(data)) return formatBallot(data);
   const entries = Object.entries(data);
   const kind = (data as { readonly kind?: unknown }).kind;
@@ -41,7 +41,7 @@ export function inWords(data: unknown): string {
 }
 
 function pairs<Key>(entries: readonly (readonly [Key, unknown])[], name: (key: Key) => string): string {
-  return entries.map(([key, value]) => `${name(key)} ${inWords(value)}`).join(", ");
+  return entries.map(([key, value]) => `${name(key)} ${formatData(value)}`).join(", ");
 }
 
 const isBallot = (data: object): data is Ballot =>

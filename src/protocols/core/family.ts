@@ -1,7 +1,7 @@
 import type { MessageSetSpec } from "./message-set.ts";
 import type { Model } from "./model.ts";
 import type { Phrasebook } from "./phrasebook.ts";
-import type { Vocabulary } from "./protocol.ts";
+import type { ProtocolTypes } from "./protocol.ts";
 
 /** A built-in model with numeric parameters ("knobs"), which `paxoslab verify NAME` and the lessons can set. */
 export interface Family {
@@ -14,7 +14,7 @@ export interface Family {
 }
 
 /** Defines the family of a protocol's models. `src/protocols/models.ts` lists all families. */
-export function family<V extends Vocabulary>({
+export function family<V extends ProtocolTypes>({
   model: modelWith,
   ...described
 }: Omit<Family, "subject"> & { readonly model: (settings: Settings) => Model<V> }): Family {
@@ -32,16 +32,16 @@ export type FamilyMember =
   | {
       readonly kind: "protocol";
       readonly model: AnyModel;
-      readonly phrases?: Partial<Phrasebook<Vocabulary>>;
+      readonly phrases?: Partial<Phrasebook<ProtocolTypes>>;
     }
   /** A specification over a set of messages, in Lamport's style. It can be checked, but not simulated or drawn. */
   | { readonly kind: "specification"; readonly spec: AnySpec };
 
 /** A model of any protocol. */
-export type AnyModel = Model<Vocabulary>;
+export type AnyModel = Model<ProtocolTypes>;
 
 /** Erases the type parameter of a model, so that models can be looked up by name. */
-export function anyModel<V extends Vocabulary>(model: Model<V>): AnyModel {
+export function anyModel<V extends ProtocolTypes>(model: Model<V>): AnyModel {
   return model as unknown as AnyModel;
 }
 
@@ -86,7 +86,7 @@ export class SettingError extends Error {
  *
  * @throws SettingError if the family does not have one of the settings, or a value is out of range.
  */
-export function settle(family: Family, given: Partial<Settings>): Settings {
+export function resolveSettings(family: Family, given: Partial<Settings>): Settings {
   for (const name of knobNames) {
     if (given[name] === undefined || family.knobs.some((knob) => knob.name === name)) continue;
     const known = family.knobs.map((knob) => `--${knob.name}`).join(", ");

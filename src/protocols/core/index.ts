@@ -7,7 +7,7 @@ export {
   nextBallot,
   formatBallot,
 } from "./ballot.ts";
-export { sameData, compareData, inWords, groupedBy, requireCounts } from "./data.ts";
+export { sameData, compareData, formatData, groupedBy, requireCounts } from "./data.ts";
 export { type NodeId, nodes, type NodeSet, withNode } from "./nodes.ts";
 export {
   type Phrasebook,
@@ -39,7 +39,7 @@ export {
   and,
   type ScriptAction,
   type Script,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "./protocol.ts";
 export {
   type QuorumSystem,
@@ -71,7 +71,7 @@ export {
   waitingCommands,
   hasNoClients,
   retryTimer,
-  type Service,
+  type StateMachine,
   type ClientCommand,
   type Executed,
   type Session,
@@ -153,7 +153,7 @@ export type {
 } from "./system-state.ts";
 export {
   committee,
-  settle,
+  resolveSettings,
   SettingError,
   type AnyModel,
   type Family,
@@ -164,5 +164,5 @@ export {
   knobNames,
 } from "./family.ts";
 export { markPure, isKnownPure } from "./purity.ts";
-export { inOutcome, along, mostOutcomes } from "./outcomes.ts";
-export { nearest } from "./nearest.ts";
+export { runOutcome, runWithChoices, maxOutcomes } from "./outcomes.ts";
+export { closestMatch } from "./nearest.ts";

@@ -1,7 +1,7 @@
 import type { NodeId } from "./nodes.ts";
 import type { Phrasebook } from "./phrasebook.ts";
 import type { Observation, Property } from "./property.ts";
-import type { Protocol, Vocabulary } from "./protocol.ts";
+import type { Protocol, ProtocolTypes } from "./protocol.ts";
 import type { StepInvariant } from "./step-invariant.ts";
 import type { ClientRequest, Envelope, FaultsLeft, SystemState } from "./system-state.ts";
 import type { Duration, Time } from "./time.ts";
@@ -26,7 +26,7 @@ export type { SystemState, Span, Envelope, FaultsLeft, ClientRequest } from "./s
  *   timers: "off",
  * };
  */
-export interface Model<V extends Vocabulary> {
+export interface Model<V extends ProtocolTypes> {
   readonly protocol: Protocol<V>;
   /** The number of nodes, or their names. All nodes are up in the initial state. */
   readonly nodes: number | readonly string[];
@@ -162,10 +162,10 @@ export interface CrashModel {
 }
 
 /** A predicate on the state of the whole system. The `state` of a crashed node is null. */
-export type StatePredicate<V extends Vocabulary> = (state: SystemState<V>) => boolean;
+export type StatePredicate<V extends ProtocolTypes> = (state: SystemState<V>) => boolean;
 
 /** An invariant, with the name under which a violation is reported. */
-export interface NamedPredicate<V extends Vocabulary> {
+export interface NamedPredicate<V extends ProtocolTypes> {
   readonly name: string;
   readonly holds: StatePredicate<V>;
 }
@@ -175,7 +175,7 @@ export interface NamedPredicate<V extends Vocabulary> {
  * cheaper to check. The checker never delivers a message that would change nothing, so look for what a node does
  * rather than for the arrival of a message.
  */
-export type Sometimes<V extends Vocabulary> =
+export type Sometimes<V extends ProtocolTypes> =
   | { readonly name: string; readonly event: (node: NodeId, event: Observation<V>) => boolean }
   | { readonly name: string; readonly state: (state: SystemState<V>) => boolean };
 
@@ -186,7 +186,7 @@ export type Sometimes<V extends Vocabulary> =
  * Only fair runs count, including infinite ones: a message that keeps being sent arrives, timers expire, requests
  * are submitted, and a live node takes its steps, although any of these may be delayed.
  */
-export interface Eventually<V extends Vocabulary> {
+export interface Eventually<V extends ProtocolTypes> {
   readonly name: string;
   readonly holds: (state: SystemState<V>) => boolean;
   /** By default every state, so that `holds` must be true infinitely often. */
@@ -194,7 +194,7 @@ export interface Eventually<V extends Vocabulary> {
 }
 
 /** An action to which fairness applies: a delivery, the expiry of a timer, a request or a restart. */
-export type FairAction<V extends Vocabulary> =
+export type FairAction<V extends ProtocolTypes> =
   | (Envelope<V> & { readonly kind: "deliver" })
   | { readonly kind: "timer"; readonly node: NodeId; readonly timer: V["timer"] }
   | { readonly kind: "request"; readonly node: NodeId; readonly request: V["request"] }
@@ -204,7 +204,7 @@ export type FairAction<V extends Vocabulary> =
  * Bounds the state space, for example by limiting ballot numbers. The checker skips any step that would violate a
  * constraint, and reports how many it skipped.
  */
-export interface Constraint<V extends Vocabulary> {
+export interface Constraint<V extends ProtocolTypes> {
   /** Describes the bound in reports, as in "ballots up to round 3". */
   readonly name: string;
   readonly state?: (state: V["state"], node: NodeId) => boolean;
@@ -227,20 +227,20 @@ export interface Symmetry {
   readonly idsUnder: readonly string[];
 }
 
-export function namesOf<V extends Vocabulary>({ nodes }: Model<V>): readonly string[] {
+export function namesOf<V extends ProtocolTypes>({ nodes }: Model<V>): readonly string[] {
   return typeof nodes === "number" ? Array.from({ length: nodes }, (_, node) => `node ${node}`) : nodes;
 }
 
-export const invariantsOf = <V extends Vocabulary>({
+export const invariantsOf = <V extends ProtocolTypes>({
   invariants = [],
 }: Model<V>): readonly NamedPredicate<V>[] =>
   invariants.map((predicate, index) => withName(predicate, `invariant ${index + 1}`));
 
-export const constraintOf = <V extends Vocabulary>({ constraint }: Model<V>): NamedPredicate<V> | null =>
+export const constraintOf = <V extends ProtocolTypes>({ constraint }: Model<V>): NamedPredicate<V> | null =>
   constraint === undefined ? null : withName(constraint, "constraint");
 
 /** Names a bare predicate after its function name or, if that is short, the expression that it returns. */
-function withName<V extends Vocabulary>(
+function withName<V extends ProtocolTypes>(
   predicate: NamedPredicate<V> | StatePredicate<V>,
   fallbackName: string,
 ): NamedPredicate<V> {
@@ -256,11 +256,11 @@ function withName<V extends Vocabulary>(
 }
 
 /** Whether the model allows this node to crash. */
-export const mayCrash = ({ crashes }: Pick<Model<Vocabulary>, "crashes">, node: NodeId): boolean =>
+export const mayCrash = ({ crashes }: Pick<Model<ProtocolTypes>, "crashes">, node: NodeId): boolean =>
   crashes !== undefined && crashes.nodes?.includes(node) !== false;
 
 /** The fault budget at the start of a run. */
-export function faultsOf<V extends Vocabulary>({
+export function faultsOf<V extends ProtocolTypes>({
   network,
   crashes,
 }: Pick<Model<V>, "network" | "crashes">): FaultsLeft {

@@ -5,7 +5,7 @@ const maxEdits = 3;
  * Returns the candidate that a misspelt word most likely stands for, or null. As in commander's suggestions for flags, a
  * match is at most three edits away, and the edits affect less than 60% of the longer word.
  */
-export function nearest(word: string, candidates: readonly string[]): string | null {
+export function closestMatch(word: string, candidates: readonly string[]): string | null {
   const lower = word.toLowerCase();
   let best: string | null = null;
   let bestDistance = maxEdits + 1;

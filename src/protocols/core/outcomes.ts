@@ -10,15 +10,15 @@ export interface ChoicePath<T> {
 }
 
 /** The maximum number of outcomes of a step, and of choices within one outcome. */
-export const mostOutcomes = 1_024;
+export const maxOutcomes = 1_024;
 
 /** Runs a step whose first choices take the options at these indices, and whose later choices take the first option. */
-export function along<T>(picks: readonly number[], step: (choose: Chooser) => T): ChoicePath<T> {
+export function runWithChoices<T>(picks: readonly number[], step: (choose: Chooser) => T): ChoicePath<T> {
   const chosen: unknown[] = [];
   let lastOpen = -1;
   const result = step((options) => {
-    if (chosen.length === mostOutcomes)
-      throw new RangeError(`A step may call \`choose\` at most ${mostOutcomes} times`);
+    if (chosen.length === maxOutcomes)
+      throw new RangeError(`A step may call \`choose\` at most ${maxOutcomes} times`);
     const pick = picks[chosen.length] ?? 0;
     if (pick + 1 < options.length) lastOpen = chosen.length;
     chosen.push(options[pick]);
@@ -33,8 +33,9 @@ export function along<T>(picks: readonly number[], step: (choose: Chooser) => T)
  * Runs the outcome with this number, or the last one if there are fewer. They count from 0, and the last choice varies
  * fastest.
  */
-export function inOutcome<T>(outcome: number, step: (choose: Chooser) => T): ChoicePath<T> {
-  let path = along([], step);
-  for (let passed = 0; passed < outcome && path.next !== null; passed++) path = along(path.next, step);
+export function runOutcome<T>(outcome: number, step: (choose: Chooser) => T): ChoicePath<T> {
+  let path = runWithChoices([], step);
+  for (let passed = 0; passed < outcome && path.next !== null; passed++)
+    path = runWithChoices(path.next, step);
   return path;
 }

@@ -1,8 +1,8 @@
 /** Plumbing that several protocols share. It is not part of `paxoslab/core`. */
-import { inWords } from "./data.ts";
+import { formatData } from "./data.ts";
 import type { NodeId } from "./nodes.ts";
 import { meaningIn, type MessageMeaning, type MessageTable } from "./phrasebook.ts";
-import type { Effect, StepResult, Vocabulary } from "./protocol.ts";
+import type { Effect, StepResult, ProtocolTypes } from "./protocol.ts";
 import type { Answer, Answered, ClientCommand, Execute } from "./service-host/index.ts";
 
 /** Adds a node's id to the shared settings. The result is cached per node, so that a step does not have to copy them. */
@@ -12,10 +12,10 @@ export function perNode<Settings>(common: Settings): (self: NodeId) => Settings 
 }
 
 /** Any effect but `persist`. Handlers never persist: the enclosing step does so once, before all their effects. */
-export type ActionOf<V extends Vocabulary> = Exclude<Effect<V>, { readonly kind: "persist" }>;
+export type ActionOf<V extends ProtocolTypes> = Exclude<Effect<V>, { readonly kind: "persist" }>;
 
 /** The result of one handler within a step. */
-export type PartOfStep<V extends Vocabulary> = StepResult<V["state"], ActionOf<V>>;
+export type PartOfStep<V extends ProtocolTypes> = StepResult<V["state"], ActionOf<V>>;
 
 /** The part of a monitoring lens that can be derived from a protocol's message table. */
 export function messageLens<M extends { readonly kind: string }>(table: MessageTable<M>) {
@@ -46,13 +46,13 @@ export function commandSessions<C, D extends { readonly kind: string }>() {
 }
 
 export const formatCommand = ({ client, command }: ClientCommand): string =>
-  `${inWords(command)} of client ${client}`;
+  `${formatData(command)} of client ${client}`;
 
 export const formatCommands = (commands: readonly ClientCommand[]): string =>
   commands.length > 3 ? `${commands.length} commands` : commands.map(formatCommand).join(", ");
 
 export const describeAnswer = ({ client, result }: Omit<Answer, "sequence">): string =>
-  `answers client ${client}: ${inWords(result)}`;
+  `answers client ${client}: ${formatData(result)}`;
 
 /** The message table entry for a node that forwards its clients' commands to the leader. */
 export const forwarding: MessageMeaning<{ readonly commands: readonly ClientCommand[] }> = {

@@ -1,10 +1,10 @@
-import { inWords } from "./data.ts";
+import { formatData } from "./data.ts";
 import type { NodeId } from "./nodes.ts";
-import type { Vocabulary } from "./vocabulary.ts";
+import type { ProtocolTypes } from "./vocabulary.ts";
 import { itemsFrom, type SparseArray } from "./sparse-array.ts";
 
 /** Describes a protocol's messages, requests and decisions in English, for narrated runs and the labels of figures. */
-export interface Phrasebook<V extends Vocabulary> {
+export interface Phrasebook<V extends ProtocolTypes> {
   /**
    * A short name for a message, such as "request 1". Diagrams put it on the arrow, and narration falls back on it
    * ("receives request 1", "sends request 1") if `letter` or `act` is missing. By default, diagrams label the fields that
@@ -39,13 +39,13 @@ export type Facts = Readonly<Record<string, string>>;
 export type Name = (node: NodeId) => string;
 
 /** Completes a partial {@link Phrasebook} with defaults that print the raw data. */
-export function phrasebook<V extends Vocabulary>(phrases: Partial<Phrasebook<V>> = {}): Phrasebook<V> {
+export function phrasebook<V extends ProtocolTypes>(phrases: Partial<Phrasebook<V>> = {}): Phrasebook<V> {
   const { label = defaultLabel } = phrases;
   return {
     letter: label,
     act: (message, name) => `sends ${label(message, name)}`,
-    wish: (request) => `for ${inWords(request)}`,
-    decision: (decision) => `decides ${inWords(decision)}`,
+    wish: (request) => `for ${formatData(request)}`,
+    decision: (decision) => `decides ${formatData(decision)}`,
     ...phrases,
   };
 }
@@ -78,7 +78,7 @@ export function meaningIn<M extends { readonly kind: string }>(
   message: M,
 ): MessageMeaning<M> {
   if (Object.hasOwn(table, message.kind)) return table[message.kind as M["kind"]];
-  return { noun: () => inWords(message), verb: () => `sends ${inWords(message)}` };
+  return { noun: () => formatData(message), verb: () => `sends ${formatData(message)}` };
 }
 
 export function phrasesOfMessages<M extends { readonly kind: string }>(
@@ -95,14 +95,14 @@ function defaultLabel(message: unknown): string {
   const { kind, sequence, ...rest } = Object(message) as Readonly<Record<string, unknown>>;
   const key = kind === "call" ? "operation" : kind === "reply" ? "result" : null;
   const isNumbered = key !== null && typeof sequence === "number" && Object.keys(rest).join() === key;
-  return isNumbered ? `${kind as string} ${sequence}: ${inWords(rest[key])}` : inWords(message);
+  return isNumbered ? `${kind as string} ${sequence}: ${formatData(rest[key])}` : formatData(message);
 }
 
 const maxLineLength = 34;
 
 /** Formats data for a line of a state card, truncated to fit. A string is shown without quotation marks. */
 export function briefly(data: unknown): string {
-  const text = typeof data === "string" ? data : inWords(data);
+  const text = typeof data === "string" ? data : formatData(data);
   return text.length <= maxLineLength ? text : `${text.slice(0, maxLineLength - 1)}…`;
 }
 

@@ -2,9 +2,9 @@ import type { Participation } from "./quorum.ts";
 import type { NodeId } from "./nodes.ts";
 import type { Phrasebook } from "./phrasebook.ts";
 import type { Duration, Time } from "./time.ts";
-import type { Vocabulary } from "./vocabulary.ts";
+import type { ProtocolTypes } from "./vocabulary.ts";
 
-export type { Vocabulary } from "./vocabulary.ts";
+export type { ProtocolTypes } from "./vocabulary.ts";
 
 /**
  * A distributed protocol as a pure state machine, of which every node runs one copy. The same code runs in the
@@ -20,7 +20,7 @@ export type { Vocabulary } from "./vocabulary.ts";
  *     input.kind === "request" ? { state: state + 1, effects: [{ kind: "decide", decision: state + 1 }] } : unchanged(state),
  * };
  */
-export interface Protocol<V extends Vocabulary> {
+export interface Protocol<V extends ProtocolTypes> {
   readonly name: string;
   /** The state of a node that has not started yet. */
   initial(self: NodeId): V["state"];
@@ -39,7 +39,7 @@ export interface Protocol<V extends Vocabulary> {
  * An event that a node handles in one step: its start (with whatever it has persisted), a message, an expired timer
  * or a client request.
  */
-export type Input<V extends Vocabulary> =
+export type Input<V extends ProtocolTypes> =
   /** The process starts, either for the first time (`persisted` is null) or after a crash, with its stable storage. */
   | { readonly kind: "start"; readonly persisted: V["persisted"] | null }
   | { readonly kind: "message"; readonly from: NodeId; readonly message: V["message"] }
@@ -50,7 +50,7 @@ export type Input<V extends Vocabulary> =
  * An action that a step asks the environment to perform. Effects happen in order and a crash may fall between two of
  * them, so put a `persist` before any `send` that relies on it.
  */
-export type Effect<V extends Vocabulary> =
+export type Effect<V extends ProtocolTypes> =
   /** Atomically replaces the contents of the node's stable storage. */
   | { readonly kind: "persist"; readonly value: V["persisted"] }
   | { readonly kind: "send"; readonly to: NodeId; readonly message: V["message"] }
@@ -93,7 +93,7 @@ export function choose<const T>(context: Context, options: readonly T[]): T {
 }
 
 /** The result of a step: the node's next state, and the effects to perform in order. */
-export interface Transition<V extends Vocabulary> {
+export interface Transition<V extends ProtocolTypes> {
   readonly state: V["state"];
   readonly effects: readonly Effect<V>[];
 }
@@ -151,7 +151,7 @@ export function and<State, Action>(
  *
  * All nodes have started, in the order of their ids, before the first action.
  */
-export type ScriptAction<V extends Vocabulary> = Moment & Happening<V>;
+export type ScriptAction<V extends ProtocolTypes> = Moment & Happening<V>;
 
 /** The time of an action, which is omitted if only the order matters. */
 interface Moment {
@@ -160,7 +160,7 @@ interface Moment {
   readonly clock?: Time;
 }
 
-type Happening<V extends Vocabulary> =
+type Happening<V extends ProtocolTypes> =
   | (InFlight<V> & Interruptible & { readonly kind: "deliver" })
   /** The message is delivered, and a copy of it stays in flight. */
   | (InFlight<V> & Interruptible & { readonly kind: "duplicate" })
@@ -175,10 +175,10 @@ type Happening<V extends Vocabulary> =
       readonly disk: "kept" | "lost";
     });
 
-export type Script<V extends Vocabulary> = readonly ScriptAction<V>[];
+export type Script<V extends ProtocolTypes> = readonly ScriptAction<V>[];
 
 /** A message in flight. Equal messages are interchangeable, unless links are FIFO. */
-interface InFlight<V extends Vocabulary> {
+interface InFlight<V extends ProtocolTypes> {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: V["message"];

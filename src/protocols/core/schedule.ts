@@ -1,9 +1,9 @@
 import type { Duration, Time } from "./time.ts";
-import type { Effect, Vocabulary } from "./protocol.ts";
+import type { Effect, ProtocolTypes } from "./protocol.ts";
 import type { NodeId } from "./nodes.ts";
 
 /** An entry of a simulation's schedule: a request or fault, and the time at which it happens. */
-export interface Scheduled<V extends Vocabulary> {
+export interface Scheduled<V extends ProtocolTypes> {
   readonly at: Time;
   readonly action: Action<V>;
   /**
@@ -15,7 +15,7 @@ export interface Scheduled<V extends Vocabulary> {
 }
 
 /** Something that a schedule can make happen: a client request, or a fault of a node or of the network. */
-export type Action<V extends Vocabulary> =
+export type Action<V extends ProtocolTypes> =
   | { readonly kind: "request"; readonly node: NodeId; readonly request: V["request"] }
   | NodeFault
   | NetworkFault;
@@ -47,14 +47,14 @@ export type NetworkFault =
  * A crash in the middle of a step, just before the `nth` matching effect (counted from 1). It exposes bugs in which a
  * message is sent before the state that it relies on has been persisted.
  */
-export interface CrashBefore<V extends Vocabulary> {
+export interface CrashBefore<V extends ProtocolTypes> {
   readonly node: NodeId;
   readonly effect: (effect: Effect<V>) => boolean;
   readonly nth?: number;
 }
 
 /** Drops or delays one particular message, regardless of how the network treats the others. */
-export interface MessageFault<V extends Vocabulary> {
+export interface MessageFault<V extends ProtocolTypes> {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: V["message"];
@@ -64,7 +64,7 @@ export interface MessageFault<V extends Vocabulary> {
   readonly delay?: Duration;
 }
 
-type AnyRequest = Extract<Action<Vocabulary>, { readonly kind: "request" }>;
+type AnyRequest = Extract<Action<ProtocolTypes>, { readonly kind: "request" }>;
 
 /**
  * Creates a schedule entry, with a type that fits the schedule of any protocol.
@@ -76,7 +76,7 @@ export function at<const A extends NodeFault | NetworkFault | AnyRequest>(
   time: Time,
   action: A,
 ): { readonly at: Time; readonly action: A };
-export function at<V extends Vocabulary>(time: Time, action: Action<V>): Scheduled<V>;
-export function at<V extends Vocabulary>(time: Time, action: Action<V>): Scheduled<V> {
+export function at<V extends ProtocolTypes>(time: Time, action: Action<V>): Scheduled<V>;
+export function at<V extends ProtocolTypes>(time: Time, action: Action<V>): Scheduled<V> {
   return { at: time, action };
 }

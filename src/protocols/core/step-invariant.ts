@@ -1,18 +1,18 @@
-import { inWords, sameData } from "./data.ts";
+import { formatData, sameData } from "./data.ts";
 import type { NodeId } from "./nodes.ts";
-import type { Vocabulary } from "./vocabulary.ts";
+import type { ProtocolTypes } from "./vocabulary.ts";
 
 /**
  * A predicate on a node's state before and after a step, like an action property in TLA+. It is checked for every
  * step that changes the state, but not across a crash or a start.
  */
-export interface StepInvariant<V extends Vocabulary> {
+export interface StepInvariant<V extends ProtocolTypes> {
   readonly name: string;
   readonly holds: (before: V["state"], after: V["state"], node: NodeId) => boolean;
 }
 
 /** Returns the first invariant that the step from `before` to `after` violates, or null. */
-export function brokenByStep<V extends Vocabulary>(
+export function brokenByStep<V extends ProtocolTypes>(
   invariants: readonly StepInvariant<V>[] | undefined,
   node: NodeId,
   before: V["state"],
@@ -29,9 +29,9 @@ export function brokenByStep<V extends Vocabulary>(
 
 /** Formats the fields of `state` that differ from those of `other`. */
 function formatChangedFields(state: unknown, other: unknown): string {
-  if (typeof state !== "object" || state === null || Array.isArray(state)) return inWords(state);
+  if (typeof state !== "object" || state === null || Array.isArray(state)) return formatData(state);
   const fields = Object.entries(state).filter(
     ([key, value]) => !sameData(value, Reflect.get(Object(other), key)),
   );
-  return inWords(Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1))));
+  return formatData(Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1))));
 }

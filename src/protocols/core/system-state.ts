@@ -1,12 +1,12 @@
 import type { NodeId } from "./nodes.ts";
-import type { Vocabulary } from "./protocol.ts";
+import type { ProtocolTypes } from "./protocol.ts";
 import type { Time } from "./time.ts";
 
 /**
  * The global state of a run as plain data: the nodes, the messages in flight, and the requests and faults that may
  * still occur.
  */
-export interface SystemState<V extends Vocabulary> {
+export interface SystemState<V extends ProtocolTypes> {
   readonly nodes: readonly NodeView<V>[];
   /**
    * The messages in flight, as a multiset. They are sorted by content or, on a FIFO network, by sender, receiver and
@@ -26,7 +26,7 @@ export interface SystemState<V extends Vocabulary> {
 }
 
 /** The timing part of a global state. All times except `clocks` are real time. */
-export interface TimeState<V extends Vocabulary> {
+export interface TimeState<V extends ProtocolTypes> {
   readonly now: Time;
   /** The reading of each node's clock. */
   readonly clocks: readonly Time[];
@@ -48,7 +48,7 @@ export interface Span {
  * One node within a {@link SystemState}: whether it is up, its volatile state, its stable storage and its running
  * timers.
  */
-export interface NodeView<V extends Vocabulary> {
+export interface NodeView<V extends ProtocolTypes> {
   readonly isUp: boolean;
   /** Null while the node is down. */
   readonly state: V["state"] | null;
@@ -59,7 +59,7 @@ export interface NodeView<V extends Vocabulary> {
 }
 
 /** A message in flight, with its sender and receiver. */
-export interface Envelope<V extends Vocabulary> {
+export interface Envelope<V extends ProtocolTypes> {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: V["message"];
@@ -72,7 +72,7 @@ export interface FaultsLeft {
 }
 
 /** A request that a client may submit to a node. */
-export interface ClientRequest<V extends Vocabulary> {
+export interface ClientRequest<V extends ProtocolTypes> {
   readonly node: NodeId;
   readonly request: V["request"];
 }

@@ -2,7 +2,7 @@
  * The types of one protocol: its node state, messages, client requests, persistent state, timer names and decisions.
  * All of them are immutable plain data, so that they can be compared, stored, displayed and sent.
  */
-export interface Vocabulary {
+export interface ProtocolTypes {
   /** A node's volatile state, which is lost in a crash. */
   readonly state: unknown;
   /** The messages that nodes exchange. */

@@ -24,7 +24,7 @@ export {
   type FastQuorums,
   type FastSizes,
   fastFlexible,
-  whatFails,
+  explainUnsafeSizes,
   fastPaxosQuorums,
   leastFast,
   uncheckedSizes,

@@ -1,11 +1,11 @@
-import { briefly, inWords, type MessageTable, type Phrasebook, phrasesOfMessages } from "../core/index.ts";
+import { briefly, formatData, type MessageTable, type Phrasebook, phrasesOfMessages } from "../core/index.ts";
 import type { LastVote, Message } from "./messages.ts";
 import type { FastPaxos } from "./vocabulary.ts";
 
 const fastPaxosMessages: MessageTable<Message> = {
   proposal: {
-    noun: ({ value }) => `the proposal of ${inWords(value)}`,
-    verb: ({ value }) => `proposes ${inWords(value)}`,
+    noun: ({ value }) => `the proposal of ${formatData(value)}`,
+    verb: ({ value }) => `proposes ${formatData(value)}`,
   },
   "1a": {
     noun: ({ round }) => `the phase 1a message for round ${round}`,
@@ -19,31 +19,31 @@ const fastPaxosMessages: MessageTable<Message> = {
     noun: ({ ask, round }) =>
       ask.kind === "any"
         ? `the permission to vote for any proposal in round ${round}`
-        : `the request to vote for ${inWords(ask.value)} in round ${round}`,
+        : `the request to vote for ${formatData(ask.value)} in round ${round}`,
     verb: ({ ask, round }) =>
       ask.kind === "any"
         ? `allows a vote for any proposal in round ${round}`
-        : `requests votes for ${inWords(ask.value)} in round ${round}`,
+        : `requests votes for ${formatData(ask.value)} in round ${round}`,
   },
   "2b": {
-    noun: ({ value, round }) => `the vote for ${inWords(value)} in round ${round}`,
-    verb: ({ value, round }) => `votes for ${inWords(value)} in round ${round}`,
+    noun: ({ value, round }) => `the vote for ${formatData(value)} in round ${round}`,
+    verb: ({ value, round }) => `votes for ${formatData(value)} in round ${round}`,
   },
   nack: {
     noun: ({ rnd }) => `the refusal of rounds below ${rnd}`,
     verb: ({ rnd }) => `refuses rounds below ${rnd}`,
   },
   chosen: {
-    noun: ({ value }) => `the announcement that ${inWords(value)} is chosen`,
-    verb: ({ value }) => `announces that ${inWords(value)} is chosen`,
+    noun: ({ value }) => `the announcement that ${formatData(value)} is chosen`,
+    verb: ({ value }) => `announces that ${formatData(value)} is chosen`,
   },
 };
 
 /** The phrasebook of Fast Paxos. */
 export const fastPaxosPhrases: Phrasebook<FastPaxos> = {
   ...phrasesOfMessages(fastPaxosMessages),
-  wish: ({ value }) => `to get ${inWords(value)} chosen`,
-  decision: ({ value, round }) => `learns that ${inWords(value)} is chosen (round ${round})`,
+  wish: ({ value }) => `to get ${formatData(value)} chosen`,
+  decision: ({ value, round }) => `learns that ${formatData(value)} is chosen (round ${round})`,
   card: {
     disk: (disk) => ({
       ...(disk && disk.crnd > 0 && { "has begun": `round ${disk.crnd}` }),
@@ -65,4 +65,4 @@ export const fastPaxosPhrases: Phrasebook<FastPaxos> = {
 };
 
 const lastVote = ({ vrnd, vval }: LastVote): string =>
-  vrnd === 0 ? "never voted" : `last vote ${inWords(vval)} in round ${vrnd}`;
+  vrnd === 0 ? "never voted" : `last vote ${formatData(vval)} in round ${vrnd}`;

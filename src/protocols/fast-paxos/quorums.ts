@@ -40,13 +40,13 @@ export function fastFlexible(acceptors: readonly NodeId[], sizes: FastSizes): Fa
       );
     }
   }
-  const problem = whatFails(count, sizes);
+  const problem = explainUnsafeSizes(count, sizes);
   if (problem !== null) throw new QuorumError(problem);
   return uncheckedSizes(acceptors, sizes);
 }
 
 /** Explains why quorums of these sizes are unsafe with `count` acceptors, or returns null if they are safe. */
-export function whatFails(count: number, { phase1, classic, fast }: FastSizes): string | null {
+export function explainUnsafeSizes(count: number, { phase1, classic, fast }: FastSizes): string | null {
   if (phase1 + classic <= count) {
     return (
       `A phase-1 quorum of ${phase1} and a classic quorum of ${classic} need not intersect among ${count} acceptors: ` +

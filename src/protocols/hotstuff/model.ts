@@ -7,7 +7,7 @@ import {
   type NodeId,
   type NodeSet,
   type Protocol,
-  type Service,
+  type StateMachine,
 } from "../core/index.ts";
 import type { Model, Sometimes } from "../core/model.ts";
 import { byzantineGroup, digestOf, unauthenticated } from "../byzantine/index.ts";
@@ -64,7 +64,7 @@ export interface HotStuffBounds {
   readonly shows?: "all" | "last";
 }
 
-const operations: Service<readonly string[], string, string> = {
+const operations: StateMachine<readonly string[], string, string> = {
   name: "plans",
   initial: [],
   apply: (carried, operation) => ({ state: [...carried, operation], result: operation }),

@@ -2,7 +2,7 @@ import type { Group } from "../byzantine/group.ts";
 import {
   emptyArray,
   flexible,
-  inWords,
+  formatData,
   itemAt,
   nodes,
   sameData,
@@ -55,7 +55,7 @@ export function sameBlocks<S, C, R>(): Property<HotStuff<S, C, R>, Executed> {
       if (known === null) return { ...memory, chain: withItem(memory.chain, slot, mine) };
       if (sameData(known, mine)) return memory;
       const [own, other] = [mine, known].map(
-        (list) => list.map((command) => inWords(command)).join(" and ") || "nothing",
+        (list) => list.map((command) => formatData(command)).join(" and ") || "nothing",
       );
       const ordinal = slot === 0 ? "first" : `as number ${slot + 1}`;
       return {

@@ -1,6 +1,6 @@
 import { formatCount } from "../../text/index.ts";
 import {
-  inWords,
+  formatData,
   phrasesOfMessages,
   type ClientCommand,
   type MessageTable,
@@ -38,7 +38,7 @@ export const hotStuffMessages: MessageTable<Message> = {
   reply: {
     phase: "decision",
     noun: ({ signature, client, result }, name) =>
-      `the reply of ${name(signature.signer)} to client ${client}: ${inWords(result)}`,
+      `the reply of ${name(signature.signer)} to client ${client}: ${formatData(result)}`,
     verb: describeAnswer,
   },
   "catch-up": {
@@ -61,7 +61,7 @@ export const hotStuffMessages: MessageTable<Message> = {
 export const hotStuffPhrases: Phrasebook<HotStuff> = {
   label,
   ...phrasesOfMessages(hotStuffMessages),
-  wish: ({ command }) => `for ${inWords(command)}`,
+  wish: ({ command }) => `for ${formatData(command)}`,
   decision,
   card: {
     disk: (disk) => ({
@@ -102,7 +102,7 @@ function decision(decision: Decision): string {
     case "applied":
       return `executes ${block(decision)} (${commands(decision.executed)})`;
     case "answered":
-      return `accepts the result ${inWords(decision.result)} for client ${decision.client}`;
+      return `accepts the result ${formatData(decision.result)} for client ${decision.client}`;
   }
 }
 
@@ -124,7 +124,7 @@ const commands = (all: readonly ClientCommand[]): string =>
   all.length === 0
     ? "no commands"
     : list(
-        all.map(({ command }) => inWords(command)),
+        all.map(({ command }) => formatData(command)),
         "commands",
       );
 

@@ -1,6 +1,6 @@
 import type { Group } from "../byzantine/group.ts";
 import type { Authentication } from "../byzantine/signatures.ts";
-import type { Duration, NodeId, Service, ServiceCopy, SparseArray } from "../core/index.ts";
+import type { Duration, NodeId, StateMachine, ServiceCopy, SparseArray } from "../core/index.ts";
 import type { ActionOf, PartOfStep } from "../core/parts.ts";
 import type { Block, QC, SealedRequest, Tree, View, ViewCertificate } from "./blocks.ts";
 import type { Verifier } from "./certificates.ts";
@@ -104,7 +104,7 @@ export interface Chain {
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The replicas 0 to n − 1 and their quorum size; see `byzantineGroup`. */
   readonly group: Group;
-  readonly service: Service<S, C, R>;
+  readonly service: StateMachine<S, C, R>;
   readonly timing?: Partial<Timing>;
   /** The maximum number of commands in a block. By default 64. */
   readonly batch?: number;

@@ -8,14 +8,14 @@ import {
   type Answer,
   type Ballot,
   type ClientCommand,
-  type Service,
+  type StateMachine,
 } from "../core/index.ts";
 import {
   blank,
   commandsIn,
   execute,
   noOp,
-  soundRules,
+  defaultRules,
   type NodeState,
   type Slot,
   type SlotProposal,
@@ -50,12 +50,12 @@ export interface LeaderPart<C = unknown> {
 }
 
 export interface ReplicaPart<S = unknown, C = unknown, R = unknown> {
-  initial(service: Service<S, C, R>): ReplicaState<S, C, R>;
+  initial(service: StateMachine<S, C, R>): ReplicaState<S, C, R>;
   onChosen(
     state: ReplicaState<S, C, R>,
     slot: Slot,
     value: Value<C>,
-    service: Service<S, C, R>,
+    service: StateMachine<S, C, R>,
   ): ReplicaStep<S, C, R>;
   onAsked(state: ReplicaState<S, C, R>, asked: ClientCommand<C>): ReplicaStep<S, C, R>;
 }
@@ -67,7 +67,7 @@ export interface ReplicaStep<S = unknown, C = unknown, R = unknown> {
 
 /** The course's reference implementation of each part. */
 export function courseParts<S, C, R>(): Parts<S, C, R> {
-  const { asksFrom, reports } = soundRules<never, C, never>();
+  const { asksFrom, reports } = defaultRules<never, C, never>();
   return {
     acceptor: acceptorRole(),
     proposer: proposerRole(),
@@ -100,7 +100,7 @@ function onChosen<S, C, R>(
   before: ReplicaState<S, C, R>,
   slot: Slot,
   value: Value<C>,
-  service: Service<S, C, R>,
+  service: StateMachine<S, C, R>,
 ): ReplicaStep<S, C, R> {
   if (slot < before.replica.next) return { state: before, answers: [] };
   let step: ReplicaStep<S, C, R> = {

@@ -4,7 +4,7 @@ import {
   type LeaderTiming,
   type NodeId,
   type QuorumSystem,
-  type Service,
+  type StateMachine,
   type TimerSpan,
 } from "../core/index.ts";
 import type { ProposerContext } from "../single-decree/index.ts";
@@ -14,7 +14,7 @@ import type { Message } from "./vocabulary.ts";
 export interface JoinedConfiguration<S = unknown, C = unknown, R = unknown> {
   /** The acceptors and their quorums. Every acceptor is also a proposer and a replica. */
   readonly quorums: QuorumSystem;
-  readonly service: Service<S, C, R>;
+  readonly service: StateMachine<S, C, R>;
   readonly timing?: Partial<LeaderTiming>;
   /** A student's implementations of some parts. The others are the course's own. */
   readonly parts?: Partial<Parts<S, C, R>>;

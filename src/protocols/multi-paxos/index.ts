@@ -45,7 +45,7 @@ export {
   type Tenure,
   type Value,
 } from "./values.ts";
-export { soundRules } from "./rules.ts";
+export { defaultRules } from "./rules.ts";
 export {
   type MultiPaxos,
   type NodeState,
@@ -54,7 +54,7 @@ export {
   type Campaigning,
   type Leading,
   type InFlight,
-  type Durable,
+  type PersistentState,
   type PendingRead,
   type Lease,
   type Rules,

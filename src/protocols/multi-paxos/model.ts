@@ -8,7 +8,7 @@ import {
   type Ballot,
   type Effect,
   type Protocol,
-  type Service,
+  type StateMachine,
 } from "../core/index.ts";
 import type { Model, Sometimes } from "../core/model.ts";
 import { logModel, reduced, type CommonBounds } from "../properties/log/model.ts";
@@ -173,7 +173,7 @@ const normalise = <C>(role: Role<C>): Role<C> =>
   role.kind === "following" ? { kind: "following", leader: null, isPatient: false } : role;
 
 /** A state machine that concatenates its commands, which makes counterexamples easy to read. */
-const notes: Service<string, string, string> = {
+const notes: StateMachine<string, string, string> = {
   name: "notes",
   initial: "",
   apply: (pages, line) => ({ state: `${pages} ${line}`.trim(), result: "noted" }),

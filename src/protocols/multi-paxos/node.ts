@@ -26,12 +26,12 @@ import { pending, quorumsInForce } from "./members.ts";
 import type { Message } from "./messages.ts";
 import { multiPaxosPhrases } from "./phrases.ts";
 import { answerReads, onRead, onReadQuestion, onReadSlot, repeatReads } from "./reads.ts";
-import { soundRules } from "./rules.ts";
+import { defaultRules } from "./rules.ts";
 import { blank, quorumsFrom } from "./values.ts";
 import {
   electionTimer,
   type Configuration,
-  type Durable,
+  type PersistentState,
   type MultiPaxos,
   type NodeSettings,
   type NodeState,
@@ -107,7 +107,7 @@ function settingsOf(configuration: Configuration): Settings {
     clockDrift: without.includes("reads") ? null : clockDrift,
     timing: { ...defaultLeaderTiming, ...timing },
     batch: without.includes("batching") ? { size: 1, delay: 0 } : { size, delay: batch?.delay ?? 0 },
-    rules: { ...soundRules(), ...rules },
+    rules: { ...defaultRules(), ...rules },
   };
 }
 
@@ -165,12 +165,16 @@ function persist({ promised, log, logStart, snapshot, replica }: NodeState): Eff
  * A node restarts from its snapshot and replays the slots that it knew to be chosen. It makes no promises for one
  * election timeout, because it may have been following a leader before the crash.
  */
-function restart(fresh: NodeState, disk: Durable | null, settings: NodeSettings): StepResult {
+function restart(fresh: NodeState, disk: PersistentState | null, settings: NodeSettings): StepResult {
   const result = disk === null ? unchanged(fresh) : restored(fresh, disk, settings);
   return and(result, [electionTimer("a sign of the leader", settings)]);
 }
 
-function restored(fresh: NodeState, { chosenBelow, ...kept }: Durable, settings: NodeSettings): StepResult {
+function restored(
+  fresh: NodeState,
+  { chosenBelow, ...kept }: PersistentState,
+  settings: NodeSettings,
+): StepResult {
   const { snapshot } = kept;
   const { next: slot, service } = snapshot;
   let result: StepResult = {

@@ -3,7 +3,7 @@ import { messageLens } from "../core/parts.ts";
 import type { Decision, Message, Request } from "./messages.ts";
 import { multiPaxosMessages } from "./phrases.ts";
 import { commandsIn, type Reconfigure } from "./values.ts";
-import type { Durable, MultiPaxos } from "./vocabulary.ts";
+import type { PersistentState, MultiPaxos } from "./vocabulary.ts";
 
 /** Maps a decision to a log event, for the properties of replicated logs. */
 export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
@@ -69,7 +69,10 @@ function vote(message: Message) {
 }
 
 /** Converts a node's persisted log for the figures. */
-export function logOnDisk<S, C, R>({ log, logStart: start }: Pick<Durable<S, C, R>, "log" | "logStart">) {
+export function logOnDisk<S, C, R>({
+  log,
+  logStart: start,
+}: Pick<PersistentState<S, C, R>, "log" | "logStart">) {
   const entries = itemsFrom(log, start).map(({ index: slot, item: { ballot, value } }) => {
     const other = value.kind === "reconfigure" ? { other: `members ${value.number}` } : {};
     return { slot, ballot, commands: commandsIn(value).map(({ command }) => command), ...other };

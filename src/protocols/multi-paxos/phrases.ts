@@ -2,7 +2,7 @@ import {
   briefly,
   emptyArray,
   formatBallot,
-  inWords,
+  formatData,
   lastLines,
   phrasesOfMessages,
   type MessageTable,
@@ -151,7 +151,7 @@ function decision(decision: Decision, nameOf: Name): string {
     case "answered":
       return describeAnswer(decision);
     case "read":
-      return `answers client ${decision.client} by ${decision.by}: ${inWords(decision.result)}`;
+      return `answers client ${decision.client} by ${decision.by}: ${formatData(decision.result)}`;
   }
 }
 

@@ -22,8 +22,8 @@ import {
 import type { NodeState, PendingRead, Role, Rules } from "./vocabulary.ts";
 
 /** The correct rules of Multi-Paxos, which apply unless the configuration overrides them. */
-export function soundRules<S, C, R>(): Rules<S, C, R>;
-export function soundRules(): Rules {
+export function defaultRules<S, C, R>(): Rules<S, C, R>;
+export function defaultRules(): Rules {
   return {
     asksFrom,
     reports,

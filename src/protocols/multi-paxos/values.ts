@@ -8,7 +8,7 @@ import {
   type NodeId,
   type NodeSet,
   type QuorumSystem,
-  type Service,
+  type StateMachine,
   type ServiceCopy,
 } from "../core/index.ts";
 
@@ -68,7 +68,7 @@ export interface Tenure {
 
 const firstTenure: Tenure = { number: 0, from: 0, membership: { kind: "initial" } };
 
-export function blank<S, C, R>(service: Service<S, C, R>): Replica<S, R> {
+export function blank<S, C, R>(service: StateMachine<S, C, R>): Replica<S, R> {
   return { next: 0, ...initialCopy(service), tenures: [firstTenure] };
 }
 
@@ -84,7 +84,7 @@ export interface Execution<S = unknown, C = unknown, R = unknown> {
 export function execute<S, C, R>(
   replica: Replica<S, R>,
   value: Value<C>,
-  machine: Service<S, C, R>,
+  machine: StateMachine<S, C, R>,
 ): Execution<S, C, R> {
   const { executed, ...after } = executeOnce(replica, commandsIn(value), machine);
   return { replica: { ...replica, ...after, next: replica.next + 1 }, executed };

@@ -8,7 +8,7 @@ import type {
   NodeSet,
   Queue,
   QuorumSystem,
-  Service,
+  StateMachine,
   SparseArray,
   Time,
   Waiting,
@@ -32,7 +32,7 @@ export interface MultiPaxos<S = unknown, C = unknown, R = unknown> {
   readonly state: NodeState<S, C, R>;
   readonly message: Message<S, C, R>;
   readonly request: Request<C>;
-  readonly persisted: Durable<S, C, R>;
+  readonly persisted: PersistentState<S, C, R>;
   readonly timer: "election" | "heartbeat" | "batch" | "retry";
   readonly decision: Decision<S, C, R>;
 }
@@ -114,7 +114,7 @@ export interface InFlight<C = unknown> {
 }
 
 /** The state that a Multi-Paxos node keeps in stable storage and recovers after a crash. */
-export interface Durable<S = unknown, C = unknown, R = unknown> extends Pick<
+export interface PersistentState<S = unknown, C = unknown, R = unknown> extends Pick<
   NodeState<S, C, R>,
   "promised" | "log" | "logStart" | "snapshot"
 > {
@@ -156,7 +156,7 @@ export interface Rules<S = unknown, C = unknown, R = unknown> extends ReadRules<
   readonly execute: (
     replica: Replica<S, R>,
     value: Value<C>,
-    service: Service<S, C, R>,
+    service: StateMachine<S, C, R>,
   ) => Execution<S, C, R>;
 }
 
@@ -193,7 +193,7 @@ export interface MembershipRules {
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The initial members and their quorums. Every member is an acceptor, a learner and a potential leader. */
   readonly quorums: QuorumSystem;
-  readonly service: Service<S, C, R>;
+  readonly service: StateMachine<S, C, R>;
   readonly timing?: Partial<Timing>;
   /** The maximum number of slots in flight (Lamport's α; WINDOW in *Paxos Made Moderately Complex*). By default 16. */
   readonly window?: number;

@@ -1,6 +1,6 @@
 import {
   briefly,
-  inWords,
+  formatData,
   type MessageTable,
   type Phrasebook,
   phrasesOfMessages,
@@ -10,24 +10,24 @@ import type { Message, NaiveVote, RepairedVote, Vote } from "./vocabulary.ts";
 
 const naiveVoteMessages: MessageTable<Message<unknown>> = {
   proposal: {
-    noun: (message) => `the proposal of ${inWords(message.value)}${roundOf(message)}`,
-    verb: (message) => `proposes ${inWords(message.value)}${roundOf(message)}`,
+    noun: (message) => `the proposal of ${formatData(message.value)}${roundOf(message)}`,
+    verb: (message) => `proposes ${formatData(message.value)}${roundOf(message)}`,
   },
   vote: {
-    noun: (message) => `a vote for ${inWords(message.value)}${roundOf(message)}`,
-    verb: (message) => `votes for ${inWords(message.value)}${roundOf(message)}`,
+    noun: (message) => `a vote for ${formatData(message.value)}${roundOf(message)}`,
+    verb: (message) => `votes for ${formatData(message.value)}${roundOf(message)}`,
   },
   result: {
-    noun: ({ value }) => `the announcement that ${inWords(value)} has won`,
-    verb: ({ value }) => `announces ${inWords(value)}`,
+    noun: ({ value }) => `the announcement that ${formatData(value)} has won`,
+    verb: ({ value }) => `announces ${formatData(value)}`,
   },
 };
 
 /** The phrasebook of the naive voting schemes. */
 export const naiveVotePhrases: Phrasebook<NaiveVote<unknown>> = {
   ...phrasesOfMessages(naiveVoteMessages),
-  wish: ({ value }) => `for ${inWords(value)}`,
-  decision: ({ value }) => `decides ${inWords(value)}`,
+  wish: ({ value }) => `for ${formatData(value)}`,
+  decision: ({ value }) => `decides ${formatData(value)}`,
   card: {
     disk: () => ({}),
     memory: ({ voted, polling, decided }) => ({
@@ -65,11 +65,11 @@ export const repairedVotePhrases: Phrasebook<RepairedVote> = {
       case "report":
         return message.vote === null ? "the report “no vote yet”" : `the report “${inShort(message.vote)}”`;
       case "proposal":
-        return `the proposal ${inWords(message.plan)} (ballot ${formatBallot(message.attempt)})`;
+        return `the proposal ${formatData(message.plan)} (ballot ${formatBallot(message.attempt)})`;
       case "vote":
-        return `a vote for ${inWords(message.plan)}`;
+        return `a vote for ${formatData(message.plan)}`;
       case "result":
-        return `the result ${inWords(message.plan)}`;
+        return `the result ${formatData(message.plan)}`;
     }
   },
   act(message) {
@@ -79,15 +79,15 @@ export const repairedVotePhrases: Phrasebook<RepairedVote> = {
       case "report":
         return message.vote === null ? "reports “no vote yet”" : `reports “${inShort(message.vote)}”`;
       case "proposal":
-        return `proposes ${inWords(message.plan)} (ballot ${formatBallot(message.attempt)})`;
+        return `proposes ${formatData(message.plan)} (ballot ${formatBallot(message.attempt)})`;
       case "vote":
-        return `votes for ${inWords(message.plan)}`;
+        return `votes for ${formatData(message.plan)}`;
       case "result":
-        return `announces ${inWords(message.plan)}`;
+        return `announces ${formatData(message.plan)}`;
     }
   },
-  wish: ({ value }) => `to propose ${inWords(value)}`,
-  decision: ({ value }) => `decides ${inWords(value)}`,
+  wish: ({ value }) => `to propose ${formatData(value)}`,
+  decision: ({ value }) => `decides ${formatData(value)}`,
   card: {
     disk: () => ({}),
     memory: ({ vote, answered, mine, decided }) => ({

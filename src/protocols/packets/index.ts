@@ -9,11 +9,11 @@ import {
   type Phrasebook,
   type Protocol,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../core/index.ts";
 
 /** The protocol types of a protocol whose messages are batched into packets. */
-export interface Packed<V extends Vocabulary> {
+export interface Packed<V extends ProtocolTypes> {
   readonly state: PackedState<V>;
   readonly message: Packet<V["message"]>;
   readonly request: V["request"];
@@ -28,7 +28,7 @@ export interface Packet<M> {
   readonly messages: readonly M[];
 }
 
-export interface PackedState<V extends Vocabulary> {
+export interface PackedState<V extends ProtocolTypes> {
   /** The state of the wrapped protocol. */
   readonly inner: V["state"];
   /** The messages that are waiting to be sent. */
@@ -68,7 +68,10 @@ export function isPacket(message: unknown): message is Packet<unknown> {
  *
  * @throws RangeError unless the delay is a non-negative integer.
  */
-export function packed<V extends Vocabulary>(protocol: Protocol<V>, packing: Packing): Protocol<Packed<V>> {
+export function packed<V extends ProtocolTypes>(
+  protocol: Protocol<V>,
+  packing: Packing,
+): Protocol<Packed<V>> {
   const { delay } = packing;
   if (!Number.isInteger(delay) || delay < 0) {
     throw new RangeError(
@@ -86,7 +89,7 @@ export function packed<V extends Vocabulary>(protocol: Protocol<V>, packing: Pac
   };
 }
 
-function step<V extends Vocabulary>(
+function step<V extends ProtocolTypes>(
   protocol: Protocol<V>,
   state: PackedState<V>,
   input: Input<Packed<V>>,
@@ -116,13 +119,13 @@ function step<V extends Vocabulary>(
   };
 }
 
-function unpacked<V extends Vocabulary>(input: Input<Packed<V>>): readonly Input<V>[] {
+function unpacked<V extends ProtocolTypes>(input: Input<Packed<V>>): readonly Input<V>[] {
   if (input.kind !== "message") return [input];
   const { from, message } = input;
   return message.messages.map((message) => ({ kind: "message", from, message }));
 }
 
-interface SplitEffects<V extends Vocabulary> {
+interface SplitEffects<V extends ProtocolTypes> {
   readonly done: readonly Effect<Packed<V>>[];
   /** The node's messages to itself, which are sent without delay. */
   readonly own: readonly Letter<V["message"]>[];
@@ -133,7 +136,7 @@ interface SplitEffects<V extends Vocabulary> {
  * Separates messages from the other effects, so that they are sent after the write on which they depend. Each write
  * replaces the previous one, so only the last is kept and all messages share a single disk write (group commit).
  */
-function splitEffects<V extends Vocabulary>(effects: readonly Effect<V>[], self: NodeId): SplitEffects<V> {
+function splitEffects<V extends ProtocolTypes>(effects: readonly Effect<V>[], self: NodeId): SplitEffects<V> {
   const sends = effects.filter((effect) => effect.kind === "send");
   const write = effects.findLast((effect) => effect.kind === "persist");
   const rest = effects.filter((effect) => effect.kind !== "send" && effect.kind !== "persist");
@@ -145,7 +148,7 @@ function splitEffects<V extends Vocabulary>(effects: readonly Effect<V>[], self:
 }
 
 /** Builds one packet per receiver, in the order of each receiver's first message. */
-function packets<V extends Vocabulary>(
+function packets<V extends ProtocolTypes>(
   letters: readonly Letter<V["message"]>[],
 ): readonly { readonly kind: "send"; readonly to: NodeId; readonly message: Packet<V["message"]> }[] {
   const byReceiver = groupedBy(letters, ({ to }) => to);
@@ -157,7 +160,7 @@ function packets<V extends Vocabulary>(
 }
 
 /** Adapts a protocol's phrasebook to packets. */
-export function packedPhrases<V extends Vocabulary>(phrases: Phrasebook<V>): Phrasebook<Packed<V>> {
+export function packedPhrases<V extends ProtocolTypes>(phrases: Phrasebook<V>): Phrasebook<Packed<V>> {
   const { card, ...words } = phrases;
   return {
     ...words,

@@ -1,5 +1,5 @@
 import {
-  inWords,
+  formatData,
   formatBallot,
   type Ballot,
   type Name,
@@ -11,8 +11,8 @@ import type { Message, PaxosCommit, RmVerdict } from "./vocabulary.ts";
 
 const paxosCommitMessages: MessageTable<Message<unknown>> = {
   prepare: {
-    noun: ({ value }) => `the request to prepare ${inWords(value)}`,
-    verb: ({ value }) => `sends a request to prepare ${inWords(value)}`,
+    noun: ({ value }) => `the request to prepare ${formatData(value)}`,
+    verb: ({ value }) => `sends a request to prepare ${formatData(value)}`,
   },
   "1a": {
     noun: ({ ballot }) => `the phase 1a message for ballot ${formatBallot(ballot)}`,
@@ -49,8 +49,8 @@ const paxosCommitMessages: MessageTable<Message<unknown>> = {
 /** The phrasebook of Paxos Commit. */
 export const paxosCommitPhrases: Phrasebook<PaxosCommit<unknown>> = {
   ...phrasesOfMessages(paxosCommitMessages),
-  wish: ({ value }) => `to commit ${inWords(value)}`,
-  decision: ({ outcome, value }) => `${outcome === "commit" ? "commits" : "aborts"} ${inWords(value)}`,
+  wish: ({ value }) => `to commit ${formatData(value)}`,
+  decision: ({ outcome, value }) => `${outcome === "commit" ? "commits" : "aborts"} ${formatData(value)}`,
   card: {
     disk: (disk, name) => ({
       promised:

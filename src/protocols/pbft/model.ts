@@ -6,7 +6,7 @@ import {
   type NodeId,
   type Property,
   type Protocol,
-  type Service,
+  type StateMachine,
 } from "../core/index.ts";
 import { markPure } from "../core/purity.ts";
 import type { Model, Sometimes } from "../core/model.ts";
@@ -53,7 +53,7 @@ export const pbftFamily = family({
 });
 
 /** A state machine that numbers the resolutions that it receives, as in the course's story. */
-export const resolutionBook: Service<readonly string[], string, string> = markPure({
+export const resolutionBook: StateMachine<readonly string[], string, string> = markPure({
   name: "book of resolutions",
   initial: [],
   apply: (book, plan) => ({ state: [...book, plan], result: `resolution ${book.length + 1}: ${plan}` }),

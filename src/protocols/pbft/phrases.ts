@@ -1,6 +1,6 @@
 import {
   emptyArray,
-  inWords,
+  formatData,
   lastLines,
   phrasesOfMessages,
   type MessageTable,
@@ -13,8 +13,8 @@ import type { Entry, Pbft } from "./vocabulary.ts";
 export const pbftMessages: MessageTable<Message> = {
   request: {
     phase: "other",
-    noun: ({ client, operation }) => `the request of client ${client} for ${inWords(operation)}`,
-    verb: ({ client, operation }) => `forwards the request of client ${client} for ${inWords(operation)}`,
+    noun: ({ client, operation }) => `the request of client ${client} for ${formatData(operation)}`,
+    verb: ({ client, operation }) => `forwards the request of client ${client} for ${formatData(operation)}`,
   },
   "pre-prepare": {
     phase: "phase1",
@@ -37,7 +37,7 @@ export const pbftMessages: MessageTable<Message> = {
   reply: {
     phase: "decision",
     noun: ({ replica, client, result }, name) =>
-      `the reply of ${name(replica)} to client ${client}: ${inWords(result)}`,
+      `the reply of ${name(replica)} to client ${client}: ${formatData(result)}`,
     verb: describeAnswer,
   },
   "view-change": {
@@ -109,13 +109,13 @@ function stageOf({ prePrepare, prepared, committed }: Entry): string {
 function decision(decision: Decision): string {
   switch (decision.kind) {
     case "executed": {
-      const commands = decision.executed.map(({ command }) => inWords(command));
+      const commands = decision.executed.map(({ command }) => formatData(command));
       return `executes number ${decision.sequence} (${list(commands, "requests", "nothing")})`;
     }
     case "restored":
       return `restores the state after number ${decision.sequence}`;
     case "answered":
-      return `accepts the result ${inWords(decision.result)} for client ${decision.client}`;
+      return `accepts the result ${formatData(decision.result)} for client ${decision.client}`;
   }
 }
 
@@ -145,7 +145,7 @@ const orders = ({ prePrepares }: NewView): string =>
 
 export const requests = (batch: Batch): string =>
   list(
-    batch.map(({ operation }) => inWords(operation)),
+    batch.map(({ operation }) => formatData(operation)),
     "requests",
     "the null request",
   );

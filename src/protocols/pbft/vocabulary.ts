@@ -1,6 +1,6 @@
 import type { Group } from "../byzantine/group.ts";
 import type { Authentication } from "../byzantine/signatures.ts";
-import type { Duration, NodeId, Queue, Service, SparseArray } from "../core/index.ts";
+import type { Duration, NodeId, Queue, StateMachine, SparseArray } from "../core/index.ts";
 import type { ActionOf, PartOfStep } from "../core/parts.ts";
 import type {
   Checkpoint,
@@ -151,7 +151,7 @@ export interface Verifier<C = unknown> {
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The replicas are the nodes 0, 1, … of the group. */
   readonly group: Group;
-  readonly service: Service<S, C, R>;
+  readonly service: StateMachine<S, C, R>;
   readonly timing?: Partial<Timing>;
   /** The checkpoint period K, in sequence numbers. By default 100. */
   readonly checkpointEvery?: number;

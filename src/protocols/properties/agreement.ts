@@ -4,7 +4,7 @@ import {
   type NodeId,
   type Observation,
   type Property,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../core/index.ts";
 
 interface AgreementMemory {
@@ -24,7 +24,7 @@ interface Decided {
  * const properties: Property<SingleDecree<string>>[] = [agreement(), validity()];
  */
 export function agreement<
-  V extends Vocabulary & { readonly decision: { readonly value: unknown } },
+  V extends ProtocolTypes & { readonly decision: { readonly value: unknown } },
 >(): Property<V, AgreementMemory> {
   return agreementOn<V>(({ value }) => value);
 }
@@ -33,7 +33,7 @@ export function agreement<
  * Like {@link agreement}, but compares the part of each decision that `subject` selects, such as an outcome or a
  * leader.
  */
-export function agreementOn<V extends Vocabulary>(
+export function agreementOn<V extends ProtocolTypes>(
   subject: (decision: V["decision"]) => unknown,
 ): Property<V, AgreementMemory> {
   return {
@@ -62,7 +62,7 @@ interface ValidityMemory {
   readonly invented: { readonly node: NodeId; readonly value: unknown } | null;
 }
 
-type Proposing = Vocabulary & {
+type Proposing = ProtocolTypes & {
   readonly request: { readonly value: unknown };
   readonly decision: { readonly value: unknown };
 };
@@ -97,7 +97,7 @@ const isProposed = ({ proposed }: ValidityMemory, value: unknown): boolean =>
  * Restricts a property to the given correct nodes, since nothing can be guaranteed about what a Byzantine node sends or
  * decides. Client requests still count at every node.
  */
-export function among<V extends Vocabulary, Memory>(
+export function among<V extends ProtocolTypes, Memory>(
   nodes: readonly NodeId[],
   property: Property<V, Memory>,
 ): Property<V, Memory> {

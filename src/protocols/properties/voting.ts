@@ -13,12 +13,12 @@ import {
   sameData,
   type StepSeen,
   type Unseen,
-  type Vocabulary,
+  type ProtocolTypes,
   withNode,
 } from "../core/index.ts";
 
 /** Maps a protocol's messages to the promises and votes of the abstract Voting algorithm. */
-export interface PromisingLens<V extends Vocabulary> extends Pick<VotingLens<V>, "voteIn"> {
+export interface PromisingLens<V extends ProtocolTypes> extends Pick<VotingLens<V>, "voteIn"> {
   readonly quorums: QuorumSystem;
   /** The ballot below which the sender promises not to vote, or null if the message is not a promise. */
   readonly promiseIn: (message: V["message"]) => Ballot | null;
@@ -48,7 +48,7 @@ interface MaxBal {
  * This detects a bug at the first unsafe vote, long before two values are chosen. Source: Lamport, *Byzantizing Paxos by
  * Refinement*, 2011, and its module Voting (actions IncreaseMaxBal and VoteFor).
  */
-export function refinesVoting<V extends Vocabulary>(lens: PromisingLens<V>): Property<V, VotingMemory> {
+export function refinesVoting<V extends ProtocolTypes>(lens: PromisingLens<V>): Property<V, VotingMemory> {
   return {
     name: "every vote is safe",
     initial: { tallies: [], heights: [], fault: null },
@@ -139,7 +139,7 @@ export interface Vote {
 }
 
 /** Extracts the votes from a protocol's messages. `voteIn` returns null for a message that is not a vote. */
-export interface VotingLens<V extends Vocabulary> {
+export interface VotingLens<V extends ProtocolTypes> {
   readonly voteIn: (message: V["message"]) => Vote | null;
   /** Whether these voters are a quorum at this ballot. */
   readonly isChosenBy: (voters: NodeSet, ballot: Ballot) => boolean;
@@ -156,7 +156,7 @@ interface Tally extends Vote {
 export type Tallies = readonly Tally[];
 
 /** Adds the vote in this event to the tallies. Returns the same array if the event is not a vote, or repeats one. */
-export function countVote<V extends Vocabulary>(
+export function countVote<V extends ProtocolTypes>(
   tallies: Tallies,
   node: NodeId,
   event: Observation<V>,
@@ -175,7 +175,7 @@ export function countVote<V extends Vocabulary>(
 }
 
 /** The proposals for which a quorum has voted. */
-export function chosenIn<V extends Vocabulary>(
+export function chosenIn<V extends ProtocolTypes>(
   tallies: Tallies,
   { isChosenBy }: Pick<VotingLens<V>, "isChosenBy">,
 ): readonly Tally[] {
@@ -191,7 +191,7 @@ const compareVotes = (a: Vote, b: Vote): number =>
  * Stronger than agreement, which covers only values that some node learned. (Lamport, *The Part-Time Parliament*,
  * section 2.2, theorem 1: consistency.)
  */
-export function oneValueChosen<V extends Vocabulary>(lens: VotingLens<V>): Property<V, Tallies> {
+export function oneValueChosen<V extends ProtocolTypes>(lens: VotingLens<V>): Property<V, Tallies> {
   return {
     name: "at most one value is chosen",
     initial: [],
@@ -213,7 +213,7 @@ interface LearningMemory {
   readonly unfounded: { readonly node: NodeId; readonly value: unknown } | null;
 }
 
-type Deciding = Vocabulary & { readonly decision: { readonly value: unknown } };
+type Deciding = ProtocolTypes & { readonly decision: { readonly value: unknown } };
 
 /** Learned ⇒ chosen: a node decides a value only after a quorum has accepted it at one ballot. */
 export function learnedIsChosen<V extends Deciding>(lens: VotingLens<V>): Property<V, LearningMemory> {
@@ -239,7 +239,7 @@ export function learnedIsChosen<V extends Deciding>(lens: VotingLens<V>): Proper
 }
 
 /** Finds the step in which each value first becomes chosen. */
-function choicesIn<V extends Vocabulary>(
+function choicesIn<V extends ProtocolTypes>(
   run: readonly StepSeen<V>[],
   lens: VotingLens<V>,
 ): readonly Unseen[] {

@@ -51,7 +51,7 @@ export { matchedUpTo, probedFrom, unknownProgress } from "./replication.ts";
 export { defaultRules } from "./rules.ts";
 export {
   type Raft,
-  type Durable,
+  type PersistentState,
   type ServerState,
   type Configured,
   type Role,

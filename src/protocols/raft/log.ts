@@ -10,7 +10,7 @@ import {
   type ClientCommand,
   type Executed,
   type NodeId,
-  type Service,
+  type StateMachine,
   type ServiceCopy,
   type SparseArray,
 } from "../core/index.ts";
@@ -116,7 +116,7 @@ export interface Replica<S = unknown, R = unknown> extends ServiceCopy<S, R> {
   readonly members: readonly NodeId[];
 }
 
-export function blank<S, C, R>(service: Service<S, C, R>, members: readonly NodeId[]): Replica<S, R> {
+export function blank<S, C, R>(service: StateMachine<S, C, R>, members: readonly NodeId[]): Replica<S, R> {
   return { lastApplied: 0, lastTerm: 0, ...initialCopy(service), members };
 }
 
@@ -141,7 +141,7 @@ export interface Execution<S = unknown, C = unknown, R = unknown> {
 export function execute<S, C, R>(
   replica: Replica<S, R>,
   { term, content }: Entry<C>,
-  machine: Service<S, C, R>,
+  machine: StateMachine<S, C, R>,
 ): Execution<S, C, R> {
   const next = { ...replica, lastApplied: replica.lastApplied + 1, lastTerm: term };
   switch (content.kind) {

@@ -40,7 +40,7 @@ import { defaultRules } from "./rules.ts";
 import {
   electionTimer,
   type Configuration,
-  type Durable,
+  type PersistentState,
   type NodeSettings,
   type Raft,
   type ServerState,
@@ -237,12 +237,12 @@ function onRpc(state: ServerState, from: NodeId, message: Rpc, settings: NodeSet
 }
 
 /** A server restarts from its snapshot. commitIndex is volatile (figure 2), so it waits to hear that from the leader. */
-function restart(fresh: ServerState, disk: Durable | null, settings: NodeSettings): StepResult {
+function restart(fresh: ServerState, disk: PersistentState | null, settings: NodeSettings): StepResult {
   const result = disk === null ? unchanged(fresh) : restored(fresh, disk);
   return and(result, [electionTimer("election", settings)]);
 }
 
-function restored(fresh: ServerState, disk: Durable): StepResult {
+function restored(fresh: ServerState, disk: PersistentState): StepResult {
   const { snapshot, log } = disk;
   const { lastApplied: lastIncludedIndex, service } = snapshot;
   const pending = pendingIn(log, [], { from: lastIncludedIndex + 1, to: lastIndex(log) });
@@ -262,9 +262,9 @@ function restored(fresh: ServerState, disk: Durable): StepResult {
  * the cluster is unsafe if one of those servers ever returns.
  */
 export function withForcedMembers<S, C, R>(
-  disk: Durable<S, C, R>,
+  disk: PersistentState<S, C, R>,
   members: readonly NodeId[],
-): Durable<S, C, R> {
+): PersistentState<S, C, R> {
   const content = { kind: "configuration", members } as const;
   return { ...disk, log: appended(disk.log, { term: disk.currentTerm, content }) };
 }

@@ -3,7 +3,7 @@ import { commandLens, messageLens } from "../core/parts.ts";
 import type { Content } from "./log.ts";
 import type { Decision, Message, Request } from "./messages.ts";
 import { raftMessages } from "./phrases.ts";
-import type { Durable, Raft } from "./vocabulary.ts";
+import type { PersistentState, Raft } from "./vocabulary.ts";
 
 /** Maps a decision to a log event, for the properties of replicated logs. */
 export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
@@ -80,7 +80,7 @@ function vote(message: Message) {
 }
 
 /** Converts a server's persisted log for the figures, in which slots count from 0 and a term is a ballot without a node. */
-export function logOnDisk<S, C, R>({ log }: Pick<Durable<S, C, R>, "log">) {
+export function logOnDisk<S, C, R>({ log }: Pick<PersistentState<S, C, R>, "log">) {
   const entries = itemsFrom(log.entries).map(({ index, item: { term, content } }) => ({
     slot: index - 1,
     ballot: { round: term, node: 0 },

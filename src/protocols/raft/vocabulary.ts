@@ -4,7 +4,7 @@ import type {
   Logged,
   NodeId,
   NodeSet,
-  Service,
+  StateMachine,
   SparseArray,
   TimerSpan,
   Waiting,
@@ -18,13 +18,13 @@ export interface Raft<S = unknown, C = unknown, R = unknown> {
   readonly state: ServerState<S, C, R>;
   readonly message: Message<S, C, R>;
   readonly request: Request<C>;
-  readonly persisted: Durable<S, C, R>;
+  readonly persisted: PersistentState<S, C, R>;
   readonly timer: "election" | "heartbeat" | "retry";
   readonly decision: Decision<S, C, R>;
 }
 
 /** The state that a server keeps in stable storage: the paper's "persistent state", and the snapshot of section 7. */
-export interface Durable<S = unknown, C = unknown, R = unknown> {
+export interface PersistentState<S = unknown, C = unknown, R = unknown> {
   /** The latest term that the server has seen. */
   readonly currentTerm: number;
   /** The candidate that received its vote in the current term. */
@@ -37,7 +37,7 @@ export interface Durable<S = unknown, C = unknown, R = unknown> {
  * The complete state of a Raft server: its persistent state, its copy of the state machine, its role, and its
  * pending requests.
  */
-export interface ServerState<S = unknown, C = unknown, R = unknown> extends Durable<S, C, R> {
+export interface ServerState<S = unknown, C = unknown, R = unknown> extends PersistentState<S, C, R> {
   readonly replica: Replica<S, R>;
   /** The uncommitted configurations in the log. The last one is in effect. */
   readonly pending: readonly Configured[];
@@ -162,7 +162,7 @@ export interface Rules<S = unknown, C = unknown, R = unknown> {
   readonly execute: (
     replica: Replica<S, R>,
     entry: Entry<C>,
-    service: Service<S, C, R>,
+    service: StateMachine<S, C, R>,
   ) => Execution<S, C, R>;
 }
 
@@ -178,7 +178,7 @@ export interface Matched {
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The initial members. Other servers may be running, waiting to be added. */
   readonly members: readonly NodeId[];
-  readonly service: Service<S, C, R>;
+  readonly service: StateMachine<S, C, R>;
   readonly timing?: Partial<Timing>;
   /** The maximum number of entries in one AppendEntries. By default 64. */
   readonly batchSize?: number;

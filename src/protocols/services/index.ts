@@ -1,4 +1,4 @@
-import type { Service } from "../core/index.ts";
+import type { StateMachine } from "../core/index.ts";
 import { markPure } from "../core/purity.ts";
 
 /** A command of {@link keyValueStore}: get, put, append, delete or compare-and-set on one key. */
@@ -19,7 +19,7 @@ export type KeyValueState = Readonly<Record<string, string>>;
  * A state machine that maps keys to strings. `get` returns the value or null, `cas` returns whether it wrote, and
  * the other commands return "ok".
  */
-export const keyValueStore: Service<KeyValueState, KeyValueCommand, string | null | boolean> = markPure({
+export const keyValueStore: StateMachine<KeyValueState, KeyValueCommand, string | null | boolean> = markPure({
   name: "key-value store",
   initial: {},
   apply(state, command) {
@@ -72,7 +72,7 @@ export type LedgerState = Readonly<Record<string, number>>;
  * Opening balances are commands at the start of the log rather than options, so that every replica begins with the same
  * ones. (The logs that Megastore replicates work the same way: Baker et al., 2011.)
  */
-export const wardLedger: Service<LedgerState, LedgerCommand, LedgerResult> = markPure({
+export const wardLedger: StateMachine<LedgerState, LedgerCommand, LedgerResult> = markPure({
   name: "ward ledger",
   initial: {},
   apply(book, command) {

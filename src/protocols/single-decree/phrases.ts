@@ -1,5 +1,5 @@
 import {
-  inWords,
+  formatData,
   formatBallot,
   type MessageTable,
   type Phrasebook,
@@ -22,17 +22,18 @@ export const singleDecreeMessages: MessageTable<Message<unknown>> = {
   },
   accept: {
     part: "question",
-    noun: ({ value, ballot }) => `the request to accept ${inWords(value)} at ballot ${formatBallot(ballot)}`,
-    verb: ({ value, ballot }) => `proposes ${inWords(value)} at ballot ${formatBallot(ballot)}`,
+    noun: ({ value, ballot }) =>
+      `the request to accept ${formatData(value)} at ballot ${formatBallot(ballot)}`,
+    verb: ({ value, ballot }) => `proposes ${formatData(value)} at ballot ${formatBallot(ballot)}`,
   },
   accepted: {
     part: "answer",
-    noun: ({ value, ballot }) => `the acceptance of ${inWords(value)} at ballot ${formatBallot(ballot)}`,
-    verb: ({ value, ballot }) => `accepts ${inWords(value)} at ballot ${formatBallot(ballot)}`,
+    noun: ({ value, ballot }) => `the acceptance of ${formatData(value)} at ballot ${formatBallot(ballot)}`,
+    verb: ({ value, ballot }) => `accepts ${formatData(value)} at ballot ${formatBallot(ballot)}`,
   },
   chosen: {
-    noun: ({ value }) => `the announcement that ${inWords(value)} is chosen`,
-    verb: ({ value }) => `announces that ${inWords(value)} is chosen`,
+    noun: ({ value }) => `the announcement that ${formatData(value)} is chosen`,
+    verb: ({ value }) => `announces that ${formatData(value)} is chosen`,
   },
   nack: {
     part: "answer",
@@ -45,8 +46,8 @@ export const singleDecreeMessages: MessageTable<Message<unknown>> = {
 /** The phrasebook of single-decree Paxos. */
 export const singleDecreePhrases: Phrasebook<SingleDecree<unknown>> = {
   ...phrasesOfMessages(singleDecreeMessages),
-  wish: ({ value }) => `to get ${inWords(value)} chosen`,
-  decision: ({ value }) => `learns that ${inWords(value)} is chosen`,
+  wish: ({ value }) => `to get ${formatData(value)} chosen`,
+  decision: ({ value }) => `learns that ${formatData(value)} is chosen`,
   card: {
     disk: (disk) => ({
       promised: formatBallot(disk?.acceptor.promised ?? null),
@@ -73,9 +74,9 @@ function roleOf({ phase, task }: ProposerState<unknown>): string {
 const vote = (accepted: AcceptedProposal<unknown> | null): string =>
   accepted === null ? "nothing" : `${plain(accepted.value)} at ${formatBallot(accepted.ballot)}`;
 
-const plain = (value: unknown): string => (typeof value === "string" ? value : inWords(value));
+const plain = (value: unknown): string => (typeof value === "string" ? value : formatData(value));
 
 const report = (accepted: AcceptedProposal<unknown> | null): string =>
   accepted === null
     ? "nothing accepted yet"
-    : `${inWords(accepted.value)} accepted at ${formatBallot(accepted.ballot)}`;
+    : `${formatData(accepted.value)} accepted at ${formatBallot(accepted.ballot)}`;

@@ -1,11 +1,11 @@
 import { formatCount } from "../../text/index.ts";
-import { briefly, inWords, type MessageTable, type Phrasebook, phrasesOfMessages } from "../core/index.ts";
+import { briefly, formatData, type MessageTable, type Phrasebook, phrasesOfMessages } from "../core/index.ts";
 import type { Participant, TwoPhaseCommit } from "./vocabulary.ts";
 
 const twoPhaseCommitMessages: MessageTable<TwoPhaseCommit<unknown>["message"]> = {
   prepare: {
-    noun: ({ value }) => `the request to prepare ${inWords(value)}`,
-    verb: ({ value }) => `sends a request to prepare ${inWords(value)}`,
+    noun: ({ value }) => `the request to prepare ${formatData(value)}`,
+    verb: ({ value }) => `sends a request to prepare ${formatData(value)}`,
   },
   "vote-yes": {
     noun: () => "a yes vote",
@@ -28,8 +28,8 @@ const twoPhaseCommitMessages: MessageTable<TwoPhaseCommit<unknown>["message"]> =
 /** The phrasebook of two-phase commit. */
 export const twoPhaseCommitPhrases: Phrasebook<TwoPhaseCommit<unknown>> = {
   ...phrasesOfMessages(twoPhaseCommitMessages),
-  wish: ({ value }) => `to commit ${inWords(value)}`,
-  decision: ({ outcome, value }) => `${outcome}s ${inWords(value)}`,
+  wish: ({ value }) => `to commit ${formatData(value)}`,
+  decision: ({ outcome, value }) => `${outcome}s ${formatData(value)}`,
   card: {
     disk: (disk) => ({ transaction: stageOf(disk?.participant ?? { kind: "working" }) }),
     memory: ({ coordinator }) => ({

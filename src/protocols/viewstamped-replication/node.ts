@@ -14,7 +14,7 @@ import {
   type Input,
   type NodeId,
   type Protocol,
-  type Service,
+  type StateMachine,
   type Transition,
 } from "../core/index.ts";
 import { markPure } from "../core/purity.ts";
@@ -250,6 +250,6 @@ function onRecoveryResponse(
   );
 }
 
-export function blank<S, C, R>(service: Service<S, C, R>): Application<S, R> {
+export function blank<S, C, R>(service: StateMachine<S, C, R>): Application<S, R> {
   return { commitNumber: 0, ...initialCopy(service) };
 }

@@ -1,4 +1,10 @@
-import { executeOnce, itemsFrom, type ClientCommand, type Executed, type Service } from "../core/index.ts";
+import {
+  executeOnce,
+  itemsFrom,
+  type ClientCommand,
+  type Executed,
+  type StateMachine,
+} from "../core/index.ts";
 import type { Application, DoViewChange, OpNumber, RecoveryResponse, ViewNumber } from "./messages.ts";
 import type { RecoveryQuestion, ReplicaState, Rules } from "./vocabulary.ts";
 
@@ -43,7 +49,7 @@ function recovers({ responses, failures, view: known }: RecoveryQuestion): Recov
 export function execute<S, C, R>(
   application: Application<S, R>,
   operation: ClientCommand<C>,
-  machine: Service<S, C, R>,
+  machine: StateMachine<S, C, R>,
 ): { readonly application: Application<S, R>; readonly executed: readonly Executed<C, R>[] } {
   const { executed, ...after } = executeOnce(application, [operation], machine);
   return { application: { ...after, commitNumber: application.commitNumber + 1 }, executed };

@@ -8,7 +8,7 @@ import {
   type Logged,
   type NodeId,
   type NodeSet,
-  type Service,
+  type StateMachine,
   type SparseArray,
   type Waiting,
 } from "../core/index.ts";
@@ -113,7 +113,7 @@ export interface Rules<S = unknown, C = unknown, R = unknown> {
   readonly execute: (
     application: Application<S, R>,
     operation: ClientCommand<C>,
-    service: Service<S, C, R>,
+    service: StateMachine<S, C, R>,
   ) => { readonly application: Application<S, R>; readonly executed: readonly Executed<C, R>[] };
 }
 
@@ -128,7 +128,7 @@ export interface RecoveryQuestion<S = unknown, C = unknown, R = unknown> {
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The size of the group: 2f + 1. If more than f replicas are down at a time, the log is lost. */
   readonly replicas: number;
-  readonly service: Service<S, C, R>;
+  readonly service: StateMachine<S, C, R>;
   readonly timing?: Partial<Timing>;
   /** The number of operations between checkpoints. As many are retained for lagging replicas. By default 1,000. */
   readonly checkpointEvery?: number;
@@ -143,7 +143,7 @@ export interface Settings<S = unknown, C = unknown, R = unknown> {
   readonly replicas: number;
   /** The number of replicas that may fail: f. */
   readonly failures: number;
-  readonly service: Service<S, C, R>;
+  readonly service: StateMachine<S, C, R>;
   readonly timing: Timing;
   readonly checkpointEvery: number;
   readonly rules: Rules<S, C, R>;

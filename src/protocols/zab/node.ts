@@ -14,7 +14,7 @@ import {
   type Input,
   type NodeId,
   type Protocol,
-  type Service,
+  type StateMachine,
   type Transition,
 } from "../core/index.ts";
 import { markPure } from "../core/purity.ts";
@@ -201,6 +201,6 @@ function onCepoch(
   }
 }
 
-export function blank<S, C, R>(service: Service<S, C, R>): Replica<S, R> {
+export function blank<S, C, R>(service: StateMachine<S, C, R>): Replica<S, R> {
   return { delivered: 0, ...initialCopy(service) };
 }

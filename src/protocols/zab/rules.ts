@@ -4,7 +4,7 @@ import {
   type ClientCommand,
   type Executed,
   type NodeId,
-  type Service,
+  type StateMachine,
 } from "../core/index.ts";
 import { lastZxid } from "./history.ts";
 import {
@@ -76,7 +76,7 @@ function deliversNext({ log, length, replica: { delivered } }: ProcessState, com
 export function execute<S, C, R>(
   replica: Replica<S, R>,
   command: ClientCommand<C>,
-  machine: Service<S, C, R>,
+  machine: StateMachine<S, C, R>,
 ): { readonly replica: Replica<S, R>; readonly executed: readonly Executed<C, R>[] } {
   const { executed, ...after } = executeOnce(replica, [command], machine);
   return { replica: { ...after, delivered: replica.delivered + 1 }, executed };

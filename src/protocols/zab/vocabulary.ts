@@ -8,7 +8,7 @@ import {
   type Logged,
   type NodeId,
   type NodeSet,
-  type Service,
+  type StateMachine,
   type SparseArray,
   type Waiting,
 } from "../core/index.ts";
@@ -138,14 +138,14 @@ export interface Rules<S = unknown, C = unknown, R = unknown> {
   readonly execute: (
     replica: Replica<S, R>,
     command: ClientCommand<C>,
-    service: Service<S, C, R>,
+    service: StateMachine<S, C, R>,
   ) => { readonly replica: Replica<S, R>; readonly executed: readonly Executed<C, R>[] };
 }
 
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The number of processes. Any majority of them is a quorum. */
   readonly processes: number;
-  readonly service: Service<S, C, R>;
+  readonly service: StateMachine<S, C, R>;
   readonly timing?: Partial<Timing>;
   /** The number of transactions between two snapshots. By default 1,000. */
   readonly snapshotEvery?: number;
@@ -160,7 +160,7 @@ export interface Settings<S = unknown, C = unknown, R = unknown> {
   readonly processes: number;
   /** The size of a quorum. */
   readonly quorum: number;
-  readonly service: Service<S, C, R>;
+  readonly service: StateMachine<S, C, R>;
   readonly timing: Timing;
   readonly snapshotEvery: number;
   readonly rules: Rules<S, C, R>;

@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { catalogue, sweepHere } from "../../../src/course/experiments/index.ts";
-import { requireSoundExperiment } from "../../../src/course/experiments/plan.ts";
+import { validateExperiment } from "../../../src/course/experiments/plan.ts";
 import { figureOf } from "../../../src/course/figures/index.ts";
 
 const folder = new URL("../../../src/course/experiments/catalogue/", import.meta.url);
@@ -19,7 +19,7 @@ describe("the catalogue", () => {
   it.each(catalogue.map((experiment) => [experiment.name, experiment] as const))(
     "%s is sound, measures all that it says, the same for the same seed, and can be drawn",
     (_, experiment) => {
-      expect(() => requireSoundExperiment(experiment)).not.toThrow();
+      expect(() => validateExperiment(experiment)).not.toThrow();
       const sweep = sweepHere(experiment, firstRun);
       expect(sweep.runs).toHaveLength(1);
       const [run] = sweep.runs;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { darkTheme, inkOnEither, lightTheme, type Theme } from "../../../src/course/figures/palette.ts";
+import { darkTheme, neutralInk, lightTheme, type Theme } from "../../../src/course/figures/palette.ts";
 
 /** Relative luminance and contrast by WCAG 2.2. */
 function contrast(a: string, b: string): number {
@@ -32,6 +32,6 @@ describe.each([
 });
 
 test("text of a chart without a page's colours is legible on white and on near black", () => {
-  expect(contrast(inkOnEither, "#ffffff")).toBeGreaterThan(4);
-  expect(contrast(inkOnEither, "#111111")).toBeGreaterThan(4);
+  expect(contrast(neutralInk, "#ffffff")).toBeGreaterThan(4);
+  expect(contrast(neutralInk, "#111111")).toBeGreaterThan(4);
 });

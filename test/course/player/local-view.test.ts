@@ -10,13 +10,13 @@ import {
 import { localPlayback, localView } from "../../../src/course/player/local-view.ts";
 import { player } from "../../../src/course/player/index.ts";
 import { originOf, type Run, type StepTaken } from "../../../src/engine/sim/index.ts";
-import { createRandom, milliseconds, type Vocabulary } from "../../../src/protocols/core/index.ts";
+import { createRandom, milliseconds, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { singleDecreePhrases } from "../../../src/protocols/single-decree/index.ts";
 
 const kurla = 1;
 
 /** The steps of a run's nodes, with what they knew. */
-function stepsIn<V extends Vocabulary>({ trace }: Run<V>): readonly StepTaken<V>[] {
+function stepsIn<V extends ProtocolTypes>({ trace }: Run<V>): readonly StepTaken<V>[] {
   const steps: StepTaken<V>[] = [];
   originOf(trace)!.repeat({ onStep: (step) => void steps.push(step) });
   return steps;

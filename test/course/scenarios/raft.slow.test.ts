@@ -15,7 +15,7 @@ import {
   strangerScene,
   twoChangesScene,
 } from "../../../src/course/scenarios/index.ts";
-import { milliseconds, seconds, type Vocabulary } from "../../../src/protocols/core/index.ts";
+import { milliseconds, seconds, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { playbackOf } from "../../../src/course/player/player.ts";
 import type { Scene } from "../../../src/course/scenarios/scene.ts";
 import { choicesIn } from "./support.ts";
@@ -170,10 +170,10 @@ describe("a majority is lost for good", () => {
 });
 
 /** By choice, how the run ends. */
-const verdictsOf = <V extends Vocabulary>(scene: Scene<V>) =>
+const verdictsOf = <V extends ProtocolTypes>(scene: Scene<V>) =>
   Object.fromEntries(choicesIn(scene.run, scene).map(({ choice, verdict }) => [choice, verdict]));
 
-const cardsOf = <V extends Vocabulary>(scene: Scene<V>): string =>
+const cardsOf = <V extends ProtocolTypes>(scene: Scene<V>): string =>
   JSON.stringify(playbackOf(scene.run.trace, scene).cards);
 
 describe("a server of Raft", () => {

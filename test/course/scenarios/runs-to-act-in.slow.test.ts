@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { milliseconds, type Vocabulary } from "../../../src/protocols/core/index.ts";
+import { milliseconds, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { fastPaxosPhrases } from "../../../src/protocols/fast-paxos/index.ts";
 import { noOp } from "../../../src/protocols/multi-paxos/index.ts";
 import type { Run } from "../../../src/engine/sim/index.ts";
@@ -39,7 +39,7 @@ import { soundRules } from "../../../src/protocols/pbft/index.ts";
 import { choicesIn } from "./support.ts";
 
 /** What comes of each choice at the first question; the protocol's own is called "rule". */
-function endingsOf<V extends Vocabulary>(run: Run<V>, options: Omit<PlayerOptions<V>, "title">) {
+function endingsOf<V extends ProtocolTypes>(run: Run<V>, options: Omit<PlayerOptions<V>, "title">) {
   return Object.fromEntries(
     choicesIn(run, options).map(({ choice, isRule, verdict, text }) => [
       isRule ? "rule" : choice,

@@ -19,7 +19,7 @@ import { lateWriteScene } from "../../../src/course/systems/chubby/index.ts";
 import { minutesScene, powerFailureScene } from "../../../src/course/systems/notes-on-trial/index.ts";
 import { brokenVersionScene } from "../../../src/course/systems/service-mesh/index.ts";
 import { twoOfThreeScene } from "../../../src/course/systems/stream-layer/index.ts";
-import type { Vocabulary } from "../../../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import type { Scene } from "../../../src/course/scenarios/scene.ts";
 import { spaceTime } from "../../../src/course/figures/index.ts";
 
@@ -34,7 +34,7 @@ function endingsOf({ situations }: Playback): readonly (readonly [choice: string
 }
 
 const played =
-  <V extends Vocabulary>(build: () => Scene<V>) =>
+  <V extends ProtocolTypes>(build: () => Scene<V>) =>
   (): Playback => {
     const scene = build();
     return playbackOf(scene.run.trace, scene);

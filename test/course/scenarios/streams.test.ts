@@ -4,7 +4,7 @@ import {
   milliseconds,
   nodes,
   seconds,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../src/protocols/core/index.ts";
 import {
   bmcDuel,
@@ -32,7 +32,7 @@ function correlation(pairs: readonly (readonly [number, number])[]): number {
 }
 
 /** How long the first message between two nodes takes. */
-function firstLatency<V extends Vocabulary>(trace: readonly TraceEvent<V>[]): number {
+function firstLatency<V extends ProtocolTypes>(trace: readonly TraceEvent<V>[]): number {
   const sent = trace.find((event) => event.kind === "send" && event.node !== event.to);
   const delivered = trace.find(
     (event) => event.kind === "deliver" && sent?.kind === "send" && event.id === sent.id,
@@ -41,7 +41,7 @@ function firstLatency<V extends Vocabulary>(trace: readonly TraceEvent<V>[]): nu
 }
 
 /** When clients asked, in order. */
-const requests = <V extends Vocabulary>(trace: readonly TraceEvent<V>[]): readonly number[] =>
+const requests = <V extends ProtocolTypes>(trace: readonly TraceEvent<V>[]): readonly number[] =>
   trace.filter(({ kind }) => kind === "request").map(({ at }) => at);
 
 describe("what a scenario draws from its seed", () => {

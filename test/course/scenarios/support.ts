@@ -1,6 +1,6 @@
 import { player, type PlayerOptions } from "../../../src/course/player/index.ts";
 import type { Run } from "../../../src/engine/sim/index.ts";
-import type { Vocabulary } from "../../../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { proposerRole, type ProposerRole } from "../../../src/protocols/single-decree/index.ts";
 
 /** How many of the items satisfy the test, as a share from 0 to 1. */
@@ -8,7 +8,7 @@ export const share = <T>(items: readonly T[], test: (item: T) => boolean): numbe
   items.filter(test).length / items.length;
 
 /** What comes of each choice at the first question, if the learner then goes on as the protocol does. */
-export function choicesIn<V extends Vocabulary>(run: Run<V>, options: Omit<PlayerOptions<V>, "title">) {
+export function choicesIn<V extends ProtocolTypes>(run: Run<V>, options: Omit<PlayerOptions<V>, "title">) {
   const { situations } = player(run, { title: "", ...options }).playback;
   const { moves } = situations.find(({ question }) => question !== undefined)!;
   return moves.map(({ choice, isRule, to }) => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { explore, type Model, type SystemState } from "../../../src/engine/check/index.ts";
-import type { Property, Protocol, Vocabulary } from "../../../src/protocols/core/index.ts";
+import type { Property, Protocol, ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import {
   asTest,
   counterexample,
@@ -12,12 +12,12 @@ import {
   parseRecording,
   playIn,
   RecordingError,
-  settle,
+  resolveSettings,
   SettingError,
   verify,
 } from "../../../src/course/verify/index.ts";
 
-interface Counter extends Vocabulary {
+interface Counter extends ProtocolTypes {
   readonly state: number;
   readonly message: "tick";
   readonly request: "tick twice";
@@ -196,12 +196,12 @@ describe("settings of a model", () => {
   it.each(families.map((family) => [family.name, family] as const))(
     "%s: the usual ones make sense",
     (_, family) => {
-      const settings = settle(family, {});
+      const settings = resolveSettings(family, {});
       expect(family.subject(settings)).toBeDefined();
       for (const { name, least, most } of family.knobs) {
-        expect(() => settle(family, { [name]: least - 1 })).toThrow(SettingError);
-        expect(() => settle(family, { [name]: most + 1 })).toThrow(SettingError);
-        expect(settle(family, { [name]: most })[name]).toBe(most);
+        expect(() => resolveSettings(family, { [name]: least - 1 })).toThrow(SettingError);
+        expect(() => resolveSettings(family, { [name]: most + 1 })).toThrow(SettingError);
+        expect(resolveSettings(family, { [name]: most })[name]).toBe(most);
       }
     },
   );

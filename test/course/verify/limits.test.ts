@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { resultText, verify, walk, type Progress } from "../../../src/course/verify/index.ts";
 import { explorer, type Model, type SavedSearch } from "../../../src/engine/check/index.ts";
-import { choose, type Vocabulary } from "../../../src/protocols/core/index.ts";
+import { choose, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { neverDecides, pinger } from "../../engine/check/pinger.ts";
 
 const tick = { kind: "set-timer", timer: "tick", after: { min: 1, max: 1 } } as const;
 const nonNegative = [({ nodes }: { nodes: { state: { count: number } }[] }) => nodes[0]!.state.count >= 0];
 
 /** An endless counter with ten outcomes a step. Its clock is the number of steps, and `padding` makes states large. */
-function counter(changes: object, padding = 0): { model: Model<Vocabulary>; clock: { steps: number } } {
+function counter(changes: object, padding = 0): { model: Model<ProtocolTypes>; clock: { steps: number } } {
   const clock = { steps: 0 };
-  const protocol: Model<Vocabulary>["protocol"] = {
+  const protocol: Model<ProtocolTypes>["protocol"] = {
     name: "counter",
     initial: () => ({ count: 0 }),
     step(state, input, context) {

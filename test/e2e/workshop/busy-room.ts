@@ -1,6 +1,10 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import type { Deed, Move, Place } from "../../../src/programs/lab/host/room.ts";
+import type {
+  ParticipantAction,
+  InstructorCommand,
+  CourseLocation,
+} from "../../../src/programs/lab/host/room.ts";
 import { Room } from "../../../src/programs/workshop/room.ts";
 import { RoomStore } from "../../../src/programs/workshop/store.ts";
 
@@ -8,7 +12,7 @@ const lesson = "02-single-decree";
 const question = "ask-five-wards-run";
 const minute = 60_000;
 
-const section = (slug: string, title: string): Place => ({
+const section = (slug: string, title: string): CourseLocation => ({
   kind: "lesson",
   slug: lesson,
   section: slug,
@@ -19,7 +23,7 @@ const places = [
   section("the-acceptor-by-hand", "The acceptor, by hand"),
   section("accepted-chosen-learned", "Accepted, chosen, learned"),
   { kind: "exercise", slug: "acceptor", section: "", title: "The acceptor" },
-] as const satisfies readonly Place[];
+] as const satisfies readonly CourseLocation[];
 
 /** What 28 people have done in the last minutes, written into the folder of a room. @returns their keys */
 export async function fillRoom(folder: string, choices: readonly string[]): Promise<readonly string[]> {
@@ -32,13 +36,13 @@ export async function fillRoom(folder: string, choices: readonly string[]): Prom
     Array.from({ length: 28 }, async (_, nth) => room.join(`Laptop ${nth + 1}`)),
   );
   const counts = new Map<number, number>();
-  const tell = async (nth: number, minutesAgo: number, deed: Deed): Promise<void> => {
+  const tell = async (nth: number, minutesAgo: number, deed: ParticipantAction): Promise<void> => {
     now = opened - minutesAgo * minute;
     const number = (counts.get(nth) ?? 0) + 1;
     counts.set(nth, number);
     await room.report(room.participantWith(joined[nth]!.key)!, [{ page: "page", number, deed }]);
   };
-  const move = async (what: Move): Promise<void> => {
+  const move = async (what: InstructorCommand): Promise<void> => {
     now = opened;
     await room.move(what);
   };

@@ -7,7 +7,7 @@ import { SimulatedPhone, type Habit } from "../../../bench/workshop/phone.ts";
 import { ask } from "../../../bench/workshop/room-client.ts";
 import { startRoom, type RunningRoom } from "../../../bench/workshop/running-room.ts";
 import type { BoardView, NodeView } from "../../../src/course/evening/views.ts";
-import type { EveningNews } from "../../../src/programs/lab/host/room.ts";
+import type { GameUpdate } from "../../../src/programs/lab/host/room.ts";
 import { joinLink } from "../../../src/programs/lab/shared/room-links.ts";
 import { byTheCard } from "../../course/evening/by-the-card.ts";
 import { launchBrowser, whyNoBrowser } from "../browser.ts";
@@ -53,7 +53,7 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
   const press = async (name: string | RegExp, page = instructor) =>
     page.getByRole("button", { name }).first().click();
   const news = async <View>(key: string, screen: string): Promise<View> =>
-    (await ask<EveningNews<View>>(room, key, "GET", `evenings/${step}/${screen}`)).view!;
+    (await ask<GameUpdate<View>>(room, key, "GET", `evenings/${step}/${screen}`)).view!;
   const board = async () => news<BoardView>(room.instructorKey, "board");
   const wardOf = async (page: Page) =>
     news<NodeView>(await page.evaluate(() => localStorage.getItem("paxoslab:room:key")!), "ward");

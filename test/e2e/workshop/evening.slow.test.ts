@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Deed, Joined } from "../../../src/programs/lab/host/room.ts";
+import type { ParticipantAction, Joined } from "../../../src/programs/lab/host/room.ts";
 import { startWorkshop, type Workshop } from "../../../src/programs/workshop/index.ts";
-import { RoomStore, storeIn } from "../../../src/programs/workshop/store.ts";
+import { RoomStore, databasePath } from "../../../src/programs/workshop/store.ts";
 import { launchBrowser, whyNoBrowser } from "../browser.ts";
 import { needs } from "../../needs.ts";
 
@@ -44,7 +44,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     return response.json();
   };
   const enter = async (name: string) => ((await post("join", { code: room.code, name })) as Joined).key;
-  const othersDo = async (deeds: readonly Deed[]) =>
+  const othersDo = async (deeds: readonly ParticipantAction[]) =>
     Promise.all(
       deeds.map(async (deed, nth) =>
         post("reports", { reports: [{ page: "p", number: ++sent, deed }] }, others[nth]),
@@ -68,7 +68,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     folder = await mkdtemp(join(tmpdir(), "workshop-"));
     await writeFile(join(folder, "plan.yaml"), plan);
     // As version 0.1.0 left a room that had no name.
-    const store = new RoomStore(storeIn(folder));
+    const store = new RoomStore(databasePath(folder));
     store.setSetting("name", "Paxos Lab workshop");
     store.close();
     room = await startWorkshop({ host: "127.0.0.1", port: 0, folder, plan: join(folder, "plan.yaml") });

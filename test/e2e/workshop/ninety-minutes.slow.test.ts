@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import type { Place } from "../../../src/programs/lab/host/room.ts";
+import type { CourseLocation } from "../../../src/programs/lab/host/room.ts";
 import type { LessonCell } from "../../../src/programs/lab/host/lessons.ts";
 import { startWorkshop, type Workshop } from "../../../src/programs/workshop/index.ts";
 import { cellsOf } from "../../../src/programs/workshop/plan.ts";
@@ -66,7 +66,7 @@ describe("ninety minutes", needs(whyNoBrowser), () => {
 /** Comes to the section, runs its cells and answers its questions, from top to bottom. */
 async function workThrough(
   page: Page,
-  { place, question }: { readonly place: Place; readonly question: string | null },
+  { place, question }: { readonly place: CourseLocation; readonly question: string | null },
   cells: readonly LessonCell[],
 ): Promise<void> {
   // Who has just joined is at the first step already.

@@ -1,4 +1,4 @@
-import type { ScriptAction, Vocabulary } from "../../../src/protocols/core/index.ts";
+import type { ScriptAction, ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import type {
   Explorer,
   Limits,
@@ -26,7 +26,7 @@ import { canonicalText } from "../../../src/engine/check/canonical.ts";
 import { boundsIn, pacesOf } from "../../../src/engine/check/time/clocks.ts";
 import { initialOutcome, type Outcome } from "../../../src/engine/check/reference/semantics.ts";
 
-interface Found<V extends Vocabulary> {
+interface Found<V extends ProtocolTypes> {
   readonly state: SystemState<V>;
   readonly depth: number;
   readonly parent: Found<V> | null;
@@ -37,11 +37,11 @@ interface Found<V extends Vocabulary> {
  * A textbook breadth-first search with copied states and text keys, about 200 times slower than the engine. Tests and
  * benchmarks compare the engine with it.
  */
-export function naiveExplorer<V extends Vocabulary>(model: Model<V>, limits: Limits = {}): Explorer<V> {
+export function naiveExplorer<V extends ProtocolTypes>(model: Model<V>, limits: Limits = {}): Explorer<V> {
   return new Naive(model, limits);
 }
 
-class Naive<V extends Vocabulary> implements Explorer<V> {
+class Naive<V extends ProtocolTypes> implements Explorer<V> {
   readonly #model: Model<V>;
   readonly #limits: Limits;
   readonly #seen = new Set<string>();
@@ -159,7 +159,10 @@ class Naive<V extends Vocabulary> implements Explorer<V> {
 }
 
 /** A run without an end needs no date: times count from now on. */
-function relative<V extends Vocabulary>({ time: bounds }: Model<V>, state: SystemState<V>): SystemState<V> {
+function relative<V extends ProtocolTypes>(
+  { time: bounds }: Model<V>,
+  state: SystemState<V>,
+): SystemState<V> {
   const { time } = state;
   if (time === undefined || bounds!.until !== undefined) return state;
   const { now } = time;
@@ -175,14 +178,14 @@ function relative<V extends Vocabulary>({ time: bounds }: Model<V>, state: Syste
   };
 }
 
-const childOf = <V extends Vocabulary>(parent: Found<V>, { action, outcome }: Successor<V>): Found<V> => ({
+const childOf = <V extends ProtocolTypes>(parent: Found<V>, { action, outcome }: Successor<V>): Found<V> => ({
   state: outcome.state,
   depth: parent.depth + 1,
   parent,
   action,
 });
 
-function scriptTo<V extends Vocabulary>(found: Found<V>): readonly ScriptAction<V>[] {
+function scriptTo<V extends ProtocolTypes>(found: Found<V>): readonly ScriptAction<V>[] {
   const script: ScriptAction<V>[] = [];
   for (let at: Found<V> | null = found; at !== null; at = at.parent) {
     if (at.action !== null) script.unshift(at.action);

@@ -8,25 +8,25 @@ import {
   type Model,
 } from "../../../src/engine/check/index.ts";
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
-import type { Vocabulary } from "../../../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { separateRoles } from "../../../src/course/verify/index.ts";
 import { always } from "../../always.ts";
 import { neverDecides, pinger } from "./pinger.ts";
 import { randomModel, withListener } from "./random-model.ts";
 
-function ended<V extends Vocabulary>(search: Explorer<V>): Explorer<V> {
+function ended<V extends ProtocolTypes>(search: Explorer<V>): Explorer<V> {
   while (search.advance(1_000));
   return search;
 }
 
 /** What the search finds, without its effort. */
-function facts<V extends Vocabulary>(search: Explorer<V>): object {
+function facts<V extends ProtocolTypes>(search: Explorer<V>): object {
   const { bytes: _, handlerCalls: __, ...found } = search.report();
   return found;
 }
 
 /** Stops at so many states, as data, and goes on. Null if there are fewer states. */
-function inTwoParts<V extends Vocabulary>(model: Model<V>, states: number): Explorer<V> | null {
+function inTwoParts<V extends ProtocolTypes>(model: Model<V>, states: number): Explorer<V> | null {
   const first = ended(explorer(model, { states, depth: 7 }));
   if (first.report().ended !== "state limit") return null;
   return ended(explorer(model, { depth: 7 }, structuredClone(first.save!()!)));

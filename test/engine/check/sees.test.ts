@@ -3,11 +3,11 @@ import { expect, test } from "vitest";
 import { registerPaxos } from "../../../src/course/verify/index.ts";
 import { explore, initialOutcome, ModelFault, type Model } from "../../../src/engine/check/index.ts";
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
-import type { Property, Vocabulary } from "../../../src/protocols/core/index.ts";
+import type { Property, ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { always } from "../../always.ts";
 import { randomModel } from "./random-model.ts";
 
-function facts<V extends Vocabulary>(
+function facts<V extends ProtocolTypes>(
   model: Model<V>,
   change: (property: Property<V>) => Property<V>,
 ): object {

@@ -8,7 +8,7 @@ import {
   type Model,
   type Report,
 } from "../../../src/engine/check/index.ts";
-import type { Vocabulary } from "../../../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { acceptorRole, learnerRole } from "../../../src/protocols/single-decree/index.ts";
 import { describeBounds } from "../../../src/course/verify/effort.ts";
 import { separateRoles } from "../../../src/protocols/single-decree/model.ts";
@@ -19,13 +19,13 @@ const bounds = { acceptors: 3, proposers: 2, ballots: 2, nacks: "unsaid" } as co
 const alike = { ...bounds, acceptorsAre: "alike" } as const;
 
 /** Where the run of a violation really leads. */
-function endOf<V extends Vocabulary>(model: Model<V>, { violation }: Report<V>) {
+function endOf<V extends ProtocolTypes>(model: Model<V>, { violation }: Report<V>) {
   let at = initialOutcome(model);
   for (const action of violation!.script) at = apply(model, at.state, action);
   return at;
 }
 
-const lengths = <V extends Vocabulary>({ sometimes }: Report<V>) =>
+const lengths = <V extends ProtocolTypes>({ sometimes }: Report<V>) =>
   sometimes.map(({ witness }) => witness?.length);
 
 describe("acceptors that may change places", () => {

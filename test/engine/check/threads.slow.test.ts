@@ -12,13 +12,13 @@ import {
 } from "../../../src/engine/check/index.ts";
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
 import { naiveExplorer } from "./naive.ts";
-import type { Vocabulary } from "../../../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { registerPaxos, separateRoles } from "../../../src/course/verify/index.ts";
 import { always, moreExamples } from "../../always.ts";
 import { randomModel, withListener } from "./random-model.ts";
 
 /** All that a search finds, but not how much memory it takes. */
-function found<V extends Vocabulary>(model: Model<V>, limits: Limits): Omit<Report<V>, "bytes"> {
+function found<V extends ProtocolTypes>(model: Model<V>, limits: Limits): Omit<Report<V>, "bytes"> {
   const search = explorer(model, limits);
   while (search.advance(1_000));
   const { bytes: _, ...report } = search.report();
@@ -30,11 +30,11 @@ const counts = new Int32Array(new SharedArrayBuffer(8));
 
 const worker = new Worker(
   `const { parentPort, workerData: counts } = require("node:worker_threads");
-  import(${JSON.stringify(new URL("../../../src/engine/check/engine/core.ts", import.meta.url).href)}).then(({ helpSearch }) => {
+  import(${JSON.stringify(new URL("../../../src/engine/check/engine/core.ts", import.meta.url).href)}).then(({ runHelperThread }) => {
     parentPort.on("message", (order) => {
       Atomics.add(counts, 0, 1);
       Atomics.notify(counts, 0);
-      Atomics.add(counts, 1, helpSearch(order));
+      Atomics.add(counts, 1, runHelperThread(order));
     });
     parentPort.postMessage("ready");
   });`,

@@ -2,7 +2,13 @@ import { describe, expect, it } from "vitest";
 import { leaderCrash } from "../../../src/course/scenarios/index.ts";
 import { logRecords, Meter, type MonitoringLens } from "../../../src/engine/monitoring/index.ts";
 import { at, calmNetwork, simulate, unreliableNetwork, type Setup } from "../../../src/engine/sim/index.ts";
-import { majority, nodes, seconds, type NodeId, type Vocabulary } from "../../../src/protocols/core/index.ts";
+import {
+  majority,
+  nodes,
+  seconds,
+  type NodeId,
+  type ProtocolTypes,
+} from "../../../src/protocols/core/index.ts";
 import { multiPaxosMonitoring } from "../../../src/protocols/multi-paxos/index.ts";
 import { raftMonitoring } from "../../../src/protocols/raft/index.ts";
 import { askAt } from "../../protocols/letters.ts";
@@ -30,7 +36,7 @@ const faults = [
 ];
 
 /** Compares, between all steps, the leader that the meter names with what the states of the nodes say. */
-function expectTrueLeaders<V extends Vocabulary>(
+function expectTrueLeaders<V extends ProtocolTypes>(
   setup: Setup<V>,
   lens: MonitoringLens<V>,
   leads: (state: V["state"]) => boolean,

@@ -8,7 +8,7 @@ import {
   unchanged,
   type Effect,
   type Protocol,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../src/protocols/core/index.ts";
 import { isKnownPure } from "../../../src/protocols/core/purity.ts";
 import { multiPaxos } from "../../../src/protocols/multi-paxos/index.ts";
@@ -19,7 +19,7 @@ interface Box {
   count: number;
 }
 
-interface Careless extends Vocabulary {
+interface Careless extends ProtocolTypes {
   readonly state: Box;
   readonly message: Box;
   readonly persisted: Box;
@@ -91,7 +91,7 @@ describe("state that is changed in place", () => {
 
 test("an effect of an unknown kind is reported", () => {
   const effects = [{ kind: "settimer" } as never];
-  const protocol: Protocol<Vocabulary> = {
+  const protocol: Protocol<ProtocolTypes> = {
     name: "typo",
     initial: () => 0,
     step: (state) => ({ state, effects }),
@@ -103,7 +103,7 @@ test("an effect of an unknown kind is reported", () => {
 
 describe("an undefined field counts as missing, as in the model checker", () => {
   const gappy = { kind: "vote", value: undefined };
-  const protocol: Protocol<Vocabulary> = {
+  const protocol: Protocol<ProtocolTypes> = {
     name: "gappy",
     initial: () => gappy,
     step: (state, input) =>

@@ -5,11 +5,11 @@ import type {
   Protocol,
   Time,
   TimerSpan,
-  Vocabulary,
+  ProtocolTypes,
 } from "../../../src/protocols/core/index.ts";
 
 /** A protocol of no sense of its own: a node does what a request tells it, and remembers what it hears. */
-export interface Puppet extends Vocabulary {
+export interface Puppet extends ProtocolTypes {
   /** What it heard since it started, in order: `start`, `1: hello` (from node 1), `timer alarm`, `request`. */
   readonly state: readonly Heard[];
   readonly message: string;

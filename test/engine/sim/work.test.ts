@@ -2,7 +2,12 @@ import { assert, integer, nat, property, record } from "fast-check";
 import { describe, expect, it } from "vitest";
 import { at, costs, formatTrace, simulate, type Scheduled } from "../../../src/engine/sim/index.ts";
 import { ln } from "../../../src/engine/sim/network.ts";
-import { createRandom, seconds, type Protocol, type Vocabulary } from "../../../src/protocols/core/index.ts";
+import {
+  createRandom,
+  seconds,
+  type Protocol,
+  type ProtocolTypes,
+} from "../../../src/protocols/core/index.ts";
 import { ask, decide, fault, heardBy, persist, play, send, setTimer, told, type Puppet } from "./puppet.ts";
 
 /** Every step takes 100 µs. */
@@ -127,7 +132,7 @@ describe("the costs of a step", () => {
   });
 });
 
-interface Desk extends Vocabulary {
+interface Desk extends ProtocolTypes {
   readonly state: number;
   readonly request: "serve me";
 }

@@ -7,7 +7,7 @@ import {
   type Sometimes,
 } from "../../../src/engine/check/index.ts";
 import { separateRoles } from "../../../src/protocols/single-decree/model.ts";
-import { counterexample, familyNamed, settle } from "../../../src/course/verify/index.ts";
+import { counterexample, familyNamed, resolveSettings } from "../../../src/course/verify/index.ts";
 import { compareBallots, type Ballot } from "../../../src/protocols/core/index.ts";
 import { refinesVoting } from "../../../src/protocols/properties/index.ts";
 import { vessel } from "../../conformance/consensus.ts";
@@ -72,7 +72,7 @@ describe("the famous bug: to accept does not raise the promise", () => {
   });
 
   it("is killed within the bounds that `paxoslab verify single-decree` has by default", () => {
-    const { nodes: acceptors, ...bounds } = settle(familyNamed("single-decree")!, {});
+    const { nodes: acceptors, ...bounds } = resolveSettings(familyNamed("single-decree")!, {});
     const { violation } = explore(separateRoles({ ...bounds, acceptors, nacks: "unsaid" }, rolesOf(famous)));
     expect(violation?.property).toBe("at most one value is chosen");
     expect(violation?.script).toHaveLength(20);

@@ -10,7 +10,7 @@ import {
   readTextSync,
   requireJsonLimits,
 } from "../../../src/notebook/files/index.ts";
-import { linesOf } from "../../../src/notebook/files/lines.ts";
+import { readLines } from "../../../src/notebook/files/lines.ts";
 import { folderOfTest } from "../../folders.ts";
 import { needsPosix } from "../../needs.ts";
 
@@ -104,12 +104,16 @@ describe("JSON", () => {
 describe("the lines of a stream", () => {
   it("may be split anywhere, even inside a character", async () => {
     const chunks = [...Buffer.from("café\r\n\nchai")].map((byte) => Buffer.of(byte));
-    expect(await Array.fromAsync(linesOf(Readable.from(chunks), "The input"))).toEqual(["café", "", "chai"]);
+    expect(await Array.fromAsync(readLines(Readable.from(chunks), "The input"))).toEqual([
+      "café",
+      "",
+      "chai",
+    ]);
   });
 
   it("must end", async () => {
     const chunks = Array<Buffer>(fileLimits.line.bytes / megabyte + 1).fill(Buffer.alloc(megabyte));
-    await expect(Array.fromAsync(linesOf(Readable.from(chunks), "The input"))).rejects.toThrow(
+    await expect(Array.fromAsync(readLines(Readable.from(chunks), "The input"))).rejects.toThrow(
       "The input cannot be read: one of its lines exceeds the limit of 64 MB.",
     );
   });

@@ -1,6 +1,6 @@
 import Papa from "papaparse";
 import { expect, test } from "vitest";
-import { csvOf } from "../../../src/notebook/files/index.ts";
+import { recordsToCsv } from "../../../src/notebook/files/index.ts";
 
 const cellIn = (csv: string): string | undefined =>
   Papa.parse<{ readonly name: string }>(csv, { header: true }).data[0]?.name;
@@ -16,18 +16,18 @@ test.each([
   ["Ann;=1+1", "Ann;'=1+1"],
   ["Ann; \t+1", "Ann; \t'+1"],
 ])("no spreadsheet computes %j", (text, inFile) => {
-  expect(cellIn(csvOf([{ name: text }], ["name"]))).toBe(inFile);
+  expect(cellIn(recordsToCsv([{ name: text }], ["name"]))).toBe(inFile);
 });
 
 test.each(["Ann-Marie", "Participant 4711", "1 - 1; 2", "a@example.org", "", "“quoted”, and \n two lines"])(
   "%j stays as it is",
   (text) => {
-    expect(cellIn(csvOf([{ name: text }, { name: "the next" }], ["name"]))).toBe(text);
+    expect(cellIn(recordsToCsv([{ name: text }, { name: "the next" }], ["name"]))).toBe(text);
   },
 );
 
 test("numbers are numbers, also below zero", () => {
-  expect(csvOf([{ points: -1.5, passed: false }], ["points", "passed", "why"])).toBe(
+  expect(recordsToCsv([{ points: -1.5, passed: false }], ["points", "passed", "why"])).toBe(
     "points,passed,why\n-1.5,false,\n",
   );
 });

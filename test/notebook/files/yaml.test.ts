@@ -26,7 +26,11 @@ it("reads an alias that is used for every student of a large class", () => {
 const doublings = Array.from({ length: 30 }, (_, nth) => `a${nth + 1}: &a${nth + 1} [*a${nth}, *a${nth}]`);
 
 it.each([
-  ["aliases that multiply", `a0: &a0 x\n${doublings.join("\n")}`, "It exceeds the limit of 1,000,000 values with"],
+  [
+    "aliases that multiply",
+    `a0: &a0 x\n${doublings.join("\n")}`,
+    "It exceeds the limit of 1,000,000 values with",
+  ],
   ["an alias inside its own anchor", "a: &a [*a]", "It exceeds the limit of 100 levels of nesting"],
   ["too many aliases", `[&a x, ${"*a, ".repeat(5_001)}]`, "It exceeds the limit of 5,000 aliases"],
   ["deep brackets", "[".repeat(100_000), "It exceeds the limit of 100 levels of nesting"],

@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { extractFacts } from "../../../src/notebook/ipynb/lesson.ts";
-import { asTaught, readNotebook, type Cell } from "../../../src/notebook/ipynb/index.ts";
+import { prepareForLearners, readNotebook, type Cell } from "../../../src/notebook/ipynb/index.ts";
 import { titlesIn } from "../../../src/notebook/ipynb/markdown.ts";
 import { readQuestion } from "../../../src/notebook/ipynb/question.ts";
 
@@ -25,7 +25,7 @@ const alike = (one: readonly string[], other: readonly string[]): number =>
 
 describe.each(names)("%s", (name) => {
   test("every question has choices, one of them right, and an explanation", async () => {
-    const { cells } = asTaught(await readNotebook(join(folder, name)));
+    const { cells } = prepareForLearners(await readNotebook(join(folder, name)));
     const looksLikeOne = ({ source }: Cell): boolean => source.includes("<summary>Answer</summary>");
     const asked = cells.filter((cell) => looksLikeOne(cell) || rightChoice(cell) !== undefined);
     const wrong = asked.filter((cell) => readQuestion(cell.source, rightChoice(cell) ?? NaN) === null);
@@ -33,7 +33,7 @@ describe.each(names)("%s", (name) => {
   });
 
   test("an answer that an explanation gives in bold is the choice that is marked as right", async () => {
-    const { cells } = asTaught(await readNotebook(join(folder, name)));
+    const { cells } = prepareForLearners(await readNotebook(join(folder, name)));
     const wrong = cells.filter((cell) => {
       const right = rightChoice(cell);
       const question = right === undefined ? null : readQuestion(cell.source, right);

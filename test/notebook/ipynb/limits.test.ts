@@ -20,7 +20,9 @@ it("the deepest notebook that can be read can be written and read again", () => 
 
 it("a compact notebook is rejected if its indentation would make it too large to read again", () => {
   const text = withMetadata(nested(490, `${"1,".repeat(600_000)}1`));
-  expect(() => parseNotebook(text, "a.ipynb")).toThrow("in Jupyter's layout, it would exceed the limit of 256 MB");
+  expect(() => parseNotebook(text, "a.ipynb")).toThrow(
+    "in Jupyter's layout, it would exceed the limit of 256 MB",
+  );
 });
 
 it.each([

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { gameType } from "../../../src/notebook/ipynb/lesson.ts";
-import { asTaught } from "../../../src/notebook/ipynb/index.ts";
+import { prepareForLearners } from "../../../src/notebook/ipynb/index.ts";
 import { codeCell, markdownCell, notebookOf } from "./example.ts";
 
 const code = codeCell("`<!-- fact: a -->`");
@@ -12,7 +12,7 @@ const stored = notebookOf(
 
 it("learners get a lesson of the course without results, and without the facts behind its texts", () => {
   const lesson = { ...stored, metadata: { ...stored.metadata, paxoslab: { resultsAfterRun: true } } };
-  expect(asTaught(lesson)).toEqual(notebookOf(text, code));
+  expect(prepareForLearners(lesson)).toEqual(notebookOf(text, code));
 });
 
 it("a game in the course is playable before its cell has run", () => {
@@ -20,12 +20,12 @@ it("a game in the course is playable before its cell has run", () => {
   const game = { ...code, outputs: [{ output_type: "display_data" as const, data, metadata: {} }] };
   const { metadata } = stored;
   const lesson = { ...notebookOf(game), metadata: { ...metadata, paxoslab: { resultsAfterRun: true } } };
-  const [cell] = asTaught(lesson).cells;
+  const [cell] = prepareForLearners(lesson).cells;
   const html = '<div class="paxoslab-player"><script type="application/json">{"title":"Tonight"}</script>';
   expect(cell).toMatchObject({ outputs: [{ data: { "text/html": expect.stringContaining(html) } }] });
   expect(JSON.stringify(cell)).not.toContain("image/png");
 });
 
 it("notebooks of others keep their results", () => {
-  expect(asTaught(stored)).toEqual(notebookOf(text, stored.cells[1]!));
+  expect(prepareForLearners(stored)).toEqual(notebookOf(text, stored.cells[1]!));
 });

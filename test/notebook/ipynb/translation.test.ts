@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, it, test } from "vitest";
 import {
-  inOtherLanguage,
+  translateNotebook,
   readNotebook,
   readTranslation,
   readTranslationFile,
@@ -33,7 +33,7 @@ describe.each(filesIn("notebooks/hinglish/*.md").map((file) => basename(file, ".
 
   it("keeps headings, links and questions", async () => {
     const english = await readNotebook(path);
-    const hinglish = inOtherLanguage(english, await readTranslation(path, "hinglish"));
+    const hinglish = translateNotebook(english, await readTranslation(path, "hinglish"));
     for (const [nth, { source, metadata, id }] of english.cells.entries()) {
       const text = hinglish.cells[nth]!.source;
       expect(levels(text), id).toEqual(levels(source));
@@ -63,7 +63,7 @@ test("a text whose English has changed stays English", async () => {
   const { cells, ...rest } = await readNotebook(join(root, "notebooks/00-welcome.ipynb"));
   const changed = cells.map((cell) => (cell.id === "title" ? { ...cell, source: "# Changed" } : cell));
   const translation = await readTranslation(join(root, "notebooks/00-welcome.ipynb"), "hinglish");
-  const read = inOtherLanguage({ ...rest, cells: changed }, translation);
+  const read = translateNotebook({ ...rest, cells: changed }, translation);
   expect(read.cells[0]?.source).toBe("# Changed");
   expect(read.cells.find(({ id }) => id === "goals")?.source).toContain("Aap kya kar paayenge");
 });

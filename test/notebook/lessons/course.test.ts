@@ -4,16 +4,16 @@ import MiniSearch from "minisearch";
 import { parseSync } from "oxc-parser";
 import { describe, expect, test } from "vitest";
 import { catalogue } from "../../../src/course/judge/catalogue.ts";
-import { asTaught, type Cell } from "../../../src/notebook/ipynb/index.ts";
+import { prepareForLearners, type Cell } from "../../../src/notebook/ipynb/index.ts";
 import { searchOptions } from "../../../src/programs/lab/front/search.ts";
 import { searchIndex } from "../../../src/programs/lab/front/search-index.ts";
 import { describeLesson } from "../../../src/programs/lab/shared/course-texts.ts";
-import { numberText } from "../../../src/programs/lab/shared/paths.ts";
+import { lessonNumber } from "../../../src/programs/lab/shared/paths.ts";
 import type { EditableCell } from "./editable-cell.ts";
 import { folder, questionOf, rightChoiceOf, written } from "./lessons.ts";
 
 const lessons = written.map(({ slug, notebook: source }) => {
-  const notebook = asTaught(source);
+  const notebook = prepareForLearners(source);
   return { slug, notebook, ...describeLesson(notebook, slug) };
 });
 const numbered = lessons.filter(({ slug }) => /^\d/.test(slug));
@@ -27,7 +27,7 @@ describe.each(lessons)("$slug", (lesson) => {
   const prose = texts.map(({ source }) => source).join("\n\n");
 
   test("begins with a title that has its number", () => {
-    expect(texts[0]?.source).toMatch(new RegExp(`^# ${numberText(slug)} · `));
+    expect(texts[0]?.source).toMatch(new RegExp(`^# ${lessonNumber(slug)} · `));
   });
 
   test("has a test file, which checks the correct choice of each question", () => {
@@ -107,7 +107,7 @@ describe("the search", () => {
     ["two data centers", "13"],
   ])("finds “%s” in lesson %s, among the first three places", (words, number) => {
     const first = index.search(words).slice(0, 3);
-    expect(first.map(({ slug }) => numberText(slug as string))).toContain(number);
+    expect(first.map(({ slug }) => lessonNumber(slug as string))).toContain(number);
   });
 
   test("takes a short word exactly", () => {

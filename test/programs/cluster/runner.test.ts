@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { NodeRunner } from "../../../src/programs/cluster/node/runner.ts";
-import { createRandom, type Protocol, type Vocabulary } from "../../../src/protocols/core/index.ts";
+import { createRandom, type Protocol, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 
 /** Takes two steps while the disk is still busy, and then lets it catch up. */
-function run(protocol: Protocol<Vocabulary>) {
+function run(protocol: Protocol<ProtocolTypes>) {
   const [written, sent, errors]: [unknown[], unknown[], unknown[]] = [[], [], []];
   const journal = { writes: 0, synced: 0, write: (value: unknown) => (journal.writes = written.push(value)) };
   const runner = new NodeRunner({

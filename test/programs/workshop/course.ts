@@ -7,8 +7,8 @@ import type { LessonText } from "../../../src/programs/workshop/plan-references.
 import { readPlan, type Plan } from "../../../src/programs/workshop/plan.ts";
 import { Room } from "../../../src/programs/workshop/room.ts";
 import type { RoomSettings } from "../../../src/programs/workshop/room/views.ts";
-import { RoomStore, storeIn } from "../../../src/programs/workshop/store.ts";
-import { answerErrors } from "../../../src/programs/lab/server/http.ts";
+import { RoomStore, databasePath } from "../../../src/programs/workshop/store.ts";
+import { addErrorHandlers } from "../../../src/programs/lab/server/http.ts";
 
 const notebooks = join(import.meta.dirname, "../../../notebooks");
 
@@ -41,10 +41,10 @@ const plainRoom: RoomSettings = {
 
 /** Opens the room of a folder, with a server that has no routes yet. */
 export function openRoom(folder: string, plan: Plan | null = null) {
-  const store = new RoomStore(storeIn(folder));
+  const store = new RoomStore(databasePath(folder));
   const room = new Room(store, { ...plainRoom, plan });
   const app = Fastify();
-  answerErrors(app);
+  addErrorHandlers(app);
   app.addHook("onClose", async () => room.close());
   return { store, room, app };
 }

@@ -2,7 +2,7 @@ import type { FastifyInstance } from "fastify";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { Answer } from "../../../src/course/evening/moves.ts";
 import type { BoardView, NodeView } from "../../../src/course/evening/views.ts";
-import type { EveningNews } from "../../../src/programs/lab/host/room.ts";
+import type { GameUpdate } from "../../../src/programs/lab/host/room.ts";
 import { addGameRoutes } from "../../../src/programs/workshop/games.ts";
 import { readPlan } from "../../../src/programs/workshop/plan.ts";
 import type { Room } from "../../../src/programs/workshop/room.ts";
@@ -33,9 +33,9 @@ async function ask(path: string, key: string, payload?: object) {
   const url = `/room/evenings/${path}`;
   return app.inject(payload ? { method: "POST", url, headers, payload } : { url, headers });
 }
-const phone = async (key: string) => (await ask("0/ward", key)).json<EveningNews<NodeView>>();
+const phone = async (key: string) => (await ask("0/ward", key)).json<GameUpdate<NodeView>>();
 const phones = async () => Promise.all(keys.map(phone));
-const board = async (key: string) => (await ask("0/board", key)).json<EveningNews<BoardView>>().view!;
+const board = async (key: string) => (await ask("0/board", key)).json<GameUpdate<BoardView>>().view!;
 const press = async (kind: string) => ask("0/board", room.secrets.instructorKey, { kind });
 const answer = async (key: string, call: number, given: Answer, round = 1) =>
   (await ask("0/ward", key, { round, reply: { kind: "answer", call, answer: given } })).json<unknown>();

@@ -12,7 +12,7 @@ import { coursePlan, lessonsOfCourse, planNames } from "./course.ts";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
-  coursePlans,
+  builtInPlans,
   storePlan,
   loadStoredPlan,
   planText,
@@ -215,7 +215,7 @@ test("a room remembers its plan, with what has changed in the file since", async
   const folder = folderOfTest();
   const store = new RoomStore(join(folder, "room.sqlite"));
   expect(await loadStoredPlan(store)).toBeNull();
-  const [, short] = await coursePlans();
+  const [, short] = await builtInPlans();
   storePlan(store, short!);
   expect(await loadStoredPlan(store)).toMatchObject({ name: "90-minutes", text: short!.text });
 

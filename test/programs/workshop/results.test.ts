@@ -1,18 +1,18 @@
 import Papa from "papaparse";
 import { expect, test } from "vitest";
-import type { Deed, OwnQuestion } from "../../../src/programs/lab/host/room.ts";
+import type { ParticipantAction, CustomQuestion } from "../../../src/programs/lab/host/room.ts";
 import { resultsCsv } from "../../../src/programs/workshop/routes.ts";
 import { applyEvent, emptyRoom, type RoomEvent } from "../../../src/programs/workshop/room/state.ts";
 
 const at = 0;
 const joins = (participant: number, name: string): RoomEvent => ({ kind: "joined", at, participant, name });
-const asks = (text: string, choices: OwnQuestion["choices"] = null, isAnonymous = false): RoomEvent => ({
+const asks = (text: string, choices: CustomQuestion["choices"] = null, isAnonymous = false): RoomEvent => ({
   kind: "moved",
   at,
   move: { kind: "ask own", own: { text, choices, isAnonymous } },
 });
 let number = 0;
-const does = (participant: number, deed: Deed): RoomEvent => ({
+const does = (participant: number, deed: ParticipantAction): RoomEvent => ({
   kind: "reported",
   at,
   participant,

@@ -1,10 +1,15 @@
 import { DatabaseSync } from "node:sqlite";
 import { afterEach, beforeEach, describe, expect, it, test } from "vitest";
-import type { Deed, Move, ParticipantSummary, SentDeed } from "../../../src/programs/lab/host/room.ts";
+import type {
+  ParticipantAction,
+  InstructorCommand,
+  ParticipantSummary,
+  SequencedAction,
+} from "../../../src/programs/lab/host/room.ts";
 import { Room } from "../../../src/programs/workshop/room.ts";
 import type { RoomSettings } from "../../../src/programs/workshop/room/views.ts";
 import type { Participant } from "../../../src/programs/workshop/room/state.ts";
-import { RoomStore, storeIn } from "../../../src/programs/workshop/store.ts";
+import { RoomStore, databasePath } from "../../../src/programs/workshop/store.ts";
 import { folderOfTest } from "../../folders.ts";
 
 const question = { text: "How many may be down?", choices: ["one", "two", "three"], right: 1 };
@@ -30,7 +35,7 @@ const openAgain = open;
 
 beforeEach(() => {
   now = 1_000_000;
-  file = storeIn(folderOfTest());
+  file = databasePath(folderOfTest());
   open();
 });
 afterEach(() => store.close());
@@ -38,16 +43,16 @@ afterEach(() => store.close());
 const join = async (name: string): Promise<Participant> => room.participantWith((await room.join(name)).key)!;
 
 const counts = new Map<number, number>();
-async function tell(who: Participant, ...deeds: Deed[]): Promise<void> {
-  const reports = deeds.map((deed): SentDeed => {
+async function tell(who: Participant, ...deeds: ParticipantAction[]): Promise<void> {
+  const reports = deeds.map((deed): SequencedAction => {
     counts.set(who.id, (counts.get(who.id) ?? 0) + 1);
     return { page: "a page", number: counts.get(who.id)!, deed };
   });
   await room.report(who, reports);
 }
 const askFive = { kind: "ask", lesson: "02-single-decree", question: "ask-five" } as const;
-const answer = (choice: string): Deed => ({ ...askFive, kind: "answered", choice });
-const fails = (failing: string, text = "// mine", idea: string | null = null): Deed => ({
+const answer = (choice: string): ParticipantAction => ({ ...askFive, kind: "answered", choice });
+const fails = (failing: string, text = "// mine", idea: string | null = null): ParticipantAction => ({
   kind: "checked",
   exercise: "acceptor",
   points: 3,
@@ -105,7 +110,8 @@ describe("a question", () => {
 
   it("takes each click for an answer, until it is closed", async () => {
     const asha = await join("Asha");
-    const click = (choice: string): Deed => ({ ...answer(choice), kind: "chose" }) as Deed;
+    const click = (choice: string): ParticipantAction =>
+      ({ ...answer(choice), kind: "chose" }) as ParticipantAction;
     const counts = () => room.instructorView().question?.choices?.map(({ count }) => count);
     await room.move(askFive);
     await tell(asha, click("one"), click("three"), click("two"));
@@ -138,7 +144,7 @@ describe("a plan that opens exercises one by one", () => {
     isOptional: false,
   };
   const steps = [step, { ...step, title: "Lunch", minutes: 60, place: null }];
-  const solves = { ...fails(""), failing: null } as Deed;
+  const solves = { ...fails(""), failing: null } as ParticipantAction;
   const each = <Key extends keyof ParticipantSummary>(key: Key) =>
     room.instructorView().participants.map((one) => one[key]);
   beforeEach(() => {
@@ -150,7 +156,7 @@ describe("a plan that opens exercises one by one", () => {
   });
 
   it("starts the clock with each step, and that of a closed exercise when it is opened", async () => {
-    const minutesAfter = async (move: Move) =>
+    const minutesAfter = async (move: InstructorCommand) =>
       room.move(move).then(() => (room.projectorView().left ?? NaN) / 60_000);
     expect(await minutesAfter({ kind: "step", step: 1 })).toBe(60);
     later(10);
@@ -387,7 +393,7 @@ test("a room that was killed is as it was", async () => {
 
 test("a report that is sent again, because its answer was lost, counts once", async () => {
   const asha = await join("Asha");
-  const report: SentDeed = { page: "a page", number: 1, deed: { kind: "hand", question: "Why?" } };
+  const report: SequencedAction = { page: "a page", number: 1, deed: { kind: "hand", question: "Why?" } };
   await room.report(asha, [report]);
   await room.move({ kind: "take hand", participant: asha.id });
   await room.report(asha, [report]);

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
 import { afterEach, beforeEach, describe, expect, it, test } from "vitest";
-import type { InstructorView, Joined, Move } from "../../../src/programs/lab/host/room.ts";
+import type { InstructorView, Joined, InstructorCommand } from "../../../src/programs/lab/host/room.ts";
 import { codeIn } from "../../../src/programs/lab/shared/room-links.ts";
 import { addRoomRoutes, type Limits } from "../../../src/programs/workshop/routes.ts";
 import type { Room } from "../../../src/programs/workshop/room.ts";
@@ -85,7 +85,8 @@ describe("who may do what", () => {
     const ben = await keyFor("Ben");
     expect(room.state.participants.size).toBe(20);
     const { code, link, participants } = room.instructorView();
-    const move = async (what: Move) => ask("POST", "instructor/moves", room.secrets.instructorKey, what);
+    const move = async (what: InstructorCommand) =>
+      ask("POST", "instructor/moves", room.secrets.instructorKey, what);
 
     const trolls = participants.filter(({ name }) => name.startsWith("Troll")).map(({ id }) => id);
     await move({ kind: "remove all", participants: trolls });

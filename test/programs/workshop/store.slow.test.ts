@@ -1,12 +1,12 @@
 import { writeFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { expect, it } from "vitest";
-import type { SentDeed } from "../../../src/programs/lab/host/room.ts";
-import { RoomStore, storeIn } from "../../../src/programs/workshop/store.ts";
+import type { SequencedAction } from "../../../src/programs/lab/host/room.ts";
+import { RoomStore, databasePath } from "../../../src/programs/workshop/store.ts";
 import { folderOfTest } from "../../folders.ts";
 
 it("a damaged room is reported with advice", () => {
-  const file = storeIn(folderOfTest());
+  const file = databasePath(folderOfTest());
   writeFileSync(file, "This is not a database. ".repeat(100));
   expect(() => new RoomStore(file)).toThrow(/room\.sqlite cannot be opened: .* Restore it from a backup/);
 });
@@ -19,8 +19,8 @@ function addEvents(file: string, count: number): void {
 }
 
 it("a room stops taking reports before it has too many events to be opened", () => {
-  const file = storeIn(folderOfTest());
-  const report: SentDeed = { page: "a page", number: 1, deed: { kind: "hand", question: "Why?" } };
+  const file = databasePath(folderOfTest());
+  const report: SequencedAction = { page: "a page", number: 1, deed: { kind: "hand", question: "Why?" } };
   new RoomStore(file).close();
   addEvents(file, 899_999);
   const store = new RoomStore(file);

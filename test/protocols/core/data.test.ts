@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { groupedBy, inWords, requireCounts } from "../../../src/protocols/core/index.ts";
+import { groupedBy, formatData, requireCounts } from "../../../src/protocols/core/index.ts";
 import * as fc from "fast-check";
 import { always } from "../../always.ts";
 
@@ -11,7 +11,7 @@ it.each([
   [{ kind: "ping" }, "ping"],
   [{ value: "drains", votes: [0, 2] }, "(value “drains”, votes [0, 2])"],
 ])("says a message or a state in words: %j", (data, words) => {
-  expect(inWords(data)).toBe(words);
+  expect(formatData(data)).toBe(words);
 });
 
 it.each([
@@ -24,16 +24,16 @@ it.each([
   [new Set(), "{}"],
   [new Map([["drains", 3]]), "{“drains” 3}"],
 ])("leaves nothing out, however empty it is: %j", (data, words) => {
-  expect(inWords(data)).toBe(words);
+  expect(formatData(data)).toBe(words);
 });
 
 it("says numbers that JSON cannot write", () => {
-  expect(inWords([NaN, Infinity, 12n])).toBe("[NaN, Infinity, 12]");
+  expect(formatData([NaN, Infinity, 12n])).toBe("[NaN, Infinity, 12]");
 });
 
 it("keeps a kind that is no word, and a round that is no ballot", () => {
-  expect(inWords({ kind: 5, round: 1 })).toBe("(kind 5, round 1)");
-  expect(inWords({ round: "first", node: null })).toBe("(round “first”, node nothing)");
+  expect(formatData({ kind: 5, round: 1 })).toBe("(kind 5, round 1)");
+  expect(formatData({ round: "first", node: null })).toBe("(round “first”, node nothing)");
 });
 
 it("accepts whole numbers from 1 on, and Infinity", () => {

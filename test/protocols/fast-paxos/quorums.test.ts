@@ -5,7 +5,7 @@ import {
   fastFlexible,
   fastPaxosQuorums,
   leastFast,
-  whatFails,
+  explainUnsafeSizes,
 } from "../../../src/protocols/fast-paxos/index.ts";
 
 /** All sets of so many of the acceptors. */
@@ -39,7 +39,7 @@ describe("sizes of quorums", () => {
     for (const phase1 of sizes) {
       for (const classic of sizes) {
         for (const fast of sizes) {
-          const holds = whatFails(count, { phase1, classic, fast }) === null;
+          const holds = explainUnsafeSizes(count, { phase1, classic, fast }) === null;
           expect(holds, `${phase1}, ${classic}, ${fast} of ${count}`).toBe(
             alwaysMeet(count, { phase1, classic, fast }),
           );

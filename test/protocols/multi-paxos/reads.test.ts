@@ -5,11 +5,11 @@ import {
   type Input,
   type NodeId,
   type Protocol,
-  type Service,
+  type StateMachine,
   type Time,
   type Transition,
 } from "../../../src/protocols/core/index.ts";
-import { soundRules, type Configuration, type Read } from "../../../src/protocols/multi-paxos/index.ts";
+import { defaultRules, type Configuration, type Read } from "../../../src/protocols/multi-paxos/index.ts";
 import {
   accept,
   accepted,
@@ -28,7 +28,7 @@ import {
 } from "./letters.ts";
 
 /** Letters are added to the text, and a question mark only reads it. */
-const text: Service<string, string, string> = {
+const text: StateMachine<string, string, string> = {
   name: "text",
   initial: "",
   apply: (text, letter) =>
@@ -246,7 +246,7 @@ describe("bad settings", () => {
 });
 
 it("no lease lasts longer than the loyalty it rests on, whatever clocks do within their bound", () => {
-  const { leaseLength } = soundRules<string, string, string>();
+  const { leaseLength } = defaultRules<string, string, string>();
   const share = double({ min: 0, max: 1, noNaN: true });
   const moment = integer({ min: 0, max: 10_000_000 });
   const patience = integer({ min: 1_000, max: 1_000_000 });

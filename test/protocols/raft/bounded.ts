@@ -2,7 +2,7 @@ import { withInitialDisks } from "../../../src/course/scenarios/index.ts";
 import { raftModel } from "../../../src/course/verify/index.ts";
 import type { Model } from "../../../src/engine/check/index.ts";
 import type { NodeId, Protocol } from "../../../src/protocols/core/index.ts";
-import { raftSafety, type Durable } from "../../../src/protocols/raft/index.ts";
+import { raftSafety, type PersistentState } from "../../../src/protocols/raft/index.ts";
 import { lettersAt } from "../letters.ts";
 import { lettersOn, type LetterRules, type Letters } from "./letters.ts";
 
@@ -18,7 +18,7 @@ export interface Bounds {
   /** How many messages may come twice; by default none. */
   readonly duplication?: number;
   /** What the servers start with; by default nothing. */
-  readonly disks?: readonly Durable<string, string, string>[];
+  readonly disks?: readonly PersistentState<string, string, string>[];
 }
 
 /** Three servers, and every order of events within these bounds. */

@@ -5,7 +5,7 @@ import {
   emptyLog,
   raft,
   type Configuration,
-  type Durable,
+  type PersistentState,
   type Entry,
   type Log,
   type Raft,
@@ -37,6 +37,6 @@ export function disk(
   currentTerm: number,
   votedFor: NodeId | null,
   ...entries: readonly string[]
-): Durable<string, string, string> {
+): PersistentState<string, string, string> {
   return { currentTerm, votedFor, log: log(...entries), snapshot: blank(letters, nodes(3)) };
 }

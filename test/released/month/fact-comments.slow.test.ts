@@ -7,7 +7,7 @@ import { Catalogue } from "../../../src/programs/lab/server/lessons/catalogue.ts
 import { CopiesOnDisk } from "../../../src/programs/lab/server/work-folder.ts";
 import { lessonCells } from "../../../src/programs/lab/shared/cells.ts";
 import { emptyHistory, recordEvent } from "../../../src/programs/lab/shared/review-history.ts";
-import { oldQuestions, planReview, studiedLesson } from "../../../src/programs/lab/shared/recall.ts";
+import { reviewQuestions, planReview, studiedLesson } from "../../../src/programs/lab/shared/recall.ts";
 import { WorkingCopies } from "../../../src/programs/lab/shared/working-copies.ts";
 import { needs, whyNoHistory } from "../../needs.ts";
 import { writeReleased } from "./course.ts";
@@ -92,7 +92,7 @@ describe("when the released lessons lose their fact comments", needs(whyNoHistor
       const dueIn = async (course: string) => {
         const copies = copiesOf(course, work());
         const lessons = (await lessonsIn(course)).map(async (lesson) =>
-          studiedLesson(lesson, oldQuestions(lesson, new Map()), (await copies.open(lesson))!.notebook),
+          studiedLesson(lesson, reviewQuestions(lesson, new Map()), (await copies.open(lesson))!.notebook),
         );
         return planReview("2026-03-02", await Promise.all(lessons), recordEvent(emptyHistory, answer));
       };

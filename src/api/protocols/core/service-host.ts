@@ -1,8 +1,8 @@
 // Supported
-export type { ClientCommand, Executed, Service as StateMachine } from "../../../protocols/core/index.ts";
+export type { ClientCommand, Executed, StateMachine } from "../../../protocols/core/index.ts";
 
 // Used by the course
-export { executeOnce, onExecute, type Service } from "../../../protocols/core/index.ts";
+export { executeOnce, onExecute, type StateMachine as Service } from "../../../protocols/core/index.ts";
 
 // Deprecated
 export {

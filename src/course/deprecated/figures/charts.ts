@@ -14,7 +14,7 @@ import {
 import { hatched, lineStyle, okabeIto } from "../../figures/palette.ts";
 import { chart } from "../../figures/plotly/chart.ts";
 import type { MessageChartOptions } from "../../figures/plotly/messages-by-kind.ts";
-import { requireLatencies, tellLatencies } from "../../figures/plotly/monitoring.ts";
+import { requireLatencies, describeLatencies } from "../../figures/plotly/monitoring.ts";
 import { roundStep, unitFor } from "../../figures/words.ts";
 import { formatCount } from "../../../text/index.ts";
 import type { Explored } from "../../verify/index.ts";
@@ -107,7 +107,7 @@ export function latencyPercentiles(
   const ticks = nines.filter((share) => 1 / (1 - share) <= Math.max(10, maxCount * 1.001));
   return chart({
     title: options.title ?? "How long the slowest commands took",
-    alt: `Curves of latency over percentiles. ${sets.map(([name, set]) => tellLatencies(name, set)).join(" ")}`,
+    alt: `Curves of latency over percentiles. ${sets.map(([name, set]) => describeLatencies(name, set)).join(" ")}`,
     data: sets.map(([name, distribution], index) => ({
       type: "scatter",
       mode: "lines",

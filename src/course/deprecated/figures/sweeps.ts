@@ -3,15 +3,15 @@ import type { Data } from "plotly.js";
 import { groupedBy } from "../../../protocols/core/index.ts";
 import type { Measures, Point, PointSummary, RunResult, Sweep, Value } from "../../experiments/index.ts";
 import type { PlotlyFigure } from "../../figures/figure.ts";
-import { inkOnEither, okabeIto, seriesStyle, translucent } from "../../figures/palette.ts";
+import { neutralInk, okabeIto, seriesStyle, translucent } from "../../figures/palette.ts";
 import { chart, withNote } from "../../figures/plotly/chart.ts";
 import {
-  drawable,
-  inWords as tellEstimate,
+  requireDrawable,
+  formatEstimate as tellEstimate,
   seriesNames,
   seriesOf,
-  tellSeries,
-  valueInWords,
+  describeSeries,
+  formatParameter,
   withUnit,
   type Series,
 } from "../../figures/sweeps/series.ts";
@@ -38,8 +38,8 @@ export function sweepStrip<P extends Point, M extends Measures>(
 ): PlotlyFigure;
 export function sweepStrip(sweep: Sweep, options: StripOptions<string, string>): PlotlyFigure {
   const { x, y, title, words = {} } = options;
-  drawable(sweep, [x], [y], false);
-  const formatValue = (name: string, value: Value): string => valueInWords(name, value, words);
+  requireDrawable(sweep, [x], [y], false);
+  const formatValue = (name: string, value: Value): string => formatParameter(name, value, words);
   const series = seriesOf(sweep, x, formatValue);
   const nameOf = seriesNames(sweep, x, formatValue);
   const runs = groupedBy(sweep.runs, ({ parameters }) => nameOf(parameters));
@@ -55,7 +55,7 @@ export function sweepStrip(sweep: Sweep, options: StripOptions<string, string>):
   }));
   return chart({
     title: title ?? `${sweep.measures[y]!.title} by ${xTitle}`,
-    alt: tellSeries(sweep, series, [y], "mean", { kind: "bars", x: xTitle }).replace(
+    alt: describeSeries(sweep, series, [y], "mean", { kind: "bars", x: xTitle }).replace(
       /^Bars/,
       "A dot for each run, and marks",
     ),
@@ -140,11 +140,11 @@ function means({ points }: Series, x: string, y: string, lane: Lane, hasLegend: 
       symmetric: false,
       array: known.map(({ value, high }) => (high ?? value) - value),
       arrayminus: known.map(({ value, low }) => value - (low ?? value)),
-      color: inkOnEither,
+      color: neutralInk,
       thickness: 2,
       width: 5,
     },
-    marker: { color, symbol, size: 11, line: { color: inkOnEither, width: 1.5 } },
+    marker: { color, symbol, size: 11, line: { color: neutralInk, width: 1.5 } },
     text: known.map((estimate) => tellEstimate(estimate)),
     hovertemplate: `%{text} ${unit}<extra>${name}</extra>`,
   };

@@ -5,7 +5,7 @@ import {
   nodes as nodesOf,
   nodes,
   type Duration,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { leastFast, type FastSizes } from "../../../protocols/fast-paxos/index.ts";
 import { leaderlessLog, type LeaderlessLog } from "../../../protocols/leaderless-log/index.ts";
@@ -119,7 +119,7 @@ export function floodAnswers({ reigns, answers }: StaleReadSummary): FloodAnswer
  * Reports the violated property, the seed and the run's last events as text. Returns null if there was no
  * violation.
  */
-export function explainViolation<V extends Vocabulary, Summary>(
+export function explainViolation<V extends ProtocolTypes, Summary>(
   { run, trace }: Story<V, Summary>,
   lastLines = 25,
 ): string | null {

@@ -6,7 +6,7 @@ import {
   type NodeId,
   type Protocol,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { firstCome, type NaiveVote, type RepairedVote } from "../../../protocols/naive-votes/index.ts";
 import { paxosCommit } from "../../../protocols/paxos-commit/index.ts";
@@ -50,7 +50,7 @@ interface ParticipantOutcome {
 }
 
 /** The types that two-phase commit and Paxos Commit share. */
-export interface Committing extends Vocabulary {
+export interface Committing extends ProtocolTypes {
   readonly message: { readonly kind: string };
   readonly request: { readonly kind: "propose"; readonly value: string };
   readonly decision: { readonly outcome: "commit" | "abort"; readonly value: string };

@@ -1,5 +1,5 @@
 import { findHost } from "../show.ts";
-import { knobMime, tellKnob, valueOf, type Knob, type KnobValue, type KnobValues } from "./knob.ts";
+import { knobMime, formatKnob, valueOf, type Knob, type KnobValue, type KnobValues } from "./knob.ts";
 
 export interface KnobRange {
   readonly from: number;
@@ -29,7 +29,7 @@ export function knob(label: string, start: boolean): boolean;
 export function knob<const Choice extends string>(label: string, choices: readonly Choice[]): Choice;
 export function knob(label: string, values: KnobRange | boolean | readonly string[]): KnobValue {
   const created = createKnob(label, values);
-  findHost().publish({ [knobMime]: created, "text/plain": tellKnob(created) });
+  findHost().publish({ [knobMime]: created, "text/plain": formatKnob(created) });
   return valueOf(created, currentKnobValues());
 }
 

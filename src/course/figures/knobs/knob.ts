@@ -40,7 +40,7 @@ export function valueOf(knob: Knob, values: KnobValues): KnobValue {
 }
 
 /** Formats a knob's label and value: `crashed nodes: 3 of 5`. */
-export function tellKnob(knob: Knob, value: KnobValue = knob.start): string {
+export function formatKnob(knob: Knob, value: KnobValue = knob.start): string {
   if (knob.kind === "switch") return `${knob.label}: ${value === true ? "yes" : "no"}`;
   const unit = knob.kind === "number" && knob.unit !== "" ? ` ${knob.unit}` : "";
   return `${knob.label}: ${value}${unit}`;

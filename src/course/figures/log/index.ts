@@ -1,4 +1,4 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
 import type { LogFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
@@ -31,7 +31,7 @@ const maxSlots = 24;
  *
  * @throws RangeError if there are no slots from `options.from` to `options.to`.
  */
-export function logFigure<V extends Vocabulary, Command>(
+export function logFigure<V extends ProtocolTypes, Command>(
   trace: Trace<V>,
   options: LogOptions<V, Command>,
 ): LogFigure {

@@ -3,12 +3,12 @@ import {
   type Ballot,
   type QuorumSystem,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import type { LogLens } from "../../../protocols/properties/index.ts";
 
 /** How to read a protocol's log from a trace. */
-export interface LogReader<V extends Vocabulary, Command> {
+export interface LogReader<V extends ProtocolTypes, Command> {
   /** Extracts the log from a node's persisted state. */
   readonly disk: (persisted: V["persisted"]) => LogOnDisk<Command>;
   /** Extracts the log event, if any, from a node's `decide` effect. */
@@ -29,7 +29,7 @@ export interface LogEntry<Command> {
   readonly other?: string;
 }
 
-export interface LogOptions<V extends Vocabulary, Command> {
+export interface LogOptions<V extends ProtocolTypes, Command> {
   readonly see: LogReader<V, Command>;
   /** By default the protocol and its seed. */
   readonly title?: string;

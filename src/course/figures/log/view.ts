@@ -6,7 +6,7 @@ import {
   type Ballot,
   type NodeSet,
   type QuorumSystem,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
 import type { LogEntry, LogOnDisk, LogOptions, LogTerms, Moment, SlotSpan } from "./options.ts";
@@ -39,7 +39,7 @@ export interface LogPanel<Command> extends Moment {
 }
 
 /** Reads the logs at the given moments from a trace. */
-export function panelsOf<V extends Vocabulary, Command>(
+export function panelsOf<V extends ProtocolTypes, Command>(
   trace: Trace<V>,
   options: LogOptions<V, Command>,
 ): readonly LogPanel<Command>[] {

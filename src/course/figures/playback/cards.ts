@@ -1,10 +1,10 @@
 import { isFaultyState } from "../../../protocols/byzantine/index.ts";
-import { inWords, type Name, type Phrasebook, type Vocabulary } from "../../../protocols/core/index.ts";
+import { formatData, type Name, type Phrasebook, type ProtocolTypes } from "../../../protocols/core/index.ts";
 import { isRecord, shortened } from "../words.ts";
 import type { Fact, PlayerCard } from "./data.ts";
 
 /** A snapshot of a node between two steps. */
-export interface NodeSeen<V extends Vocabulary> {
+export interface NodeSnapshot<V extends ProtocolTypes> {
   readonly isUp: boolean;
   /** Null while the node is down, or if only its persisted state is known. */
   readonly state: V["state"] | null;
@@ -12,8 +12,8 @@ export interface NodeSeen<V extends Vocabulary> {
 }
 
 /** Builds the card that shows a node's state, using the protocol's own labels where it provides them. */
-export function cardOf<V extends Vocabulary>(
-  { isUp, state, disk }: NodeSeen<V>,
+export function cardOf<V extends ProtocolTypes>(
+  { isUp, state, disk }: NodeSnapshot<V>,
   { card }: Partial<Phrasebook<V>>,
   name: Name,
 ): PlayerCard {
@@ -26,7 +26,7 @@ export function cardOf<V extends Vocabulary>(
   };
 }
 
-function memoryFacts<V extends Vocabulary>(
+function memoryFacts<V extends ProtocolTypes>(
   state: V["state"],
   card: Phrasebook<V>["card"],
   name: Name,
@@ -50,7 +50,7 @@ function defaultFacts(data: unknown): Readonly<Record<string, string>> & { reado
 }
 
 const formatFact = (value: unknown): string =>
-  shortened(typeof value === "string" ? value : inWords(value), 60);
+  shortened(typeof value === "string" ? value : formatData(value), 60);
 
 /** `highestBallot` → `highest ballot`. */
 const splitCamelCase = (key: string): string =>

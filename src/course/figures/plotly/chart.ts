@@ -2,7 +2,7 @@ import type { Data, Layout } from "plotly.js";
 import type { Trace } from "../../../engine/sim/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
-import { neutralGrid, inkOnEither, translucent, okabeIto } from "../palette.ts";
+import { neutralGrid, neutralInk, translucent, okabeIto } from "../palette.ts";
 import { wrapText } from "../space-time/svg.ts";
 import { withExplanation } from "../words.ts";
 
@@ -84,7 +84,7 @@ const neutralAxis = { gridcolor: neutralGrid, zerolinecolor: neutralGrid, lineco
 /** A template that is readable on both light and dark pages, for hosts such as VS Code that define no colours. */
 const neutralTemplate: NonNullable<Layout["template"]> = {
   layout: {
-    font: { family: "system-ui, sans-serif", size: 13, color: inkOnEither },
+    font: { family: "system-ui, sans-serif", size: 13, color: neutralInk },
     hoverlabel: { bgcolor: "#20262e", bordercolor: "#4a535e", font: { color: "#f3f5f7" } },
     xaxis: neutralAxis,
     yaxis: neutralAxis,

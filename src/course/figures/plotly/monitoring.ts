@@ -43,7 +43,7 @@ export function latencyHistogram(
   });
   return chart({
     title: options.title ?? `Latency of ${formatCount(distribution.count, "command")}`,
-    alt: `Histogram with a logarithmic time axis. ${tellLatencies("All commands", distribution)}`,
+    alt: `Histogram with a logarithmic time axis. ${describeLatencies("All commands", distribution)}`,
     data: [
       {
         type: "bar",
@@ -96,7 +96,7 @@ export function requireLatencies({ count }: Distribution, name: string): void {
   if (count === 0) throw new RangeError(`There is no latency to draw: ${name} is empty.`);
 }
 
-export const tellLatencies = (name: string, { count: total, p50, p90, p99, max }: Distribution): string =>
+export const describeLatencies = (name: string, { count: total, p50, p90, p99, max }: Distribution): string =>
   `${name}: ${formatCount(total, "command")}; half of them within ${formatDuration(p50)}, 90 % within ${formatDuration(p90)}, ` +
   `99 % within ${formatDuration(p99)}, the slowest after ${formatDuration(max)}.`;
 

@@ -1,17 +1,17 @@
-import { formatDuration, sameData, type NodeId, type Vocabulary } from "../../../protocols/core/index.ts";
+import { formatDuration, sameData, type NodeId, type ProtocolTypes } from "../../../protocols/core/index.ts";
 import type { Trace, Changed } from "../../../engine/sim/index.ts";
 import type { Words } from "../words.ts";
 import { formatList } from "../../../text/index.ts";
 
-type ChangedMessage = Extract<Changed<Vocabulary>, { message: unknown }>;
+type ChangedMessage = Extract<Changed<ProtocolTypes>, { message: unknown }>;
 
 /** Describes the reader's edits to a run, one sentence each. Only the last edit of each message counts. */
-export function tellChanges(
-  changed: readonly Changed<Vocabulary>[],
+export function describeChanges(
+  changed: readonly Changed<ProtocolTypes>[],
   names: readonly string[],
   words: Words,
 ): readonly string[] {
-  const isSame = (change: Changed<Vocabulary>, other: ChangedMessage): boolean =>
+  const isSame = (change: Changed<ProtocolTypes>, other: ChangedMessage): boolean =>
     "message" in change &&
     change.from === other.from &&
     change.to === other.to &&
@@ -31,7 +31,7 @@ export function tellChanges(
  * Says which nodes decide which value after the edits, compared with the original run. Returns null if no node decides
  * (the trace then has its own explanation) or if a node decides several values, as in a replicated log.
  */
-export function tellResult(before: Trace, after: Trace, words: Words): string | null {
+export function describeResult(before: Trace, after: Trace, words: Words): string | null {
   const [earlier, now] = [decisionsIn(before, words), decisionsIn(after, words)];
   if (now === null || earlier === null || now.size === 0) return null;
   const values = [...new Set(now.values())];

@@ -31,8 +31,6 @@ export const line = (className: string, x1: number, y1: number, x2: number, y2: 
 /** A native SVG tooltip, which the diagram's script replaces with a larger one that appears at once. */
 export const tip = (content: string): string => `<title>${escapeXml(content)}</title>`;
 
-export { escapeXml };
-
 /** Tenths of a pixel are enough. */
 export const round = (value: number): number => Math.round(value * 10) / 10;
 

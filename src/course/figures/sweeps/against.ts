@@ -1,17 +1,17 @@
 import type { Data } from "plotly.js";
 import type { Against, Measures, Point, PowerLaw, Sweep, Value } from "../../experiments/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
-import { inkOnEither, styleIndices } from "../palette.ts";
+import { neutralInk, styleIndices } from "../palette.ts";
 import { chart, withNote, panels } from "../plotly/chart.ts";
 import { wrapText } from "../space-time/svg.ts";
 import {
-  drawable,
+  requireDrawable,
   estimateOf,
   seriesOf,
-  valueInWords,
+  formatParameter,
   withUnit,
   type EstimateName,
-  tellSeries,
+  describeSeries,
   bars,
   line,
   maxErrorBars,
@@ -68,10 +68,10 @@ function plotAgainst(
 ): PlotlyFigure {
   const { x, y, by, estimate = "mean", words = {}, expected, laws = [] } = options;
   const names = typeof y === "string" ? [y] : y;
-  drawable(sweep, by === undefined ? [x] : [x, by], names, kind === "lines");
-  const nameOf = options.names ?? ((value: Value) => valueInWords(by as string, value, words));
+  requireDrawable(sweep, by === undefined ? [x] : [x, by], names, kind === "lines");
+  const nameOf = options.names ?? ((value: Value) => formatParameter(by as string, value, words));
   const series = seriesOf(sweep, x, (name, value) =>
-    name === by ? nameOf(value) : valueInWords(name, value, words),
+    name === by ? nameOf(value) : formatParameter(name, value, words),
   );
   // Next to the expected values, a single line needs a name too.
   const only = expected === undefined ? "" : sweep.measures[names[0]!]!.title;
@@ -93,7 +93,7 @@ function plotAgainst(
   const xTitle = options.xScale === "log" && kind === "lines" ? `${xName}, logarithmic` : xName;
   return chart({
     title: options.title ?? `${names.map((name) => sweep.measures[name]!.title).join(", ")} by ${xName}`,
-    alt: tellSeries(sweep, series, names, estimate, { kind, x: xTitle }),
+    alt: describeSeries(sweep, series, names, estimate, { kind, x: xTitle }),
     data: [
       ...names.flatMap((name, panel) =>
         lines.flatMap((entry, index) =>
@@ -168,7 +168,7 @@ const dashes = ["dash", "dot", "dashdot", "longdash"] as const;
 
 function dashed({ name, at }: Expected, values: readonly number[], position = 0): Data {
   const x = values.toSorted((a, b) => a - b);
-  const line = { color: inkOnEither, width: 2, dash: dashes[position % dashes.length]! };
+  const line = { color: neutralInk, width: 2, dash: dashes[position % dashes.length]! };
   return {
     type: "scatter",
     mode: "lines",

@@ -9,7 +9,7 @@ import { table } from "../table.ts";
 import { percentile } from "../words.ts";
 import { formatCount } from "../../../text/index.ts";
 import { sweepBars, sweepLines, type AgainstOptions } from "./against.ts";
-import { drawable, valueInWords, varyingIn, withUnit, type ParameterLabels } from "./series.ts";
+import { requireDrawable, formatParameter, varyingIn, withUnit, type ParameterLabels } from "./series.ts";
 
 /**
  * Draws a sweep with the plot that its experiment specifies. If there is none, or its parameter has only one value
@@ -109,7 +109,7 @@ export function sweepDistribution<P extends Point, M extends Measures>(
 ): PlotlyFigure;
 export function sweepDistribution(sweep: Sweep, options: SpreadOptions<string, string>): PlotlyFigure {
   const { measure, by, xScale, title, words = {} } = options;
-  drawable(sweep, [by], [measure], false);
+  requireDrawable(sweep, [by], [measure], false);
   const samples = groupSamples(sweep, measure, words);
   const { title: measureTitle, unit } = sweep.measures[measure]!;
   const all = samples.flatMap(({ values }) => values);
@@ -145,7 +145,7 @@ function groupSamples(
 ): readonly Sample[] {
   const varying = varyingIn(parameters);
   const groups = groupedBy(runs, (run) =>
-    varying.map((name) => valueInWords(name, run.parameters[name]!, words)).join(", "),
+    varying.map((name) => formatParameter(name, run.parameters[name]!, words)).join(", "),
   );
   return [...groups].map(([name, runs]) => {
     const measured = runs.flatMap((run) => ("error" in run ? [] : [run.measures[measure] ?? null]));

@@ -42,9 +42,9 @@ export type ParameterLabels = Readonly<Record<string, ParameterWords | undefined
 export function seriesOf(
   sweep: Sweep,
   x: string,
-  inWords: (name: string, value: Value) => string,
+  formatEstimate: (name: string, value: Value) => string,
 ): readonly Series[] {
-  const nameOf = seriesNames(sweep, x, inWords);
+  const nameOf = seriesNames(sweep, x, formatEstimate);
   const groups = groupedBy(sweep.summary, ({ parameters }) => nameOf(parameters));
   return [...groups].map(([name, points]) => ({
     name,
@@ -56,10 +56,10 @@ export function seriesOf(
 export function seriesNames(
   { parameters }: Sweep,
   x: string,
-  inWords: (name: string, value: Value) => string,
+  formatEstimate: (name: string, value: Value) => string,
 ): (point: Point) => string {
   const varying = varyingIn(parameters).filter((name) => name !== x);
-  return (point) => varying.map((name) => inWords(name, point[name] as Value)).join(", ");
+  return (point) => varying.map((name) => formatEstimate(name, point[name] as Value)).join(", ");
 }
 
 /** Parameters with more than one value. */
@@ -68,7 +68,7 @@ export function varyingIn(parameters: Grid<Point>): readonly string[] {
 }
 
 /** Formats a parameter value for a legend: `election timeout 200 ms`. A string without a title is shown by itself. */
-export function valueInWords(name: string, value: Value, words: ParameterLabels): string {
+export function formatParameter(name: string, value: Value, words: ParameterLabels): string {
   const label = words[name];
   const title = label?.title ?? (typeof value === "string" ? "" : name);
   const shown = typeof value === "number" ? value.toLocaleString("en") : String(value);
@@ -81,7 +81,7 @@ export function withUnit({ title, unit = "" }: ParameterWords): string {
 }
 
 /** @throws RangeError if the sweep lacks one of these parameters or measures, or has no values for them. */
-export function drawable(
+export function requireDrawable(
   { experiment, parameters, measures, summary }: Sweep,
   drawnParameters: readonly string[],
   drawnMeasures: readonly string[],
@@ -110,7 +110,7 @@ function requireKnown(prefix: string, name: string, known: object): void {
 }
 
 /** The chart's alt text. It lists every bar, or the first, last and highest point of each line. */
-export function tellSeries(
+export function describeSeries(
   sweep: Sweep,
   series: readonly Series[],
   names: readonly string[],
@@ -126,7 +126,7 @@ export function tellSeries(
       });
       const suffix = entry.name === "" ? "" : `, ${entry.name}`;
       const listed = kind === "bars" ? known : known.filter((point) => isNotable(point, known));
-      const at = listed.map(({ x, estimate }) => `${inWords(estimate)} at ${x}`).join("; ");
+      const at = listed.map(({ x, estimate }) => `${formatEstimate(estimate)} at ${x}`).join("; ");
       return `${withUnit(measures[name]!)}${suffix}: ${at === "" ? "never measured" : at}.`;
     }),
   );
@@ -143,7 +143,7 @@ function isNotable<T extends { readonly estimate: Estimate }>(point: T, all: rea
 }
 
 /** `12.3 [11.8, 12.9]`: the estimate with its interval. */
-export function inWords({ value, low, high }: Estimate): string {
+export function formatEstimate({ value, low, high }: Estimate): string {
   return `${short(value)} [${short(low)}, ${short(high)}]`;
 }
 
@@ -270,5 +270,5 @@ function hover({ measures }: SeriesPoint, name: string, which: EstimateName): st
   const runs = summary.count + summary.absent;
   if (estimate === null) return `no value in any of ${runs} runs`;
   const some = summary.absent === 0 ? "" : `, in ${summary.count} of ${runs} runs`;
-  return `${inWords(estimate)}${some}`;
+  return `${formatEstimate(estimate)}${some}`;
 }

@@ -13,7 +13,7 @@ import {
   nodes as nodesOf,
   nodes,
   type NodeId,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { plainMajority, type NaiveVote } from "../../../protocols/naive-votes/index.ts";
 import { agreement, among } from "../../../protocols/properties/index.ts";
@@ -144,7 +144,7 @@ export interface FoundViolation {
  * Finds the shortest counterexample in a model and replays it in the simulator. Returns null if there is none
  * within the model's bounds.
  */
-export function shortestStory<V extends Vocabulary>(
+export function shortestStory<V extends ProtocolTypes>(
   title: string,
   model: Model<V> & { readonly nodes: readonly string[] },
 ): Story<V, FoundViolation> | null {

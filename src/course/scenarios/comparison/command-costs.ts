@@ -4,7 +4,7 @@ import {
   type Duration,
   type NodeId,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import type { TraceEvent } from "../../../engine/sim/index.ts";
 import { WireMeter } from "../../../engine/wire/index.ts";
@@ -57,7 +57,7 @@ const requestTimes: readonly Time[] = Array.from(
 const endsAt: Time = startsAt + (commands + 1) * interval;
 
 /** Subtracts an idle run from runs with the same seed whose commands go to the leader or to a follower. */
-export function measureCommandCosts<V extends Vocabulary>(
+export function measureCommandCosts<V extends ProtocolTypes>(
   system: CounterSystem<V>,
   nodes: number,
   { seed }: CalmOptions,
@@ -80,7 +80,7 @@ export function measureCommandCosts<V extends Vocabulary>(
   };
 }
 
-function measuredRun<V extends Vocabulary>(
+function measuredRun<V extends ProtocolTypes>(
   system: CounterSystem<V>,
   nodes: number,
   seed: number,
@@ -115,7 +115,7 @@ function measuredRun<V extends Vocabulary>(
 }
 
 /** Tracks the clients of a replicated counter, each of which increments it once. */
-export function watchClients<V extends Vocabulary>({ lens, sessions }: CounterSystem<V>) {
+export function watchClients<V extends ProtocolTypes>({ lens, sessions }: CounterSystem<V>) {
   const askedAt = new Map<number, Time>();
   /** The counter value that was returned to each client. */
   const sums = new Map<number, number>();

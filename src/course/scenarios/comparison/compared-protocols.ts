@@ -4,7 +4,7 @@ import {
   milliseconds,
   nodes,
   type Duration,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import type { LogLens } from "../../../protocols/properties/index.ts";
 import {
@@ -38,12 +38,12 @@ export interface ProtocolDescription {
 }
 
 /** A protocol to compare. */
-export interface ProtocolEntry<V extends Vocabulary> extends ProtocolDescription {
+export interface ProtocolEntry<V extends ProtocolTypes> extends ProtocolDescription {
   readonly system: (nodes: number, timing: CommonTiming) => ComparedSystem<V>;
 }
 
 /** The protocol, replicating a counter. */
-export interface ComparedSystem<V extends Vocabulary> extends Omit<CounterSystem<V>, "properties"> {
+export interface ComparedSystem<V extends ProtocolTypes> extends Omit<CounterSystem<V>, "properties"> {
   readonly logEventIn: LogLens<V>;
   /** The part of the log that nodes keep on disk, if any. */
   readonly onDisk?: DiskLens<V>;
@@ -66,7 +66,7 @@ export interface ComparedProtocol extends ProtocolDescription {
   readonly within: <T>(
     nodes: number,
     timing: CommonTiming,
-    use: <V extends Vocabulary>(system: ComparedSystem<V>) => T,
+    use: <V extends ProtocolTypes>(system: ComparedSystem<V>) => T,
   ) => T;
 }
 
@@ -92,7 +92,7 @@ export const commonTiming: CommonTiming = {
   retry: milliseconds(300),
 };
 
-export function comparedProtocol<V extends Vocabulary>(entry: ProtocolEntry<V>): ComparedProtocol {
+export function comparedProtocol<V extends ProtocolTypes>(entry: ProtocolEntry<V>): ComparedProtocol {
   const { system, ...description } = entry;
   const { nodesFor } = description;
   const buildSystem = (nodes: number): CounterSystem<V> => {

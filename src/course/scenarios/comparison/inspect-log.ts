@@ -5,7 +5,7 @@ import {
   type Ballot,
   type NodeId,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import type { LogLens } from "../../../protocols/properties/index.ts";
 import { calmNetwork, type TraceEvent } from "../../../engine/sim/index.ts";
@@ -14,7 +14,7 @@ import { watchClients } from "./command-costs.ts";
 import { opening } from "./schedule.ts";
 
 /** The log on a node's disk; slots below `start` have been truncated. */
-export type DiskLens<V extends Vocabulary> = (persisted: V["persisted"]) => {
+export type DiskLens<V extends ProtocolTypes> = (persisted: V["persisted"]) => {
   readonly start: number;
   readonly entries: readonly { readonly slot: number }[];
 };
@@ -33,7 +33,10 @@ export interface CloserLook {
   readonly overtaken: number;
 }
 
-type Lenses<V extends Vocabulary> = { readonly logEventIn: LogLens<V>; readonly onDisk: DiskLens<V> | null };
+type Lenses<V extends ProtocolTypes> = {
+  readonly logEventIn: LogLens<V>;
+  readonly onDisk: DiskLens<V> | null;
+};
 
 const crashAt: Time = opening + milliseconds(500);
 const endsAt: Time = crashAt + seconds(2);
@@ -43,7 +46,7 @@ const endsAt: Time = crashAt + seconds(2);
  * without an answer try the next node, in the same order. Messages between two nodes arrive in order, so only
  * the crashed leader's proposals can break the order.
  */
-export function inspectLog<V extends Vocabulary>(
+export function inspectLog<V extends ProtocolTypes>(
   system: CounterSystem<V>,
   nodes: number,
   seed: number,
@@ -101,7 +104,7 @@ function overtaken(results: ReadonlyMap<number, number>): number {
 }
 
 /** Tracks the logs on disk, looking for holes and for leaders elected with an incomplete log. */
-function watchLogs<V extends Vocabulary>({ lens }: CounterSystem<V>, { logEventIn, onDisk }: Lenses<V>) {
+function watchLogs<V extends ProtocolTypes>({ lens }: CounterSystem<V>, { logEventIn, onDisk }: Lenses<V>) {
   type Log = ReturnType<DiskLens<V>>;
   const logs = new Map<NodeId, Log>();
   const executed = new Set<number>();

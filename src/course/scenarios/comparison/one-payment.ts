@@ -6,7 +6,7 @@ import {
   type NodeId,
   type Protocol,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { multiPaxos } from "../../../protocols/multi-paxos/index.ts";
 import { raft } from "../../../protocols/raft/index.ts";
@@ -20,7 +20,7 @@ import { constantNetwork, outage, submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
 
 /** The types that the compared protocols share. All of them accept `execute` requests. */
-interface ReplicationTypes extends Vocabulary {
+interface ReplicationTypes extends ProtocolTypes {
   readonly message: { readonly kind: string };
   readonly decision: { readonly kind: string };
 }

@@ -4,10 +4,10 @@ import {
   type Duration,
   type NodeId,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { distributionOf, type Distribution, type Meter } from "../../../engine/monitoring/index.ts";
-import { calmNetwork, type Spell } from "../../../engine/sim/index.ts";
+import { calmNetwork, type NetworkPeriod } from "../../../engine/sim/index.ts";
 import {
   crashAndRestart,
   runWithClients,
@@ -71,7 +71,7 @@ const clientTimeout: Duration = milliseconds(500);
 /** How long the run continues after the last request. */
 const grace: Duration = milliseconds(1_500);
 
-export function runTrial<V extends Vocabulary>(
+export function runTrial<V extends ProtocolTypes>(
   system: CounterSystem<V>,
   nodes: number,
   { schedule, seed, rate = 100 }: TrialOptions,
@@ -124,7 +124,7 @@ export function runTrial<V extends Vocabulary>(
 }
 
 /** The group of nodes that a schedule applies to. */
-interface FaultTarget<V extends Vocabulary> {
+interface FaultTarget<V extends ProtocolTypes> {
   readonly nodes: number;
   readonly clients: Clients<V>;
   readonly meter: Meter<V>;
@@ -133,7 +133,7 @@ interface FaultTarget<V extends Vocabulary> {
 }
 
 /** The link faults of a schedule. */
-function linkFaults({ troubles }: FaultSchedule): readonly Spell[] {
+function linkFaults({ troubles }: FaultSchedule): readonly NetworkPeriod[] {
   return troubles.flatMap((fault) => {
     if (fault.kind !== "bad links") return [];
     const { from, to, loss, duplication } = fault;
@@ -147,7 +147,7 @@ function linkFaults({ troubles }: FaultSchedule): readonly Spell[] {
  *
  * @throws RangeError if the cluster is too small for the fault.
  */
-function nodeFault<V extends Vocabulary>(
+function nodeFault<V extends ProtocolTypes>(
   fault: ScheduledFault,
   label: string,
   { nodes, clients, meter, victimsOf }: FaultTarget<V>,

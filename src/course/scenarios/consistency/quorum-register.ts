@@ -5,7 +5,7 @@ import {
   unchanged,
   type NodeId,
   type Protocol,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import {
   checkLinearizability,
@@ -130,7 +130,7 @@ export function quorumRegister(options: RegisterOptions): Protocol<QuorumRegiste
 const newer = (a: Versioned, b: Versioned): Versioned => (b.version > a.version ? b : a);
 
 /** A protocol whose nodes handle one request at a time and report its result as a decision. */
-interface RequestResponse extends Vocabulary {
+interface RequestResponse extends ProtocolTypes {
   readonly decision: { readonly result: unknown };
 }
 

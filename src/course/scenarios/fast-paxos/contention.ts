@@ -10,7 +10,7 @@ import {
   type NodeId,
   type NodeSet,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import {
   fastFlexible,
@@ -178,7 +178,7 @@ export interface FirstDecision {
 }
 
 /** Finds the first decision by any node in `among`, or returns null if there is none. */
-export function firstDecision<V extends Vocabulary>(
+export function firstDecision<V extends ProtocolTypes>(
   trace: Trace<V>,
   among: readonly NodeId[],
 ): FirstDecision | null {

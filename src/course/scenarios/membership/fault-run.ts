@@ -6,7 +6,7 @@ import {
   type Duration,
   type NodeId,
   type Random,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import {
   directly,
@@ -77,7 +77,7 @@ export const bmcMovingStorm: Scenario<MovingStormOptions, WardLog, MovingStormSu
 });
 
 /** A protocol that accepts reconfigurations. */
-type Reconfigurable = Vocabulary & { readonly request: Reconfigure | { readonly kind: string } };
+type Reconfigurable = ProtocolTypes & { readonly request: Reconfigure | { readonly kind: string } };
 
 export interface RandomReconfigurationOptions {
   readonly everybody: readonly NodeId[];

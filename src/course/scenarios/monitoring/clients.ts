@@ -7,9 +7,9 @@ import {
   type Property,
   type Protocol,
   type QuorumSystem,
-  type Service,
+  type StateMachine,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
   markPure,
 } from "../../../protocols/core/index.ts";
 import {
@@ -37,14 +37,14 @@ import {
 } from "../../../engine/sim/index.ts";
 
 /** A counter: each command adds a number, so the sum shows how many were executed. */
-export const counter: Service<number, number, number> = markPure({
+export const counter: StateMachine<number, number, number> = markPure({
   name: "tally",
   initial: 0,
   apply: (sum, amount) => ({ state: sum + amount, result: sum + amount }),
 });
 
 /** A replicated counter with its safety properties and its monitoring. */
-export interface CounterSystem<V extends Vocabulary> {
+export interface CounterSystem<V extends ProtocolTypes> {
   readonly protocol: Protocol<V>;
   readonly properties: readonly Property<V>[];
   readonly lens: MonitoringLens<V>;
@@ -52,7 +52,7 @@ export interface CounterSystem<V extends Vocabulary> {
 }
 
 /** Converts between client commands and the protocol's own requests and decisions. */
-export interface CounterSessions<V extends Vocabulary> {
+export interface CounterSessions<V extends ProtocolTypes> {
   readonly ask: (command: Execute<number>) => V["request"];
   readonly answered: SessionLens<V, number, number>["answered"];
 }
@@ -63,7 +63,7 @@ export const counterSessions = <Answered>({ answered }: { readonly answered: Ans
   answered,
 });
 
-export function withSafetyProperties<V extends Vocabulary>(
+export function withSafetyProperties<V extends ProtocolTypes>(
   logEventIn: LogLens<V>,
   system: Omit<CounterSystem<V>, "properties">,
 ): CounterSystem<V> {
@@ -98,7 +98,7 @@ export function counterSystem({ nodes: count, ...options }: CounterOptions): Cou
 }
 
 /** Actions that are chosen when their time comes, because they depend on earlier events. */
-export interface Moment<V extends Vocabulary> {
+export interface Moment<V extends ProtocolTypes> {
   readonly at: Time;
   readonly actions: (at: Time) => readonly Scheduled<V>["action"][];
 }
@@ -117,7 +117,7 @@ interface PendingRequest {
  * An open workload: clients send one command each, at a steady rate. A client whose node is down, or crashes
  * before it answers, tries the next node.
  */
-export class Clients<V extends Vocabulary> {
+export class Clients<V extends ProtocolTypes> {
   readonly #nodes: number;
   readonly #sessions: CounterSessions<V>;
   /** Each client's outstanding request. */
@@ -186,13 +186,15 @@ export class Clients<V extends Vocabulary> {
 }
 
 /** A schedule that is computed while the simulation runs. */
-export function* lazySchedule<V extends Vocabulary>(moments: readonly Moment<V>[]): Generator<Scheduled<V>> {
+export function* lazySchedule<V extends ProtocolTypes>(
+  moments: readonly Moment<V>[],
+): Generator<Scheduled<V>> {
   for (const { at, actions } of moments.toSorted((a, b) => a.at - b.at)) {
     for (const action of actions(at)) yield { at, action };
   }
 }
 
-interface RunOptions<V extends Vocabulary> {
+interface RunOptions<V extends ProtocolTypes> {
   readonly nodes: number;
   readonly seed: number;
   readonly network: Network;
@@ -206,7 +208,7 @@ interface RunOptions<V extends Vocabulary> {
 }
 
 /** Runs a replicated counter with clients and metrics. */
-export function runWithClients<V extends Vocabulary>(
+export function runWithClients<V extends ProtocolTypes>(
   { protocol, properties, lens, sessions }: CounterSystem<V>,
   { nodes, seed, network, endsAt, repairedBy = endsAt, trace, story, observer }: RunOptions<V>,
 ): { readonly run: Run<V>; readonly metrics: Metrics } {
@@ -240,7 +242,7 @@ export interface Outage {
 }
 
 /** The crash and the restart; clients of the crashed nodes soon try another one. */
-export function crashAndRestart<V extends Vocabulary>(
+export function crashAndRestart<V extends ProtocolTypes>(
   { at, restartAt, victims }: Outage,
   clients: Clients<V>,
 ): readonly Moment<V>[] {

@@ -5,7 +5,7 @@ import {
   type Input,
   type NodeId,
   type Protocol,
-  type Service,
+  type StateMachine,
   type Transition,
 } from "../../../protocols/core/index.ts";
 import { appliedInOrder, logAgreement } from "../../../protocols/properties/index.ts";
@@ -16,7 +16,7 @@ import {
   logEventIn,
   raftSafety,
   type Configuration,
-  type Durable,
+  type PersistentState,
   type Log,
   type Raft,
 } from "../../../protocols/raft/index.ts";
@@ -26,9 +26,9 @@ export type Journal = Raft<readonly string[], string, number>;
 
 export type JournalRules = NonNullable<Configuration<readonly string[], string, number>["rules"]>;
 
-export type JournalDisk = Durable<readonly string[], string, number>;
+export type JournalDisk = PersistentState<readonly string[], string, number>;
 
-export const journal: Service<readonly string[], string, number> = {
+export const journal: StateMachine<readonly string[], string, number> = {
   name: "journal",
   initial: [],
   apply: (lines, line) => ({ state: [...lines, line], result: lines.length + 1 }),
@@ -73,7 +73,7 @@ export function termsOf(disk: JournalDisk | null): readonly number[] {
 /** Wraps the protocol so that node i first starts from `disks[i]`. */
 export function withInitialDisks<S, C, R>(
   protocol: Protocol<Raft<S, C, R>>,
-  disks: readonly Durable<S, C, R>[],
+  disks: readonly PersistentState<S, C, R>[],
 ): Protocol<Raft<S, C, R>> {
   type V = Raft<S, C, R>;
   return {

@@ -5,7 +5,7 @@ import {
   type NodeId,
   type Random,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import type { Read } from "../../../protocols/multi-paxos/index.ts";
 import type { LedgerCommand } from "../../../protocols/services/index.ts";
@@ -166,7 +166,7 @@ export interface LeaseFaultPeriod {
  * short crashes, possibly of the leader itself. They are tuned for an election timeout (`patience`) of 150
  * ms.
  */
-export function leaseFaults<V extends Vocabulary>(
+export function leaseFaults<V extends ProtocolTypes>(
   leader: NodeId,
   everybody: readonly NodeId[],
   { from, until }: LeaseFaultPeriod,

@@ -8,7 +8,7 @@ import {
   type Time,
   type Model,
 } from "../../../protocols/core/index.ts";
-import { soundRules } from "../../../protocols/multi-paxos/index.ts";
+import { defaultRules } from "../../../protocols/multi-paxos/index.ts";
 import { decide, send, setTimer } from "../effects.ts";
 import type { WardRules } from "../multi-paxos/ward-log.ts";
 import { bandra, kurla } from "../wards.ts";
@@ -34,7 +34,7 @@ const drift = 0.25;
  * @param rules - Overrides of the Multi-Paxos lease rules.
  */
 export function leaseModel(rules: Pick<WardRules, "leaseFrom" | "leaseLength"> = {}): Model<LeaseProtocol> {
-  const { leaseFrom, leaseLength } = { ...soundRules(), ...rules };
+  const { leaseFrom, leaseLength } = { ...defaultRules(), ...rules };
   const protocol: Protocol<LeaseProtocol> = {
     name: "a lease",
     initial: () => ({ until: 0 }),

@@ -1,5 +1,5 @@
 import type { Duration, NodeId, QuorumSystem, Time } from "../../../protocols/core/index.ts";
-import { sessionsOf, soundRules, type Read } from "../../../protocols/multi-paxos/index.ts";
+import { sessionsOf, defaultRules, type Read } from "../../../protocols/multi-paxos/index.ts";
 import type { LedgerCommand, LedgerResult, LedgerState } from "../../../protocols/services/index.ts";
 import type { Run } from "../../../engine/sim/index.ts";
 import { linearizabilityProblem, type WardLog } from "../multi-paxos/ward-log.ts";
@@ -146,7 +146,7 @@ export interface LeaseTerms {
 export function leaseSpansIn({ trace }: Run<WardLog>, terms: LeaseTerms): LeaseSpans {
   const { patience: timeout, clockDrift, clockRates } = terms;
   const rate = (node: NodeId): number => clockRates[node] ?? 1;
-  const { leaseFrom, leaseLength } = soundRules();
+  const { leaseFrom, leaseLength } = defaultRules();
   const promises: LeaseSpan[] = [];
   const leases: LeaseSpan[] = [];
   const acknowledgedAt = new Map<NodeId, Map<NodeId, Time>>();

@@ -9,7 +9,7 @@ import {
   type Duration,
   type Protocol,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { multiPaxos, type Decision, type MultiPaxos } from "../../../protocols/multi-paxos/index.ts";
 import { isPacket, packed } from "../../../protocols/packets/index.ts";
@@ -92,7 +92,7 @@ type Result = string | null | boolean;
 export type StorePaxos = MultiPaxos<KeyValueState, KeyValueCommand, Result>;
 
 /** Multi-Paxos with a key-value store, with or without message packing. */
-type Store = Vocabulary & { readonly decision: Decision<KeyValueState, KeyValueCommand, Result> };
+type Store = ProtocolTypes & { readonly decision: Decision<KeyValueState, KeyValueCommand, Result> };
 
 /** Long enough that a busy leader is not suspected. */
 const electionTimeout = seconds(1);

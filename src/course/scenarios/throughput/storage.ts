@@ -1,5 +1,5 @@
 import { itemsFrom, seconds, type Duration, type Time } from "../../../protocols/core/index.ts";
-import type { Durable } from "../../../protocols/multi-paxos/index.ts";
+import type { PersistentState } from "../../../protocols/multi-paxos/index.ts";
 import type { KeyValueCommand, KeyValueState } from "../../../protocols/services/index.ts";
 import { simulate, type TraceEvent } from "../../../engine/sim/index.ts";
 import {
@@ -77,7 +77,7 @@ export function storage(options: Partial<StorageOptions> = {}): Storage {
   return { ...meter.reading, samples };
 }
 
-type Disk = Durable<KeyValueState, KeyValueCommand, string | null | boolean>;
+type Disk = PersistentState<KeyValueState, KeyValueCommand, string | null | boolean>;
 
 function sampleOf(disk: Disk, at: Time, encoding: Encoding): StorageSample {
   const { promised, log, logStart, chosenBelow: slots } = disk;

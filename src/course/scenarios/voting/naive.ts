@@ -4,7 +4,7 @@ import {
   nodes,
   seconds,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { plainMajority, type NaiveVote } from "../../../protocols/naive-votes/index.ts";
 import { twoPhaseCommit, type TwoPhaseCommit } from "../../../protocols/two-phase-commit/index.ts";
@@ -59,7 +59,7 @@ export const assembly = {
   summary: <V extends Voting>(run: Run<V>) => summariseVote(run, ({ value }) => value),
 };
 
-type Voting = Vocabulary & {
+type Voting = ProtocolTypes & {
   readonly message: { readonly kind: string };
   readonly decision: { readonly value: string };
 };
@@ -177,7 +177,7 @@ export const naiveTwoPhaseCommit: Scenario<
 });
 
 /** @param name - Gives the label under which a decision is counted. */
-export function summariseVote<V extends Vocabulary & { readonly message: { readonly kind: string } }>(
+export function summariseVote<V extends ProtocolTypes & { readonly message: { readonly kind: string } }>(
   run: Run<V>,
   name: (decision: V["decision"]) => string,
 ): VoteSummary {

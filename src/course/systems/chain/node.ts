@@ -7,9 +7,9 @@ import {
   type Effect,
   type NodeId,
   type Protocol,
-  type Service,
+  type StateMachine,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { decide, setTimer } from "../../scenarios/effects.ts";
 
@@ -26,7 +26,7 @@ export type Coins = Readonly<Record<string, string>>;
  * The first payment of a coin wins. Every payment of that coin returns its owner, so a double spend is
  * detectable.
  */
-export const coinService: Service<Coins, Payment, string> = {
+export const coinService: StateMachine<Coins, Payment, string> = {
   name: "coins",
   initial: {},
   apply(coins, { coin, to }) {
@@ -159,7 +159,7 @@ const nextSlot = ({ now }: Context, { slot }: Settings) => setTimer("slot", slot
  *
  * @param names - For each simulated node, the identity that it uses in the protocol.
  */
-export function withTwins<V extends Vocabulary>(
+export function withTwins<V extends ProtocolTypes>(
   protocol: Protocol<V>,
   names: readonly NodeId[],
 ): Protocol<V> {

@@ -10,7 +10,7 @@ import {
   type Input,
   type NodeId,
   type Protocol,
-  type Service,
+  type StateMachine,
   type StepResult,
 } from "../../../protocols/core/index.ts";
 import { multiPaxos } from "../../../protocols/multi-paxos/index.ts";
@@ -57,7 +57,7 @@ export interface CellOptions {
   readonly work: Duration;
   readonly ledger: LedgerRule;
   /** Default: {@link lockService}. */
-  readonly locks?: Service<Locks, LockCommand, LockResult>;
+  readonly locks?: StateMachine<Locks, LockCommand, LockResult>;
 }
 
 /** A Chubby cell usually has five replicas (section 2.2). */

@@ -1,5 +1,5 @@
 import type { Call, Caller, ClientServer, Leases, Reply } from "../client-server/index.ts";
-import type { NodeId, Service } from "../../../protocols/core/index.ts";
+import type { NodeId, StateMachine } from "../../../protocols/core/index.ts";
 
 /** The protocol types of the nodes around a Chubby cell: its clients and the ledger. */
 export interface Programs {
@@ -77,7 +77,7 @@ export type LockResult = Sequencer | null;
 /** For each lock name, its holder and the number of times that it has been acquired. */
 export type Locks = Readonly<Record<string, { readonly holder: NodeId | null; readonly generation: number }>>;
 
-export const lockService: Service<Locks, LockCommand, LockResult> = {
+export const lockService: StateMachine<Locks, LockCommand, LockResult> = {
   name: "locks",
   initial: {},
   apply(locks, command) {

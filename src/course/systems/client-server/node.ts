@@ -11,7 +11,7 @@ import {
   type Protocol,
   type Time,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
 import { decide, send, setTimer } from "../../scenarios/effects.ts";
@@ -95,7 +95,7 @@ const sendCall = <C>({ server, sequence }: Caller<C>, command: C): readonly Call
  *
  * Invariant: the replicated service changes only through the log. A front can read it and submit commands.
  */
-export function clientServer<S, C, F, P extends Vocabulary>(
+export function clientServer<S, C, F, P extends ProtocolTypes>(
   options: ClientServerOptions<S, C, F, P>,
 ): Protocol<ClientServer<S, F, P>> {
   const { servers, log, front, programs } = options;
@@ -115,7 +115,7 @@ export function clientServer<S, C, F, P extends Vocabulary>(
 const tick = "tick";
 
 /** Accumulates the state and effects of one server step, which may involve both the log and the front. */
-class ServerStep<S, C, F, P extends Vocabulary> {
+class ServerStep<S, C, F, P extends ProtocolTypes> {
   #state: ServerState<S, F>;
   readonly #context: Context;
   readonly #options: ClientServerOptions<S, C, F, P>;

@@ -1,10 +1,17 @@
-import type { Duration, NodeId, Protocol, Time, Vocabulary, Waiting } from "../../../protocols/core/index.ts";
+import type {
+  Duration,
+  NodeId,
+  Protocol,
+  Time,
+  ProtocolTypes,
+  Waiting,
+} from "../../../protocols/core/index.ts";
 
 /**
  * The protocol that the servers run: Multi-Paxos, Raft or Zab, replicating a service. Each keeps a copy of
  * the service, knows whether it leads, accepts `Execute` requests and announces `Answered` decisions.
  */
-export interface ReplicatedLog<S> extends Vocabulary {
+export interface ReplicatedLog<S> extends ProtocolTypes {
   readonly state: {
     readonly replica: { readonly service: S };
     readonly role: { readonly kind: string };
@@ -65,7 +72,7 @@ export interface FrontTurn<F, C, M, D> {
   readonly announce?: D;
 }
 
-export interface ClientServerOptions<S, C, F, P extends Vocabulary> {
+export interface ClientServerOptions<S, C, F, P extends ProtocolTypes> {
   /** The number of servers. They are the first nodes, and all others run `programs`. */
   readonly servers: number;
   readonly log: Protocol<ReplicatedLog<S>>;
@@ -86,7 +93,7 @@ export interface ServerState<S, F> {
  * The protocol types of the whole system. Traces also contain the log's own messages, whose types are omitted
  * because only the log reads them. The decisions are those of the programs and the fronts.
  */
-export interface ClientServer<S, F, P extends Vocabulary> {
+export interface ClientServer<S, F, P extends ProtocolTypes> {
   readonly state: ServerState<S, F> | P["state"];
   readonly message: P["message"];
   readonly request: P["request"];

@@ -6,7 +6,7 @@ import {
   type Input,
   type NodeId,
   type Protocol,
-  type Service,
+  type StateMachine,
   type StepResult,
 } from "../../../protocols/core/index.ts";
 import { raft } from "../../../protocols/raft/index.ts";
@@ -273,7 +273,7 @@ export type CatalogueCommand =
   /** A read that goes through the log. */
   | { readonly kind: "find" };
 
-export const catalogue: Service<Catalogue, CatalogueCommand, readonly NodeId[]> = {
+export const catalogue: StateMachine<Catalogue, CatalogueCommand, readonly NodeId[]> = {
   name: "catalogue",
   initial: {},
   apply(state, command) {

@@ -5,8 +5,8 @@ import {
   type Effect,
   type NodeId,
   type Protocol,
-  type Service,
-  type Vocabulary,
+  type StateMachine,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { raft } from "../../../protocols/raft/index.ts";
 import { send } from "../../scenarios/effects.ts";
@@ -82,7 +82,7 @@ export interface StoreResult {
 /**
  * The etcd key-value store, which gives each change a revision (etcd documentation, *Data model* and *API*).
  */
-export const store: Service<Store, StoreCommand, StoreResult> = {
+export const store: StateMachine<Store, StoreCommand, StoreResult> = {
   name: "keys and values",
   initial: { revision: 0, entries: {}, history: [] },
   apply(state, command) {
@@ -136,7 +136,7 @@ export interface Clients {
  * The protocol types of etcd's clients. In real Kubernetes the only client is the API server, which relays
  * for the rest.
  */
-export interface Programs extends Vocabulary {
+export interface Programs extends ProtocolTypes {
   readonly message: Message;
   readonly persisted: never;
   readonly timer: "watch" | "call";

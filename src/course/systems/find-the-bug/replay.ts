@@ -1,4 +1,4 @@
-import { formatBallot, inWords, type Script, type ScriptAction } from "../../../protocols/core/index.ts";
+import { formatBallot, formatData, type Script, type ScriptAction } from "../../../protocols/core/index.ts";
 import type { Tallies } from "../../../protocols/properties/index.ts";
 import { singleDecreePhrases } from "../../../protocols/single-decree/index.ts";
 import { apply, initialOutcome, type SystemState } from "../../../engine/check/index.ts";
@@ -178,6 +178,6 @@ function describeAcceptors({ suspect, state }: Replay): readonly string[] {
     if (listeners.includes(node)) return [];
     if (!isUp || nodeState === null) return [`${nodes[node]} is down`];
     const { promised, accepted } = nodeState.acceptor;
-    return [`${nodes[node]}: promised ${formatBallot(promised)}, accepted ${inWords(accepted)}`];
+    return [`${nodes[node]}: promised ${formatBallot(promised)}, accepted ${formatData(accepted)}`];
   });
 }

@@ -1,4 +1,4 @@
-import type { Service, Time } from "../../../protocols/core/index.ts";
+import type { StateMachine, Time } from "../../../protocols/core/index.ts";
 import type { Book, BookRules, Change, Order, Outcome, Vote } from "./book.ts";
 
 /** Moves money from one account to another, possibly in a different branch. */
@@ -97,7 +97,7 @@ export function orderFor(branch: number, { transfer, from, to, amount }: Transfe
 export function branchService(
   balances: Readonly<Record<string, number>>,
   rules: BookRules,
-): Service<BranchState, BranchCommand, BranchResult> {
+): StateMachine<BranchState, BranchCommand, BranchResult> {
   return {
     name: "branch of a bank",
     initial: { book: rules.opened(balances), lastTimestamp: 0, coordinated: {}, entries: [] },

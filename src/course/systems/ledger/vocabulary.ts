@@ -1,5 +1,5 @@
 import type { Duration, NodeId, Protocol } from "../../../protocols/core/index.ts";
-import type { Durable, MultiPaxos, NodeState } from "../../../protocols/multi-paxos/index.ts";
+import type { PersistentState, MultiPaxos, NodeState } from "../../../protocols/multi-paxos/index.ts";
 import type { GroupMessage } from "../shared.ts";
 import type { BookRules, Order } from "./book.ts";
 import type { BranchCommand, BranchResult, BranchState, Result, Transfer } from "./branch.ts";
@@ -12,7 +12,7 @@ export interface Ledger {
   readonly message: GroupMessage<BranchState, BranchCommand, BranchResult> | Question | Reply;
   /** May be submitted to any member of the paying branch, which coordinates the transfer. */
   readonly request: Transfer;
-  readonly persisted: Durable<BranchState, BranchCommand, BranchResult>;
+  readonly persisted: PersistentState<BranchState, BranchCommand, BranchResult>;
   readonly timer: Group["timer"] | "errands" | "commit wait";
   readonly decision: Settled | Refused;
 }

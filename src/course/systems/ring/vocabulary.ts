@@ -1,5 +1,12 @@
-import type { Context, Duration, NodeId, Protocol, Service, Time } from "../../../protocols/core/index.ts";
-import type { Durable, MultiPaxos, NodeState } from "../../../protocols/multi-paxos/index.ts";
+import type {
+  Context,
+  Duration,
+  NodeId,
+  Protocol,
+  StateMachine,
+  Time,
+} from "../../../protocols/core/index.ts";
+import type { PersistentState, MultiPaxos, NodeState } from "../../../protocols/multi-paxos/index.ts";
 import type { GroupMessage } from "../shared.ts";
 
 export type RingGroup = MultiPaxos<RingService, RingCommand, readonly NodeId[]>;
@@ -17,7 +24,7 @@ export interface Ring {
     | { readonly kind: "verdict"; readonly out: readonly NodeId[] };
   /** A string to write to the service, submitted at one of its replicas. */
   readonly request: string;
-  readonly persisted: Durable<RingService, RingCommand, readonly NodeId[]>;
+  readonly persisted: PersistentState<RingService, RingCommand, readonly NodeId[]>;
   readonly timer: RingGroup["timer"] | "ring";
   readonly decision: RingDecision;
 }
@@ -92,7 +99,7 @@ export interface RingService {
  * Arbitration: when two neighbours report each other, the first to report stays. The result lists the
  * expelled nodes.
  */
-export const ringService: Service<RingService, RingCommand, readonly NodeId[]> = {
+export const ringService: StateMachine<RingService, RingCommand, readonly NodeId[]> = {
   name: "ring with a notebook",
   initial: { out: [], texts: [] },
   apply(state, command) {

@@ -4,7 +4,7 @@ import {
   type Effect,
   type Input,
   type Protocol,
-  type Service,
+  type StateMachine,
   type StepResult,
 } from "../../../protocols/core/index.ts";
 import { raft } from "../../../protocols/raft/index.ts";
@@ -92,7 +92,7 @@ export interface Publish {
 }
 
 /** The control plane's store, which holds the latest configuration. Publishing returns the new version. */
-export const configurations: Service<Configuration, Publish, number> = {
+export const configurations: StateMachine<Configuration, Publish, number> = {
   name: "configurations",
   initial: { version: 0, route: "" },
   apply({ version: last }, { route }) {

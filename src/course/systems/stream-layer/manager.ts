@@ -11,7 +11,7 @@ import {
   type Protocol,
   type StepResult,
 } from "../../../protocols/core/index.ts";
-import { multiPaxos, type Durable } from "../../../protocols/multi-paxos/index.ts";
+import { multiPaxos, type PersistentState } from "../../../protocols/multi-paxos/index.ts";
 import { decide, send, setTimer } from "../../scenarios/effects.ts";
 import { isGroupTimer, stepOfGroup } from "../shared.ts";
 import { extentStep, writerStep } from "./data-path.ts";
@@ -73,7 +73,11 @@ export function streamLayer(configuration: StreamConfiguration): Protocol<Stream
 function managerStep(state: ManagerNode, input: Input<StreamLayer>, settings: ManagerContext): Result {
   switch (input.kind) {
     case "start": {
-      const persisted = input.persisted as Durable<ManagerState, ManagerCommand, ManagerResult> | null;
+      const persisted = input.persisted as PersistentState<
+        ManagerState,
+        ManagerCommand,
+        ManagerResult
+      > | null;
       return stepGroup(state, { kind: "start", persisted }, settings);
     }
     case "timer":

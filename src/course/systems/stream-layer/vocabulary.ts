@@ -1,5 +1,5 @@
-import type { NodeId, Service } from "../../../protocols/core/index.ts";
-import type { Durable, MultiPaxos, NodeState } from "../../../protocols/multi-paxos/index.ts";
+import type { NodeId, StateMachine } from "../../../protocols/core/index.ts";
+import type { PersistentState, MultiPaxos, NodeState } from "../../../protocols/multi-paxos/index.ts";
 import type { GroupMessage } from "../shared.ts";
 
 export type Managers = MultiPaxos<ManagerState, ManagerCommand, ManagerResult>;
@@ -17,7 +17,7 @@ export interface StreamLayer {
     | CopyMessage;
   /** Submitted to the writer: the string to append to its stream. */
   readonly request: string;
-  readonly persisted: Durable<ManagerState, ManagerCommand, ManagerResult> | Replicas;
+  readonly persisted: PersistentState<ManagerState, ManagerCommand, ManagerResult> | Replicas;
   readonly timer: Managers["timer"] | "patience" | "sealing" | "sync";
   readonly decision: Acknowledged | Sealed;
 }
@@ -181,7 +181,7 @@ const replicationFactor = 3;
 
 export function managerService(
   extentNodes: readonly NodeId[],
-): Service<ManagerState, ManagerCommand, ManagerResult> {
+): StateMachine<ManagerState, ManagerCommand, ManagerResult> {
   return {
     name: "stream manager",
     initial: {

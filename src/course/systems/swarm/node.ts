@@ -6,7 +6,7 @@ import {
   type Input,
   type NodeId,
   type Protocol,
-  type Service,
+  type StateMachine,
   type StepResult,
   type Time,
   type Transition,
@@ -83,7 +83,7 @@ export type PlanCommand =
   /** A read that goes through the log. */
   | { readonly kind: "list" };
 
-export const plans: Service<Plan, PlanCommand, Plan["tasks"]> = {
+export const plans: StateMachine<Plan, PlanCommand, Plan["tasks"]> = {
   name: "plan",
   initial: { wanted: 0, tasks: {} },
   apply(plan, command) {

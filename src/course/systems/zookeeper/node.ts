@@ -6,8 +6,8 @@ import {
   type Effect,
   type NodeId,
   type Protocol,
-  type Service,
-  type Vocabulary,
+  type StateMachine,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { zab } from "../../../protocols/zab/index.ts";
 import { send, setTimer } from "../../scenarios/effects.ts";
@@ -68,7 +68,7 @@ export type ZnodeCommand =
 export type ZnodeResult = string | null;
 
 /** ZooKeeper's data model, a tree of znodes (Hunt et al., 2010, section 2.1). */
-export const znodes: Service<Znodes, ZnodeCommand, ZnodeResult> = {
+export const znodes: StateMachine<Znodes, ZnodeCommand, ZnodeResult> = {
   name: "znodes",
   initial: { tree: {}, next: 0 },
   apply(state, command) {
@@ -121,7 +121,7 @@ export const zookeeperRoles = {
 export const servers = 3;
 
 /** The clients of ZooKeeper. */
-export interface Clients extends Vocabulary {
+export interface Clients extends ProtocolTypes {
   readonly message: Message;
   readonly persisted: never;
   readonly timer: "ping" | "call";

@@ -5,7 +5,7 @@ import {
   type Phrasebook,
   type Property,
   type Protocol,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { fastPaxosQuorums, type Report } from "../../../protocols/fast-paxos/index.ts";
 import { soundBatching } from "../../../protocols/leaderless-log/index.ts";
@@ -139,7 +139,7 @@ export async function quizVerdicts(): Promise<Readonly<Record<string, Verdict>>>
   };
 }
 
-async function checkSafety<V extends Vocabulary>(model: Model<V>): Promise<Verdict> {
+async function checkSafety<V extends ProtocolTypes>(model: Model<V>): Promise<Verdict> {
   const { outcome } = await verify(model, { onProgress: () => undefined });
   return outcome.kind === "held" ? "sound" : "unsafe";
 }

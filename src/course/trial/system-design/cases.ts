@@ -4,7 +4,7 @@ import {
   type Duration,
   type NodeId,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import type { Scheduled, TraceEvent } from "../../../engine/sim/index.ts";
 import type { ComparedSystem } from "../../scenarios/comparison/compared-protocols.ts";
@@ -129,7 +129,7 @@ const retryTimeout: Duration = milliseconds(600);
  * Customers send requests to the nearest machine. A write takes the next number from a counter, such as a
  * seat number, and a read returns the latest one.
  */
-export class Customers<V extends Vocabulary> {
+export class Customers<V extends ProtocolTypes> {
   readonly answers: Answer[] = [];
   readonly #places: readonly Place[];
   readonly #system: ComparedSystem<V>;

@@ -6,7 +6,7 @@ import {
   type Duration,
   type QuorumSystem,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { logEventIn } from "../../../protocols/multi-paxos/index.ts";
 import { mimeBundle, table, withDisplay } from "../../figures/index.ts";
@@ -42,7 +42,7 @@ export interface Design {
 /** Builds the designed system and passes it to `use`, along with a function that creates a read request. */
 export function withSystem<T>(
   { protocol, places, quorums, reads, patience: electionTimeout = 300 }: Design,
-  use: <V extends Vocabulary>(system: ComparedSystem<V>, read: (client: number) => V["request"]) => T,
+  use: <V extends ProtocolTypes>(system: ComparedSystem<V>, read: (client: number) => V["request"]) => T,
 ): T {
   const count = places.length;
   const timing = timingFor(protocol, places, milliseconds(electionTimeout));

@@ -4,7 +4,7 @@ import {
   type Duration,
   type NodeId,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { AlarmMonitor, distributionOf, Meter, quorumDistance } from "../../../engine/monitoring/index.ts";
 import { simulate, type Network, type Scheduled } from "../../../engine/sim/index.ts";
@@ -65,7 +65,7 @@ export function playNight(name: CaseName, design: Design): ShownNight {
   return first;
 }
 
-function play<V extends Vocabulary>(
+function play<V extends ProtocolTypes>(
   businessCase: Case,
   design: Design,
   system: ComparedSystem<V>,
@@ -133,7 +133,7 @@ function play<V extends Vocabulary>(
  *
  * @param woken - Receives the time of each page.
  */
-function onCall<V extends Vocabulary>(
+function onCall<V extends ProtocolTypes>(
   alarms: AlarmMonitor<V>,
   { dead, log }: Damage,
   woken: Time[],
@@ -167,10 +167,10 @@ interface Damage {
   readonly log: { at: Time; what: string }[];
 }
 
-type Actions<V extends Vocabulary> = readonly Scheduled<V>["action"][];
+type Actions<V extends ProtocolTypes> = readonly Scheduled<V>["action"][];
 
 /** The actions that start and end a fault. */
-function faultActions<V extends Vocabulary>(
+function faultActions<V extends ProtocolTypes>(
   { at, what }: SiteFault,
   sites: readonly Place[],
   leaderNow: () => NodeId,
@@ -206,7 +206,7 @@ function faultActions<V extends Vocabulary>(
 }
 
 /** Finds a seed for which node 0 is the first leader, falling back to 1. */
-function seedWhereFirstLeads<V extends Vocabulary>(
+function seedWhereFirstLeads<V extends ProtocolTypes>(
   { protocol, lens }: ComparedSystem<V>,
   places: readonly Place[],
 ): number {
@@ -226,7 +226,7 @@ function seedWhereFirstLeads<V extends Vocabulary>(
   return 1;
 }
 
-function every<V extends Vocabulary>(
+function every<V extends ProtocolTypes>(
   step: Duration,
   actions: (at: Time, index: number) => Actions<V>,
   until = closesAt,

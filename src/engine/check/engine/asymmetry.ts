@@ -1,6 +1,6 @@
-import { type Vocabulary, constraintOf } from "../../../protocols/core/index.ts";
+import { type ProtocolTypes, constraintOf } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
-import { shown } from "../plain-data.ts";
+import { formatValue } from "../plain-data.ts";
 import { SymmetryError, type StepFault } from "../step-fault.ts";
 import type { SearchTables } from "./search-tables.ts";
 import type { Renaming } from "./renaming.ts";
@@ -21,7 +21,7 @@ const advice =
   "or as the order of a list are not supported. Add the missing key to `idsUnder`, or leave symmetry out.";
 
 /** Builds the errors for steps, properties and predicates that do not commute with a swap of two nodes. */
-export class Asymmetry<V extends Vocabulary> {
+export class Asymmetry<V extends ProtocolTypes> {
   readonly #model: GuardedModel<V>;
   readonly #tables: SearchTables<V>;
   readonly #renaming: Renaming<V>;
@@ -69,7 +69,7 @@ export class Asymmetry<V extends Vocabulary> {
           "the calls in its memory. Leave the clients out of the symmetry.",
       );
     }
-    const remembers = (id: number): string => `remembers ${shown(monitors.memories(id)[at])}`;
+    const remembers = (id: number): string => `remembers ${formatValue(monitors.memories(id)[at])}`;
     return this.#error(swap, `after a step, "${name}" ${remembers(next)}`, `it ${remembers(mirrored)}`);
   }
 
@@ -80,7 +80,7 @@ export class Asymmetry<V extends Vocabulary> {
         ? `the constraint "${constraintOf(this.#model)!.name}"`
         : `the invariant "${invariant}"`;
     const states = (ids: Int32Array): string =>
-      shown(Array.from(ids, (id) => this.#tables.hosts.view(id).state));
+      formatValue(Array.from(ids, (id) => this.#tables.hosts.view(id).state));
     return new SymmetryError(
       `The checker cannot confirm model.symmetry: ${who} gives one answer when the nodes are in the states ${states(hosts)}, ` +
         `and another when they are permuted, in ${states(image)}. ${advice}`,
@@ -101,8 +101,8 @@ export class Asymmetry<V extends Vocabulary> {
   #step(host: number, event: number): string {
     const { hosts, events } = this.#tables;
     const { isUp, state, disk } = hosts.view(host);
-    const where = isUp ? ` in the state ${shown(state)}` : "";
-    return `node ${hosts.node[host]}${where} on ${shown(events.input(event, disk))}`;
+    const where = isUp ? ` in the state ${formatValue(state)}` : "";
+    return `node ${hosts.node[host]}${where} on ${formatValue(events.input(event, disk))}`;
   }
 
   /** Describes each aspect of a step's result, so that the first difference can be reported. */
@@ -112,13 +112,13 @@ export class Asymmetry<V extends Vocabulary> {
     const { state, disk, timers } = hosts.view(result.host);
     const sent = result.sent.map((id) => {
       const event = events.value(id);
-      return `${shown(event.kind === "message" ? event.message : event)} to node ${event.node}`;
+      return `${formatValue(event.kind === "message" ? event.message : event)} to node ${event.node}`;
     });
     return [
       "stays inside `within`",
-      `ends in the state ${shown(state)}`,
-      `ends with ${shown(disk)} on its disk`,
-      `ends with the timers ${shown(timers)}`,
+      `ends in the state ${formatValue(state)}`,
+      `ends with ${formatValue(disk)} on its disk`,
+      `ends with the timers ${formatValue(timers)}`,
       `sends ${sent.join(", ") || "nothing"}`,
       result.isAnswer ? "decides" : "does not decide",
       ...(this.#model.sometimes ?? []).map(

@@ -1,5 +1,5 @@
 import {
-  type Vocabulary,
+  type ProtocolTypes,
   type ClientRequest,
   type Model,
   faultsOf,
@@ -21,7 +21,7 @@ export interface Budget {
 }
 
 /** Interns budgets. A budget is the part of a state that records the remaining requests and faults. */
-export class Budgets<V extends Vocabulary> {
+export class Budgets<V extends ProtocolTypes> {
   readonly #requests: readonly ClientRequest<V>[];
   readonly #events: readonly number[];
   readonly #keepsOrder: boolean;

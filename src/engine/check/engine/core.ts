@@ -56,7 +56,7 @@ export class OutOfMemoryError extends Error {
   override readonly name = "OutOfMemoryError";
 }
 
-/** Posts a message to a worker thread, which passes it to {@link helpSearch}. */
+/** Posts a message to a worker thread, which passes it to {@link runHelperThread}. */
 export type Post = (message: HelperMessage) => void;
 
 /** A worker pool whose first thread may store the states of a search. The report is the same with or without it. */
@@ -82,7 +82,7 @@ export interface HelperMessage {
 export type Contract = HelperMessage;
 
 /** The main function of the helper thread. Returns the number of batches that it stored. */
-export function helpSearch({ module, memory }: HelperMessage): number {
+export function runHelperThread({ module, memory }: HelperMessage): number {
   const calls = instantiate(module, memory, () => ({}));
   try {
     // The loop is on this side because a WebAssembly function that never returns is never replaced by optimised code.

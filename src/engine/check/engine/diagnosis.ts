@@ -1,12 +1,12 @@
 import {
-  type Vocabulary,
+  type ProtocolTypes,
   constraintOf,
   faultsOf,
   namesOf,
   type Model,
 } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
-import { shown } from "../plain-data.ts";
+import { formatValue } from "../plain-data.ts";
 import type { SearchTables } from "./search-tables.ts";
 
 /** Statistics of an exhaustive search. */
@@ -17,7 +17,7 @@ interface SearchStatistics {
 }
 
 /** Finds the parts of the model that no run exercised, and describes each in a sentence. */
-export function findCoverageGaps<V extends Vocabulary>(
+export function findCoverageGaps<V extends ProtocolTypes>(
   model: GuardedModel<V>,
   tables: SearchTables<V>,
   { states, outside }: SearchStatistics,
@@ -39,12 +39,12 @@ export function findCoverageGaps<V extends Vocabulary>(
   ];
 }
 
-const hasNoProperties = <V extends Vocabulary>(model: GuardedModel<V>): boolean =>
+const hasNoProperties = <V extends ProtocolTypes>(model: GuardedModel<V>): boolean =>
   [model.properties, model.invariants, model.stepInvariants, model.eventually, model.sometimes].every(
     (list) => list === undefined || list.length === 0,
   );
 
-function unsubmittedRequests<V extends Vocabulary>(
+function unsubmittedRequests<V extends ProtocolTypes>(
   model: GuardedModel<V>,
   { budgets }: SearchTables<V>,
 ): readonly string[] {
@@ -57,12 +57,12 @@ function unsubmittedRequests<V extends Vocabulary>(
         : `; \`within\` ("${within.name}") excludes it`;
   return budgets.neverSubmitted.map((position) => {
     const { node, request } = requests[position]!;
-    return `The request ${shown(request)} to node ${node} was never submitted${reason}.`;
+    return `The request ${formatValue(request)} to node ${node} was never submitted${reason}.`;
   });
 }
 
 /** Crashes are always possible, whereas loss and duplication need at least one message. */
-function unusedFaults<V extends Vocabulary>(
+function unusedFaults<V extends ProtocolTypes>(
   model: GuardedModel<V>,
   { events }: SearchTables<V>,
 ): readonly string[] {
@@ -91,7 +91,7 @@ const maxKeys = 64;
  * @param spread a sample of states, spread evenly over the search.
  * @param cache the findings of earlier calls. A list is scanned again once its length has doubled.
  */
-export function findUnboundedGrowth<V extends Vocabulary>(
+export function findUnboundedGrowth<V extends ProtocolTypes>(
   model: Model<V>,
   tables: SearchTables<V>,
   spread: readonly Int32Array[],
@@ -129,7 +129,7 @@ const maxLocals = 20_000;
  * The node states and messages that occur in real runs, in order of discovery. The host and event tables cannot be used
  * for this, because they also contain the over-approximation of the dead-message analysis.
  */
-function reachableValues<V extends Vocabulary>({
+function reachableValues<V extends ProtocolTypes>({
   hosts,
   events,
   locals,

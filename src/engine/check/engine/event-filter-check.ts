@@ -1,8 +1,8 @@
-import type { Observation, Property, Vocabulary } from "../../../protocols/core/index.ts";
+import type { Observation, Property, ProtocolTypes } from "../../../protocols/core/index.ts";
 import { canonicalText, equalsCopy } from "../canonical.ts";
 import type { GuardedProperty } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
-import { shown } from "../plain-data.ts";
+import { formatValue } from "../plain-data.ts";
 import { ModelFault } from "../step-fault.ts";
 import type { NodeObservation } from "./handler-cache.ts";
 import type { SearchTables } from "./search-tables.ts";
@@ -15,7 +15,7 @@ import type { SearchTables } from "./search-tables.ts";
  * @returns the assumptions on which the verdict depends.
  * @throws ModelFault if a property needs a hidden event.
  */
-export function checkEventFilters<V extends Vocabulary>(
+export function checkEventFilters<V extends ProtocolTypes>(
   properties: readonly GuardedProperty<V>[],
   { handlers, monitors }: SearchTables<V>,
   maxCalls: number,
@@ -34,7 +34,7 @@ export function checkEventFilters<V extends Vocabulary>(
   });
 }
 
-function checkProperty<V extends Vocabulary>(
+function checkProperty<V extends ProtocolTypes>(
   property: Property<V>,
   hidden: readonly NodeObservation<V>[],
   memories: readonly unknown[],
@@ -82,13 +82,15 @@ function checkProperty<V extends Vocabulary>(
 const { proxy: opaque, revoke } = Proxy.revocable({}, {});
 revoke();
 
-const ignoresAllObjects = <V extends Vocabulary>(property: Property<V>, seen: NodeObservation<V>): boolean =>
-  tryObserve(property, opaque, seen) === opaque;
+const ignoresAllObjects = <V extends ProtocolTypes>(
+  property: Property<V>,
+  seen: NodeObservation<V>,
+): boolean => tryObserve(property, opaque, seen) === opaque;
 
 /** The result of an `observe` that throws or returns nothing. */
 const failure = Symbol("failure");
 
-function tryObserve<V extends Vocabulary>(
+function tryObserve<V extends ProtocolTypes>(
   property: Property<V>,
   memory: unknown,
   { node, event }: NodeObservation<V>,
@@ -108,27 +110,30 @@ function tryObserve<V extends Vocabulary>(
  * it.
  * @throws ModelFault if the reaction to a hidden event shows that the property was meant to see it.
  */
-function requireFilter<V extends Vocabulary>(
+function requireFilter<V extends ProtocolTypes>(
   property: Property<V>,
   memory: unknown,
   seen: NodeObservation<V>,
   next: unknown,
 ): void {
   const { node, event } = seen;
-  const reaction = `\`observe\` ${next === failure ? "fails on" : "changes"} the memory ${shown(memory)}`;
+  const reaction = `\`observe\` ${next === failure ? "fails on" : "changes"} the memory ${formatValue(memory)}`;
   if (isWatched(property, event)) {
     throw new ModelFault(
-      `\`sees\` of "${property.name}" returns false for ${shown(event)} at node ${node}, but ${reaction} for it; make \`sees\` return true for this event.`,
+      `\`sees\` of "${property.name}" returns false for ${formatValue(event)} at node ${node}, but ${reaction} for it; make \`sees\` return true for this event.`,
     );
   }
   const unknown = { ...event, kind: "unknown" } as unknown as Observation<V>;
-  if (next === failure || shown(tryObserve(property, memory, { node, event: unknown })) === shown(next))
+  if (
+    next === failure ||
+    formatValue(tryObserve(property, memory, { node, event: unknown })) === formatValue(next)
+  )
     return;
   throw new ModelFault(
-    `\`watches\` of "${property.name}" leaves out "${event.kind}", but ${reaction} for ${shown(event)} at node ${node}; ` +
+    `\`watches\` of "${property.name}" leaves out "${event.kind}", but ${reaction} for ${formatValue(event)} at node ${node}; ` +
       `add "${event.kind}" to \`watches\`.`,
   );
 }
 
-const isWatched = <V extends Vocabulary>({ watches }: Property<V>, { kind }: Observation<V>): boolean =>
+const isWatched = <V extends ProtocolTypes>({ watches }: Property<V>, { kind }: Observation<V>): boolean =>
   watches?.includes(kind) !== false;

@@ -1,4 +1,4 @@
-import { type Vocabulary, namesOf, type Model } from "../../../protocols/core/index.ts";
+import { type ProtocolTypes, namesOf, type Model } from "../../../protocols/core/index.ts";
 import type { StateSource } from "../report.ts";
 import { Interner, IntList, PairMap, VectorTable } from "./collections.ts";
 import type { Event } from "./hosts.ts";
@@ -29,7 +29,7 @@ interface Component {
  * that component is erased from all of them.
  * @param sample a prefix of the search's states, in order of discovery.
  */
-export function findExplosionSources<V extends Vocabulary>(
+export function findExplosionSources<V extends ProtocolTypes>(
   model: Model<V>,
   tables: SearchTables<V>,
   sample: readonly Int32Array[],
@@ -70,7 +70,7 @@ export function findExplosionSources<V extends Vocabulary>(
 }
 
 /** Returns a function that counts how many of these states remain distinct without a component. */
-function distinctStateCounter<V extends Vocabulary>(
+function distinctStateCounter<V extends ProtocolTypes>(
   { nodes, monitorSlot, budgetSlot, events, locals, monitors }: SearchTables<V>,
   states: readonly Int32Array[],
   aspects: Aspects<V>,
@@ -115,7 +115,7 @@ function distinctStateCounter<V extends Vocabulary>(
 }
 
 /** The longest prefix of these states that fits the sample's limits. */
-function limitSample<V extends Vocabulary>(
+function limitSample<V extends ProtocolTypes>(
   { hosts, locals, nodes }: SearchTables<V>,
   states: readonly Int32Array[],
 ): readonly Int32Array[] {
@@ -136,7 +136,7 @@ function limitSample<V extends Vocabulary>(
  * The kinds of message to which no receiver ever replies, each with the aspects that it changes. Such a message is
  * either in flight or recorded at its receiver, so erasing only one of the two merges no states.
  */
-function unansweredKinds<V extends Vocabulary>(
+function unansweredKinds<V extends ProtocolTypes>(
   { events, locals, nodes, steps }: SearchTables<V>,
   states: readonly Int32Array[],
   aspects: Aspects<V>,
@@ -174,7 +174,7 @@ const fewerMessages = (kind: string): string =>
   "Send them to one node instead of all, or to a separate node that only receives and is listed in `listeners`.";
 
 /** Splits the sampled hosts into aspects: the disk, the timers, and each top-level field of the protocol state. */
-class Aspects<V extends Vocabulary> {
+class Aspects<V extends ProtocolTypes> {
   readonly #names: readonly string[];
   readonly #known = new Map<number, ReadonlyMap<string, number>>();
   readonly #ids = new Interner<unknown>();
@@ -243,7 +243,7 @@ class Aspects<V extends Vocabulary> {
 }
 
 /** The name by which messages are grouped: the message itself if it is a string, and otherwise its `kind`. */
-function kindOfMessage<V extends Vocabulary>(event: Event<V>): string {
+function kindOfMessage<V extends ProtocolTypes>(event: Event<V>): string {
   const message: unknown = event.kind === "message" ? event.message : null;
   if (typeof message === "string") return `“${message}”`;
   const { kind } = Object(message) as { readonly kind?: unknown };

@@ -1,15 +1,22 @@
-import type { Effect, Input, NodeId, Observation, Time, Vocabulary } from "../../../protocols/core/index.ts";
+import type {
+  Effect,
+  Input,
+  NodeId,
+  Observation,
+  Time,
+  ProtocolTypes,
+} from "../../../protocols/core/index.ts";
 import type { Events } from "./hosts.ts";
 import { type Interner, PairMap } from "./collections.ts";
 import type { Stepper } from "./stepper.ts";
 
-export interface NodeObservation<V extends Vocabulary> {
+export interface NodeObservation<V extends ProtocolTypes> {
   readonly node: NodeId;
   readonly event: Observation<V>;
 }
 
 /** One outcome of `step` for a state and an input. */
-export interface HandlerResult<V extends Vocabulary> {
+export interface HandlerResult<V extends ProtocolTypes> {
   readonly input: Input<V>;
   /** The id of the input at its node. */
   readonly inputId: number;
@@ -24,7 +31,7 @@ export interface HandlerResult<V extends Vocabulary> {
 }
 
 /** Memoises the protocol's `step`, so that it runs only once for each pair of state and input. */
-export class HandlerCache<V extends Vocabulary> {
+export class HandlerCache<V extends ProtocolTypes> {
   readonly states: Interner<V["state"]>;
   readonly disks: Interner<V["persisted"] | null>;
   readonly #effects: Interner<readonly Effect<V>[]>;

@@ -1,4 +1,4 @@
-import type { Input, NodeId, Vocabulary, NodeView } from "../../../protocols/core/index.ts";
+import type { Input, NodeId, ProtocolTypes, NodeView } from "../../../protocols/core/index.ts";
 import { Interner } from "./collections.ts";
 
 /** A host, with its protocol state and disk as interned ids. */
@@ -14,7 +14,7 @@ export interface NodeParts {
  * Interns hosts. A host is a snapshot of one node: whether it is up, its protocol state, its disk and its running
  * timers.
  */
-export class Hosts<V extends Vocabulary> {
+export class Hosts<V extends ProtocolTypes> {
   readonly states = new Interner<V["state"]>();
   readonly disks = new Interner<V["persisted"] | null>();
   readonly #events: Events<V>;
@@ -106,14 +106,14 @@ export interface Listeners {
 }
 
 /** An input at a particular node. A restart does not include the contents of the disk. */
-export type Event<V extends Vocabulary> =
+export type Event<V extends ProtocolTypes> =
   | { readonly kind: "message"; readonly node: NodeId; readonly from: NodeId; readonly message: V["message"] }
   | { readonly kind: "timer"; readonly node: NodeId; readonly timer: V["timer"] }
   | { readonly kind: "request"; readonly node: NodeId; readonly request: V["request"] }
   | { readonly kind: "restart"; readonly node: NodeId; readonly disk: "kept" | "lost" };
 
 /** Interns events. A message in flight is represented by the event of its delivery. */
-export class Events<V extends Vocabulary> {
+export class Events<V extends ProtocolTypes> {
   readonly #interner = new Interner<Event<V>>();
   readonly #nodes: number;
   /** The node of each event. */

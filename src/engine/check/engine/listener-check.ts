@@ -1,4 +1,4 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import { checkpoint } from "../interruption.ts";
 import { ModelFault } from "../step-fault.ts";
 import { PairMap } from "./collections.ts";
@@ -12,7 +12,10 @@ import type { SearchTables } from "./search-tables.ts";
  * the search reached by steps of other nodes followed by steps of listeners, so it suffices to try the swaps in those
  * states. Some of them may occur in no real run, which is why a false result does not prove the declaration wrong.
  */
-export function mayDelayListeners<V extends Vocabulary>({ monitors, listeners }: SearchTables<V>): boolean {
+export function mayDelayListeners<V extends ProtocolTypes>({
+  monitors,
+  listeners,
+}: SearchTables<V>): boolean {
   /** For each monitor state, the labels of the listeners' steps from it. */
   const ofListeners: number[][] = [];
   const ofOthers: (readonly [monitorState: number, label: number])[] = [];

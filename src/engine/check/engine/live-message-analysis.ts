@@ -1,4 +1,4 @@
-import { type NodeId, type Vocabulary, mayCrash, type Model } from "../../../protocols/core/index.ts";
+import { type NodeId, type ProtocolTypes, mayCrash, type Model } from "../../../protocols/core/index.ts";
 import { StepFault } from "../step-fault.ts";
 import type { Events, Hosts } from "./hosts.ts";
 import { LiveMessages } from "./live-messages.ts";
@@ -29,7 +29,7 @@ const maxPairs = 30_000;
  *
  * Invariant: it over-approximates. A dead message may be marked live, but a live one is never marked dead.
  */
-export class LiveMessageAnalysis<V extends Vocabulary> {
+export class LiveMessageAnalysis<V extends ProtocolTypes> {
   readonly #model: Model<V>;
   readonly #events: Events<V>;
   readonly #hosts: Hosts<V>;
@@ -156,7 +156,7 @@ export class LiveMessageAnalysis<V extends Vocabulary> {
  * Dead messages must be kept if a property or predicate could observe them, or if they block something: later messages
  * on a FIFO link, or timers that fire only when the network is quiet.
  */
-export const maySkipDeadMessages = <V extends Vocabulary>(model: Model<V>): boolean =>
+export const maySkipDeadMessages = <V extends ProtocolTypes>(model: Model<V>): boolean =>
   model.deadMessages !== "kept" &&
   model.network?.kind !== "fifo" &&
   model.timers !== "when quiet" &&

@@ -1,4 +1,4 @@
-import type { Effect, NodeId, Observation, Property, Vocabulary } from "../../../protocols/core/index.ts";
+import type { Effect, NodeId, Observation, Property, ProtocolTypes } from "../../../protocols/core/index.ts";
 import { hashOf, mix } from "../canonical.ts";
 import { observeAll, type Broken } from "../observe.ts";
 import type { HandlerResult, NodeObservation } from "./handler-cache.ts";
@@ -14,7 +14,7 @@ interface Label {
 }
 
 /** The transition caches of the monitors, in the form in which a saved search stores them. */
-export interface MonitorCache<V extends Vocabulary> {
+export interface MonitorCache<V extends ProtocolTypes> {
   /** For each property, its monitor states. */
   readonly parts: readonly (readonly unknown[])[];
   /** The combined monitor states, each as one index into `parts` per property. */
@@ -39,7 +39,7 @@ const isBroken = -2;
  *
  * Invariant: label 0 is the empty label, which leaves every monitor state unchanged.
  */
-export class Monitors<V extends Vocabulary> {
+export class Monitors<V extends ProtocolTypes> {
   readonly #properties: readonly Property<V>[];
   readonly #interners: readonly Interner<unknown>[];
   /** For each property, a map from (state, observation) to the next state. */
@@ -279,5 +279,5 @@ export class Monitors<V extends Vocabulary> {
   }
 }
 
-const watches = <V extends Vocabulary>({ watches }: Property<V>, event: Observation<V>): boolean =>
+const watches = <V extends ProtocolTypes>({ watches }: Property<V>, event: Observation<V>): boolean =>
   watches?.includes(event.kind) !== false;

@@ -1,9 +1,9 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import type { SearchTables } from "./search-tables.ts";
 import type { Renaming } from "./renaming.ts";
 
 /** Finds the canonical representative of a state's orbit under node permutations: the lexicographically smallest vector. */
-export class Orbits<V extends Vocabulary> {
+export class Orbits<V extends ProtocolTypes> {
   readonly #tables: SearchTables<V>;
   readonly #renaming: Renaming<V>;
   /** For each permutation and target slot, the slot from which the local state is taken. */

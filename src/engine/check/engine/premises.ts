@@ -1,8 +1,8 @@
-import { type Vocabulary, mayCrash, namesOf, type Model } from "../../../protocols/core/index.ts";
+import { type ProtocolTypes, mayCrash, namesOf, type Model } from "../../../protocols/core/index.ts";
 import { equalsCopy } from "../canonical.ts";
 import type { GuardedModel } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
-import { shown } from "../plain-data.ts";
+import { formatValue } from "../plain-data.ts";
 import { ModelFault } from "../step-fault.ts";
 import { muted } from "../surroundings.ts";
 import type { TimedSpace } from "../time/timed-space.ts";
@@ -15,13 +15,16 @@ import type { Reduction } from "./saved-format.ts";
  * The reductions known to be unsound for a model. A message to a listener blocks timers that fire `when quiet`, so it
  * cannot be postponed.
  */
-export const unsoundReductions = <V extends Vocabulary>({
+export const unsoundReductions = <V extends ProtocolTypes>({
   listeners = [],
   timers,
 }: Model<V>): readonly Reduction[] => (listeners.length > 0 && timers === "when quiet" ? ["listeners"] : []);
 
 /** An equivalent model that does not use these reductions. */
-export function without<V extends Vocabulary>(model: Model<V>, reductions: readonly Reduction[]): Model<V> {
+export function without<V extends ProtocolTypes>(
+  model: Model<V>,
+  reductions: readonly Reduction[],
+): Model<V> {
   const kept: Model<V> = reductions.includes("dead messages") ? { ...model, deadMessages: "kept" } : model;
   if (!reductions.includes("listeners")) return kept;
   const { listeners = [], crashes, ...rest } = kept;
@@ -50,7 +53,7 @@ interface SearchOutcome {
  * @throws StepFault if a step is not deterministic.
  * @throws ModelFault if a property is not deterministic, or needs an event that is hidden from it.
  */
-export function checkPremises<V extends Vocabulary>(
+export function checkPremises<V extends ProtocolTypes>(
   model: GuardedModel<V>,
   space: ProtocolSpace<V> | TimedSpace<V>,
   { isExhausted, violated, isWatched, isUnconfirmed }: SearchOutcome,
@@ -89,7 +92,7 @@ export function checkPremises<V extends Vocabulary>(
 }
 
 /** Recomputes every cached monitor transition, because the cache is valid only if the properties are deterministic. */
-function repeatObservations<V extends Vocabulary>(
+function repeatObservations<V extends ProtocolTypes>(
   { properties = [] }: GuardedModel<V>,
   { monitors }: SearchTables<V>,
 ): void {
@@ -103,7 +106,7 @@ function repeatObservations<V extends Vocabulary>(
       const next = entries[at + 2]!;
       if (next < 0 || equalsCopy(property.observe(values[entries[at]!], node, event), values[next])) continue;
       throw new ModelFault(
-        `The property "${property.name}" is not deterministic: it observed ${shown(event)} at node ${node} twice and returned different memories. ` +
+        `The property "${property.name}" is not deterministic: it observed ${formatValue(event)} at node ${node} twice and returned different memories. ` +
           "`observe` must depend on its arguments alone.",
       );
     }

@@ -1,4 +1,4 @@
-import type { ScriptAction, Vocabulary, Model, SystemState } from "../../../protocols/core/index.ts";
+import type { ScriptAction, ProtocolTypes, Model, SystemState } from "../../../protocols/core/index.ts";
 import { unlessInterrupted } from "../interruption.ts";
 import type { Core } from "./core.ts";
 import { SinkDecorator, type NumberedStep, type Sink, type Space } from "./space.ts";
@@ -15,7 +15,7 @@ const interruptedAnalysis =
  * The state space of a protocol with its network and faults. It implements the semantics of ../reference on interned
  * ids.
  */
-export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V>> {
+export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptAction<V>> {
   readonly tables: SearchTables<V>;
   /** Whether a predicate reads the messages in flight, so that even no-op messages must be delivered. */
   readonly seesMessages: boolean;
@@ -133,7 +133,7 @@ export class ProtocolSpace<V extends Vocabulary> implements Space<ScriptAction<V
 }
 
 /** A sink that evaluates the model's invariants in each successor. */
-class Invariants<V extends Vocabulary> extends SinkDecorator {
+class Invariants<V extends ProtocolTypes> extends SinkDecorator {
   readonly #space: ProtocolSpace<V>;
 
   constructor(space: ProtocolSpace<V>) {

@@ -1,4 +1,4 @@
-import type { ScriptAction, Vocabulary, Symmetry } from "../../../protocols/core/index.ts";
+import type { ScriptAction, ProtocolTypes, Symmetry } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import { uninterrupted } from "../interruption.ts";
 import { SymmetryError, StepFault } from "../step-fault.ts";
@@ -22,7 +22,7 @@ import { SymmetryCheck } from "./symmetry-check.ts";
  *
  * Invariant: every vector passed on to the sink is a representative. {@link SymmetryCheck} verifies the premise.
  */
-export class QuotientSpace<V extends Vocabulary> extends SinkDecorator implements Space<ScriptAction<V>> {
+export class QuotientSpace<V extends ProtocolTypes> extends SinkDecorator implements Space<ScriptAction<V>> {
   readonly #inner: ProtocolSpace<V>;
   readonly #renaming: Renaming<V>;
   readonly #orbits: Orbits<V>;

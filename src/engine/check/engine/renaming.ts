@@ -1,18 +1,18 @@
 import {
   type NodeId,
-  type Vocabulary,
+  type ProtocolTypes,
   namesOf,
   type Model,
   type Symmetry,
 } from "../../../protocols/core/index.ts";
 import { sameText } from "../canonical.ts";
-import { shown } from "../plain-data.ts";
+import { formatValue } from "../plain-data.ts";
 import { SymmetryError } from "../step-fault.ts";
 import { forgotten } from "./hosts.ts";
 import type { SearchTables } from "./search-tables.ts";
 
 /** Applies node permutations to the ids of local states, hosts, events, monitor states and budgets. */
-export class Renaming<V extends Vocabulary> {
+export class Renaming<V extends ProtocolTypes> {
   /** The first is the identity. */
   readonly permutations: readonly Permutation[];
   /** For each permutation, the index of its inverse. */
@@ -64,7 +64,7 @@ export class Renaming<V extends Vocabulary> {
       const image = candidates.find((position) => sameText(requests[position]!.request, wanted.request));
       if (image !== undefined && free.delete(image)) return image;
       throw new RangeError(
-        `With model.symmetry, node ${node} gets ${shown(request)}, so node ${wanted.node} must get ${shown(wanted.request)}` +
+        `With model.symmetry, node ${node} gets ${formatValue(request)}, so node ${wanted.node} must get ${formatValue(wanted.request)}` +
           `${requestOrder === "any" ? "" : " at the same position in its list"}: add that request, or leave symmetry out.`,
       );
     });
@@ -203,7 +203,7 @@ function renameData<T>(data: T, keys: ReadonlySet<string>, permutation: Permutat
 function renameIds(key: string, value: unknown, permutation: Permutation): unknown {
   const refuse = (): never => {
     throw new SymmetryError(
-      `model.symmetry.idsUnder names ${JSON.stringify(key)}, which holds ${shown(value)}. ` +
+      `model.symmetry.idsUnder names ${JSON.stringify(key)}, which holds ${formatValue(value)}. ` +
         "Symmetry supports only the id of a node, a sorted list of ids, or null there: store the ids in that form, or leave symmetry out.",
     );
   };

@@ -1,4 +1,4 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import type { Budgets } from "./budgets.ts";
 import type { Event, NodeParts } from "./hosts.ts";
 import type { MonitorCache } from "./monitors.ts";
@@ -28,13 +28,13 @@ export interface SavedSearch {
 export interface SavedTables {
   readonly states: readonly unknown[];
   readonly disks: readonly unknown[];
-  readonly events: readonly Event<Vocabulary>[];
+  readonly events: readonly Event<ProtocolTypes>[];
   readonly hosts: readonly NodeParts[];
   /** Each local state: its length, its host and its messages. */
   readonly locals: Int32Array;
-  readonly budgets: Budgets<Vocabulary>["values"];
+  readonly budgets: Budgets<ProtocolTypes>["values"];
   readonly afterRequests: readonly number[];
-  readonly lessons: MonitorCache<Vocabulary>;
+  readonly lessons: MonitorCache<ProtocolTypes>;
   /** The (host, event) pairs whose steps were computed, and a digest of their results. */
   readonly asked: Int32Array;
   readonly answers: number;

@@ -1,5 +1,5 @@
 import {
-  type Vocabulary,
+  type ProtocolTypes,
   constraintOf,
   invariantsOf,
   type Model,
@@ -23,7 +23,7 @@ export class ChangedModelError extends Error {
 }
 
 /** Serialises the data fields of a model, and the names of its functions. */
-function dataOf<V extends Vocabulary>(model: Model<V>): Readonly<Record<string, string>> {
+function dataOf<V extends ProtocolTypes>(model: Model<V>): Readonly<Record<string, string>> {
   const {
     protocol,
     properties = [],
@@ -51,7 +51,7 @@ function dataOf<V extends Vocabulary>(model: Model<V>): Readonly<Record<string, 
   );
 }
 
-export function toSavedSearch<V extends Vocabulary>(
+export function toSavedSearch<V extends ProtocolTypes>(
   model: Model<V>,
   space: ProtocolSpace<V>,
   states: SavedStates,
@@ -74,7 +74,10 @@ export function toSavedSearch<V extends Vocabulary>(
 }
 
 /** Hashes the transition labels, because a changed step may keep its state and messages and yet decide something else. */
-function digestLabels<V extends Vocabulary>({ steps, monitors }: SearchTables<V>, asked: Int32Array): number {
+function digestLabels<V extends ProtocolTypes>(
+  { steps, monitors }: SearchTables<V>,
+  asked: Int32Array,
+): number {
   const known: number[] = [];
   const add = (digest: number, { label, crashVariants }: StepResult): number =>
     crashVariants.reduce(add, mix(digest, (known[label] ??= monitors.digest(label))));
@@ -85,7 +88,7 @@ function digestLabels<V extends Vocabulary>({ steps, monitors }: SearchTables<V>
 }
 
 /** The expanded states from which no run continues, because they are outside the constraint. */
-function statesOutside<V extends Vocabulary>(
+function statesOutside<V extends ProtocolTypes>(
   { constraint }: Model<V>,
   space: ProtocolSpace<V>,
   { segments, next }: SavedStates,
@@ -99,7 +102,7 @@ function statesOutside<V extends Vocabulary>(
   return outside;
 }
 
-function tablesOf<V extends Vocabulary>({ listeners }: Model<V>, tables: SearchTables<V>): SavedTables {
+function tablesOf<V extends ProtocolTypes>({ listeners }: Model<V>, tables: SearchTables<V>): SavedTables {
   const { hosts, events, locals, budgets, monitors, steps } = tables;
   const { asked } = steps;
   const whole: number[] = [];
@@ -126,7 +129,7 @@ function tablesOf<V extends Vocabulary>({ listeners }: Model<V>, tables: SearchT
  * change to the model's behaviour, wherever in the code that change was made.
  * @throws ChangedModelError
  */
-export function restore<V extends Vocabulary>(
+export function restore<V extends ProtocolTypes>(
   model: Model<V>,
   tables: SearchTables<V>,
   { model: before, tables: savedTables, digests }: SavedSearch,
@@ -158,7 +161,7 @@ export function restore<V extends Vocabulary>(
  *
  * @throws ChangedModelError
  */
-export function recheckStates<V extends Vocabulary>(
+export function recheckStates<V extends ProtocolTypes>(
   model: Model<V>,
   space: ProtocolSpace<V>,
   { states, digests }: SavedSearch,
@@ -185,14 +188,14 @@ export function recheckStates<V extends Vocabulary>(
   });
 }
 
-function hasLocals<V extends Vocabulary>({ locals }: SearchTables<V>, saved: Int32Array): boolean {
+function hasLocals<V extends ProtocolTypes>({ locals }: SearchTables<V>, saved: Int32Array): boolean {
   for (let at = 0, id = 0; at < saved.length; at += saved[at]! + 1, id++) {
     if (locals.id(saved[at + 1]!, saved.subarray(at + 2, at + 1 + saved[at]!), true) !== id) return false;
   }
   return true;
 }
 
-function stepsAreUnchanged<V extends Vocabulary>(
+function stepsAreUnchanged<V extends ProtocolTypes>(
   { steps }: SearchTables<V>,
   { asked, answers }: SavedTables,
 ): boolean {

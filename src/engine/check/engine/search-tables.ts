@@ -1,6 +1,6 @@
 import {
   type Effect,
-  type Vocabulary,
+  type ProtocolTypes,
   namesOf,
   type Envelope,
   type Model,
@@ -37,7 +37,7 @@ import { initialStateOutsideError } from "../step-fault.ts";
  * Invariant: equal values have equal ids, so two states are equal exactly if their vectors are. Ids are assigned in
  * order of first use and are meaningful only within one search.
  */
-export class SearchTables<V extends Vocabulary> {
+export class SearchTables<V extends ProtocolTypes> {
   /** The number of nodes. */
   readonly nodes: number;
   readonly kind: NetworkModel["kind"];
@@ -127,7 +127,7 @@ interface Beginning {
  * Starts all nodes in order of their ids.
  * @throws RangeError if that violates the model's `within`.
  */
-export function startNodes<V extends Vocabulary>(
+export function startNodes<V extends ProtocolTypes>(
   { within }: Model<V>,
   { hosts, monitors, nodes }: SearchTables<V>,
   step: (host: number, start: number) => readonly StepResult[],
@@ -150,7 +150,7 @@ export function startNodes<V extends Vocabulary>(
 }
 
 /** Decodes a flat vector ({@link flatten}) into plain data. */
-export function decode<V extends Vocabulary>(tables: SearchTables<V>, vector: Int32Array): SystemState<V> {
+export function decode<V extends ProtocolTypes>(tables: SearchTables<V>, vector: Int32Array): SystemState<V> {
   const { events, hosts, budgets, monitors, nodes, monitorSlot, budgetSlot, base, kind } = tables;
   const budget = vector[budgetSlot]!;
   const awaited = budgets.awaited(budget);
@@ -169,7 +169,7 @@ export function decode<V extends Vocabulary>(tables: SearchTables<V>, vector: In
   };
 }
 
-const sortedByData = <V extends Vocabulary>(messages: readonly Envelope<V>[]): readonly Envelope<V>[] =>
+const sortedByData = <V extends ProtocolTypes>(messages: readonly Envelope<V>[]): readonly Envelope<V>[] =>
   messages
     .map((message) => ({ message, text: canonicalText(message) }))
     .sort((a, b) => (a.text < b.text ? -1 : 1))
@@ -179,7 +179,7 @@ const sortedByData = <V extends Vocabulary>(messages: readonly Envelope<V>[]): r
  * Converts a vector to its flat form, which has hosts in place of local states and ends with all messages in flight.
  * These are sorted by id or, on a FIFO network, by link and then in sending order.
  */
-export function flatten<V extends Vocabulary>(
+export function flatten<V extends ProtocolTypes>(
   { core, locals, events, nodes, base, kind }: SearchTables<V>,
   vector: Int32Array,
 ): Int32Array {
@@ -209,7 +209,7 @@ export function flatten<V extends Vocabulary>(
 }
 
 /** The inverse of {@link flatten}. */
-export function unflatten<V extends Vocabulary>(
+export function unflatten<V extends ProtocolTypes>(
   { locals, events, nodes, base }: SearchTables<V>,
   vector: Int32Array,
 ): Int32Array {

@@ -1,5 +1,5 @@
 import {
-  type Vocabulary,
+  type ProtocolTypes,
   constraintOf,
   invariantsOf,
   type Model,
@@ -14,7 +14,7 @@ import type { Hosts } from "./hosts.ts";
  * A memoised predicate on global states. Most predicates read only the nodes, so states with the same hosts share a
  * result and the rest of the state need not be decoded.
  */
-export class CachedPredicate<V extends Vocabulary> {
+export class CachedPredicate<V extends ProtocolTypes> {
   readonly #hosts: Hosts<V>;
   readonly #test: StatePredicate<V>;
   readonly #nodes = new VectorTable();
@@ -83,7 +83,7 @@ export class CachedPredicate<V extends Vocabulary> {
 }
 
 /** A model's predicates on states: its invariants, its constraint, and its `sometimes` properties on states. */
-export class StatePredicates<V extends Vocabulary> {
+export class StatePredicates<V extends ProtocolTypes> {
   readonly #invariants: readonly { readonly name: string; readonly predicate: CachedPredicate<V> }[];
   readonly #constraint: CachedPredicate<V> | null;
   /** Keyed by index in `model.sometimes`. */

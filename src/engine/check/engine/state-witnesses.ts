@@ -1,4 +1,4 @@
-import type { ScriptAction, Vocabulary, SystemState } from "../../../protocols/core/index.ts";
+import type { ScriptAction, ProtocolTypes, SystemState } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import type { Report } from "../report.ts";
 import type { Search } from "./search.ts";
@@ -9,7 +9,7 @@ import type { PathEnd } from "./state-store.ts";
  * Finds the first witness for each `sometimes` property on states. The search itself finds those for properties on
  * events.
  */
-export class StateWitnesses<V extends Vocabulary> {
+export class StateWitnesses<V extends ProtocolTypes> {
   readonly #properties: NonNullable<GuardedModel<V>["sometimes"]>;
   readonly #predicates: StatePredicates<V>["sometimes"];
   /** Keyed by index in `model.sometimes`. */

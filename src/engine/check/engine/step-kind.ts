@@ -1,4 +1,4 @@
-import type { ScriptAction, Vocabulary } from "../../../protocols/core/index.ts";
+import type { ScriptAction, ProtocolTypes } from "../../../protocols/core/index.ts";
 import type { Events } from "./hosts.ts";
 
 /**
@@ -30,7 +30,7 @@ export const outcomeOf = (actionCode: number): number => Math.floor(actionCode /
 const kinds = Object.keys(stepKind) as readonly (keyof typeof stepKind)[];
 
 /** Decodes an action code and id into a script action. */
-export function actionOf<V extends Vocabulary>(
+export function actionOf<V extends ProtocolTypes>(
   events: Events<V>,
   code: number,
   actionId: number,

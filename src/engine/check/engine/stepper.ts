@@ -7,9 +7,9 @@ import {
   type Protocol,
   type Time,
   type Transition,
-  type Vocabulary,
-  along,
-  mostOutcomes,
+  type ProtocolTypes,
+  runWithChoices,
+  maxOutcomes,
 } from "../../../protocols/core/index.ts";
 import { equalsCopy, unfrozenCopy, PlainDataError, reversedCopy } from "../canonical.ts";
 import { checkpoint } from "../interruption.ts";
@@ -37,7 +37,7 @@ export interface Next {
   readonly hasReadClock: boolean;
 }
 
-interface RecordedStep<V extends Vocabulary> extends StepCall<V> {
+interface RecordedStep<V extends ProtocolTypes> extends StepCall<V> {
   /** One entry per outcome. */
   readonly next: readonly Next[];
   /** The reading of the node's clock. */
@@ -49,7 +49,7 @@ interface RecordedStep<V extends Vocabulary> extends StepCall<V> {
  * data. Some steps are repeated immediately on a copy with reversed key order, and all are repeated after an exhaustive
  * search, to detect code that keeps data outside its state.
  */
-export class Stepper<V extends Vocabulary> {
+export class Stepper<V extends ProtocolTypes> {
   readonly #protocol: Protocol<V>;
   readonly #nodes: number;
   readonly #states: Interner<V["state"]>;
@@ -173,7 +173,7 @@ export class Stepper<V extends Vocabulary> {
       for (const { state: after, effectsId } of next) {
         if (picks === null) return false;
         this.#calls++;
-        const branch: ReturnType<typeof along<Transition<V>>> = along(picks, (choose) =>
+        const branch: ReturnType<typeof runWithChoices<Transition<V>>> = runWithChoices(picks, (choose) =>
           this.#protocol.step(before, on, { self, now, choose }),
         );
         const result = branch.result.state === before ? state : branch.result.state;
@@ -213,12 +213,12 @@ export class Stepper<V extends Vocabulary> {
       // Starts are never interrupted, so that every search has an initial state.
       if (call.input.kind !== "start") checkpoint();
       const recorded = outcomes.length === 0 ? call : { ...call, outcome: outcomes.length };
-      if (outcomes.length === mostOutcomes)
+      if (outcomes.length === maxOutcomes)
         throw stepFault(
           protocol,
           call,
           "returns garbage",
-          `a step may have at most ${mostOutcomes} outcomes.`,
+          `a step may have at most ${maxOutcomes} outcomes.`,
         );
       picks = this.#addOutcome(outcomes, picks, call.node, call.now, (context) => {
         this.#calls++;
@@ -236,7 +236,7 @@ export class Stepper<V extends Vocabulary> {
     clockReading: Time,
     step: (context: Context) => Transition<V>,
   ): readonly number[] | null {
-    const { result: transition, next } = along(picks, (choose) =>
+    const { result: transition, next } = runWithChoices(picks, (choose) =>
       step(this.#clock.at(self, clockReading, choose)),
     );
     const hasReadClock = this.#clock.hasReadClock();
@@ -244,7 +244,7 @@ export class Stepper<V extends Vocabulary> {
     if (hasReadClock && !this.readsClock)
       this.readsClock = dependsOnTime(
         transition,
-        (now) => along(picks, (choose) => step({ self, now, choose })).result,
+        (now) => runWithChoices(picks, (choose) => step({ self, now, choose })).result,
       );
     const { state, effects } = transition;
     outcomes.push({ state: this.#states.id(state), effectsId: this.#effects.id(effects), hasReadClock });
@@ -267,14 +267,14 @@ const isSame = (a: readonly Next[], b: readonly Next[]): boolean =>
 /** The number of fresh copies of the code to load. Each starts with a different step. */
 const copies = 6;
 
-type StepArguments<V extends Vocabulary> = Parameters<Protocol<V>["step"]>;
+type StepArguments<V extends ProtocolTypes> = Parameters<Protocol<V>["step"]>;
 
 /**
  * Repeats a search's sample of steps on fresh copies of the code, each primed with a different first step. A copy that
  * keeps data outside its state then returns different results from those in the search.
  * @param askAgain repeats the sample and throws if a result differs.
  */
-export async function askInOtherOrders<V extends Vocabulary>(
+export async function askInOtherOrders<V extends ProtocolTypes>(
   askAgain: (protocol: Protocol<V>) => void,
   again: () => Promise<Protocol<V>>,
 ): Promise<void> {

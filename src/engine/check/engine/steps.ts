@@ -4,7 +4,7 @@ import {
   type NodeId,
   type Observation,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
   mayCrash,
   type Constraint,
   type Model,
@@ -49,7 +49,7 @@ const none: readonly never[] = [];
  * The transition cache, which maps (host, event) to the result of each outcome. Almost every transition of a search is
  * a hit, so the speed of the protocol's code hardly matters.
  */
-export class Steps<V extends Vocabulary> {
+export class Steps<V extends ProtocolTypes> {
   readonly #results: (readonly StepResult[])[] = [];
   /** Maps (host, event) to an index into {@link #results}. */
   readonly #known = new PairMap();
@@ -245,7 +245,7 @@ export class Steps<V extends Vocabulary> {
 }
 
 /** @throws ModelFault if the search does not support `choose` in this step. */
-function requireMayChoose<V extends Vocabulary>(model: Model<V>, node: NodeId, input: Input<V>): void {
+function requireMayChoose<V extends ProtocolTypes>(model: Model<V>, node: NodeId, input: Input<V>): void {
   const fail = (rest: string): never => {
     throw new ModelFault(`Node ${node} of ${model.protocol.name} calls \`choose\` ${rest}.`);
   };
@@ -261,7 +261,11 @@ function requireMayChoose<V extends Vocabulary>(model: Model<V>, node: NodeId, i
     );
 }
 
-function flagsOf(isSameHost: boolean, performed: readonly Effect<Vocabulary>[], isWithin: boolean): number {
+function flagsOf(
+  isSameHost: boolean,
+  performed: readonly Effect<ProtocolTypes>[],
+  isWithin: boolean,
+): number {
   const sendsNothing = performed.every(({ kind }) => kind !== "send");
   return (
     (isSameHost && sendsNothing ? isUnchanged : 0) |
@@ -270,7 +274,10 @@ function flagsOf(isSameHost: boolean, performed: readonly Effect<Vocabulary>[], 
   );
 }
 
-function timersAfter(timers: readonly string[], performed: readonly Effect<Vocabulary>[]): readonly string[] {
+function timersAfter(
+  timers: readonly string[],
+  performed: readonly Effect<ProtocolTypes>[],
+): readonly string[] {
   const running = new Set(timers);
   for (const effect of performed) {
     if (effect.kind === "set-timer") running.add(effect.timer);
@@ -279,7 +286,7 @@ function timersAfter(timers: readonly string[], performed: readonly Effect<Vocab
   return [...running].sort();
 }
 
-function satisfiedBits<V extends Vocabulary>(
+function satisfiedBits<V extends ProtocolTypes>(
   sometimes: readonly Sometimes<V>[],
   node: NodeId,
   seen: readonly Observation<V>[],

@@ -1,4 +1,4 @@
-import { type Vocabulary, mayCrash, type Model } from "../../../protocols/core/index.ts";
+import { type ProtocolTypes, mayCrash, type Model } from "../../../protocols/core/index.ts";
 import type { Core, CoreImports } from "./core.ts";
 import type { SearchTables } from "./search-tables.ts";
 import { successorSink, type NumberedStep, type Sink } from "./space.ts";
@@ -12,7 +12,7 @@ const faults = ["crashes", "loss", "duplication"] as const;
  * The TypeScript side of successor generation, which runs in the core (../assembly/successors.ts). This class serves
  * the core's cache misses, writing objects in the layout of ../assembly/tables.ts, and forwards the results to a sink.
  */
-export class Successors<V extends Vocabulary> {
+export class Successors<V extends ProtocolTypes> {
   readonly #core: Core;
   readonly #tables: SearchTables<V>;
   /** The addresses of interned lists of sent messages, and of their per-receiver groups. */
@@ -188,7 +188,7 @@ export class Successors<V extends Vocabulary> {
  * state. On an unordered network, every step that is enabled without the message is also enabled with it. Skipping
  * therefore preserves everything that safety properties observe, but not predicates on `inFlight` or liveness.
  */
-function skipsNoOps<V extends Vocabulary>(
+function skipsNoOps<V extends ProtocolTypes>(
   { network, timers, eventually = [] }: Model<V>,
   seesMessages: boolean,
 ): boolean {

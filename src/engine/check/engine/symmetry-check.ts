@@ -1,4 +1,4 @@
-import type { Vocabulary, SystemState } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes, SystemState } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
 import { StepFault, SymmetryError } from "../step-fault.ts";
@@ -47,7 +47,7 @@ class Worklist {
  *
  * Invariant: when `expanded` returns, every step and monitor transition of that state has been checked.
  */
-export class SymmetryCheck<V extends Vocabulary> implements Lookups {
+export class SymmetryCheck<V extends ProtocolTypes> implements Lookups {
   readonly #space: ProtocolSpace<V>;
   readonly #tables: SearchTables<V>;
   readonly #renaming: Renaming<V>;

@@ -1,17 +1,17 @@
 import {
   type Input,
   type NodeId,
-  type Vocabulary,
+  type ProtocolTypes,
   type Eventually,
   type Model,
   type StatePredicate,
   type SystemState,
-  inOutcome,
+  runOutcome,
 } from "../../../protocols/core/index.ts";
 import { canonicalText, sameText } from "../canonical.ts";
 import { crashStride, outcomeOf, stepKind } from "../engine/step-kind.ts";
 import { checkpoint } from "../interruption.ts";
-import { shown, formatThrown } from "../plain-data.ts";
+import { formatValue, formatThrown } from "../plain-data.ts";
 import { ModelFault } from "../step-fault.ts";
 import { shiftCounters } from "./relative-states.ts";
 import type { StateGraph } from "./state-graph.ts";
@@ -29,7 +29,7 @@ const statesWithAllOffsets = 100;
  * Tests the premise of `counters`: adding the same offset to all counters changes neither the behaviour of a step nor
  * the result of a predicate. There are infinitely many offsets, so this is only a sample, and the verdict says so.
  */
-export class CounterCheck<V extends Vocabulary> {
+export class CounterCheck<V extends ProtocolTypes> {
   readonly #model: Model<V>;
   readonly #graph: StateGraph<V>;
   readonly #keys: ReadonlySet<string>;
@@ -80,7 +80,11 @@ export class CounterCheck<V extends Vocabulary> {
       const matches = (from: V["state"], on: Input<V>): boolean =>
         canonicalText(this.#resultOf(self, from, on, outcome)) === expected;
       if (!matches(higher, onHigher))
-        this.#fail(`node ${self} behaves differently`, by, `on ${shown(input)} in the state ${shown(state)}`);
+        this.#fail(
+          `node ${self} behaves differently`,
+          by,
+          `on ${formatValue(input)} in the state ${formatValue(state)}`,
+        );
       if (
         input.kind === "start"
           ? !matches(state, onHigher)
@@ -96,7 +100,7 @@ export class CounterCheck<V extends Vocabulary> {
    */
   #resultOf(self: NodeId, state: V["state"], input: Input<V>, outcome: number): unknown {
     try {
-      const { result, next } = inOutcome(outcome, (choose) =>
+      const { result, next } = runOutcome(outcome, (choose) =>
         this.#model.protocol.step(state, input, { self, now: 0, choose }),
       );
       const effects = result.effects.map((one) => (one.kind === "set-timer" ? { ...one, after: null } : one));
@@ -112,7 +116,11 @@ export class CounterCheck<V extends Vocabulary> {
       const answer = predicate(state);
       for (const by of ++calls <= statesWithAllOffsets ? offsets : [offsets[calls % offsets.length]!]) {
         if (predicate(this.#raisedView(state, by)) !== answer)
-          this.#fail(`${subject} returns a different result`, by, `with the nodes ${shown(state.nodes)}`);
+          this.#fail(
+            `${subject} returns a different result`,
+            by,
+            `with the nodes ${formatValue(state.nodes)}`,
+          );
       }
       return answer;
     };
@@ -144,7 +152,7 @@ export class CounterCheck<V extends Vocabulary> {
             shiftCounters(event, this.#keys, by),
           );
           if (!sameText(higher, shiftCounters(next, this.#keys, by)))
-            this.#fail(`"${property.name}" returns a different memory`, by, `on ${shown(event)}`);
+            this.#fail(`"${property.name}" returns a different memory`, by, `on ${formatValue(event)}`);
         }
       }
     }

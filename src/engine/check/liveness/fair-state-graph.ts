@@ -1,4 +1,4 @@
-import type { Vocabulary, Model } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes, Model } from "../../../protocols/core/index.ts";
 import { crashStride, stepKind } from "../engine/step-kind.ts";
 import { checkpoint } from "../interruption.ts";
 import type { FairGraph } from "./fair-components.ts";
@@ -24,7 +24,7 @@ const impossible = -2;
  * are checked: one in which counters never increase, with messages as they are, and one in which they increase
  * infinitely often.
  */
-export class FairStateGraph<V extends Vocabulary> implements FairGraph {
+export class FairStateGraph<V extends ProtocolTypes> implements FairGraph {
   readonly size: number;
   readonly starts: Int32Array;
   readonly targets: Int32Array;

@@ -2,9 +2,9 @@ import {
   type Effect,
   type Input,
   type NodeId,
-  type Vocabulary,
+  type ProtocolTypes,
   type Model,
-  inOutcome,
+  runOutcome,
 } from "../../../protocols/core/index.ts";
 import { PairMap } from "../engine/collections.ts";
 import type { SearchTables } from "../engine/search-tables.ts";
@@ -29,7 +29,7 @@ interface FairStep extends NumberedStep {
 export const sendCondition = (message: number): number => -3 - message;
 
 /** Interns the steps of a model together with their fairness conditions. */
-export class FairSteps<V extends Vocabulary> {
+export class FairSteps<V extends ProtocolTypes> {
   readonly #model: Model<V>;
   readonly #tables: SearchTables<V>;
   /** Map (host, action id) to an input number, and (input number, action code) to a step id. */
@@ -94,7 +94,7 @@ export class FairSteps<V extends Vocabulary> {
   #effects(actionCode: number, actionId: number, host: number): readonly Effect<V>[] {
     const { self, state, input } = this.argumentsOf(host, actionId);
     checkpoint();
-    const { result } = inOutcome(outcomeOf(actionCode), (choose) =>
+    const { result } = runOutcome(outcomeOf(actionCode), (choose) =>
       muted(() => this.#model.protocol.step(state, input, { self, now: 0, choose })),
     );
     return result.effects.slice(0, effectsDone(actionCode) || undefined);

@@ -1,5 +1,5 @@
 import { isBarred, type FairGraph, type Subgraph, fairComponents } from "./fair-components.ts";
-import type { Vocabulary, Eventually } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes, Eventually } from "../../../protocols/core/index.ts";
 import type { StateGraph } from "./state-graph.ts";
 import { checkpoint } from "../interruption.ts";
 import { decode } from "../engine/search-tables.ts";
@@ -114,7 +114,7 @@ export interface PendingResult extends PendingStates {
  * Finds the expanded states in which a liveness obligation can be pending: `holds` is false, and has been since
  * `whenever` was true. States with shorter runs come first.
  */
-export function findPendingStates<V extends Vocabulary>(
+export function findPendingStates<V extends ProtocolTypes>(
   graph: StateGraph<V>,
   { starts, targets }: FairGraph,
   { holds, whenever }: Eventually<V>,
@@ -180,7 +180,7 @@ export function findPendingStates<V extends Vocabulary>(
 }
 
 /** The distance of each state from the initial state. */
-function depthsOf<V extends Vocabulary>(graph: StateGraph<V>): Int32Array {
+function depthsOf<V extends ProtocolTypes>(graph: StateGraph<V>): Int32Array {
   const depths = new Int32Array(graph.size);
   for (let state = 1; state < graph.size; state++) depths[state] = depths[graph.parent(state)]! + 1;
   return depths;

@@ -1,7 +1,7 @@
 import {
   type Protocol,
   type Script,
-  type Vocabulary,
+  type ProtocolTypes,
   constraintOf,
   type Eventually,
   type Model,
@@ -23,7 +23,7 @@ import { whileWatched } from "../surroundings.ts";
  * Checks safety and then liveness. The liveness search needs the edges between states, so it builds a separate graph.
  * It starts when the safety search has found no violation, or immediately if the model has no `properties`.
  */
-export class LivenessExplorer<V extends Vocabulary> implements Explorer<V> {
+export class LivenessExplorer<V extends ProtocolTypes> implements Explorer<V> {
   #model: Model<V>;
   readonly #limits: Limits;
   readonly #safety: Explorer<V>;
@@ -129,7 +129,7 @@ export class LivenessExplorer<V extends Vocabulary> implements Explorer<V> {
 }
 
 /** The result of a liveness check. */
-interface LivenessResult<V extends Vocabulary> {
+interface LivenessResult<V extends ProtocolTypes> {
   readonly violation: Violation<V> | null;
   /** The properties that are still pending in a run that the bounds cut off. */
   readonly undecided: readonly string[];
@@ -143,7 +143,7 @@ interface LivenessResult<V extends Vocabulary> {
  * null if the result would depend on a step for which `counters` cannot be normalised.
  * @throws ModelFault if anything depends on the absolute values of the `counters`.
  */
-function checkLiveness<V extends Vocabulary>(
+function checkLiveness<V extends ProtocolTypes>(
   model: Model<V>,
   graph: StateGraph<V>,
 ): LivenessResult<V> | null {
@@ -183,7 +183,7 @@ function checkLiveness<V extends Vocabulary>(
   return { violation: null, undecided, gaps, assumptions: counters?.assumptions ?? [] };
 }
 
-function violationOf<V extends Vocabulary>(
+function violationOf<V extends ProtocolTypes>(
   model: Model<V>,
   graph: StateGraph<V>,
   { name }: Eventually<V>,
@@ -204,7 +204,7 @@ function violationOf<V extends Vocabulary>(
 }
 
 /** The script for these edges, with the counters shifted back to their real values. */
-function scriptOf<V extends Vocabulary>(graph: StateGraph<V>, edges: readonly number[]): Script<V> {
+function scriptOf<V extends ProtocolTypes>(graph: StateGraph<V>, edges: readonly number[]): Script<V> {
   const { steps, rises } = graph.edges();
   let offset = graph.initialOffset;
   const taken = edges.map((edge) => {

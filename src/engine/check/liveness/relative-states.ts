@@ -1,4 +1,4 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import type { SearchTables } from "../engine/search-tables.ts";
 import { PairMap } from "../engine/collections.ts";
 
@@ -9,7 +9,7 @@ import { PairMap } from "../engine/collections.ts";
  * This preserves all runs. Adding the same offset to every counter is a bijection on states that commutes with every
  * step, so a state and its normal form are bisimilar. ./counter-check.ts tests that premise.
  */
-export class RelativeStates<V extends Vocabulary> {
+export class RelativeStates<V extends ProtocolTypes> {
   readonly #tables: SearchTables<V>;
   readonly #keys: ReadonlySet<string>;
   readonly #min: Record<Kind, number[]> = { host: [], event: [], memory: [] };

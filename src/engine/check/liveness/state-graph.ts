@@ -1,4 +1,4 @@
-import { type Vocabulary, faultsOf, type Model } from "../../../protocols/core/index.ts";
+import { type ProtocolTypes, faultsOf, type Model } from "../../../protocols/core/index.ts";
 import { flatten, unflatten } from "../engine/search-tables.ts";
 import { ProtocolSpace } from "../engine/protocol-space.ts";
 import type { Sink } from "../engine/space.ts";
@@ -18,7 +18,7 @@ export interface Edges {
 }
 
 /** The explicit state graph of a model, with all its edges, built in breadth-first order. */
-export class StateGraph<V extends Vocabulary> implements Sink {
+export class StateGraph<V extends ProtocolTypes> implements Sink {
   readonly space: ProtocolSpace<V>;
   readonly steps: FairSteps<V>;
   /** Null if the model has no `counters`. */

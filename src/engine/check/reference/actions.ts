@@ -1,7 +1,7 @@
 import {
   type NodeId,
   type ScriptAction,
-  type Vocabulary,
+  type ProtocolTypes,
   mayCrash,
   namesOf,
   type ClientRequest,
@@ -14,13 +14,13 @@ import { arriving, apply, type Outcome } from "./semantics.ts";
 import { at, isDue, nextMoment } from "./time.ts";
 
 /** A possible next step. */
-export interface Successor<V extends Vocabulary> {
+export interface Successor<V extends ProtocolTypes> {
   readonly action: ScriptAction<V>;
   readonly outcome: Outcome<V>;
 }
 
 /** All enabled steps, whether or not they stay within the bounds. With `time`, this includes steps at later moments. */
-export function successors<V extends Vocabulary>(
+export function successors<V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
 ): readonly Successor<V>[] {
@@ -30,7 +30,7 @@ export function successors<V extends Vocabulary>(
 }
 
 /** Keeps the actions that are due, and stamps them with the current time. */
-function timed<V extends Vocabulary, Action extends ScriptAction<V>>(
+function timed<V extends ProtocolTypes, Action extends ScriptAction<V>>(
   model: Model<V>,
   state: SystemState<V>,
   actions: readonly Action[],
@@ -46,7 +46,7 @@ function timed<V extends Vocabulary, Action extends ScriptAction<V>>(
 }
 
 /** The actions that are enabled, change the state and stay within the bounds. */
-export function enabledActions<V extends Vocabulary>(
+export function enabledActions<V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
 ): readonly ScriptAction<V>[] {
@@ -56,7 +56,7 @@ export function enabledActions<V extends Vocabulary>(
 }
 
 /** Whether the system is quiescent, so that only a fault could change its state. */
-export function isQuiescent<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): boolean {
+export function isQuiescent<V extends ProtocolTypes>(model: Model<V>, state: SystemState<V>): boolean {
   const isArrival = ({ kind }: ScriptAction<V>): boolean => kind === "deliver" || kind === "duplicate";
   return (
     isQuiet(model, state) &&
@@ -64,7 +64,7 @@ export function isQuiescent<V extends Vocabulary>(model: Model<V>, state: System
   );
 }
 
-export function isWithin<V extends Vocabulary>({ within }: Model<V>, state: SystemState<V>): boolean {
+export function isWithin<V extends ProtocolTypes>({ within }: Model<V>, state: SystemState<V>): boolean {
   const { state: nodeWithin = () => true, message: messageWithin = () => true } = within ?? {};
   return (
     state.nodes.every(({ isUp, state }, node) => !isUp || nodeWithin(state, node)) &&
@@ -72,10 +72,10 @@ export function isWithin<V extends Vocabulary>({ within }: Model<V>, state: Syst
   );
 }
 
-type NodeStep<V extends Vocabulary> = Extract<ScriptAction<V>, { crashAfter?: number }>;
+type NodeStep<V extends ProtocolTypes> = Extract<ScriptAction<V>, { crashAfter?: number }>;
 
 /** Every outcome of every step of a node, both completed and interrupted by a crash. */
-function stepsOfNodes<V extends Vocabulary>(
+function stepsOfNodes<V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
 ): readonly (Successor<V> & { readonly action: NodeStep<V> })[] {
@@ -106,7 +106,7 @@ function stepsOfNodes<V extends Vocabulary>(
  * Whether a delivery leaves the message in flight and changes nothing, not even a monitor state. Such a self-loop is
  * not a step.
  */
-export function isNoOp<V extends Vocabulary>(
+export function isNoOp<V extends ProtocolTypes>(
   model: Model<V>,
   before: SystemState<V>,
   { action, outcome: { state } }: Successor<V>,
@@ -122,7 +122,7 @@ export function isNoOp<V extends Vocabulary>(
   );
 }
 
-function deliveries<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): readonly NodeStep<V>[] {
+function deliveries<V extends ProtocolTypes>(model: Model<V>, state: SystemState<V>): readonly NodeStep<V>[] {
   const arrivals = messages(model, state).filter(({ to }) => state.nodes[to]!.isUp);
   return [
     ...arrivals.map((envelope) => ({ kind: "deliver" as const, ...envelope })),
@@ -132,7 +132,10 @@ function deliveries<V extends Vocabulary>(model: Model<V>, state: SystemState<V>
   ];
 }
 
-function timerActions<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): readonly NodeStep<V>[] {
+function timerActions<V extends ProtocolTypes>(
+  model: Model<V>,
+  state: SystemState<V>,
+): readonly NodeStep<V>[] {
   if (model.timers === "off" || (model.timers === "when quiet" && !isQuiet(model, state))) return [];
   return state.nodes.flatMap(({ timers }, node) =>
     timers.map((timer) => ({ kind: "timer" as const, node, timer })),
@@ -140,7 +143,7 @@ function timerActions<V extends Vocabulary>(model: Model<V>, state: SystemState<
 }
 
 /** Whether no message is in flight or, in a message set, whether no delivery would change anything. */
-function isQuiet<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): boolean {
+function isQuiet<V extends ProtocolTypes>(model: Model<V>, state: SystemState<V>): boolean {
   if (model.network?.kind !== "set") return state.inFlight.length === 0;
   const changesNothing = (action: NodeStep<V>): boolean => {
     const outcome = apply(model, state, action);
@@ -151,7 +154,10 @@ function isQuiet<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): 
   return deliveries(model, state).every((action) => action.kind === "duplicate" || changesNothing(action));
 }
 
-function submissions<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): readonly NodeStep<V>[] {
+function submissions<V extends ProtocolTypes>(
+  model: Model<V>,
+  state: SystemState<V>,
+): readonly NodeStep<V>[] {
   const { requestsLeft } = state;
   const isEarlier = (other: ClientRequest<V>, left: ClientRequest<V>): boolean =>
     (model.requestOrder ?? "any") === "any" ? sameText(other, left) : other.node === left.node;
@@ -161,7 +167,7 @@ function submissions<V extends Vocabulary>(model: Model<V>, state: SystemState<V
     .map(({ node, request }) => ({ kind: "request" as const, node, request }));
 }
 
-function restarts<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): readonly NodeStep<V>[] {
+function restarts<V extends ProtocolTypes>(model: Model<V>, state: SystemState<V>): readonly NodeStep<V>[] {
   const restart = (node: NodeId, disk: "kept" | "lost"): NodeStep<V> => ({ kind: "restart", node, disk });
   return state.nodes.flatMap(({ isUp, disk }, node) => {
     if (isUp) return [];
@@ -170,7 +176,7 @@ function restarts<V extends Vocabulary>(model: Model<V>, state: SystemState<V>):
   });
 }
 
-function faults<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): readonly Successor<V>[] {
+function faults<V extends ProtocolTypes>(model: Model<V>, state: SystemState<V>): readonly Successor<V>[] {
   const isUp = (node: NodeId): boolean => state.nodes[node]!.isUp;
   // A message that arrives at a crashed node is lost without using up the loss budget.
   const isLost = ({ to }: Envelope<V>): boolean =>
@@ -187,5 +193,5 @@ function faults<V extends Vocabulary>(model: Model<V>, state: SystemState<V>): r
   return actions.map((action) => ({ action, outcome: apply(model, state, action) }));
 }
 
-const messages = <V extends Vocabulary>(model: Model<V>, state: SystemState<V>): readonly Envelope<V>[] =>
+const messages = <V extends ProtocolTypes>(model: Model<V>, state: SystemState<V>): readonly Envelope<V>[] =>
   arriving(model.network?.kind ?? "unordered", state.inFlight);

@@ -1,6 +1,6 @@
 import type {
   Script,
-  Vocabulary,
+  ProtocolTypes,
   ScriptAction,
   Eventually,
   FairAction,
@@ -18,7 +18,7 @@ import { isNoOp, successors, type Successor } from "./actions.ts";
  * no cycle. Returns the `eventually` property that it violates and its final state, or null if no obligation is
  * pending, the cycle cannot repeat, or the run is unfair.
  */
-export function unmetIn<V extends Vocabulary>(
+export function unmetIn<V extends ProtocolTypes>(
   model: Model<V>,
   script: Script<V>,
   { from, rise = 0 }: Loop = { from: script.length },
@@ -36,7 +36,7 @@ export function unmetIn<V extends Vocabulary>(
 }
 
 /** The index of the state since which `holds` has been false; Infinity if no obligation is pending at the end. */
-function pendingSince<V extends Vocabulary>(
+function pendingSince<V extends ProtocolTypes>(
   { holds, whenever = () => true }: Eventually<V>,
   states: readonly SystemState<V>[],
 ): number {
@@ -46,7 +46,7 @@ function pendingSince<V extends Vocabulary>(
 }
 
 /** Whether a cycle meets every fairness condition that it demands. */
-function isFair<V extends Vocabulary>(
+function isFair<V extends ProtocolTypes>(
   model: Model<V>,
   states: readonly SystemState<V>[],
   cycle: Script<V>,
@@ -83,7 +83,7 @@ type NameOf = (condition: readonly unknown[]) => string;
  * All steps, including the no-ops that matter to fairness: deliveries in a message set, and duplicates if they are
  * unlimited.
  */
-export const fairSteps = <V extends Vocabulary>(
+export const fairSteps = <V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
 ): readonly Successor<V>[] =>
@@ -98,7 +98,7 @@ export const fairSteps = <V extends Vocabulary>(
  * The conditions that a state demands: every enabled action except faults. Losing a message at a crashed node is not a
  * fault. For message sets, which keep their messages forever, see {@link demandsOf}.
  */
-export function demandedIn<V extends Vocabulary>(
+export function demandedIn<V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
   name: NameOf = canonicalText,
@@ -116,7 +116,7 @@ export function demandedIn<V extends Vocabulary>(
 }
 
 /** The weakly fair conditions, which are also met by being disabled infinitely often. */
-export function weakDemands<V extends Vocabulary>(
+export function weakDemands<V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
   name: NameOf = canonicalText,
@@ -133,7 +133,7 @@ export function weakDemands<V extends Vocabulary>(
 }
 
 /** The action that fairness sees in a step, where any arrival of a message counts as a delivery. Null for a crash. */
-function fairActionOf<V extends Vocabulary>(action: ScriptAction<V>): FairAction<V> | null {
+function fairActionOf<V extends ProtocolTypes>(action: ScriptAction<V>): FairAction<V> | null {
   if ("to" in action) return { kind: "deliver", from: action.from, to: action.to, message: action.message };
   const { kind, node } = action;
   if (kind === "timer") return { kind, node, timer: action.timer };
@@ -141,7 +141,7 @@ function fairActionOf<V extends Vocabulary>(action: ScriptAction<V>): FairAction
   return kind === "restart" ? { kind, node } : null;
 }
 
-function fairnessStrength<V extends Vocabulary>(
+function fairnessStrength<V extends ProtocolTypes>(
   { fairness }: Model<V>,
   action: ScriptAction<V>,
 ): "strong" | "weak" | "none" {
@@ -154,7 +154,7 @@ function fairnessStrength<V extends Vocabulary>(
  * does not count as the delivery of its original. In a message set, sending a message demands its delivery, and its
  * delivery demands that it is sent again.
  */
-export function demandsOf<V extends Vocabulary>(
+export function demandsOf<V extends ProtocolTypes>(
   model: Model<V>,
   action: ScriptAction<V>,
   { seen, state }: Outcome<V>,
@@ -183,7 +183,7 @@ export function demandsOf<V extends Vocabulary>(
 }
 
 /** The identifying string of a fair action: its kind followed by its fields, as in {@link demandsOf}. */
-function conditionOf<V extends Vocabulary>(action: ScriptAction<V>, name: NameOf): string | null {
+function conditionOf<V extends ProtocolTypes>(action: ScriptAction<V>, name: NameOf): string | null {
   const fair = fairActionOf(action);
   return fair && name(Object.values(fair));
 }

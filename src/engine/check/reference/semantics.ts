@@ -4,7 +4,7 @@ import {
   type NodeId,
   type Observation,
   type ScriptAction,
-  type Vocabulary,
+  type ProtocolTypes,
   type Script,
   faultsOf,
   invariantsOf,
@@ -15,7 +15,7 @@ import {
   type NodeView,
   type SystemState,
   brokenByStep,
-  inOutcome,
+  runOutcome,
 } from "../../../protocols/core/index.ts";
 import { canonicalText, sameText } from "../canonical.ts";
 import { brokenInvariant, observeAll, type Broken } from "../observe.ts";
@@ -26,7 +26,7 @@ import { at, timeAfter, timeAtStart } from "./time.ts";
  * The result of applying an action to a state. This file is the reference semantics of a {@link Model}, written for
  * readability. The engine computes the same on interned ids, and tests compare the two.
  */
-export interface Outcome<V extends Vocabulary> {
+export interface Outcome<V extends ProtocolTypes> {
   readonly state: SystemState<V>;
   /** The observations of the step, in order. */
   readonly seen: readonly { readonly node: NodeId; readonly event: Observation<V> }[];
@@ -39,15 +39,21 @@ export interface Outcome<V extends Vocabulary> {
 }
 
 /** Selects the outcome of a step, and the point at which a crash interrupts it. */
-type StepVariant = Pick<Extract<ScriptAction<Vocabulary>, { kind: "timer" }>, "crashAfter" | "outcome">;
+type StepVariant = Pick<Extract<ScriptAction<ProtocolTypes>, { kind: "timer" }>, "crashAfter" | "outcome">;
 
 /**
  * The state after all nodes have started, in order of their ids.
  * @param paces the speed of each clock in a model with `time`; by default all clocks are exact.
  */
-export function initialOutcome<V extends Vocabulary>(model: Model<V>, paces?: readonly number[]): Outcome<V>;
-export function initialOutcome<V extends Vocabulary>(model: Model<V>): Outcome<V>;
-export function initialOutcome<V extends Vocabulary>(model: Model<V>, paces?: readonly number[]): Outcome<V> {
+export function initialOutcome<V extends ProtocolTypes>(
+  model: Model<V>,
+  paces?: readonly number[],
+): Outcome<V>;
+export function initialOutcome<V extends ProtocolTypes>(model: Model<V>): Outcome<V>;
+export function initialOutcome<V extends ProtocolTypes>(
+  model: Model<V>,
+  paces?: readonly number[],
+): Outcome<V> {
   const blank: NodeView<V> = { isUp: false, state: null, disk: null, timers: [] };
   const properties = model.properties ?? [];
   let outcome: Outcome<V> = {
@@ -74,7 +80,7 @@ export function initialOutcome<V extends Vocabulary>(model: Model<V>, paces?: re
 }
 
 /** Applies an action, which must be enabled in `state` or, if it has a later time, at that time. */
-export function apply<V extends Vocabulary>(
+export function apply<V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
   action: ScriptAction<V>,
@@ -84,12 +90,12 @@ export function apply<V extends Vocabulary>(
 }
 
 /** Evaluates the invariants. A false invariant takes precedence over a violated property. */
-function checkInvariants<V extends Vocabulary>(model: Model<V>, outcome: Outcome<V>): Outcome<V> {
+function checkInvariants<V extends ProtocolTypes>(model: Model<V>, outcome: Outcome<V>): Outcome<V> {
   const untrue = invariantsOf(model).find(({ holds }) => !holds(outcome.state));
   return untrue === undefined ? outcome : { ...outcome, broken: brokenInvariant(untrue.name) };
 }
 
-function applyWithTime<V extends Vocabulary>(
+function applyWithTime<V extends ProtocolTypes>(
   model: Model<V>,
   before: SystemState<V>,
   action: ScriptAction<V>,
@@ -100,7 +106,7 @@ function applyWithTime<V extends Vocabulary>(
   return { ...outcome, state: { ...outcome.state, time } };
 }
 
-function applyUntimed<V extends Vocabulary>(
+function applyUntimed<V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
   action: ScriptAction<V>,
@@ -148,7 +154,7 @@ function applyUntimed<V extends Vocabulary>(
 }
 
 /** The input with the message as its sender created it, because a script has its keys sorted. */
-function arrival<V extends Vocabulary>(
+function arrival<V extends ProtocolTypes>(
   { inFlight }: SystemState<V>,
   { from, to, message }: Envelope<V>,
 ): Input<V> {
@@ -156,7 +162,7 @@ function arrival<V extends Vocabulary>(
   return { kind: "message", from, message: (sent ?? { message }).message };
 }
 
-function start<V extends Vocabulary>(
+function start<V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
   node: NodeId,
@@ -168,7 +174,7 @@ function start<V extends Vocabulary>(
 }
 
 /** Runs one step of a node, performing all its effects in order, or only the first `crashAfter` before it crashes. */
-function step<V extends Vocabulary>(
+function step<V extends ProtocolTypes>(
   model: Model<V>,
   before: SystemState<V>,
   node: NodeId,
@@ -177,7 +183,7 @@ function step<V extends Vocabulary>(
 ): Outcome<V> {
   const view = before.nodes[node]!;
   const now = before.time?.clocks[node] ?? 0;
-  const way = inOutcome(outcome, (choose) =>
+  const way = runOutcome(outcome, (choose) =>
     model.protocol.step(view.state, input, { self: node, now, choose }),
   );
   const { result: transition, chosen } = way;
@@ -201,7 +207,7 @@ function step<V extends Vocabulary>(
   };
 }
 
-function perform<V extends Vocabulary>(
+function perform<V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
   node: NodeId,
@@ -225,12 +231,12 @@ function perform<V extends Vocabulary>(
   }
 }
 
-function crashed<V extends Vocabulary>(state: SystemState<V>, node: NodeId): SystemState<V> {
+function crashed<V extends ProtocolTypes>(state: SystemState<V>, node: NodeId): SystemState<V> {
   const { disk } = state.nodes[node]!;
   return withNode(spend(state, "crashes"), node, { isUp: false, state: null, disk, timers: [] });
 }
 
-function without<V extends Vocabulary>(
+function without<V extends ProtocolTypes>(
   state: SystemState<V>,
   { from, to, message }: Envelope<V>,
 ): SystemState<V> {
@@ -238,30 +244,30 @@ function without<V extends Vocabulary>(
   return { ...state, inFlight: state.inFlight.toSpliced(position, 1) };
 }
 
-function spend<V extends Vocabulary>(
+function spend<V extends ProtocolTypes>(
   state: SystemState<V>,
   fault: keyof SystemState<V>["faultsLeft"],
 ): SystemState<V> {
   return { ...state, faultsLeft: { ...state.faultsLeft, [fault]: state.faultsLeft[fault] - 1 } };
 }
 
-const withNode = <V extends Vocabulary>(
+const withNode = <V extends ProtocolTypes>(
   state: SystemState<V>,
   node: NodeId,
   view: NodeView<V>,
 ): SystemState<V> => ({ ...state, nodes: state.nodes.with(node, view) });
 
-const withoutObservations = <V extends Vocabulary>(state: SystemState<V>): Outcome<V> => ({
+const withoutObservations = <V extends ProtocolTypes>(state: SystemState<V>): Outcome<V> => ({
   state,
   seen: [],
   broken: null,
   effects: 0,
 });
 
-type Messages<V extends Vocabulary> = readonly Envelope<V>[];
+type Messages<V extends ProtocolTypes> = readonly Envelope<V>[];
 
 /** Adds a message, in the order of {@link SystemState.inFlight}. */
-function add<V extends Vocabulary>(
+function add<V extends ProtocolTypes>(
   kind: NetworkModel["kind"],
   inFlight: Messages<V>,
   envelope: Envelope<V>,
@@ -273,7 +279,7 @@ function add<V extends Vocabulary>(
 }
 
 /** The distinct messages that may be delivered next: all of them or, on a FIFO network, the first on each link. */
-export function arriving<V extends Vocabulary>(
+export function arriving<V extends ProtocolTypes>(
   kind: NetworkModel["kind"],
   inFlight: Messages<V>,
 ): Messages<V> {
@@ -282,11 +288,11 @@ export function arriving<V extends Vocabulary>(
 }
 
 /** A key for a link that sorts numerically by sender and receiver. */
-const link = <V extends Vocabulary>({ from, to }: Envelope<V>): string =>
+const link = <V extends ProtocolTypes>({ from, to }: Envelope<V>): string =>
   `${String(from).padStart(6, "0")} ${String(to).padStart(6, "0")}`;
 
 /** The outcome of the last action of a script. */
-export const outcomeAfter = <V extends Vocabulary>(model: Model<V>, script: Script<V>): Outcome<V> =>
+export const outcomeAfter = <V extends ProtocolTypes>(model: Model<V>, script: Script<V>): Outcome<V> =>
   script.reduce(
     ({ state }, action) => apply(model, state, action),
     initialOutcome(model, pacesIn(model, script)),

@@ -3,7 +3,7 @@ import {
   type Observation,
   type ScriptAction,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
   namesOf,
   type Envelope,
   type Model,
@@ -17,7 +17,7 @@ import { boundsIn, pacesOf, shownAt, trueLength, type Bounds } from "../time/clo
 /** The reference semantics of time. The engine in ../time computes the same on interned ids. */
 
 /** The time state at the start of a run with these clock speeds; by default all clocks are exact. */
-export function timeAtStart<V extends Vocabulary>(
+export function timeAtStart<V extends ProtocolTypes>(
   model: Model<V>,
   paces: readonly number[] = pacesOf(namesOf(model).length, boundsIn(model.time!))[0]!,
 ): TimeState<V> {
@@ -25,7 +25,7 @@ export function timeAtStart<V extends Vocabulary>(
 }
 
 /** The state at a later moment, if nothing happens until then. */
-export function at<V extends Vocabulary>(state: SystemState<V>, now: Time): SystemState<V> {
+export function at<V extends ProtocolTypes>(state: SystemState<V>, now: Time): SystemState<V> {
   const time = state.time!;
   if (now === time.now) return state;
   const clocks = time.paces.map((pace) => shownAt(now, pace));
@@ -37,7 +37,7 @@ export function at<V extends Vocabulary>(state: SystemState<V>, now: Time): Syst
 }
 
 /** The next moment to explore. Null if an event must happen now, the run is over, or further waiting changes nothing. */
-export function nextMoment<V extends Vocabulary>(
+export function nextMoment<V extends ProtocolTypes>(
   { time: given }: Model<V>,
   { time }: SystemState<V>,
 ): Time | null {
@@ -52,7 +52,7 @@ export function nextMoment<V extends Vocabulary>(
 }
 
 /** Whether an action's earliest time has been reached. */
-export function isDue<V extends Vocabulary>(
+export function isDue<V extends ProtocolTypes>(
   { time: given }: Model<V>,
   { time }: SystemState<V>,
   action: ScriptAction<V>,
@@ -77,7 +77,7 @@ export function isDue<V extends Vocabulary>(
   }
 }
 
-interface Happened<V extends Vocabulary> {
+interface Happened<V extends ProtocolTypes> {
   readonly seen: readonly { readonly node: NodeId; readonly event: Observation<V> }[];
   readonly state: SystemState<V>;
 }
@@ -86,7 +86,7 @@ interface Happened<V extends Vocabulary> {
  * Updates the pending timers and arrivals: removes those that the action consumed, and adds those that its effects
  * created.
  */
-export function timeAfter<V extends Vocabulary>(
+export function timeAfter<V extends ProtocolTypes>(
   model: Model<V>,
   time: TimeState<V>,
   action: ScriptAction<V>,
@@ -147,7 +147,7 @@ const byNodeAndTimer = (
 ): number => a.node - b.node || (a.timer < b.timer ? -1 : 1);
 
 /** In the order of {@link SystemState.inFlight}, so that equal states have equal data. */
-function inOrderOf<V extends Vocabulary>(
+function inOrderOf<V extends ProtocolTypes>(
   inFlight: SystemState<V>["inFlight"],
   arrivals: TimeState<V>["arrivals"],
 ): TimeState<V>["arrivals"] {
@@ -158,5 +158,5 @@ function inOrderOf<V extends Vocabulary>(
   });
 }
 
-const isSameMessage = <V extends Vocabulary>(a: Envelope<V>, b: Envelope<V>): boolean =>
+const isSameMessage = <V extends ProtocolTypes>(a: Envelope<V>, b: Envelope<V>): boolean =>
   a.from === b.from && a.to === b.to && sameText(a.message, b.message);

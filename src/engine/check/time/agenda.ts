@@ -1,4 +1,4 @@
-import type { Duration, NodeId, Time, Vocabulary } from "../../../protocols/core/index.ts";
+import type { Duration, NodeId, Time, ProtocolTypes } from "../../../protocols/core/index.ts";
 import type { SearchTables } from "../engine/search-tables.ts";
 import type { StepResult } from "../engine/step-result.ts";
 import { trueLength, type Bounds } from "./clocks.ts";
@@ -8,7 +8,7 @@ import type { NumberTable } from "./timed-vector.ts";
  * The pending timers and messages of a timed state, each an event id with the earliest and latest time at which it can
  * happen. Times are relative to the state.
  */
-export class Agenda<V extends Vocabulary> {
+export class Agenda<V extends ProtocolTypes> {
   size = 0;
   readonly events: number[] = [];
   readonly earliest: Duration[] = [];

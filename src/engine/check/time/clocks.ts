@@ -2,7 +2,7 @@ import {
   type Duration,
   type Script,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
   namesOf,
   type Model,
   type TimeBounds,
@@ -47,7 +47,7 @@ export function pacesOf(nodes: number, { drift }: Bounds): readonly (readonly nu
 }
 
 /** Infers the paces of the clocks from the clock readings in a script, preferring exact clocks. */
-export function pacesIn<V extends Vocabulary>(
+export function pacesIn<V extends ProtocolTypes>(
   model: Model<V>,
   script: Script<V>,
 ): readonly number[] | undefined {

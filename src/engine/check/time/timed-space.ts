@@ -1,4 +1,10 @@
-import type { Model, NodeId, ScriptAction, SystemState, Vocabulary } from "../../../protocols/core/index.ts";
+import type {
+  Model,
+  NodeId,
+  ScriptAction,
+  SystemState,
+  ProtocolTypes,
+} from "../../../protocols/core/index.ts";
 import { mayCrash, namesOf } from "../../../protocols/core/index.ts";
 import { copy } from "../engine/collections.ts";
 import type { Core } from "../engine/core.ts";
@@ -27,7 +33,7 @@ import { boundsIn, pacesOf, shownAt, defaultTicks, type Bounds } from "./clocks.
  * are relative, so if nothing reads a clock, the absolute time is omitted and an infinite run needs only finitely many
  * states. Waiting is not a step of its own: each step consists of a wait followed by an event.
  */
-export class TimedSpace<V extends Vocabulary> implements Space<ScriptAction<V>>, TimedTables<V> {
+export class TimedSpace<V extends ProtocolTypes> implements Space<ScriptAction<V>>, TimedTables<V> {
   readonly tables: SearchTables<V>;
   /** Only liveness checks need this, and they do not support `time`. */
   readonly isQuiescent = false;

@@ -4,9 +4,9 @@ import {
   type NodeId,
   type Time,
   type ScriptAction,
-  type Vocabulary,
+  type ProtocolTypes,
   type SystemState,
-  mostOutcomes,
+  maxOutcomes,
 } from "../../../protocols/core/index.ts";
 import { decode, type SearchTables } from "../engine/search-tables.ts";
 import type { NumberedStep, Sink } from "../engine/space.ts";
@@ -44,13 +44,13 @@ const codeMask = 2 ** codeBits - 1;
  * Encodes a timed step. The low bits of its code hold the kind and crash point. The high bits hold the id of a number
  * whose integer part is the wait and whose fraction encodes the outcome.
  */
-export function timedStep<V extends Vocabulary>(
+export function timedStep<V extends ProtocolTypes>(
   { numbers }: TimedTables<V>,
   { wait }: Moment,
   code: number,
   actionId: number,
 ): NumberedStep {
-  const waitId = numbers.id(wait + outcomeOf(code) / mostOutcomes);
+  const waitId = numbers.id(wait + outcomeOf(code) / maxOutcomes);
   return { actionCode: (code & codeMask) | (waitId << codeBits), actionId };
 }
 
@@ -92,7 +92,7 @@ export interface Change {
 }
 
 /** The tables that give the ids in a timed state their meaning. */
-export interface TimedTables<V extends Vocabulary> {
+export interface TimedTables<V extends ProtocolTypes> {
   readonly tables: SearchTables<V>;
   /** Each possible assignment of clock paces to nodes. */
   readonly paces: readonly (readonly number[])[];
@@ -100,7 +100,7 @@ export interface TimedTables<V extends Vocabulary> {
 }
 
 /** The pace of each node's clock in a state. Clocks are exact until the paces have been chosen. */
-export function pacesAt<V extends Vocabulary>(
+export function pacesAt<V extends ProtocolTypes>(
   { tables, paces }: TimedTables<V>,
   vector: Int32Array,
 ): readonly number[] {
@@ -108,7 +108,7 @@ export function pacesAt<V extends Vocabulary>(
 }
 
 /** A run as plain data, with the time of each step. */
-export function scriptOf<V extends Vocabulary>(
+export function scriptOf<V extends ProtocolTypes>(
   { tables, numbers, ...rest }: TimedTables<V>,
   steps: readonly NumberedStep[],
 ): readonly ScriptAction<V>[] {
@@ -122,14 +122,14 @@ export function scriptOf<V extends Vocabulary>(
     }
     const wait = numbers.value(actionCode >> codeBits);
     timestamp += Math.floor(wait);
-    const action = actionOf(tables.events, code + outcomeStride * mostOutcomes * (wait % 1), actionId);
+    const action = actionOf(tables.events, code + outcomeStride * maxOutcomes * (wait % 1), actionId);
     const clock = shownAt(timestamp, paces!["to" in action ? action.to : action.node]!);
     return [{ ...action, at: timestamp, ...(clock !== timestamp && { clock }) }];
   });
 }
 
 /** Decodes a timed state into plain data. If states omit the absolute time, `now` is 0. */
-export function viewOf<V extends Vocabulary>(timed: TimedTables<V>, vector: Int32Array): SystemState<V> {
+export function viewOf<V extends ProtocolTypes>(timed: TimedTables<V>, vector: Int32Array): SystemState<V> {
   const { tables, numbers } = timed;
   const { base, events } = tables;
   const slots = slotsAfter(base);

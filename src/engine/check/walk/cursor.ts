@@ -1,4 +1,4 @@
-import type { Script, Vocabulary, SystemState } from "../../../protocols/core/index.ts";
+import type { Script, ProtocolTypes, SystemState } from "../../../protocols/core/index.ts";
 import { ProtocolSpace } from "../engine/protocol-space.ts";
 import { crashStride, stepKind } from "../engine/step-kind.ts";
 import type { NumberedStep, Sink } from "../engine/space.ts";
@@ -9,7 +9,7 @@ import { waitingProblem } from "../observe.ts";
 import { TimedSpace } from "../time/timed-space.ts";
 
 /** A violation at the current state, or after one of its steps. */
-export interface WalkViolation extends Pick<Violation<Vocabulary>, "kind" | "property" | "problem"> {
+export interface WalkViolation extends Pick<Violation<ProtocolTypes>, "kind" | "property" | "problem"> {
   /** The violating step; null if the state itself is the violation. */
   readonly step: NumberedStep | null;
 }
@@ -20,7 +20,7 @@ export interface WalkViolation extends Pick<Violation<Vocabulary>, "kind" | "pro
  * Walks do not use the search's reductions (symmetry, postponed listeners, dead messages), because these only save
  * states and a walk stores none. In a model with `time`, all clocks are exact.
  */
-export class Cursor<V extends Vocabulary> {
+export class Cursor<V extends ProtocolTypes> {
   readonly space: ProtocolSpace<V> | TimedSpace<V>;
   readonly start: Int32Array;
   readonly choices = new Choices();

@@ -1,4 +1,4 @@
-import type { Vocabulary } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import { type NumberedStep, type Sink, type Space } from "../engine/space.ts";
 import { Search } from "../engine/search.ts";
 import { pathEndAt } from "../engine/state-store.ts";
@@ -15,7 +15,7 @@ export interface ViolatingRun {
 const maxStates = 20_000;
 
 /** Shrinks a run while it still violates the same property. If interrupted, it returns the shortest run found so far. */
-export function shorten<V extends Vocabulary>(cursor: Cursor<V>, run: ViolatingRun): ViolatingRun {
+export function shorten<V extends ProtocolTypes>(cursor: Cursor<V>, run: ViolatingRun): ViolatingRun {
   const shorter = removeNeedlessSteps(cursor, run);
   return unlessInterrupted(() => searchAmongSteps(cursor, shorter)) ?? shorter;
 }
@@ -24,7 +24,7 @@ export function shorten<V extends Vocabulary>(cursor: Cursor<V>, run: ViolatingR
  * Delta debugging (Zeller and Hildebrandt, *Simplifying and Isolating Failure-Inducing Input*, 2002): removes ever
  * smaller parts of the run while it still violates the property. Steps that depended on a removed part are dropped too.
  */
-function removeNeedlessSteps<V extends Vocabulary>(cursor: Cursor<V>, run: ViolatingRun): ViolatingRun {
+function removeNeedlessSteps<V extends ProtocolTypes>(cursor: Cursor<V>, run: ViolatingRun): ViolatingRun {
   let shortest = run;
   for (let part = Math.ceil(run.steps.length / 2); part > 0;) {
     const { steps, violation } = shortest;
@@ -44,7 +44,7 @@ function removeNeedlessSteps<V extends Vocabulary>(cursor: Cursor<V>, run: Viola
 }
 
 /** Replays those of the steps that are enabled, until the property is violated. Returns null if it never is. */
-function replay<V extends Vocabulary>(
+function replay<V extends ProtocolTypes>(
   cursor: Cursor<V>,
   steps: readonly NumberedStep[],
   property: string,
@@ -71,7 +71,7 @@ function replay<V extends Vocabulary>(
 }
 
 /** A shortest violating run that uses only steps of this run, in any order; null if none is found within the limits. */
-function searchAmongSteps<V extends Vocabulary>(
+function searchAmongSteps<V extends ProtocolTypes>(
   cursor: Cursor<V>,
   { steps, violation }: ViolatingRun,
 ): ViolatingRun | null {
@@ -96,7 +96,7 @@ function searchAmongSteps<V extends Vocabulary>(
 }
 
 /** The state space restricted to a given set of steps. */
-class RestrictedSpace<V extends Vocabulary> implements Space<NumberedStep> {
+class RestrictedSpace<V extends ProtocolTypes> implements Space<NumberedStep> {
   readonly #cursor: Cursor<V>;
   readonly #steps: ReadonlySet<string>;
   readonly #property: string;

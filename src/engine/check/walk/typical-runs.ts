@@ -2,7 +2,7 @@ import {
   createRandom,
   type Random,
   type Script,
-  type Vocabulary,
+  type ProtocolTypes,
   type Model,
 } from "../../../protocols/core/index.ts";
 import { stepKind, crashStride } from "../engine/step-kind.ts";
@@ -17,7 +17,7 @@ const sample = 200;
 const maxSteps = 60;
 
 /** Some runs of a model, and how often each kind of step was taken in a sample of runs. */
-export interface TypicalRuns<V extends Vocabulary> {
+export interface TypicalRuns<V extends ProtocolTypes> {
   readonly scripts: readonly Script<V>[];
   /** The size of the sample. */
   readonly sample: number;
@@ -31,7 +31,11 @@ export interface StepCount {
 }
 
 /** Samples runs with uniformly random steps, and greedily picks those that show the most kinds of step not shown before. */
-export function typicalRuns<V extends Vocabulary>(model: Model<V>, count: number, seed = 1): TypicalRuns<V> {
+export function typicalRuns<V extends ProtocolTypes>(
+  model: Model<V>,
+  count: number,
+  seed = 1,
+): TypicalRuns<V> {
   requireValid(model, {});
   const cursor = new Cursor(guarded(model));
   const random = createRandom(seed);
@@ -62,7 +66,7 @@ export function typicalRuns<V extends Vocabulary>(model: Model<V>, count: number
   };
 }
 
-function randomRun<V extends Vocabulary>(cursor: Cursor<V>, random: Random): readonly NumberedStep[] {
+function randomRun<V extends ProtocolTypes>(cursor: Cursor<V>, random: Random): readonly NumberedStep[] {
   const { choices } = cursor;
   const steps: NumberedStep[] = [];
   for (let state = cursor.start; steps.length < maxSteps;) {
@@ -76,7 +80,7 @@ function randomRun<V extends Vocabulary>(cursor: Cursor<V>, random: Random): rea
   return steps;
 }
 
-function kindOf<V extends Vocabulary>(cursor: Cursor<V>, { actionCode, actionId }: NumberedStep): string {
+function kindOf<V extends ProtocolTypes>(cursor: Cursor<V>, { actionCode, actionId }: NumberedStep): string {
   switch (actionCode % crashStride) {
     case stepKind.crash:
       return "a crash";
@@ -89,7 +93,7 @@ function kindOf<V extends Vocabulary>(cursor: Cursor<V>, { actionCode, actionId 
   }
 }
 
-function kindOfEvent<V extends Vocabulary>(cursor: Cursor<V>, actionId: number): string | null {
+function kindOfEvent<V extends ProtocolTypes>(cursor: Cursor<V>, actionId: number): string | null {
   const event = cursor.space.tables.events.value(actionId);
   switch (event.kind) {
     case "message":

@@ -2,7 +2,7 @@ import {
   createRandom,
   type Random,
   type Script,
-  type Vocabulary,
+  type ProtocolTypes,
   type Model,
 } from "../../../protocols/core/index.ts";
 import type { NumberedStep } from "../engine/space.ts";
@@ -23,7 +23,7 @@ const maxStates = 1_000_000;
 const lengths = [60, 250, 1_000];
 
 /** The results of a batch of walks. */
-export interface WalkReport<V extends Vocabulary> extends WalkEffort {
+export interface WalkReport<V extends ProtocolTypes> extends WalkEffort {
   /** Short, but perhaps not the shortest. */
   readonly violation: Violation<V> | null;
   readonly sometimes: readonly (Sighting<V> & { readonly walks: number })[];
@@ -37,7 +37,7 @@ export interface WalkReport<V extends Vocabulary> extends WalkEffort {
  * One batch of random walks through a model that is too large to search. The same model and seed give the same walks.
  * Each walk is steered by the earlier ones in its batch, so only a whole batch can be reproduced.
  */
-export class Walks<V extends Vocabulary> {
+export class Walks<V extends ProtocolTypes> {
   readonly #model: GuardedModel<V>;
   readonly #cursor: Cursor<V>;
   readonly #random: Random;
@@ -203,7 +203,7 @@ const changes = 3;
  * - *Slow and fast links*: each link gets a random speed, so that some messages are delayed for a long time. This
  *   follows Burckhardt and others, *A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs* (2010).
  */
-class Steering<V extends Vocabulary> {
+class Steering<V extends ProtocolTypes> {
   readonly #tables: SearchTables<V>;
   readonly #random: Random;
   /** How often each host was visited, by its id. */

@@ -2,7 +2,7 @@ import {
   groupedBy,
   type Participation,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
   type Scheduled,
 } from "../../../protocols/core/index.ts";
 import type { Pending, PendingInput } from "../event-queue.ts";
@@ -14,7 +14,7 @@ import { findShortage, type Reachability, type Shortage } from "./reachability.t
 import { isTooSlow, TrialRun, type TrialTimings, type Timing, type TrialStart } from "./trial-run.ts";
 
 /** The parts of a simulation that the guard reads. */
-export interface Progress<V extends Vocabulary> {
+export interface Progress<V extends ProtocolTypes> {
   readonly cluster: Cluster<V>;
   readonly names: readonly string[];
   readonly untilTime: Time;
@@ -40,7 +40,7 @@ export const defaultStepLimit = 1_000_000;
  *
  * Before it ends a run, it simulates the best case in a {@link TrialRun} and confirms that even that decides nothing.
  */
-export class ProgressGuard<V extends Vocabulary> {
+export class ProgressGuard<V extends ProtocolTypes> {
   /** The step at which to check next. */
   next: number;
   readonly #run: Progress<V>;
@@ -189,7 +189,7 @@ const idleLimit = {
 } as const;
 
 /** Collects what a trial run starts with. */
-function trialStartOf<V extends Vocabulary>(
+function trialStartOf<V extends ProtocolTypes>(
   { hosts, now, monitor }: Cluster<V>,
   ahead: {
     readonly pending: readonly Pending<V>[];
@@ -214,7 +214,9 @@ function trialStartOf<V extends Vocabulary>(
 }
 
 /** Keeps only the first and last three messages of each link: a slow network may hold thousands. */
-function fewOnEachLink<V extends Vocabulary>(inputs: readonly PendingInput<V>[]): readonly PendingInput<V>[] {
+function fewOnEachLink<V extends ProtocolTypes>(
+  inputs: readonly PendingInput<V>[],
+): readonly PendingInput<V>[] {
   const links = groupedBy(inputs, (input) =>
     input.kind === "arrival" ? `${input.sent.node} ${input.sent.to}` : "",
   );
@@ -227,7 +229,7 @@ function fewOnEachLink<V extends Vocabulary>(inputs: readonly PendingInput<V>[])
 }
 
 /** The next requests of each node. */
-function nextRequests<V extends Vocabulary>(
+function nextRequests<V extends ProtocolTypes>(
   rest: readonly Scheduled<V>[],
   max: number,
 ): TrialStart<V>["requests"] {
@@ -241,7 +243,7 @@ function nextRequests<V extends Vocabulary>(
 }
 
 /** The timings to try. Competing proposers may need one of them to be much faster than the others. */
-function timingsFor<V extends Vocabulary>(
+function timingsFor<V extends ProtocolTypes>(
   { hosts, reachability }: TrialStart<V>,
   mayBeRivals: boolean,
 ): readonly Timing[] {

@@ -1,7 +1,7 @@
 import type {
   NodeId,
   Participation,
-  Vocabulary,
+  ProtocolTypes,
   NetworkFault,
   NodeFault,
 } from "../../../protocols/core/index.ts";
@@ -25,7 +25,7 @@ export interface Reachability {
 export type Obstacle = { readonly kind: "partition"; readonly label: string } | { readonly kind: "loss" };
 
 /** @param ahead - the faults that are still to come. */
-export function computeReachability<V extends Vocabulary>(
+export function computeReachability<V extends ProtocolTypes>(
   hosts: readonly Host<V>[],
   partitions: Partitions,
   transport: Transport,

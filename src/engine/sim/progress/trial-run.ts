@@ -7,7 +7,7 @@ import {
   type Random,
   type Time,
   type TimerSpan,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import type { Host } from "../host.ts";
 import { type Latency, drawLatency, latencyBounds } from "../network.ts";
@@ -16,7 +16,7 @@ import type { PropertyMonitor } from "../property-monitor.ts";
 import type { Reachability } from "./reachability.ts";
 
 /** The state from which a trial run starts. */
-export interface TrialStart<V extends Vocabulary> {
+export interface TrialStart<V extends ProtocolTypes> {
   readonly hosts: readonly Host<V>[];
   readonly now: Time;
   /** Messages in flight, running timers, queued requests. */
@@ -59,7 +59,7 @@ export function isTooSlow({ roundTrip, longestWait }: TrialTimings): boolean {
  * Simulates the best case from the current state: no avoidable loss, all recovering nodes up, and all client requests
  * submitted at once. It works on copies, so the real run is not affected.
  */
-export class TrialRun<V extends Vocabulary> {
+export class TrialRun<V extends ProtocolTypes> {
   readonly #start: TrialStart<V>;
   readonly #timing: Timing;
   readonly #hosts: readonly Host<V>[];

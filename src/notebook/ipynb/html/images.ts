@@ -1,5 +1,5 @@
 import { extname, resolve } from "node:path";
-import { fileLimits, inMegabytes, LimitError } from "../../files/limits.ts";
+import { fileLimits, formatMegabytes, LimitError } from "../../files/limits.ts";
 import { readBytes } from "../../files/read.ts";
 import { pictureTypes } from "../types.ts";
 
@@ -23,7 +23,7 @@ export async function inlineImages(html: string, folder: string | undefined): Pr
     if (data === undefined) continue;
     if (embedded + count * data.length > maxEmbedded) {
       process.emitWarning(
-        `The page links to ${path} and the images after it, because it embeds at most ${inMegabytes(maxEmbedded)}.`,
+        `The page links to ${path} and the images after it, because it embeds at most ${formatMegabytes(maxEmbedded)}.`,
       );
       break;
     }

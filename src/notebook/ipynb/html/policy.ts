@@ -13,4 +13,4 @@ export const framePolicy = [
  * iframes inherit the restrictions, and `frame-src` keeps them from navigating elsewhere. The tag must precede all the
  * content that it protects.
  */
-export const policyOfPage = `<meta http-equiv="Content-Security-Policy" content="${framePolicy}; frame-src 'none'; base-uri 'none'; form-action 'none'">`;
+export const pagePolicy = `<meta http-equiv="Content-Security-Policy" content="${framePolicy}; frame-src 'none'; base-uri 'none'; form-action 'none'">`;

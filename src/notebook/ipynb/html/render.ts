@@ -26,7 +26,7 @@ import {
   fitFrames,
   framedHtml,
 } from "./figures.ts";
-import { policyOfPage } from "./policy.ts";
+import { pagePolicy } from "./policy.ts";
 import { sanitize } from "./sanitize.ts";
 import { pageStyle } from "./style.ts";
 
@@ -54,7 +54,7 @@ export async function renderHtml(notebook: Notebook, options: RenderOptions = {}
 <html lang="en">
 <head>
 <meta charset="utf-8">
-${policyOfPage}
+${pagePolicy}
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>${escapeHtml(title)}</title>

@@ -184,7 +184,7 @@ export function staticSpecifiers({ staticImports, staticExports }: ParseResult["
 }
 
 /** The specifiers of those `import()` calls whose argument is a string literal. */
-export function dynamicRequests(
+export function dynamicSpecifiers(
   { dynamicImports }: ParseResult["module"],
   source: string,
 ): readonly string[] {

@@ -1,4 +1,4 @@
 /** Parses the code of cells. */
-export { dynamicRequests, bindingsOf, declaredBy, withoutExport } from "./declarations.ts";
+export { dynamicSpecifiers, bindingsOf, declaredBy, withoutExport } from "./declarations.ts";
 export { codeFrame, offsetAt } from "./position.ts";
 export { parseWithRanges, programOf, readCell } from "./parse.ts";

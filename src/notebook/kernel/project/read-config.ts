@@ -8,7 +8,7 @@ import {
   type TsConfigJson,
   type TsConfigResult,
 } from "get-tsconfig";
-import { fileLimits, reasonOf } from "../../files/limits.ts";
+import { fileLimits, describeReadError } from "../../files/limits.ts";
 import { checkFileSize } from "../../files/read-sync.ts";
 import { ownPackage, packageName } from "./packages.ts";
 import { formatList, pluralise } from "../../../text/index.ts";
@@ -28,7 +28,7 @@ export function readConfig(path: string, folder: string): ProjectConfig {
       ...findUnsupportedOptions(chosen),
     };
   } catch (error) {
-    const problem = `${path} cannot be used: ${reasonOf(error)}`;
+    const problem = `${path} cannot be used: ${describeReadError(error)}`;
     return { path, options: {}, pathsFor: () => [], problem };
   }
 }

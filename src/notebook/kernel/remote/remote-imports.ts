@@ -3,7 +3,7 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { readModule } from "../../files/read-sync.ts";
 import type { JsxOptions } from "../language/compile.ts";
-import { dynamicRequests, staticSpecifiers } from "../language/declarations.ts";
+import { dynamicSpecifiers, staticSpecifiers } from "../language/declarations.ts";
 import { readCell, parse } from "../language/parse.ts";
 import { findFile, isFile } from "../project/find-file.ts";
 import { readManifest, typesPackageName } from "../project/packages.ts";
@@ -123,7 +123,7 @@ export class RemoteImports {
       if (isRemote(target)) needed.add(target);
       for (const item of this.#needsOfFile(target, folder, seen)) needed.add(item);
     }
-    return { needed, named, possible: new Set(dynamicRequests(module, source).filter(isRemote)) };
+    return { needed, named, possible: new Set(dynamicSpecifiers(module, source).filter(isRemote)) };
   }
 
   #needsOfFile(specifier: string, folder: string, seen: Set<string>): ReadonlySet<string> {

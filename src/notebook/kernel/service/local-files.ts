@@ -3,7 +3,7 @@ import { createRequire, isBuiltin } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { readModule } from "../../files/read-sync.ts";
-import { dynamicRequests, staticSpecifiers } from "../language/declarations.ts";
+import { dynamicSpecifiers, staticSpecifiers } from "../language/declarations.ts";
 import { findFile, firstFound, fileStamp } from "../project/find-file.ts";
 import type { Project } from "./project.ts";
 import { parse } from "../language/parse.ts";
@@ -122,7 +122,7 @@ function findSpecifiers(source: string): readonly string[] {
   const parsed = parse(source);
   // Retry as TSX, since JSX is a syntax error in plain TypeScript.
   const { module } = parsed.errors.length === 0 ? parsed : parse(source, "tsx");
-  return [...staticSpecifiers(module), ...dynamicRequests(module, source), ...required];
+  return [...staticSpecifiers(module), ...dynamicSpecifiers(module, source), ...required];
 }
 
 /** Detects packages that were installed after the language server started, since it does not watch their folders. */

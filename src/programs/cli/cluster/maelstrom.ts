@@ -1,5 +1,5 @@
-import { fileLimits, LimitError, requireJsonLimits, linesOf } from "../../../notebook/files/index.ts";
-import { createRandom, type Service, type Vocabulary } from "../../../protocols/core/index.ts";
+import { fileLimits, LimitError, requireJsonLimits, readLines } from "../../../notebook/files/index.ts";
+import { createRandom, type StateMachine, type ProtocolTypes } from "../../../protocols/core/index.ts";
 import { loadProtocol } from "../../cluster/node/load-protocol.ts";
 import type { ProtocolSource } from "../../cluster/node/messages.ts";
 import { NodeRunner } from "../../cluster/node/runner.ts";
@@ -15,7 +15,7 @@ export async function runMaelstromNode(protocolPath: string | undefined): Promis
   console.log = console.info = console.debug = console.error;
   const node = new MaelstromNode(source);
   try {
-    for await (const line of linesOf(process.stdin, "Standard input")) {
+    for await (const line of readLines(process.stdin, "Standard input")) {
       requireJsonLimits("A line of standard input", line, fileLimits.line);
       const message = parseEnvelope(line);
       if (message === null) process.stderr.write(`paxoslab: this line is not a Maelstrom message: ${line}\n`);
@@ -63,7 +63,7 @@ class MaelstromNode {
   readonly #source: ProtocolSource;
   #self = "";
   #nodes: readonly string[] = [];
-  #runner: NodeRunner<Vocabulary> | null = null;
+  #runner: NodeRunner<ProtocolTypes> | null = null;
 
   constructor(source: ProtocolSource) {
     this.#source = source;
@@ -90,7 +90,7 @@ class MaelstromNode {
     this.#self = self;
     this.#nodes = nodes;
     const memory = { writes: 0, synced: 0, write: (): void => {} };
-    this.#runner = new NodeRunner<Vocabulary>({
+    this.#runner = new NodeRunner<ProtocolTypes>({
       protocol,
       self: nodes.indexOf(self),
       journal: memory,
@@ -165,7 +165,7 @@ const errorCode = {
 type State = Readonly<Record<string, string>>;
 
 /** The replicated state machine for the lin-kv workload. */
-const registers: Service<State, RegisterCommand, RegisterResult> = {
+const registers: StateMachine<State, RegisterCommand, RegisterResult> = {
   name: "registers",
   initial: {},
   apply(state, command) {

@@ -4,7 +4,7 @@ import {
   type ClusterRecord,
   type HistoryOptions,
 } from "../../../course/figures/index.ts";
-import { formatDuration, inWords, milliseconds } from "../../../protocols/core/index.ts";
+import { formatDuration, formatData, milliseconds } from "../../../protocols/core/index.ts";
 import { describeOperation } from "../../../protocols/properties/index.ts";
 import { isAcknowledgedWrite, lostWrites } from "../../cluster/lost-writes.ts";
 import type { Fault } from "../../cluster/nemesis.ts";
@@ -146,7 +146,7 @@ function violationLines(run: ClusterRun): readonly string[] {
   // The cause of an invalid result may be a much earlier fault, so fall back to the latest ones.
   const last = (between.length > 0 ? between : before).slice(-maxFaultsShown);
   const relevantFaults = lostIndexes.length === 0 ? last : between.slice(0, maxFaultsShown);
-  const possible = couldReturn?.map((result) => inWords(result)).join(" or ") ?? "";
+  const possible = couldReturn?.map((result) => formatData(result)).join(" or ") ?? "";
   const shown = shownCalls(run).filter((index) => !lostIndexes.includes(index) && index !== blamed);
   return [
     ...(lostIndexes.length === 0

@@ -21,7 +21,7 @@ import {
   readTextSync,
   withUnixLineEnds,
 } from "../../../notebook/files/index.ts";
-import { dynamicRequests } from "../../../notebook/kernel/language/index.ts";
+import { dynamicSpecifiers } from "../../../notebook/kernel/language/index.ts";
 import { version } from "../../../notebook/runtime/index.ts";
 
 /** The cache cannot be read or written. */
@@ -166,7 +166,7 @@ function importedSpecifiers(file: string, source: string): readonly string[] {
   const imported = staticImports
     .filter(({ entries }) => entries.length === 0 || entries.some(({ isType }) => !isType))
     .map(({ moduleRequest }) => moduleRequest.value);
-  return [...new Set([...imported, ...reexported, ...dynamicRequests(module, source)])];
+  return [...new Set([...imported, ...reexported, ...dynamicSpecifiers(module, source)])];
 }
 
 /** Returns a file path, another package's manifest, or null for Node's built-in modules and unresolvable imports. */

@@ -1,4 +1,4 @@
-import { type Experiment, SweepError, requireSoundExperiment } from "../../../course/experiments/index.ts";
+import { type Experiment, SweepError, validateExperiment } from "../../../course/experiments/index.ts";
 import { FileError, importFile, type Exported } from "../../protocol-file/import.ts";
 
 /**
@@ -14,7 +14,7 @@ export async function load(file: string): Promise<Experiment> {
     throw new FileError(`${file} does not export an experiment. Add \`export default experiment({ … })\`.`);
   }
   try {
-    return requireSoundExperiment(module["default"]);
+    return validateExperiment(module["default"]);
   } catch (error) {
     if (!(error instanceof SweepError)) throw error;
     throw new FileError(`${file} does not export a valid experiment: ${error.message}`, { cause: error });

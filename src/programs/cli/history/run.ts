@@ -20,7 +20,7 @@ import {
   LimitError,
   readBytes,
   withUnixLineEnds,
-  inMegabytes,
+  formatMegabytes,
 } from "../../../notebook/files/index.ts";
 import { usableMemory } from "../../../notebook/runtime/index.ts";
 import {
@@ -147,7 +147,7 @@ async function readDecompressed(file: string): Promise<string> {
     if ((error as NodeJS.ErrnoException).code !== "ERR_BUFFER_TOO_LARGE") throw error;
     throw new LimitError(
       file,
-      `it unpacks to more than ${inMegabytes(max)}, the limit for ${kind}; ${advice}`,
+      `it unpacks to more than ${formatMegabytes(max)}, the limit for ${kind}; ${advice}`,
     );
   }
 }

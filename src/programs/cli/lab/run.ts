@@ -5,7 +5,7 @@ import {
   isLoopback,
   LabStartError,
   startLab,
-  usualStartsFolder,
+  defaultStartsFolder,
   type Lab,
   type LabOptions,
 } from "../../lab/server/index.ts";
@@ -33,7 +33,7 @@ export async function runLab(flags: LabFlags): Promise<void> {
   const lab = await startLabCommand(flags, () => ({
     host: flags.host,
     port: flags.port,
-    starts: usualStartsFolder(),
+    starts: defaultStartsFolder(),
     newToken: flags.newToken,
   }));
   announce(lab, flags);

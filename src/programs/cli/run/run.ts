@@ -2,7 +2,7 @@ import { basename, dirname, resolve } from "node:path";
 import { clearLine, cursorTo } from "node:readline";
 import { stripVTControlCharacters } from "node:util";
 import {
-  inOtherLanguage,
+  translateNotebook,
   NotebookFileError,
   NotebookFormatError,
   readNotebook,
@@ -85,7 +85,7 @@ async function inLanguage(notebook: Notebook, { source }: Job, { lang }: RunFlag
   const translation = await readTranslation(source, lang);
   if (translation.size === 0)
     console.error(`paxoslab: ${source} has no ${lang} translation, so its prose stays in English.`);
-  return inOtherLanguage(notebook, translation);
+  return translateNotebook(notebook, translation);
 }
 
 function exitCodeOf(error: unknown): number | undefined {

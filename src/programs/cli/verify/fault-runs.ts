@@ -14,7 +14,7 @@ import {
   shorteningSeconds,
   stopCondition,
   tellWithDuplicates,
-  doubtsAbout,
+  weakEvidenceNotes,
   timesSeen,
   StormActivity,
 } from "../../../course/verify/index.ts";
@@ -27,7 +27,7 @@ import {
   muted,
 } from "../../../engine/check/index.ts";
 import { swarmStepwise, type StormFailure, type Swarm } from "../../../engine/sim/index.ts";
-import { type Vocabulary, constraintOf, invariantsOf } from "../../../protocols/core/index.ts";
+import { type ProtocolTypes, constraintOf, invariantsOf } from "../../../protocols/core/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import type { Verdict } from "./worker-client.ts";
 import { withStepFaultTrace } from "./step-fault.ts";
@@ -82,7 +82,7 @@ export async function simulateFaultRuns(
       return transition;
     },
   };
-  const plan: Swarm<Vocabulary> = {
+  const plan: Swarm<ProtocolTypes> = {
     ...test,
     untilSteps: maxSteps,
     untilIdle: idleSteps * (typeof nodes === "number" ? nodes : nodes.length),
@@ -126,7 +126,7 @@ export async function simulateFaultRuns(
 }
 
 /** Derives randomised fault runs that stay within the bounds of a model. */
-const testOf = (model: GuardedModel<Vocabulary>): GuardedTest => ({
+const testOf = (model: GuardedModel<ProtocolTypes>): GuardedTest => ({
   protocol: model.protocol,
   properties: model.properties ?? [],
   ...(model.stepInvariants && { stepInvariants: model.stepInvariants }),
@@ -137,7 +137,7 @@ const testOf = (model: GuardedModel<Vocabulary>): GuardedTest => ({
 
 interface GuardedTest extends AnyStormTest {
   readonly properties: readonly (AnyStormTest["properties"][number] &
-    Pick<Partial<GuardedProperty<Vocabulary>>, "gap">)[];
+    Pick<Partial<GuardedProperty<ProtocolTypes>>, "gap">)[];
 }
 
 interface RunStatistics extends SightingCounts {
@@ -145,7 +145,7 @@ interface RunStatistics extends SightingCounts {
   /** The timers that were set and never fired. */
   readonly silent: readonly string[];
   /** Null if the runs use their own requests instead of the model's. */
-  readonly activity: StormActivity<Vocabulary> | null;
+  readonly activity: StormActivity<ProtocolTypes> | null;
 }
 
 function passingVerdict(
@@ -158,7 +158,7 @@ function passingVerdict(
   const unseen = sometimes.filter(({ storms }) => storms === 0).map(({ name }) => name);
   const { properties } = test;
   const open = properties.flatMap(({ gap }) => gap?.() ?? []);
-  const gaps = doubtsAbout({
+  const gaps = weakEvidenceNotes({
     properties: [...properties, ...(test.stepInvariants ?? [])],
     unseen,
     gaps: [...open, ...(activity?.gaps ?? [])],
@@ -202,7 +202,7 @@ function passingVerdict(
 }
 
 function failingVerdict(
-  { storm, shrunk, run, violation }: StormFailure<Vocabulary>,
+  { storm, shrunk, run, violation }: StormFailure<ProtocolTypes>,
   count: number,
   phrases: AnyModel["phrases"],
 ): Verdict {

@@ -12,14 +12,14 @@ import {
   type WalkPlan,
 } from "../../../course/verify/index.ts";
 import type { MessageSetReport, Report, SavedSearch } from "../../../engine/check/index.ts";
-import { fileLimits, readBytes, writeAtomically, inMegabytes } from "../../../notebook/files/index.ts";
-import { inWords, type Vocabulary } from "../../../protocols/core/index.ts";
+import { fileLimits, readBytes, writeAtomically, formatMegabytes } from "../../../notebook/files/index.ts";
+import { formatData, type ProtocolTypes } from "../../../protocols/core/index.ts";
 import { cannotBeRead, CliError, describeFileError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import type { Task, Verdict } from "./worker-client.ts";
 import { version } from "../../../notebook/runtime/index.ts";
 
-export function searchJson(found: VerificationResult<Vocabulary>): object {
+export function searchJson(found: VerificationResult<ProtocolTypes>): object {
   const { report, counterexample } = found;
   return {
     ...found.outcome,
@@ -46,7 +46,7 @@ export function searchJson(found: VerificationResult<Vocabulary>): object {
   };
 }
 
-function countsOf(report: Report<Vocabulary>): object {
+function countsOf(report: Report<ProtocolTypes>): object {
   const { states, generated, depth, ended, outside, handlerCalls, bytes, deadMessages } = report;
   const { waiting, readsClock, growth, sources, warning, assumptions } = report;
   const counts = { states, generated, depth, ended, outside, handlerCalls, bytes, deadMessages };
@@ -63,7 +63,7 @@ function countsOf(report: Report<Vocabulary>): object {
 
 /** The JSON verdict of random walks that violated no property. */
 export function walksJson(
-  { protocol, properties, bounds, report, vacuous, gaps }: VerificationResult<Vocabulary>,
+  { protocol, properties, bounds, report, vacuous, gaps }: VerificationResult<ProtocolTypes>,
   outcome: Verdict["outcome"],
   { seed }: WalkPlan,
 ): object {
@@ -87,13 +87,13 @@ export function specificationJson(
     seconds,
     gaps: [],
     vacuous: [],
-    counterexample: violation && { ...violation, story: violation.script.map(inWords) },
+    counterexample: violation && { ...violation, story: violation.script.map(formatData) },
     violation,
   };
 }
 
 export function recordingOf(
-  { property, problem, script, loop }: Counterexample<Vocabulary>,
+  { property, problem, script, loop }: Counterexample<ProtocolTypes>,
   subject: Recording["subject"],
 ): Recording {
   const format = "paxoslab-counterexample";
@@ -162,7 +162,7 @@ export async function writeSearch(path: string, saved: SavedSearch | null): Prom
     const { bytes: max, kind } = fileLimits.savedSearch;
     if (bytes.length > max)
       throw new RangeError(
-        `it would be ${inMegabytes(bytes.length)}, and the limit for ${kind} is ${inMegabytes(max)}`,
+        `it would be ${formatMegabytes(bytes.length)}, and the limit for ${kind} is ${formatMegabytes(max)}`,
       );
     await writeAtomically(path, bytes);
     process.stderr.write(`Wrote ${path}. Continue with --resume ${path}\n`);

@@ -1,6 +1,6 @@
 import { parentPort } from "node:worker_threads";
-import { helpSearch } from "../../../engine/check/engine/core.ts";
+import { runHelperThread } from "../../../engine/check/engine/core.ts";
 
 /** The entry point of the helper thread that stores the states of a search. */
 
-parentPort!.on("message", helpSearch);
+parentPort!.on("message", runHelperThread);

@@ -6,7 +6,7 @@ import {
   type AnyModel,
   type VerificationResult,
 } from "../../../course/verify/index.ts";
-import type { Vocabulary } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 
 /** The limits that remain after a search or walks, for the minimisation that follows. */
 export interface RemainingLimits {
@@ -17,10 +17,10 @@ export interface RemainingLimits {
 /** The result with the shortest counterexample that has the fewest faults and requests. `notify` gets the verdict first. */
 export function minimiseResult(
   model: AnyModel,
-  found: VerificationResult<Vocabulary>,
+  found: VerificationResult<ProtocolTypes>,
   { shouldStop, megabytes }: RemainingLimits,
   notify: (text: string) => void,
-): VerificationResult<Vocabulary> {
+): VerificationResult<ProtocolTypes> {
   const { report, seconds } = found;
   if (report.violation === null) return found;
   notify(`${headline(found)}\nMinimising the counterexample (Ctrl-C prints the smallest one so far).`);

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import open from "open";
 import { explorerHtml, explorerText, type ExplorerData } from "../../../course/figures/index.ts";
-import { policyOfPage, renderHtml } from "../../../notebook/ipynb/index.ts";
+import { pagePolicy, renderHtml } from "../../../notebook/ipynb/index.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import { writeOutputFile } from "../output-files.ts";
 import { escapeXml } from "../../../text/index.ts";
@@ -20,7 +20,7 @@ export function verdictPage({ html, text }: Verdict, subject: Task["subject"]): 
 <html lang="en">
 <head>
 <meta charset="utf-8">
-${policyOfPage}
+${pagePolicy}
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>${title}</title>

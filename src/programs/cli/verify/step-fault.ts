@@ -8,7 +8,7 @@ import {
 } from "../../../course/verify/index.ts";
 import { StepFault, muted } from "../../../engine/check/index.ts";
 import { swarm, type Swarm } from "../../../engine/sim/index.ts";
-import type { Property, Protocol, Vocabulary } from "../../../protocols/core/index.ts";
+import type { Property, Protocol, ProtocolTypes } from "../../../protocols/core/index.ts";
 
 /**
  * The decision that replaces a failing step, so that the simulator ends the run there and shrinks it like any
@@ -16,7 +16,7 @@ import type { Property, Protocol, Vocabulary } from "../../../protocols/core/ind
  */
 const marker = "paxoslab: this step fails";
 
-const noFault: Property<Vocabulary, boolean> = {
+const noFault: Property<ProtocolTypes, boolean> = {
   name: "no step fails",
   initial: false,
   observe: (hasFailed, _, event) => hasFailed || (event.kind === "decide" && event.decision === marker),
@@ -32,7 +32,7 @@ interface Options {
  * Calls `play`, which executes the first of these fault runs. If a step breaks its contract, the shrunk run that leads
  * to it is added to the error.
  */
-export function withStepFaultTrace<T>(plan: Swarm<Vocabulary>, options: Options, play: () => T): T {
+export function withStepFaultTrace<T>(plan: Swarm<ProtocolTypes>, options: Options, play: () => T): T {
   try {
     return play();
   } catch (error) {
@@ -42,12 +42,12 @@ export function withStepFaultTrace<T>(plan: Swarm<Vocabulary>, options: Options,
 
 function addShrunkRun(
   fault: StepFault,
-  plan: Swarm<Vocabulary>,
+  plan: Swarm<ProtocolTypes>,
   { phrases, shouldStop }: Options,
 ): StepFault {
   const shouldStopShrinking = stopCondition({ seconds: shorteningSeconds, shouldStop });
   let latest = fault;
-  const protocol: Protocol<Vocabulary> = {
+  const protocol: Protocol<ProtocolTypes> = {
     ...plan.protocol,
     step(state, input, context) {
       try {

@@ -35,7 +35,7 @@ import {
   muted,
   watchSurroundings,
 } from "../../../engine/check/index.ts";
-import type { Vocabulary } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { loadModel } from "../../protocol-file/exported-model.ts";
 import { badUsage, CliError } from "../errors.ts";
@@ -164,7 +164,7 @@ async function runSearch(
   subject: LoadedSubject,
   { threads, resume, saveSearch, ...method }: Extract<Method, { kind: "search" }>,
 ): Promise<Verdict> {
-  const options: VerifyOptions<Vocabulary> = {
+  const options: VerifyOptions<ProtocolTypes> = {
     ...method.options,
     ...(threads > 1 && { help: { start: () => startHelpers(threads - 1) } }),
     onProgress: (progress) =>
@@ -227,7 +227,7 @@ async function runWalks(
   return { ...verdict, outcome, json: walksJson(found, outcome, plan) };
 }
 
-const threadWalker: Walker<Vocabulary> = async ({ onProgress, signal: stop, ...rest }) => {
+const threadWalker: Walker<ProtocolTypes> = async ({ onProgress, signal: stop, ...rest }) => {
   // A function cannot be sent to another thread, which `signal` stops instead.
   const { shouldStop: _, ...plan } = rest;
   return runInWorker(
@@ -237,7 +237,7 @@ const threadWalker: Walker<Vocabulary> = async ({ onProgress, signal: stop, ...r
 };
 
 /** If the walker's thread runs out of memory, the search continues without it. */
-const walkerBesideSearch: Walker<Vocabulary> = async (plan) =>
+const walkerBesideSearch: Walker<ProtocolTypes> = async (plan) =>
   threadWalker(plan).catch((error: unknown) => {
     if (error instanceof CliError && isOutOfMemory(error.cause)) return [];
     throw error;
@@ -246,7 +246,7 @@ const walkerBesideSearch: Walker<Vocabulary> = async (plan) =>
 function verdictOf(
   { form }: LoadedSubject,
   model: AnyModel,
-  result: VerificationResult<Vocabulary>,
+  result: VerificationResult<ProtocolTypes>,
   remaining: RemainingLimits,
 ): Verdict {
   const follow = <T>(work: () => T): T => interruptWhen(remaining.shouldStop, () => muted(work));

@@ -10,8 +10,8 @@ import { extname } from "node:path";
 import { Worker } from "node:worker_threads";
 import type { ExplorerData } from "../../../course/figures/index.ts";
 import type { Recording, VerifyOptions, WalkPlan } from "../../../course/verify/index.ts";
-import { type WalkReport, shown } from "../../../engine/check/index.ts";
-import type { Protocol, Script, Vocabulary } from "../../../protocols/core/index.ts";
+import { type WalkReport, formatValue } from "../../../engine/check/index.ts";
+import type { Protocol, Script, ProtocolTypes } from "../../../protocols/core/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
@@ -35,7 +35,7 @@ export type Method =
       readonly kind: "search";
       readonly threads: number;
       readonly options: Pick<
-        VerifyOptions<Vocabulary>,
+        VerifyOptions<ProtocolTypes>,
         "depth" | "states" | "megabytes" | "seconds" | "walks"
       >;
       /** The path of a saved search to resume. */
@@ -55,7 +55,7 @@ export type Method =
     }
   | { readonly kind: "replay"; readonly recording: Recording }
   /** Returns the states around a run for the explorer, instead of a verdict. */
-  | { readonly kind: "explore"; readonly script: Script<Vocabulary> }
+  | { readonly kind: "explore"; readonly script: Script<ProtocolTypes> }
   /** Takes a share of another thread's random walks and returns their reports, instead of a verdict. */
   | { readonly kind: "share of walks"; readonly plan: WalkPlan };
 
@@ -74,7 +74,7 @@ export interface Verdict {
 export type TaskResult<Kind extends Method["kind"]> = Kind extends "explore"
   ? ExplorerData
   : Kind extends "share of walks"
-    ? readonly WalkReport<Vocabulary>[]
+    ? readonly WalkReport<ProtocolTypes>[]
     : Verdict;
 
 /** A line to display or, from a share of walks, counts for the parent thread. */
@@ -211,7 +211,7 @@ export class CurrentCall {
   /**
    * Wraps a protocol so that its steps are recorded here. @param isCounted only counts the steps, which is much faster.
    */
-  instrument(protocol: Protocol<Vocabulary>, isCounted: boolean): Protocol<Vocabulary> {
+  instrument(protocol: Protocol<ProtocolTypes>, isCounted: boolean): Protocol<ProtocolTypes> {
     return {
       name: protocol.name,
       ...(protocol.phrases && { phrases: protocol.phrases }),
@@ -219,7 +219,7 @@ export class CurrentCall {
       step: (state, input, context) => {
         const text = isCounted
           ? null
-          : `at node ${context.self}, in state ${shown(state)}, on input ${shown(input)}`;
+          : `at node ${context.self}, in state ${formatValue(state)}, on input ${formatValue(input)}`;
         const length = text === null ? onlyCounted : new TextEncoder().encodeInto(text, this.#text).written;
         Atomics.add(this.#head, headerField.nth, 1);
         Atomics.store(this.#head, headerField.length, length);

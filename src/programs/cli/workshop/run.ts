@@ -3,7 +3,7 @@ import { renderUnicodeCompact } from "uqr";
 import { LabStartError } from "../../lab/server/http.ts";
 import { SiteError } from "../../site/index.ts";
 import { startWorkshop, type Workshop } from "../../workshop/index.ts";
-import { coursePlans } from "../../workshop/plan-file.ts";
+import { builtInPlans } from "../../workshop/plan-file.ts";
 import { badUsage, CliError, describeFileError } from "../errors.ts";
 import { workshopExitCode } from "../exit-codes.ts";
 import { stopOnSignal } from "../terminal.ts";
@@ -71,7 +71,7 @@ function announce({ address, code, link, instructorAddress, warnings }: Workshop
  * Prints the list to standard error and a sample plan to standard output, so that the plan can be redirected to a file.
  */
 export async function listPlans(): Promise<void> {
-  const plans = await coursePlans();
+  const plans = await builtInPlans();
   console.error("Plans that come with the course:\n");
   for (const { name, title, minutes } of plans)
     console.error(`  ${name.padEnd(12)} ${String(minutes).padStart(3)} min  ${title}`);

@@ -5,8 +5,8 @@ import {
   majority,
   nodes,
   type Protocol,
-  type Service,
-  type Vocabulary,
+  type StateMachine,
+  type ProtocolTypes,
   invariantsOf,
 } from "../../../protocols/core/index.ts";
 import {
@@ -20,14 +20,20 @@ import { multiPaxos, type Value } from "../../../protocols/multi-paxos/index.ts"
 import { judgesCalls } from "../../../protocols/properties/index.ts";
 import { keyValueStore, wardLedger } from "../../../protocols/services/index.ts";
 import type { AcceptorRole, ProposerRole } from "../../../protocols/single-decree/index.ts";
-import { built, builderIn, modelIn, timing, type ClusterSetup } from "../../protocol-file/exported-model.ts";
+import {
+  buildProtocol,
+  builderIn,
+  modelIn,
+  timing,
+  type ClusterSetup,
+} from "../../protocol-file/exported-model.ts";
 import { FileError, importFile, type Exported, isExecute, isProtocol } from "../../protocol-file/import.ts";
 import { judgesOf, serversOf, type Servers } from "../../protocol-file/servers.ts";
 import { isUntouched } from "../../study/stubs.ts";
 import type { ProtocolSource, ServiceName } from "./messages.ts";
 
 export interface LoadedProtocol {
-  readonly protocol: Protocol<Vocabulary>;
+  readonly protocol: Protocol<ProtocolTypes>;
   /** Describes the code under test, for the report. */
   readonly description: string;
   /** The servers and clients that the file defines. Absent if the protocol can replicate any state machine. */
@@ -48,13 +54,13 @@ export async function loadProtocol(
   count: number,
   anyService: object,
 ): Promise<LoadedProtocol> {
-  const service = anyService as Service;
+  const service = anyService as StateMachine;
   switch (source.kind) {
     case "course": {
       const quorums = majority(nodes(count));
       const protocol = multiPaxos({ quorums, service, timing, sendsFirst: true });
       return {
-        protocol: protocol as unknown as Protocol<Vocabulary>,
+        protocol: protocol as unknown as Protocol<ProtocolTypes>,
         description: "the course's Multi-Paxos",
       };
     }
@@ -64,7 +70,7 @@ export async function loadProtocol(
       const { parts, joints, found, stubs } = await loadSolutions(source.folder);
       const protocol = joinedLog({ quorums: majority(nodes(count)), service, timing, parts, joints });
       return {
-        protocol: protocol as unknown as Protocol<Vocabulary>,
+        protocol: protocol as unknown as Protocol<ProtocolTypes>,
         description: `the solutions in ${source.folder} (${found.join(", ")}${stubs.length === 0 ? "" : `; the course's own code stands in for the unchanged ${stubs.join(", ")}`})`,
       };
     }
@@ -74,7 +80,7 @@ export async function loadProtocol(
 async function fromFile(path: string, setup: ClusterSetup): Promise<LoadedProtocol> {
   const module = await importFile(path);
   const builder = builderIn(module);
-  if (builder !== null) return withDescription(built(builder, setup, path), path);
+  if (builder !== null) return withDescription(buildProtocol(builder, setup, path), path);
   const exported = module["protocol"] ?? module["default"];
   const model = isProtocol(exported) && !hasModel(module) ? null : modelOf(module, path);
   if (isProtocol(exported) && (model === null || takesAnyCommand(model)))
@@ -90,7 +96,7 @@ async function fromFile(path: string, setup: ClusterSetup): Promise<LoadedProtoc
  * The properties that are not checked: a cluster sees only the clients' calls, which the first `linearizability`
  * checks.
  */
-function uncheckedProperties(model: Model<Vocabulary>): readonly string[] {
+function uncheckedProperties(model: Model<ProtocolTypes>): readonly string[] {
   const { properties = [], stepInvariants = [], eventually = [], sometimes = [] } = model;
   const judged = properties.find(judgesCalls);
   const others = properties.filter((property) => property !== judged);
@@ -99,15 +105,15 @@ function uncheckedProperties(model: Model<Vocabulary>): readonly string[] {
   );
 }
 
-const withDescription = (protocol: Protocol<Vocabulary>, path: string): LoadedProtocol => ({
+const withDescription = (protocol: Protocol<ProtocolTypes>, path: string): LoadedProtocol => ({
   protocol,
   description: `${protocol.name}, from ${path}`,
 });
 
 const hasModel = (module: Exported): boolean =>
-  "nodes" in module || isProtocol((Object(module["default"]) as Partial<Model<Vocabulary>>).protocol);
+  "nodes" in module || isProtocol((Object(module["default"]) as Partial<Model<ProtocolTypes>>).protocol);
 
-function modelOf(module: Exported, path: string): Model<Vocabulary> {
+function modelOf(module: Exported, path: string): Model<ProtocolTypes> {
   try {
     return modelIn(module, path).model;
   } catch (error) {
@@ -117,7 +123,7 @@ function modelOf(module: Exported, path: string): Model<Vocabulary> {
 }
 
 /** Whether the model leaves its clients' commands unspecified, so that the cluster can use its own workload. */
-const takesAnyCommand = (model: Model<Vocabulary>): boolean =>
+const takesAnyCommand = (model: Model<ProtocolTypes>): boolean =>
   judgesOf(model) === null && (model.requests ?? []).every(({ request }) => isExecute(request));
 
 type AnyValue = Value;

@@ -1,5 +1,5 @@
 import { createServer, type AddressInfo, type Socket } from "node:net";
-import { createRandom, type Execute, type Input, type Vocabulary } from "../../../protocols/core/index.ts";
+import { createRandom, type Execute, type Input, type ProtocolTypes } from "../../../protocols/core/index.ts";
 import { faultInFile, FileError } from "../../protocol-file/import.ts";
 import { Journal, JournalFull } from "./journal.ts";
 import { frame, onFrames, Links } from "./links.ts";
@@ -46,7 +46,7 @@ async function start(setup: NodeSetup): Promise<void> {
     onStalled: () => sendToParent({ kind: "stalled" }),
     onError: (error) => journalFailed(error, setup),
   });
-  const runner = new NodeRunner<Vocabulary>({
+  const runner = new NodeRunner<ProtocolTypes>({
     protocol,
     self,
     journal,
@@ -65,8 +65,8 @@ async function start(setup: NodeSetup): Promise<void> {
   }, 300);
   let isStarted = false;
   /** Inputs that arrive before the node has recovered its state. */
-  const early: Input<Vocabulary>[] = [];
-  const take = (input: Input<Vocabulary>): void => {
+  const early: Input<ProtocolTypes>[] = [];
+  const take = (input: Input<ProtocolTypes>): void => {
     if (isStarted) runner.step(input);
     else early.push(input);
   };

@@ -7,7 +7,7 @@ import type {
   Protocol,
   Random,
   TimerSpan,
-  Vocabulary,
+  ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { isolated, type NodeCode } from "../../../engine/sim/index.ts";
 import { isAnswer } from "../../protocol-file/import.ts";
@@ -19,7 +19,7 @@ export interface Disk {
   write(value: unknown): void;
 }
 
-export interface NodeRunnerOptions<V extends Vocabulary> {
+export interface NodeRunnerOptions<V extends ProtocolTypes> {
   readonly protocol: Protocol<V>;
   readonly self: NodeId;
   readonly journal: Disk;
@@ -31,7 +31,7 @@ export interface NodeRunnerOptions<V extends Vocabulary> {
   readonly onError: (error: unknown) => void;
 }
 
-type Outward<V extends Vocabulary> = Extract<Effect<V>, { readonly kind: "send" | "decide" }>;
+type Outward<V extends ProtocolTypes> = Extract<Effect<V>, { readonly kind: "send" | "decide" }>;
 
 /**
  * Runs one node of a protocol on a real clock, disk and network, as the simulator does on virtual ones.
@@ -39,7 +39,7 @@ type Outward<V extends Vocabulary> = Extract<Effect<V>, { readonly kind: "send" 
  * Invariant: a message or response is released only when everything persisted before it is durable. The node continues
  * to take steps while it waits for the disk.
  */
-export class NodeRunner<V extends Vocabulary> {
+export class NodeRunner<V extends ProtocolTypes> {
   readonly #options: NodeRunnerOptions<V>;
   readonly #code: NodeCode<V>;
   readonly #timers = new Map<string, NodeJS.Timeout>();

@@ -1,5 +1,5 @@
 /** Chooses the students' display names in a report. */
-import { oneLine } from "../../../course/judge/sentences.ts";
+import { oneLine } from "../../../course/judge/index.ts";
 import { withoutNumber } from "./roster.ts";
 import type { ClassReport, Grade } from "./schema.ts";
 

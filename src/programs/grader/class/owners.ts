@@ -7,7 +7,7 @@
  *
  * Invariant: an instructor's decision in `owners` overrides every other source.
  */
-import { oneLine } from "../../../course/judge/sentences.ts";
+import { oneLine } from "../../../course/judge/index.ts";
 import { claimedAuthor } from "../intake/hand-in.ts";
 import { isHandedIn } from "./attempts.ts";
 import {

@@ -2,7 +2,7 @@
  * Finds what the instructor must review: every guess and every conflict between the inputs, with the edit that resolves
  * it.
  */
-import { oneLine } from "../../../course/judge/sentences.ts";
+import { oneLine } from "../../../course/judge/index.ts";
 import { csvTable } from "../../../notebook/files/index.ts";
 import { attemptsOf, isHandedIn } from "../class/attempts.ts";
 import { isMarked, marksOf, roundPoints } from "../class/grades.ts";

@@ -1,7 +1,7 @@
 /** Parses the values of a course file. Each function throws a RangeError that says where the problem is. */
 import { catalogue } from "../../../course/judge/index.ts";
 import { parseYaml } from "../../../notebook/files/yaml/index.ts";
-import { nearest } from "../../../protocols/core/index.ts";
+import { closestMatch } from "../../../protocols/core/index.ts";
 import { isTime, ambiguousReadings, type DayOrder } from "./times.ts";
 
 /** A YAML mapping in a course file. All scalars are strings. */
@@ -34,7 +34,7 @@ export function fieldsOf(value: unknown, where: string, known: readonly string[]
 
 export function requireKnown(word: string, known: readonly string[], noun: string, where: string): string {
   if (known.includes(word)) return word;
-  const meant = nearest(word, known);
+  const meant = closestMatch(word, known);
   const advice = meant === null ? `expected one of ${known.join(", ")}.` : `did you mean "${meant}"?`;
   throw new RangeError(`Unknown ${noun} "${word}" (${where}); ${advice}`);
 }

@@ -1,5 +1,5 @@
 /** Resolves the student names in a course file to the students in a report. */
-import { nearest } from "../../../protocols/core/index.ts";
+import { closestMatch } from "../../../protocols/core/index.ts";
 import { byStudent } from "../class/grades.ts";
 import { Directory, identityIn, identityOf } from "../class/matching.ts";
 import { memberOf, type Member } from "../class/roster.ts";
@@ -98,7 +98,7 @@ function unknownStudentText(written: string, key: string, students: readonly str
   );
   const { names: forms, turned } = memberOf({ name: written });
   const meant = [written, ...forms, ...turned]
-    .map((form) => nearest(form, [...names.keys()]))
+    .map((form) => closestMatch(form, [...names.keys()]))
     .find((name) => name !== null);
   const advice = meant === undefined ? "." : `; did you mean "${names.get(meant)}"?`;
   return `Unknown student "${written}" (${key})${advice}`;

@@ -1,7 +1,6 @@
 /** Finds the solution of an exercise in the notebooks of a submission. */
 import * as v from "valibot";
-import { allowedImports } from "../../../course/judge/imports.ts";
-import { catalogue, loadExercise } from "../../../course/judge/index.ts";
+import { allowedImports, catalogue, loadExercise } from "../../../course/judge/index.ts";
 import type { Cell } from "../prepare/cells.ts";
 import type { NotebookProgram } from "../prepare/notebook-program.ts";
 import { Preparer } from "../prepare/preparer.ts";

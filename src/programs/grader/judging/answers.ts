@@ -7,8 +7,8 @@ import {
   type Json,
   type MisbehaviourKind,
   type Subject,
+  oneLine,
 } from "../../../course/judge/index.ts";
-import { oneLine } from "../../../course/judge/sentences.ts";
 import type { Limits } from "../limits.ts";
 
 /** The errors that the sandbox may report; the judge detects all others. */

@@ -2,9 +2,13 @@ import { parse } from "acorn";
 import { analyze, type Scope, type Variable } from "eslint-scope";
 import { parseSync, Visitor, type Program } from "oxc-parser";
 import { transform } from "sucrase";
-import { allowedImports, importRule } from "../../../course/judge/imports.ts";
-import type { AnyPort, Fault } from "../../../course/judge/index.ts";
-import { oneLine } from "../../../course/judge/sentences.ts";
+import {
+  allowedImports,
+  importRule,
+  type AnyPort,
+  type Fault,
+  oneLine,
+} from "../../../course/judge/index.ts";
 import { defaultLimits } from "../limits.ts";
 import { escapeAnalysis } from "./closures.ts";
 import { unwrapPasted, findTypographicMark } from "./source-text.ts";

@@ -1,6 +1,6 @@
 /** A format-independent report, which is rendered as HTML, Markdown or plain text. Its strings are never markup. */
-import { oneLine } from "../../../course/judge/sentences.ts";
-import { policyOfPage } from "../../../notebook/ipynb/index.ts";
+import { oneLine } from "../../../course/judge/index.ts";
+import { pagePolicy } from "../../../notebook/ipynb/index.ts";
 import { escapeMarkdown, escapeXml } from "../../../text/index.ts";
 
 export interface Document {
@@ -53,7 +53,7 @@ export const table = (
 /** Renders a self-contained HTML page. */
 export const toHtml = ({ title, blocks }: Document): string =>
   `<!doctype html>\n<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">` +
-  `<title>${escapeXml(title)}</title><style>${style}</style>${policyOfPage}</head>` +
+  `<title>${escapeXml(title)}</title><style>${style}</style>${pagePolicy}</head>` +
   `<body><main>${element("h1", title)}${blocks.map(blockInHtml).join("")}</main></body></html>\n`;
 
 const attribute = (name: string, value: string | undefined): string =>

@@ -1,5 +1,4 @@
-import { catalogued } from "../../../course/judge/index.ts";
-import { oneLine } from "../../../course/judge/sentences.ts";
+import { catalogued, oneLine } from "../../../course/judge/index.ts";
 import { csvTable } from "../../../notebook/files/index.ts";
 import {
   changesText,

@@ -1,6 +1,5 @@
 /** The feedback for students: a folder of pages, or the files that Moodle and Canvas distribute. */
-import { catalogued, verdictHtml, verdictText } from "../../../course/judge/index.ts";
-import { oneLine } from "../../../course/judge/sentences.ts";
+import { catalogued, verdictHtml, verdictText, oneLine } from "../../../course/judge/index.ts";
 import { drawnRun } from "../../../course/verify/index.ts";
 import {
   changesText,

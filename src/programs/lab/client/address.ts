@@ -1,4 +1,4 @@
-import type { Place } from "../host/room.ts";
+import type { CourseLocation } from "../host/room.ts";
 
 /** The base path of a static site, from the root element's `data-base`. Undefined in the local lab. */
 const sitePath = globalThis.document?.documentElement.dataset["base"];
@@ -16,11 +16,11 @@ export const sourceUrl = globalThis.document?.documentElement.dataset["source"] 
 const trailingSlash = sitePath === undefined ? "" : "/";
 
 /** The URL of the start page. */
-export const homeAddress = sitePath ?? labPath;
+export const homeUrl = sitePath ?? labPath;
 
 /** The URL of a lesson. A slug can be any file name, including spaces, `#`, `%` and non-Latin scripts. */
-export const lessonAddress = (slug: string): string =>
-  `${homeAddress}lessons/${encodeURIComponent(slug)}${trailingSlash}`;
+export const lessonUrl = (slug: string): string =>
+  `${homeUrl}lessons/${encodeURIComponent(slug)}${trailingSlash}`;
 
 /** The base URL for images that notebooks reference by relative path. */
 export const imagesUrl = sitePath === undefined ? `${labPath}lab/files/` : `${sitePath}notebooks/`;
@@ -34,8 +34,8 @@ export function lessonSlugIn(path: string): string | null {
   return name === undefined ? null : decoded(name);
 }
 
-export const exerciseAddress = (slug: string): string =>
-  `${homeAddress}exercises/${encodeURIComponent(slug)}${trailingSlash}`;
+export const exerciseUrl = (slug: string): string =>
+  `${homeUrl}exercises/${encodeURIComponent(slug)}${trailingSlash}`;
 
 /** The slug in an exercise's URL path, or null for any other path. */
 export function exerciseSlugIn(path: string): string | null {
@@ -44,24 +44,23 @@ export function exerciseSlugIn(path: string): string | null {
 }
 
 /** The URL of the single-player version of the workshop games. */
-export const gameUrl = `${homeAddress}evening${trailingSlash}`;
+export const gameUrl = `${homeUrl}evening${trailingSlash}`;
 
 export const isGamePath = (path: string): boolean => /^evening\/?$/.test(relativePath(path));
 
-const relativePath = (path: string): string =>
-  path.startsWith(homeAddress) ? path.slice(homeAddress.length) : "";
+const relativePath = (path: string): string => (path.startsWith(homeUrl) ? path.slice(homeUrl.length) : "");
 
 /** Maps a notebook's relative link to an exercise folder to that exercise's URL. Returns null for other links. */
 export function resolveExerciseLink(href: string): string | null {
   const slug = /^\.\.\/exercises\/([\w-]+)\/?$/.exec(href)?.[1];
-  return slug === undefined ? null : exerciseAddress(slug);
+  return slug === undefined ? null : exerciseUrl(slug);
 }
 
 /** Maps a relative link to a sibling notebook to that lesson's URL. Returns null for other links. */
 export function resolveNotebookLink(href: string): string | null {
   const [, name, section = ""] = /^(?:\.\/)?([^/?#:]+)\.ipynb(#.*)?$/i.exec(href) ?? [];
   const slug = name === undefined ? null : decoded(name);
-  return slug === null ? null : lessonAddress(slug) + section;
+  return slug === null ? null : lessonUrl(slug) + section;
 }
 
 /** The decoded anchor in a URL fragment such as `#further-reading`, or null if there is none. */
@@ -77,8 +76,8 @@ function decoded(text: string): string | null {
 }
 
 /** The URL of a location. @param mode `present` opens a lesson in large type, one section at a time. */
-export function addressOf({ kind, slug, section }: Place, mode?: "present"): string {
+export function locationUrl({ kind, slug, section }: CourseLocation, mode?: "present"): string {
   const query = mode === undefined ? "" : `?${mode}`;
-  if (kind === "exercise") return exerciseAddress(slug);
-  return `${lessonAddress(slug)}${query}${section === "" ? "" : `#${section}`}`;
+  if (kind === "exercise") return exerciseUrl(slug);
+  return `${lessonUrl(slug)}${query}${section === "" ? "" : `#${section}`}`;
 }

@@ -1,6 +1,6 @@
 import { render, type ComponentChildren, type ComponentType } from "preact";
 import type { PageHost } from "../host/host.ts";
-import { keepClicks } from "./ui/controls.tsx";
+import { preserveClicks } from "./ui/controls.tsx";
 import {
   reloadIfReachable,
   reportMissingChunks,
@@ -37,7 +37,7 @@ export function start(host: PageHost, gate = openGate): void {
   const root = document.getElementById("lab:page");
   if (!root) throw new Error("The page has no element with the id lab:page");
   reportMissingChunks();
-  keepClicks();
+  preserveClicks();
   // Remove the fallback message from index.html.
   root.replaceChildren();
   render(

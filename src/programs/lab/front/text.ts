@@ -1,4 +1,4 @@
-import { minutesOf, timeText } from "../shared/paths.ts";
+import { totalMinutes, formatStudyTime } from "../shared/paths.ts";
 import { escapeXml, formatCount, formatList, pluralise } from "../../../text/index.ts";
 import { drawingHeight, drawMeeting } from "./draw.ts";
 import {
@@ -68,7 +68,7 @@ export function aboutHtml(lessons: readonly TimedLesson[]): string {
 <li><strong>Run</strong> it on real sockets and disks, and kill its processes</li>
 </ul>
 <p class="facts-of-course">For engineers and students who read TypeScript. No knowledge of distributed systems is required.
-${formatList(both)} ${pluralise(lessons.length + exercises.length, "takes", "take")} about ${timeText(minutesOf(lessons))}. Each lesson is self-contained, so you can stop whenever you like.</p>`;
+${formatList(both)} ${pluralise(lessons.length + exercises.length, "takes", "take")} about ${formatStudyTime(totalMinutes(lessons))}. Each lesson is self-contained, so you can stop whenever you like.</p>`;
 }
 
 const countOf = (count: number, noun: string): string => (count === 0 ? "" : formatCount(count, noun));

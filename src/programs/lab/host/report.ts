@@ -7,7 +7,7 @@ import {
   harmfulCase,
   mendFirst,
   runOf,
-} from "../../../course/judge/verdict.ts";
+} from "../../../course/judge/index.ts";
 import type { Judged } from "../../study/solution-runner.ts";
 import type { CheckResult, JudgedCase } from "./exercises.ts";
 

@@ -33,7 +33,7 @@ const place = v.strictObject({
 });
 
 /** A location in the course: a section of a lesson, or an exercise. */
-export type Place = v.InferOutput<typeof place>;
+export type CourseLocation = v.InferOutput<typeof place>;
 
 /** `question` is the id of its cell. */
 const answer = { lesson: slug, question: slug, choice: textUpTo(2_000) };
@@ -59,7 +59,7 @@ const deed = v.variant("kind", [
 ]);
 
 /** A participant's action, as reported to the server. */
-export type Deed = v.InferOutput<typeof deed>;
+export type ParticipantAction = v.InferOutput<typeof deed>;
 
 const sentDeed = v.strictObject({
   page: v.pipe(v.string(), v.minLength(1), v.maxLength(40)),
@@ -68,7 +68,7 @@ const sentDeed = v.strictObject({
 });
 
 /** An action with a page id and a per-page sequence number, starting at 1, by which the server deduplicates retries. */
-export type SentDeed = v.InferOutput<typeof sentDeed>;
+export type SequencedAction = v.InferOutput<typeof sentDeed>;
 
 export const reportsRequest = v.strictObject({ reports: listOf(sentDeed, 200) });
 
@@ -97,7 +97,7 @@ const ownQuestion = v.strictObject({
 });
 
 /** A custom poll question written by the instructor, in plain text. */
-export type OwnQuestion = v.InferOutput<typeof ownQuestion>;
+export type CustomQuestion = v.InferOutput<typeof ownQuestion>;
 
 const shownSolution = v.strictObject({
   exercise: slug,
@@ -144,4 +144,4 @@ export const moveRequest = v.variant("kind", [
 ]);
 
 /** A command from the instructor. */
-export type Move = v.InferOutput<typeof moveRequest>;
+export type InstructorCommand = v.InferOutput<typeof moveRequest>;

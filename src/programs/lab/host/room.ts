@@ -1,14 +1,14 @@
 /** The types of what a workshop server sends to the participants, the instructor and the projector. */
 import type { GameKind } from "../../../course/evening/index.ts";
-import type { OwnQuestion, Place, ShownSolution } from "./room-requests.ts";
+import type { CustomQuestion, CourseLocation, ShownSolution } from "./room-requests.ts";
 
 export type {
-  Deed,
+  ParticipantAction,
   JoinRequest,
-  Move,
-  OwnQuestion,
-  Place,
-  SentDeed,
+  InstructorCommand,
+  CustomQuestion,
+  CourseLocation,
+  SequencedAction,
   ShownSolution,
 } from "./room-requests.ts";
 
@@ -22,7 +22,7 @@ export interface Joined {
   readonly key: string;
   readonly name: string;
   /** The location that the class is currently working on. */
-  readonly present: Place | null;
+  readonly present: CourseLocation | null;
 }
 
 /** A replacement key, which the instructor sends as a link to a participant who has lost theirs. */
@@ -31,7 +31,7 @@ export interface NewKey {
 }
 
 /** The public information about a room, available without joining. */
-export interface RoomFront {
+export interface PublicRoomInfo {
   readonly room: string;
   /** The exercises and solutions released so far, or null if everything is available. */
   readonly released: Released | null;
@@ -40,7 +40,7 @@ export interface RoomFront {
 }
 
 /** The state of the room as one participant sees it. */
-export interface RoomView extends Omit<RoomFront, "isEmpty"> {
+export interface RoomView extends Omit<PublicRoomInfo, "isEmpty"> {
   /** Increases with every change that is visible to participants. */
   readonly version: number;
   readonly name: string;
@@ -55,9 +55,9 @@ export interface RoomView extends Omit<RoomFront, "isEmpty"> {
   /** The votes per choice, or null while the poll is open. Of free-text answers, only those that the instructor reveals. */
   readonly answers: readonly Omit<ChoiceCount, "isRight">[] | null;
   /** The instructor's request that everybody go to a location. `number` distinguishes repeated requests. */
-  readonly call: { readonly number: number; readonly place: Place } | null;
+  readonly call: { readonly number: number; readonly place: CourseLocation } | null;
   /** The location of the plan's current step or, without a plan, of the instructor's latest request. */
-  readonly present: Place | null;
+  readonly present: CourseLocation | null;
   /** The title of the current step if it has no location, such as a break or a talk. */
   readonly pause: string | null;
   /** The index of the current step, if it is a game in which the participants play the nodes. */
@@ -75,7 +75,7 @@ export interface AskedQuestion {
   readonly question: string;
   readonly isOpen: boolean;
   /** The custom question, or null for a question from a lesson. */
-  readonly own: OwnQuestion | null;
+  readonly own: CustomQuestion | null;
   /** Whether the projector marks the correct answer. */
   readonly isRightShown?: boolean;
   /** The revealed free-text answers, in lower case. Absent until the instructor has reviewed them. */
@@ -113,7 +113,7 @@ export interface ChoiceCount {
 }
 
 /** How participants join the room. */
-export interface Entrance {
+export interface JoinInfo {
   readonly address: string;
   /**
    * The code to type. While a network is locked out after wrong guesses, this is the long code, which is always
@@ -125,7 +125,7 @@ export interface Entrance {
 }
 
 /** The state that the instructor's page and the projector share. */
-export interface OverallView extends Entrance {
+export interface OverallView extends JoinInfo {
   readonly version: number;
   readonly room: string;
   readonly left: number | null;
@@ -140,14 +140,14 @@ export interface OverallView extends Entrance {
 export interface ProjectorView extends OverallView {
   /** The title of the current activity. */
   readonly title: string | null;
-  readonly place: Place | null;
+  readonly place: CourseLocation | null;
   /** The index of the current step, if it is a game in which the participants play the nodes. */
   readonly clusterStep?: number;
   /** How many participants have solved the current exercise. */
   readonly solved: number;
 }
 
-export interface WrongIdea {
+export interface CommonMistake {
   readonly exercise: string;
   /** The bug that these solutions share, in the judge's words. */
   readonly idea: string;
@@ -164,7 +164,7 @@ export interface PlannedCluster {
 }
 
 /** The response to a long poll for a game's state. */
-export interface EveningNews<View> {
+export interface GameUpdate<View> {
   readonly kind: GameKind;
   /** How many times the game has been started. */
   readonly round: number;
@@ -179,10 +179,10 @@ export interface PlannedStep {
   readonly title: string;
   readonly minutes: number;
   /** Null for a step without a page, such as a break or a talk. */
-  readonly place: Place | null;
+  readonly place: CourseLocation | null;
   /** The id of a question's cell. */
   readonly question: string | null;
-  readonly own: OwnQuestion | null;
+  readonly own: CustomQuestion | null;
   readonly notes: string | null;
   /** Whether the step can be skipped when the workshop is running late. */
   readonly isOptional: boolean;
@@ -195,7 +195,7 @@ export interface InstructorView extends OverallView {
   readonly participants: readonly ParticipantSummary[];
   /** The participants at each location, in course order. */
   readonly places: readonly { readonly title: string; readonly names: readonly string[] }[];
-  readonly ideas: readonly WrongIdea[];
+  readonly ideas: readonly CommonMistake[];
   readonly plan: {
     readonly title: string;
     readonly steps: readonly PlannedStep[];

@@ -16,13 +16,13 @@ export interface SiteIndex {
 }
 
 /** The file with the bundled judge of a custom exercise. */
-export const ownJudgeFile = (slug: string): string => `exercises/${slug}/judge.js`;
+export const customJudgeFile = (slug: string): string => `exercises/${slug}/judge.js`;
 
 /** The file with the type declarations for the in-browser compiler: their contents by path. */
 export const declarationsFile = "declarations.json";
 
 /** The file with the review questions. */
-export const oldQuestionsFile = "old-questions.json";
+export const reviewQuestionsFile = "old-questions.json";
 
 /** The file with the search index. */
 export const searchFile = "search.json";

@@ -2,7 +2,7 @@
 import type { Socket, AddressInfo } from "node:net";
 import { errorCodes, type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import type { Duplex } from "node:stream";
-import { inMegabytes, LimitError } from "../../../notebook/files/index.ts";
+import { formatMegabytes, LimitError } from "../../../notebook/files/index.ts";
 
 /** An expected failure, with the status code and the message for the response. */
 export class HttpError extends Error {
@@ -45,13 +45,13 @@ export function handleMalformedHttp(error: NodeJS.ErrnoException, socket: Socket
 }
 
 /** Sends errors in the format that Jupyter clients expect: a status code and `{message}`. */
-export function answerErrors(app: FastifyInstance): void {
+export function addErrorHandlers(app: FastifyInstance): void {
   app.setErrorHandler(async (error: Error & { statusCode?: number }, request, reply) => {
     if (error instanceof errorCodes.FST_ERR_CTP_BODY_TOO_LARGE)
       return sendError(
         reply,
         413,
-        `The request is larger than ${inMegabytes(request.routeOptions.bodyLimit)}, which is the limit.`,
+        `The request is larger than ${formatMegabytes(request.routeOptions.bodyLimit)}, which is the limit.`,
       );
     if (error instanceof LimitError) return sendError(reply, 500, error.message);
     const status = error.statusCode ?? 500;

@@ -124,7 +124,7 @@ const schema = object({
 export type LastStart = Omit<InferOutput<typeof schema>, "version">;
 
 /** Tokens are stored in the user's data folder, because the work folder may be shared, copied or backed up. */
-export const usualStartsFolder = (): string => join(envPaths("paxoslab", { suffix: "" }).data, "labs");
+export const defaultStartsFolder = (): string => join(envPaths("paxoslab", { suffix: "" }).data, "labs");
 
 /** Windows has no POSIX file modes, and protects the user's data folder instead. */
 const hasModes = process.platform !== "win32";

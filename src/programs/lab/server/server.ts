@@ -7,7 +7,7 @@ import { requireToken } from "./access.ts";
 import {
   closeInOrder,
   handleMalformedHttp,
-  answerErrors,
+  addErrorHandlers,
   handleUnrouted,
   notFound,
   HttpError,
@@ -66,7 +66,7 @@ export async function buildServer(options: ServerOptions): Promise<FastifyInstan
   addSecurityHeaders(app);
   if (hub) await joinHub(app, registry, hub);
   else requireToken(app, options.token, options.extraHosts ?? []);
-  answerErrors(app);
+  addErrorHandlers(app);
   parseBodiesAsJson(app);
   closeInOrder(app, async () => registry.close());
 

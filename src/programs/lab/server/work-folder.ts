@@ -6,13 +6,13 @@ import {
   fileLimits,
   readBytes,
   readText,
-  reasonOf,
+  describeReadError,
   SerialQueue,
   writeAtomically,
   makeFolder,
   moveFile,
 } from "../../../notebook/files/index.ts";
-import { catalogue } from "../../../course/judge/catalogue.ts";
+import { catalogue } from "../../../course/judge/index.ts";
 import { isUntouched, layOut, solutionFile, stubText } from "../../study/index.ts";
 import { shownPath } from "../../study/folders.ts";
 import type { SolutionFiles, EditTimes } from "../shared/solutions.ts";
@@ -103,7 +103,7 @@ async function readWork(folders: WorkFolders): Promise<WorkOnDisk> {
       if (!(await stat(file)).isFile()) throw new Error("it is not a file");
       if (!(await isStub(path, file))) work.set(path, await readText(file, limitOf(path)));
     } catch (error) {
-      problems.set(path, `${file} cannot be read: ${reasonOf(error)}.`);
+      problems.set(path, `${file} cannot be read: ${describeReadError(error)}.`);
     }
   }
   return { work, problems };
@@ -203,7 +203,7 @@ export function solutionFilesOnDisk(exercises: string): SolutionFiles {
   const read = async (slug: string, name: string): Promise<string | null> =>
     readText(join(folderOf(slug), name)).catch((error: NodeJS.ErrnoException) => {
       if (error.code === "ENOENT" || error.code === "ENOTDIR") return null;
-      throw new HttpError(500, `${join(folderOf(slug), name)} cannot be read: ${reasonOf(error)}.`);
+      throw new HttpError(500, `${join(folderOf(slug), name)} cannot be read: ${describeReadError(error)}.`);
     });
   return {
     place: (slug) => shownPath(solutionFile(slug, exercises)),

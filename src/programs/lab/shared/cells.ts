@@ -144,7 +144,7 @@ export const isHuge = (source: string): boolean =>
 export type IdentifiedCell = Cell & { readonly id: string };
 
 /** Parses a text cell as a multiple-choice question. Returns null if the cell is not one. */
-export function questionIn({ source, metadata }: Cell): Question | null {
+export function parseQuestionCell({ source, metadata }: Cell): Question | null {
   const { rightChoice } = readStudyState(ourMetadata(metadata));
   return rightChoice === undefined ? null : readQuestion(source, rightChoice);
 }

@@ -5,13 +5,13 @@ export const successors: Readonly<Record<string, string>> = {
 };
 
 /** Finds a lesson by its current slug or by a former one. */
-export function lessonNamed<Lesson extends { readonly slug: string }>(
+export function findLesson<Lesson extends { readonly slug: string }>(
   name: string,
   lessons: readonly Lesson[],
 ): Lesson | undefined {
   const found = lessons.find(({ slug }) => slug === name);
   const successor = successors[name];
-  return found ?? (successor === undefined ? undefined : lessonNamed(successor, lessons));
+  return found ?? (successor === undefined ? undefined : findLesson(successor, lessons));
 }
 
 /** Maps each former slug to the lesson, among these, that it now opens. */
@@ -21,7 +21,7 @@ export function formerNames<Lesson extends { readonly slug: string }>(
   const removed = Object.keys(successors).filter((name) => !lessons.some(({ slug }) => slug === name));
   return new Map(
     removed.flatMap((name) => {
-      const lesson = lessonNamed(name, lessons);
+      const lesson = findLesson(name, lessons);
       return lesson === undefined ? [] : [[name, lesson] as const];
     }),
   );

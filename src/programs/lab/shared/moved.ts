@@ -29,7 +29,13 @@ import {
   type Notebook,
   parseNotebook,
 } from "../../../notebook/ipynb/browser.ts";
-import { learnerState, ourMetadata, withOurMetadata, type IdentifiedCell, questionIn } from "./cells.ts";
+import {
+  learnerState,
+  ourMetadata,
+  withOurMetadata,
+  type IdentifiedCell,
+  parseQuestionCell,
+} from "./cells.ts";
 import {
   readMergeBase,
   recordedDigests,
@@ -281,7 +287,7 @@ const wordsIn = (text: string): ReadonlySet<string> => new Set(text.match(/[\p{L
 
 function answerStillApplies(own: Cell, theirs: Cell): boolean {
   const { answer } = learnerState(own);
-  return answer !== undefined && questionIn(theirs)?.choices.includes(answer.choice) === true;
+  return answer !== undefined && parseQuestionCell(theirs)?.choices.includes(answer.choice) === true;
 }
 
 /** Drops the learner's answer if it is no longer among the choices, so that the question is asked again. */

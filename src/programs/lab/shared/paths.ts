@@ -70,20 +70,20 @@ export function availablePaths(lessons: readonly Listed[]): readonly CoursePath[
 }
 
 /** The total study time of the lessons and their exercises. */
-export const minutesOf = (lessons: readonly Listed[]): number =>
+export const totalMinutes = (lessons: readonly Listed[]): number =>
   lessons
     .flatMap(({ minutes, exercises }) => [minutes ?? 0, ...exercises.map((one) => one.minutes)])
     .reduce((sum, one) => sum + one, 0);
 
 /** A rounded duration, such as `2 hours`. */
-export function timeText(minutes: number): string {
+export function formatStudyTime(minutes: number): string {
   if (minutes < 55) return formatCount(Math.max(1, Math.round(minutes)), "minute");
   const hours = Math.round(minutes / 60);
   return hours === 1 ? "an hour" : `${hours} hours`;
 }
 
 /** The number that a slug starts with: `06`, `06b`, or `A1` for an appendix. Empty if it has none. */
-export function numberText(slug: string): string {
+export function lessonNumber(slug: string): string {
   const { digits, letter = "" } = /^(?<digits>\d+)(?<letter>[a-z](?![a-z]))?/.exec(slug)?.groups ?? {};
   if (digits === undefined) return /^a\d+(?=-)/.exec(slug)?.[0].toUpperCase() ?? "";
   return `${String(Number(digits)).padStart(2, "0")}${letter}`;

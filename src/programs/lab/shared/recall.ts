@@ -125,7 +125,7 @@ interface Lesson {
 }
 
 /** A lesson's review questions, parsed and worded for use outside the lesson. */
-export function oldQuestions(
+export function reviewQuestions(
   { slug: lesson, title, lasting }: Lesson,
   translation: Translation,
 ): readonly Omit<ReviewQuestion, "name">[] {

@@ -18,5 +18,5 @@ export const personalLink = (url: string, key: string): string => `${url}${prefi
 export const keyIn = (hash: string): string | null => after(prefixes.me, hash);
 
 /** Normalises a name or a free-text answer for comparison, since phone keyboards change case and add spaces. */
-export const withoutCase = (text: string): string =>
+export const normaliseAnswer = (text: string): string =>
   text.normalize("NFKC").trim().replaceAll(/\s+/g, " ").toLowerCase();

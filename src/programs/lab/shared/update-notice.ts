@@ -1,6 +1,6 @@
 import { type Cell, isKeptId } from "../../../notebook/ipynb/browser.ts";
 import { formatCount, formatList, pluralise } from "../../../text/index.ts";
-import { questionIn } from "./cells.ts";
+import { parseQuestionCell } from "./cells.ts";
 import type { MigrationTarget } from "./moved.ts";
 
 interface Versions {
@@ -39,7 +39,7 @@ export function describeUpdate({ before, after, gone: outgoing, targets }: Versi
 function choicesIn(cells: readonly Cell[]): ReadonlyMap<string, string> {
   return new Map(
     cells.flatMap((cell) => {
-      const choices = questionIn(cell)?.choices;
+      const choices = parseQuestionCell(cell)?.choices;
       return choices ? [[cell.id ?? "", choices.toSorted().join("\n")] as const] : [];
     }),
   );

@@ -1,6 +1,6 @@
 import {
   fileLimits,
-  inMegabytes,
+  formatMegabytes,
   maxCellsInPage,
   requireCount,
   requireJsonLimits,
@@ -39,7 +39,7 @@ export function workFile(work: Work): string {
     requireSize(unnamed, new Blob([text]).size, fileLimits.workFile);
     return text;
   } catch (cause) {
-    const limits = `${inMegabytes(fileLimits.workFile.bytes)} and ${maxFiles.toLocaleString("en")} files`;
+    const limits = `${formatMegabytes(fileLimits.workFile.bytes)} and ${maxFiles.toLocaleString("en")} files`;
     throw new RangeError(`A work file holds at most ${limits}; delete some backups, and save again.`, {
       cause,
     });
@@ -75,7 +75,7 @@ export function openWorkFile(local: Work, text: string, now: Date, name = unname
     if (problem === null) imported.set(path, content as string);
     else problems.push(problem);
   }
-  const all = [...takeIn(local, imported, now)];
+  const all = [...mergeWork(local, imported, now)];
   return {
     kept: new Map(all.filter(([path]) => !imported.has(path))),
     written: new Map(all.filter(([path]) => imported.has(path))),
@@ -169,7 +169,7 @@ export const isWorkPath = (path: string): boolean =>
  *
  * @param now the timestamp for the backups' names.
  */
-export function takeIn(local: Work, imported: Work, now: Date): Work {
+export function mergeWork(local: Work, imported: Work, now: Date): Work {
   const written = new Map<string, string>();
   const taken = (path: string): boolean => local.has(path) || imported.has(path) || written.has(path);
   for (const [path, text] of imported) {

@@ -1,6 +1,6 @@
 /** Summarises the answers to the current question: in full for the instructor, and filtered for everyone else. */
 import type { AskedQuestion, ChoiceCount, QuestionSummary } from "../../lab/host/room.ts";
-import { withoutCase } from "../../lab/shared/room-links.ts";
+import { normaliseAnswer } from "../../lab/shared/room-links.ts";
 import type { CourseQuestions } from "../plan.ts";
 import { questionKey, type RoomState } from "./state.ts";
 
@@ -46,7 +46,7 @@ export function questionForRoom(questions: CourseQuestions, state: RoomState): Q
     };
   if (isOpen || shownAnswers === undefined) return { ...summary, choices: null };
   const shown = new Set(shownAnswers);
-  return { ...summary, choices: choices.filter(({ choice }) => shown.has(withoutCase(choice))) };
+  return { ...summary, choices: choices.filter(({ choice }) => shown.has(normaliseAnswer(choice))) };
 }
 
 /** Matches the `maxLength` of the answer field. */
@@ -55,7 +55,7 @@ const maxAnswerLength = 200;
 /** Groups free-text answers case-insensitively, most frequent first, using the spelling of the first in each group. */
 function freeAnswers(answers: readonly string[]): readonly ChoiceCount[] {
   const short = answers.map((text) => text.slice(0, maxAnswerLength).toWellFormed());
-  return [...Map.groupBy(short, withoutCase).values()]
+  return [...Map.groupBy(short, normaliseAnswer).values()]
     .map((texts) => ({ choice: texts[0]!, count: texts.length, isRight: false }))
     .toSorted((a, b) => b.count - a.count);
 }

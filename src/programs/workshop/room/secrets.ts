@@ -1,5 +1,5 @@
 import { createHash, randomBytes, randomInt } from "node:crypto";
-import type { Entrance } from "../../lab/host/room.ts";
+import type { JoinInfo } from "../../lab/host/room.ts";
 import { sameSecret } from "../../lab/server/access.ts";
 import { joinLink } from "../../lab/shared/room-links.ts";
 import type { RoomStore } from "../store.ts";
@@ -28,7 +28,7 @@ export class RoomSecrets {
     return `${this.code}-${digits.slice(0, 4)}-${digits.slice(4)}`;
   }
 
-  get entrance(): Entrance {
+  get entrance(): JoinInfo {
     const address = this.#address();
     const code = this.#clock() < this.#longCodeUntil ? this.#longCode : this.code;
     return { address, code, link: joinLink(address, this.#longCode) };

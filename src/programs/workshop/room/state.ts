@@ -1,14 +1,14 @@
 import type {
   AskedQuestion,
-  Deed,
-  Move,
-  OwnQuestion,
-  Place,
+  ParticipantAction,
+  InstructorCommand,
+  CustomQuestion,
+  CourseLocation,
   Released,
-  SentDeed,
+  SequencedAction,
   ShownSolution,
 } from "../../lab/host/room.ts";
-import { withoutCase } from "../../lab/shared/room-links.ts";
+import { normaliseAnswer } from "../../lab/shared/room-links.ts";
 
 /**
  * An entry in the room's event log: a participant joined, a participant reported activity, or the instructor acted
@@ -20,9 +20,9 @@ export type RoomEvent =
       readonly kind: "reported";
       readonly at: number;
       readonly participant: number;
-      readonly report: SentDeed;
+      readonly report: SequencedAction;
     }
-  | { readonly kind: "moved"; readonly at: number; readonly move: Move };
+  | { readonly kind: "moved"; readonly at: number; readonly move: InstructorCommand };
 
 export interface LastCheck {
   readonly at: number;
@@ -39,7 +39,7 @@ export interface Participant {
   readonly id: number;
   readonly name: string;
   readonly joinedAt: number;
-  readonly place: Place | null;
+  readonly place: CourseLocation | null;
   /** When they last made progress by navigating, answering a question or improving their score. */
   readonly progressAt: number;
   readonly hand: { readonly question: string; readonly since: number } | null;
@@ -60,7 +60,7 @@ export interface RoomState {
   /** The number of invitations so far, which is used to number them. */
   readonly calls: number;
   /** The instructor's current invitation to a section or exercise. It expires when the step changes. */
-  readonly call: { readonly number: number; readonly place: Place } | null;
+  readonly call: { readonly number: number; readonly place: CourseLocation } | null;
   readonly released: Released;
   readonly step: number;
   /** When the current step and the first step began; null until the plan starts. */
@@ -74,7 +74,7 @@ export interface RoomState {
   readonly isDoorOpen: boolean;
   readonly isOver: boolean;
   /** The instructor's custom questions, whose ids are their 1-based positions in this list. */
-  readonly ownQuestions: readonly OwnQuestion[];
+  readonly ownQuestions: readonly CustomQuestion[];
 }
 
 export const emptyRoom: RoomState = {
@@ -99,7 +99,11 @@ export const emptyRoom: RoomState = {
 export const questionKey = (lesson: string, question: string): string => `${lesson}#${question}`;
 
 /** Whether a report is a duplicate. Each page sends its reports in order, so the highest sequence number suffices. */
-export function isDuplicate(state: RoomState, participant: number, { page, number }: SentDeed): boolean {
+export function isDuplicate(
+  state: RoomState,
+  participant: number,
+  { page, number }: SequencedAction,
+): boolean {
   return (state.participants.get(participant)?.seen.get(page) ?? 0) >= number;
 }
 
@@ -160,7 +164,12 @@ function mergedParticipants(first: Participant, other: Participant): Participant
  * Applies a participant's report.
  * @param openKey - The key of the open question, whose answer may still be changed; null if there is none.
  */
-function applyActivity(before: Participant, activity: Deed, at: number, openKey: string | null): Participant {
+function applyActivity(
+  before: Participant,
+  activity: ParticipantAction,
+  at: number,
+  openKey: string | null,
+): Participant {
   switch (activity.kind) {
     case "moved":
       return { ...before, place: activity.place, progressAt: at };
@@ -191,7 +200,7 @@ function applyActivity(before: Participant, activity: Deed, at: number, openKey:
   }
 }
 
-function applyMove(state: RoomState, move: Move, at: number): RoomState {
+function applyMove(state: RoomState, move: InstructorCommand, at: number): RoomState {
   switch (move.kind) {
     case "ask":
       return withNewQuestion(state, {
@@ -213,7 +222,7 @@ function applyMove(state: RoomState, move: Move, at: number): RoomState {
     case "show right answer":
       return withQuestion(state, { isRightShown: true });
     case "show answers":
-      return withQuestion(state, { shownAnswers: move.answers.map(withoutCase) });
+      return withQuestion(state, { shownAnswers: move.answers.map(normaliseAnswer) });
     case "end question":
       return { ...state, question: null };
     case "show solution":
@@ -275,7 +284,7 @@ const withQuestion = (state: RoomState, change: Partial<AskedQuestion>): RoomSta
   question: state.question && { ...state.question, ...change },
 });
 
-function withCall(state: RoomState, place: Place): RoomState {
+function withCall(state: RoomState, place: CourseLocation): RoomState {
   const number = state.calls + 1;
   // Inviting the class to an exercise also releases it.
   const opened = place.kind === "exercise" ? withReleased(state, "exercises", place.slug) : state;

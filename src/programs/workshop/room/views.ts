@@ -1,15 +1,15 @@
 import type {
-  Entrance,
+  JoinInfo,
   InstructorView,
   Need,
   OverallView,
-  Place,
+  CourseLocation,
   ProjectorView,
   ParticipantSummary,
   Released,
-  RoomFront,
+  PublicRoomInfo,
   RoomView,
-  WrongIdea,
+  CommonMistake,
 } from "../../lab/host/room.ts";
 import type { Plan, CourseQuestions } from "../plan.ts";
 import { questionForRoom, questionSummary } from "./questions.ts";
@@ -57,7 +57,7 @@ function furtherExercises({ plan, exercises }: RoomSettings, participant: Partic
  * The class's current position: the plan's current step or, without a plan, the target of the last invitation. During a
  * break it is the preceding position, or the first one if there is none.
  */
-export function currentLocation({ plan }: RoomSettings, { step, call }: RoomState): Place | null {
+export function currentLocation({ plan }: RoomSettings, { step, call }: RoomState): CourseLocation | null {
   if (plan === null) return call?.place ?? null;
   const places = plan.steps.map(({ place }) => place);
   return places.slice(0, step + 1).findLast(Boolean) ?? places.find(Boolean) ?? null;
@@ -66,7 +66,7 @@ export function currentLocation({ plan }: RoomSettings, { step, call }: RoomStat
 const clusterStepOf = ({ plan }: RoomSettings, { step, isOver }: RoomState): Pick<RoomView, "clusterStep"> =>
   plan?.steps[step]?.cluster && !isOver ? { clusterStep: step } : {};
 
-export const roomFront = (settings: RoomSettings, state: RoomState): RoomFront => ({
+export const roomFront = (settings: RoomSettings, state: RoomState): PublicRoomInfo => ({
   room: settings.room,
   released: released(settings, state),
   isEmpty: state.participants.size === 0,
@@ -97,7 +97,7 @@ export function roomView({ settings, state, version, now }: Snapshot, participan
   };
 }
 
-function overallView(snapshot: Snapshot): Omit<OverallView, "question" | keyof Entrance> {
+function overallView(snapshot: Snapshot): Omit<OverallView, "question" | keyof JoinInfo> {
   const { settings, state, lastHeard, version, now } = snapshot;
   const isPresent = (id: number): boolean =>
     now - (lastHeard.get(id) ?? -Infinity) < stuckAfter.offline * minute;
@@ -107,13 +107,13 @@ function overallView(snapshot: Snapshot): Omit<OverallView, "question" | keyof E
 }
 
 /** The section or exercise of the current step; null during a break. */
-const stepLocation = (settings: RoomSettings, state: RoomState): Place | null =>
+const stepLocation = (settings: RoomSettings, state: RoomState): CourseLocation | null =>
   settings.plan === null
     ? currentLocation(settings, state)
     : (settings.plan.steps[state.step]?.place ?? null);
 
 function progressIn(
-  place: Place | null,
+  place: CourseLocation | null,
   { checks, place: own }: Participant,
 ): ParticipantSummary["progress"] {
   if (place?.kind !== "exercise") return null;
@@ -122,7 +122,7 @@ function progressIn(
   return check !== undefined || own?.slug === place.slug ? "trying" : "not begun";
 }
 
-export function instructorView(snapshot: Snapshot): Omit<InstructorView, "projectorKey" | keyof Entrance> {
+export function instructorView(snapshot: Snapshot): Omit<InstructorView, "projectorKey" | keyof JoinInfo> {
   const { settings, state, now } = snapshot;
   const everybody = [...state.participants.values()];
   const { plan } = settings;
@@ -189,7 +189,7 @@ function groupByLocation(everybody: readonly Participant[], plan: Plan | null): 
   return [...names].map(([title, there]) => ({ title, names: there }));
 }
 
-export function projectorView(snapshot: Snapshot): Omit<ProjectorView, keyof Entrance> {
+export function projectorView(snapshot: Snapshot): Omit<ProjectorView, keyof JoinInfo> {
   const { settings, state } = snapshot;
   const place = stepLocation(settings, state);
   const { shown } = state;
@@ -215,7 +215,7 @@ const stripWhitespace = (text: string): string => text.replaceAll(/\s/g, "");
 function commonMistakes(
   { exercises }: RoomSettings,
   everybody: readonly Participant[],
-): readonly WrongIdea[] {
+): readonly CommonMistake[] {
   const stubs = new Map([...exercises].map(([slug, stub]) => [slug, stripWhitespace(stub)]));
   const groups = new Map<string, { exercise: string; idea: string; texts: string[] }>();
   for (const { checks } of everybody) {

@@ -25,7 +25,7 @@ export {
   retryTimer,
 } from "./clients.ts";
 export {
-  type Service,
+  type StateMachine,
   type ClientCommand,
   type Executed,
   type Session,

@@ -12,7 +12,7 @@ import { emptyArray, itemAt, itemsFrom, withItem, type SparseArray } from "../sp
  *   apply: (total, amount) => ({ state: total + amount, result: total + amount }),
  * };
  */
-export interface Service<State = unknown, Command = unknown, Result = unknown> {
+export interface StateMachine<State = unknown, Command = unknown, Result = unknown> {
   readonly name: string;
   readonly initial: State;
   apply(state: State, command: Command): { readonly state: State; readonly result: Result };
@@ -55,7 +55,7 @@ export interface ServiceCopy<S = unknown, R = unknown> {
 }
 
 /** The state before any command has been executed. */
-export function initialCopy<S, C, R>({ initial }: Service<S, C, R>): ServiceCopy<S, R> {
+export function initialCopy<S, C, R>({ initial }: StateMachine<S, C, R>): ServiceCopy<S, R> {
   return { service: initial, sessions: emptyArray };
 }
 
@@ -66,7 +66,7 @@ export function initialCopy<S, C, R>({ initial }: Service<S, C, R>): ServiceCopy
 export function executeOnce<S, C, R>(
   before: ServiceCopy<S, R>,
   commands: readonly ClientCommand<C>[],
-  machine: Service<S, C, R>,
+  machine: StateMachine<S, C, R>,
 ): ServiceCopy<S, R> & { readonly executed: readonly Executed<C, R>[] } {
   let { service, sessions } = before;
   const executed: Executed<C, R>[] = [];

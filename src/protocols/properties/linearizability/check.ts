@@ -1,4 +1,4 @@
-import type { Name, StepSeen, Vocabulary } from "../../core/index.ts";
+import type { Name, StepSeen, ProtocolTypes } from "../../core/index.ts";
 import { buildCounterexample, type Counterexample } from "./counterexample.ts";
 import { decide, partsOf } from "./decide.ts";
 import { historyFrom, validateHistory, type Call, type ClientLens, type History } from "./history.ts";
@@ -86,7 +86,7 @@ export interface JudgedCalls {
   readonly describe: (operation: unknown, observed: Observed<unknown>) => string;
 }
 
-export function judgedCalls<V extends Vocabulary, State, Operation, Result>(
+export function judgedCalls<V extends ProtocolTypes, State, Operation, Result>(
   specification: SequentialSpecification<State, Operation, Result>,
   lens: ClientLens<V, Operation, Result>,
   run: readonly StepSeen<V>[],

@@ -1,4 +1,4 @@
-import type { NodeId, Observation, Vocabulary } from "../../core/index.ts";
+import type { NodeId, Observation, ProtocolTypes } from "../../core/index.ts";
 
 /**
  * One operation by a client on a shared object, with the time of its invocation and, unless it is pending, the time
@@ -87,7 +87,7 @@ export function validateHistory(history: History<unknown, unknown>): void {
  * If replies can be late or duplicated, give each call its own `call` id; replies that match no outstanding call are
  * ignored.
  */
-export type ClientLens<V extends Vocabulary, Operation, Result> = (
+export type ClientLens<V extends ProtocolTypes, Operation, Result> = (
   node: NodeId,
   event: Observation<V>,
 ) => HistoryEvent<Operation, Result> | null;

@@ -1,18 +1,18 @@
 import {
   emptyArray,
-  inWords,
+  formatData,
   itemAt,
   type NodeId,
   type Observation,
   type Property,
   sameData,
   type SparseArray,
-  type Vocabulary,
+  type ProtocolTypes,
   withItem,
 } from "../../core/index.ts";
 
 /** Maps a decision of a replicated ledger to its effect on the total balance, or to null if it has none. */
-export type MoneyLens<V extends Vocabulary> = (decision: V["decision"]) => MoneyEvent | null;
+export type MoneyLens<V extends ProtocolTypes> = (decision: V["decision"]) => MoneyEvent | null;
 
 export type MoneyEvent =
   | { readonly kind: "applied"; readonly slot: number; readonly entries: readonly MoneyEntry[] }
@@ -40,7 +40,7 @@ interface MoneyMemory {
  *
  * It checks the first node that applies each slot, and every node that restores a snapshot.
  */
-export function moneyConserved<V extends Vocabulary>(lens: MoneyLens<V>): Property<V, MoneyMemory> {
+export function moneyConserved<V extends ProtocolTypes>(lens: MoneyLens<V>): Property<V, MoneyMemory> {
   return {
     name: "money is neither made nor lost",
     initial: { before: withItem(emptyArray as SparseArray<number>, 0, 0), frontier: 0, flaw: null },
@@ -74,7 +74,7 @@ const describeImbalance = (total: number, expected: number, where: string): stri
   `has a total balance of ${total} ${where}, but deposits minus withdrawals come to ${expected}`;
 
 /** Maps a protocol's decision to its effect on that node's copy of the replicated log, or to null if it has none. */
-export type LogLens<V extends Vocabulary> = (decision: V["decision"]) => LogEvent | null;
+export type LogLens<V extends ProtocolTypes> = (decision: V["decision"]) => LogEvent | null;
 
 /** A change to a node's copy of the log: it has applied the entry in a slot, or restored its state from a snapshot. */
 export type LogEvent =
@@ -97,7 +97,7 @@ export interface CommandName {
 }
 
 /** The log event in an observation, or null. */
-function logEventOf<V extends Vocabulary>(lens: LogLens<V>, event: Observation<V>): LogEvent | null {
+function logEventOf<V extends ProtocolTypes>(lens: LogLens<V>, event: Observation<V>): LogEvent | null {
   return event.kind === "decide" ? lens(event.decision) : null;
 }
 
@@ -122,12 +122,12 @@ interface AgreementMemory {
  *
  * @param placed formats a slot number for the message of a violation.
  */
-export function logAgreement<V extends Vocabulary>(
+export function logAgreement<V extends ProtocolTypes>(
   lens: LogLens<V>,
   placed?: (slot: number) => string,
 ): Property<V, AgreementMemory>;
-export function logAgreement<V extends Vocabulary>(lens: LogLens<V>): Property<V, AgreementMemory>;
-export function logAgreement<V extends Vocabulary>(
+export function logAgreement<V extends ProtocolTypes>(lens: LogLens<V>): Property<V, AgreementMemory>;
+export function logAgreement<V extends ProtocolTypes>(
   lens: LogLens<V>,
   placed?: (slot: number) => string,
 ): Property<V, AgreementMemory> {
@@ -162,14 +162,14 @@ export function logAgreement<V extends Vocabulary>(
 function formatConflict(...entries: readonly [unknown, unknown]): readonly string[] {
   const [mine, theirs] = entries.map(executedIn);
   const isClear = typeof mine === "string" && typeof theirs === "string" && mine !== theirs;
-  return isClear ? [mine, theirs] : entries.map((entry) => inWords(entry));
+  return isClear ? [mine, theirs] : entries.map((entry) => formatData(entry));
 }
 
 /** Formats the commands in an entry's `executed` field, or returns null if it has no such field. */
 function executedIn(entry: unknown): string | null {
   const executed = (entry as { readonly executed?: unknown } | null)?.executed;
   if (!Array.isArray(executed) || !executed.every(hasCommand)) return null;
-  return executed.length === 0 ? "nothing" : executed.map(({ command }) => inWords(command)).join(" and ");
+  return executed.length === 0 ? "nothing" : executed.map(({ command }) => formatData(command)).join(" and ");
 }
 
 const hasCommand = (one: unknown): one is { readonly command: unknown } =>
@@ -186,7 +186,7 @@ interface OrderMemory {
  * After a crash it may apply slots again. The contents of a snapshot are checked indirectly, by {@link logAgreement}
  * on the slots that follow it.
  */
-export function appliedInOrder<V extends Vocabulary>(lens: LogLens<V>): Property<V, OrderMemory> {
+export function appliedInOrder<V extends ProtocolTypes>(lens: LogLens<V>): Property<V, OrderMemory> {
   return {
     name: "slots are applied in order",
     initial: { next: [], flaw: null },
@@ -231,7 +231,7 @@ interface OnceMemory {
  * No command is executed twice, or after a later command of the same client. Only the first node to apply each slot
  * is checked, because {@link logAgreement} covers the others.
  */
-export function atMostOnce<V extends Vocabulary>(lens: LogLens<V>): Property<V, OnceMemory> {
+export function atMostOnce<V extends ProtocolTypes>(lens: LogLens<V>): Property<V, OnceMemory> {
   return {
     name: "commands are executed at most once",
     initial: { frontier: 0, last: emptyArray, flaw: null },

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../core/index.ts";
 import type { Model } from "../../core/model.ts";
-import type { Context, Effect, Protocol, Vocabulary } from "../../core/protocol.ts";
+import type { Context, Effect, Protocol, ProtocolTypes } from "../../core/protocol.ts";
 import { appliedInOrder, atMostOnce, logAgreement, type LogLens } from "./agreement.ts";
 
 /** The bounds that all models of replicated logs have in common. */
@@ -12,7 +12,7 @@ export interface CommonBounds<C> {
 }
 
 /** The nodes, requests, faults and properties that all models of a {@link reduced} log share. */
-export function logModel<V extends Vocabulary>(
+export function logModel<V extends ProtocolTypes>(
   { nodes, asked, crashes = 0 }: CommonBounds<unknown>,
   lens: LogLens<V>,
 ): Required<
@@ -33,7 +33,7 @@ export function logModel<V extends Vocabulary>(
   };
 }
 
-type Logging = Vocabulary & {
+type Logging = ProtocolTypes & {
   readonly message: { readonly kind: string };
   readonly decision: { readonly kind: string };
 };
@@ -94,7 +94,7 @@ export function reduced<V extends Logging>(
  *
  * @throws Error if the step persists later, because crashes between steps would then not cover all crashes.
  */
-export function requirePersistFirst<V extends Vocabulary>(effects: readonly Effect<V>[]): void {
+export function requirePersistFirst<V extends ProtocolTypes>(effects: readonly Effect<V>[]): void {
   if (effects.findLastIndex(({ kind }) => kind === "persist") <= 0) return;
   throw new Error(
     "A step persists after another effect, so a model that crashes nodes only between steps would miss some runs.",

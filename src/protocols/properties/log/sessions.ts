@@ -1,14 +1,14 @@
 import {
   emptyArray,
   endOf,
-  inWords,
+  formatData,
   itemAt,
   sameData,
   withItem,
   type Observation,
   type Property,
   type SparseArray,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../core/index.ts";
 import { historyFrom, type History, type HistoryEvent } from "../linearizability/history.ts";
 import { linearizability, type LinearizabilityMemory } from "../linearizability/monitor.ts";
@@ -16,7 +16,7 @@ import type { SequentialSpecification } from "../linearizability/specification.t
 import { describeViolation, type CommandName, type Violation } from "./agreement.ts";
 
 /** Extracts the commands of clients from a protocol's requests, and their results from its decisions. */
-export interface SessionLens<V extends Vocabulary, Operation, Result> {
+export interface SessionLens<V extends ProtocolTypes, Operation, Result> {
   readonly asked: (request: V["request"]) => (CommandName & { readonly operation: Operation }) | null;
   readonly answered: (decision: V["decision"]) => (CommandName & { readonly result: Result }) | null;
 }
@@ -38,11 +38,11 @@ const abandonedClient = -1;
  *
  * A command that is delayed until after its client has moved on may still take effect.
  */
-export function linearizableSessions<V extends Vocabulary, State, Operation, Result>(
+export function linearizableSessions<V extends ProtocolTypes, State, Operation, Result>(
   specification: SequentialSpecification<State, Operation, Result>,
   lens: SessionLens<V, Operation, Result>,
 ): Property<V, SessionMemory<LinearizabilityMemory<State, Operation, Result>>> {
-  type Calls = Vocabulary & { readonly decision: HistoryEvent<Operation, Result> };
+  type Calls = ProtocolTypes & { readonly decision: HistoryEvent<Operation, Result> };
   const calls = linearizability<Calls, State, Operation, Result>(specification, (_node, event) =>
     event.kind === "decide" ? event.decision : null,
   );
@@ -64,7 +64,7 @@ export function linearizableSessions<V extends Vocabulary, State, Operation, Res
  * Extracts the history of such clients from a complete run, for `checkLinearizability`. That is much faster than the
  * monitor for long runs, in which every unanswered command can double the number of states that the monitor tracks.
  */
-export function sessionHistory<V extends Vocabulary, Operation, Result>(
+export function sessionHistory<V extends ProtocolTypes, Operation, Result>(
   lens: SessionLens<V, Operation, Result>,
   observed: Iterable<ClientEvent<V>>,
 ): History<Operation, Result> {
@@ -79,10 +79,10 @@ export function sessionHistory<V extends Vocabulary, Operation, Result>(
 }
 
 /** A request from a client, or a decision that may answer one. */
-type ClientEvent<V extends Vocabulary> = Extract<Observation<V>, { readonly kind: "request" | "decide" }>;
+type ClientEvent<V extends ProtocolTypes> = Extract<Observation<V>, { readonly kind: "request" | "decide" }>;
 
 /** Converts an event to an invocation or a return, ignoring retries. */
-function callIn<V extends Vocabulary, Operation, Result>(
+function callIn<V extends ProtocolTypes, Operation, Result>(
   event: Observation<V>,
   asked: Asked,
   lens: SessionLens<V, Operation, Result>,
@@ -109,7 +109,7 @@ function callIn<V extends Vocabulary, Operation, Result>(
 }
 
 /** Extracts the commands that clients submit and the commands that nodes execute. */
-export interface AskedLens<V extends Vocabulary> {
+export interface AskedLens<V extends ProtocolTypes> {
   readonly asked: (request: V["request"]) => (CommandName & { readonly operation: unknown }) | null;
   readonly executed: (
     decision: V["decision"],
@@ -123,7 +123,7 @@ interface AskedMemory {
 }
 
 /** Validity for a log: every executed command was submitted, unaltered, by the client to which it is attributed. */
-export function onlyAskedExecuted<V extends Vocabulary>(lens: AskedLens<V>): Property<V, AskedMemory> {
+export function onlyAskedExecuted<V extends ProtocolTypes>(lens: AskedLens<V>): Property<V, AskedMemory> {
   return {
     name: "only what clients asked for is executed",
     initial: { asked: emptyArray, flaw: null },
@@ -146,7 +146,7 @@ export function onlyAskedExecuted<V extends Vocabulary>(lens: AskedLens<V>): Pro
         return submitted === null || !sameData(submitted.operation, command);
       });
       if (invented === undefined) return memory;
-      const what = `${inWords(invented.command)} as client ${invented.client}'s command ${invented.sequence}`;
+      const what = `${formatData(invented.command)} as client ${invented.client}'s command ${invented.sequence}`;
       return { ...memory, flaw: { node, problem: `executed ${what}, which the client did not ask for` } };
     },
     violation: ({ flaw }) => describeViolation(flaw),

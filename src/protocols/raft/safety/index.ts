@@ -10,7 +10,7 @@ import {
   sparseDifference,
   withItem,
 } from "../../core/index.ts";
-import type { Durable, Raft } from "../vocabulary.ts";
+import type { PersistentState, Raft } from "../vocabulary.ts";
 import { type Content, termAt } from "../log.ts";
 
 /**
@@ -89,7 +89,7 @@ export function freshReads<S, C, R>(): Property<Raft<S, C, R>, Memory> {
 }
 
 /** The last known persistent state of each server. */
-type Disks<S, C, R> = readonly (Durable<S, C, R> | null)[];
+type Disks<S, C, R> = readonly (PersistentState<S, C, R> | null)[];
 
 /** Updates the persistent states from an event. Returns the same array if nothing was written. */
 function disksAfter<S, C, R>(
@@ -144,7 +144,10 @@ export function leaderAppendOnly<S, C, R>(): Property<Raft<S, C, R>, AppendOnlyM
 }
 
 /** An index whose entry was overwritten or deleted between the two states, other than by compaction, or null. */
-function firstLost<S, C, R>(before: Durable<S, C, R>, after: Durable<S, C, R>): number | null {
+function firstLost<S, C, R>(
+  before: PersistentState<S, C, R>,
+  after: PersistentState<S, C, R>,
+): number | null {
   const gone = sparseDifference(after.log.entries, before.log.entries).set;
   const lost = gone.find(
     ({ index, item }) => index > after.log.base.index && termAt(after.log, index) !== item.term,

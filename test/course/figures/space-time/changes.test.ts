@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { spaceTime } from "../../../../src/course/figures/index.ts";
-import { tellChanges, tellResult } from "../../../../src/course/figures/space-time/changes.ts";
+import { describeChanges, describeResult } from "../../../../src/course/figures/space-time/changes.ts";
 import { defaultLabels } from "../../../../src/course/figures/words.ts";
 import { whatIf, type Change } from "../../../../src/engine/sim/what-if.ts";
 import { calm } from "../support/runs.ts";
@@ -16,7 +16,10 @@ const sentOf = (kind: string, to: number): number => {
 
 function tell(...changes: readonly Change[]): readonly (string | null)[] {
   const { changed, trace: after } = whatIf(trace, changes)!;
-  return [...tellChanges(changed, trace.names, defaultLabels), tellResult(trace, after, defaultLabels)];
+  return [
+    ...describeChanges(changed, trace.names, defaultLabels),
+    describeResult(trace, after, defaultLabels),
+  ];
 }
 
 const toKurla: Change = { kind: "message", id: sentOf("prepare", 2) };
@@ -46,7 +49,7 @@ it("leaves it to the run to explain why nobody decides", () => {
     { kind: "node", node: 1, at: 0 },
     { kind: "node", node: 2, at: 0 },
   ])!;
-  expect(tellResult(trace, after, defaultLabels)).toBeNull();
+  expect(describeResult(trace, after, defaultLabels)).toBeNull();
   expect(spaceTime(after).outcome).toMatchInlineSnapshot(
     `"Nobody decided: 1 of 3 nodes is alive, but 2 are needed."`,
   );

@@ -17,7 +17,7 @@ import { pbftPhrases, soundRules } from "../../../../src/protocols/pbft/index.ts
 import { player } from "../../../../src/course/player/index.ts";
 import { counterexample } from "../../../../src/course/verify/counterexample.ts";
 import { explore, type Model } from "../../../../src/engine/check/index.ts";
-import { milliseconds, type Phrasebook, type Vocabulary } from "../../../../src/protocols/core/index.ts";
+import { milliseconds, type Phrasebook, type ProtocolTypes } from "../../../../src/protocols/core/index.ts";
 import { pbftAmongLiars } from "../../../../src/protocols/pbft/model.ts";
 import { pbftLabels, spaceTime } from "../../../../src/course/figures/index.ts";
 import { equivocating } from "../../../../src/protocols/byzantine/index.ts";
@@ -26,7 +26,7 @@ import { extendsFrom } from "../../../../src/protocols/hotstuff/blocks.ts";
 import { twoPhases } from "../../../protocols/hotstuff/two-phases.ts";
 
 /** A run in words, for the report of a test. */
-const storyOf = <V extends Vocabulary>(trace: Trace<V>, phrases: Phrasebook<V>): string =>
+const storyOf = <V extends ProtocolTypes>(trace: Trace<V>, phrases: Phrasebook<V>): string =>
   tell(trace, phrases)
     .map(({ text }) => text)
     .join("\n");
@@ -109,7 +109,7 @@ it("tells some client a lie if clients believe the first reply", () => {
 });
 
 /** What a learner reads of a shortest run that goes wrong. */
-function told<V extends Vocabulary>(model: Model<V>) {
+function told<V extends ProtocolTypes>(model: Model<V>) {
   const { run, story } = counterexample(model, explore(model).violation!);
   const { cards } = player(run, { title: "" }).playback;
   return { steps: story.map(({ text }) => text).join("\n"), disks: cards.flatMap(({ disk }) => disk) };

@@ -1,4 +1,4 @@
-import type { Vocabulary } from "../../../../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../../src/protocols/core/index.ts";
 import { initialOutcome, type Eventually, type Model } from "../../../../src/engine/check/index.ts";
 import { canonicalText } from "../../../../src/engine/check/canonical.ts";
 import type { FairGraph } from "../../../../src/engine/check/liveness/fair-components.ts";
@@ -17,7 +17,7 @@ interface Edge extends Demands {
   readonly to: number;
 }
 
-interface Node<V extends Vocabulary> {
+interface Node<V extends ProtocolTypes> {
   readonly state: SystemState<V>;
   readonly edges: readonly Edge[];
   readonly demanded: readonly string[];
@@ -26,7 +26,7 @@ interface Node<V extends Vocabulary> {
 }
 
 /** All states of a small model; null if there are more than `most`. */
-function statesOf<V extends Vocabulary>(model: Model<V>, most: number): readonly Node<V>[] | null {
+function statesOf<V extends ProtocolTypes>(model: Model<V>, most: number): readonly Node<V>[] | null {
   const numbers = new Map<string, number>();
   const found: SystemState<V>[] = [];
   const numberOf = (state: SystemState<V>): number => {
@@ -57,7 +57,7 @@ function statesOf<V extends Vocabulary>(model: Model<V>, most: number): readonly
 export type Verdict = "held" | "violated" | "cut off";
 
 /** The verdict on one property, by trying everything; null if the model is too large for that. */
-export function naiveLiveness<V extends Vocabulary>(
+export function naiveLiveness<V extends ProtocolTypes>(
   model: Model<V>,
   { holds, whenever = () => true }: Eventually<V>,
   most: { readonly states: number; readonly conditions: number },
@@ -83,7 +83,7 @@ const conditionsIn = (graph: FairGraph, states: readonly number[]): ReadonlySet<
     ]),
   );
 
-function graphOf<V extends Vocabulary>(nodes: readonly Node<V>[]): FairGraph {
+function graphOf<V extends ProtocolTypes>(nodes: readonly Node<V>[]): FairGraph {
   const ids = new Map<string, number>();
   const idsOf = (names: readonly string[]): readonly number[] =>
     names.map((name) => {

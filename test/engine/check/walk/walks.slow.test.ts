@@ -9,7 +9,7 @@ import {
   type WalkReport,
 } from "../../../../src/engine/check/index.ts";
 import { isWithin } from "../../../../src/engine/check/reference/actions.ts";
-import type { Vocabulary } from "../../../../src/protocols/core/index.ts";
+import type { ProtocolTypes } from "../../../../src/protocols/core/index.ts";
 import { playIn } from "../../../../src/course/verify/index.ts";
 import { always } from "../../../always.ts";
 import { plantedBugs, rightProtocols } from "../../../mutants/own-protocols/bank.ts";
@@ -57,14 +57,14 @@ describe("random walks", () => {
   });
 });
 
-function batch<V extends Vocabulary>(model: Model<V>, seed: number, walks = Infinity): WalkReport<V> {
+function batch<V extends ProtocolTypes>(model: Model<V>, seed: number, walks = Infinity): WalkReport<V> {
   const search = new Walks(model, seed);
   search.advance(walks);
   return search.report();
 }
 
 it("a message that changes nothing is seen by a walk, with a run that delivers it", () => {
-  const walks = new Walks<Vocabulary>(
+  const walks = new Walks<ProtocolTypes>(
     {
       nodes: 2,
       protocol: {

@@ -8,7 +8,7 @@ import {
   type NodeId,
   type Protocol,
   type QuorumSystem,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../../src/protocols/core/index.ts";
 import {
   fixedBackoff,
@@ -171,7 +171,7 @@ describe("a run that cannot decide ends soon, and says why", () => {
 });
 
 /** Node 0 asks all others, again and again, until all have answered. It declares nothing. */
-interface Roll extends Vocabulary {
+interface Roll extends ProtocolTypes {
   readonly state: readonly NodeId[];
   readonly message: "here?" | "here";
   readonly request: "call";

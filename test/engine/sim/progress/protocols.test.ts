@@ -5,7 +5,7 @@ import {
   nodes,
   type NodeId,
   type Protocol,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../../src/protocols/core/index.ts";
 import { byzantineGroup } from "../../../../src/protocols/byzantine/index.ts";
 import { leaderlessLog } from "../../../../src/protocols/leaderless-log/index.ts";
@@ -27,7 +27,7 @@ import { simulate, type Run } from "../../../../src/engine/sim/index.ts";
 
 /** A protocol, and what a client may ask of it. */
 interface Subject {
-  readonly protocol: Protocol<Vocabulary>;
+  readonly protocol: Protocol<ProtocolTypes>;
   readonly ask: (client: number) => unknown;
   readonly needed: number;
 }
@@ -37,7 +37,11 @@ const ledger = { service: wardLedger };
 const group = byzantineGroup(5);
 const propose = (client: number): unknown => ({ kind: "propose", value: `plan ${client}` });
 const payment = (client: number): unknown => clientRequest(client, client === 0 ? openFund(500) : pay(1));
-const subject = <V extends Vocabulary>(protocol: Protocol<V>, ask: Subject["ask"], needed = 3): Subject => ({
+const subject = <V extends ProtocolTypes>(
+  protocol: Protocol<V>,
+  ask: Subject["ask"],
+  needed = 3,
+): Subject => ({
   protocol,
   ask,
   needed,
@@ -75,8 +79,8 @@ function run(
   { protocol, ask }: Subject,
   crashes: Readonly<Record<NodeId, number>>,
   requests: readonly (readonly [ms: number, node: NodeId])[],
-): Run<Vocabulary> {
-  return simulate<Vocabulary>({
+): Run<ProtocolTypes> {
+  return simulate<ProtocolTypes>({
     protocol,
     nodes: committee,
     seed: 3,

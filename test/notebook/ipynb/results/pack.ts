@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { cp, mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { asTaught, readNotebook, writeNotebook } from "../../../../src/notebook/ipynb/index.ts";
+import { prepareForLearners, readNotebook, writeNotebook } from "../../../../src/notebook/ipynb/index.ts";
 import { packageRoot } from "../../../../src/programs/study/package-root.ts";
 
 const folder = join(packageRoot, "notebooks");
@@ -21,5 +21,5 @@ if (process.env["npm_lifecycle_event"] === "prepack") {
   const lessons = (await readdir(folder)).filter((name) => name.endsWith(".ipynb"));
   for (const name of lessons) await cp(join(folder, name), join(aside, name));
   for (const name of lessons)
-    await writeNotebook(join(folder, name), asTaught(await readNotebook(join(folder, name))));
+    await writeNotebook(join(folder, name), prepareForLearners(await readNotebook(join(folder, name))));
 }

@@ -5,7 +5,7 @@ import { root } from "../../../../dev/places.ts";
 import { writeReport } from "../../../../src/programs/cli/grade/deliver.ts";
 import { forget } from "../../../../src/programs/cli/grade/forget.ts";
 import { gradeHomework, writeTotal } from "../../../../src/programs/cli/grade/semester.ts";
-import { RoomStore, storeIn } from "../../../../src/programs/workshop/store.ts";
+import { RoomStore, databasePath } from "../../../../src/programs/workshop/store.ts";
 import { folderOfTest } from "../../../folders.ts";
 import { reportOf, unjudged, writeFiles, zip } from "../../grader/fixtures.ts";
 import { captureTerminal } from "./terminal.ts";
@@ -60,7 +60,7 @@ it("outside a semester, deletes our own formats and rooms, and only with --yes",
   // The stored report has been reformatted, so it gets the grader's indentation back.
   const released: unknown = JSON.parse(readFileSync(join(root, "test/released/stored/report.json"), "utf8"));
   await writeFiles(folder, { "released.json": JSON.stringify(released, null, 1) });
-  new RoomStore(storeIn(folder)).close();
+  new RoomStore(databasePath(folder)).close();
   const before = files();
 
   await forget(folder, false);

@@ -2,14 +2,14 @@ import { describe, expect, test } from "vitest";
 import type { AnyModel } from "../../../../src/course/verify/index.ts";
 import { withClients, type ClientCall, type ClientReply } from "../../../../src/engine/check/index.ts";
 import { simulateFaultRuns } from "../../../../src/programs/cli/verify/fault-runs.ts";
-import { unchanged, type Protocol, type Vocabulary } from "../../../../src/protocols/core/index.ts";
+import { unchanged, type Protocol, type ProtocolTypes } from "../../../../src/protocols/core/index.ts";
 import {
   linearizability,
   register,
   type RegisterOperation,
 } from "../../../../src/protocols/properties/index.ts";
 
-interface Server extends Vocabulary {
+interface Server extends ProtocolTypes {
   readonly state: number;
   readonly message: ClientCall<RegisterOperation<number>> | ClientReply<number | "ok">;
 }
@@ -77,7 +77,7 @@ describe("storms are vacuous", () => {
   });
 
   test("if unordered calls are made and none is answered", async () => {
-    const protocol: Protocol<Vocabulary> = { name: "deaf", initial: () => 0, step: unchanged };
+    const protocol: Protocol<ProtocolTypes> = { name: "deaf", initial: () => 0, step: unchanged };
     const { outcome, json } = await storms({ ...sevenCalls(), protocol, requestOrder: "any" });
     expect(outcome).toBe("vacuous");
     expect(json).toMatchObject({ answered: 0, idleStorms: 20 });

@@ -1,9 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  resolveNotebookLink,
-  lessonAddress,
-  lessonSlugIn,
-} from "../../../../src/programs/lab/client/address.ts";
+import { resolveNotebookLink, lessonUrl, lessonSlugIn } from "../../../../src/programs/lab/client/address.ts";
 
 test.each([
   "01-bmc-meeting",
@@ -14,7 +10,7 @@ test.each([
   "a:b",
   "%41",
 ])("the lesson %s is found at its address, and by a link to its notebook", (slug) => {
-  const address = lessonAddress(slug);
+  const address = lessonUrl(slug);
   expect(lessonSlugIn(new URL(address, "http://lab").pathname)).toBe(slug);
   expect(resolveNotebookLink(`${encodeURIComponent(slug)}.ipynb#goals`)).toBe(`${address}#goals`);
 });

@@ -1,7 +1,7 @@
 import { expect, test, onTestFinished, afterAll, beforeAll } from "vitest";
 import { hubSettings, Hub } from "../../../../src/programs/lab/server/hub/hub.ts";
 import { reachHub, admitHubUsers, withoutPrefix } from "../../../../src/programs/lab/server/hub/index.ts";
-import { LabStartError, answerErrors } from "../../../../src/programs/lab/server/http.ts";
+import { LabStartError, addErrorHandlers } from "../../../../src/programs/lab/server/http.ts";
 import { createHash } from "node:crypto";
 import Fastify, { type FastifyInstance } from "fastify";
 
@@ -109,7 +109,7 @@ let lab: FastifyInstance;
 beforeAll(async () => {
   const settings = { ...hubSettings(environment), api: await hub.listen({ port: 0 }) };
   lab = Fastify({ rewriteUrl: withoutPrefix(settings.prefix) });
-  answerErrors(lab);
+  addErrorHandlers(lab);
   admitHubUsers(lab, new Hub(settings), settings);
   lab.get("/lessons/:slug", { config: { page: true } }, async () => "a lesson");
   lab.get("/api/kernels", async () => []);

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
-import { formerNames, lessonNamed } from "../../../../src/programs/lab/shared/former-names.ts";
+import { formerNames, findLesson } from "../../../../src/programs/lab/shared/former-names.ts";
 import { originsOf } from "../../../../src/programs/lab/shared/moved.ts";
-import { numberText } from "../../../../src/programs/lab/shared/paths.ts";
+import { lessonNumber } from "../../../../src/programs/lab/shared/paths.ts";
 import { describeLesson } from "../../../../src/programs/lab/shared/course-texts.ts";
 
 const [old, successor] = ["12b-notes-on-systems", "12-notes-on-trial"].map((slug) => ({ slug }));
 
 test("the name of an earlier version opens its successor, unless there is still a lesson of this name", () => {
-  expect(lessonNamed("12b-notes-on-systems", [successor!])).toBe(successor);
-  expect(lessonNamed("12b-notes-on-systems", [successor!, old!])).toBe(old);
-  expect(lessonNamed("12b-notes-on-systems", [])).toBeUndefined();
+  expect(findLesson("12b-notes-on-systems", [successor!])).toBe(successor);
+  expect(findLesson("12b-notes-on-systems", [successor!, old!])).toBe(old);
+  expect(findLesson("12b-notes-on-systems", [])).toBeUndefined();
   expect([...formerNames([successor!])]).toEqual([["12b-notes-on-systems", successor]]);
   expect(formerNames([successor!, old!]).size).toBe(0);
 });
@@ -23,7 +23,7 @@ test("a lesson names where its sections come from, and never leads out of the fo
 
 test("a lesson that was split opens the part with its exercise", () => {
   const parts = ["06b-what-to-forget", "06c-alarms", "a2-bytes"].map((slug) => ({ slug }));
-  expect(lessonNamed("06b-bytes-disks-alarms", parts)).toBe(parts[0]);
+  expect(findLesson("06b-bytes-disks-alarms", parts)).toBe(parts[0]);
 });
 
 test.each([
@@ -34,7 +34,7 @@ test.each([
   ["2nd-try", "02"],
   ["notes", ""],
 ])("the lesson %s has the number %j", (slug, number) => {
-  expect(numberText(slug)).toBe(number);
+  expect(lessonNumber(slug)).toBe(number);
 });
 
 /** What the list of lessons says of a notebook with this text. */

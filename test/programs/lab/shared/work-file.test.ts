@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import {
   openWorkFile,
   readWorkFile,
-  takeIn,
+  mergeWork,
   workFile,
 } from "../../../../src/programs/lab/shared/work-file.ts";
 
@@ -59,7 +59,7 @@ it("keeps what it replaces, and nothing twice", () => {
     ["lessons/same.ipynb", "same"],
     ["lessons/new.ipynb", "new"],
   ]);
-  const written = takeIn(here, brought, now);
+  const written = mergeWork(here, brought, now);
   expect(Object.fromEntries(written)).toEqual({
     "lessons/01.ipynb": "theirs",
     "backups/01-2026-07-01T18-00-00-000Z.ipynb": "mine",
@@ -67,11 +67,11 @@ it("keeps what it replaces, and nothing twice", () => {
     "exercises/lease/lease.attempt-2.ts": "my lease",
     "lessons/new.ipynb": "new",
   });
-  expect(takeIn(new Map([...here, ...written]), brought, now).size).toBe(0);
+  expect(mergeWork(new Map([...here, ...written]), brought, now).size).toBe(0);
 });
 
 it("joins what is known of exercises", () => {
-  const written = takeIn(
+  const written = mergeWork(
     new Map([["progress.json", progress(7, null)]]),
     new Map([["progress.json", progress(3, "2026-06-30T10:00:00Z")]]),
     now,
@@ -123,7 +123,7 @@ it("names the texts that cannot be used, and takes the others", () => {
 });
 
 it("keeps a damaged record of progress beside the one that comes", () => {
-  const written = takeIn(
+  const written = mergeWork(
     new Map([["progress.json", "{half"]]),
     new Map([["progress.json", progress(3, null)]]),
     now,

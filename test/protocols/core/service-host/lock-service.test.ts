@@ -12,7 +12,7 @@ import {
   waitingCommands,
   type ClientCommand,
   type Execute,
-  type Service,
+  type StateMachine,
   type ServiceCopy,
   type Waiting,
 } from "../../../../src/protocols/core/index.ts";
@@ -24,7 +24,7 @@ interface LockCommand {
 }
 
 /** One lock. A result is the owner after the command. */
-const lock: Service<string | null, LockCommand, string | null> = {
+const lock: StateMachine<string | null, LockCommand, string | null> = {
   name: "lock",
   initial: null,
   apply(owner, command) {

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { NodeId, Observation, Vocabulary } from "../../../../src/protocols/core/index.ts";
+import type { NodeId, Observation, ProtocolTypes } from "../../../../src/protocols/core/index.ts";
 import {
   checkLinearizability,
   historyFrom,
@@ -16,7 +16,7 @@ import { always } from "../../../always.ts";
 import { subjects, type Subject } from "./histories.ts";
 
 /** Clients that are nodes: they send what they ask, and receive what they are told. */
-interface Clients extends Vocabulary {
+interface Clients extends ProtocolTypes {
   readonly message: { readonly ask: unknown } | { readonly tell: unknown };
 }
 
@@ -188,7 +188,7 @@ test("an answer to an earlier call is none to this one", () => {
     { ...told(0, "ok"), call: "first" },
     { ...told(0, 1), call: "second" },
   ];
-  const property = linearizability<Vocabulary, number, RegisterOperation<number>, RegisterResult<number>>(
+  const property = linearizability<ProtocolTypes, number, RegisterOperation<number>, RegisterResult<number>>(
     register(0),
     (node) => events[node]!,
   );

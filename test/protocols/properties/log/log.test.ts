@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { NodeId, Observation, Property, Vocabulary } from "../../../../src/protocols/core/index.ts";
+import type { NodeId, Observation, Property, ProtocolTypes } from "../../../../src/protocols/core/index.ts";
 import {
   appliedInOrder,
   atMostOnce,
@@ -16,7 +16,7 @@ import {
   type SessionLens,
 } from "../../../../src/protocols/properties/index.ts";
 
-interface Logs extends Vocabulary {
+interface Logs extends ProtocolTypes {
   readonly request: Asked;
   readonly decision: LogEvent | Answered;
   readonly persisted: null;
@@ -168,7 +168,7 @@ describe("linearizability of sessions", () => {
 });
 
 describe("money", () => {
-  type Money = Vocabulary & { readonly decision: MoneyEvent };
+  type Money = ProtocolTypes & { readonly decision: MoneyEvent };
   const paysIn = (slot: number, growth: number, total: number | null = null): MoneyEvent => ({
     kind: "applied",
     slot,

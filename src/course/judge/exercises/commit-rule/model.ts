@@ -1,5 +1,5 @@
 /** The package's Raft with the solution's functions in it, for the model checker. */
-import { itemsFrom, type NodeId, type Service } from "../../../../protocols/core/index.ts";
+import { itemsFrom, type NodeId, type StateMachine } from "../../../../protocols/core/index.ts";
 import {
   appended,
   emptyLog,
@@ -16,7 +16,7 @@ import { modelCheck } from "../../model-check.ts";
 import { show } from "../../sentences.ts";
 import type { AppendEntries, CommitRuleModule, Entry } from "./reference.ts";
 
-const appendingLines: Service<readonly string[], string, number> = {
+const appendingLines: StateMachine<readonly string[], string, number> = {
   name: "letters",
   initial: [],
   apply: (lines, line) => ({ state: [...lines, line], result: lines.length + 1 }),

@@ -1,12 +1,12 @@
 import { majoritySize, type NodeSet } from "../../../../protocols/core/index.ts";
-import { leastFast, whatFails } from "../../../../protocols/fast-paxos/index.ts";
+import { leastFast, explainUnsafeSizes } from "../../../../protocols/fast-paxos/index.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
 import { intersect } from "../../quorums.ts";
 import type { FastQuorumModule, Gap, Listed } from "./port.ts";
 
 export const reference: FastQuorumModule = {
   leastFast,
-  areSafe: (count, sizes) => whatFails(count, sizes) === null,
+  areSafe: (count, sizes) => explainUnsafeSizes(count, sizes) === null,
   findGap: (listed) => firstGap(listed, intersect),
 };
 

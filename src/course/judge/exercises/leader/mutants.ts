@@ -1,7 +1,7 @@
 import { endOf, isAbove, itemsFrom, sameData, type Ballot } from "../../../../protocols/core/index.ts";
 import {
   noOp,
-  soundRules,
+  defaultRules,
   type ClientCommand,
   type Slot,
   type SlotProposal,
@@ -27,7 +27,7 @@ export interface LeaderModule {
 
 type Promises = readonly (readonly SlotProposal<string>[])[];
 
-const { asksFrom, reports } = soundRules<string, string, string>();
+const { asksFrom, reports } = defaultRules<string, string, string>();
 
 export const reference: LeaderModule = {
   agenda: (promises, from, own) => [...adopted(promises, from, highest), ...ownSlots(own)],

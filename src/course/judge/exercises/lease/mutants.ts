@@ -1,11 +1,11 @@
 import type { QuorumSystem } from "../../../../protocols/core/index.ts";
-import { soundRules } from "../../../../protocols/multi-paxos/index.ts";
+import { defaultRules } from "../../../../protocols/multi-paxos/index.ts";
 import type { LedgerCommand, LedgerResult, LedgerState } from "../../../../protocols/services/index.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
 import type { Answered, LeaseModule } from "./port.ts";
 import { latestHeartbeats, loyalSince } from "./timing.ts";
 
-const rules = soundRules<LedgerState, LedgerCommand, LedgerResult>();
+const rules = defaultRules<LedgerState, LedgerCommand, LedgerResult>();
 
 const { isLoyal, leaseFrom, mayServe } = rules;
 

@@ -1,9 +1,9 @@
 import type { NodeId, QuorumSystem } from "../../../../protocols/core/index.ts";
-import { soundRules, type Slot, type Tenure } from "../../../../protocols/multi-paxos/index.ts";
+import { defaultRules, type Slot, type Tenure } from "../../../../protocols/multi-paxos/index.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
 import type { ReconfigurationModule, QuorumsOf } from "./port.ts";
 
-const { inForceFrom, governs, hasVote } = soundRules();
+const { inForceFrom, governs, hasVote } = defaultRules();
 
 export const reference: ReconfigurationModule = {
   inForceFrom,

@@ -1,4 +1,4 @@
-import type { Service } from "../../../../protocols/core/index.ts";
+import type { StateMachine } from "../../../../protocols/core/index.ts";
 import type { ReplicaState, ReplicaStep } from "../../../../protocols/joined-log/index.ts";
 import type {
   ClientCommand,
@@ -10,9 +10,9 @@ import type {
 import type { Port } from "../../port.ts";
 
 export interface ReplicaModule {
-  readonly initial: (service: Service) => ReplicaState;
-  readonly execute: (replica: Replica, value: Value, machine: Service) => Execution;
-  readonly onChosen: (state: ReplicaState, slot: Slot, value: Value, machine: Service) => ReplicaStep;
+  readonly initial: (service: StateMachine) => ReplicaState;
+  readonly execute: (replica: Replica, value: Value, machine: StateMachine) => Execution;
+  readonly onChosen: (state: ReplicaState, slot: Slot, value: Value, machine: StateMachine) => ReplicaStep;
   readonly onAsked: (state: ReplicaState, request: ClientCommand) => ReplicaStep;
 }
 
@@ -30,7 +30,7 @@ export const services = {
     initial: "unset",
     apply: (old, command) => ({ state: command, result: old }),
   },
-} as const satisfies Record<string, Service>;
+} as const satisfies Record<string, StateMachine>;
 
 export type ServiceName = keyof typeof services;
 

@@ -5,7 +5,7 @@ import {
   seconds,
   type Duration,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../../protocols/core/index.ts";
 import { distributionOf, type Distribution } from "../../../../engine/monitoring/index.ts";
 import { costs, simulate } from "../../../../engine/sim/index.ts";
@@ -48,7 +48,7 @@ const interval: Duration = milliseconds(40);
 const endsAt: Time = opening + (commands + 1) * interval;
 
 /** Measures the cost per command by subtracting an idle run from a run with commands. */
-function commandCost<V extends Vocabulary>(system: ServedProtocol<V>, f: number): CommandCost {
+function commandCost<V extends ProtocolTypes>(system: ServedProtocol<V>, f: number): CommandCost {
   const replicas = system.replicasFor(f);
   const [idle, busy] = [measuredRun(system, replicas, 0), measuredRun(system, replicas, commands)];
   if (busy.answers < commands)
@@ -64,7 +64,7 @@ function commandCost<V extends Vocabulary>(system: ServedProtocol<V>, f: number)
   };
 }
 
-function measuredRun<V extends Vocabulary>(system: ServedProtocol<V>, replicas: number, count: number) {
+function measuredRun<V extends ProtocolTypes>(system: ServedProtocol<V>, replicas: number, count: number) {
   const { meter, setup, ask, answerIn } = servedGroup(system, replicas, { patience: delay * 200, batch: 1 });
   const wire = new WireMeter<V>({ encoding: realSizes() });
   const askedAt = (client: number): Time => opening + client * interval;
@@ -108,7 +108,7 @@ export const faultTolerantProtocols: readonly FaultTolerantProtocol[] = [
   measurable(servedQuickHotStuff),
 ];
 
-function measurable<V extends Vocabulary>(system: ServedProtocol<V>): FaultTolerantProtocol {
+function measurable<V extends ProtocolTypes>(system: ServedProtocol<V>): FaultTolerantProtocol {
   const { name, tolerates, replicasFor } = system;
   const loaded: FaultTolerantProtocol["loaded"] = (load) => measureLoad(system, { ...loadDefaults, ...load });
   return { name, tolerates, replicasFor, alone: (f) => commandCost(system, f), loaded };
@@ -160,7 +160,7 @@ export const loadDefaults: Omit<LoadOptions, "f" | "seed"> = {
 };
 
 /** Measures the maximum throughput. The clients' node does its work in no time, so it is never the bottleneck. */
-function measureLoad<V extends Vocabulary>(system: ServedProtocol<V>, options: LoadOptions): Load {
+function measureLoad<V extends ProtocolTypes>(system: ServedProtocol<V>, options: LoadOptions): Load {
   const { f, seed, clients, batch, signatures, handle, send, latency, jitter, warmUp, length } = options;
   const replicas = system.replicasFor(f);
   const { meter, setup, ask, answerIn } = servedGroup(system, replicas, { patience: seconds(2), batch });

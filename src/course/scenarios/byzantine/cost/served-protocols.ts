@@ -12,7 +12,7 @@ import {
   type Protocol,
   type Time,
   type Transition,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../../protocols/core/index.ts";
 import { hotStuff, sessionsOf, type HotStuff } from "../../../../protocols/hotstuff/index.ts";
 import { multiPaxos, type MultiPaxos } from "../../../../protocols/multi-paxos/index.ts";
@@ -24,7 +24,7 @@ import { outage, submit } from "../../schedule.ts";
 import { SignatureMeter } from "./signature-costs.ts";
 
 /** A replicated counter whose clients run on a node that is not a replica. */
-export interface ServedProtocol<V extends Vocabulary> {
+export interface ServedProtocol<V extends ProtocolTypes> {
   readonly name: string;
   readonly tolerates: "crashes" | "lies";
   /** The number of replicas needed to tolerate f faults. */
@@ -56,7 +56,7 @@ const window = 16;
 /**
  * Sets up the replicas plus one extra node that hosts the clients, with a meter that counts all signatures.
  */
-export function servedGroup<V extends Vocabulary>(
+export function servedGroup<V extends ProtocolTypes>(
   served: ServedProtocol<V>,
   replicas: number,
   options: Omit<ServedOptions, "authentication">,

@@ -4,7 +4,7 @@ import {
   type Duration,
   type NodeId,
   type Protocol,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../../protocols/core/index.ts";
 import { messagePack, type Encoding } from "../../../../engine/wire/index.ts";
 import { sumOf } from "../../scenario.ts";
@@ -49,7 +49,7 @@ export class SignatureMeter {
   };
 
   /** Wraps a protocol, so that each signature is counted for the node that takes the step. */
-  watching<V extends Vocabulary>(protocol: Protocol<V>): Protocol<V> {
+  watching<V extends ProtocolTypes>(protocol: Protocol<V>): Protocol<V> {
     return {
       ...protocol,
       step: (state, input, context) => {

@@ -3,7 +3,7 @@ import {
   milliseconds,
   type NodeId,
   type Time,
-  type Vocabulary,
+  type ProtocolTypes,
 } from "../../../../protocols/core/index.ts";
 import { askedAndExecuted, type HotStuff } from "../../../../protocols/hotstuff/index.ts";
 import { askedAndExecuted as pbftAskedAndExecuted, type Pbft } from "../../../../protocols/pbft/index.ts";
@@ -42,7 +42,7 @@ const crashesAt: Time = requestAt - milliseconds(1);
  * One command is executed without faults; then the current or next leader crashes, and a second command
  * arrives.
  */
-function viewChangeCost<V extends Vocabulary>(
+function viewChangeCost<V extends ProtocolTypes>(
   served: ViewChangeProtocol<V>,
   { replicas, seed }: ViewChangeSize,
   certificates: Certificates = "listed",
@@ -92,7 +92,7 @@ function measureTraffic(messages: readonly unknown[], certificates: Certificates
 const [firstClient, secondClient] = [0, 1];
 
 /** How to recognise the messages of a view change. */
-interface ViewChangeProtocol<V extends Vocabulary> extends ServedProtocol<V> {
+interface ViewChangeProtocol<V extends ProtocolTypes> extends ServedProtocol<V> {
   /**
    * The leader that this message implies, or null if it implies none. A null message asks for the first
    * leader.

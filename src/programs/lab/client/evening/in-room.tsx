@@ -7,7 +7,7 @@ import {
   type BoardView,
   type NodeView,
 } from "../../../../course/evening/index.ts";
-import type { EveningNews } from "../../host/room.ts";
+import type { GameUpdate } from "../../host/room.ts";
 import { room } from "../room/member.ts";
 import { RefusedError } from "../server.ts";
 import { Button } from "../ui/controls.tsx";
@@ -26,8 +26,8 @@ const pause = async (milliseconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 /** Long-polls a game's state while the component is mounted. Failures are retried silently, as the page reports them. */
-function useGameState<View>(path: string, key: string | undefined, pauseMs = 0): EveningNews<View> | null {
-  const [update, setUpdate] = useState<EveningNews<View> | null>(null);
+function useGameState<View>(path: string, key: string | undefined, pauseMs = 0): GameUpdate<View> | null {
+  const [update, setUpdate] = useState<GameUpdate<View> | null>(null);
   useEffect(() => {
     let isShown = true;
     let controller = new AbortController();
@@ -36,7 +36,7 @@ function useGameState<View>(path: string, key: string | undefined, pauseMs = 0):
       controller = new AbortController();
       const timeout = setTimeout(restartPoll, delays.longestWait);
       const next = await room
-        .request<EveningNews<View>>("GET", `${path}?seen=${seen}`, { key, signal: controller.signal })
+        .request<GameUpdate<View>>("GET", `${path}?seen=${seen}`, { key, signal: controller.signal })
         .catch(() => null);
       clearTimeout(timeout);
       if (next !== null && next.mark !== seen) setUpdate(next);
@@ -96,7 +96,7 @@ export function WardPage({ step, roomKey: key }: Props) {
   );
 }
 
-export function EveningOnProjector({ step, roomKey, title }: Props & { readonly title: string | null }) {
+export function GameOnProjector({ step, roomKey, title }: Props & { readonly title: string | null }) {
   const update = useGameState<BoardView>(`/room/evenings/${step}/board`, roomKey, delays.betweenBoards);
   const view = update?.view;
   return (
@@ -110,7 +110,7 @@ export function EveningOnProjector({ step, roomKey, title }: Props & { readonly 
   );
 }
 
-export function EveningPanel({ step, roomKey: key }: Props) {
+export function GamePanel({ step, roomKey: key }: Props) {
   const path = `/room/evenings/${step}/board`;
   const update = useGameState<BoardView>(path, key, delays.betweenBoards);
   const [problem, setProblem] = useState("");

@@ -19,13 +19,13 @@ import {
   requireSize,
 } from "../../../../notebook/files/browser.ts";
 import { version } from "../../../../notebook/runtime/browser.ts";
-import { keep, kept } from "../model/browser-store.ts";
+import { storeJson, loadJson } from "../model/browser-store.ts";
 import { Button } from "../ui/controls.tsx";
 import { Header } from "../ui/header.tsx";
-import { homeAddress } from "../address.ts";
+import { homeUrl } from "../address.ts";
 import { RunReview, Board, Controls, Phone } from "./parts.tsx";
 
-const storageKey = `paxoslab:evening:${homeAddress}`;
+const storageKey = `paxoslab:evening:${homeUrl}`;
 
 const newGame = ({ kind, wards }: Pick<GameSetup, "kind" | "wards">): Game =>
   new Game({ kind, wards, people: 1, seed: crypto.getRandomValues(new Uint32Array(1))[0]! });
@@ -37,7 +37,7 @@ interface Shown {
 }
 
 function loadLastGame(): Shown {
-  const saved = kept(storageKey, unknown());
+  const saved = loadJson(storageKey, unknown());
   // With three nodes, the player's replies are enough to decide the outcome.
   const first = newGame({ kind: "free", wards: 3 });
   try {
@@ -68,7 +68,7 @@ export function GamePage() {
     document.title = "Play a node · Paxos Lab";
   }, []);
   const show = (next: Game): void => {
-    keep(storageKey, { ...next.saved, paxoslab: version });
+    storeJson(storageKey, { ...next.saved, paxoslab: version });
     setShown({ evening: next });
   };
   const take = (move: GameMove): void => {

@@ -9,9 +9,9 @@ import {
 } from "../model/exercise.ts";
 import { Findings, OtherCases } from "./findings.tsx";
 import { Hints, Sentence } from "./task.tsx";
-import { exerciseAddress, lessonAddress } from "../address.ts";
+import { exerciseUrl, lessonUrl } from "../address.ts";
 import { openInLesson } from "../lesson/own-solution.ts";
-import { numberText } from "../../shared/paths.ts";
+import { lessonNumber } from "../../shared/paths.ts";
 import { navigate, Button } from "../ui/controls.tsx";
 import { useHost } from "../ui/loading.tsx";
 
@@ -179,12 +179,12 @@ function NextLink({ model, lesson, back, next }: Props) {
   return (
     <p class="way-on">
       {back && (
-        <Button class="strong" onClick={() => navigate(lessonAddress(back.slug))}>
+        <Button class="strong" onClick={() => navigate(lessonUrl(back.slug))}>
           Back to where you were in {nameOf(back)}
         </Button>
       )}
       {next && (
-        <Button class={back ? "" : "strong"} onClick={() => navigate(exerciseAddress(next.slug))}>
+        <Button class={back ? "" : "strong"} onClick={() => navigate(exerciseUrl(next.slug))}>
           Next exercise: {next.title}
         </Button>
       )}
@@ -205,4 +205,4 @@ function CompareButton({ model }: ExerciseProps) {
 
 /** Refers to a lesson by its number, or by its title if it has none. */
 const nameOf = ({ slug, title }: LessonSummary): string =>
-  numberText(slug) === "" ? `“${title}”` : `lesson ${numberText(slug)}`;
+  lessonNumber(slug) === "" ? `“${title}”` : `lesson ${lessonNumber(slug)}`;

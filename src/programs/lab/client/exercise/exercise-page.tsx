@@ -6,17 +6,17 @@ import { ExerciseModel, type ExerciseProps } from "../model/exercise.ts";
 import { Header } from "../ui/header.tsx";
 import { LoadError, LoadingIndicator, useLoaded, useHost, TokenForm } from "../ui/loading.tsx";
 import { isDone, nextExercise } from "../home/next-step.ts";
-import { currentPlace, storedPosition } from "../ui/place.ts";
+import { currentLocation, storedPosition } from "../ui/reading-position.ts";
 import { type NextLinks, ReportView, useScrollToTop } from "./answer.tsx";
-import { lessonAddress } from "../address.ts";
-import { numberText } from "../../shared/paths.ts";
+import { lessonUrl } from "../address.ts";
+import { lessonNumber } from "../../shared/paths.ts";
 import { Link, Button } from "../ui/controls.tsx";
 import { Comparison, SolutionBar, Solution } from "./solution.tsx";
 import { TaskText } from "./task.tsx";
 import { ReadOnlyCode } from "../editor/read-only-code.tsx";
 import { LostWithPage } from "../ui/work-file.tsx";
 import { number } from "valibot";
-import { keep, kept } from "../model/browser-store.ts";
+import { storeJson, loadJson } from "../model/browser-store.ts";
 import { useListeners } from "../ui/hooks.ts";
 
 interface Opened extends NextLinks {
@@ -39,7 +39,7 @@ export function ExercisePage({ slug }: { readonly slug: string }) {
 async function openExercise(host: PageHost, slug: string): Promise<Opened> {
   const [exercise, course] = await Promise.all([host.exercise(slug), host.course()]);
   const { lessons } = course;
-  const read = currentPlace.peek();
+  const read = currentLocation.peek();
   // Lead back to the lesson that the learner came from, even if it is not this exercise's lesson.
   const from = read?.kind === "lesson" ? read.slug : exercise.lesson;
   return {
@@ -89,7 +89,7 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
   const reportPane = useScrollToTop(model);
   useCheckKey(model);
   useEffect(() => {
-    currentPlace.value = { kind: "exercise", slug: exercise.slug, section: "", title: exercise.title };
+    currentLocation.value = { kind: "exercise", slug: exercise.slug, section: "", title: exercise.title };
   }, [exercise]);
   useEffect(() => {
     if (isChecking && isNarrow()) reportPane.current?.scrollIntoView({ behavior: "smooth" });
@@ -102,8 +102,8 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
       <Header>
         <span class="where">
           {lesson && (
-            <Link to={lessonAddress(lesson.slug)}>
-              {numberText(lesson.slug)} {lesson.title}
+            <Link to={lessonUrl(lesson.slug)}>
+              {lessonNumber(lesson.slug)} {lesson.title}
             </Link>
           )}
         </span>
@@ -219,12 +219,12 @@ const [minShare, maxShare, step] = [20, 80, 2];
 /** Splits its parent into two panes. It can be moved with the pointer or the arrow keys, and remembers its position. */
 function Splitter({ label, part, defaultShare }: SplitterProps) {
   const key = `paxoslab:border:${part}`;
-  const [share, setShare] = useState(() => kept(key, number()) ?? defaultShare);
+  const [share, setShare] = useState(() => loadJson(key, number()) ?? defaultShare);
   const border = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => border.current?.parentElement?.style.setProperty(`--${part}`, `${share}%`), [share]);
   const move = (wanted: number): void => {
     const next = Math.round(Math.min(maxShare, Math.max(minShare, wanted)) * 10) / 10;
-    keep(key, next);
+    storeJson(key, next);
     setShare(next);
   };
   const follow = ({ clientX, clientY, currentTarget, pointerId }: PointerEvent): void => {

@@ -14,7 +14,7 @@ import { StateEffect, StateField, type Extension } from "@codemirror/state";
 import { Button, download } from "../ui/controls.tsx";
 import { string } from "valibot";
 import { handInFile } from "../../../grader/intake/hand-in.ts";
-import { keep, kept } from "../model/browser-store.ts";
+import { storeJson, loadJson } from "../model/browser-store.ts";
 import type { ExerciseProps, ComparedText } from "../model/exercise.ts";
 import { unifiedMergeView } from "@codemirror/merge";
 import { inLayoutOf, withoutImports } from "./same-layout.ts";
@@ -191,7 +191,7 @@ const nameKey = "paxoslab:hand-in-name";
 
 /** Downloads the solution as a file to submit to a learning platform. It asks for the student's name only once. */
 function HandIn({ model }: ExerciseProps) {
-  const [student, setStudent] = useState(() => kept(nameKey, string()) ?? "");
+  const [student, setStudent] = useState(() => loadJson(nameKey, string()) ?? "");
   /** The form's status message, or null while the form is closed. */
   const [status, setStatus] = useState<string | null>(null);
   const [saved, setSaved] = useState<string | null>(null);
@@ -201,7 +201,7 @@ function HandIn({ model }: ExerciseProps) {
   const save = async (event: Event): Promise<void> => {
     event.preventDefault();
     if (student.trim() === "") return setStatus("");
-    keep(nameKey, student);
+    storeJson(nameKey, student);
     setSaved(null);
     setStatus("Checking your solution …");
     if (model.answer.peek()?.text !== model.solution.text.peek()) await model.judge();

@@ -10,7 +10,7 @@ import {
   describeMeeting,
 } from "../../front/text.ts";
 import type { LessonSummary } from "../../host/lessons.ts";
-import { gameUrl, isSite, sourceUrl, exerciseAddress, lessonAddress } from "../address.ts";
+import { gameUrl, isSite, sourceUrl, exerciseUrl, lessonUrl } from "../address.ts";
 import { followLink } from "../ui/controls.tsx";
 import MiniSearch, { type SearchResult } from "minisearch";
 import { searchOptions, type Findable } from "../../front/search.ts";
@@ -131,7 +131,7 @@ function FoundRow({ found }: { readonly found: Found }) {
 }
 
 const resultUrl = ({ kind, slug, section }: Findable): string =>
-  kind === "exercise" ? exerciseAddress(slug) : lessonAddress(slug) + (section && `#${section}`);
+  kind === "exercise" ? exerciseUrl(slug) : lessonUrl(slug) + (section && `#${section}`);
 
 const loadIndex = async (host: PageHost): Promise<MiniSearch> =>
   MiniSearch.loadJSON(await host.searchIndex(), searchOptions);

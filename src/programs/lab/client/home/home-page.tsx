@@ -5,19 +5,19 @@ import {
   lessonsOnPath,
   availablePaths,
   wholeCourse,
-  numberText,
+  lessonNumber,
   coursePaths,
-  minutesOf,
-  timeText,
+  totalMinutes,
+  formatStudyTime,
   type CoursePath,
 } from "../../shared/paths.ts";
-import { useReadingPosition } from "../ui/place.ts";
+import { useReadingPosition } from "../ui/reading-position.ts";
 import { workVersion } from "../model/tabs.ts";
 import { Exercises, Header } from "../ui/header.tsx";
 import { LoadError, LoadingIndicator, useLoaded, useHost, ResetCopy } from "../ui/loading.tsx";
 import { startOn, isDone } from "./next-step.ts";
 import { WorkFile } from "../ui/work-file.tsx";
-import { homeAddress, lessonAddress } from "../address.ts";
+import { homeUrl, lessonUrl } from "../address.ts";
 import { Link, Button, navigate } from "../ui/controls.tsx";
 import { signal } from "@preact/signals";
 import { loadString, storeString } from "../model/browser-store.ts";
@@ -88,7 +88,7 @@ function CourseView({ course, front, recall }: CourseProps) {
       <footer class="colophon">
         Your copies of the lessons are saved in <code>{course.workFolder}</code>.
         <WorkFile />
-        <p dangerouslySetInnerHTML={{ __html: licenceLinks(homeAddress) }} />
+        <p dangerouslySetInnerHTML={{ __html: licenceLinks(homeUrl) }} />
       </footer>
     </main>
   );
@@ -122,9 +122,9 @@ function LessonRow({ lesson }: { readonly lesson: LessonSummary }) {
   if (problem !== undefined) return <BrokenRow lesson={lesson} />;
   return (
     <li>
-      <Link to={lessonAddress(slug)}>
+      <Link to={lessonUrl(slug)}>
         <span class="number" aria-hidden="true">
-          {numberText(slug)}
+          {lessonNumber(slug)}
         </span>
         <span class="about">
           <span class="title">{title}</span>
@@ -146,7 +146,7 @@ function BrokenRow({ lesson }: { readonly lesson: LessonSummary }) {
   return (
     <li class="broken">
       <span class="number" aria-hidden="true">
-        {numberText(slug)}
+        {lessonNumber(slug)}
       </span>
       <span class="about">
         <span class="title">{title}</span>
@@ -204,7 +204,7 @@ function PathChoice({ paths, lessons }: Props) {
           />
           <span class="time">{path.time}</span>{" "}
           <span class="goal">
-            {path.goal}, {timeText(minutesOf(lessonsOnPath(path, lessons)))}
+            {path.goal}, {formatStudyTime(totalMinutes(lessonsOnPath(path, lessons)))}
           </span>
         </label>
       ))}
@@ -246,7 +246,7 @@ function OwnNotebooks({ files }: { readonly files: NotebookFiles }) {
   );
   const go = (action: "open" | "create") =>
     void files[action](path ?? "").then(
-      (slug) => navigate(lessonAddress(slug)),
+      (slug) => navigate(lessonUrl(slug)),
       ({ message }: Error) => setProblem(message),
     );
   return (
@@ -257,7 +257,7 @@ function OwnNotebooks({ files }: { readonly files: NotebookFiles }) {
         <ul class="exercises">
           {state.value.map((notebook) => (
             <li key={notebook.slug}>
-              <Link to={lessonAddress(notebook.slug)}>{notebook.path}</Link>
+              <Link to={lessonUrl(notebook.slug)}>{notebook.path}</Link>
             </li>
           ))}
         </ul>

@@ -2,7 +2,7 @@ import type { Course, ExerciseSummary, LessonSummary } from "../../host/lessons.
 import { lessonsOnPath, wholeCourse, type CoursePath } from "../../shared/paths.ts";
 import type { Start } from "../../front/text.ts";
 import { wholeMinutes } from "../../../../notebook/ipynb/browser.ts";
-import { exerciseAddress, isSite, lessonAddress } from "../address.ts";
+import { exerciseUrl, isSite, lessonUrl } from "../address.ts";
 
 /** A lesson or an exercise on a learning path. */
 export type Step =
@@ -117,8 +117,7 @@ export function startOn(path: CoursePath, course: Pick<Course, "lessons" | "exer
   // Open the lesson at the section that the button's caption mentions.
   const cell = step.kind === "lesson" && stateOf(step) === "begun" ? step.lesson.progress?.cell : undefined;
   return {
-    address:
-      step.kind === "lesson" ? lessonAddress(slug) + (cell ? `#cell:${cell}` : "") : exerciseAddress(slug),
+    address: step.kind === "lesson" ? lessonUrl(slug) + (cell ? `#cell:${cell}` : "") : exerciseUrl(slug),
     words: hasBegun ? `Continue with “${title}”` : begin,
     note: `${position}${isSite && !hasBegun ? ", nothing to install" : ""}`,
     hasBegun,

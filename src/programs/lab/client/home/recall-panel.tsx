@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Day, NextRecall, ReviewQuestion, RecallNote } from "../../host/lessons.ts";
 import { daysBetween } from "../../shared/review-history.ts";
-import { lessonAddress } from "../address.ts";
+import { lessonUrl } from "../address.ts";
 import { QuestionForm } from "../question/question-form.tsx";
 import { Link, Button } from "../ui/controls.tsx";
 import { useHost } from "../ui/loading.tsx";
@@ -107,7 +107,7 @@ function ReviewForm({ old: review, isLast, onAnswer, goOn: advance }: ReviewForm
       {isAnswered && (
         <p class="do">
           <Button onClick={advance}>{isLast ? "Done" : "Next question"}</Button>
-          <Link to={`${lessonAddress(review.lesson)}#cell:${review.cell}`}>See it in the lesson</Link>
+          <Link to={`${lessonUrl(review.lesson)}#cell:${review.cell}`}>See it in the lesson</Link>
         </p>
       )}
     </QuestionForm>

@@ -1,4 +1,4 @@
-import type { PackedExercise } from "../../../../course/judge/catalogue.ts";
+import type { PackedExercise } from "../../../../course/judge/index.ts";
 import {
   judgeInRunner,
   type Judged,

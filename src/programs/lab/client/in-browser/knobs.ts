@@ -12,8 +12,8 @@ import {
   type MimeBundle,
   type SpaceTimeFigure,
   type SpaceTimeOptions,
-  tellChanges,
-  tellResult,
+  describeChanges,
+  describeResult,
   viewOf,
 } from "../../../../course/figures/index.ts";
 import { type Trace, whatIf, type Change } from "../../../../engine/sim/index.ts";
@@ -109,8 +109,8 @@ function drawChanged(trace: Trace, options: SpaceTimeOptions, changes: readonly 
   if (result === null) throw new Error("this run cannot be replayed, so faults cannot be injected into it.");
   const bundle = displayOf(spaceTime(result.trace, { ...options, before: trace }))!();
   const { words } = viewOf(trace, options);
-  const descriptions = tellChanges(result.changed, trace.names, words);
-  const effect = descriptions.length === 0 ? null : tellResult(trace, result.trace, words);
+  const descriptions = describeChanges(result.changed, trace.names, words);
+  const effect = descriptions.length === 0 ? null : describeResult(trace, result.trace, words);
   const diagram = bundle[diagramMime] as Diagram;
   return {
     ...bundle,

@@ -9,7 +9,7 @@ import { MarkdownCell } from "./markdown-cell.tsx";
 import { TextConflict } from "./notices.tsx";
 import { useSignal, type ReadonlySignal } from "@preact/signals";
 import type { CellProps } from "./cell-actions.tsx";
-import { initialPosition } from "../ui/place.ts";
+import { initialPosition } from "../ui/reading-position.ts";
 import { outlineOf } from "./prose.ts";
 
 interface Props extends CellProps {

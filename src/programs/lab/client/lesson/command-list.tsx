@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { lessonCommands, type CommandContext } from "./commands.ts";
 import { Button } from "../ui/controls.tsx";
 import { focusOf, isKeyOfControl, isText, KeySequence, nameOf } from "./keys.ts";
-import { headerHeight } from "../ui/place.ts";
+import { headerHeight } from "../ui/reading-position.ts";
 import { bufferKey, bufferPaste, focusedCell } from "./focus.ts";
 import { useListeners } from "../ui/hooks.ts";
 

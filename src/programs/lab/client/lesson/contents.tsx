@@ -3,10 +3,10 @@ import { translate } from "../ui/reading-language.ts";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type Heading, wholeMinutes } from "../../../../notebook/ipynb/browser.ts";
 import type { ExerciseSummary, LessonSummary } from "../../host/lessons.ts";
-import { lessonAddress, sectionAt } from "../address.ts";
-import { headerHeight, currentPlace } from "../ui/place.ts";
+import { lessonUrl, sectionAt } from "../address.ts";
+import { headerHeight, currentLocation } from "../ui/reading-position.ts";
 import { Link } from "../ui/controls.tsx";
-import { numberText } from "../../shared/paths.ts";
+import { lessonNumber } from "../../shared/paths.ts";
 import { useMedia, useListeners } from "../ui/hooks.ts";
 import { sectionsOf, type Section } from "./sections.ts";
 import type { LessonModel } from "../model/lesson.ts";
@@ -27,7 +27,8 @@ export function Contents({ headings, sections, lessons, slug }: ContentsProps) {
   const current = useCurrentSection(listed.map((heading) => heading.slug));
   useEffect(() => {
     const title = listed.find((heading) => heading.slug === current)?.title;
-    currentPlace.value = title === undefined ? null : { kind: "lesson", slug, section: current ?? "", title };
+    currentLocation.value =
+      title === undefined ? null : { kind: "lesson", slug, section: current ?? "", title };
   }, [current, slug]);
   const bySlug = useComputed(() => new Map(sections.value.map((section) => [section.slug, section])));
   const list = useRef<HTMLDetailsElement>(null);
@@ -61,8 +62,8 @@ export function Contents({ headings, sections, lessons, slug }: ContentsProps) {
           <ol>
             {lessons.map((lesson) => (
               <li key={lesson.slug} {...(lesson.slug === slug ? { "aria-current": "page" } : {})}>
-                <Link to={lessonAddress(lesson.slug)}>
-                  <span class="lesson-number">{numberText(lesson.slug)}</span> {lesson.title}
+                <Link to={lessonUrl(lesson.slug)}>
+                  <span class="lesson-number">{lessonNumber(lesson.slug)}</span> {lesson.title}
                 </Link>
               </li>
             ))}

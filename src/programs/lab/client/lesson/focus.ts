@@ -3,7 +3,7 @@ import { editors, loadEditors } from "../editor/lazy.ts";
 import type { CellModel } from "../model/cell.ts";
 import { playersIn } from "../outputs/isolated-html.tsx";
 import { stepForward } from "../player/mount.tsx";
-import { headerHeight, onUserInput } from "../ui/place.ts";
+import { headerHeight, onUserInput } from "../ui/reading-position.ts";
 import { focusOf } from "./keys.ts";
 
 /** How many frames to wait for a cell to render after scrolling to it. */

@@ -1,6 +1,6 @@
 import { useComputed } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { type Knob, type KnobValue, tellKnob, valueOf } from "../../../../course/figures/index.ts";
+import { type Knob, type KnobValue, formatKnob, valueOf } from "../../../../course/figures/index.ts";
 import type { CodeCellModel } from "../model/cell.ts";
 import { knobsIn } from "../outputs/parse.ts";
 import { Button } from "../ui/controls.tsx";
@@ -66,7 +66,7 @@ function KnobView({ knob, value, turn }: KnobProps) {
   const { label } = knob;
   switch (knob.kind) {
     case "number": {
-      const valueText = tellKnob(knob, value).slice(label.length + 2);
+      const valueText = formatKnob(knob, value).slice(label.length + 2);
       if (knob.to === null) {
         return (
           <Button onClick={() => turn(Number(value) + knob.step)}>

@@ -1,17 +1,17 @@
 import { useEffect, useState, useMemo, useRef } from "preact/hooks";
 import type { PageHost } from "../../host/host.ts";
 import type { Course, Lesson, LessonSummary } from "../../host/lessons.ts";
-import { lessonAddress } from "../address.ts";
+import { lessonUrl } from "../address.ts";
 import { Header, Exercises, LanguageSwitch } from "../ui/header.tsx";
 import { useHost, LoadError, LoadingIndicator, useLoaded, ResetCopy } from "../ui/loading.tsx";
-import { lessonNamed } from "../../shared/former-names.ts";
+import { findLesson } from "../../shared/former-names.ts";
 import { LessonModel } from "../model/lesson.ts";
 import { runOwnSolution } from "./own-solution.ts";
 import { computed, signal } from "@preact/signals";
 import { translate } from "../ui/reading-language.ts";
 import { Link, Button } from "../ui/controls.tsx";
-import { useReadingPosition, useAutoHidingBars } from "../ui/place.ts";
-import { numberText } from "../../shared/paths.ts";
+import { useReadingPosition, useAutoHidingBars } from "../ui/reading-position.ts";
+import { lessonNumber } from "../../shared/paths.ts";
 import type { CellModel } from "../model/cell.ts";
 import { useSettling } from "../question/settling.ts";
 import { CellView, useAllDrawn, useFirstCells } from "./cell-view.tsx";
@@ -64,13 +64,13 @@ async function openLesson(host: PageHost, name: string): Promise<Opened | Damage
     host.lesson(name).catch((error: Error) => error),
   ]);
   if (lesson instanceof Error) {
-    const listed = lessonNamed(name, course.lessons);
+    const listed = findLesson(name, course.lessons);
     if (listed?.isCopyBroken) return { slug: listed.slug, problem: lesson.message };
     throw lesson;
   }
   // The lesson was opened by a former slug, so update the URL.
   if (lesson.slug !== name)
-    history.replaceState(history.state, "", lessonAddress(lesson.slug) + location.search + location.hash);
+    history.replaceState(history.state, "", lessonUrl(lesson.slug) + location.search + location.hash);
   return { course, lesson };
 }
 
@@ -117,7 +117,7 @@ function LessonView({ model, lessons }: Props) {
       </a>
       <Header>
         <span class="where">
-          <span class="lesson-number">{numberText(model.slug)}</span> {model.title}
+          <span class="lesson-number">{lessonNumber(model.slug)}</span> {model.title}
         </span>
         {!model.isOwn && <TimeLeft sections={sections} />}
         <SavePill saver={model.saver} />
@@ -201,13 +201,13 @@ function PreviousAndNext({ lessons, slug }: LessonsProps) {
   return (
     <nav class="neighbours" aria-label="Previous and next lesson">
       {previous && (
-        <Link to={lessonAddress(previous.slug)} class="previous">
+        <Link to={lessonUrl(previous.slug)} class="previous">
           <small>{translate("Previous")}</small>
           {previous.title}
         </Link>
       )}
       {next && (
-        <Link to={lessonAddress(next.slug)} class="next">
+        <Link to={lessonUrl(next.slug)} class="next">
           <small>{translate("Next")}</small>
           {next.title}
         </Link>

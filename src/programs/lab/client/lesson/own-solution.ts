@@ -1,9 +1,9 @@
-import { lessonAddress } from "../address.ts";
+import { lessonUrl } from "../address.ts";
 import type { CodeCellModel } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { showInCorner } from "../ui/corner-notice.ts";
 import { navigate } from "../ui/controls.tsx";
-import { storedPosition, type ReadingPosition } from "../ui/place.ts";
+import { storedPosition, type ReadingPosition } from "../ui/reading-position.ts";
 
 /** The solution to run in the next lesson that opens. It is not passed in the URL, because a URL must never run code. */
 let pending: {
@@ -16,7 +16,7 @@ let pending: {
 /** Opens a lesson and runs the cells that use the learner's solution to an exercise. */
 export function openInLesson(exercise: string, lesson: string): void {
   pending = { lesson, exercise, left: storedPosition(lesson) };
-  navigate(lessonAddress(lesson));
+  navigate(lessonUrl(lesson));
 }
 
 /** Carries out a pending {@link openInLesson} request once the lesson has opened. */

@@ -1,7 +1,7 @@
 import glossary from "../../../../../docs/glossary.md?raw";
 import { wordsIn } from "../../front/search.ts";
 import { showInCorner } from "../ui/corner-notice.ts";
-import { onUserInput } from "../ui/place.ts";
+import { onUserInput } from "../ui/reading-position.ts";
 
 const meanings = new Map(wordsIn(glossary));
 

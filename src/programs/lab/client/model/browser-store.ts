@@ -17,10 +17,10 @@ export function storeString(key: string, text: string): boolean {
 }
 
 /** Stores a value as JSON. @returns whether it was stored. */
-export const keep = (key: string, value: unknown): boolean => storeString(key, JSON.stringify(value));
+export const storeJson = (key: string, value: unknown): boolean => storeString(key, JSON.stringify(value));
 
 /** Reads JSON from `localStorage`. Returns null if storage is unavailable, or if the value is missing or invalid. */
-export function kept<T>(key: string, schema: GenericSchema<unknown, T>): T | null {
+export function loadJson<T>(key: string, schema: GenericSchema<unknown, T>): T | null {
   try {
     const found = safeParse(schema, JSON.parse(localStorage.getItem(key) ?? "null"));
     return found.success ? found.output : null;
@@ -55,7 +55,7 @@ const undoSchema = object({
 type StoredUndo = InferOutput<typeof undoSchema>;
 
 /** The stored undo history for an id, such as that of a cell's editor, or null if there is none. */
-export const loadUndo = (id: string): unknown => kept(undoPrefix + id, undoSchema)?.state ?? null;
+export const loadUndo = (id: string): unknown => loadJson(undoPrefix + id, undoSchema)?.state ?? null;
 
 /** Stores undo history under an id, evicting the oldest entries if the total exceeds the limit. */
 export function storeUndo(id: string, state: object): void {
@@ -82,7 +82,7 @@ function undoKeys(): readonly string[] {
 
 const sizeOf = (name: string): number => localStorage.getItem(name)?.length ?? 0;
 
-const storedAt = (name: string): number => kept(name, undoSchema)?.at ?? 0;
+const storedAt = (name: string): number => loadJson(name, undoSchema)?.at ?? 0;
 
 function tryToStore(key: string, text: string): boolean {
   try {

@@ -1,5 +1,5 @@
 import { array, exactOptional, nullable, object, picklist, string, record } from "valibot";
-import { removeStored, keep, kept, storeUndo, loadUndo } from "./browser-store.ts";
+import { removeStored, storeJson, loadJson, storeUndo, loadUndo } from "./browser-store.ts";
 import { emptyCell, type CellModel, isLearnerCell } from "./cell.ts";
 import type { Snapshot } from "./cell-edits.ts";
 
@@ -40,10 +40,10 @@ export function writeJournal(
   const before = new Map(saved.map(({ id, source }) => [id, source]));
   const texts = textOf(cells);
   const unsaved = texts.filter(({ id, source }) => before.get(id) !== source).map(({ id }) => id);
-  keep(keyOf(slug), { revision, cells: texts, unsaved } satisfies Journal);
+  storeJson(keyOf(slug), { revision, cells: texts, unsaved } satisfies Journal);
 }
 
-export const readJournal = (slug: string): Journal | null => kept(keyOf(slug), schema);
+export const readJournal = (slug: string): Journal | null => loadJson(keyOf(slug), schema);
 
 export const dropJournal = (slug: string): void => removeStored(keyOf(slug));
 
@@ -155,12 +155,12 @@ export function storeChoices(slug: string, cells: readonly CellModel[]): void {
     return choice === null ? [] : [[cell.id, choice]];
   });
   if (chosen.length === 0) removeStored(choicesKey(slug));
-  else keep(choicesKey(slug), Object.fromEntries(chosen));
+  else storeJson(choicesKey(slug), Object.fromEntries(chosen));
 }
 
 /** Restores the stored selections, for questions that still offer them. */
 export function recoverChoices(slug: string, cells: readonly CellModel[]): void {
-  const chosen = new Map(Object.entries(kept(choicesKey(slug), choicesSchema) ?? {}));
+  const chosen = new Map(Object.entries(loadJson(choicesKey(slug), choicesSchema) ?? {}));
   for (const cell of cells) {
     const choice = chosen.get(cell.id);
     if (cell.kind === "code" || choice === undefined) continue;

@@ -1,6 +1,6 @@
 import type { LessonCell, ProseCell, Lesson } from "../../host/lessons.ts";
 import { array, custom, nullable, object, string } from "valibot";
-import { removeStored, kept, storeString } from "./browser-store.ts";
+import { removeStored, loadJson, storeString } from "./browser-store.ts";
 import { cellData, showResult, type CellModel, cellModel, lessonTextOf } from "./cell.ts";
 
 /**
@@ -52,7 +52,7 @@ export function recoverResults(
   cells: readonly CellModel[],
   saved: readonly LessonCell[],
 ): boolean {
-  const results: readonly StoredResult[] = kept(keyOf(slug), schema) ?? [];
+  const results: readonly StoredResult[] = loadJson(keyOf(slug), schema) ?? [];
   const now = new Map(saved.map((cell) => [cell.id, cell]));
   const models = new Map(cells.map((cell) => [cell.id, cell]));
   let hasAny = false;

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { nullable, object, string } from "valibot";
-import { removeStored, keep, kept } from "./browser-store.ts";
+import { removeStored, storeJson, loadJson } from "./browser-store.ts";
 import type { Attempt, Exercise, Solution } from "../../host/exercises.ts";
 import type { PageHost } from "../../host/host.ts";
 import type { SaveState } from "./saver.ts";
@@ -42,7 +42,7 @@ export class SolutionText {
   edit(text: string): void {
     if (text === this.text.peek()) return;
     this.text.value = text;
-    keep(this.#draftKey, { revision: this.#revision, text });
+    storeJson(this.#draftKey, { revision: this.#revision, text });
     const { kind } = this.state.peek();
     if (kind === "conflict") return;
     if (kind !== "saving") this.state.value = { kind: "unsaved" };
@@ -108,7 +108,7 @@ export class SolutionText {
 
   /** Recovers a draft from an earlier visit that never reached the host. */
   #recover(solution: Solution): void {
-    const draft = kept(this.#draftKey, draftSchema);
+    const draft = loadJson(this.#draftKey, draftSchema);
     if (draft === null) return;
     if (draft.text === solution.text) return removeStored(this.#draftKey);
     this.text.value = draft.text;

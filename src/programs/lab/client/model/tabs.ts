@@ -11,7 +11,7 @@ const channelOf = (slug: string): BroadcastChannel => new BroadcastChannel(`paxo
 export const workVersion = signal(0);
 
 /** Notifies this page, and any tabs that show the affected lessons, that these files have been imported. */
-export function announceArrival(paths: Iterable<string>): void {
+export function announceImport(paths: Iterable<string>): void {
   workVersion.value += 1;
   for (const path of paths) {
     const slug = /^lessons\/(.+)\.ipynb$/.exec(path)?.[1];

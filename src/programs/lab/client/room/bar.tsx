@@ -1,12 +1,12 @@
 import { useEffect, useState, useRef } from "preact/hooks";
 import { number } from "valibot";
 import type { PageHost } from "../../host/host.ts";
-import type { RoomView, Place } from "../../host/room.ts";
-import { addressOf } from "../address.ts";
-import { keep, kept } from "../model/browser-store.ts";
+import type { RoomView, CourseLocation } from "../../host/room.ts";
+import { locationUrl } from "../address.ts";
+import { storeJson, loadJson } from "../model/browser-store.ts";
 import { Button, navigate, Link } from "../ui/controls.tsx";
 import { useLoaded } from "../ui/loading.tsx";
-import { currentPlace } from "../ui/place.ts";
+import { currentLocation } from "../ui/reading-position.ts";
 import { saveToFile } from "../ui/work-file.tsx";
 import { Join } from "./join.tsx";
 import type { Member } from "./member.ts";
@@ -131,9 +131,9 @@ function Hand({ member, isUp }: { readonly member: Member; readonly isUp: boolea
 function Invitation({ view: { call, id } }: { readonly view: RoomView }) {
   // Stored in the browser, so that an invitation dismissed on one page does not reappear on the next.
   const name = `paxoslab:room:answered-call:${id}`;
-  const [answered, setAnswered] = useState(() => kept(name, number()) ?? 0);
+  const [answered, setAnswered] = useState(() => loadJson(name, number()) ?? 0);
   const done = () => {
-    keep(name, call?.number);
+    storeJson(name, call?.number);
     setAnswered(call?.number ?? 0);
   };
   const isNew = call !== null && call.number > answered;
@@ -149,7 +149,7 @@ function Invitation({ view: { call, id } }: { readonly view: RoomView }) {
         class="strong"
         onClick={() => {
           done();
-          navigate(addressOf(call.place));
+          navigate(locationUrl(call.place));
         }}
       >
         Go there
@@ -159,8 +159,8 @@ function Invitation({ view: { call, id } }: { readonly view: RoomView }) {
   );
 }
 
-const isAt = (place: Place | null): boolean => {
-  const here = currentPlace.value;
+const isAt = (place: CourseLocation | null): boolean => {
+  const here = currentLocation.value;
   return place !== null && here?.slug === place.slug && here.section === place.section;
 };
 
@@ -182,7 +182,7 @@ function RoomLocation({
   if (present === null || isAt(present)) return null;
   return (
     <span>
-      The class is at <Link to={addressOf(present)}>{present.title}</Link>
+      The class is at <Link to={locationUrl(present)}>{present.title}</Link>
     </span>
   );
 }
@@ -199,7 +199,7 @@ interface OpenedSolutionProps {
 function OpenedSolution({ view: { released, present, pause, isOver }, host }: OpenedSolutionProps) {
   const [isShown, setIsShown] = useState(false);
   const [seen, setSeen] = useState<string | null>(null);
-  const here = currentPlace.value;
+  const here = currentLocation.value;
   if (here?.kind !== "exercise" || released?.solutions.includes(here.slug) !== true) return null;
   // Announce the solution only while the class is on this exercise.
   const isNew = seen !== here.slug && present?.slug === here.slug && pause === null && !isOver;

@@ -1,8 +1,8 @@
 import { render } from "preact";
-import { keepClicks, Button } from "../ui/controls.tsx";
+import { preserveClicks, Button } from "../ui/controls.tsx";
 import { useEffect, useState } from "preact/hooks";
-import { homeAddress } from "../address.ts";
-import { EveningPanel } from "../evening/in-room.tsx";
+import { homeUrl } from "../address.ts";
+import { GamePanel } from "../evening/in-room.tsx";
 import { HowToJoin } from "./parts.tsx";
 import { TimeLeft } from "./widgets.tsx";
 import {
@@ -17,7 +17,7 @@ import {
 import { People } from "./instructor/people.tsx";
 import { QuestionPanel } from "./instructor/question.tsx";
 import { MoveButton, downloadResults, instructor, move } from "./instructor/moves.tsx";
-import type { Place } from "../../host/room-requests.ts";
+import type { CourseLocation } from "../../host/room-requests.ts";
 import "@fontsource-variable/source-serif-4/opsz.css";
 import "@fontsource-variable/source-sans-3/wght.css";
 import "@fontsource-variable/jetbrains-mono/wght.css";
@@ -45,7 +45,7 @@ function InstructorPage() {
           {view.plan && !view.isOver && <CurrentStep view={view} plan={view.plan} />}
           {!view.plan && <Progress view={view} />}
           {!view.isOver && view.plan?.steps[view.plan.at]?.cluster && (
-            <EveningPanel key={view.plan.at} step={view.plan.at} roomKey={instructor.key} />
+            <GamePanel key={view.plan.at} step={view.plan.at} roomKey={instructor.key} />
           )}
           <div class="row">
             <QuestionPanel view={view} />
@@ -83,7 +83,7 @@ function Bar({ view }: InstructorProps) {
         <TimeLeft left={view.left} />
         <Timer view={view} />
         {place && <InviteButton place={place} />}
-        <a class="button strong" href={`${homeAddress}projector/#${view.projectorKey}`} target="projector">
+        <a class="button strong" href={`${homeUrl}projector/#${view.projectorKey}`} target="projector">
           Projector
         </a>
       </span>
@@ -95,7 +95,7 @@ function Bar({ view }: InstructorProps) {
 const confirmationMs = 4_000;
 
 /** Invites all participants to a section or exercise. */
-function InviteButton({ place }: { readonly place: Place }) {
+function InviteButton({ place }: { readonly place: CourseLocation }) {
   const [calledAt, setCalledAt] = useState<number | null>(null);
   useEffect(() => {
     if (calledAt === null) return;
@@ -209,5 +209,5 @@ function Timer({ view }: InstructorProps) {
 }
 
 document.getElementById("lab:text")?.remove();
-keepClicks();
+preserveClicks();
 render(<InstructorPage />, document.getElementById("lab:page")!);

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { addressOf, homeAddress } from "../address.ts";
+import { locationUrl, homeUrl } from "../address.ts";
 import { navigate, Button } from "../ui/controls.tsx";
 import type { Member } from "./member.ts";
 import { formValues } from "./widgets.tsx";
@@ -38,7 +38,7 @@ function JoinPage({ member, close }: { readonly member: Member; readonly close: 
       const present = await member.join({ ...credentials, onlyIfFree });
       if (present === "taken") setTaken(credentials);
       // Go to the class's current position, unless the participant opened a specific page.
-      else if (present && location.pathname === homeAddress) navigate(addressOf(present));
+      else if (present && location.pathname === homeUrl) navigate(locationUrl(present));
     } catch (error) {
       setProblem((error as Error).message);
       setTaken(null);

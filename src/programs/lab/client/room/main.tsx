@@ -2,7 +2,7 @@ import { effect, untracked } from "@preact/signals";
 import { render } from "preact";
 import type { PageHost } from "../../host/host.ts";
 import type { ExerciseSummary, LessonCell } from "../../host/lessons.ts";
-import { addressOf, exerciseAddress, homeAddress } from "../address.ts";
+import { locationUrl, exerciseUrl, homeUrl } from "../address.ts";
 import { WardPage } from "../evening/in-room.tsx";
 import { openQuestion } from "../question/settling.ts";
 import { startSite } from "../site/start-site.ts";
@@ -11,7 +11,7 @@ import type { Gate } from "../start.tsx";
 import { Header } from "../ui/header.tsx";
 import { navigate, Link } from "../ui/controls.tsx";
 import { useHost, useLoaded, BarePage } from "../ui/loading.tsx";
-import { currentPlace } from "../ui/place.ts";
+import { currentLocation } from "../ui/reading-position.ts";
 import { RoomBar } from "./bar.tsx";
 import { Member } from "./member.ts";
 import { SharedWork } from "./shared-work.ts";
@@ -38,7 +38,7 @@ render(<RoomBar member={member} work={work} host={host} />, bar);
 const debounceMs = 2_000;
 let reportTimer: ReturnType<typeof setTimeout> | undefined;
 effect(() => {
-  const place = currentPlace.value;
+  const place = currentLocation.value;
   clearTimeout(reportTimer);
   if (place !== null) reportTimer = setTimeout(() => member.report({ kind: "moved", place }), debounceMs);
 });
@@ -63,7 +63,7 @@ if (member.code !== null && member.hasJoined.value) {
   const stop = effect(() => {
     const place = member.view.value?.present;
     if (!place) return;
-    navigate(addressOf(place));
+    navigate(locationUrl(place));
     queueMicrotask(() => stop());
   });
 }
@@ -113,16 +113,16 @@ function ClosedExercise({ slug, member }: { readonly slug: string; readonly memb
         <ul>
           {isElsewhere && (
             <li>
-              The class is at <Link to={addressOf(present)}>{present.title}</Link>.
+              The class is at <Link to={locationUrl(present)}>{present.title}</Link>.
             </li>
           )}
           {open.map((exercise) => (
             <li key={exercise.slug}>
-              Exercise: <Link to={exerciseAddress(exercise.slug)}>{exercise.title}</Link>
+              Exercise: <Link to={exerciseUrl(exercise.slug)}>{exercise.title}</Link>
             </li>
           ))}
           <li>
-            <Link to={homeAddress}>All lessons</Link> are open.
+            <Link to={homeUrl}>All lessons</Link> are open.
           </li>
         </ul>
       </main>

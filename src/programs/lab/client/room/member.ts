@@ -1,18 +1,18 @@
 import { signal } from "@preact/signals";
 import { array, nullable, object, string } from "valibot";
 import type {
-  Deed,
+  ParticipantAction,
   Joined,
   JoinRequest,
   NameTaken,
-  Place,
+  CourseLocation,
   Released,
-  RoomFront,
+  PublicRoomInfo,
   RoomView,
-  SentDeed,
+  SequencedAction,
 } from "../../host/room.ts";
 import { codeIn, keyIn, personalLink } from "../../shared/room-links.ts";
-import { keep, kept } from "../model/browser-store.ts";
+import { storeJson, loadJson } from "../model/browser-store.ts";
 import { isUnauthorized, Server } from "../server.ts";
 
 /** The localStorage keys for the participant's access key and for the reports that await acknowledgement. */
@@ -49,7 +49,7 @@ export class Member {
   readonly view = signal<RoomView | null>(null);
   readonly hasJoined = signal(false);
   /** The public view, for visitors who have not joined; null until the room has responded. */
-  readonly front = signal<RoomFront | null>(null);
+  readonly front = signal<PublicRoomInfo | null>(null);
   /** The join code from the URL, if the page was opened through the QR code. */
   readonly code: string | null;
   readonly isOnline = signal(true);
@@ -86,7 +86,7 @@ export class Member {
    * @returns the class's current position, or "taken" if the name is already in use.
    * @throws Error with a message for the participant.
    */
-  async join(request: JoinRequest): Promise<Place | null | "taken"> {
+  async join(request: JoinRequest): Promise<CourseLocation | null | "taken"> {
     const answer = await room.request<Joined | NameTaken>("POST", "/room/join", { body: request });
     if ("isTaken" in answer) return "taken";
     const { key, present } = answer;
@@ -100,14 +100,14 @@ export class Member {
     const now = this.view.value ?? (this.hasJoined.value ? null : this.front.value);
     if (now !== null) return isOpen({ further: [], ...now }, what, slug);
     // Offline, anything that was released earlier remains available.
-    const before = kept(openName, openSchema);
+    const before = loadJson(openName, openSchema);
     return (before !== null && before.key === this.key && isOpen(before, what, slug)) || undefined;
   }
 
   /** Queues a report and tries to send it. */
-  report(activity: Deed): void {
+  report(activity: ParticipantAction): void {
     if (!this.hasJoined.peek()) return;
-    const report: SentDeed = { page: this.#page, number: ++this.#count, deed: activity };
+    const report: SequencedAction = { page: this.#page, number: ++this.#count, deed: activity };
     saveOutbox([...outbox(), report]);
     this.unsent.value = outbox().length;
     void this.send();
@@ -153,7 +153,7 @@ export class Member {
         // The instructor merged this entry into another, so reload to fetch the combined work.
         if (view.id !== (this.view.peek()?.id ?? view.id)) location.reload();
         this.view.value = view;
-        keep(openName, { key: this.key, released: view.released, further: view.further });
+        storeJson(openName, { key: this.key, released: view.released, further: view.further });
         if (!this.isOnline.peek()) void this.send();
         this.isOnline.value = true;
         delay = backoffMs.first;
@@ -171,7 +171,7 @@ export class Member {
   /** Resolves when the visitor has joined, polling the public view in the meantime. */
   async #waitUntilJoined(): Promise<void> {
     while (!this.hasJoined.peek()) {
-      const front = await room.request<RoomFront>("GET", "/room/front").catch(() => null);
+      const front = await room.request<PublicRoomInfo>("GET", "/room/front").catch(() => null);
       if (front !== null) this.front.value = front;
       this.isOnline.value = front !== null;
       await new Promise<void>((resolve) => {
@@ -205,10 +205,10 @@ interface Open {
 const isOpen = ({ released, further }: Open, what: keyof Released, slug: string): boolean =>
   released === null || released[what].includes(slug) || further.includes(slug);
 
-const reportId = ({ page, number }: SentDeed): string => `${page} ${number}`;
-const outbox = (): readonly SentDeed[] =>
-  JSON.parse(localStorage.getItem(outboxName) ?? "[]") as readonly SentDeed[];
-const saveOutbox = (reports: readonly SentDeed[]): void =>
+const reportId = ({ page, number }: SequencedAction): string => `${page} ${number}`;
+const outbox = (): readonly SequencedAction[] =>
+  JSON.parse(localStorage.getItem(outboxName) ?? "[]") as readonly SequencedAction[];
+const saveOutbox = (reports: readonly SequencedAction[]): void =>
   localStorage.setItem(outboxName, JSON.stringify(reports));
 
 /** The workshop server. Lessons and exercises work without it. */

@@ -1,7 +1,7 @@
 /** What the pages of the instructor and of the projector share. */
 import { signal, type Signal } from "@preact/signals";
 import { renderSVG } from "uqr";
-import type { Entrance, OverallView } from "../../host/room.ts";
+import type { JoinInfo, OverallView } from "../../host/room.ts";
 import { isUnauthorized } from "../server.ts";
 import { room } from "./member.ts";
 
@@ -13,7 +13,7 @@ export function QrCode({ link, label }: { readonly link: string; readonly label?
 }
 
 /** Shows the URL, the code and a QR code large enough for the back of the room. */
-export function HowToJoin({ address, code, link }: Entrance) {
+export function HowToJoin({ address, code, link }: JoinInfo) {
   return (
     <section class="how-to-join" aria-label="How to join">
       <QrCode link={link} />

@@ -1,8 +1,8 @@
 import { render } from "preact";
 import type { ProjectorView, QuestionSummary } from "../../host/room.ts";
-import { addressOf, exerciseAddress } from "../address.ts";
+import { locationUrl, exerciseUrl } from "../address.ts";
 import { ReadOnlyCode } from "../editor/read-only-code.tsx";
-import { EveningOnProjector } from "../evening/in-room.tsx";
+import { GameOnProjector } from "../evening/in-room.tsx";
 import { Chart, Choice, Marked, ResumeTime, TimeLeft } from "./widgets.tsx";
 import { follow, HowToJoin, QrCode } from "./parts.tsx";
 import "@fontsource-variable/source-serif-4/opsz.css";
@@ -59,7 +59,7 @@ function Stage({ view }: { readonly view: ProjectorView }) {
   return (
     <>
       {overlay ?? <h1 class="visually-hidden">{place.title}</h1>}
-      <iframe title={place.title} src={addressOf(place, "present")} hidden={overlay !== null} />
+      <iframe title={place.title} src={locationUrl(place, "present")} hidden={overlay !== null} />
     </>
   );
 }
@@ -122,14 +122,14 @@ function Question({ question, present }: { readonly question: QuestionSummary; r
 function Step({ view }: { readonly view: ProjectorView }) {
   const { place, title, solved, clusterStep } = view;
   if (clusterStep !== undefined)
-    return <EveningOnProjector key={clusterStep} step={clusterStep} roomKey={key} title={title} />;
+    return <GameOnProjector key={clusterStep} step={clusterStep} roomKey={key} title={title} />;
   return (
     <main class="pause">
       <h1>{title ?? view.room}</h1>
       {place && (
         <p>
           {view.address.slice(0, -1)}
-          {exerciseAddress(place.slug)}
+          {exerciseUrl(place.slug)}
           <br />
           {solved} of {Math.max(view.present, solved)} have solved it.
         </p>

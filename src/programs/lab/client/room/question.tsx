@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
-import type { OwnQuestion, RoomView } from "../../host/room.ts";
-import { lessonAddress } from "../address.ts";
+import type { CustomQuestion, RoomView } from "../../host/room.ts";
+import { lessonUrl } from "../address.ts";
 import { navigate, Button } from "../ui/controls.tsx";
 import { Choice, formValues } from "./widgets.tsx";
 import type { Member } from "./member.ts";
@@ -42,7 +42,7 @@ export function RoomQuestion({ view: { question: asked, answers, answer }, membe
         </span>
       )}
       {!own && (
-        <Button onClick={() => navigate(`${lessonAddress(lesson)}#lab:text-${question}`)}>
+        <Button onClick={() => navigate(`${lessonUrl(lesson)}#lab:text-${question}`)}>
           Show the question
         </Button>
       )}{" "}
@@ -55,13 +55,13 @@ export function RoomQuestion({ view: { question: asked, answers, answer }, membe
   );
 }
 
-function invitation(own: OwnQuestion | null): string {
+function invitation(own: CustomQuestion | null): string {
   if (own === null) return "Please answer the question in the blue frame. Clicking a choice submits it.";
   return own.choices === null ? "Answer in your own words:" : "Click a choice to submit it:";
 }
 
 interface OwnAnswerProps {
-  readonly own: OwnQuestion;
+  readonly own: CustomQuestion;
   /** The answer that the server has recorded. */
   readonly answer: string | null;
   readonly choose: (choice: string) => void;

@@ -1,10 +1,10 @@
 import murmurhash from "murmurhash";
 import { signal } from "@preact/signals";
 import { number, object, record, string } from "valibot";
-import { keep, kept } from "../model/browser-store.ts";
+import { storeJson, loadJson } from "../model/browser-store.ts";
 import { readWorkFile, workFile, type Work } from "../../shared/work-file.ts";
 import type { WorkFiles } from "../../host/host.ts";
-import { announceArrival } from "../model/tabs.ts";
+import { announceImport } from "../model/tabs.ts";
 import { RefusedError } from "../server.ts";
 import { type Member, room } from "./member.ts";
 
@@ -65,13 +65,13 @@ export class SharedWork {
     const { changed } = await this.#work.open(workFile(incoming));
     if (changed.length === 0) return;
     this.hasArrived.value = true;
-    announceArrival(incoming.keys());
+    announceImport(incoming.keys());
   }
 
   #markSynced(work: Work, key: string): void {
     this.#remote = work;
     const prints = Object.fromEntries([...work].map(([path, text]) => [path, fingerprint(text)]));
-    keep(lastSyncKey, { key, prints } satisfies LastSync);
+    storeJson(lastSyncKey, { key, prints } satisfies LastSync);
   }
 
   async #push(): Promise<void> {
@@ -112,7 +112,7 @@ const lastSyncSchema = object({ key: string(), prints: record(string(), number()
 const fingerprint = (text: string): number => murmurhash.v3(text);
 
 function lastSyncedHashes(key: string): Fingerprints {
-  const lastSync = kept(lastSyncKey, lastSyncSchema);
+  const lastSync = loadJson(lastSyncKey, lastSyncSchema);
   return lastSync?.key === key ? lastSync.prints : {};
 }
 

@@ -2,7 +2,7 @@
 import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import type { OwnQuestion, QuestionSummary } from "../../host/room.ts";
+import type { CustomQuestion, QuestionSummary } from "../../host/room.ts";
 
 type Render = (text: string) => string;
 
@@ -20,7 +20,7 @@ export function Marked({ text }: { readonly text: string }) {
 }
 
 /** Displays an answer, adding the labels at the two ends of a rating scale. */
-export function Choice({ own, choice }: { readonly own: OwnQuestion | null; readonly choice: string }) {
+export function Choice({ own, choice }: { readonly own: CustomQuestion | null; readonly choice: string }) {
   if (own === null) return <Marked text={choice} />;
   const end = own.ends?.[[own.choices?.[0], own.choices?.at(-1)].indexOf(choice)];
   return <>{end === undefined ? choice : `${choice} (${end})`}</>;

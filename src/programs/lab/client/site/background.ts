@@ -1,7 +1,7 @@
 import { computed, signal, effect } from "@preact/signals";
 import type { KernelListener } from "../../host/kernel.ts";
 import { whenIdle } from "../ui/hooks.ts";
-import { homeAddress } from "../address.ts";
+import { homeUrl } from "../address.ts";
 import { showInCorner } from "../ui/corner-notice.ts";
 
 /** The number of cells and checks that are running. */
@@ -75,8 +75,8 @@ export function registerServiceWorker(): void {
   const register = async (): Promise<void> => {
     // On the first visit, leave the bandwidth to the first cell. On later visits, all files are cached.
     if (!hadVersion) await firstResult.then(whenNotComputing);
-    const url = `${homeAddress}service-worker.js`;
-    const registration = await serviceWorker.register(url, { scope: homeAddress }).catch(() => null);
+    const url = `${homeUrl}service-worker.js`;
+    const registration = await serviceWorker.register(url, { scope: homeUrl }).catch(() => null);
     if (!registration) return;
     pauseCachingWhileBusy(registration);
     const offer = (): void => {

@@ -2,7 +2,7 @@ import { notFoundMessage } from "../../../../text/index.ts";
 import type { PageHost } from "../../host/host.ts";
 import { notebookDigest } from "../../shared/merge.ts";
 import { backupFile, isBackupOf } from "../../shared/work-file.ts";
-import { lessonNamed } from "../../shared/former-names.ts";
+import { findLesson } from "../../shared/former-names.ts";
 import {
   type Notebook,
   type Translated,
@@ -20,7 +20,7 @@ import {
   solutionFile,
   readProgress,
 } from "../in-browser/storage.ts";
-import { type SiteIndex, oldQuestionsFile, searchFile } from "../../host/site-index.ts";
+import { type SiteIndex, reviewQuestionsFile, searchFile } from "../../host/site-index.ts";
 import {
   type CopyStore,
   type CourseLesson,
@@ -88,7 +88,7 @@ export const lessons = {
   async recall(today) {
     // A first-time visitor has nothing to review, so skip loading the questions.
     if ((await readFolder("lessons/")).size === 0) return { questions: [], next: null };
-    const all = JSON.parse(await requireFile(oldQuestionsFile)) as StudiedLesson["questions"];
+    const all = JSON.parse(await requireFile(reviewQuestionsFile)) as StudiedLesson["questions"];
     const started: StudiedLesson[] = [];
     for (const lesson of (await siteIndex()).lessons) {
       const questions = all.filter((question) => question.lesson === lesson.slug);
@@ -155,7 +155,7 @@ const opened = new Map<string, SiteLesson>();
 
 /** @param name a current or former slug. */
 async function courseLesson(name: string): Promise<SiteLesson> {
-  const listed = lessonNamed(name, (await siteIndex()).lessons);
+  const listed = findLesson(name, (await siteIndex()).lessons);
   const slug = listed?.slug ?? name;
   const known = opened.get(slug);
   if (known) return known;

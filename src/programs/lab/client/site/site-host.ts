@@ -4,9 +4,8 @@ import { whenNotComputing, computing, firstResult, watchKernel } from "./backgro
 import { lessons, parseSiteJson, requireFile, siteIndex, stubOf } from "./lessons.ts";
 import type { Exercise } from "../../host/exercises.ts";
 import { afterAttempt, withHint } from "../../../study/progress-record.ts";
-import type { PackedExercise } from "../../../../course/judge/catalogue.ts";
-import { ownJudgeFile } from "../../host/site-index.ts";
-import type { CaseResult } from "../../../../course/judge/verdict.ts";
+import type { PackedExercise, CaseResult } from "../../../../course/judge/index.ts";
+import { customJudgeFile } from "../../host/site-index.ts";
 import { checkText } from "../in-browser/check-text.ts";
 import {
   filesInBrowser,
@@ -89,7 +88,7 @@ const exercises = {
 /** Fetches the judge of a custom exercise. Returns undefined for built-in exercises, whose judges are in the bundle. */
 async function packedExercise(slug: string): Promise<PackedExercise | undefined> {
   const isOwn = (await siteIndex()).exercises.some((one) => one.slug === slug && one.lesson === "");
-  return isOwn ? { slug, folder: "", script: await requireFile(ownJudgeFile(slug)) } : undefined;
+  return isOwn ? { slug, folder: "", script: await requireFile(customJudgeFile(slug)) } : undefined;
 }
 
 const solutions = new Solutions(filesInBrowser(stubOf));

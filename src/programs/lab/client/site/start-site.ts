@@ -1,5 +1,5 @@
 import { lessonSlugIn } from "../address.ts";
-import { trackPositionIn } from "../ui/place.ts";
+import { trackPositionIn } from "../ui/reading-position.ts";
 import type { PageHost } from "../../host/host.ts";
 import { start, type Gate } from "../start.tsx";
 import { registerServiceWorker } from "./background.ts";

@@ -46,7 +46,7 @@ const jitterPx = 6;
  * Makes clicks survive layout shifts. If an element moves between press and release, browsers send the click to the
  * common ancestor of the two targets, where it does nothing. This redirects it to the element that was pressed.
  */
-export function keepClicks(): void {
+export function preserveClicks(): void {
   let pressed: HTMLElement | null = null;
   let [x, y] = [0, 0];
   const press = (event: PointerEvent): void => {

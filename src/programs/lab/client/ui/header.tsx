@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { exerciseAddress, homeAddress } from "../address.ts";
+import { exerciseUrl, homeUrl } from "../address.ts";
 import { Link, Button } from "./controls.tsx";
 import type { ExerciseSummary } from "../../host/lessons.ts";
 import { hinglish, setReadingLanguage, readingLanguage, type ReadingLanguage } from "./reading-language.ts";
@@ -8,7 +8,7 @@ import { hinglish, setReadingLanguage, readingLanguage, type ReadingLanguage } f
 export function Header({ children }: { readonly children?: ComponentChildren }) {
   return (
     <header class="top">
-      <Link to={homeAddress} class="brand">
+      <Link to={homeUrl} class="brand">
         <Mark />
         {/* Narrow screens show only the logo, so the logo carries the accessible name. */}
         <span aria-hidden="true">Paxos Lab</span>
@@ -39,7 +39,7 @@ export function Exercises({ exercises }: { readonly exercises: readonly Exercise
     <ul class="exercises">
       {exercises.map(({ slug, title, state }) => (
         <li key={slug} class={state}>
-          <Link to={exerciseAddress(slug)}>
+          <Link to={exerciseUrl(slug)}>
             <span aria-hidden="true">{stateIcons[state]}</span> {title}
             <span class="visually-hidden">, an exercise: {stateLabels[state]}</span>
           </Link>

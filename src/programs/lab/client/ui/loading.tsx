@@ -1,6 +1,6 @@
 import { useContext, useEffect, useState } from "preact/hooks";
 import { showInCorner } from "./corner-notice.ts";
-import { homeAddress } from "../address.ts";
+import { homeUrl } from "../address.ts";
 import { Link, Button } from "./controls.tsx";
 import { createContext, type ComponentChildren } from "preact";
 import type { PageHost, TokenLogin } from "../../host/host.ts";
@@ -97,7 +97,7 @@ export function LoadError({ message, retry, children }: LoadErrorProps) {
             If the lab was stopped, start it again with <code>npx paxoslab lab</code>.{" "}
           </>
         )}
-        All lessons are <Link to={homeAddress}>on the start page</Link>.
+        All lessons are <Link to={homeUrl}>on the start page</Link>.
       </p>
       <Button onClick={retry}>Try again</Button>
       {children}

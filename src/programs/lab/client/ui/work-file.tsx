@@ -1,15 +1,15 @@
 import { useEffect, useState } from "preact/hooks";
 import { nullable, string } from "valibot";
 import { fileLimits, requireJsonLimits, requireSize } from "../../../../notebook/files/browser.ts";
-import { homeAddress } from "../address.ts";
-import { keep, kept } from "../model/browser-store.ts";
-import { announceArrival } from "../model/tabs.ts";
+import { homeUrl } from "../address.ts";
+import { storeJson, loadJson } from "../model/browser-store.ts";
+import { announceImport } from "../model/tabs.ts";
 import { useHost } from "./loading.tsx";
 import { Button, download } from "./controls.tsx";
 import type { WorkFiles } from "../../host/host.ts";
 
 /** The key includes the base URL, since several sites may share an origin. */
-const savedAtKey = `paxoslab:saved-to-file:${homeAddress}`;
+const savedAtKey = `paxoslab:saved-to-file:${homeUrl}`;
 
 interface Status {
   readonly sentence: string;
@@ -26,7 +26,7 @@ export function WorkFile() {
   };
   const save = async (): Promise<Status> => {
     const problems = await saveToFile(work);
-    keep(savedAtKey, new Date().toISOString());
+    storeJson(savedAtKey, new Date().toISOString());
     const problemsIntro = problems.length === 0 ? "" : " These parts are damaged:";
     return { sentence: `Saved all your work to ${workFileName}.${problemsIntro}`, problems };
   };
@@ -38,7 +38,7 @@ export function WorkFile() {
     const text = await file.text();
     requireJsonLimits(file.name, text, fileLimits.workFileInPage);
     const { changed, problems } = await work.open(text);
-    if (changed.length > 0) announceArrival(changed);
+    if (changed.length > 0) announceImport(changed);
     return { sentence: describeImport(changed.length, problems.length), problems };
   };
   return (
@@ -87,7 +87,7 @@ function EvictionWarning() {
     void work.risk?.().then(setRisk);
   }, [work]);
   if (risk === null) return null;
-  const savedAt = kept(savedAtKey, nullable(string()));
+  const savedAt = loadJson(savedAtKey, nullable(string()));
   return (
     <p class="risk">
       {risk}{" "}

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { PassThrough } from "node:stream";
 import type { FastifyInstance } from "fastify";
-import { catalogue, type CatalogueEntry } from "../../../../course/judge/catalogue.ts";
+import { catalogue, type CatalogueEntry } from "../../../../course/judge/index.ts";
 import { initialTypesMode } from "../../../../notebook/kernel/service/index.ts";
 import {
   afterAttempt,

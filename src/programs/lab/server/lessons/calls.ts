@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Calls } from "../../host/calls.ts";
 import type { Course } from "../../host/lessons.ts";
 import type { OwnNotebooks } from "./own-notebooks.ts";
-import { catalogue as allExercises } from "../../../../course/judge/catalogue.ts";
+import { catalogue as allExercises } from "../../../../course/judge/index.ts";
 import { readProgress } from "../../../study/progress.ts";
 import type { KernelRegistry } from "../kernels/registry.ts";
 import type { Sessions } from "../kernels/routes.ts";
@@ -31,7 +31,7 @@ import {
   parseHistory,
   type ReviewHistory,
 } from "../../shared/review-history.ts";
-import { oldQuestions, planReview, type StudiedLesson, studiedLesson } from "../../shared/recall.ts";
+import { reviewQuestions, planReview, type StudiedLesson, studiedLesson } from "../../shared/recall.ts";
 import type { CopiesOnDisk } from "../work-folder.ts";
 import { readEditTimes } from "../work-folder.ts";
 import type { WorkingCopies } from "../../shared/working-copies.ts";
@@ -147,7 +147,7 @@ function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "rec
         const copy = await copies.workIn(lesson).catch(() => null);
         if (copy)
           lessons.push(
-            studiedLesson(lesson, oldQuestions(lesson, await catalogue.hinglishOf(lesson.slug)), copy),
+            studiedLesson(lesson, reviewQuestions(lesson, await catalogue.hinglishOf(lesson.slug)), copy),
           );
       }
       return planReview(day, lessons, await readHistory(file));

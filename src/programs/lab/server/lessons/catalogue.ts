@@ -1,7 +1,7 @@
 import { open, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import {
-  asTaught,
+  prepareForLearners,
   NotebookFileError,
   NotebookFormatError,
   readNotebook,
@@ -12,7 +12,7 @@ import {
 import { notFound, HttpError } from "../http.ts";
 import { notebookDigest } from "../../shared/merge.ts";
 import { describeLesson, plainTitle, type Description } from "../../shared/course-texts.ts";
-import { lessonNamed } from "../../shared/former-names.ts";
+import { findLesson } from "../../shared/former-names.ts";
 import { originsOf } from "../../shared/moved.ts";
 import { reviewableQuestions, type ReviewableQuestion } from "../../shared/recall.ts";
 
@@ -71,7 +71,7 @@ export class Catalogue {
   async read(name: string): Promise<LessonFile> {
     const lessons = (await this.#slugs()).map((slug) => ({ slug }));
     // A URL may use a different Unicode normalisation form than the file system.
-    const found = lessonNamed(name, lessons) ?? lessons.find(({ slug }) => isSameName(slug, name));
+    const found = findLesson(name, lessons) ?? lessons.find(({ slug }) => isSameName(slug, name));
     if (found === undefined) throw notFound(`The lesson "${name}"`);
     return this.#read(found.slug);
   }
@@ -142,7 +142,7 @@ export class Catalogue {
 
   async #open(path: string): Promise<Notebook> {
     await fileStamp(path);
-    return asTaught(await readForPage(path, (repair) => this.#reportRepair(repair)));
+    return prepareForLearners(await readForPage(path, (repair) => this.#reportRepair(repair)));
   }
 
   #reportRepair(repair: string): void {

@@ -6,7 +6,7 @@ import { notFoundMessage } from "../../../../text/index.ts";
 import {
   makeFolder,
   readTextSync,
-  reasonOf,
+  describeReadError,
   SerialQueue,
   writeAtomically,
   textDigest,
@@ -233,7 +233,9 @@ function readList(file: string): readonly string[] {
   try {
     return (JSON.parse(readTextSync(file)) as readonly unknown[]).filter((path) => typeof path === "string");
   } catch (error) {
-    process.emitWarning(`${file} cannot be read, so the start page lists no notebooks: ${reasonOf(error)}`);
+    process.emitWarning(
+      `${file} cannot be read, so the start page lists no notebooks: ${describeReadError(error)}`,
+    );
     return [];
   }
 }

@@ -7,7 +7,7 @@ import {
   emptyHistory,
   type ReviewHistory,
 } from "../../../../../src/programs/lab/shared/review-history.ts";
-import { takeIn } from "../../../../../src/programs/lab/shared/work-file.ts";
+import { mergeWork } from "../../../../../src/programs/lab/shared/work-file.ts";
 
 const day = fc.integer({ min: 1, max: 28 }).map((date) => `2026-07-${String(date).padStart(2, "0")}`);
 const memories: fc.Arbitrary<ReviewHistory> = fc.record({
@@ -42,7 +42,7 @@ it("of two memories, the later answer to each question counts", () => {
     putAwayOn: "2026-07-08",
     questions: { "01/a": { box: 0, on: "2026-07-08" }, "02/a": { box: 1, on: "2026-07-02" } },
   };
-  const written = takeIn(
+  const written = mergeWork(
     new Map([["recall.json", serialiseHistory(one)]]),
     new Map([["recall.json", serialiseHistory(other)]]),
     new Date(0),

@@ -1,8 +1,12 @@
 import { globSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { asTaught, readNotebook, readTranslation } from "../../../../../src/notebook/ipynb/index.ts";
-import { reviewableQuestions, oldQuestions } from "../../../../../src/programs/lab/shared/recall.ts";
+import {
+  prepareForLearners,
+  readNotebook,
+  readTranslation,
+} from "../../../../../src/notebook/ipynb/index.ts";
+import { reviewableQuestions, reviewQuestions } from "../../../../../src/programs/lab/shared/recall.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
 const lessons = globSync(join(root, "notebooks/*.ipynb")).toSorted();
@@ -16,9 +20,9 @@ const fewest = (slug: string): number => (/^(?:06b|a1|a2)-/.test(slug) ? 1 : 2);
 
 describe.each(lessons.map((file) => [basename(file, ".ipynb"), file] as const))("%s", (slug, file) => {
   it("has questions that make sense on another evening", async () => {
-    const lasting = reviewableQuestions(asTaught(await readNotebook(file)));
+    const lasting = reviewableQuestions(prepareForLearners(await readNotebook(file)));
     const translation = await readTranslation(file, "hinglish");
-    const old = oldQuestions({ slug, title: slug, lasting }, translation);
+    const old = reviewQuestions({ slug, title: slug, lasting }, translation);
     expect(old).toHaveLength(lasting.length);
     expect(old.length).toBeGreaterThanOrEqual(fewest(slug));
     for (const { cell, section, question, hinglish } of old) {

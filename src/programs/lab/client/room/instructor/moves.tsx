@@ -1,5 +1,5 @@
 /** Connects the instructor's page to the room: it polls for the view and sends the instructor's actions ("moves"). */
-import type { InstructorView, Move, NewKey } from "../../../host/room.ts";
+import type { InstructorView, InstructorCommand, NewKey } from "../../../host/room.ts";
 import { download, Button } from "../../ui/controls.tsx";
 import { room } from "../member.ts";
 import { follow } from "../parts.tsx";
@@ -18,7 +18,7 @@ export const instructor = follow<InstructorView>(
 const { key, view, problem } = instructor;
 const showProblem = ({ message }: Error): string => (problem.value = message);
 
-export function move(body: Move): void {
+export function move(body: InstructorCommand): void {
   const { value } = view;
   // Update optimistically, because the next click may refer to this step before the server has responded.
   if (body.kind === "step" && value?.plan) view.value = { ...value, plan: { ...value.plan, at: body.step } };
@@ -38,7 +38,7 @@ export const downloadResults = (): void =>
     .catch(showProblem);
 
 interface MoveButtonProps {
-  readonly does: Move;
+  readonly does: InstructorCommand;
   readonly class?: string;
   readonly children: ComponentChildren;
 }

@@ -1,5 +1,5 @@
-import type { InstructorView, Move, PlannedStep, WrongIdea } from "../../../host/room.ts";
-import { withoutCase } from "../../../shared/room-links.ts";
+import type { InstructorView, InstructorCommand, PlannedStep, CommonMistake } from "../../../host/room.ts";
+import { normaliseAnswer } from "../../../shared/room-links.ts";
 import { Button } from "../../ui/controls.tsx";
 import { groupedNeeds } from "./needs.ts";
 import { MoveButton } from "./moves.tsx";
@@ -67,7 +67,7 @@ export function Needs({ view }: InstructorProps) {
 }
 
 /** Merges two entries into the one that joined first, which keeps its name. */
-export const mergeParticipants = (one: number, other: number): Move => ({
+export const mergeParticipants = (one: number, other: number): InstructorCommand => ({
   kind: "unite",
   participant: Math.min(one, other),
   other: Math.max(one, other),
@@ -81,7 +81,7 @@ interface MergeSuggestionProps extends InstructorProps {
 /** Offers to merge “Asha (2)” into “Asha”, since a duplicate name is often the same person in another browser. */
 function MergeSuggestion({ id, name, view: { participants } }: MergeSuggestionProps) {
   const first = participants.find(
-    (one) => withoutCase(one.name) === withoutCase(name.replace(/ \(\d+\)$/, "")),
+    (one) => normaliseAnswer(one.name) === normaliseAnswer(name.replace(/ \(\d+\)$/, "")),
   );
   if (first === undefined || first.id === id) return null;
   return <MoveButton does={mergeParticipants(first.id, id)}>Merge with {first.name}</MoveButton>;
@@ -174,7 +174,7 @@ export function CommonMistakes({ view: { ideas, shown } }: InstructorProps) {
   );
 }
 
-function Mistake({ exercise, idea, count, example }: WrongIdea) {
+function Mistake({ exercise, idea, count, example }: CommonMistake) {
   // Keep a copy, so that the example does not change under the instructor when its author resubmits.
   const [shown, setShown] = useState<string | null>(null);
   return (

@@ -1,6 +1,6 @@
 import { useRef, useState } from "preact/hooks";
 import type { ParticipantSummary } from "../../../host/room.ts";
-import { personalLink, withoutCase } from "../../../shared/room-links.ts";
+import { personalLink, normaliseAnswer } from "../../../shared/room-links.ts";
 import { QrCode } from "../parts.tsx";
 import { formValues } from "../widgets.tsx";
 import { mergeParticipants, type InstructorProps } from "./panels.tsx";
@@ -25,7 +25,7 @@ export function People({ view }: InstructorProps) {
   const listed = participants
     .filter(
       (participant) =>
-        filters[filter]!(participant) && withoutCase(participant.name).includes(withoutCase(query)),
+        filters[filter]!(participant) && normaliseAnswer(participant.name).includes(normaliseAnswer(query)),
     )
     .toSorted((a, b) => a.name.localeCompare(b.name));
   const showLink = async ({ id, name }: ParticipantSummary): Promise<void> => {

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import type { QuestionSummary, PlannedStep } from "../../../host/room.ts";
-import { withoutCase } from "../../../shared/room-links.ts";
+import { normaliseAnswer } from "../../../shared/room-links.ts";
 import { Chart, Marked, formValues } from "../widgets.tsx";
 import type { InstructorProps } from "./panels.tsx";
 import { Button } from "../../ui/controls.tsx";
@@ -83,13 +83,13 @@ function FreeAnswers({ question }: AnswersProps) {
   const { isOpen, choices, shownAnswers } = question;
   const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map());
   const isTicked = (choice: string, among = ticks): boolean =>
-    among.get(withoutCase(choice)) ?? shownAnswers?.includes(withoutCase(choice)) ?? true;
+    among.get(normaliseAnswer(choice)) ?? shownAnswers?.includes(normaliseAnswer(choice)) ?? true;
   const show = (among = ticks): void => {
     const answers = (choices ?? []).map(({ choice }) => choice).filter((choice) => isTicked(choice, among));
     move({ kind: "show answers", answers });
   };
   const toggle = (choice: string): void => {
-    const toggled = new Map(ticks).set(withoutCase(choice), !isTicked(choice));
+    const toggled = new Map(ticks).set(normaliseAnswer(choice), !isTicked(choice));
     setTicks(toggled);
     if (shownAnswers) show(toggled);
   };

@@ -8,7 +8,7 @@ import {
   canonicalText,
 } from "../../engine/check/index.ts";
 import type { Origin, Trace, TraceEvent } from "../../engine/sim/index.ts";
-import { sameData, type ScriptAction, type Vocabulary } from "../../protocols/core/index.ts";
+import { sameData, type ScriptAction, type ProtocolTypes } from "../../protocols/core/index.ts";
 
 /** Larger clusters have too many delivery orders to search. */
 const maxNodes = 7;
@@ -27,7 +27,7 @@ const maxDeliveries = 3_000;
  *
  * @returns the event's index in the trace, or null if it cannot be determined or the run is doomed from the start.
  */
-export function findPointOfNoReturn<V extends Vocabulary>(
+export function findPointOfNoReturn<V extends ProtocolTypes>(
   trace: Trace<V>,
   { protocol, properties }: Pick<Origin<V>, "protocol" | "properties">,
 ): number | null {
@@ -55,13 +55,13 @@ export function findPointOfNoReturn<V extends Vocabulary>(
   return actions[doomed - 1]!.event;
 }
 
-interface TracedAction<V extends Vocabulary> {
+interface TracedAction<V extends ProtocolTypes> {
   readonly event: number;
   readonly action: ScriptAction<V>;
 }
 
 /** Translates the events of a trace into actions of the model checker. */
-function actionsIn<V extends Vocabulary>({ events }: Trace<V>): readonly TracedAction<V>[] {
+function actionsIn<V extends ProtocolTypes>({ events }: Trace<V>): readonly TracedAction<V>[] {
   const lastDelivery = new Map(
     events.flatMap((event, at) => (event.kind === "deliver" ? [[event.id, at]] : [])),
   );
@@ -72,7 +72,7 @@ function actionsIn<V extends Vocabulary>({ events }: Trace<V>): readonly TracedA
   });
 }
 
-function actionFor<V extends Vocabulary>(
+function actionFor<V extends ProtocolTypes>(
   event: TraceEvent<V>,
   index: number,
   lastDelivery: ReadonlyMap<number, number>,
@@ -101,7 +101,7 @@ function actionFor<V extends Vocabulary>(
 }
 
 /** The initial state and the state after each action; null if the checker cannot replay the run, as with clocks. */
-function statesAfter<V extends Vocabulary>(
+function statesAfter<V extends ProtocolTypes>(
   model: Model<V>,
   actions: readonly TracedAction<V>[],
 ): readonly Outcome<V>[] | null {
@@ -116,7 +116,7 @@ function statesAfter<V extends Vocabulary>(
 }
 
 /** Whether the action is enabled in this state, ignoring time. */
-export function isPossible<V extends Vocabulary>(
+export function isPossible<V extends ProtocolTypes>(
   { nodes, inFlight }: SystemState<V>,
   action: ScriptAction<V>,
 ): boolean {
@@ -138,7 +138,7 @@ export function isPossible<V extends Vocabulary>(
 }
 
 /** A depth-first search over the delivery orders of the messages in flight, which memoises doomed states. */
-class Continuations<V extends Vocabulary> {
+class Continuations<V extends ProtocolTypes> {
   readonly #model: Model<V>;
   readonly #doomed = new Set<string>();
   #budget = maxDeliveries;
@@ -169,5 +169,5 @@ class Continuations<V extends Vocabulary> {
   }
 }
 
-const isNoOp = <V extends Vocabulary>(before: SystemState<V>, { state, effects }: Outcome<V>): boolean =>
+const isNoOp = <V extends ProtocolTypes>(before: SystemState<V>, { state, effects }: Outcome<V>): boolean =>
   effects === 0 && sameData(state.nodes, before.nodes) && sameData(state.memories, before.memories);

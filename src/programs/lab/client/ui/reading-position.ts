@@ -3,8 +3,8 @@ import type { RefObject } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import { signal } from "@preact/signals";
 import { nullable, number, object, string } from "valibot";
-import { keep, kept } from "../model/browser-store.ts";
-import type { Place } from "../../host/room.ts";
+import { storeJson, loadJson } from "../model/browser-store.ts";
+import type { CourseLocation } from "../../host/room.ts";
 import { useListeners } from "./hooks.ts";
 
 /** A scroll position relative to a cell, which stays valid while the page grows during rendering. */
@@ -39,7 +39,7 @@ export function initialPosition(name: string | null): Opening | null {
 }
 
 /** The reading position stored for a page, or null if there is none. */
-export const storedPosition = (name: string): ReadingPosition | null => kept(keyOf(name), positionSchema);
+export const storedPosition = (name: string): ReadingPosition | null => loadJson(keyOf(name), positionSchema);
 
 /** A page counts as fully rendered once its height has been stable for this long. */
 const settledAfterMs = 5_000;
@@ -122,7 +122,7 @@ class PositionTracker {
       if (this.#release || location.pathname !== this.#path) return;
       const position = currentPosition(this.#page);
       history.replaceState({ ...(history.state as object | null), place: position }, "");
-      if (this.#name !== null) keep(keyOf(this.#name), position);
+      if (this.#name !== null) storeJson(keyOf(this.#name), position);
     }, saveAfterMs);
   }
 }
@@ -189,7 +189,7 @@ export function useReadingPosition(page: RefObject<HTMLElement | null>, name: st
 }
 
 /** The section or exercise that the learner is viewing, or null on other pages. */
-export const currentPlace = signal<Place | null>(null);
+export const currentLocation = signal<CourseLocation | null>(null);
 
 /** How many pixels the reader has to scroll in one direction before the top bars react. */
 const scrollThresholdPx = 12;

@@ -1,4 +1,4 @@
-/** The protocol of the game, and the ways in which a player may deviate from it. */
+/** The protocol of the classroom game, and the ways in which a player may deviate from it. */
 import type { StepTaken } from "../../engine/sim/index.ts";
 import {
   majority,

@@ -18,13 +18,14 @@ import {
 import { wards as places } from "../scenarios/wards.ts";
 import { gameProtocol, isRequest, type Paxos, type Pending } from "./answers.ts";
 
-/** The votes cast in one ballot, which no single node can observe. */
+/** The votes cast for one value (`plan`) in one ballot. This is a global count, which no single node can observe. */
 export interface Tally {
   readonly ballot: Ballot;
   readonly plan: string;
   readonly voters: Set<NodeId>;
-  /** When the proposer sent its accept requests. `chosenAt` is when a majority had accepted. */
+  /** When the proposer sent its accept requests. */
   readonly askedAt: Time;
+  /** When a majority had accepted the value; null until then. */
   chosenAt: Time | null;
 }
 
@@ -40,6 +41,7 @@ export class GameCluster implements Environment<Paxos> {
   readonly inFlight: Sent<Paxos>[] = [];
   /** The number of tallies that have reached a majority. */
   ballotsWon = 0;
+  /** Whether the network is partitioned into two halves. */
   isFlooded = false;
   isLossy = false;
   #requestsWhileLossy = 0;
@@ -57,7 +59,7 @@ export class GameCluster implements Environment<Paxos> {
       protocol: { ...this.protocol, step: (...given) => this.#override ?? this.protocol.step(...given) },
       names: this.names,
       clockRates: [],
-      // A violation would stop the run and so give away the result.
+      // Check no properties, because a violation would stop the run and so give away the result.
       properties: [],
       keepsTrace: true,
       keepsDecisions: false,
@@ -67,7 +69,7 @@ export class GameCluster implements Environment<Paxos> {
     for (const host of this.cluster.hosts) this.cluster.start(host);
   }
 
-  /** Which of the two sides of the partition a node is on. */
+  /** Whether a node is on the minority ("north") side of the partition. */
   isNorth(nodeId: NodeId): boolean {
     return nodeId >= this.majority;
   }
@@ -85,6 +87,7 @@ export class GameCluster implements Environment<Paxos> {
     this.#override = undefined;
   }
 
+  /** Starts or heals the partition. */
   flood(isFlooded: boolean): void {
     if (isFlooded === this.isFlooded) return;
     this.isFlooded = isFlooded;
@@ -126,7 +129,7 @@ export class GameCluster implements Environment<Paxos> {
       .filter((tally, _, inOrder) => inOrder.find(({ plan }) => plan === tally.plan) === tally);
   }
 
-  /** Timers fire only when the instructor triggers a retry. */
+  /** Does nothing, because a timer in the game fires only when the instructor makes the proposers retry. */
   setTimer(): number {
     return 0;
   }

@@ -28,6 +28,7 @@ export interface InboxItem {
   readonly sent: Sent<Paxos>;
 }
 
+/** In `asking`, play has ended and the players guess the outcome. In `told`, the result has been revealed. */
 export type Phase = "playing" | "asking" | "told";
 
 /**
@@ -47,9 +48,10 @@ export class Game {
   readonly liars = new Set<NodeId>();
   /** Each seat's guess about the outcome. */
   readonly beliefs = new Map<number, string>();
-  /** A counter per node, incremented whenever its players' view may have changed. Long polls compare it. */
+  /** A counter per node, incremented whenever its players' view may have changed. A long poll waits for it to change. */
   readonly revisions: number[];
   phase: Phase = "playing";
+  /** The number of human players. Each has a seat, numbered from 0. */
   people: number;
   /** The number of messages that players have answered. */
   answered = 0;
@@ -206,7 +208,7 @@ export class Game {
         (candidate) => this.calls[candidate]!.length === 0,
         // A lie has an effect only if the liar's ballot wins.
         (candidate) => !isLiar || candidate > Math.max(...this.#proposers),
-        // Alternate between the halves, so that a partition separates the rivals and every second ballot is too low.
+        // Alternate sides, so that a partition separates the rivals and every second rival's ballot is too low to win.
         (candidate) => this.wards.isNorth(candidate) === (this.#proposers.length % 2 === 1),
       ],
     );
@@ -225,7 +227,7 @@ export class Game {
     this.#startBallot(nodeId, { kind: "request", request: { kind: "propose", value } });
   }
 
-  /** Starts a ballot. The game without rules skips phase 1. */
+  /** Starts a ballot. In the `free` game, which has no rules, the proposer skips phase 1. */
   #startBallot(nodeId: NodeId, input: Pending["input"] & { readonly kind: "request" | "timer" }): void {
     const { transition } = this.wards.pending(nodeId, input);
     this.wards.step(nodeId, input, this.setup.kind === "free" ? proposeOwnValue(transition) : transition);
@@ -264,7 +266,7 @@ export class Game {
     this.revisions[sent.to]!++;
     const calls = this.calls[sent.to]!;
     const isPromise = sent.message.kind === "promise";
-    // Ignore further promises while the proposer's player is deciding what to do with a majority of them.
+    // A majority of promises is already waiting for the proposer's player to pick a value, so ignore further ones.
     if (isPromise && calls.some((call) => !isRequest(call.sent.message))) return;
     const waits = isPromise
       ? this.#seats.indexOf(sent.to) < this.people && this.answersTo(sent).size > 0
@@ -282,7 +284,7 @@ export class Game {
     return true;
   }
 
-  /** Bots answer only once at most half of the players have messages waiting. Otherwise they would decide alone. */
+  /** Lets one bot answer, unless over half of the players have messages waiting: the bots would then decide without them. */
   #letBotAnswer(): boolean {
     const hasMessages = (nodeId: NodeId): boolean => this.calls[nodeId]!.length > 0;
     const bot = this.#seats.find((nodeId, seat) => seat >= this.people && hasMessages(nodeId));

@@ -56,6 +56,7 @@ export const presses = {
 } as const;
 export type Press = keyof typeof presses;
 
+/** The values that can be proposed. */
 export const plans = ["drains", "pumps", "promenade"] as const;
 
 /** The possible guesses about the outcome. These strings are stored in saved games. */
@@ -74,7 +75,10 @@ export const wardCount = v.pipe(count, v.minValue(3), v.maxValue(227));
 
 export const pressSchema = v.object({ kind: v.picklist(Object.keys(presses) as Press[]) });
 
-/** `hide` conceals a vote: the acceptor's own, or one that was reported to the proposer. */
+/**
+ * A player's answer to a message. With `hide`, an acceptor promises without reporting its earlier vote, and a proposer
+ * ignores the vote reported to it and proposes its own value.
+ */
 const answer = v.picklist(["yes", "hide", "no", "silent"]);
 export type Answer = v.InferOutput<typeof answer>;
 
@@ -95,19 +99,21 @@ export type GameMove = v.InferOutput<typeof move>;
 
 /**
  * Identifies the rules by which moves are replayed. A change to the effect of any move needs a new format, and the old
- * rules must remain for existing files and rooms. test/released checks this by replaying recorded games.
+ * rules must stay available for existing files and workshop rooms. The tests in test/released check this by replaying
+ * recorded games.
  */
 export const eveningFormat = "paxoslab evening 1";
 
 /**
- * A game with 227 players takes about 8,000 events and moves, plus 4,000 for each further rival. Play stops once their
- * sum exceeds `events`. The higher limit on `moves` leaves room for the moves that end the game.
+ * Limits on the length of a game. Play stops once the number of trace events plus moves exceeds `events`. The limit on
+ * `moves` is higher, to leave room for the moves that end the game. For scale, a game with 227 players takes about 8,000
+ * events and moves, plus 4,000 for each further rival proposer.
  */
 export const gameLimits = { events: 150_000, moves: 200_000 } as const;
 
 export const savedSchema = v.object({
   format: v.literal(eveningFormat),
-  /** The release that wrote the file. Missing up to 0.2.0. */
+  /** The release that wrote the file. Releases up to 0.2.0 did not record it. */
   paxoslab: v.exactOptional(v.string()),
   kind: v.picklist(gameKinds),
   wards: wardCount,
@@ -115,7 +121,7 @@ export const savedSchema = v.object({
   people: v.pipe(count, v.maxValue(10_000)),
   seed: count,
   moves: v.array(move),
-  /** The values that were chosen, which a replay must reproduce. Missing up to 0.2.0. */
+  /** The values that were chosen, which a replay must reproduce. Releases up to 0.2.0 did not record them. */
   chosen: v.exactOptional(v.array(v.string())),
 });
 

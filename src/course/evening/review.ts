@@ -1,4 +1,4 @@
-/** Reviews a finished game: converts it for the player, and checks each step against the protocol. */
+/** Analyses a finished game: converts it for step-by-step playback, and checks each step against the protocol. */
 import { tell, type TraceEvent } from "../../engine/sim/index.ts";
 import { compareBallots, formatBallot, nodes, type NodeId, type Time } from "../../protocols/core/index.ts";
 import { singleDecreePhrases as phrases } from "../../protocols/single-decree/index.ts";
@@ -13,7 +13,7 @@ import { endingOf } from "./views.ts";
 import type { GameCluster } from "./cluster.ts";
 
 export interface Finding {
-  /** The 1-based step in the player; null if the node is not drawn there. */
+  /** The 1-based step in the playback; null if the node concerned has no lane there. */
   readonly step: number | null;
   readonly text: string;
 }
@@ -22,7 +22,7 @@ export interface Review {
   readonly playback: Playback;
   /** The steps that violate the protocol. If there are none, the game was a valid run of Paxos. */
   readonly mistakes: readonly Finding[];
-  /** The point of no return; null unless two different values were chosen. */
+  /** The step from which the protocol could no longer prevent disagreement; null unless two values were chosen. */
   readonly tooLate: Finding | null;
 }
 

@@ -3,7 +3,7 @@ import * as v from "valibot";
 import { Game } from "./evening.ts";
 import { eveningFormat, gameLimits, savedSchema, type SavedGame } from "./moves.ts";
 
-/** The message is a clause that follows "FILE cannot be opened:". */
+/** Explains why a saved game cannot be opened. The message is a clause, which callers print after "FILE cannot be opened:". */
 export class GameError extends Error {
   override readonly name = "EveningError";
 }
@@ -14,7 +14,7 @@ const stampSchema = v.object({
   moves: v.optional(v.array(v.unknown()), []),
 });
 
-/** Validates the JSON of a saved game and replays it. @throws EveningError */
+/** Validates the JSON of a saved game and replays it. @throws GameError */
 export function openGame(data: unknown): Game {
   const stamp = v.safeParse(stampSchema, data);
   if (!stamp.success) throw new GameError("it is not a saved game; choose a file from “Save the game”");
@@ -26,17 +26,17 @@ export function openGame(data: unknown): Game {
   return replay(read.output);
 }
 
-/** @throws EveningError unless this release implements the rules of that format. */
+/** @throws GameError unless this release implements the rules of that format. */
 export function requireFormat(format: string, release = "a later version"): void {
   if (format !== eveningFormat)
     throw new GameError(`it was played under the rules of paxoslab ${release}, so update to that version`);
 }
 
-/** @throws EveningError if a move is invalid, or if the outcome differs from the recorded one. */
+/** @throws GameError if a move is invalid, or if the outcome differs from the recorded one. */
 export function replay({ moves, chosen, ...setup }: SavedGame): Game {
   const evening = new Game(setup);
   const invalidMove = moves.findIndex((move) => !evening.take(move));
-  // Files without `chosen` predate the length limit, so the original game may have continued beyond it.
+  // Files without `chosen` were saved before games had a length limit, so the original may have been longer than this replay.
   if (evening.isFull && (invalidMove >= 0 || chosen === undefined))
     throw tooLong(gameLimits.events, "events and moves");
   if (invalidMove >= 0)

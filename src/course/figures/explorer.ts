@@ -17,7 +17,7 @@ export interface ExplorerData {
   /** The distinct event descriptions. */
   readonly sentences: readonly string[];
   readonly states: readonly ExplorerState[];
-  /** The run that is shown first: the index of the event taken in each state, from state 0 on. */
+  /** The run that is shown first. It starts in state 0, and each number is an index into the current state's `events`. */
   readonly run: readonly number[];
 }
 
@@ -54,7 +54,10 @@ export interface ExplorerEvent {
   readonly to: number;
 }
 
-/** The explorer as self-contained HTML: the player, in which any event can be taken at any step. */
+/**
+ * Renders the explorer as self-contained HTML. It is the step-by-step player, with a choice of any enabled event at each
+ * step.
+ */
 export const explorerHtml = (data: ExplorerData): string => playbackHtml(explorerPlayback(data));
 
 /** The first run as text, for hosts without HTML. */

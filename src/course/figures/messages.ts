@@ -52,7 +52,10 @@ export function flightsOf(trace: Trace): readonly Flight[] {
   );
 }
 
-/** One flight for each message; a delivery takes precedence over a loss. */
+/**
+ * Lists one flight for each message. If one copy of a duplicated message was delivered and another lost, the delivered
+ * one is listed.
+ */
 export function messagesOf(trace: Trace): readonly Flight[] {
   const best = new Map<number, Flight>();
   for (const flight of flightsOf(trace)) {
@@ -145,9 +148,7 @@ const chartColours: Readonly<Record<Phase, readonly [question: string, answer: s
   other: ["#888888", "#aaaaaa"],
 };
 
-/**
- * The colour of a message kind in charts, where requests and responses need different shades because they are adjacent.
- */
+/** The colour of a message kind in charts. A phase's requests and responses appear side by side, so they get different shades. */
 export function chartColour(kind: string, roles: MessageRoles): string {
   const { phase, part } = roleOf(kind, roles);
   return chartColours[phase][part === "question" ? 0 : 1];

@@ -64,10 +64,10 @@ interface Session {
 const sessionKey = Symbol.for("paxoslab.figures.session");
 
 /**
- * The source of plotly.js, with its licence, for the first figure of a session, null for later ones.
+ * Returns the source of plotly.js with its licence if this figure must embed the library, and null otherwise.
  *
- * When the cell of the first figure runs again, its old output is replaced, so the new one must contain the
- * library again.
+ * Only the first figure of a session embeds it. Rerunning that figure's cell replaces its output, so a later figure with
+ * the same title embeds the library again.
  */
 function libraryFor(figure: PlotlyFigure): string | null {
   const session = ((globalThis as { [sessionKey]?: Session })[sessionKey] ??= { embeddedIn: null });
@@ -151,7 +151,7 @@ export function plotlyHtml({ data, layout, config, alt }: PlotlyFigure, library:
   ].join("");
 }
 
-/** Puts the library on `window`, even if the page has a module loader. */
+/** Wraps the library's source so that it defines `window.Plotly`, even if the page has a module loader. */
 function embeddable(library: string): string {
   const source = library.replace(/<\/(script)/gi, "<\\/$1");
   return `if(!window.Plotly)(function(module,exports,define){${source}\n}).call(window);`;

@@ -115,7 +115,7 @@ export const treeStyle = oneLine(`
 .paxoslab-st .block .sign{fill:currentColor;stroke:none}
 `);
 
-/** Roles differ in stroke and dash as well as in colour. */
+/** The rules for history timelines. The roles of calls differ in line width and dashing as well as in colour. */
 export const historyStyle = oneLine(`
 .paxoslab-st .call{color:var(--phase1)}
 .paxoslab-st .call .bar{fill:currentColor;fill-opacity:.13;stroke:currentColor;stroke-width:1.3}
@@ -134,7 +134,7 @@ export const historyStyle = oneLine(`
 .paxoslab-st .call.lit .bar{fill-opacity:.45}
 `);
 
-/** States differ in outline and hatching as well as in colour. */
+/** The rules for log figures. The states of cells differ in outline and hatching as well as in colour. */
 export const logStyle = oneLine(`
 .paxoslab-st .slot{text-anchor:middle;fill:var(--muted);font-size:11px}
 .paxoslab-st .slot.bad{fill:var(--fault);font-weight:700}

@@ -17,7 +17,10 @@ export interface Words {
   readonly message: (message: unknown) => string;
   readonly request: (request: unknown) => string;
   readonly decision: (decision: unknown) => string;
-  /** The verb to use for the `decide` effect if it does not represent a decision, such as `heard`. */
+  /**
+   * The verb for labelling `decide` effects, such as `heard`, in a protocol that uses them for something other than
+   * decisions.
+   */
   readonly decided?: string;
 }
 
@@ -34,7 +37,7 @@ export const defaultLabels: Words = {
 /** A phrasebook with its protocol types erased. */
 export type AnyPhrases = Partial<Phrasebook<never>>;
 
-/** Derives diagram labels from a phrasebook. Messages and requests are covered only if it defines `label`. */
+/** Derives diagram labels from a phrasebook. Messages and requests get labels only if the phrasebook defines `label`. */
 export function labelsFromPhrases(phrases: AnyPhrases, names: readonly string[]): Partial<Words> {
   const name: Name = (node) => names[node] ?? `node ${node}`;
   const { label, wish, decision } = phrases as Partial<Phrasebook<ProtocolTypes>>;

@@ -79,7 +79,7 @@ function oneDecision<V extends ProtocolTypes>(
 ): string {
   const subject = [...new Set(decisions.map(({ node }) => names[node] ?? `node ${node}`))];
   const { decision } = decisions[0]!;
-  // A decision with an `outcome`, such as an abort, mentions a value without choosing it.
+  // A decision with an `outcome` field, such as an abort, may mention a value that was not chosen.
   const choosesValue = !(typeof decision === "object" && decision !== null && "outcome" in decision);
   const value = choosesValue ? valueIn(decision) : undefined;
   if (value !== undefined) {

@@ -140,7 +140,7 @@ class PlaybackBuilder<V extends ProtocolTypes> {
       const { taken } = turn;
       return { ...turn, seen: localPlayback(localView(this.#baseline, taken), taken.node, this.#phrases) };
     });
-    // Values keep the colours that they had in the local view when the whole run is revealed.
+    // Register the values of the local view first, so that they keep their colours when the whole run is revealed.
     for (const value of turns.at(-1)?.seen.values ?? []) this.#store.value(value);
     const kept = new Set(turns.map(({ taken }) => taken.event));
     const steps = this.#stepsOf(this.#baseline, kept);

@@ -100,7 +100,10 @@ function actionFor<V extends ProtocolTypes>(
   }
 }
 
-/** The initial state and the state after each action; null if the checker cannot replay the run, as with clocks. */
+/**
+ * The initial state and the state after each action, up to the first violation. Returns null if the model checker cannot
+ * replay the run, for example because the protocol depends on clocks.
+ */
 function statesAfter<V extends ProtocolTypes>(
   model: Model<V>,
   actions: readonly TracedAction<V>[],

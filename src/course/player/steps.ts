@@ -274,7 +274,8 @@ class StepBuilder<V extends ProtocolTypes> {
 }
 
 /**
- * Whether a node persists state and replies, as for a promise or a vote. This is shown even if the sender is not drawn.
+ * Whether a node persists state and replies to the sender, as it does for a promise or a vote. Such a step is shown even
+ * if the sender is not drawn.
  */
 const isBindingAnswer = <V extends ProtocolTypes>(first: TraceEvent<V>, effects: readonly TraceEvent<V>[]) =>
   first.kind === "deliver" &&

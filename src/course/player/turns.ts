@@ -74,7 +74,8 @@ export function choicesFor<V extends ProtocolTypes>(
     all.push({ label: words, transition: done, isRule: false });
   }
   const nothing = unchanged(state);
-  // If the correct step is silent and the lesson gives it a label, "Do nothing" would look the same to the learner.
+  // If the correct step sends and decides nothing and the lesson has labelled it, a further "Do nothing" option would
+  // look the same to the learner.
   const isSilent =
     right !== undefined && transition.effects.every(({ kind }) => kind !== "send" && kind !== "decide");
   // Offer "Do nothing" only if no other option is already free of effects.

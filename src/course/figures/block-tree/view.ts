@@ -13,10 +13,13 @@ export interface TreeBlock {
   readonly content: string;
   /** Null for the genesis block. */
   readonly parent: Digest | null;
+  /** Whether it has a quorum certificate. */
   readonly isCertified: boolean;
-  /** The names of the nodes that voted for it, that are locked on it, and that have executed it. */
+  /** The names of the nodes that voted for the block. */
   readonly votes: readonly string[];
+  /** The names of the nodes that are locked on the block. */
   readonly locked: readonly string[];
+  /** The names of the nodes that have executed the block. */
   readonly executed: readonly string[];
 }
 

@@ -9,7 +9,7 @@ export interface PlacedBar {
   readonly right: number;
   /** The vertical centre. */
   readonly y: number;
-  /** The horizontal range available for its label. */
+  /** Its label may use the horizontal range from `roomFrom` to `roomTo`. */
   readonly roomFrom: number;
   readonly roomTo: number;
   /** The position of its linearization point, if it has one. */
@@ -21,8 +21,9 @@ export interface PlacedFault {
   readonly fault: HistoryFault;
   readonly left: number;
   readonly right: number;
-  /** The baseline of its label. `room` is the width available for the label. */
+  /** The baseline of its label. */
   readonly y: number;
+  /** The width available for its label. */
   readonly room: number;
 }
 

@@ -9,8 +9,8 @@ import { formatValue } from "../words.ts";
 import { formatCount, formatList } from "../../../text/index.ts";
 
 /**
- * A call's role in the verdict: `part` of the counterexample, `blamed` for its impossible result, the `source` of that
- * result, or `plain` if it has none.
+ * A call's role in a counterexample to linearizability. The `blamed` call returned an impossible result, a `source` call
+ * produced that result, and a `part` is any other call of the counterexample. All remaining calls are `plain`.
  */
 export type Role = "plain" | "part" | "blamed" | "source";
 
@@ -23,7 +23,7 @@ export interface Bar {
   readonly from: number;
   /** Null if it never returned. */
   readonly to: number | null;
-  /** Its linearization point and its 1-based position in the linearization, if the verdict provides them. */
+  /** The time of its linearization point (`at`) and its 1-based position in the linearization (`rank`), if known. */
   readonly point: { readonly at: number; readonly rank: number } | null;
 }
 
@@ -187,8 +187,9 @@ export interface HistoryOptions<Operation, Result> {
   /** The label of a client. Default: `client 3`. */
   readonly nameOf?: (client: number) => string;
   /**
-   * The indices of the calls to draw. By default a short history is drawn in full. For a long one, the default is the
-   * counterexample with the calls that produced its result or, if there is none, the first 40 calls.
+   * The indices of the calls to draw. By default, a history of up to 40 calls is drawn in full. A longer one is reduced
+   * to its counterexample and the calls that produced the impossible result, or to its first 40 calls if it has no
+   * counterexample.
    */
   readonly calls?: readonly number[];
   /** Drawn as bands behind the calls. */

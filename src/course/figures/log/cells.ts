@@ -118,7 +118,7 @@ export function contentOf<Command>(entry: LogEntry<Command>, words: (command: Co
   return entry.other ?? (isNoOp(entry) ? "no-op" : entry.commands.map(words).join(", "));
 }
 
-/** One cell as text; an entry in brackets is only accepted. */
+/** Formats a cell as text. An entry in parentheses is accepted but not known to be chosen. */
 function formatCell<Command>(
   cell: LogCell<Command>,
   words: (command: Command) => string,
@@ -129,7 +129,7 @@ function formatCell<Command>(
   return cell.kind === "accepted" ? `(${tooltip})` : tooltip;
 }
 
-/** The logs as text, one line per node. An entry in brackets is accepted but not known to be chosen. */
+/** The logs as text, one line per node. An entry in parentheses is accepted but not known to be chosen. */
 export function formatLogs<Command>(drawing: LogDrawing<Command>): string {
   const { title, panels, from, to, words, speech: terms, hasChosen, spans } = drawing;
   const slots = slotsOf(drawing);

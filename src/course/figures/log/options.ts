@@ -30,6 +30,7 @@ export interface LogEntry<Command> {
 }
 
 export interface LogOptions<V extends ProtocolTypes, Command> {
+  /** How to read the protocol's log from the trace. */
   readonly see: LogReader<V, Command>;
   /** By default the protocol and its seed. */
   readonly title?: string;
@@ -70,7 +71,7 @@ export interface LogTerms {
   /** The term for a position in the log ("slot", "index"), in the singular and the plural. */
   readonly place: string;
   readonly places: string;
-  /** The number of the first column, which is slot 0 in the data. */
+  /** The number displayed for slot 0, since some protocols count log positions from 1. */
   readonly first: 0 | 1;
   /** Formats an entry's ballot or term briefly enough for a cell. */
   readonly number: (ballot: Ballot) => string;
@@ -78,8 +79,9 @@ export interface LogTerms {
   readonly attempt: (ballot: Ballot, by: string) => string;
   /** Maps ballots that should share a colour to the same ballot. By default each ballot has its own colour. */
   readonly colouredAs?: (ballot: Ballot) => Ballot;
-  /** The legend's labels for an entry that is merely stored (`kept`) and for one that is committed (`settled`). */
+  /** The legend's label for an entry that is stored but not known to be committed. */
   readonly kept: string;
+  /** The legend's label for an entry that is known to be committed. */
   readonly settled: string;
 }
 
@@ -93,7 +95,7 @@ export const paxosLogTerms: LogTerms = {
   settled: "known to be chosen, applied",
 };
 
-/** In Raft a term has at most one leader, so its number is enough. */
+/** Raft's log terminology. A term has at most one leader, so entries are labelled with the term number alone. */
 export const raftLogTerms: LogTerms = {
   place: "index",
   places: "indices",

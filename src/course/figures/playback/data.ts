@@ -14,8 +14,9 @@ export interface Playback {
   readonly others: number;
   /** The lane of the node that the learner plays. */
   readonly you: number | null;
-  /** The distinct node states. `letters` holds the distinct messages. */
+  /** The distinct node states. */
   readonly cards: readonly PlayerCard[];
+  /** The distinct messages. */
   readonly letters: readonly Letter[];
   /** The values that nodes agree on, in the order of their colours. */
   readonly values: readonly string[];
@@ -24,11 +25,11 @@ export interface Playback {
   /** The run starts in situation 0. */
   readonly situations: readonly Situation[];
   /**
-   * Set when exploring a state space: the length of the run that is shown first. Beyond its end, or after leaving it,
-   * the learner selects every event.
+   * The number of steps in the main run, which is the one shown first. It is set only when exploring a state space, where
+   * the learner selects every event after reaching the end of the main run or leaving it.
    */
   readonly mainSteps?: number;
-  /** The index of the move that this run takes at each step. Default: 0. */
+  /** For each step of the main run, the index of the move that it takes. Default: 0. */
   readonly main?: readonly number[];
   /** Marks a local view, which contains only what the node `you` has observed ("fog of war"). */
   readonly isFog?: true;

@@ -148,7 +148,7 @@ const faultStyles = {
   fill: { name: "disk full", color: okabeIto.reddishPurple, shape: "-" },
 } as const;
 
-/** Charts the response rate above a lane for each node, which shows the faults that the nemesis injected there. */
+/** Charts the response rate over time. Below it, a lane for each node shows the faults that were injected at that node. */
 export function clusterTimeline(run: ClusterRecord, { title = run.verdict } = {}): PlotlyFigure {
   const last = Math.max(run.duration, ...run.answeredAt.slice(-1));
   const window = windowFor(last);

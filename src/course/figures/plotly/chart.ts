@@ -144,7 +144,7 @@ const legendBelow: Partial<Layout["legend"]> = {
   traceorder: "normal",
 };
 
-/** The gap above each panel and the outer margins, in pixels. */
+/** In pixels: the space for each panel's heading, and the top, bottom and left margins of the figure. */
 const [heading, top, bottom, left] = [44, 76, 100, 56];
 
 /**
@@ -224,7 +224,7 @@ export function timeBars<Series extends object, Style extends object>(
   };
 }
 
-/** A line in steps through these points, filled below. */
+/** A step line through the given points, with the area below it filled. */
 export function steppedArea<Points extends object>(
   points: Points,
   color: string,

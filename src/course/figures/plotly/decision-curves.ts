@@ -51,7 +51,7 @@ function curves(sets: readonly Measured[], options: CurvesOptions): PlotlyFigure
   });
 }
 
-/** The ticks 20, 50, 100, 200, …, written in full. */
+/** Ticks for a logarithmic axis at 1, 2 and 5 times each power of ten (20, 50, 100, 200, …), labelled without exponents. */
 export function readableTicks(
   from: number,
   to: number,

@@ -10,7 +10,7 @@ export interface GapTimelineOptions {
   readonly title?: string;
   /** The length of a window in which answers are counted. Default: 50 ms. */
   readonly window?: Duration;
-  /** The period to draw. By default all. */
+  /** The period to draw. Default: the whole run. */
   readonly from?: Time;
   readonly to?: Time;
 }
@@ -173,7 +173,10 @@ function faultLabel(fault: Fault, position: number, unit: number): Partial<Layou
   };
 }
 
-/** Assigns each gap's label to line 0 or 1, moving it up if it is within `near` of the previous label on line 0. */
+/**
+ * Chooses the lower (0) or upper (1) text line for each gap's label. A label goes on the upper line if the previous one
+ * is on the lower line and less than `near` away, so that the two do not overlap.
+ */
 function linesOf(gaps: readonly Span[], near: Duration): readonly number[] {
   const lines: number[] = [];
   for (const [position, gap] of gaps.entries()) {

@@ -127,7 +127,8 @@ export interface AlarmTimelineOptions {
 
 /**
  * Charts, for each node, when its quorum was actually at risk, when each rule raised an alarm, and when the node was
- * contacting its peers. An alarm also clears when the node stops contacting them, even if the risk remains.
+ * contacting its peers. The last of these is shown because an alarm clears when the node stops contacting its peers, even
+ * if the risk remains.
  */
 export function alarmTimeline(
   { alarms, watches }: AlarmReport,

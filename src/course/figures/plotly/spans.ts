@@ -29,7 +29,7 @@ export interface SpansOptions {
   readonly marks?: readonly SpanMark[];
   /** The kinds to draw in the colour of faults. */
   readonly faults?: readonly string[];
-  /** The period to draw. By default all. */
+  /** The period to draw. Default: the period that covers all spans and marks. */
   readonly from?: Time;
   readonly to?: Time;
 }

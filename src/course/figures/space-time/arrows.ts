@@ -11,7 +11,7 @@ import { ballotOf, type Words } from "../words.ts";
 import { drawCross, drawHead, element, round, tip } from "./svg.ts";
 import { colourOf, type Colouring } from "./view.ts";
 
-/** The position of a flight on the page. */
+/** The position on the page of one message transmission (a flight). */
 export interface Arrow {
   readonly flight: Flight;
   readonly x1: number;

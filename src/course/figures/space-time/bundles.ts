@@ -136,10 +136,10 @@ export interface BundleLayout {
 }
 
 /**
- * A band from the times of sending to those of delivery, with a line whose width grows with the number of
- * messages.
+ * Draws a bundle as a band from its send times to its delivery times, with a centre line whose width grows with the
+ * number of messages.
  *
- * @param loss - The cross of the messages, if they were lost.
+ * @param loss - If the messages were lost, the cross at which their line ends.
  */
 export function drawBundle(
   bundle: Bundle,
@@ -181,7 +181,7 @@ function flight({ from, to, sent, ended }: Bundle, { x, y, right }: BundleLayout
   return { spine, band: element("path", { class: "bundle", d: `${path(corners)}Z` }) };
 }
 
-/** A short line to the cross that the lost messages share with others, so that crosses do not hide the lanes. */
+/** Draws lost messages as a short line to a cross. Several bundles share a cross, so that the crosses do not hide the lanes. */
 function stub({ from, sent }: Bundle, { x, y }: BundleLayout, loss: Loss) {
   const spine = path([
     [middle({ min: x(sent.min), max: x(sent.max) }), y(from)],
@@ -201,7 +201,7 @@ function selfArc(from: number, to: number, y: number): string {
   return `M${round(from)} ${round(y)}Q${round((from + end) / 2)} ${round(y - 16)} ${round(end)} ${round(y)}`;
 }
 
-/** A cross near the sender's lane that represents all of its messages lost at about the same time. */
+/** A cross near a sender's lane, which stands for all of that sender's messages that were lost at about the same time. */
 export interface Loss {
   readonly x: number;
   readonly y: number;

@@ -136,7 +136,7 @@ function betweenLanes(part: number, lanes: number): number {
   return isAtThird ? (passed + 0.35) / lanes : part;
 }
 
-/** The size at which `textWidth` measures the player's narrow font. */
+/** The font size to pass to `textWidth` for labels, adjusted for the player's narrow font. */
 const labelSize = 11.8;
 
 /** Labels the messages sent or received in the current step. A broadcast gets one label, beside its shortest arrow. */

@@ -75,7 +75,10 @@ function drawPartition(partition: PartitionSpan, layout: DiagramLayout, view: Vi
   ]);
 }
 
-/** The vertical ranges to shade: the lanes of groups at most half the size of the largest, or else the full height. */
+/**
+ * The vertical ranges to shade for a partition. If some groups are at most half the size of the largest, only their lanes
+ * are shaded. Otherwise, and for a one-way partition, the full height is.
+ */
 function shadedRows(
   { groups, oneWay }: PartitionSpan,
   { top, bottom, laneOf }: DiagramLayout,

@@ -67,7 +67,7 @@ const swatch = (className: string): string =>
     element("path", { class: "rim", d: "M2 -2H18V-6H32" }),
   ]);
 
-/** The meaning of the areas on the lanes, for those that the diagram has. */
+/** The legend entries for the progress areas, omitting any that the diagram does not contain. */
 export function progressLegend(progress: ReadonlyMap<string, Progress>): readonly LegendEntry[] {
   const rim = group("decision", [element("path", { class: "rim", d: "M2 6H12V-2H22V-6H32" })]);
   const entries = [

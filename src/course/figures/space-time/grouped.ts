@@ -30,8 +30,8 @@ type GroupOf = (node: number) => string;
 type ProgressByGroup = ReturnType<typeof progressOf>;
 
 /**
- * With more bands the drawing would be unreadable and slow; the smallest are left out, and the caption says
- * so.
+ * The maximum number of bands, since more would be unreadable and slow to draw. The smallest bands are left out to stay
+ * within it, and the caption says so.
  */
 const maxBundles = 900;
 /** Messages closer than this on the page belong to one band. */

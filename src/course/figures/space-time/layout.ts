@@ -54,8 +54,9 @@ export const columnWidthOf = ({ width }: View, columns: number): number => (widt
 interface Columns {
   /** The nodes of each lane. */
   readonly groups: readonly (readonly number[])[];
-  /** Where the lanes begin, and how long they are, in pixels. */
+  /** The y coordinate on the page at which the lanes begin, in pixels. */
   readonly below: number;
+  /** The length of the lanes, in pixels. */
   readonly length: number;
   /** The position of a lane within its column, as a fraction of the width. Default: 0.5. */
   readonly laneAt?: number;
@@ -140,7 +141,11 @@ export interface Note {
   readonly x: number;
   readonly words: string;
   readonly className: "fault" | "decision";
-  /** Whether it labels a period, in which case it is not moved to the left of its start to make it fit. */
+  /**
+   * Whether the note labels a period rather than an instant. This matters when the label does not fit to the right of
+   * `x`: a period's label is then aligned with the right edge of the plot, whereas an instant's is drawn to the left of
+   * `x`.
+   */
   readonly isPeriod: boolean;
 }
 

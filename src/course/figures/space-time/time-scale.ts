@@ -158,7 +158,7 @@ function absoluteTicks(segment: AxisSegment, unit: TimeUnit): readonly Tick[] {
   }
 }
 
-/** The first tick of a part gives its start time; the others count from there. */
+/** Ticks for one segment of a compressed axis. The first shows the segment's start time, and the others show offsets from it. */
 function relativeTicks(segment: AxisSegment, unit: TimeUnit, isLast: boolean): readonly Tick[] {
   const first = {
     x: segment.x(segment.from),

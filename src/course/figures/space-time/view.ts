@@ -63,12 +63,13 @@ export interface SpaceTimeOptions {
   readonly roles?: MessageRoles;
   /**
    * Whether messages are coloured by their phase or by the value that they carry (for a promise, the value that it
-   * reports). The default is `value` if messages that belong to no phase carry several values, and `phase` otherwise.
+   * reports). The default is `phase`, unless the messages that belong to no phase, such as proposals, carry more than one
+   * distinct value.
    */
   readonly colourBy?: "phase" | "value";
   /**
-   * The phrasebook from which labels are derived. If the messages have no `kind`, it defaults to the protocol's own.
-   * Functions in `words` take precedence.
+   * The phrasebook from which labels are derived. If some messages have no `kind`, the default is the protocol's own
+   * phrasebook. Functions in `words` take precedence.
    */
   readonly phrases?: AnyPhrases;
   readonly words?: Partial<Words>;
@@ -143,7 +144,7 @@ export function viewOf(trace: Trace, options: SpaceTimeOptions): View {
   };
 }
 
-/** The protocol's phrasebook, if it is needed because some messages have no `kind` for the default labels to show. */
+/** Returns the protocol's phrasebook if some messages have no `kind`, because the default labels cannot name such messages. */
 function ownPhrases(trace: Trace): AnyPhrases | undefined {
   const hasKind = (message: unknown): boolean => isRecord(message) && typeof message["kind"] === "string";
   const isNameless = trace.events.some((event) => event.kind === "send" && !hasKind(event.message));

@@ -163,7 +163,7 @@ function asExpected({ title, factor, power }: PowerLaw): Expected {
   return { name: title, at: (x) => factor * x ** power };
 }
 
-/** The dashes of the expected values. */
+/** The dash styles of theoretical curves. */
 const dashes = ["dash", "dot", "dashdot", "longdash"] as const;
 
 function dashed({ name, at }: Expected, values: readonly number[], position = 0): Data {

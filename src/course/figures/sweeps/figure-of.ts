@@ -12,8 +12,9 @@ import { sweepBars, sweepLines, type AgainstOptions } from "./against.ts";
 import { requireDrawable, formatParameter, varyingIn, withUnit, type ParameterLabels } from "./series.ts";
 
 /**
- * Draws a sweep with the plot that its experiment specifies. If there is none, or its parameter has only one value
- * in this sweep, it plots the first measures against the first parameter that varies.
+ * Draws a sweep with the plot that its experiment specifies. If that plot's parameter has only one value in this sweep,
+ * the plot's measures are drawn against the first parameter that varies. If the experiment specifies no plot, its first
+ * three measures are drawn that way.
  *
  * @param options applies only to line and bar charts.
  * @throws RangeError if nothing varies, or nothing was measured.
@@ -58,7 +59,8 @@ function plotFor(sweep: Sweep): Plot {
 }
 
 /**
- * Drops the measures for which no run has a value. If that leaves none, it keeps all so that the error can name one.
+ * Drops the measures for which no run has a value. If none would remain, all are kept, so that the later "nothing to
+ * draw" error can name one.
  */
 function measuredOf({ summary }: Sweep, names: readonly string[]): readonly string[] {
   const measured = names.filter((name) => summary.some(({ measures }) => measures[name]!.count > 0));

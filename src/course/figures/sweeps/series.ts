@@ -150,10 +150,10 @@ export function formatEstimate({ value, low, high }: Estimate): string {
 const short = (number: number | null): string =>
   number === null ? "?" : number.toLocaleString("en", { maximumSignificantDigits: 4 });
 
-/** With more points, a line has a confidence band instead of error bars, which would overlap. */
+/** The most points for which a line has error bars. With more, the bars would overlap, so a confidence band is drawn instead. */
 export const maxErrorBars = 12;
 
-/** Selects the measure (`name`) and statistic to plot for a series, its style (`index`) and its panel. */
+/** Selects the measure (`name`) and statistic to plot for a series, its style (`nth`) and its panel. */
 export interface SeriesOptions {
   readonly estimate: EstimateName;
   readonly isAlone: boolean;

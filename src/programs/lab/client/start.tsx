@@ -106,7 +106,8 @@ function useFocusRecovery(): void {
       cell = target.closest("[data-cell]") ?? cell;
     };
     const leave = ({ target }: FocusEvent): void => {
-      // Distinguish a click on the background, which clears the focus on purpose, from a removal, which completes later.
+      // A click on the background clears the focus on purpose, so it must not be recovered. A removal also fires this
+      // event, but the element is detached only afterwards, so wait before telling the two apart.
       setTimeout(() => {
         const isHere = target instanceof Element && target.isConnected;
         if (isHere && target === focused && isFocusLost()) focused = null;

@@ -15,7 +15,7 @@ const windowSpan = milliseconds(7_600);
 /** The rightmost position of the current time, as a fraction of the width. */
 const maxNowPosition = 0.86;
 const characterWidth = 7;
-/** The fraction of the way at which a lost message disappears. */
+/** How far a message that the network drops travels before it disappears, as a fraction of the distance. */
 const lostAfter = 0.55;
 
 /** Draws the demo up to `now`, as the content of an SVG that is about `width` pixels wide. */
@@ -94,7 +94,7 @@ interface Flight {
   readonly sentAt: Time;
   readonly arrivesAt: Time;
   readonly isLost: boolean;
-  /** Whether the network lost it, as opposed to a crashed receiver or a cut link. */
+  /** Whether the network dropped the message in transit, rather than at a crashed receiver or a cut link. */
   readonly isLostEarly: boolean;
   readonly value: Plan;
 }

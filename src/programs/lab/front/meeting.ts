@@ -26,6 +26,7 @@ import {
 export const plans = ["drains", "pumps", "buses", "lamps", "trees"] as const;
 export type Plan = (typeof plans)[number];
 
+/** The names of the demo's five nodes. */
 export const wards = ["Bandra", "Kurla", "Andheri", "Dadar", "Colaba"] as const;
 export const majorityOfWards = 3;
 
@@ -44,6 +45,7 @@ export interface TimedIntervention {
 
 export type MeetingEvent = TraceEvent<SingleDecree<Plan>>;
 
+/** One simulated run of the demo. */
 export interface Meeting {
   readonly interventions: readonly TimedIntervention[];
   readonly trace: Trace<SingleDecree<Plan>>;
@@ -57,7 +59,7 @@ const opening: TimedIntervention = {
   intervention: { kind: "propose", node: 0, plan: "drains" },
 };
 
-/** Messages take about half a second, which is slow enough to watch. */
+/** The round-trip time that proposers assume. A message takes about half a second, which is slow enough to watch. */
 const roundTrip = milliseconds(1_500);
 const network = {
   latency: { kind: "uniform", min: milliseconds(350), max: milliseconds(850) },

@@ -134,7 +134,7 @@ export const siteParts = {
 <a href="#instructors">For instructors</a>`,
 };
 
-/** The same for the lab, whose user has already installed the course. */
+/** The closing sections and navigation links of the lab's start page, whose user has already installed the course. */
 export const labParts = {
   afterword: (_source: string | null, gameUrl: string): string => teachingHtml("the course folder", gameUrl),
   links: `<a href="#lab:lessons">Lessons</a> <a href="#instructors">For instructors</a>`,

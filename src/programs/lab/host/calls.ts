@@ -35,7 +35,10 @@ export interface Route {
   readonly method: "GET" | "POST" | "PUT";
   /** Relative to `/lab/api/`. The `:name` parameters are the method's leading arguments. */
   readonly path: string;
-  /** The body fields that hold the remaining arguments, or the name of the one argument that is the whole body. */
+  /**
+   * The fields of the request body that hold the remaining arguments. If this is a single name instead of a list, the
+   * whole body is one argument.
+   */
   readonly body?: readonly BodyField[] | "save" | "note";
   /** The response field that holds the result. By default the result is the whole response. */
   readonly result?: string;

@@ -58,7 +58,7 @@ export interface ExerciseProgress {
   readonly of: number;
   /** ISO 8601; null until it passes for the first time. */
   readonly passedAt: string | null;
-  /** The notice to show if the solution now fails although it passed before the exercise became stricter. */
+  /** The notice to show if a solution that once passed now fails because the exercise has since become stricter. */
   readonly stricter: string | null;
   /** The zero-based indexes of the opened hints, in the order of opening. */
   readonly hints: readonly number[];
@@ -101,7 +101,7 @@ export interface JudgedCase {
   readonly why: string;
   /** The lines of a program that reproduces the failure. */
   readonly calls?: readonly string[];
-  /** Whether its calls or its run demonstrate the safety violation that caps the score. */
+  /** Whether this check's `calls` or `run` demonstrate a safety violation, which caps the solution's score. */
   readonly showsHarm?: boolean;
   /** A failing run to step through. Null until all checks have been judged. */
   readonly run: Playback | null;

@@ -11,7 +11,7 @@ interface AnyCell {
   readonly source: string;
   /** The lesson's new text, if the cell has an unresolved merge conflict. */
   readonly newText?: string;
-  /** The lesson's text, if it differs from `source`. Null if the lesson has no such cell. */
+  /** The cell's text in the original lesson, if it differs from `source`. Null if the lesson has no such cell. */
   readonly lessonText?: string | null;
 }
 
@@ -32,7 +32,7 @@ export interface Answer {
   readonly choice: string;
   /** Whether the cells that reveal the answer have run, so that the explanation is shown. */
   readonly isSettled: boolean;
-  /** The day on which that happened. Earlier releases did not record it. */
+  /** The day on which the answer became settled. Earlier releases did not record it. */
   readonly settledOn?: Day;
 }
 
@@ -133,9 +133,9 @@ export interface Lesson {
   readonly cells: readonly LessonCell[];
   /** Revision of the working copy; null while there is none. */
   readonly revision: string | null;
-  /** These cells include a lesson update that the stored copy will only receive with the next save. */
+  /** Whether a newer version of the lesson has been merged into these cells. The next save stores the merged copy. */
   readonly lessonChanged: boolean;
-  /** A message for the learner that summarises that update. */
+  /** A message for the learner that summarises what the newer version changed. */
   readonly news?: string;
   /** The file's path, if this is one of the user's own notebooks rather than a lesson. */
   readonly file?: string;
@@ -195,7 +195,7 @@ export type Day = string;
 
 /** A question from a lesson, as asked in a review. */
 export interface ReviewQuestion {
-  /** Its key in the review history: the lesson slug and cell id at the time of its first review. */
+  /** The question's key in the review history, made of the lesson slug and cell id that it had when first reviewed. */
   readonly name: string;
   /** The lesson's slug. */
   readonly lesson: string;
@@ -209,7 +209,7 @@ export interface ReviewQuestion {
   readonly hinglish?: Question;
 }
 
-/** One day's review. */
+/** One day's review: questions from earlier lessons, asked again for spaced repetition. */
 export interface Recall {
   /** In the order in which they are asked. */
   readonly questions: readonly ReviewQuestion[];

@@ -35,7 +35,7 @@ const place = v.strictObject({
 /** A location in the course: a section of a lesson, or an exercise. */
 export type CourseLocation = v.InferOutput<typeof place>;
 
-/** `question` is the id of its cell. */
+/** The fields of an answer to a question. `question` is the id of the cell that asks it. */
 const answer = { lesson: slug, question: slug, choice: textUpTo(2_000) };
 
 const deed = v.variant("kind", [
@@ -67,7 +67,10 @@ const sentDeed = v.strictObject({
   deed,
 });
 
-/** An action with a page id and a per-page sequence number, starting at 1, by which the server deduplicates retries. */
+/**
+ * An action with the id of the page that sent it and a sequence number, which starts at 1 on each page. The server uses
+ * the pair to deduplicate retries.
+ */
 export type SequencedAction = v.InferOutput<typeof sentDeed>;
 
 export const reportsRequest = v.strictObject({ reports: listOf(sentDeed, 200) });
@@ -75,13 +78,13 @@ export const reportsRequest = v.strictObject({ reports: listOf(sentDeed, 200) })
 export const joinRequest = v.strictObject({
   code: textUpTo(100),
   name,
-  /** Whether to stop and report a name that is taken. By default the server makes the name unique. */
+  /** Whether to refuse the request if the name is taken. By default the server makes the name unique instead. */
   onlyIfFree: v.optional(v.boolean(), false),
 });
 
 export type JoinRequest = v.InferInput<typeof joinRequest>;
 
-/** Null deletes a file. */
+/** An upload of a participant's files, as contents by path. Null deletes a file. */
 export const workRequest = v.strictObject({ files: v.record(textUpTo(300), v.nullable(v.string())) });
 
 export const linkRequest = v.strictObject({ participant: count });
@@ -101,7 +104,10 @@ export type CustomQuestion = v.InferOutput<typeof ownQuestion>;
 
 const shownSolution = v.strictObject({
   exercise: slug,
-  /** The description of the bug. The projector only receives it once `isExplained` is set, so the class can look first. */
+  /**
+   * The description of the bug. The projector receives it only once `isExplained` is set, so that the class can look for
+   * the bug first.
+   */
   idea: textUpTo(1_100),
   text: solution,
   isExplained: v.optional(v.boolean()),
@@ -127,7 +133,7 @@ export const moveRequest = v.variant("kind", [
   // Invalidates the old room code. Participants who have already joined stay.
   ofKind("new code", {}),
   ofKind("end workshop", {}),
-  // Null stops the timer.
+  // Starts the timer. Null stops it.
   ofKind("timer", { minutes: v.nullable(minutes) }),
   ofKind("more time", { minutes }),
   ofKind("call", { place }),

@@ -50,9 +50,12 @@ export interface RoomView extends Omit<PublicRoomInfo, "isEmpty"> {
   readonly left: number | null;
   /** The poll that is open or has just been closed. */
   readonly question: AskedQuestion | null;
-  /** This participant's own answer to it. */
+  /** This participant's own answer to the poll. */
   readonly answer: string | null;
-  /** The votes per choice, or null while the poll is open. Of free-text answers, only those that the instructor reveals. */
+  /**
+   * The number of votes for each choice, or null while the poll is open. Free-text answers are included only if the
+   * instructor has revealed them.
+   */
   readonly answers: readonly Omit<ChoiceCount, "isRight">[] | null;
   /** The instructor's request that everybody go to a location. `number` distinguishes repeated requests. */
   readonly call: { readonly number: number; readonly place: CourseLocation } | null;
@@ -116,8 +119,8 @@ export interface ChoiceCount {
 export interface JoinInfo {
   readonly address: string;
   /**
-   * The code to type. While a network is locked out after wrong guesses, this is the long code, which is always
-   * accepted.
+   * The room code that participants type. While a network is locked out after too many wrong guesses, this is the long
+   * code instead, which is always accepted.
    */
   readonly code: string;
   /** The URL with the long code, for the QR code. */

@@ -67,7 +67,8 @@ function checkHost(request: FastifyRequest, names: ReadonlySet<string>): void {
 function checkOrigin(request: FastifyRequest): void {
   const { origin, host, upgrade } = request.headers;
   const changesNothing = (request.method === "GET" || request.method === "HEAD") && upgrade === undefined;
-  // Browsers always send Origin with these requests. Programs such as VS Code do not, and still need the token.
+  // Browsers always send Origin with a write or a WebSocket upgrade. Programs such as VS Code omit it, so they pass this
+  // check, but they still need the token.
   if (changesNothing || origin === undefined) return;
   if (origin.toLowerCase() !== `${request.protocol}://${host}`.toLowerCase()) {
     throw new HttpError(403, `Requests from ${origin} are refused: only the lab's own page may send them.`);

@@ -29,7 +29,10 @@ export function addCallRoutes(app: FastifyInstance, calls: Calls): void {
   }
 }
 
-/** In bytes, for calls that need more than the default of 1 MB: the client must be able to save whatever it can open. */
+/**
+ * The body size limits, in bytes, of the calls that need more than the default of 1 MB. They match the file limits, so
+ * that the client can save whatever it can open.
+ */
 const bodyLimits: Partial<Record<keyof Calls, number>> = {
   saveLesson: fileLimits.notebook.bytes,
   keepCells: fileLimits.notebook.bytes,

@@ -160,7 +160,10 @@ export async function listen(
   throw new Error("There was no port to try.");
 }
 
-/** The ports to try, in order. The last, 0, means any free port: Hyper-V and WSL reserve blocks of a hundred. */
+/**
+ * The ports to try, in order. The list ends with 0 (any free port), because Hyper-V and WSL reserve blocks of a hundred
+ * ports, which may cover all the others.
+ */
 function portsFrom(firstPort: number, last = firstPort): readonly number[] {
   return [last, ...Array.from({ length: extraPorts + 1 }, (_, offset) => firstPort + offset), 0];
 }

@@ -63,7 +63,7 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
   await migrateSolutions(work);
   const exercises = exercisesHere(work);
   await requireKernel(kernelName);
-  // Beyond loopback the token travels unencrypted, so it is not reused across starts.
+  // On any address but loopback the token crosses the network unencrypted, so it is not reused across starts.
   const starts = hub === undefined && isLoopback(host) ? options.starts : undefined;
   const last = starts === undefined ? null : await lastStart(starts, work);
   const token = options.token ?? (options.newToken ? undefined : last?.token) ?? newToken();

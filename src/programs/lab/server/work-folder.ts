@@ -145,7 +145,7 @@ export class CopiesOnDisk implements CopyStore {
     return join(this.folder, `${slug}.ipynb`);
   }
 
-  /** Returns an empty string for an unreadable file; `read` reports the error. */
+  /** The raw text of a copy, or null if there is none. An unreadable file gives an empty string; `read` reports the error. */
   async text(slug: string): Promise<string | null> {
     const file = this.fileOf(slug);
     return existsSync(file) ? readBytes(file, fileLimits.notebook).then(String, () => "") : null;

@@ -132,7 +132,7 @@ function clientOutput(output: StoredOutput): Output {
   return { ...output, metadata, displayId };
 }
 
-/** In characters. Highlighting, parsing or rendering a longer cell would freeze the page. */
+/** The maximum length of a cell that is highlighted, parsed or rendered, in characters. A longer one would freeze the page. */
 export const maxCellLength = 250_000;
 
 /** Whether a cell is so long that it is shown as plain text. Embedded images are cheap and mostly do not count. */

@@ -33,8 +33,8 @@ export type TextDigests = Readonly<Record<string, string>>;
 
 /**
  * The metadata that records a merge base: the lesson's version and a digest of each cell's text.
- *
- * @param previous the digests recorded so far. Those of retained dependency cells (see restore-dependencies.ts) carry over.
+ * @param previous the digests recorded so far. They are carried over only for cells that were retained because other
+ * cells depend on them (see restore-dependencies.ts).
  */
 export function mergeBaseMetadata(
   lesson: LessonVersion,
@@ -70,7 +70,10 @@ export function readMergeBase(copy: Notebook, lesson: LessonVersion): MergeBase 
   return { isOriginal: (id, source) => own.get(id) === sourceDigest(source) };
 }
 
-/** The base of copies from the first release, which record only a version: any text that this release shipped. */
+/**
+ * The merge base for copies from the first release, which record a lesson version but no digests. Any cell text that the
+ * first release shipped counts as original.
+ */
 export const firstReleaseBase: MergeBase = {
   isOriginal: (_, source) => firstReleaseDigests.has(sourceDigest(source).slice(0, 8)),
 };
@@ -191,7 +194,7 @@ export const plainTitle = (heading: string): string =>
     .replaceAll(/(?<![\p{L}\p{N}])(\*{1,3}|_{1,3}|`)(\S(?:.*?\S)??)\1(?![\p{L}\p{N}])/gu, "$2")
     .trim();
 
-/** In characters. Titles and summaries are truncated, because a user's notebook may begin with raw data. */
+/** The maximum length of a title or summary, in characters. A user's notebook may begin with raw data of any length. */
 const maxTitleLength = 300;
 
 const truncate = (text: string): string =>

@@ -14,7 +14,7 @@ export function findLesson<Lesson extends { readonly slug: string }>(
   return found ?? (successor === undefined ? undefined : findLesson(successor, lessons));
 }
 
-/** Maps each former slug to the lesson, among these, that it now opens. */
+/** Maps the slug of each removed lesson to the one of `lessons` that replaces it. */
 export function formerNames<Lesson extends { readonly slug: string }>(
   lessons: readonly Lesson[],
 ): ReadonlyMap<string, Lesson> {

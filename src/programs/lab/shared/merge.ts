@@ -134,8 +134,9 @@ export function openCopy(
 }
 
 /**
- * The working copy that results from resetting a lesson, or null if none is needed. A lesson that has exchanged
- * sections with others needs one to record the migration, or else the discarded work would be imported again.
+ * The working copy that results from resetting a lesson, or null if none is needed. A lesson that has exchanged sections
+ * with others keeps a copy that records the migration. Without that record, the work that the reset discarded would be
+ * imported again from the other lessons' copies.
  */
 export function copyAfterReset(
   before: OpenedCopy | null,

@@ -53,9 +53,9 @@ export interface Origin {
   readonly copy: Notebook;
   /** The current version, or null if the lesson has been removed from the course. */
   readonly lesson: LessonVersion | null;
-  /** Whether the lesson was removed and its successor is not this target, which then receives only its own sections. */
+  /** Whether the origin was removed and another lesson is its successor. This target then gets only the sections it took. */
   readonly hasOtherSuccessor?: boolean;
-  /** Set if this target is the successor of a removed lesson: the other lessons that took sections from it. */
+  /** The other lessons that took sections from the origin, if it was removed and this target is its successor. */
   readonly otherTargets?: readonly MigrationTarget[];
 }
 
@@ -183,10 +183,7 @@ export function findOutgoingCells(origin: Origin, targets: readonly MigrationTar
 /** Whether the learner has run, answered or read the cell. */
 export const hasActivity = (cell: Cell): boolean => Object.keys(learnerState(cell)).length > 0;
 
-/**
- * The `settled` metadata, which makes migration idempotent by listing the removed lessons and own cells already
- * imported.
- */
+/** The `settled` metadata, which lists the removed lessons and learner-added cells that must not be imported again. */
 export function settledMetadata(
   copy: Notebook,
   origins: readonly Origin[],
@@ -260,10 +257,7 @@ function originMergeBase({ copy, lesson }: Origin): MergeBase | null {
   return { isOriginal: (id, source) => texts.some((one) => one.isOriginal(id, source)) };
 }
 
-/**
- * Whether two cells with the same id in different lessons are one cell: their texts are similar, or the answer still
- * applies.
- */
+/** Whether two cells with one id are the same cell: their texts are similar, or `theirs` still offers the learner's answer. */
 function isSameCell(own: IdentifiedCell, theirs: IdentifiedCell, base: MergeBase): boolean {
   if (own.cell_type !== theirs.cell_type) return false;
   return (
@@ -273,7 +267,7 @@ function isSameCell(own: IdentifiedCell, theirs: IdentifiedCell, base: MergeBase
   );
 }
 
-/** The default threshold for word overlap (Sørensen–Dice). 19 of 20 pairs of cells that merely share an id score lower. */
+/** The minimum word overlap (Sørensen–Dice). Of unrelated cells that happen to share an id, 19 pairs in 20 score lower. */
 const defaultMinSimilarity = 0.4;
 
 export function isSimilar(one: string, other: string, minSimilarity = defaultMinSimilarity): boolean {

@@ -62,7 +62,10 @@ export function lessonsOnPath<Lesson extends Listed>(
     .map((lesson) => ({ ...lesson, exercises: lesson.exercises.filter(({ slug }) => steps.includes(slug)) }));
 }
 
-/** The paths on offer. There are none unless all their lessons are present, as in a folder of unrelated notebooks. */
+/**
+ * The paths on offer: all of them, or none if any lesson or exercise on a path is missing, as it is in a folder of
+ * unrelated notebooks.
+ */
 export function availablePaths(lessons: readonly Listed[]): readonly CoursePath[] {
   const here = new Set(lessons.flatMap(({ slug, exercises }) => [slug, ...exercises.map((one) => one.slug)]));
   const isHere = ({ steps }: CoursePath): boolean => steps?.every((slug) => here.has(slug)) ?? true;

@@ -53,7 +53,10 @@ export interface SectionState {
   readonly minutesLeft: number;
 }
 
-/** The state of a section, for both the start page and the contents. Passing an exercise completes its section. */
+/**
+ * The state of a section, as shown on the start page and in the table of contents. An exercise section is also complete
+ * once the exercises that it links to have been passed.
+ */
 export function sectionState(cells: readonly SectionCell[], exercises: Exercises): SectionState {
   const tasks = cells.filter(({ isTask }) => isTask);
   const done = tasks.filter(({ isDone }) => isDone);

@@ -18,7 +18,10 @@ export const maxPerDay = 4;
 
 /** A lesson that the learner has started. */
 export interface StudiedLesson {
-  /** The slugs under which its questions may appear in the history: the current one, then those of its origins. */
+  /**
+   * The slugs under which the lesson's questions may appear in the review history: its own, then those of the lessons
+   * that it took sections from.
+   */
   readonly names: readonly string[];
   readonly questions: readonly Omit<ReviewQuestion, "name">[];
   /** The answers given in the lesson itself, by cell id. */
@@ -64,7 +67,10 @@ function selectDue(cards: readonly Card[], day: Day, limit: number): readonly Re
 /** The date assumed for answers saved by earlier releases, which recorded none. */
 const longAgo: Day = "2000-01-01";
 
-/** The review cards of a lesson. A question whose chosen answer no longer exists is skipped: the lesson asks it again. */
+/**
+ * The review cards of a lesson. A question is skipped if the learner's answer is no longer among its choices, because the
+ * lesson itself will ask it again.
+ */
 function cardsOf(
   { names, questions, answers }: StudiedLesson,
   history: ReviewHistory,

@@ -122,8 +122,8 @@ class DependencyKeeper {
   }
 
   /**
-   * Whether retaining `source` is pointless: either the name still has its old meaning at this cell, or the lesson
-   * needs its new meaning, which would shadow the retained one anyway.
+   * Whether it is pointless to retain `source`, the old cell that declared `name`. That is so if the name still has its
+   * old meaning at `entry`, or if `source` would have to go above the lesson's new declaration, which would shadow it.
    */
   #isAvailable(name: string, entry: AnalysedCell, source: AnalysedCell): boolean {
     const at = this.#entries.indexOf(entry);
@@ -170,7 +170,10 @@ class DependencyKeeper {
     return same === -1 ? this.#before.findLastIndex(({ cell }) => cell.id === id) : same;
   }
 
-  /** The largest index, at most `maxIndex`, at which `names` shadow nothing that a later lesson cell uses. */
+  /**
+   * The largest index, up to `maxIndex`, at which a cell that declares `names` can be inserted without shadowing a
+   * declaration that a later lesson cell uses.
+   */
   #insertionIndex(names: Names, maxIndex: number): number {
     const replaced = [...names.declared].map(([name, statement]) => {
       const above = lastDeclaring(this.#entries, name, maxIndex);

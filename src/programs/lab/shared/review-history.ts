@@ -51,8 +51,8 @@ export function parseHistory(text: string): ReviewHistory | null {
 }
 
 /**
- * Treats a missing or damaged file as empty. That only resets the intervals, since the answers are stored in the
- * lessons.
+ * Parses a history file, treating a missing or damaged one as empty. That only resets the review intervals, because the
+ * answers themselves are stored in the working copies.
  */
 export const historyOrEmpty = (text: string | null | undefined): ReviewHistory =>
   (text ? parseHistory(text) : null) ?? emptyHistory;

@@ -28,8 +28,8 @@ const format = "paxoslab work";
 const unnamed = "The work file";
 
 /**
- * Serialises all work into one file, for another browser or `paxoslab work open`.
- * @throws RangeError if it would exceed the limits of those readers.
+ * Serialises all work into one file, which another browser or `paxoslab work open` can import.
+ * @throws RangeError if the file would be too large, or hold too many files, to be imported.
  */
 export function workFile(work: Work): string {
   const files = Object.fromEntries([...work].sort(([a], [b]) => (a < b ? -1 : 1)));
@@ -150,7 +150,10 @@ function parseJson(text: string): Readonly<Record<string, unknown>> {
   }
 }
 
-/** Excludes slashes, colons and other characters that could escape the folder on some operating system. */
+/**
+ * Matches working copies and backups. The name may not contain slashes, colons or other characters that could escape the
+ * folder on some operating system.
+ */
 const notebook = /^(?:lessons|backups)\/(?!\.)[^/\\:*?"<>|\p{Cc}]+\.ipynb$/u;
 /** Matches solutions, the learner's tests, and earlier attempts at either. */
 const solution = /^exercises\/([\w-]+)\/(\1(?:\.test)?)(?:\.attempt-\d+)?\.ts$/;

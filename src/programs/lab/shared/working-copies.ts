@@ -125,8 +125,8 @@ export class WorkingCopies {
   }
 
   /**
-   * Writes the cells if the copy is still at revision `base`. Saving cells that are already stored is not a conflict,
-   * so a save is idempotent. Nor is an unreadable copy, which is backed up and replaced.
+   * Writes the cells if the copy is still at revision `base`. Saving cells that are already stored is not a conflict, so
+   * a save is idempotent. If the stored copy is unreadable, it is backed up and replaced whatever `base` is.
    */
   async save(
     lesson: CourseLesson,
@@ -201,8 +201,8 @@ export class WorkingCopies {
   }
 
   /**
-   * @param isChanged whether the copy is based on another version, which is the only case in which sections can move
-   * out.
+   * Loads the lessons that have exchanged sections with this one.
+   * @param isChanged whether the copy is based on another version of the lesson. Only then can sections have moved out.
    */
   async #relatedLessons({ slug, notebook }: CourseLesson, isChanged: boolean): Promise<RelatedLessons> {
     const origins = await readAllOrSkip(originsOf(slug, notebook), async (name): Promise<Origin | null> => {

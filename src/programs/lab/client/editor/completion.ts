@@ -75,7 +75,7 @@ function shouldComplete({ state, pos }: CompletionContext): boolean {
   }
 }
 
-/** How long an option must stay selected before its documentation is fetched, which skips it for fast typists. */
+/** How long an option must stay selected before its documentation is fetched, so that fast typing causes no requests. */
 const documentationDelayMs = 200;
 
 async function staysSelected(option: Completion, { view }: CompletionContext): Promise<boolean> {

@@ -105,7 +105,7 @@ const nearViewport = new NearViewport(activeMarginPx, activeMarginPx);
 
 /**
  * An editor that is suspended while it is far from the viewport, because every live editor on the page slows down each
- * keystroke. A static clone of its DOM takes its container, which looks the same and is searchable.
+ * keystroke. It is replaced by a static clone of its DOM, which looks the same and can still be searched.
  */
 class LazyEditor {
   readonly #container: HTMLElement;

@@ -138,7 +138,7 @@ function ask(language: Language): Command {
   };
 }
 
-/** As in Jupyter, Shift-Tab shows documentation after some code, and falls through to dedent within the indentation. */
+/** As in Jupyter, Shift-Tab shows documentation if there is code before the cursor on its line. Otherwise it dedents. */
 function askAtWord(language: Language): Command {
   return (view) => {
     const { head, empty } = view.state.selection.main;

@@ -19,13 +19,19 @@ interface Props {
   readonly roomKey: string | undefined;
 }
 
-/** In milliseconds. The server holds a long poll for 20 seconds, but a phone that has slept may never get the response. */
+/**
+ * The timing of game requests, in milliseconds. The server answers a long poll within 20 seconds, but a phone that has
+ * slept may never get that response, so the client gives up after `longestWait`.
+ */
 const delays = { afterFailure: 1_000, betweenBoards: 250, longestWait: 30_000 } as const;
 
 const pause = async (milliseconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-/** Long-polls a game's state while the component is mounted. Failures are retried silently, as the page reports them. */
+/**
+ * Long-polls a game's state while the component is mounted. Failures are retried silently, because the surrounding page
+ * already reports an unreachable room.
+ */
 function useGameState<View>(path: string, key: string | undefined, pauseMs = 0): GameUpdate<View> | null {
   const [update, setUpdate] = useState<GameUpdate<View> | null>(null);
   useEffect(() => {

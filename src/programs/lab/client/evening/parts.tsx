@@ -245,7 +245,7 @@ export function Controls({ view: { phase, isFlooded, isLossy, isFull, wards }, p
   );
 }
 
-/** Replays the finished game. The player needs the simulator, so it is loaded only now. */
+/** Replays the finished game. The replay needs the simulator, so its code is loaded only when a game has ended. */
 export function RunReview({ run }: { readonly run: SavedGame }) {
   const { state } = useLoaded(async () => import("./run.tsx"), "run");
   if (state.kind === "failed") return <p role="alert">The player could not be loaded. Reload the page.</p>;

@@ -9,7 +9,8 @@ import { Button, download } from "../ui/controls.tsx";
 const maxMistakes = 8;
 
 export function Run({ run }: { readonly run: SavedGame }) {
-  // Ignore moves after the end, so that a participant who joins late does not reset the player to its first step.
+  // Leave moves after the end of the game out of the memo key. Otherwise a participant who joins late would reset the
+  // step-by-step replay to its first step.
   const end = run.moves.findIndex(({ kind }) => kind === "tell");
   const played = JSON.stringify({ ...run, moves: run.moves.slice(0, end) });
   const { playback, mistakes, tooLate } = useMemo(() => review(run), [played]);

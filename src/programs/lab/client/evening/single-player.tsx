@@ -62,7 +62,7 @@ function problemWith(name: string, error: unknown): string {
 }
 
 export function GamePage() {
-  // A game is mutable, so a new wrapper object is what triggers a render.
+  // A game is mutated in place, so the state wraps it in a new object each time to trigger a render.
   const [{ evening: game, problem }, setShown] = useState(loadLastGame);
   useEffect(() => {
     document.title = "Play a node · Paxos Lab";

@@ -21,7 +21,7 @@ import { inLayoutOf, withoutImports } from "./same-layout.ts";
 import { ReadOnlyCode } from "../editor/read-only-code.tsx";
 
 interface Props extends ExerciseProps {
-  /** Whether the editor is in its own pane, so that scrolling it does not move the run out of view. */
+  /** Whether the editor has its own pane, so that scrolling the editor does not move the failing run out of view. */
   readonly isBesideAnswer: () => boolean;
 }
 
@@ -153,7 +153,10 @@ const markField = StateField.define<DecorationSet>({
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** @param mayScroll whether to scroll to the line. It must be false if that would move the run out of view. */
+/**
+ * Highlights a line of the solution, or clears the highlight.
+ * @param mayScroll whether to scroll to the line. It must be false if that would move the failing run out of view.
+ */
 function showMark(view: EditorView, mark: MarkedLine | null, mayScroll: boolean): void {
   const { doc } = view.state;
   const effects: StateEffect<unknown>[] = [setMark.of(mark)];
@@ -205,7 +208,7 @@ function HandIn({ model }: ExerciseProps) {
     setSaved(null);
     setStatus("Checking your solution …");
     if (model.answer.peek()?.text !== model.solution.text.peek()) await model.judge();
-    // Download the file even if judging failed, so that nobody misses a deadline because of that.
+    // Download the file even if judging failed, so that a broken judge makes nobody miss a deadline.
     const [text, answer] = [model.solution.text.peek(), model.answer.peek()];
     const points = answer?.text === text && answer.report.kind === "judged" ? answer.report : null;
     const file = handInFile({ slug: model.exercise.slug, text, student }, points);

@@ -36,8 +36,8 @@ function stateOf(step: Step): State {
 }
 
 /**
- * Picks the step to continue with: the most recently worked on if it is unfinished, or else the one after it. Merely
- * looking at a lesson does not count as work. Returns undefined if everything is done.
+ * Picks the step to continue with: the one most recently worked on if it is unfinished, or else the next unfinished one.
+ * Merely looking at a lesson does not count as work. Returns undefined if everything is done.
  */
 function nextStep(steps: readonly Step[]): Step | undefined {
   const latest = latestWork(steps);
@@ -99,7 +99,7 @@ export function nextExercise(
   return inTurn.find(({ state }) => state !== "passed");
 }
 
-/** Whether all of its sections are done. */
+/** Whether all of the lesson's sections are done. */
 export function isDone({ progress }: Pick<LessonSummary, "progress">): boolean {
   return progress !== null && progress.sections > 0 && progress.sectionsDone === progress.sections;
 }

@@ -77,7 +77,7 @@ export const receive = (request: RunRequest): void => {
 };
 
 async function run({ code, earlier, knobs, changes }: CellRun): Promise<CellOutcome> {
-  // Run the dependencies before setting `pending`, so that their diagrams do not consume it.
+  // Run the dependencies before setting `pending`, so that their diagrams do not take the faults meant for this cell's.
   const why = await runner.prepare(earlier);
   if (why !== null) return { kind: "failed", why };
   pending = [...changes];

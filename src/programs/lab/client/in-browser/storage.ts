@@ -71,7 +71,8 @@ export async function readFile(path: string): Promise<StoredFile | undefined> {
   const transaction = begin(await databaseOrNull(), "readonly");
   if (!transaction) return inMemory.get(path);
   const file = transaction.store.get(path);
-  // Workers read files too. They are frozen with their page and get no warning, so they must not hold on to a lock.
+  // Commit at once to release the lock. Workers also read files, and the browser freezes them with their page without
+  // sending them `pagehide`, so a lock that they held would block later pages (see transactions.ts).
   transaction.commit();
   return file;
 }
@@ -190,7 +191,7 @@ export async function siteFile(path: string): Promise<string | null> {
   return response.text();
 }
 
-/** Paths within the learner's work. */
+/** The path of a lesson's working copy within the learner's work. */
 export const lessonFile = (slug: string): string => `lessons/${slug}.ipynb`;
 export const solutionFile = (slug: string): string => `exercises/${slug}/${slug}.ts`;
 const progressFile = "progress.json";

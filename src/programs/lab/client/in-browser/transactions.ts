@@ -1,7 +1,7 @@
 /**
- * Ends the page's IndexedDB transactions when the learner leaves it. Safari keeps a page for its back button, frozen
- * even in the middle of a transaction, and that transaction's lock would block every later page of the site. No work is
- * lost, because unsaved text and results are also in `localStorage`, from which the next page recovers them.
+ * Ends the page's IndexedDB transactions when the learner leaves it. Safari freezes a page in its back/forward cache even
+ * in the middle of a transaction, whose lock would then block every later page of the site. Aborting loses no work,
+ * because unsaved text and results are also in `localStorage`, from which the next page recovers them.
  */
 
 interface Transaction {

@@ -138,8 +138,9 @@ const maxEagerCells = 150;
 const rendersEagerly = (model: LessonModel): boolean => model.cells.value.length <= maxEagerCells;
 
 /**
- * Becomes true once all cells have been rendered and laid out, after which the browser may skip those off screen. Call
- * it from the lesson's component, whose effects run after those of its cells.
+ * Becomes true once all cells have been rendered and laid out, after which the browser may skip laying out those that are
+ * off screen. Call it from the lesson's component: that component's effects run after those of its cells, so this task
+ * enters the idle queue behind theirs.
  */
 export function useAllDrawn(model: LessonModel): ReadonlySignal<boolean> {
   const isDrawn = useSignal(false);

@@ -201,8 +201,8 @@ function closePopups({ id }: CellModel): void {
 }
 
 /**
- * Moves to the next cell, staying in edit mode if that is code. After a code cell it does not scroll, to keep the
- * output visible.
+ * Moves to the next cell, and stays in edit mode if that cell is code. When leaving a code cell it does not scroll, so
+ * that the cell's output stays visible.
  */
 function advance({ model, cell, isWriting }: CellContext): void {
   const cells = model.cells.peek();

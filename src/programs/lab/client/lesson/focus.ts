@@ -60,7 +60,8 @@ function focusPart(
     // Stop scrolling after a while, since the reader may have moved on.
     if (scrollMode === "scroll" && frame <= framesToWait) cell?.scrollIntoView({ block: "nearest" });
     if (part) arrived();
-    // A new cell renders within a microtask, and a changed one may be rendered again, so check back either way.
+    // Check again whether or not the element was found. A newly added cell renders within a microtask, and a changed cell
+    // may be rendered again, which replaces the element that has just been focused.
     const later = !part && frame === 0 ? queueMicrotask : requestAnimationFrame;
     later(() => {
       if (request !== latest || part?.isConnected) return;
@@ -80,7 +81,10 @@ export function editorOf(id: string): EditorView | null {
   return (editor && editors.peek()?.viewAt(editor)) ?? null;
 }
 
-/** Steps forward in the player of this cell or of the previous one, since Shift-Enter moves past the cell that it runs. */
+/**
+ * Steps forward in this cell's player. If it has none, the previous cell's player is used, because Shift-Enter moves the
+ * selection past the cell that it runs.
+ */
 export function stepThroughRun(cells: readonly CellModel[], cell: CellModel): void {
   const index = cells.indexOf(cell);
   for (const { id } of [cell, ...cells.slice(Math.max(0, index - 1), index)]) {

@@ -207,7 +207,7 @@ async function resolveConflict(
     if (cell.kind === "code" && cell.run.peek().kind === "finished") cell.isOutdated.value = true;
     model.edits.replace("The cell now has the lesson’s version.", () => {
       cell.source.value = newText;
-      // The collapsed copy of the lesson's version, which other cells depended on, is no longer needed.
+      // The merge may have inserted a collapsed copy of the lesson's version for other cells to use. It is now redundant.
       const beside = `${keptPrefixes.lesson}${cell.id}`;
       return model.cells.peek().filter(({ id }) => id !== beside);
     });
@@ -215,7 +215,10 @@ async function resolveConflict(
   model.saver.textChanged();
 }
 
-/** Offers help for an error that may be caused by the learner's edits and a lesson update diverging. */
+/**
+ * Offers help with an error that a lesson update may have caused: a name that is no longer declared, or a dependency with
+ * an unresolved merge conflict.
+ */
 export function MissingNameHelp({ cell, model }: CellProps<CodeCellModel>) {
   const error = cell.outputs.value.outputs.find((output) => output.output_type === "error");
   if (error === undefined) return null;

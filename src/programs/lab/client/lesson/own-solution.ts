@@ -31,7 +31,7 @@ export function runOwnSolution(model: LessonModel): void {
   void model.runner.ready.then(() => cells.forEach((cell) => model.run(cell)));
 }
 
-/** Offers to return to the previous reading position. It pushes a history entry, so that Back leads here again. */
+/** Offers to return to the previous reading position. Returning pushes a history entry, so that Back leads here again. */
 function offerReturn(position: ReadingPosition): void {
   const path = location.pathname;
   showInCorner("lab:own-solution", "Your solution runs in this lesson.", {

@@ -4,7 +4,10 @@ import type { CellModel, ProseCellModel } from "../model/cell.ts";
 import { isHuge } from "../../shared/cells.ts";
 import { safeHtml } from "../outputs/sanitize.ts";
 
-/** A lesson's headings by cell. They come from the source, because the contents also list cells that are not rendered. */
+/**
+ * A lesson's headings by cell. They are parsed from the source rather than read from the DOM, because the table of
+ * contents must also cover cells that are not rendered.
+ */
 export type Outline = ReadonlyMap<CellModel, readonly Heading[]>;
 
 export function outlineOf(cells: readonly CellModel[]): Outline {

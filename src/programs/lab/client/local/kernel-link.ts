@@ -43,7 +43,7 @@ export class KernelLink implements Kernel {
   #connection: KernelConnection | null = null;
   #closed = false;
   #isLost = false;
-  /** The time of the last execution or keep-alive. Null until the first cell runs, as keep-alives are not needed before. */
+  /** The time of the last execution or keep-alive request. It is null, and no keep-alives are sent, until a cell has run. */
   #lastRequestAt: number | null = null;
   /** Counts execution status messages, to detect that a fetched state is already stale. */
   #statusCount = 0;

@@ -11,7 +11,7 @@ export const unauthorizedText =
 
 export const lab = new Server("The lab", labPath, unauthorizedText);
 
-/** A later reply would be of no use to the editor, and a kernel may never reply. */
+/** The timeout for the editor's requests. A reply after this long would be of no use, and a kernel may never reply. */
 const timeoutMs = 2000;
 
 /**
@@ -32,7 +32,7 @@ export function latestOnly(): <T>(ask: () => Promise<T>) => Promise<T | null> {
   };
 }
 
-/** Requests fail when the kernel restarts or disconnects, which the page reports elsewhere. */
+/** Turns a failure into null. Requests fail when the kernel restarts or disconnects, which the page reports elsewhere. */
 function orNull<T>(answer: Promise<T>): Promise<T | null> {
   return answer.catch(() => null);
 }
@@ -103,8 +103,8 @@ const asBlock = (plain: unknown): string | undefined =>
   typeof plain === "string" ? `\`\`\`\n${plain}\n\`\`\`` : undefined;
 
 /**
- * Jupyter counts positions in Unicode code points and the browser in UTF-16 code units: 🌧 is one of the former, two of
- * the latter.
+ * Converts a position from UTF-16 code units, which the browser counts, to Unicode code points, which Jupyter counts. For
+ * example, 🌧 is two code units but one code point.
  */
 export function toCodePoints(text: string, codeUnits: number): number {
   return Array.from(text.slice(0, codeUnits)).length;

@@ -198,7 +198,7 @@ export function rememberResult(cell: CodeCellModel): void {
   if (kind === "never") cell.earlier.value = null;
 }
 
-/** A placeholder request id for a game that was played from the lesson's stored output, without a kernel. */
+/** A placeholder request id for a game (an interactive run) that was played from the stored output, without a kernel. */
 const played = "played";
 
 /** Whether the cell's stored output is an interactive run that the learner has not played yet. */

@@ -101,7 +101,7 @@ export class ExerciseModel {
       if (signal.aborted) return;
       if (!isSaved) throw new Error(whyUnsaved(this.solution));
       const text = this.solution.text.peek();
-      // An editor that is off screen does not request type errors. If this request fails, the judge still runs.
+      // Request the type errors here, since an off-screen editor does not. The judge runs even if this request fails.
       void this.language.problems(text);
       const { report, progress } = await this.#host.check(this.exercise.slug, {
         signal,
@@ -180,7 +180,7 @@ export class ExerciseModel {
       complete: async (...asked) => language.complete(...asked),
       inspect: async (...asked) => language.inspect(...asked),
       problems: async (text) => {
-        // A host may answer only the latest request, so the editor and `judge` share one.
+        // A host may answer only the latest of several requests, so the editor and `judge` share one request per text.
         if (latest?.text !== text) latest = { text, answer: ask(text) };
         return latest.answer;
       },

@@ -105,7 +105,8 @@ const undoId = (slug: string): string => `${slug}/cells`;
 /** Stores the undo stack, including deleted cells, so that edits can still be undone on a later visit. */
 export function storeEdits(slug: string, now: readonly CellModel[], past: readonly Snapshot[]): void {
   const here = new Set(now);
-  // Undoing a reset needs more than the cells' text, so stop there. The reset made a full backup.
+  // Store only the edits since the last reset, because undoing a reset needs more than the cells' text. The reset has made
+  // a full backup anyway.
   const isReset = ({ cells }: Snapshot): boolean =>
     cells.some((cell) => !isLearnerCell(cell) && !here.has(cell));
   const latest = past.slice(past.findLastIndex(isReset) + 1).slice(-maxStoredEdits);

@@ -9,7 +9,7 @@ import { cellData, showResult, type CellModel, cellModel, lessonTextOf } from ".
  */
 interface StoredResult {
   readonly cell: LessonCell;
-  /** The request id of the run that the host had stored at the time, or null if there was none. */
+  /** The request id of the cell's run in the host's copy when this result was stored, or null if it had no run there. */
   readonly runBefore: string | null;
 }
 

@@ -26,8 +26,8 @@ const journalAfterMs = 150;
 const saveAfterMs = 800;
 const retryAfterMs = 2500;
 /**
- * Serialising large outputs blocks the page, so the delay between saves grows to keep that below this share of the
- * time.
+ * The largest fraction of the time that the page may spend serialising saves. Serialising large outputs blocks the page,
+ * so the delay between saves grows, up to `maxDelayMs`, to stay within this fraction.
  */
 const busyShare = 0.05;
 const maxDelayMs = 10_000;
@@ -40,7 +40,7 @@ export interface SaverOptions {
   readonly saved: (revision: string) => void;
   /** Called with the backup's path if a save made one. */
   readonly kept: (backup: string) => void;
-  /** Called when the host has a newer revision whose text this page already knows, so that only results can differ. */
+  /** Called when the host has a newer revision with text that this page knows, so that only outputs and answers can differ. */
   readonly savedElsewhere: (current: Lesson) => void;
 }
 

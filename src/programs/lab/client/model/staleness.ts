@@ -100,7 +100,7 @@ export function staleReason(cell: CodeCellModel): string | null {
   return isChanged.value ? "output from before an edit" : null;
 }
 
-/** A queued cell counts as having run, because it runs before anything that is queued later. */
+/** Whether the current kernel has run the cell. A queued cell counts too, since it runs before anything queued later. */
 const hasRunHere = ({ run, isOld }: CodeCellModel): boolean => run.peek().kind !== "never" && !isOld.peek();
 
 /**

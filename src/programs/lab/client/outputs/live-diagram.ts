@@ -103,7 +103,10 @@ export class LiveDiagram {
     event.stopPropagation();
   }
 
-  /** The position for a keyboard action, chosen so that a node crashes when the last selected message is sent. */
+  /**
+   * The point at which a keyboard action applies: the start of the message last selected. A node that is crashed from the
+   * keyboard therefore crashes when that message is sent.
+   */
   #keyboardPoint(): [clientX: number, clientY: number] {
     const box = (this.#messages[this.#message] ?? this.#nodes[0])?.getBoundingClientRect();
     return [(box?.left ?? 0) + 1, (box?.top ?? 0) + 1];

@@ -85,7 +85,7 @@ purifier.addHook("afterSanitizeAttributes", (element) => {
   }
 });
 
-/** Whether the page's style sheets or its libraries use this class, in which case a notebook must not. */
+/** Whether the page's style sheets or its libraries use this class name, in which case a notebook must not use it. */
 function isOwnClass(name: string): boolean {
   if (isInShadowRoot) return false;
   if (document.styleSheets.length !== sheetsRead) {

@@ -123,7 +123,10 @@ function usePosition(whole: Playback) {
   /** The outcome of each choice that the learner has tried. */
   const tried = useRef(new Map<Move, Ending | undefined>());
   const go = (to: number): void => setStep(Math.max(0, Math.min(moves.length, to)));
-  /** Continues with these choices, up to the next question or, if there is none, with the whole run revealed. */
+  /**
+   * Applies the choices and moves to the next question. If there is none, it moves to the end of the run if the learner
+   * was seeing only their node's view, and to step `to` otherwise.
+   */
   const decide = (next: Choices, to: number): void => {
     const { moves: all, end } = walkThrough(whole, next);
     setChoices(next);
@@ -151,7 +154,7 @@ type Position = ReturnType<typeof usePosition>;
 /** Steps through the run with the arrow keys, and keeps the focus in the player when the focused button disappears. */
 function useKeyboard({ step, moves, choices, go }: Position) {
   const text = useRef<HTMLDivElement>(null);
-  /** The kind of input that changed the step, which may have removed the focused element. */
+  /** The kind of input that changed the step. The change may have removed the focused element. */
   const usedBy = useRef<"key" | "pointer" | null>(null);
   // A layout effect restores the focus before the next key event arrives.
   useLayoutEffect(() => {

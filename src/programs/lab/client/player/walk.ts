@@ -1,6 +1,6 @@
 import type { Ending, Move, Playback, PlayerCard, Situation } from "../../../../course/figures/index.ts";
 
-/** The index of the move that the learner chose, by the number of steps before it. */
+/** The learner's choices. Each maps the number of steps taken before a choice to the index of the chosen move. */
 export type Choices = ReadonlyMap<number, number>;
 
 /** A path through a playback, up to the end of the run or the next unanswered question. */
@@ -39,7 +39,7 @@ export function walkThrough(
 export const situationAt = ({ situations }: Playback, { moves }: Walk, step: number): Situation =>
   situations[step === 0 ? 0 : moves[step - 1]!.to]!;
 
-/** A node's card after `step` steps, and its card one step earlier. */
+/** A node's card (the panel that shows its state) after `step` steps, and its card one step earlier. */
 export function cardAt(
   { cards, beginning }: Playback,
   { moves }: Walk,
@@ -62,7 +62,10 @@ export interface Answer {
   readonly chosen: Move;
 }
 
-/** Feedback on whether the last answer followed the protocol or, after a violation, on the answer that caused it. */
+/**
+ * The feedback on the learner's answers. It says whether the last answer followed the protocol or, if the run ended in a
+ * violation, which rule was broken by the answer that caused it.
+ */
 export function ruleText(
   answers: readonly Answer[],
   ending: Ending | undefined,

@@ -57,7 +57,8 @@ export function settleAnswers(model: Asked): () => void {
       const hasToggled = isRunning !== running.has(cell);
       if (isRunning) running.add(cell);
       else running.delete(cell);
-      // Selecting a choice does not trigger this effect, so it can be changed until a run starts or ends.
+      // Commit only when a run starts or ends. Selecting a choice does not trigger this effect, so until then the learner
+      // can still change the selection.
       if (hasToggled && untracked(() => answerTo(cell)) === null) commit(model, cell);
     }
   };

@@ -32,8 +32,9 @@ const backoffMs = { first: 1_000, longest: 10_000 } as const;
 const guestPollMs = 10_000;
 
 /**
- * The room is shown as unreachable if the first request takes longer than `saidAfterMs`, although the request
- * continues. The server holds a long poll for 20 seconds, and the client abandons it after `longestMs`.
+ * If the first request, or the first after a disconnection, takes longer than `offlineAfterMs`, the room is shown as
+ * unreachable while the request continues. Any request is abandoned after `abortAfterMs`, which exceeds the 20 seconds
+ * for which the server holds a long poll.
  */
 const timeouts = { offlineAfterMs: 5_000, abortAfterMs: 30_000 } as const;
 

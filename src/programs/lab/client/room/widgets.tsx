@@ -84,7 +84,7 @@ export function TimeLeft({ left }: { readonly left: number | null }) {
 
 /** Shows the time at which a break ends, for those who leave the room and cannot see the countdown. */
 export function ResumeTime({ left }: { readonly left: number | null }) {
-  // Memoised because `left` is stale on renders that no update caused.
+  // `left` is only accurate at the moment when it arrives, so compute the end time once per value, not on every render.
   const at = useMemo(() => Date.now() + (left ?? 0), [left]);
   if (!left) return null;
   return <span> We resume at {new Date(at).toLocaleTimeString([], { timeStyle: "short" })}.</span>;

@@ -91,7 +91,7 @@ export function registerServiceWorker(): void {
   void register();
 }
 
-/** A pause request expires quickly, in case the tab is closed, so it has to be repeated. */
+/** How often to repeat a request to pause precaching. Such requests expire quickly, in case the tab has been closed. */
 const repeatMs = 1_000;
 
 /** Asks the service worker to pause its precaching while a cell or check is running. */

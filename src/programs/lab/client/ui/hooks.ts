@@ -139,8 +139,8 @@ class IdleQueue {
 export const whenIdle = new IdleQueue(500).use;
 
 /**
- * Schedules a task long enough to disturb typing, such as loading a large library. A 500 ms pause is too common for
- * that.
+ * Schedules a task that takes long enough to disturb typing, such as loading a large library. It waits for a longer pause
+ * than `whenIdle` does, because pauses of 500 ms are common while typing.
  */
 export const whenLongIdle = new IdleQueue(4_000).use;
 

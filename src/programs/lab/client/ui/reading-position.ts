@@ -178,7 +178,10 @@ export function trackPositionIn(text: HTMLElement, name: string): () => void {
   return () => keeper.stop();
 }
 
-/** Restores and tracks the reading position. @param name the key for the next visit, or null to start at the top then. */
+/**
+ * Restores and tracks the reading position.
+ * @param name the key under which the position is stored for the next visit. If null, that visit starts at the top.
+ */
 export function useReadingPosition(page: RefObject<HTMLElement | null>, name: string | null): void {
   // A layout effect scrolls before the first paint, so the page does not visibly jump.
   useLayoutEffect(() => {

@@ -16,7 +16,7 @@ const timeoutMs = 10_000;
 export class Hub {
   readonly #settings: HubSettings;
   readonly #server: oauth.AuthorizationServer;
-  /** Caches valid tokens only. */
+  /** The user of each recently verified token. Rejected tokens are not cached. */
   readonly #cache = new Map<string, { readonly user: HubUser; readonly until: number }>();
 
   constructor(settings: HubSettings) {
@@ -163,7 +163,7 @@ export function hubSettings(environment: Environment): HubSettings {
     clientId: read("CLIENT_ID"),
     callback: read("OAUTH_CALLBACK_URL"),
     login: `${read("HOST")}${read("BASE_URL")}hub/api/oauth2/authorize`,
-    // JupyterHub 2 uses the second variable.
+    // JupyterHub 2 sets JUPYTERHUB_OAUTH_SCOPES instead.
     scopes: JSON.parse(
       environment["JUPYTERHUB_OAUTH_ACCESS_SCOPES"] ?? read("OAUTH_SCOPES"),
     ) as readonly string[],

@@ -18,7 +18,7 @@ export async function joinHub(
   settings: HubSettings,
 ): Promise<void> {
   const hub = new Hub(settings);
-  // The Hub logs a warning unless its servers report its own version.
+  // The Hub logs a warning unless a server reports the same version as the Hub, so echo the Hub's version.
   const version = await reachHub(hub, app.log);
   app.addHook("onRequest", async (_, reply) => void reply.header("x-jupyterhub-version", version));
   admitHubUsers(app, hub, settings);
@@ -35,8 +35,8 @@ export const withoutPrefix =
 const retryMs = 15_000;
 
 /**
- * Periodically reports the latest kernel activity to the Hub. Its proxy sees HTTP traffic, but not kernels that keep
- * computing while no page is open.
+ * Periodically reports the latest kernel activity to the Hub. The Hub's proxy only sees HTTP traffic, so a kernel that
+ * keeps computing while no page is open would otherwise look idle.
  */
 function reportActivity(app: FastifyInstance, hub: Hub, registry: KernelRegistry, intervalMs: number): void {
   let lastReported = new Date();

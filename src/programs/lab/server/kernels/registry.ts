@@ -143,7 +143,7 @@ export class SpareKernel {
     this.#start = start;
   }
 
-  /** The content of the kernel_info_reply. Starts the spare. */
+  /** Returns the content of the `kernel_info_reply`. The first call starts a spare kernel to obtain it. */
   async info(): Promise<JsonObject> {
     this.#info ??= this.prepare().then(async (kernel) => kernel.kernelInfo());
     try {

@@ -152,7 +152,7 @@ export class SharedKernel {
     for (const [channel, message] of this.#queuedRequests.splice(0)) kernel.send(channel, message);
   }
 
-  /** Only requests that name their cell in `metadata.cellId` are recorded. */
+  /** Records input replies, and starts a recording for each execute request that names its cell in `metadata.cellId`. */
   #record({ header, metadata, content }: Message): void {
     const { cellId } = metadata;
     if (header.msg_type === "input_reply") this.executions.answer({ date: header.date, content });

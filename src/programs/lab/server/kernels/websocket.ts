@@ -117,8 +117,8 @@ function validateMessage(channel: string | undefined, message: Partial<Message>)
 const toBuffer = (bytes: Uint8Array): Buffer => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 
 /**
- * The compact protocol's layout: the number of offsets, the offsets (64-bit little-endian, the last marks the end), the
- * parts.
+ * Builds a frame of the compact protocol: the number of offsets, then the offsets, then the parts. Numbers are 64-bit
+ * little-endian, and the last offset marks the end of the frame.
  */
 function withOffsets(parts: readonly Buffer[]): Buffer {
   const table = Buffer.alloc(8 * (parts.length + 2));

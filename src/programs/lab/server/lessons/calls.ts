@@ -161,7 +161,10 @@ function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "rec
   };
 }
 
-/** Reads the review history. An unreadable file is renamed, which only resets the intervals: answers are in the lessons. */
+/**
+ * Reads the review history. An unreadable file is renamed and treated as empty. That only resets the review intervals,
+ * because the answers themselves are stored in the working copies.
+ */
 async function readHistory(file: string): Promise<ReviewHistory> {
   if (!existsSync(file)) return emptyHistory;
   const history = await readText(file).then(parseHistory, (error: unknown) =>

@@ -75,7 +75,7 @@ export function addContentsRoutes(
     async ({ params, body }) => {
       const lesson = await lessonAt(params["*"]);
       if (body?.type !== "notebook") throw new HttpError(400, "Only notebooks can be saved here.");
-      // Jupyter clients detect conflicts by modification time. An open lab page sees this as another tab's save.
+      // Jupyter clients send no revision (they compare modification times). An open lab page sees this as another tab's save.
       const { revision = null, undecided } = (await copies.open(lesson)) ?? {};
       const { kind } = await copies.save(
         lesson,

@@ -29,7 +29,7 @@ import { readForPage, fileStamp } from "./catalogue.ts";
 import type { CopiesOnDisk } from "../work-folder.ts";
 
 const extension = ".ipynb";
-/** The maximum numbers of recent notebooks on the start page and of path completions. */
+/** How many recent notebooks the start page lists, and how many completions of a path are offered. */
 const [maxRecent, maxCompletions] = [12, 200];
 
 /**
@@ -152,7 +152,11 @@ export class OwnNotebooks {
 const slugOf = (path: string): string =>
   `~${textDigest(path).slice(0, 10)}-${basename(path, extension).slice(0, 40).toWellFormed()}`;
 
-/** The client only lets users delete cells with a learner's id, so every cell of their own notebook is given one. */
+/**
+ * The id under which the client sees a cell. The client only allows a cell to be deleted if its id has `learnerPrefix`,
+ * which marks cells that the learner added. All cells of the user's own notebook should be deletable, so any id without
+ * the prefix is mapped to one with it.
+ */
 const pageId = (id: string): string => (isLearnersId(id) ? id : learnerPrefix + textDigest(id).slice(0, 16));
 
 function withPageCells(notebook: Notebook, cells: readonly LessonCell[]): Notebook {

@@ -38,7 +38,7 @@ export class BrowserKernel implements Kernel {
   #worker: PageWorker | null = null;
   /** The cells that have run without an error, oldest first. */
   #history: readonly HistoryEntry[] = [];
-  /** The execution of each run id. Entries are kept, because a timer may print after its cell has finished. */
+  /** The execution's request id for each run id. Entries are never removed, since a timer may print after its cell ends. */
   readonly #executionOf = new Map<number, string>();
   #queue: readonly Run[] = [];
   #current: Run | null = null;

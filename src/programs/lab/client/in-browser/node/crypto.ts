@@ -44,7 +44,7 @@ export function createHmac(algorithm: string, key: Uint8Array): Hash {
   return hashOf(hmac.create(sha256, key));
 }
 
-/** `crypto.randomUUID` is only available in secure contexts. */
+/** Generates a version 4 UUID. The browser's `crypto.randomUUID` is only available in secure contexts. */
 export function randomUUID(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   bytes[6] = (bytes[6]! & 0x0f) | 0x40;

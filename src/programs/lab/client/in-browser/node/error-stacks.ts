@@ -15,7 +15,7 @@ function convertStack(this: Error): Error {
     // Safari gives no location for evaluated code, which includes all cells.
     return (name && position ? `${name} (${position})` : name || position) || [];
   });
-  // The kernel's hook maps frames to the source of cells. Where it is not installed, frames would mean nothing.
+  // The kernel's hook maps frames to the cells' source. Without the hook they would be meaningless, so they are omitted.
   const stack: unknown =
     Error.prepareStackTrace?.(this, sites as never) ?? Error.prototype.toString.call(this);
   Reflect.defineProperty(this, "stack", { value: stack, configurable: true, writable: true });

@@ -41,7 +41,10 @@ export function cellFiles({ code, earlier, solutions = new Map() }: CodeInProgre
   };
 }
 
-/** A variable is declared instead of imported, so that it is assignable. Any cell may change it, so it is not narrowed. */
+/**
+ * The statement that brings an earlier cell's name into scope. A variable is declared instead of imported, because
+ * imports cannot be assigned to. It gets its declared type, without narrowing, since any cell may have changed it.
+ */
 const declaration = (
   name: string,
   { kind, file }: { readonly kind: NameKind; readonly file: string },

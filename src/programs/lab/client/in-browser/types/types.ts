@@ -130,7 +130,7 @@ function callAround({ service }: Compiler, at: number): string | undefined {
 const inMarkdown = (declaration: string, documentation: ts.SymbolDisplayPart[] | undefined): string =>
   `\`\`\`typescript\n${declaration}\n\`\`\`\n\n${ts.displayPartsToString(documentation)}`.trim();
 
-/** Removes the signs that names from other cells are imports for the compiler. */
+/** The compiler sees names from other cells as imports. This removes the resulting `(alias)` and `import` from its text. */
 const withoutAlias = (text: string): string =>
   text.replaceAll("(alias) ", "").replaceAll(/\nimport [\p{ID_Continue}$]+$/gu, "");
 

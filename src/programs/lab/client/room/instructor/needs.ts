@@ -2,13 +2,14 @@
 import type { Need, ParticipantSummary } from "../../../host/room.ts";
 
 /**
- * Larger groups with the same problem share one line, since the cause is probably the network or a common
- * misconception.
+ * If more than this many participants have the same problem, they are listed on one line, since the cause is probably the
+ * network or a common misconception.
  */
 const maxUngrouped = 2;
 
 /**
- * Sorts participants who may be stuck by urgency (raised hands first), then by waiting time, and separates out groups.
+ * Sorts the participants who may be stuck by urgency (raised hands first), then by waiting time. Those who share a
+ * problem with many others are returned in `groups`, and the rest in `alone`.
  */
 export function groupedNeeds(participants: readonly Pick<ParticipantSummary, "id" | "name" | "need">[]) {
   const all = participants

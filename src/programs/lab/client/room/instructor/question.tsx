@@ -7,8 +7,8 @@ import { Button } from "../../ui/controls.tsx";
 import { MoveButton, move } from "./moves.tsx";
 
 /**
- * Controls the current poll. Results of a multiple-choice question appear only once it is closed, so that all commit
- * first.
+ * Controls the current poll. The results of a multiple-choice question appear only once it is closed, so that everybody
+ * answers before seeing how others voted.
  */
 export function QuestionPanel({ view }: InstructorProps) {
   const { question, plan, present } = view;
@@ -76,8 +76,8 @@ const CloseOrReopen = () => (
 );
 
 /**
- * Lets the instructor moderate free-text answers. Those that arrive after publication stay hidden until they are
- * ticked.
+ * Lets the instructor choose which free-text answers the participants see. Once some answers have been shown, any that
+ * arrive later stay hidden until the instructor ticks them.
  */
 function FreeAnswers({ question }: AnswersProps) {
   const { isOpen, choices, shownAnswers } = question;

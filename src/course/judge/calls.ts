@@ -42,7 +42,7 @@ function ask(subject: Subject, question: Question): Json {
   }
 }
 
-/** Replaces the name of the function in a message of subject.ts with the whole call. */
+/** A fault from subject.ts names only the function. This replaces that name with the whole call, including its arguments. */
 export function withArguments(fault: Misbehaviour, { call, args }: Question): Misbehaviour {
   const sentence = fault.message.replace(
     /^\S+(?= (?:throws:|returns|modifies|answers) )|(?<=^The result of )\S+/,

@@ -1,27 +1,27 @@
 import type { AnyExercise } from "./exercise.ts";
 
-/** What people are told of an exercise before they begin it, and where its judge is. */
+/** The description of an exercise that learners see before they begin it, and how to load its judge. */
 export interface CatalogueEntry {
   readonly slug: string;
   readonly title: string;
-  /** The notebook that leads up to it, without its folder and ending. */
+  /** The notebook that leads up to the exercise, without its folder and file extension. */
   readonly lesson: string;
   /** What the learner writes, in half a sentence. */
   readonly task: string;
   /** How long it takes somebody who has just read the lesson. */
   readonly minutes: number;
-  /** Exercises whose ideas it builds on, directly. */
+  /** The slugs of the exercise's direct prerequisites. */
   readonly after: readonly string[];
-  /** Its cases, planted bugs and right variants. Only `loadExercise` calls this. */
+  /** Imports the exercise's checks, planted bugs and correct variants. Only `loadExercise` calls this. */
   readonly load: () => Promise<{ readonly exercise: { readonly slug: string } }>;
-  /** Of an exercise that a course has added: what other processes need to add it, too. */
+  /** Present only if a course has added the exercise: the data that other processes need to add it to their catalogues too. */
   readonly packed?: PackedExercise;
 }
 
 /** An exercise that a course has added, as plain data for other threads and processes. */
 export interface PackedExercise {
   readonly slug: string;
-  /** Absolute: where its README, stub and visible test are. */
+  /** The absolute path of the folder with the exercise's README, stub and visible test. */
   readonly folder: string;
   /** `judge.ts` and what it imports, as one JavaScript module. */
   readonly script: string;
@@ -150,7 +150,7 @@ export function addToCatalogue(entry: CatalogueEntry): void {
   else entries[place] = entry;
 }
 
-/** @throws RangeError if there is none, with the names that there are. */
+/** @throws RangeError if there is no such exercise. The message lists the exercises that exist. */
 export function catalogued(slug: string): CatalogueEntry {
   const found = catalogue.find((entry) => entry.slug === slug);
   if (found !== undefined) return found;
@@ -171,7 +171,7 @@ export async function loadExercise(slug: string): Promise<AnyExercise> {
   return exercise as AnyExercise;
 }
 
-/** An exercise that `loadExercise` has loaded before, for code that cannot wait. */
+/** Returns an exercise that `loadExercise` has already loaded, for callers that must be synchronous. */
 export function loadedExercise(slug: string): AnyExercise {
   const exercise = loaded.get(slug);
   if (exercise !== undefined) return exercise;

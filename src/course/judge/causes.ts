@@ -8,7 +8,7 @@ import { inProcess, type Question } from "./subject.ts";
 import type { CaseResult } from "./verdict.ts";
 
 /**
- * Maps each failed check that is probably a consequence to the check that the student should fix first. That is so if
+ * Maps each failed check that is probably a consequence to the check that the student should fix first. A check counts as a consequence if
  *
  * - the solution behaves exactly like one planted bug, which is then the cause of everything;
  * - the check's smallest counterexample violates another rule first, or another rule keeps it from being tested;
@@ -32,7 +32,7 @@ export function causesOf(
     for (const [follower, its] of causes) if (its === name) causes.set(follower, cause);
     causes.set(name, cause);
   };
-  // Last to first, so that of two checks that precede each other, the earlier one is the cause.
+  // If two checks each appear to cause the other, iterating from last to first makes the earlier one the cause.
   for (const result of failed.toReversed()) {
     const other = failed.find((candidate) => precedes(candidate, result));
     if (other !== undefined) link(result.name, other.name);
@@ -58,7 +58,8 @@ export function matchingMistake<Module, Calls extends CallsOf<Calls>>(
   asked: readonly Asked[],
 ): string | null {
   if (asked.length === 0) return null;
-  // The question that tells one planted bug from the solution usually tells the others too, so it moves to the front.
+  // A question that distinguishes one planted bug from the solution usually distinguishes the other planted bugs from it too, so
+  // that question moves to the front.
   const questions = [...asked];
   const matching = mutants.filter(({ module }) => {
     const planted = inProcess(anyPort(port), module as object);
@@ -79,7 +80,7 @@ function isAlike(question: Question, a: Reply, b: Reply): boolean {
     : b.kind === "none" && a.fault.kind === b.fault.kind;
 }
 
-/** Ignores writes of the unchanged state, which no other node can observe. */
+/** Removes from an answer the effects that persist an unchanged state, because no other node can observe them. */
 function withoutRedundantWrites({ args: [state] }: Question, answer: Json): Json {
   if (typeof answer !== "object" || answer === null || !("effects" in answer)) return answer;
   const { effects } = answer;

@@ -60,7 +60,10 @@ export function checksOf(cases: readonly CourseCase<Functions>[], reference: Fun
 /** By function, the types of its results other than null. Functions that return state are absent. */
 type ResultTypes = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** Uses the student's own random numbers, so that the reference gets the same questions. */
+/**
+ * Learns the result types by running the checks against the reference. The checks draw the same random numbers as for the
+ * student, so that the reference is asked the same questions.
+ */
 function resultTypes(
   cases: readonly CourseCase<Functions>[],
   reference: Functions,
@@ -84,8 +87,9 @@ function resultTypes(
 }
 
 /**
- * The functions whose whole result is later passed as an argument. For an object, once is proof. A number or a string can equal
- * an argument by chance, so there it has to happen for most results.
+ * Finds the functions that return state, which are those whose whole result is later passed as an argument. For an object, one
+ * such call proves it. A number or a string can equal an argument by chance, so then most of the function's results must be
+ * passed on.
  */
 function returningState(calls: readonly Call[]): ReadonlySet<string> {
   const laterArgs = new Set<unknown>();
@@ -120,7 +124,7 @@ interface LoggedCall extends Call {
   readonly needs: ReadonlySet<LoggedCall>;
 }
 
-/** Up to this many calls are all printed. */
+/** If a check made no more than this many calls, all of them are printed. */
 const maxCalls = 12;
 /** If the last call depends on more than this many, it is printed alone, with its arguments written out. */
 const maxDependencies = 40;
@@ -131,7 +135,7 @@ const maxDependencies = 40;
  */
 class CallLog {
   readonly calls: LoggedCall[] = [];
-  /** For each object that the check was given, the one of which it is a copy, and the call that returned it. */
+  /** Maps each copy that was handed to the check to the original object, and to the call that returned the original. */
   readonly #origins = new WeakMap<object, { readonly original: object; readonly call: LoggedCall }>();
 
   recording(module: Functions): Functions {

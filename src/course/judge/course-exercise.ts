@@ -145,7 +145,7 @@ function complaintAbout(exercise: AnyExercise, module: object): string {
   return "";
 }
 
-/** Quotes a wrong answer that no check rejected, or else says that no call exposed the bug. */
+/** Explains why a planted bug passed: quotes a wrong answer that no check rejected, or else says that no call exposed the bug. */
 function whyMissed(asked: readonly Question[], wrong: Subject, right: Subject): string {
   // Stops at the first difference, after which the arguments may hold state that the reference cannot read.
   for (const question of asked) {

@@ -11,7 +11,10 @@ import { portOfFunctions, type CallsOf, type Port, type AnyPort } from "./port.t
 export interface Exercise<Module = never, Calls extends CallsOf<Calls> = never> {
   readonly slug: string;
   readonly port: Port<Module, Calls>;
-  /** The port is only a list of functions. Otherwise, the sandbox loads it from the exercise's `port.ts`. */
+  /**
+   * Set if the port merely calls the exported functions by name. Otherwise, the sandbox loads the port from the exercise's
+   * `port.ts`.
+   */
   readonly hasPlainPort?: true;
   readonly answers: AnswersOf<Calls>;
   readonly cases: readonly Case<Calls>[];
@@ -19,15 +22,19 @@ export interface Exercise<Module = never, Calls extends CallsOf<Calls> = never> 
   readonly mutants: readonly NamedSolution<Module>[];
   /** Unusual but correct solutions, which must get all points. The package keeps its own in test/course/judge/right. */
   readonly variants?: readonly NamedSolution<Module>[];
-  /** How the printed calls spell a question that is not simply a call of an export. */
+  /** How to write a question as source code in the feedback, if the question is not simply a call of an export. */
   readonly sources?: CallSources<Calls>;
-  /** Completes "a run in which": "two different values are chosen". Needed if a check tests an invariant. */
-  readonly harm?: string;
-  /** By name, the small functions of lessons that `check(slug, { name })` takes besides the exports. */
-  readonly lessonFunctions?: Readonly<Record<string, LessonFunction<Module>>>;
   /**
-   * Further exports of the solution file that lessons use. They are taken from here when a course hides that file.
+   * The safety violation that an unsafe solution causes, as a clause such as "two different values are chosen". The feedback
+   * prints it after "a run in which". Required if a check tests an invariant.
    */
+  readonly harm?: string;
+  /**
+   * The small functions that learners write in lessons, by name. `check(slug, { name })` accepts them as well as the exercise's
+   * own exports.
+   */
+  readonly lessonFunctions?: Readonly<Record<string, LessonFunction<Module>>>;
+  /** Further exports of the solution file that lessons use. When a course hides that file, the lessons get them from here. */
   readonly lessonExports?: object;
 }
 
@@ -47,13 +54,16 @@ export function exerciseOfFunctions<Module extends CallsOf<Module>>(
   return { slug, port, hasPlainPort: true, ...rest };
 }
 
-/** An exercise whose questions a port translates. Its slug and its types come from the port. */
+/**
+ * An exercise with a custom port, which turns the judge's questions into calls of the solution. The slug and the types come from
+ * the port.
+ */
 export const exerciseWithPort = <Module, Calls extends CallsOf<Calls>>(
   port: Port<Module, Calls>,
   rest: NoInfer<Definition<Module, Calls>>,
 ): Exercise<Module, Calls> => ({ slug: port.file.replace(/\.ts$/, ""), port, ...rest });
 
-/** How a small function of a lesson becomes a part of what an exercise asks for. */
+/** Adapts a small function that a learner writes in a lesson, so that the exercise's checks can judge it. */
 export interface LessonFunction<Module> {
   /** @param rest the reference, which supplies everything else. */
   readonly build: (own: never, rest: Module) => Partial<Module>;
@@ -65,12 +75,14 @@ export interface LessonFunction<Module> {
   readonly without?: readonly string[];
 }
 
-/** A function of a lesson that the exercise exports under another name. */
+/** Adapts a lesson's function that differs from an export of the exercise only in its name. */
 export const exportedAs = <Module>(name: keyof Module & string): LessonFunction<Module> => ({
   build: (own: unknown) => ({ [name]: own }) as Partial<Module>,
 });
 
-/** Lets a learner supply any single function of a role. */
+/**
+ * Lets a learner supply any single function of a role, such as the acceptor. The reference supplies the role's other functions.
+ */
 export function functionsOfRole<Module extends CallsOf<Module>>(
   exported: keyof Module & string,
   names: readonly string[],
@@ -148,20 +160,23 @@ export interface Case<Calls> {
    * consequence of that one.
    */
   readonly isRun?: true;
-  /** Returns what is wrong, or null. It does not catch {@link Misbehaviour}. */
+  /** Returns what is wrong, or null. It must let {@link Misbehaviour} propagate to the judge. */
   readonly run: Run<Calls>;
 }
 
-/** @param random for the exercises of a course. The package's own checks do not draw from it, so that no score depends on the seed. */
+/**
+ * @param random is only for a course's own exercises. The package's checks do not draw from it, so that their scores do not
+ * depend on the seed.
+ */
 export type Run<Calls> = (module: Calls, random: Random, judging: Judging) => Problem;
 
 /** What all checks share while one solution is being judged. */
 export interface Judging {
-  /** Chooses the labels in the questions, and nothing else. */
+  /** Chooses only the labels in the questions, that is, the concrete names and numbers. */
   readonly seed: number;
   /** Chooses the generated inputs and the seeds of simulations. It is 0 for every student. */
   readonly corpus: number;
-  /** Nobody will read the findings. */
+  /** Whether only the score is needed, so that a check may skip the work of explaining a failure. */
   readonly isScoreOnly: boolean;
   /** Whether the solution has already failed a check. */
   readonly isSuspect: () => boolean;
@@ -170,7 +185,7 @@ export interface Judging {
   readonly randomFor: (name: string) => Random;
 }
 
-/** What is wrong: a sentence, or a finding if there is more to say. Null if nothing is. */
+/** What a check found wrong: a sentence, or a finding if there is more to say. Null if the check passed. */
 export type Problem = string | Finding | null;
 
 export const asFinding = (problem: Problem): Finding | null =>
@@ -185,9 +200,16 @@ export interface Finding {
   readonly counterexample?: FailingRun;
   /** The lines of a program that reproduces the failure when pasted at the end of the solution. */
   readonly calls?: readonly string[];
-  /** `nothing` marks a remark. `half` marks a violated safety invariant, whose run is in `counterexample` or `calls`. */
+  /**
+   * The effect on the score, if it is not simply the loss of the check's points. `nothing` marks a remark, with which the check
+   * still passes. `half` marks a violated safety invariant, which also caps the total at half of the points; the violating run is
+   * in `counterexample` or `calls`.
+   */
   readonly costs?: "nothing" | "half";
-  /** For the judge's diagnosis only: the failed rule, and the first rule that its input violates. */
+  /**
+   * The rule that this finding is about, and the first rule that the same input violated. Used only to work out which failed
+   * checks share a cause.
+   */
   readonly rules?: { readonly violated: string; readonly first: string };
 }
 
@@ -205,12 +227,12 @@ export interface FailingRun {
   readonly property: string;
   readonly story: readonly string[];
   readonly trace: Trace;
-  /** What no node could see, such as that a value was chosen. */
+  /** Events that no single node could observe, such as a value becoming chosen. */
   readonly milestones?: readonly Milestone[];
   /** No run of the same model violates the property in fewer steps. */
   readonly isShortest?: boolean;
   /** The run continues beyond the steps that are listed. */
   readonly isBeginning?: true;
-  /** The data for the player. Only a local check adds it, not the grader. */
+  /** The data for the player, which animates the run. Only a local check adds it, not the grader. */
   readonly playback?: Playback;
 }

@@ -23,7 +23,10 @@ export interface Suite<Calls, Input, Labels> {
   readonly large?: readonly Input[];
   /** Makes the calls of one input, and tells `trial` what they show. */
   readonly play: (module: Calls, input: Input, trial: Trial, labels: Labels) => void;
-  /** By function, the rule that fails if the function throws or returns the wrong shape. */
+  /**
+   * For each function, the rule that counts as failed if the function throws or returns the wrong shape. A rule is a named
+   * requirement that `play` reports to the trial, and each check of an exercise asks about one rule.
+   */
   readonly faults: Readonly<Partial<Record<keyof Calls, string>>>;
 }
 
@@ -31,12 +34,18 @@ export interface Suite<Calls, Input, Labels> {
 interface Survey {
   /** The rules that at least one input put to the test. */
   readonly checked: ReadonlySet<string>;
-  /** By rule, the index of the first input that violates it, and of the first that shows harm. */
+  /**
+   * For each rule, the index of the first input that violates it. `broken` holds ordinary violations, and `unsafe` those of a
+   * safety invariant.
+   */
   readonly broken: ReadonlyMap<string, number>;
   readonly unsafe: ReadonlyMap<string, number>;
-  /** By rule, the first input on which one of its functions gave no valid answer. */
+  /** For each rule, the index of the first input on which a function that `faults` assigns to the rule gave no valid answer. */
   readonly faulty: ReadonlyMap<string, number>;
-  /** The first input that ended in such a fault, if most of them did: then the other rules were hardly tested. */
+  /**
+   * If most inputs ended without a valid answer, the index of the first such input, and otherwise null. In that case, the other
+   * rules were hardly tested.
+   */
   readonly blocked: number | null;
 }
 
@@ -161,7 +170,7 @@ class Player<Calls extends object, Input, Labels> {
         smallest = input;
         return false;
       } catch (error) {
-        // fast-check would take it for a failing input.
+        // Rethrown below, because fast-check would mistake an exception for a failing input.
         interruption = error;
         return true;
       }
@@ -185,7 +194,9 @@ function firsts(): { readonly map: Map<string, number>; add(rule: string, index:
   return { map, add: (rule, index) => void (map.has(rule) || map.set(rule, index)) };
 }
 
-/** A check in several parts. It reports a finding that shows harm if there is one, and otherwise the first. */
+/**
+ * Combines several parts into one check. It reports a safety violation if any part finds one, and otherwise the first problem.
+ */
 export const allOf =
   <Calls>(...parts: readonly Run<Calls>[]): Run<Calls> =>
   (module, random, judging) => {
@@ -206,7 +217,10 @@ export const allOf =
     return first;
   };
 
-/** Runs an expensive search for harm only if an earlier check has failed: a solution that keeps the contract is safe by proof. */
+/**
+ * Runs an expensive search for a safety violation only if an earlier check has failed, because a solution that keeps the contract
+ * is provably safe.
+ */
 export const ifSuspect =
   <Calls>(search: Run<Calls>): Run<Calls> =>
   (module, random, judging) =>

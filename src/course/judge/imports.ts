@@ -6,13 +6,16 @@ export type Allowed = Readonly<Record<string, readonly string[]>>;
 
 const coreModule = "paxoslab/core";
 
-/** All of `paxoslab/core` except what solves the exercise, and the few helpers of a protocol that it needs. */
+/**
+ * Allows all of `paxoslab/core` except the names that would solve the exercise, plus the few protocol helpers that the exercise
+ * needs.
+ */
 export function allowedImports({ solvedBy = [], provides }: Pick<AnyPort, "solvedBy" | "provides">): Allowed {
   const names = Object.keys(core).filter((name) => !solvedBy.includes(name));
   return { [coreModule]: names, ...provides };
 }
 
-/** The rule as one sentence, for the exercise's README and for the error about a forbidden import. */
+/** States the allowed imports in one sentence, for the exercise's README and for the error about a forbidden import. */
 export function importRule({ solvedBy = [], provides }: Pick<AnyPort, "solvedBy" | "provides">): string {
   const helpers = Object.entries(provides).map(([module, names]) => `${listed(names)} of \`${module}\``);
   const except = solvedBy.length === 0 ? "" : ` except ${listed(solvedBy)}`;

@@ -35,9 +35,12 @@ export interface JudgeOptions {
   readonly until?: "first failure" | "end";
   /** Skips shrinking and diagnosis, which change the feedback but not the score. */
   readonly isScoreOnly?: boolean;
-  /** Selects other generated inputs than those that students get, to search at length. Default: 0. */
+  /** Selects a different set of generated inputs from the one that students get, for longer searches. Default: 0. */
   readonly corpus?: number;
-  /** The solution is already known to break the contract, so the searches for harm run even if no check has failed yet. */
+  /**
+   * Set if the solution is already known to break the contract. The searches for safety violations then run even if no check has
+   * failed yet.
+   */
   readonly isSuspect?: boolean;
   /** The variables in which the solution might keep state between calls. */
   readonly outside?: readonly string[];
@@ -100,7 +103,7 @@ const notRun: Outcome = { kind: "not run", because: disqualifiedReason };
 const showsHarm = ({ outcome }: CaseResult): boolean =>
   outcome.kind === "failed" && isUnsafe(outcome.finding);
 
-/** A check that follows from another one points to that one's hint. */
+/** If a check failed as a consequence of another one, records that cause and gives the check the cause's hint. */
 function withCause(
   one: CaseResult,
   causes: ReadonlyMap<string, string>,
@@ -170,7 +173,7 @@ function mutated({ question, fault }: NonNullable<Memo["mutation"]>, transcript:
   return { kind: "misbehaved", fault: { kind, sentence: message, calls: transcript.lines() } };
 }
 
-/** Modifying an argument in place costs the points of one check. */
+/** Explains why arguments must not be modified in place. That mistake costs the points of only one check. */
 const whyNotInPlace =
   "The caller may still need the old state, for example as the copy on disk or in a recorded run. The other checks are judged as if modifying it were allowed.";
 

@@ -37,7 +37,7 @@ export function ballotFamilies(random: Random): readonly (readonly Ballot[])[] {
       [10, 2],
       [100, 1],
     ],
-    // A round and a node packed into one number overflow.
+    // These defeat packing the round and the node into one number, because one of the two overflows.
     [
       [1, 99],
       [1, 226],

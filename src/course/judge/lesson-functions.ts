@@ -11,7 +11,7 @@ import { callsHtml, type DrawRun } from "./verdict-html.ts";
 /** Functions that a learner has written in a lesson, by their names. */
 export type OwnFunctions = Readonly<Record<string, (...args: never[]) => unknown>>;
 
-/** The judge's verdict on such functions. */
+/** The judge's verdict on a learner's {@link OwnFunctions}. */
 export interface FunctionVerdict {
   readonly exercise: string;
   readonly functions: readonly string[];
@@ -164,7 +164,9 @@ function withLessonNames(result: CaseResult, renamed: ReadonlyMap<string, string
   return { ...result, outcome: { ...outcome, finding: { ...finding, sentence } } };
 }
 
-/** A longer sentence is omitted if a run shows the same mistake. */
+/**
+ * If the description of a mistake is longer than this and a later check has a failing run to show, the check's `why` replaces it.
+ */
 const maxSentenceLength = 160;
 
 /** The name of the first failed check, and its explanation. */
@@ -199,7 +201,10 @@ export function functionsText(verdict: FunctionVerdict): string {
   ].join("\n");
 }
 
-/** A verdict on functions as HTML. It has no style sheet, so the lab renders it inline and not in a frame, where the link would fail. */
+/**
+ * A verdict on functions as HTML. It deliberately has no style sheet, so that the lab renders it inline. With one, the lab would
+ * put it in a frame, where the link to the exercise would not work.
+ */
 export function functionsHtml(verdict: FunctionVerdict, draw: DrawRun): string {
   const { exercise, holds, isRight } = verdict;
   const run = runIn(verdict);

@@ -27,7 +27,9 @@ export function literal(data: unknown, nameOf: NameOf = () => undefined): string
   return `Object.assign(${empty}, ${object})`;
 }
 
-/** A key such as "007" needs its quotes, because the number would stand for another key. */
+/**
+ * Whether a key can be written as a number. A key such as "007" cannot, because without its quotes it would be a different key.
+ */
 const isIndex = (key: string): boolean => /^(?:0|[1-9]\d{0,14})$/.test(key);
 
 export const isIdentifier = (name: string): boolean => /^[A-Za-z_$][\w$]*$/.test(name);

@@ -42,12 +42,12 @@ export function modelCheck<V extends ProtocolTypes>(
 }
 
 /**
- * A valid answer can still make no sense, such as a message to a node that does not exist. If the solution does not treat all
- * acceptors alike, the search runs again without symmetry reduction.
+ * Runs the model checker. Returns a StepFault if the protocol cannot process a well-formed answer, such as a message to a node
+ * that does not exist. If the solution does not treat all acceptors alike, the search runs again without symmetry reduction.
  */
 function explored<V extends ProtocolTypes>(model: Model<V>): Report<V> | StepFault {
   try {
-    // A sandboxed solution has time limits, which need a clock.
+    // The checker must not watch for uses of the clock, because the sandbox reads it to enforce the solution's time limits.
     return explore(model, { states: maxStates, surroundings: "not watched" });
   } catch (error) {
     if (error instanceof SymmetryError) return explored(withoutSymmetry(model));

@@ -69,7 +69,7 @@ export class NotPlainData extends Error {
  * A copy of the value as plain data. Fields that are undefined are omitted, as in JSON. Each property is read exactly once, so a
  * getter or a proxy cannot show the judge two different values.
  *
- * @throws NotPlainData whose message completes "The result …".
+ * @throws NotPlainData with a message such as "is undefined", which callers print after "The result".
  */
 export function plainData(value: unknown, classes: OwnClasses = new OwnClasses(true)): Json {
   if (value === undefined) throw new NotPlainData("is undefined");
@@ -183,7 +183,7 @@ export function kindOf(data: unknown): string | null {
 
 /** Options of {@link revived}. */
 export interface Revival {
-  /** Without them, an instance of the solution's own class becomes a plain object. */
+  /** The solution's own classes. If they are not given, their instances become plain objects. */
   readonly classes?: OwnClasses;
   readonly isFrozen?: boolean;
   /** Called with each `Map` and `Set`, since those cannot be frozen. */
@@ -226,7 +226,7 @@ function withFields(data: Encoded, options: Revival): object {
   return made;
 }
 
-/** An instance of a class that has no fields yet. A `Map` or `Set` already has its items. */
+/** Creates an instance of the named class, without any fields yet. A `Map` or `Set` is created with its items. */
 function emptyOf(name: string, items: readonly Json[] | undefined, options: Revival): object {
   if (name === "Array") return [];
   const known: Readonly<Record<string, object | null>> = {

@@ -2,8 +2,8 @@ import { asFinding, isUnsafe, type Finding, type Run } from "./exercise.ts";
 import { misbehaviourIn } from "./subject.ts";
 
 /**
- * Lets a quick search decide whether a solution is unsafe. If it is, the model checker looks for a counterexample too, because
- * that one opens in the player. The model checker changes the feedback, and never the score.
+ * Lets the quick `search` decide whether a solution is unsafe. If it is, the model checker (`explore`) looks for a counterexample
+ * too, because its counterexamples can be opened in the player. The model checker changes only the feedback, never the score.
  */
 export const withPlayableRun =
   <Calls>(search: Run<Calls>, explore: (module: Calls) => Finding | null): Run<Calls> =>
@@ -14,7 +14,7 @@ export const withPlayableRun =
       const playable = explore(module);
       return playable !== null && isUnsafe(playable) ? playable : finding;
     } catch (error) {
-      // The harm is already shown, and a call that fails in the model must not hide it.
+      // The quick search has already found a violation, and a call that fails in the model must not hide it.
       if (misbehaviourIn(error)?.isDisqualifying === false) return finding;
       throw error;
     }

@@ -30,7 +30,7 @@ export interface Port<Module, Calls extends CallsOf<Calls>> {
   readonly provides: Readonly<Record<string, readonly string[]>>;
   /** The names of `paxoslab/core` that would solve the exercise, or a part of it. */
   readonly solvedBy?: readonly string[];
-  /** How messages refer to the argument in which the solution may keep state of its own design, such as "`state`". */
+  /** The words that the feedback uses for the argument in which the solution may keep its own state, such as "`state`". */
   readonly state?: string;
 }
 
@@ -46,7 +46,7 @@ interface PortOptions<Module, Calls extends CallsOf<Calls>> extends Partial<
 /**
  * A port whose questions are the exported functions themselves, since their arguments and results are plain data.
  *
- * @template Calls the questions, if some of them have other arguments than their function. `calls` says how those are asked.
+ * @template Calls the questions, if some take other arguments than the exported function. The option `calls` implements those.
  */
 export function portOfFunctions<Module extends CallsOf<Module>, Calls extends CallsOf<Calls> = Module>(
   file: string,

@@ -1,8 +1,9 @@
 /**
- * Checks that the exercises about quorums share.
+ * The checks shared by the exercises about quorums.
  *
- * A solution approves a quorum system when it returns its sizes, calls them safe, or finds no gap in its lists. If approved quorums
- * do not intersect as required, the judge completes them into a run of Paxos in which two values are chosen.
+ * A solution approves a quorum system by returning its sizes, by calling them safe, or by finding no gap in its lists. A gap is a
+ * choice of quorums that must intersect but do not. If approved quorums have a gap, the judge uses it to construct a run of Paxos
+ * in which two values are chosen.
  */
 import * as fc from "fast-check";
 import type { NodeSet, QuorumSystem } from "../../protocols/core/index.ts";
@@ -162,7 +163,7 @@ export function checkGap(
   }));
 }
 
-/** Large quorums have few gaps, so that a search has to find the only one. */
+/** Includes lists of large quorums. Those are rarely disjoint, so the solution may have to find the only disjoint pair. */
 const lists = fc.oneof(quorumLists(1, 3), quorumLists(2, 4), quorumLists(3, 7));
 
 /** The suite for a function that searches two lists for a disjoint pair. Its rules are `gap` and `no gap`. */
@@ -210,7 +211,10 @@ export const noQuorum: Finding = {
   sentence: "Even all acceptors together are not a quorum, so no value can be chosen.",
 };
 
-/** Intersecting quorums are safe by the proof of Flexible Paxos, so the model checker runs only to show what disjoint ones lead to. */
+/**
+ * Checks Paxos with these quorums. Flexible Paxos proves that intersecting quorums are safe, so the model checker runs only if
+ * two quorums are disjoint, to produce a counterexample.
+ */
 export function paxosWith(quorums: QuorumSystem): Finding | null {
   const { acceptors } = quorums;
   if (!quorums.isPhase1Quorum(acceptors) || !quorums.isPhase2Quorum(acceptors)) return noQuorum;

@@ -7,7 +7,10 @@ import { range, type ByPhase } from "./quorums.ts";
 import type { Trial } from "./trial.ts";
 
 export interface Labels {
-  /** Adds a multiple of 12 to a count of 1,000 or more, so that halves, thirds and quarters are rounded as before. */
+  /**
+   * Varies a count of 1,000 or more by an amount that the seed chooses. The amount is a multiple of 12, so that halves, thirds
+   * and quarters of the count are rounded in the same way for all seeds.
+   */
   readonly count: (count: number) => number;
   readonly node: (family: number, position: number) => NodeId;
   readonly quorums: (family: number, quorums: readonly NodeSet[]) => readonly NodeSet[];
@@ -15,7 +18,7 @@ export interface Labels {
 
 export function labels(random: Random): Labels {
   const shift = 12 * random.integer(1, 50);
-  // Family 0 leaves positions as they are. The others have six ids each, in ascending order.
+  // A family maps positions to node ids. Family 0 uses the position itself, and the others have six ids each, in ascending order.
   const families = [
     [],
     // As strings, "1" is a part of "10", which sorts before "2".
@@ -71,7 +74,8 @@ interface Sizing {
 }
 
 /**
- * A suite on quorum sizes: all of them for up to `exhaustive` acceptors, and those around the limit of safety for more.
+ * A suite on quorum sizes. It tries all sizes for up to `exhaustive` acceptors, and for larger clusters the sizes around the
+ * smallest safe one.
  *
  * @param play gets the size of phase 1, followed by one size for each of `kinds`.
  */
@@ -118,11 +122,17 @@ export function onSizes<Calls extends object>(
 export const quorumLists = (minSize: number, maxLength: number): fc.Arbitrary<readonly NodeSet[]> =>
   fc.array(fc.subarray([...nodes(6)], { minLength: minSize }), { minLength: 1, maxLength });
 
-/** A long list of quorums over six positions. Each lacks one node, except those at the given indexes, which lack the given nodes. */
+/**
+ * A long list of quorums over six positions, in which each quorum omits one node. `lacking` overrides that for some indexes of
+ * the list, with the nodes to omit there.
+ */
 export const nearlyFull = (lacking: Readonly<Record<number, NodeSet>>, length = 12): readonly NodeSet[] =>
   nodes(length).map((nth) => nodes(6).filter((node) => !(lacking[nth] ?? [nth % 6]).includes(node)));
 
-/** Nodes 0 and 1 block all of these quorums, but a greedy search starts with node 2, which is in most of them, and needs three. */
+/**
+ * Nodes 0 and 1 together block all of these quorums. A greedy search starts with node 2, which is in the most quorums, and ends
+ * up with three nodes.
+ */
 export const greedyTrap: readonly NodeSet[] = [
   [0, 2],
   [0, 2, 3],
@@ -141,18 +151,18 @@ export const triangle: readonly NodeSet[] = [
 
 /** Different quorums that a careless key, mask or comparison takes for the same one. */
 const confusable: readonly string[] = [
-  // Their digits, joined or as a part of a string.
+  // Confused if their digits are joined, or searched for as a substring.
   "1 2 | 12",
   "1 23 | 123",
   "1 2 34 | 12 34",
   "1 2 | 1 21",
   "1 2 | 11 21",
-  // Their sum, their size and ends, or a part of them.
+  // Confused if compared by sum, by size and first and last member, or by only some of the members.
   "0 3 | 1 2",
   "0 1 3 | 0 2 3",
   "0 1 | 0 1 2",
   "0 1 | 1",
-  // Their masks, in 32 or 64 bits or in a floating-point number.
+  // Confused if stored as bit masks, in 32 or 64 bits or in a floating-point number.
   "1 7 | 1 39",
   "1 31 | 1 63",
   "0 1 | 1 64",
@@ -162,7 +172,7 @@ const confusable: readonly string[] = [
 export interface Lookalikes {
   /** Two confusable quorums. */
   readonly pair: readonly NodeSet[];
-  /** Intersects only one of them. */
+  /** A set that intersects only one quorum of the pair. */
   readonly witness: NodeSet;
 }
 
@@ -180,7 +190,10 @@ export interface TwoLists extends ByPhase<readonly NodeSet[]> {
   readonly family: number;
 }
 
-/** The rows and columns of a grid. The row of the cell `hole` has an outsider in its place, and so misses exactly one column. */
+/**
+ * The rows (phase 1) and columns (phase 2) of a grid. In its row, the cell `hole` is replaced by a node outside the grid, so that
+ * this row is disjoint from exactly one column.
+ */
 function grid(height: number, width: number, hole: number | null): TwoLists {
   const cells = nodes(height * width);
   const row = (nth: number): NodeSet =>
@@ -208,7 +221,7 @@ export const twoListExamples: readonly TwoLists[] = [
   ...[1, 2].flatMap((ids) =>
     nodes(5).flatMap((one) => nodes(5).map((other) => ({ family: ids, phase1: [[one]], phase2: [[other]] }))),
   ),
-  // In long lists, the only disjoint pair is in a corner or in the middle.
+  // Long lists with at most one disjoint pair, which is in a corner or in the middle of the grid.
   ...[null, 0, 12, 71, 143, 155].map((hole) => grid(12, 13, hole)),
   ...[null, 79].flatMap((hole) => [grid(40, 2, hole), grid(2, 40, hole)]),
 ];

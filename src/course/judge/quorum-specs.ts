@@ -6,7 +6,7 @@ import { setText } from "./quorums.ts";
 
 export const nodesText = (nodes: readonly NodeId[]): string => setText(nodes.toSorted((a, b) => a - b));
 
-/** Completes "the members are". */
+/** Describes the members and their quorums, as in "{0, 1, 2}, with majority quorums". */
 export function membersText(spec: QuorumSpec): string {
   const members = nodesText(spec.acceptors);
   if (spec.kind === "majority") return `${members}, with majority quorums`;

@@ -23,7 +23,7 @@ export const sameMembers = (one: NodeSet, other: NodeSet): boolean =>
 export const subsets = (among: NodeSet): readonly NodeSet[] =>
   range(0, 2 ** among.length).map((mask) => among.filter((_, bit) => (mask >> bit) % 2 === 1));
 
-/** The first pair of a phase-1 and a phase-2 quorum that are disjoint. Planted bugs bring their own test. */
+/** The first pair of a phase-1 and a phase-2 quorum that are disjoint. Planted bugs pass a faulty test as `areDisjoint`. */
 export function firstDisjoint(
   phase1: readonly NodeSet[],
   phase2: readonly NodeSet[],

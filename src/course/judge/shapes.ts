@@ -32,7 +32,7 @@ const timerSpan: Shape<TimerSpan> = v.object({ min: whole, max: whole });
 /** The values that the judge proposes: strings, and null, which is a value like any other. */
 export const plan = v.nullable(v.string()) as Shape<string>;
 
-/** The value null. */
+/** Null as a proposed value, cast so that it can be used wherever a string can. */
 export const nothing = null as unknown as string;
 
 const setTimer = v.object({

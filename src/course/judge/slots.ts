@@ -15,7 +15,7 @@ import { ballotFamilies, valueLabels } from "./labels.ts";
 
 export interface SlotLabels {
   readonly ballots: readonly (readonly Ballot[])[];
-  /** Some differ in one field only. */
+  /** Sample commands, some of which differ in only one field. */
   readonly commands: readonly ClientCommand<string>[];
   readonly values: readonly Value<string>[];
 }
@@ -71,16 +71,20 @@ export const sparseOf = <T>(items: readonly (T | null)[], start = 0): SparseArra
     emptyArray,
   );
 
-/** A proposal that another acceptor holds in the same slot, and whichever of the two a majority has chosen. */
+/**
+ * `rival` is a competing proposal that another acceptor holds in the same slot. `chosen` is the one that a majority has accepted:
+ * either the rival, or the proposal that it competes with.
+ */
 export interface Rivalry {
   readonly rival: Proposal<string>;
   readonly chosen: Proposal<string>;
 }
 
 /**
- * The situations that expose a false report of `vote`. Acceptors outside the new leader's quorum can complete a majority for the
- * higher of two proposals, so a rival just below `vote` exposes a report that is missing or too low, and one just above it exposes a
- * report that is too high.
+ * The situations in which an acceptor breaks agreement by misreporting `vote`, its accepted proposal. In each, another acceptor
+ * holds a rival proposal, and the acceptors outside the new leader's quorum complete a majority for the higher of the two. A
+ * rival just below `vote` exposes a report that is missing or too low, and a rival just above it exposes a report that is too
+ * high.
  */
 export function rivalries(vote: Proposal<string> | null, reported: readonly Ballot[]): readonly Rivalry[] {
   const value = batchOf({ client: 7, sequence: 0, command: "rival" });

@@ -45,7 +45,7 @@ const disqualifying: readonly MisbehaviourKind[] = [
 
 export const isDisqualifying = (kind: MisbehaviourKind): boolean => disqualifying.includes(kind);
 
-/** Each of these may have cost a full timeout and a process. */
+/** Faults that are expensive to repeat, because each may take a full timeout and require a new process. */
 const costly: readonly MisbehaviourKind[] = ["takes too long", "is gone"];
 
 /** Thrown when the solution gives no valid answer. The message is addressed to the solution's author. */
@@ -83,8 +83,8 @@ export function misbehaviourIn(error: unknown): Misbehaviour | null {
 }
 
 /**
- * Runs a module in this process: for trusted modules, and for a learner's own module on the learner's machine. The part of the
- * sandbox that runs beside a submission uses it too; the judge does not trust that part.
+ * Runs a module in this process, which suits trusted modules and a learner's own module on the learner's machine. The sandbox
+ * also uses this function, inside the submission's process, but the judge does not trust anything that runs there.
  *
  * @throws Misbehaviour if the module does not export what it should.
  */
@@ -94,7 +94,8 @@ export function inProcess(port: AnyPort, module: object, classes: OwnClasses = n
   let isFirstCall = true;
   return {
     ask({ call, args, mayChange }: Question): Json {
-      // A class that is declared inside a role's factory is unknown until that factory has run.
+      // A class that is declared inside a role's factory is unknown until that factory has run, so run it first by calling
+      // `initial`.
       if (isFirstCall && "initial" in port.calls && call !== "initial")
         ignoringErrors(() => invoke(port, module, "initial", []));
       isFirstCall = false;
@@ -130,7 +131,10 @@ const itemsOf = (collection: Collection): readonly unknown[] =>
 const isSame = (items: readonly unknown[], others: readonly unknown[]): boolean =>
   items.length === others.length && items.every((item, nth) => Object.is(item, others[nth]));
 
-/** Reading the answer can run code of the module, for example a proxy trap. */
+/**
+ * Encodes an answer as plain data. This can throw anything, because reading the answer can run the module's code, such as a proxy
+ * trap.
+ */
 function plain(call: string, answer: unknown, classes: OwnClasses): Json {
   if (answer === undefined)
     throw new Misbehaviour(

@@ -25,7 +25,7 @@ export class Trial {
   readonly violations: Violation[] = [];
   /** The call that gave no valid answer, and so ended the trial. */
   fault: { readonly call: string; readonly error: Misbehaviour } | null = null;
-  /** Null in the many trials that nobody will read about. */
+  /** Null unless the trial is recorded for the feedback, which most trials are not. */
   readonly #transcript: Transcript | null;
   #lastCall = "";
 

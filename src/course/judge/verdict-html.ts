@@ -19,7 +19,7 @@ import {
 } from "./verdict.ts";
 import type { FailingRun } from "./exercise.ts";
 
-/** A verdict as HTML. With `details: "first"`, only the first mistake and the one that shows harm are expanded. */
+/** A verdict as HTML. With `details: "first"`, only the first mistake and the first safety violation are expanded. */
 export function verdictHtml(
   verdict: Verdict,
   { details = "all", draw = givenRun }: TextOptions & { readonly draw?: DrawRun } = {},

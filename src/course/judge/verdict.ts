@@ -18,8 +18,9 @@ export interface Verdict {
   /** Sentences about things that cost no points. Verdicts of earlier versions have none. */
   readonly remarks?: readonly string[];
   /**
-   * The safety violation that caps the score, completing "a run in which": "two different values are chosen". Null if the judge
-   * found none. Release 0.2.0 wrote "two plans can be chosen", not always with a run, and earlier verdicts lack the field.
+   * The safety violation that caps the score, as a clause such as "two different values are chosen", or null if the judge found
+   * none. Verdicts of release 0.2.0 say "two plans can be chosen" and may have no run to show, and earlier verdicts lack the
+   * field.
    */
   readonly harm?: string | null;
   /** For an unsafe solution: the points of the checks that it passes, before the cap. */
@@ -69,7 +70,10 @@ export const earnedPoints = ({ cases, disqualified }: Pick<Verdict, "cases" | "d
     : 0;
 
 export interface TextOptions {
-  /** `first` gives details only of the first mistake, and of the one that shows its harm or has a run. Default: `all`. */
+  /**
+   * With `first`, only two failed checks are shown in detail: the first one, and the first that shows a safety violation or,
+   * failing that, has a run. Default: `all`.
+   */
   readonly details?: "all" | "first";
 }
 

@@ -18,7 +18,10 @@ interface Duel extends Partial<DuelOptions> {
   readonly setting: Omit<Refusal, "attempt">;
 }
 
-/** Beyond this attempt an unbounded power of 2 overflows, which is the first check's business. */
+/**
+ * Duels never pass a higher attempt to the solution. An unbounded power of 2 overflows soon after it, and that mistake should
+ * cost only the check of the bounds.
+ */
 const maxAttempt = 1_000;
 
 /** The nearest valid range, so that a mistake in the bounds costs only the check of the bounds. */
@@ -36,11 +39,11 @@ function simulated({ backoff }: BackoffModule, { setting, ...options }: Duel) {
   return bmcDuel.run({ trace: "off", ...options, strategy });
 }
 
-/** Infinite if no value is chosen in time. */
+/** The time until a value is chosen, or Infinity if none is chosen within the duel's time limit. */
 const durationOf = (module: BackoffModule, duel: Duel): Duration =>
   simulated(module, duel).summary.timeToDecide ?? Infinity;
 
-/** The same for every student. */
+/** The seeds of the simulations, which are the same for every student. */
 const seeds = (count: number, { corpus }: Judging): readonly number[] =>
   nodes(count).map((nth) => 1_000 * corpus + nth + 1);
 
@@ -136,7 +139,8 @@ export function isQuick(kinds: Readonly<Record<string, Partial<DuelOptions>>>): 
         medians.set(key, durations[(duelsPerMedian - 1) / 2]!);
       }
       const limit = 2 * medians.get(key)!;
-      // A duel's clock starts with its first proposal, which comes within one phase.
+      // A duel's duration counts from its first proposal, which comes within one phase of the start, so simulate one phase
+      // longer.
       const slow = duels.filter(
         (duel) => durationOf(module, { ...duel, untilTime: limit + phaseDuration }) > limit,
       );

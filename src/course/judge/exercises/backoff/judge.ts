@@ -31,7 +31,7 @@ const attempts = [
   2_000,
 ];
 
-/** The position after the last of the settings is the one that the seed chooses. */
+/** An input refers to one of `settings` by index. The index one past the end refers to an extra setting that the seed chooses. */
 const ranges = generated<BackoffModule, { setting: number; attempt: number }, typeof settings>({
   labels(random) {
     const roundTrip = 20_000 * random.integer(2, 99);

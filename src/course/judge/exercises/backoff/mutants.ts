@@ -17,7 +17,7 @@ export const ceiling = ({ attempt, roundTrip, cap }: Refusal): Duration =>
 
 export const reference: BackoffModule = { backoff: (refusal) => ({ min: 0, max: ceiling(refusal) }) };
 
-/** Solutions by their names. Each has one function. */
+/** Turns named backoff functions into solutions. */
 export const rules = (
   named: Readonly<Record<string, BackoffModule["backoff"]>>,
 ): readonly NamedSolution<BackoffModule>[] =>

@@ -82,7 +82,7 @@ function play(module: BallotsCalls, { start, turns }: Duel, trial: Trial, label:
       sentence: `The ${ballotText(ballot)} is used twice: first by ${situation(...earlier!)}, and then by ${situation(self, seen)}.`,
       expected: "a ballot that has not been used before",
     }));
-    // The solution need not cope with a negative number in what it has seen.
+    // Stop after a reused ballot, and after a negative one, which the solution need not be able to handle as `seen`.
     if (!isFresh || ballot.round < 0 || ballot.node < 0) return;
     used.set(formatBallot(ballot), [self, seen]);
     known.set(self, highestBallot(seen, ballot));

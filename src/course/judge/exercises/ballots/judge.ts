@@ -13,7 +13,7 @@ export const exercise = exerciseWithPort(port, {
   harm: "two different values are chosen",
   answers: {
     compareBallots: picklist([-1, 0, 1]),
-    // Negative numbers pass, because the checks explain them better than a schema does.
+    // The schema allows negative numbers, because the checks give better feedback on them than a schema error would.
     nextBallot: object({ round: pipe(number(), integer()), node: pipe(number(), integer()) }),
     parseBallot: object({ round: unknown(), node: unknown() }),
     parseBallotRejects: boolean(),

@@ -1,6 +1,6 @@
 import type { Ballot, Random } from "../../../../protocols/core/index.ts";
 
-/** In an input, this number stands for one of three digits that the seed chooses. */
+/** In an input, this number is a placeholder for a three-digit number that the seed chooses. */
 export const seeded = 500;
 
 export type Label = (ballot: Ballot) => Ballot;

@@ -23,7 +23,7 @@ export const padded = ({ round, node }: Ballot, digits: number): string =>
 const asStrings = (a: Ballot, b: Ballot): number =>
   compareData(`${a.round}_${a.node}`, `${b.round}_${b.node}`);
 
-/** Combines round and node into one number. */
+/** Builds a solution that compares ballots by mapping each to a single number. */
 export const byOneNumber = (number: (ballot: Ballot) => number): Partial<BallotsModule> => ({
   compareBallots: (a, b) => number(a) - number(b),
 });

@@ -18,7 +18,8 @@ const examples: readonly (readonly Ballot[])[] = [
     // Packed into one number, these two are equal.
     [ballotOf(1, limit), ballotOf(2, 0)],
   ]),
-  // So are these, if their digits are joined, read as a decimal fraction, rounded, or cut to 32 bits.
+  // Each of these lists has ballots that look equal if their digits are joined, read as a decimal fraction, rounded, or cut to 32
+  // bits.
   [ballotOf(1, 11), ballotOf(11, 1)],
   [ballotOf(1, 1), ballotOf(1, 10)],
   [ballotOf(10 ** 15, 1), ballotOf(10 ** 15, 2), ballotOf(timestamp, 1)],

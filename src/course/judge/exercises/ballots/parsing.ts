@@ -19,9 +19,9 @@ const padded = [20, 400].flatMap((length) => [
   `1_${"7".padStart(length, "0")}`,
 ]);
 const incomplete = ["1_", "_2", "12", "", "_", "1_2_3", "1:2", "1-2", "1.2", "1 2", "1_2\n3", "1\n2_3"];
-/** `Number` reads all of these. */
+/** Strings that are not plain digits, but that `Number` converts without throwing. */
 const notDigits = ["1.5", "1.0", "1e3", "0x1", "0b1", "-0", " ", "Infinity", "NaN"];
-/** `/` and `:` are the neighbours of the digits in ASCII, and the last two are digits of other scripts. */
+/** Stray characters to insert. `/` and `:` are next to the digits in ASCII, and the last two are digits of other scripts. */
 const strays = ["x", " ", "\n", "_", "-", "+", ".", "/", ":", ",", "\r", "\t", "e", "n", "७", "７"];
 
 const digits = fc.stringMatching(/^0{0,3}[0-9]{1,9}$/);
@@ -57,7 +57,7 @@ export const parsing = generated<BallotsCalls, string, Label>({
     const ballot = match && { round: Number(match[1]), node: Number(match[2]) };
     if (ballot === null && trial.probe(() => module.parseBallotRejects(text))) return;
     const expected = ballot === null ? "a RangeError" : literal(ballot);
-    // The call may throw, and then the feedback has no other place for what was expected.
+    // If the call throws, this note is the only part of the feedback that says what was expected.
     trial.note(
       () => `This string is ${ballot === null ? "invalid, so the call must throw a RangeError" : "valid"}.`,
     );

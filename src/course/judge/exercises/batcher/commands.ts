@@ -5,17 +5,21 @@ import type { Batch, Command } from "../../../../protocols/leaderless-log/index.
 import { range } from "../../labels.ts";
 
 interface Family {
+  /** The id of the proposer (the "desk") that runs the solution. */
   readonly desk: number;
   readonly otherDesk: number;
   readonly clients: readonly number[];
-  /** By position of the client. */
+  /** The number of each client's first command, in the order of `clients`. */
   readonly firstNumbers: readonly number[];
   readonly start: Time;
 }
 
 export type Labels = readonly Family[];
 
-/** 0 is falsy, 9 and 999 sort after 10 and 1000 as text, and late times overflow 32 bits. */
+/**
+ * Families of ids and times that expose common slips: 0 is falsy, 9 and 999 sort after 10 and 1000 as text, and late times
+ * overflow 32 bits.
+ */
 export function labels(random: Random): Labels {
   const client = random.integer(2, 5);
   const start = 100 * random.integer(1, 8);
@@ -33,7 +37,9 @@ export function labels(random: Random): Labels {
   ];
 }
 
-/** A command of the client at this position, so long after the previous command. */
+/**
+ * The arrival of a command. `client` is a position in the family's clients, and `after` is the time since the previous command.
+ */
 export interface Arrival {
   readonly client: number;
   readonly after: number;
@@ -84,8 +90,8 @@ export type Outcome = (typeof outcomes)[number];
 export const losses: readonly Outcome[] = outcomes.slice(1);
 
 /**
- * The batch that is chosen in the slot of `mine`. A rival resembles `mine` as closely as the contract allows: it shares no command
- * with it, and if it is from the same desk, it dates from before a restart.
+ * The batch that is chosen in the slot for which `mine` was proposed. If `mine` loses, the winner resembles it as closely as the
+ * contract allows: the two share no command, and a winner from the same desk dates from before a restart.
  */
 export function chosenFor(mine: Batch, outcome: Outcome, { otherDesk, firstNumbers }: Family): Batch {
   const { desk, commands } = mine;

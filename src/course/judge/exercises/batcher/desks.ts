@@ -70,7 +70,7 @@ const examples: readonly Input[] = [
   { ...idle, queue: arrivals(0), delay: 5_000, idle: 5_000 },
 ];
 
-/** In long lists, every position counts. */
+/** Long lists, which catch solutions that look at only some of the items. */
 const large: readonly Input[] = [
   { ...idle, size: 70, queue: arrivals(...range(72)), delay: 500 },
   { ...idle, size: 12, queue: arrivals(...range(13).map(() => 0)), delay: 500 },
@@ -103,7 +103,10 @@ function deskOf(
   return { queue: waiting, underWay, now: clients.now + idle, size, delay, window };
 }
 
-/** The rule that this answer is about, and versions of the desk without that rule's feature. */
+/**
+ * Finds the rule that this answer tests, and simpler versions of the input in which that rule does not apply (see
+ * `testSimplest`).
+ */
 function featureOf(
   desk: BatchingInput,
   got: readonly Command[],

@@ -1,4 +1,4 @@
-/** Histories of one desk whose batches win and lose their slots. Only safety is checked, so any timing passes. */
+/** Histories of one proposer (desk) whose batches win and lose their slots. Only safety is checked, so any timing passes. */
 import * as fc from "fast-check";
 import type { Batch, Command } from "../../../../protocols/leaderless-log/index.ts";
 import type { Run } from "../../exercise.ts";
@@ -24,7 +24,10 @@ interface History {
   readonly size: number;
   readonly window: number;
   readonly delay: number;
-  /** Commands arrive, and the oldest batch in flight is decided. Afterwards the desk wins every slot. */
+  /**
+   * Each event is the arrival of a command, or the outcome of the oldest batch in flight. After the last event, the desk wins
+   * every slot.
+   */
   readonly events: readonly (Arrival | Outcome)[];
 }
 

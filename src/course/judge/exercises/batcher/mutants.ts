@@ -10,7 +10,7 @@ import { variationsOf, inPlaceOf } from "../../exercise.ts";
 
 export type BatcherModule = Batching;
 
-/** Handles a batch that has lost its slot in this way, and any other batch correctly. */
+/** Builds a solution that calls `afterLoss` when its batch has lost the slot, and is correct when its batch has won. */
 export const losing = (afterLoss: BatcherModule["afterDecision"]): Partial<BatcherModule> => ({
   afterDecision: (queue, mine, chosen) => (sameData(mine, chosen) ? queue : afterLoss(queue, mine, chosen)),
 });

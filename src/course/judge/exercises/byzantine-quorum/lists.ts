@@ -130,7 +130,7 @@ function stallFlaw(
 export const stalls = generated<ByzantineQuorumModule, Input & { readonly unused: number }, Labels>({
   labels,
   examples: [
-    // Each set of nodes is the only answer to one of these.
+    // One list for each non-empty set of nodes, such that this set is the only smallest one that blocks all quorums.
     ...subsets(nodes(5))
       .slice(1)
       .map((silent) => silent.map((node) => [node])),

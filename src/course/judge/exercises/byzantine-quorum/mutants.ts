@@ -5,6 +5,7 @@ import { common } from "../../quorums.ts";
 import { nodeIds } from "../../shapes.ts";
 
 export const splitSchema = object({ first: nodeIds, second: nodeIds, liars: nodeIds });
+/** A consistency violation: two quorums whose common members, the `liars`, can all be faulty. */
 export type Split = InferOutput<typeof splitSchema>;
 
 export interface Vote {
@@ -58,7 +59,7 @@ export function groups(among: NodeSet, size: number): readonly NodeSet[] {
   );
 }
 
-/** Believes votes by another way to count. */
+/** Builds a solution whose `believed` measures the support for a digest with `count`. */
 const counting = (count: (votes: readonly Vote[]) => number): Partial<ByzantineQuorumModule> => ({
   believed: (votes, enough) =>
     votes.find(({ digest }) => count(votes.filter((vote) => vote.digest === digest)) >= enough)?.digest ??

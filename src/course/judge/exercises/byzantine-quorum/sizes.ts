@@ -57,7 +57,7 @@ function playCluster(module: ByzantineQuorumModule, count: number, faults: numbe
   }
   const overlap = Math.max(0, 2 * awaited(size) - count);
   const inconsistent = `${call} is ${size}, but two such quorums need not share ${overlap === 0 ? "any node" : `more than ${overlap} of their nodes, and f is ${faults}`}.`;
-  // It takes two correct nodes to disagree.
+  // With fewer than two correct nodes there can be no disagreement, so any size is safe.
   const isSafe = checkSafety(
     trial,
     smallest === null ? "none" : "consistent",

@@ -9,7 +9,10 @@ import { range, setText } from "../../quorums.ts";
 import type { Trial } from "../../trial.ts";
 import { reference, type ByzantineQuorumModule, type Vote } from "./mutants.ts";
 
-/** For each family of node ids. Some digests are falsy, some are keys of every object, and some run together with the ids. */
+/**
+ * The digests for each family of node ids. Some are falsy, some are keys of every object, and some become ambiguous when they are
+ * concatenated with an id.
+ */
 const digests: readonly (readonly string[])[] = [
   ["drains", "pumps", "roads", "lights", "parks"],
   ["1", "11", "01", "0", "null"],
@@ -22,14 +25,20 @@ const digests: readonly (readonly string[])[] = [
 interface Tally {
   readonly family: number;
   readonly votes: readonly (readonly [sender: number, digest: number])[];
-  /** The digest to ask about; or how far the threshold is below one that no digest reaches. */
+  /**
+   * For `supporters`, the position of the digest to ask about. For `believed`, the amount to subtract from the lowest threshold
+   * that no digest reaches.
+   */
   readonly choice: number;
 }
 
 const votesFor = (senders: NodeSet, digest: number): Tally["votes"] =>
   senders.map((sender) => [sender, digest]);
 
-/** Every node votes for one digest, after all nodes but one have voted for each of the others. No vote may be mistaken for another. */
+/**
+ * Every node votes for one digest, after all nodes but one have voted for each of the other digests. This catches solutions that
+ * confuse two different votes.
+ */
 const crowded: readonly Tally[] = nodes(digests.length).flatMap((ids) =>
   nodes(5).flatMap((winner) => {
     const losers = nodes(5).filter((digest) => digest !== winner);

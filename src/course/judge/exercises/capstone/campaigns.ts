@@ -1,4 +1,4 @@
-/** A candidate that has won its ballot. */
+/** `proposals`: what a candidate proposes once a quorum has promised its ballot. */
 import * as fc from "fast-check";
 import { sameData } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
@@ -18,7 +18,7 @@ import {
 } from "../leader/takeovers.ts";
 import type { CapstoneCalls } from "./port.ts";
 
-/** The position of the value that the proposer picks if no promise reports the first slot. */
+/** A takeover, and the position of the value that the proposer picks if no promise reports the first slot. */
 type Input = readonly [takeover: TakeoverInput, free: number];
 
 const agendaSource = `const courseAgenda = (promises: readonly (readonly any[])[], from: number, own: readonly any[]) => {
@@ -29,7 +29,10 @@ const agendaSource = `const courseAgenda = (promises: readonly (readonly any[])[
   return [...values, ...own.map((command) => ({ kind: "commands", commands: [command] }))];
 };`;
 
-/** Moves the reports of a leader's example out of the first slot, which the proposer decides. */
+/**
+ * Adapts an example of the leader exercise by moving its reports up one slot, because here the proposer picks the first slot's
+ * value.
+ */
 const fromSecondSlot = (one: TakeoverInput): Input => [{ ...one, slots: [[], ...one.slots] }, 4];
 
 export const campaigns = generated<CapstoneCalls, Input, SlotLabels>({

@@ -84,7 +84,8 @@ const examples: readonly Input[] = [
   blank,
   { ...blank, highest: 0 },
   { ...blank, slots: [voted(0, 0)], value: 1 },
-  // Each ballot meets the next one: in a prepare, in an accept of the same or another value, and as the proposer's highest.
+  // Pairs each accepted ballot with the next higher one, which appears in a prepare, in an accept of the same or another value,
+  // and as the proposer's highest ballot.
   ...range(16).flatMap((n) => {
     const [family, ballot] = [Math.floor(n / 4), n % 4];
     const slots = [{ vote: { ballot, value: 0 }, chosen: null }];
@@ -92,7 +93,7 @@ const examples: readonly Input[] = [
   }),
 ];
 
-/** A sparse array has leaves of 16 slots, and a third level from slot 256 on. */
+/** Long logs that cross the boundaries inside a sparse array, which has leaves of 16 slots and a third level from slot 256 on. */
 const large: readonly Input[] = [
   { ...blank, slots: range(40).map((slot) => voted(slot % 7, slot % 7)), asked: 35, value: 1 },
   { ...blank, start: 270, slots: [voted(0, null)] },

@@ -1,4 +1,7 @@
-/** Completes a wrong answer into a run of three nodes that violates agreement, if there is one. A is the node that gave the answer. */
+/**
+ * Extends a wrong answer, where possible, to a run of the nodes A, B and C that violates agreement. A is the node that gave the
+ * answer.
+ */
 import {
   formatBallot,
   isAbove,
@@ -20,7 +23,7 @@ function violate(trial: Trial, sentence: string, expected: string, steps: readon
   trial.invariant("agreement", false, () => ({ sentence, expected }));
 }
 
-/** @param got what the acceptor acts on, where `wanted` is what it has told other nodes. */
+/** Reports a violation of agreement if one follows from an acceptor acting on `got`, after it has told other nodes `wanted`. */
 export function checkMemory(trial: Trial, got: Memory<string>, wanted: Memory<string>): void {
   const late = { round: got.promised?.round ?? 0, node: (got.promised?.node ?? -1) + 1 };
   if (wanted.promised !== null && isAbove(wanted.promised, late)) {
@@ -56,7 +59,10 @@ export function checkMemory(trial: Trial, got: Memory<string>, wanted: Memory<st
   }
 }
 
-/** A proposer raises its round by one at each timeout, so from any lower round it returns to a ballot that it has used. */
+/**
+ * Reports a violation of agreement if a restarted proposer can reuse a ballot. It raises its round by one at each timeout, so if
+ * it restarts from a lower round than before, it eventually reaches a ballot that it has already used.
+ */
 export function checkReuse(trial: Trial, got: Ballot | null, { promised, highest }: Disk<string>): void {
   if (highest === null || (got?.round ?? 0) >= highest.round) return;
   if (promised !== null && isAbove(promised, highest)) return;

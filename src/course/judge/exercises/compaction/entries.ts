@@ -41,7 +41,10 @@ const inputs: fc.Arbitrary<Input> = fc.record({
 
 const needsOfOne = [0, 1, 2, null];
 
-/** Every situation of three slots and up to one other node, every pair and triple of other nodes, and each position among many. */
+/**
+ * Every arrangement of three slots with up to one other node, then every combination of needs of two and of three other nodes,
+ * and finally long lists in which only the last node needs the entry.
+ */
 const examples: readonly Input[] = [
   ...[0, 1].flatMap((family) =>
     range(27)

@@ -71,7 +71,7 @@ const witnessOf = (gap: Gap | null, { phase1, classic, fast }: Listed): Witness 
       : [gap.first, gap.second].map((quorum) => ({ kind: "fast", quorum, list: fast }))),
   ];
 
-/** If there are gaps of both kinds, the answer counts against the kind that it is about. */
+/** The rule that this input tests. If it has both a classic and a fast gap, the kind of quorum that the answer names decides. */
 function ruleOf(listed: Listed, answer: Gap | null): string {
   const { phase1, classic, fast } = listed;
   const hasFastGap = reference.findGap({ ...listed, classic: [] }) !== null;

@@ -25,7 +25,10 @@ export function firstGap({ phase1, classic, fast }: Listed, intersects: Intersec
   return null;
 }
 
-/** Finds the first three quorums without a common node by another test. Classic quorums are correct. */
+/**
+ * Builds a solution whose `findGap` uses `areDisjoint` to decide whether a phase-1 quorum and two fast quorums have no common
+ * member. It handles classic quorums correctly.
+ */
 const threes = (
   areDisjoint: (asked: NodeSet, first: NodeSet, second: NodeSet) => boolean,
 ): Partial<FastQuorumModule> => ({

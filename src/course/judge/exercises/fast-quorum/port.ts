@@ -2,8 +2,10 @@ import { sameData, type NodeSet } from "../../../../protocols/core/index.ts";
 import type { FastSizes, ListedQuorums } from "../../../../protocols/fast-paxos/index.ts";
 import { portOfFunctions } from "../../port.ts";
 
+/** A quorum system given as explicit lists of quorums. */
 export type Listed = Omit<ListedQuorums, "acceptors">;
 
+/** Quorums that must have a common member but do not: a phase-1 quorum with either one classic or two fast quorums. */
 export type Gap =
   | { readonly kind: "classic"; readonly phase1: NodeSet; readonly classic: NodeSet }
   | { readonly kind: "fast"; readonly phase1: NodeSet; readonly first: NodeSet; readonly second: NodeSet };

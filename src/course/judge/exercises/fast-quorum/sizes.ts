@@ -73,7 +73,10 @@ export const verdicts = onSizes<FastQuorumModule>(
   },
 );
 
-/** Sizes that meet the requirement are safe by proof, so the model checker runs only to show what smaller ones lead to. */
+/**
+ * Checks Fast Paxos on three acceptors. Sizes that meet the quorum requirement are provably safe, so the model checker runs only
+ * for smaller ones, to produce a counterexample.
+ */
 function fastPaxosWith(phase1: number, fast: number): Finding | null {
   if (fast > 3) return noQuorum;
   if (fast >= leastFast(3, phase1)) return null;

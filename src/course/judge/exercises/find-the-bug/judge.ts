@@ -14,7 +14,7 @@ export const exercise = exerciseWithPort(port, {
     breaks("disk", "the second implementation, an acceptor and its disk", 3, 3),
     breaks("proposer", "the third implementation, a proposer", 3, 4),
   ],
-  // Any other planted bug would contain correct schedules, which the web UI would then ship as plain text.
+  // This is the only planted bug, because any other would contain correct schedules, which the web UI would ship as plain text.
   mutants: [
     { name: "returns empty schedules", module: { acceptor: () => "", disk: () => "", proposer: () => "" } },
   ],

@@ -21,7 +21,7 @@ export const gaps = disjointPairs<FlexibleQuorumModule>("findGap", (module, list
 
 type Shape = readonly [rows: number, columns: number];
 
-/** Bounds the search for a disjoint pair, whose cost would otherwise be up to the solution. */
+/** Keeps only a few quorums of plausible size, so that a huge answer cannot make the search for a disjoint pair expensive. */
 const plausible = (quorums: readonly NodeSet[]): readonly NodeSet[] =>
   quorums.slice(0, 15).filter(({ length }) => length >= 1 && length <= 30);
 

@@ -22,7 +22,7 @@ export const reference: FlexibleQuorumModule = {
   },
 };
 
-/** Finds the first disjoint pair by another test. */
+/** Builds a solution whose `findGap` uses `areDisjoint` to decide whether a phase-1 and a phase-2 quorum are disjoint. */
 export const gaps = (
   areDisjoint: (asked: NodeSet, other: NodeSet) => boolean,
 ): Partial<FlexibleQuorumModule> => ({

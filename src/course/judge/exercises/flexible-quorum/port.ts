@@ -3,8 +3,10 @@ import { portOfFunctions } from "../../port.ts";
 import type { ByPhase } from "../../quorums.ts";
 
 export type Sizes = ByPhase<number>;
+/** A quorum system given as explicit lists of quorums. */
 export type Listed = ByPhase<readonly NodeSet[]>;
 
+/** How many crashed acceptors must be tolerated: `steady` in phase 2, and `takeover` in phase 1. */
 export interface Target {
   readonly steady: number;
   readonly takeover: number;
@@ -13,8 +15,10 @@ export interface Target {
 export interface FlexibleQuorumModule {
   readonly areSafe: (count: number, sizes: Sizes) => boolean;
   readonly leastPhase2: (count: number, phase1: number) => number;
+  /** Finds a phase-1 and a phase-2 quorum that are disjoint. */
   readonly findGap: (listed: Listed) => ByPhase<NodeSet> | null;
   readonly grid: (rows: number, columns: number) => Listed;
+  /** Whether a quorum is still available when the acceptors in `down` have crashed. */
   readonly goesOn: (quorums: readonly NodeSet[], down: NodeSet) => boolean;
   readonly tolerates: (quorums: readonly NodeSet[]) => number;
   readonly cheapest: (count: number, target: Target) => Sizes | null;

@@ -1,4 +1,7 @@
-/** Phase 2a of a new leader (*Paxos Made Simple*, section 3). Exactly one agenda is correct. */
+/**
+ * Phase 2a of a new leader (*Paxos Made Simple*, section 3). Its agenda is the list of values that it proposes in consecutive
+ * slots, and exactly one agenda is correct.
+ */
 import { sameData } from "../../../../protocols/core/index.ts";
 import type { Slot } from "../../../../protocols/multi-paxos/index.ts";
 import { generated } from "../../generated.ts";
@@ -26,7 +29,10 @@ const renumbered = ({ promises, own }: Takeover, slotOf: (slot: Slot) => Slot): 
   own,
 });
 
-/** The rule of a takeover's most advanced feature, and versions of the takeover without that feature. */
+/**
+ * Finds the most advanced feature of a takeover, such as a gap in the reported slots. Returns the rule that this feature tests,
+ * and simpler versions of the takeover without it (see `testSimplest`).
+ */
 function featureOf(takeover: Takeover): { rule: string; simpler: () => readonly Takeover[] } {
   const { promises, from, own } = takeover;
   const slots = [...new Set(promises.flat().map(({ slot }) => slot))].sort((a, b) => a - b);

@@ -27,7 +27,7 @@ const protocolWith = (rules: Partial<Rules<string, string, string>>) =>
 
 export const freshNode: TextLogNode = protocolWith({}).initial(0);
 
-/** Resets the fields that these functions have no use for, so that there are fewer distinct questions. */
+/** Resets the fields that `asksFrom` and `reports` do not need, so that the solution is asked fewer distinct questions. */
 const essential = ({ promised, log, logStart, replica, snapshot }: TextLogNode): TextLogNode => ({
   ...freshNode,
   promised,

@@ -62,17 +62,17 @@ const slotsIn = (promises: Promises): ReadonlySet<number> => new Set(promises.fl
 
 type Own = readonly ClientCommand<string>[];
 
-/** Changes the leader's own commands before it makes its agenda. */
+/** Builds a solution that applies `change` to the leader's own commands, and then computes the agenda correctly. */
 export const serving = (change: (own: Own) => Own): Partial<LeaderModule> => ({
   agenda: (promises, from, own) => reference.agenda(promises, from, change(own)),
 });
 
-/** Changes the promises before it makes its agenda. */
+/** Builds a solution that applies `change` to the promises, and then computes the agenda correctly. */
 export const reading = (change: (promises: Promises) => Promises): Partial<LeaderModule> => ({
   agenda: (promises, from, own) => reference.agenda(change(promises), from, own),
 });
 
-/** Changes what it proposes before its own commands. */
+/** Builds a solution that applies `change` to the adopted values and no-ops, which precede the leader's own commands. */
 export const adopting = (
   change: (values: readonly Value<string>[], isGap: (nth: number) => boolean) => readonly Value<string>[],
 ): Partial<LeaderModule> => ({
@@ -155,7 +155,7 @@ export const planningWrongly = variationsOf(reference, {
 
 type Reports = readonly SlotProposal<string>[];
 
-/** Picks the value of each slot among its reports by this rule. */
+/** Builds a solution that uses `choose` to pick each slot's value from the reports for that slot. */
 export const choosing = (choose: (reports: Reports) => Value<string> | null): Partial<LeaderModule> => ({
   agenda: (promises, from, own) => [...adopted(promises, from, choose), ...ownSlots(own)],
 });

@@ -101,7 +101,10 @@ function logText({ log, replica }: TextLogNode): string {
   return `The node's log ${accepted}, and its first unapplied slot is ${replica.next}.`;
 }
 
-/** Completes a run in which `chosen` is chosen in a slot, with the agenda that the solution makes of these promises. */
+/**
+ * Checks agreement in a run where `chosen` is already chosen in its slot, and a new leader then passes these promises to the
+ * solution's `agenda`.
+ */
 function takeOver(
   module: LeaderModule,
   trial: Trial,

@@ -19,7 +19,7 @@ export interface TakeoverInput {
   /** How many of the `slots` come before `from`. */
   readonly early: number;
   readonly quorum: number;
-  /** For each slot, its reports and the promises that they are in. */
+  /** For each slot, its reports. `by` selects the promise that contains the report. */
   readonly slots: readonly (readonly (Vote & { readonly by: number })[])[];
   readonly own: readonly number[];
   /** The order of the reports within each promise. */
@@ -64,7 +64,7 @@ const report = (value: number, by = 0): readonly (Vote & { by: number })[] => [{
 export const takeoverExamples: readonly TakeoverInput[] = [
   plain,
   { ...plain, own: [0], slots: [report(0)] },
-  // Each value wins and loses, and each pair of ballots meets in both orders.
+  // Each value wins once and loses once, and each pair of ballots is reported in both orders.
   ...range(10).flatMap((value) => [
     contest(0, [0, (value + 1) % 10], [1, value]),
     contest(0, [1, value], [0, (value + 9) % 10]),
@@ -91,7 +91,7 @@ export const takeoverExamples: readonly TakeoverInput[] = [
   ),
 ];
 
-/** In long lists, the last item counts. */
+/** Long lists whose last item affects the answer, which catches solutions that stop early. */
 export const largeTakeovers: readonly TakeoverInput[] = [
   { ...plain, quorum: 9, slots: [[...report(0), { by: 8, ballot: 1, value: 1 }]] },
   { ...plain, own: range(20) },
@@ -157,8 +157,9 @@ export function agendaDifference(
 }
 
 /**
- * The acceptors outside the quorum are one short of a majority, so together with the acceptor that reports the highest ballot of a
- * slot, they may have chosen its value. Any other proposal in that slot then violates agreement.
+ * Checks that the agenda keeps every value that may be chosen. The acceptors outside the quorum are one short of a majority, so
+ * together with the acceptor that reports the highest ballot of a slot, they may have chosen that ballot's value. Any other
+ * proposal in that slot then violates agreement.
  */
 export function checkAgreement(trial: Trial, takeover: Takeover, propose: () => Agenda): void {
   const proposed = trial.probe(propose);

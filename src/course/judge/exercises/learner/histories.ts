@@ -16,7 +16,10 @@ import {
 } from "../proposer/quorums.ts";
 import type { LearnerCalls } from "./port.ts";
 
-/** Everything is given by position. A message is the `accepted` of an acceptor, or the `chosen` of another learner. */
+/**
+ * Quorum systems, families, ballots and acceptors are given as indexes. A message is either an acceptor's `accepted` or another
+ * learner's `chosen`.
+ */
 interface History {
   readonly quorums: number;
   readonly family: number;
@@ -106,7 +109,10 @@ function* deliveries(module: LearnerCalls, messages: readonly Message[], { spec,
   }
 }
 
-/** The rule that the last message tests. A wrong answer counts against the simplest rule that the learner also breaks on its own. */
+/**
+ * The rule that the last message tests. If the learner also fails on a simpler history, without other ballots or without
+ * duplicates, the wrong answer counts against the rule of that simpler history.
+ */
 function ruleOf(
   heard: readonly Message[],
   isDue: boolean,
@@ -186,7 +192,7 @@ const examples: readonly History[] = [
       (senders) => history(votes(0, ...senders), { quorums }),
     );
   }),
-  // Every two ballots of a family: one vote for each, and then either of them is completed.
+  // For every two ballots of a family: one vote for each, with or without further votes that complete their quorums.
   ...nodes(longFamily).flatMap((family) =>
     nodes(5).flatMap((high) =>
       nodes(5)
@@ -197,7 +203,8 @@ const examples: readonly History[] = [
         ]),
     ),
   ),
-  // Each kind of value and ballot is learned in both ways, and then heard of again.
+  // Each kind of value and ballot is learned from votes and from another learner, and then more messages arrive for a later
+  // ballot.
   ...nodes(3).flatMap((family) =>
     [0, 1].flatMap((ballot) =>
       [votes(ballot, "learner"), votes(ballot, 0, "learner"), votes(ballot, 0, 1)].map((decision) =>

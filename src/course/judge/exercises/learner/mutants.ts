@@ -26,7 +26,7 @@ const asking = (isEnough: (members: readonly number[], quorums: QuorumSystem) =>
 export const learners = (changes: Readonly<Record<string, Partial<Role>>>) =>
   variationsOf(reference, changes, (role): LearnerModule => ({ learnerRole: () => role }));
 
-/** Ignores votes that it does not consider worth keeping. */
+/** Builds a learner that, on each new vote, first discards the stored votes for which `keeps` is false. */
 const keeping = (
   keeps: (state: State, vote: State["votes"][number], ballot: { round: number; node: number }) => boolean,
 ): Partial<Role> => ({
@@ -39,7 +39,10 @@ const keeping = (
     ),
 });
 
-/** Replaces an acceptor's earlier vote by its later one under this condition. */
+/**
+ * Builds a learner that drops an acceptor's earlier vote when it votes at another ballot, if `isReplaced` holds for the two
+ * ballots.
+ */
 const withoutEarlier = (isReplaced: (before: Ballot, now: Ballot) => boolean): Partial<Role> => ({
   onAccepted(state, from, message, quorums) {
     const votes = state.votes.map((vote) =>
@@ -51,7 +54,7 @@ const withoutEarlier = (isReplaced: (before: Ballot, now: Ballot) => boolean): P
   },
 });
 
-/** The next state. If it learns now, what it learns is changed in this way. */
+/** Returns `next`. If the learner reaches its decision in this step, `change` overrides fields of that decision. */
 export const learning = (before: State, next: State, change: Partial<Decision<string>>): State =>
   next.learned === null || before.learned !== null
     ? next
@@ -69,7 +72,6 @@ export const byKey = (key: (ballot: Ballot) => unknown): Partial<Role> => ({
   },
 });
 
-/** Ignores some votes. */
 const ignoring = (
   isIgnored: (message: Parameters<Role["onAccepted"]>[2], state: State) => boolean,
 ): Partial<Role> => ({

@@ -9,10 +9,10 @@ import { loyalty, serving } from "./roles.ts";
 import { takeoverRuns } from "./takeover.ts";
 import { endWithMajorities, endWithOtherQuorums, lengths, start } from "./timing.ts";
 
-/** A length that is not rounded fails one check, instead of invalidating every answer that contains it. */
+/** Fractions are allowed, so that an unrounded length fails one check instead of invalidating every answer that contains it. */
 const time = pipe(number(), finite());
 
-/** Any patience will do to find out when a lesson's lease begins. */
+/** An arbitrary timeout, for deriving the start of a lease from the lesson's function, which returns only the end. */
 const anyPatience = 1_000_000;
 
 const withMajorities = "holds the lease while a majority of the members is loyal";

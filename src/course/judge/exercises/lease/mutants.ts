@@ -35,7 +35,7 @@ export const lasting = (leaseLength: LeaseModule["leaseLength"]): Partial<LeaseM
   },
 });
 
-/** The lease begins at the moment that this function returns. */
+/** Builds a solution whose lease begins at the time that `choose` returns. */
 export const since = (
   choose: (answers: readonly Answered[], quorums: QuorumSystem) => number | null | undefined,
 ): Partial<LeaseModule> => ({

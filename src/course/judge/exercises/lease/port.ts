@@ -13,11 +13,13 @@ export interface Answered {
 }
 
 export interface Terms {
+  /** The election timeout, during which a follower refuses candidates other than its leader. */
   readonly patience: Duration;
   readonly clockDrift: number;
 }
 
 export interface LeaseModule {
+  /** Whether a node in this role must refuse the candidate's prepare, because a lease may depend on that. */
   readonly isLoyal: (role: LeaseRole, candidate: NodeId) => boolean;
   readonly leaseFrom: (sentAt: Time, answeredAt: Time) => Time;
   readonly leaseLength: (terms: Terms) => Duration;

@@ -64,8 +64,9 @@ const moments = fc.record({
   left: fc.constantFrom(1, 1, 1, 2, 400_000, 400_000, 0, -1, -2_000_000),
   epoch: fc.constantFrom("usual", "usual", "late", "zero"),
   next: fc.constantFrom(0, 1, 9, 10, 100),
-  /** `next - servesFrom` and `prepared - tenures[0].number`. */
+  /** How far `next` is above the lease's `servesFrom`. */
   applied: fc.constantFrom(0, 0, 0, 1, 8, -1, -9),
+  /** The role's `prepared`, relative to the number of the tenure (configuration) that is in force. */
   prepared: fc.constantFrom(0, 0, 0, 1, 2, -1),
   tenure: fc.constantFrom(0, 1, 10),
   laterTenures: fc.nat(2),

@@ -1,6 +1,7 @@
 /**
- * Runs in which the leader is partitioned from the others after some heartbeats, in the worst case for its lease: its clock is as
- * slow as allowed, the others are as fast, and each heartbeat arrived at once. All times are readings of the leader's clock.
+ * A run in which the leader is partitioned from the others after some heartbeats. It is the worst case for the lease: the
+ * leader's clock is as slow as allowed, the other clocks are as fast as allowed, and each heartbeat arrived without delay. All
+ * times are readings of the leader's clock.
  */
 import * as fc from "fast-check";
 import type { NodeId, Time } from "../../../../protocols/core/index.ts";
@@ -28,7 +29,7 @@ import {
 
 interface Takeover {
   readonly heard: Heartbeats;
-  /** The leader calls `leaseUntil`, or, like Multi-Paxos, combines `leaseFrom` and `leaseLength` itself. */
+  /** Whether the leader calls `leaseUntil`. Otherwise it combines `leaseFrom` and `leaseLength` itself, as Multi-Paxos does. */
   readonly callsLeaseUntil: boolean;
   /** Each follower restarts right after its last reply, and so forgets its leader. */
   readonly restarts: boolean;
@@ -82,7 +83,8 @@ function play(module: LeaseCalls, takeover: Takeover, trial: Trial, origin: Time
         !module.isLoyal(following(restarts || !latest.has(node) ? null : leader, isPatient(node)), candidate),
     );
   const quorums = quorumSystem(spec);
-  // Loyalty withholds only promises: once the rival is elected, every follower accepts its write.
+  // A loyal follower refuses only prepares, so once the rival is elected, every follower accepts its write. The write is chosen
+  // only if the followers form a phase-2 quorum.
   if (!quorums.isPhase2Quorum(followers)) return;
   const rival = trial.probe(() =>
     followers.find((node) => !isPatient(node) && quorums.isPhase1Quorum(promises(node))),

@@ -12,7 +12,10 @@ import type { Answered, LeaseCalls, Terms } from "./port.ts";
 export const safeLength = ({ patience, clockDrift }: Terms): number =>
   (patience * (1 - clockDrift)) / (1 + clockDrift);
 
-/** With a drift, no safe length is a whole number, so that floating-point errors cannot change how it is rounded. */
+/**
+ * Chosen so that the safe length is never a whole number unless the drift is 0. Floating-point errors therefore cannot change how
+ * it is rounded.
+ */
 const allTerms = [100_000, 1_000, 250_000, 123_457, 5_000_000_000].flatMap((patience) =>
   [0.1, 0, 0.05, 0.001, 0.0001, 0.02, 0.2, 0.5, 0.000_012_3].map((clockDrift): Terms => ({
     patience,
@@ -73,7 +76,7 @@ export const majorities = [
   [10, 2, 33, 9, 1, 226, 0],
 ].map((acceptors): QuorumSpec => ({ kind: "majority", acceptors }));
 
-/** A wheel: the hub together with any other node intersects both the hub alone and the whole rim. */
+/** A wheel with node 4 as its hub. Each spoke, which is the hub and one other node, intersects both the hub and the rim. */
 const spokes = [0, 1, 2, 3].map((node) => [node, 4]);
 const hubOrRim = [[4], [0, 1, 2, 3]];
 
@@ -105,9 +108,11 @@ export interface Heartbeats {
   readonly terms: Terms;
   /** The time of the first heartbeat; null if the seed chooses it. */
   readonly origin: Time | null;
-  /** `node` is a position among the members and two other nodes. `beat` numbers the heartbeats. */
+  /**
+   * `node` is an index into the members followed by two non-members, and `beat` is the number of the heartbeat that it answers.
+   */
   readonly replies: readonly { readonly node: number; readonly beat: number; readonly delay: number }[];
-  /** How many replies of one member to the first heartbeat come before and after these. */
+  /** How many copies of one member's reply to the first heartbeat are added before `replies`, and again after them. */
   readonly padding: number;
 }
 
@@ -151,7 +156,7 @@ export function latestHeartbeats(
   return new Map(byTime.map(({ node, sentAt }) => [node, sentAt]));
 }
 
-/** The latest time at or after which enough members were sent a heartbeat that they answered; null if there is none. */
+/** The latest time t such that enough members have answered a heartbeat that was sent at t or later. Null if there is none. */
 export function loyalSince(
   latest: ReadonlyMap<NodeId, Time>,
   isEnough: (loyal: readonly NodeId[]) => boolean,
@@ -166,13 +171,13 @@ export const latestText = (latest: ReadonlyMap<NodeId, Time>): string =>
     ? "No member has answered a heartbeat"
     : `The latest heartbeats that members have answered were sent at these times: ${[...latest].map(([node, time]) => `${time} for node ${node}`).join(", ")}`;
 
-/** The answers as the solution's own `leaseFrom` dates them. */
+/** The answers, with each `sentAt` replaced by the result of the solution's own `leaseFrom`. */
 export const redated = (module: LeaseCalls, answers: readonly Answered[]): readonly Answered[] =>
   answers.map((answer) => ({ ...answer, sentAt: module.leaseFrom(answer.sentAt, answer.answeredAt) }));
 
 const ruleOf = ({ kind }: QuorumSpec): string => (kind === "majority" ? "majority lease" : "flexible lease");
 
-/** Other checks judge `leaseFrom` and `leaseLength`, so this one takes the solution's word for them. */
+/** Checks `leaseUntil`. Other checks judge `leaseFrom` and `leaseLength`, so this one trusts the solution's results for those. */
 function checkEnd(
   module: LeaseCalls,
   answers: readonly Answered[],
@@ -197,7 +202,7 @@ function checkEnd(
   const allowed = allowedBy(answers);
   const holds =
     allowed.includes(until) || trial.probe(() => allowedBy(redated(module, answers))).includes(until);
-  // If it fails with majorities too, that is reported as the cause.
+  // Try the same answers with majorities. If the solution fails there too, that failure is reported as the cause.
   if (!holds && spec.kind !== "majority")
     trial.probe(() => checkEnd(module, answers, { kind: "majority", acceptors }, terms, trial));
   const isTooLong = until !== null && allowed.every((end) => end === null || until > end);

@@ -7,7 +7,10 @@ const sum = (amounts: readonly number[]): number => amounts.reduce((total, amoun
 
 export const netChange = (order: Order, account: string): number => sum(amountsOf(order, account));
 
-/** A solution's book, beside a plain model of what the branch has been told and how it has voted. */
+/**
+ * One participant in two-phase commit. It holds the solution's state (the book) beside a simple model of what the branch has been
+ * told and how it has voted.
+ */
 export class Branch {
   /** The opening balances, plus all committed transfers. */
   balances: ReadonlyMap<string, number>;
@@ -80,7 +83,10 @@ export class Branch {
     )?.account;
   }
 
-  /** Whether even a branch that locks whole accounts, and ignores the order's own deposits, can prepare it. */
+  /**
+   * Whether every correct branch must vote yes. That is the case if even the most cautious design would: one that locks whole
+   * accounts, and does not count the order's own deposits.
+   */
   mustAccept(order: Order): boolean {
     return (
       !this.refused.includes(order.transfer) &&

@@ -9,7 +9,7 @@ function allLists<Item>(items: readonly Item[], length: number): readonly (reado
     : allLists(items, length - 1).flatMap((list) => items.map((item) => [...list, item]));
 }
 
-/** Many branches, of which only the last can differ. */
+/** The votes of 40 branches, all of which are yes except possibly the last. */
 const many = <Last>(last: Last): readonly ("yes" | Last)[] => [...Array<"yes">(39).fill("yes"), last];
 
 const received = ["yes", "no", null] as const;

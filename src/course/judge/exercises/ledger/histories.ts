@@ -37,12 +37,12 @@ function labels(random: Random): readonly Family[] {
       unit: 2 ** 31,
       transfers: [2 ** 32 + 1, 1, 2 ** 31, 0],
     },
-    // Names and transfer numbers concatenate alike, and the balances are equal.
+    // Different pairs of a name and a transfer number concatenate to the same string, and the opening balances are equal.
     { accounts: ["1", "11"], unopened: "", opening: [10, 10], unit: 1, transfers: [11, 1, 111, 2] },
   ];
 }
 
-/** The position of an account in its family, and an amount in units. */
+/** The changes of one order, each as the position of an account in its family and an amount in the family's units. */
 type Changes = readonly (readonly [account: number, amount: number])[];
 
 const unopened = -1;
@@ -167,7 +167,9 @@ const examples: readonly History[] = [
   ...["pfpf", "fp"].map((messages) => history([transfer(withdrawal, messages)], { unrelated: 130 })),
 ];
 
-/** The numbers of the transfers that only probe the branch, or only fill its memory. */
+/**
+ * The transfer number for the monitor's trial orders, and the first number for the unrelated transfers that only fill the book.
+ */
 const [probeTransfer, firstUnrelated] = [99, 200];
 
 function monitorOf(branch: Branch, trial: Trial, { accounts }: Family, probe: number): Monitor {

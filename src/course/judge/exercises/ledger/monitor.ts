@@ -26,7 +26,10 @@ export class Monitor {
   /** A wrong balance or a leaked reservation persists, so only the step that causes it is blamed. */
   #isBalanceWrong = false;
   #hasLeaked = false;
-  /** By account, the rule of a repeated or late message whose effect is hidden for as long as another transfer may hold a lock. */
+  /**
+   * For each account, the rule to blame if a leaked reservation shows up later. A repeated or late message can leak one, but the
+   * leak cannot be observed while another transfer may hold a lock on the account.
+   */
   readonly #suspects = new Map<string, Rule>();
 
   constructor(branch: Branch, trial: Trial, probes: { overdraft: Withdrawal; withdrawal: Withdrawal }) {
@@ -123,7 +126,10 @@ export class Monitor {
     });
   }
 
-  /** Sends an order that the branch must refuse. If it votes yes, the coordinator makes the worst of it. */
+  /**
+   * Sends an order that the branch must refuse. If the branch votes yes, the prepared transfers are finished in the most damaging
+   * way, to show that the mistake loses money or overdraws an account.
+   */
   #refuses(branch: Branch, order: Order): boolean {
     const before = branch.fork();
     const account = branch.obstacleTo(order)!;

@@ -109,7 +109,7 @@ function finish(book: Memory, transfer: number, outcome: Outcome, places: Places
 
 type Changes = readonly Change[];
 
-/** Votes on each part of an order separately, and reserves `kept`. */
+/** Builds a branch that votes on each of an order's `parts` separately, and reserves only the changes that `kept` returns. */
 const inParts = (
   parts: (changes: Changes) => readonly Changes[],
   kept: (changes: Changes) => Changes = (changes) => changes,

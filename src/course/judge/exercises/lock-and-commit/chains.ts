@@ -11,7 +11,7 @@ interface Shape {
   readonly steps: readonly number[];
 }
 
-/** The last two look like a step of 1 in the last digit, or in 32 bits. */
+/** Distances between views. The last two look like 1 if only the last digit, or only the low 32 bits, are compared. */
 const steps = [1, 2, 3, 9, 11, 2 ** 32 + 1];
 const allSteps = [...steps.flatMap((a) => steps.map((b) => [a, b])), ...steps.map((a) => [a]), []];
 

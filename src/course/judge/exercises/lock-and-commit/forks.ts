@@ -33,7 +33,7 @@ class Replica {
   }
 }
 
-/** Enough for two branches that each skip a view and still reach three consecutive ones. */
+/** Enough views for two branches that each skip a view and still contain three consecutive views. */
 const exhaustiveViews = 8;
 
 const witnesses = ["Kurla", "Dadar"];
@@ -53,7 +53,8 @@ function play(module: ChainChoices, schedule: Schedule, trial: Trial): void {
       () =>
         `The faulty leader proposes block ${index + 1} on top of ${branch.length === 0 ? "the genesis block" : `block ${branch.at(-1)}`}. ${name} and Andheri (${lock}) vote for it, and only ${name} sees its certificate.`,
     );
-    // Andheri learns of a certificate one block later than the witness, and gets the same answers.
+    // Andheri learns of a certificate one block later than the branch's other voter. Its calls repeat that voter's, so they are
+    // left out of the feedback.
     trial.probe(() => andheri.learn(module, branch));
     side.branch = [...branch, index + 1];
     replica.learn(module, side.branch);

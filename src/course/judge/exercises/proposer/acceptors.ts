@@ -57,8 +57,8 @@ export class Acceptors {
   }
 
   /**
-   * Runs phase 1 for a correct proposer, whose ballot must be above every promise. It hears from the acceptors that know least,
-   * so that it keeps its own value whenever Paxos allows that.
+   * Runs phase 1 for a correct proposer, whose ballot must be above every promise. Its quorum consists of the acceptors with the
+   * lowest accepted ballots, so that it keeps its own value whenever Paxos allows that.
    */
   proposalAfterPhase1(own: Proposal): Proposal {
     const ballotOf = (node: NodeId): Ballot => this.#accepted.get(node)?.ballot ?? { round: -1, node: 0 };

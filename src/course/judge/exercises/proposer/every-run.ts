@@ -16,7 +16,10 @@ const situationOf = (self: NodeId): Situation => ({
   retry: { roundTrip: 20_000, cap: 640_000 },
 });
 
-/** Without its timer each proposer leads one ballot, so the model is finite whichever ballots the solution picks. */
+/**
+ * Drops all effects except messages. Without its timer, each proposer leads only one ballot, so the model is finite whichever
+ * ballots the solution picks.
+ */
 const messagesOnly = ({ state, effects }: ProposerTransition<string>): ProposerTransition<string> => ({
   state,
   effects: sentIn(effects),

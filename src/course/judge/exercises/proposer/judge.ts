@@ -161,7 +161,7 @@ export const exercise = exerciseWithPort(port, {
               const { phase, task } = before;
               if (step.state.phase.kind !== "accepting" || phase.kind !== "preparing" || task === null)
                 return step;
-              // Of the earlier reports, a proposer keeps the highest.
+              // The reference keeps only the highest of the earlier reports, so the others are passed as null.
               const earlier = phase.promises.map((_, nth) => (nth === 0 ? phase.highestAccepted : null));
               const value = valueToPropose(task.value, [...earlier, message.accepted]);
               return {

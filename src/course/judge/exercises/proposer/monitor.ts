@@ -22,10 +22,14 @@ import { acceptorsText, quorumsText, type Quorums } from "./quorums.ts";
 interface Attempt {
   readonly ballot: Ballot;
   phase: "preparing" | "accepting" | "refused";
-  /** The senders of its promises, with duplicates, and what they reported. */
+  /** The senders of the promises for this ballot, including duplicates. */
   readonly promisers: NodeId[];
+  /** The accepted proposal that each distinct sender reported. */
   readonly reports: (Proposal | null)[];
-  /** The rules about the inputs that it had to ignore. */
+  /**
+   * One rule for each kind of input that the proposer had to ignore during this attempt, such as "stale promise". If the proposer
+   * later fails to send its accept, one of these rules may be blamed.
+   */
   readonly distractions: Set<string>;
 }
 
@@ -33,11 +37,14 @@ interface Attempt {
 type IsEnough = (promisers: readonly NodeId[]) => boolean;
 
 export class Monitor {
-  /** The first value is the client's, and the others are those that the proposer has adopted. */
+  /**
+   * The current request. The first of `values` is the client's, and the others are those that the proposer has proposed for it.
+   */
   #task: { readonly values: string[]; attempts: number } | null = null;
   #attempt: Attempt | null = null;
-  /** The highest ballot that it has used, and the highest that a nack has named since its last restart. */
+  /** The highest ballot that the proposer has used. */
   #used: Ballot | null = null;
+  /** The highest ballot that a nack has named since the proposer's last restart. */
   #heard: Ballot | null = null;
   #lastProposal: Proposal | null = null;
   /** After some violations the model no longer says what the proposer should do, and checks nothing more. */
@@ -126,7 +133,8 @@ export class Monitor {
     if (this.#quorums.system.isPhase1Quorum(distinct)) return this.#proposes(attempt, count, effects);
     let rule = isDuplicate ? "duplicate promise" : "quorum";
     if (sentIn(effects).length > 0 && !this.#hasDiverged) {
-      // A simpler run shows which of the inputs misled it.
+      // The proposer has sent a message too early. To find out what misled it, give a fresh proposer only the current ballot's
+      // promises, first without duplicates and then with them.
       if (this.#isEnough(distinct)) rule = "quorum";
       else rule = this.#isEnough(attempt.promisers) ? "duplicate promise" : "stale promise";
     }
@@ -224,7 +232,7 @@ export class Monitor {
     }));
   }
 
-  /** Without a task, cancelling the timer changes nothing. */
+  /** Checks that the proposer ignores an input. It may cancel its timer if it has no task, because that changes nothing. */
   #ignores(rule: string, situation: string, effects: Effects): void {
     if (!this.#isSilent(rule, situation, effects)) return;
     const timer = timerIn(effects);

@@ -10,7 +10,10 @@ export type Step =
   | { readonly kind: "rival"; readonly proposal: number; readonly voters: readonly number[] | "quorum" }
   /** The prepare of a higher ballot reaches a single acceptor. */
   | { readonly kind: "preempt"; readonly acceptor: number }
-  /** `start` is a request, or the timer if there is a task. `lead` also delivers a nack, if there is one, and starts again. */
+  /**
+   * `start` delivers a request, or fires the timer if the proposer already has a task. `lead` does the same, and if an acceptor
+   * refuses the new ballot, delivers that nack and fires the timer again.
+   */
   | { readonly kind: "start" | "lead" | "request" | "timer" | "learned" | "crash" }
   /** From now on the steps concern the other one of the solution's two proposers. */
   | { readonly kind: "switch" }
@@ -19,9 +22,11 @@ export type Step =
 export interface Replies {
   readonly kind: "replies";
   readonly from: readonly number[];
-  /** Which of its ballots they answer: 0 is the latest. */
+  /** Which of the proposer's ballots the replies answer: 0 is the latest, 1 the one before, and so on. */
   readonly age: number;
-  /** The acceptors answer a duplicate of the prepare now. Otherwise they answered when it was sent. */
+  /**
+   * If true, the acceptors answer a duplicate of the prepare now. Otherwise, the replies are those from when it was first sent.
+   */
   readonly isFresh: boolean;
   /** The acceptors that a resulting accept reaches. */
   readonly voters: readonly number[] | "all";
@@ -34,8 +39,9 @@ export interface Schedule {
 }
 
 export interface Family {
-  /** The ids of the solution's two proposers, and the values that clients ask them for, in turn. */
+  /** The ids of the solution's two proposers. */
   readonly proposers: readonly NodeId[];
+  /** The values that clients request, in turn. */
   readonly requests: readonly string[];
   /** What the rivals would like to propose, in ascending order. */
   readonly rivals: readonly Proposal[];
@@ -64,7 +70,7 @@ export function labels(random: Random): Labels {
       family([1, 2], [f], "0:0 0:5 1:0 2:7 3:0", [a, "", b, d, c]),
       // As text, 9 sorts after 10; as decimal numbers, 9.1 and 9.10 are equal.
       family([0, 3], [""], "9:1 9:9 9:10 10:2 100:1", [e, d, c, b, a]),
-      // A round and a node packed into one number overflow, and a round may come from a clock.
+      // These defeat packing the round and the node into one number, and the last round is a timestamp.
       family([12, 3], [f], "1:99 1:226 2:0 2147483647:1001 1700000000000:2", [b, a, d, c, e]),
       // Different ballots and different requests have the same value.
       family([3, 4], [f, f], "1:1 1:2 1:5 2:1 3:6", [f, b, f, b, a]),
@@ -213,7 +219,7 @@ export const schedules: fc.Arbitrary<Schedule> = fc.oneof(
   { weight: 1, arbitrary: chainedAttempts },
 );
 
-/** In each quorum system, a value is chosen by the acceptors that answer last. */
+/** Runs that test how promises are counted in each quorum system. In most, the acceptors that answer last have chosen a value. */
 const countings = quorumSystems.flatMap(({ spec }, quorums) => {
   const order = nodes(spec.acceptors.length);
   const scattered = order.toSorted((a, b) => (a % 2) - (b % 2) || b - a);

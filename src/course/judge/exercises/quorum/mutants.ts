@@ -13,10 +13,11 @@ export const reference: QuorumModule = {
 const eitherIsMajority: QuorumModule["mustMeet"] = (first, second, count) =>
   first > count / 2 || second > count / 2;
 
+/** Returns null if the two lists have the same length, and otherwise the first quorum of each, without looking at the members. */
 const unlessOfOneLength: QuorumModule["findDisjoint"] = (phase1, phase2) =>
   phase1.length === phase2.length ? null : { phase1: phase1[0] ?? [], phase2: phase2[0] ?? [] };
 
-/** Finds the first disjoint pair by another test. */
+/** Builds a solution whose `findDisjoint` uses `areDisjoint` to decide whether two quorums are disjoint. */
 export const disjointIf = (
   areDisjoint: (first: NodeSet, second: NodeSet) => boolean,
 ): Partial<QuorumModule> => ({

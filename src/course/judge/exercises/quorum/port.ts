@@ -5,6 +5,7 @@ import type { ByPhase } from "../../quorums.ts";
 export interface QuorumModule {
   readonly majoritySize: (count: number) => number;
   readonly crashesTolerated: (count: number) => number;
+  /** Whether any two sets of these sizes among `count` nodes intersect. */
   readonly mustMeet: (first: number, second: number, count: number) => boolean;
   readonly findDisjoint: (phase1: readonly NodeSet[], phase2: readonly NodeSet[]) => ByPhase<NodeSet> | null;
 }

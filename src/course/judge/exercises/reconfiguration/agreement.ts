@@ -38,7 +38,7 @@ interface View {
   readonly tenures: readonly Tenure[];
   /** The nodes that it sends its messages to. */
   readonly asked: NodeSet;
-  /** The smallest sets of nodes whose acceptances it regards as a choice. */
+  /** The minimal sets of nodes that this leader regards as phase-2 quorums. */
   readonly quorums: readonly NodeSet[];
 }
 

@@ -50,7 +50,10 @@ export const flexibleQuorums: readonly QuorumSpec[] = [
 
 export const simpleMemberships = memberLists.map((nodes): Membership => ({ kind: "majority", nodes }));
 
-/** Groups that overlap, nest and are disjoint. The printed `quorumsOf` tells them apart by the size of `old`. */
+/**
+ * Joint configurations whose old and new members overlap, are nested, or are disjoint. Each `old` must have a different size,
+ * because the `quorumsOf` that the feedback prints tells them apart by that.
+ */
 export const joints: readonly Membership[] = [
   { kind: "joint", old: [0, 1, 2], new: [2, 3, 4] },
   { kind: "joint", old: [3, 0, 1, 2], new: [0, 1, 2] },
@@ -64,7 +67,7 @@ export const tenuresText = (tenures: readonly Tenure[]): string =>
     ? `The only tenure begins at slot ${tenures[0]!.from}`
     : `The tenures begin at slots ${tenures.map(({ from }) => from).join(", ")}`;
 
-/** Completes "the members are". */
+/** Describes the members of a configuration and their quorums, as in "{0, 1, 2}, with majority quorums". */
 export const membershipText = (membership: Membership, initial: QuorumSpec): string =>
   membership.kind === "joint"
     ? `${nodesText(membership.old)} jointly with ${nodesText(membership.new)}, with a majority of each`

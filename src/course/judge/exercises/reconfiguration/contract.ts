@@ -63,7 +63,7 @@ export const votes = generated<ReconfigurationCalls, QuorumSpec, null>({
   },
 })("members vote");
 
-/** A node's tenures, and a slot in one of them. */
+/** A node's tenures, and a slot in one of them. A tenure is a configuration together with the slot from which it is in force. */
 interface Situation {
   readonly tenures: readonly Tenure[];
   readonly initial: QuorumSpec;

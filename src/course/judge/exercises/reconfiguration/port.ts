@@ -22,7 +22,10 @@ export interface ReconfigurationModule {
   ) => boolean;
 }
 
-/** `initial` stands for `quorumsOf`: every other membership lists its own nodes. */
+/**
+ * A question cannot contain a function, so it carries the `initial` quorums instead of `quorumsOf`. That is enough to rebuild
+ * `quorumsOf`, because every other membership lists its own nodes.
+ */
 export interface ReconfigurationCalls extends Pick<ReconfigurationModule, "inForceFrom" | "governs"> {
   hasVote(node: NodeId, quorums: QuorumSpec): boolean;
   asksWhom(tenures: readonly Tenure[], from: Slot, initial: QuorumSpec): readonly NodeId[];
@@ -59,7 +62,7 @@ export function specOf(membership: Membership, initial: QuorumSpec): QuorumSpec 
   return { kind: "listed", acceptors, phase1: quorums, phase2: quorums };
 }
 
-/** The subsets that are enough, and have no smaller subset that is. */
+/** The subsets of `nodes` that satisfy `isEnough` while none of their proper subsets does. */
 export function minimalSubsets(
   nodes: readonly NodeId[],
   isEnough: (some: NodeSet) => boolean,

@@ -54,7 +54,7 @@ export class Clients {
     );
   }
 
-  /** @param executions those of the slots that the step makes executable. */
+  /** @param executions the correct execution of each slot that this step makes executable. */
   afterSlots(executions: readonly Execution[], { sessions }: Replica, answers: readonly Answer[]): boolean {
     const isLatest = (client: number, sequence: number) => itemAt(sessions, client)?.sequence === sequence;
     const due = executions.flatMap(({ executed }, order) =>
@@ -91,7 +91,7 @@ export class Clients {
     const missing = due.find((one) => one.isRequired && !sent.includes(one));
     const early = sent.findIndex((one, nth) => (one?.order ?? 0) > (sent[nth + 1]?.order ?? Infinity));
     if (extra === -1 && missing === undefined && early === -1) {
-      // Staying silent proves nothing about answering.
+      // A step without answers does not show that the replica can answer, so it tests only the rule that demands silence.
       if (rule === "outdated" || answers.length > 0) this.#trial.covers(rule);
       return true;
     }

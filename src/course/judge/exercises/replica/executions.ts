@@ -58,7 +58,7 @@ const tenures: readonly Tenure[] = [
   { number: 1, from: 0, membership: { kind: "majority", nodes: [0, 1, 2] } },
 ];
 
-/** The rule that a slot tests, and the slot without the commands that this rule is about. */
+/** The rule that a slot tests, and a simpler value without the commands that this rule is about (see `testSimplest`). */
 function featureOf({ sessions }: Replica, value: Value): { rule: string; simpler: readonly Value[] } {
   const commands = commandsIn(value);
   if (commands.length === 0) return { rule: "no-op", simpler: [] };

@@ -1,4 +1,6 @@
-/** The state may have any design, so the only way to see that it keeps executed slots is that it grows. */
+/**
+ * Checks that a replica discards executed slots. Its state may have any design, so the judge can only observe whether it grows.
+ */
 import * as fc from "fast-check";
 import { commandsIn } from "../../../../protocols/multi-paxos/index.ts";
 import { generated } from "../../generated.ts";
@@ -6,10 +8,13 @@ import { labels, Log, type Labels } from "./logs.ts";
 import { serviceSources, type ReplicaCalls } from "./port.ts";
 import { range } from "../../labels.ts";
 
-/** A round has two slots. The first holds a new command, and `second` is the step of the other's, or null for a no-op. */
+/**
+ * A round has two slots. The first holds a new command. The other holds a command whose sequence number is higher by `second`, or
+ * a no-op if `second` is null.
+ */
 interface Round {
   readonly second: number | null;
-  /** The slots as they arrive, and the requests for the first slot's command. */
+  /** The order of events: 0 and 1 are arrivals of the two slots, and "request" is a request for the first slot's command. */
   readonly events: readonly (0 | 1 | "request")[];
 }
 

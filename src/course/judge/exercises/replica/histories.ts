@@ -31,7 +31,10 @@ interface History {
 
 interface Request {
   readonly at: number;
-  /** 0 for the command itself. A client also sends its previous or next command, which the log may never contain. */
+  /**
+   * Added to the sequence number: 0 requests the command itself, and -1 or 1 the client's previous or next command, which the log
+   * may never contain.
+   */
   readonly shift: number;
 }
 
@@ -72,7 +75,10 @@ const entry = (client: number, step: number, ...times: readonly number[]) => ({
   requests: times.map((at) => ({ at, shift: 0 })),
 });
 
-/** Every history of four events about two commands of one client with equal contents: each is requested, or its slot arrives. */
+/**
+ * Every history of four events about two commands that have the same client and equal contents. Each event is a request for one
+ * of the commands, or the arrival of its slot.
+ */
 const shortHistories: readonly History[] = range(4 ** 4).map((code) => {
   const timesOf = (event: number): readonly number[] =>
     range(4).filter((at) => (code >> (2 * at)) % 4 === event);
@@ -171,7 +177,7 @@ function play(module: ReplicaCalls, history: History, trial: Trial, families: La
   trial.define(serviceSources[family.service]);
   let state = module.initial(family.service);
   let isCorrect = true;
-  // After the first violation of the contract, the history continues in search of harm.
+  // After the first violation of the contract, the history continues in search of a safety violation.
   for (const event of eventsOf(history, log, family)) {
     const step =
       "slot" in event

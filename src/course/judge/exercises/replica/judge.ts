@@ -13,7 +13,7 @@ import { port } from "./port.ts";
 /** Commands, results and states of a service can be any plain data. */
 const data = custom<unknown>((value) => value !== undefined);
 
-/** `tenures` is left to the checks, which explain why it has to be kept. */
+/** The schema does not require `tenures`, because the checks explain better why it has to be kept. */
 const replica = looseObject({
   next: slot,
   service: data,
@@ -122,7 +122,8 @@ export const exercise = exerciseWithPort(port, {
           for (const request of commandsIn(value)) {
             const { client, sequence } = request;
             if (!mayExecute(itemAt(now.sessions, client)?.sequence ?? null, sequence)) continue;
-            // The reference would look at the session itself.
+            // Remove the client's session, so that the reference does not overrule `mayExecute` with its own check for
+            // duplicates.
             const open = { ...now, sessions: withoutItem(now.sessions, client) };
             const step = rest.execute(open, { kind: "commands", commands: [request] }, machine);
             now = step.replica;

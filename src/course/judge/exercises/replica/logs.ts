@@ -19,7 +19,7 @@ import { range } from "../../labels.ts";
 export interface Family {
   readonly service: ServiceName;
   readonly clients: readonly number[];
-  /** By position of the client. */
+  /** The first sequence number of each client, in the order of `clients`. */
   readonly firstSequences: readonly number[];
   /** The content of every command, if they are all alike. */
   readonly content?: string;
@@ -27,7 +27,10 @@ export interface Family {
 
 export type Labels = readonly Family[];
 
-/** 0 is falsy. As text, 9 sorts after 10, and client 1 with sequence 10 equals client 11 with sequence 0. */
+/**
+ * Families of ids that expose common slips: 0 is falsy, 9 sorts after 10 as text, and client 1 with sequence 10 concatenates to
+ * the same string as client 11 with sequence 0.
+ */
 export function labels(random: Random): Labels {
   const client = random.integer(1, 5);
   return [
@@ -60,7 +63,7 @@ export const slotOf = <T>(entry: fc.Arbitrary<T>): fc.Arbitrary<readonly T[] | n
     { arbitrary: fc.array(entry, { minLength: 1, maxLength: 3, size: "max" }), weight: 10 },
   );
 
-/** Different commands have equal contents, and follow both truthy and falsy states. */
+/** Ordered so that different commands can have equal contents, and so that a command can follow a truthy or a falsy state. */
 const registerValues = ["x", 0, "x", null, "", false, "x"];
 
 export function commandOf(
@@ -106,7 +109,10 @@ export class Log {
     return this.executions[slot - 1]?.replica ?? this.#initial;
   }
 
-  /** A replica is safe if its service is in a state that the log passes through, and if every answer is the log's. It may lag. */
+  /**
+   * A replica is safe if its service is in the state after some prefix of the log, and if each of its answers is the result that
+   * executing the log produces. It may lag behind.
+   */
   checkSafety(trial: Trial, { service }: Replica, answers: OwnStep["answers"]): boolean {
     const executed = this.executions.flatMap((one) => one.executed);
     const last = this.before(this.values.length).service;

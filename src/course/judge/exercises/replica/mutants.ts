@@ -26,7 +26,7 @@ export const reference: ReplicaModule = {
 
 export const { onChosen, onAsked } = reference;
 
-/** The correct `onChosen` with another `execute`: slot by slot, in order. */
+/** A correct `onChosen`, except that it executes the slots with `run` instead of the reference's `execute`. */
 const around =
   (run: ReplicaModule["execute"]): ReplicaModule["onChosen"] =>
   (before, slot, value, machine) => {
@@ -45,7 +45,7 @@ export const executing = (run: ReplicaModule["execute"]): Partial<ReplicaModule>
 
 export const slotOf = (commands: readonly ClientCommand[]): Value => ({ kind: "commands", commands });
 
-/** Executes some of the commands of a slot. */
+/** Builds a replica that executes only those commands of a slot that `choose` returns. */
 export const choosing = (
   choose: (commands: readonly ClientCommand[], replica: Replica) => readonly ClientCommand[],
 ) =>

@@ -61,7 +61,7 @@ export const port: Port<ReplicaModule, ReplicaCalls> = {
   file: "replica.ts",
   exports: ["initial", "execute", "onChosen", "onAsked"],
   calls: {
-    // The sandbox also calls it without arguments, so that the classes which it declares exist.
+    // The sandbox also calls `initial` without arguments, to create any classes that the solution declares inside it.
     initial: ({ initial }, service?: ServiceName) => initial(services[service ?? "journal"]),
     execute: ({ execute }, replica, value, service) => execute(replica, value, services[service]),
     onChosen: ({ onChosen }, state, slot, value, service) =>

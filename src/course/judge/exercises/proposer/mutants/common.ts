@@ -60,7 +60,7 @@ export const writingRound = (change: (round: number) => number): Partial<Role> =
     }),
   );
 
-/** Waits as if it had not tried more often than this. */
+/** Builds a proposer whose count of attempts stops growing at `most`. */
 export const counting = (most: number): Partial<Role> => ({
   onRetry(state, context) {
     const { state: next, effects } = reference.onRetry(state, context);
@@ -69,7 +69,7 @@ export const counting = (most: number): Partial<Role> => ({
   },
 });
 
-/** Stays in the highest round that it knows if its own ballot is the higher one there. */
+/** A proposer that stays in the round of the highest ballot that it knows, if its own id is enough to outbid that ballot. */
 export const inLowestRound: Partial<Role> = {
   onPropose: (state, value, context) =>
     state.task === null ? reference.onPropose(below(state, context), value, context) : unchanged(state),
@@ -117,7 +117,7 @@ const stub: Role = {
 
 type Report = AcceptedProposal<string>;
 
-/** Chooses between an earlier and a later report by another rule. */
+/** Builds a proposer that uses `prefers` to choose between the report that it holds and a newly received one. */
 export const adopting = (prefers: (before: Report, after: Report) => Report): Partial<typeof reference> => ({
   onPromise(state, from, message, context) {
     const { phase } = state;

@@ -5,7 +5,7 @@ import { proposers, reference, withEffects, writingRound, type Role, type State 
 
 export type Report = AcceptedProposal<string>;
 
-/** Counts how often each report came, for mutants that decide by votes of acceptors. */
+/** A state that keeps all reports, for the planted bug that adopts the most frequently reported value. */
 interface Tallied extends State {
   readonly reports?: readonly Report[];
 }
@@ -18,7 +18,7 @@ const mostCommon = (reports: readonly Report[]): Report | null => {
   );
 };
 
-/** Reads only some of the reports. */
+/** Builds a proposer that ignores the reports for which `counts` is false. */
 export const reading = (
   counts: (report: Report, phase: State["phase"], context: ProposerContext) => boolean,
 ): Partial<Role> => ({
@@ -28,7 +28,7 @@ export const reading = (
   },
 });
 
-/** Asks to accept at another ballot. */
+/** Builds a proposer that sends its accept with the ballot that `ballotOf` returns. */
 const acceptingAt = (ballotOf: (message: Promised, state: State) => Ballot): Partial<Role> => ({
   onPromise: (state, from, message, context) =>
     withEffects(reference.onPromise(state, from, message, context), (effects) =>

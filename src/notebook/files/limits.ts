@@ -70,10 +70,13 @@ export const fileLimits = {
   cache: { kind: "a cache file", bytes: maxStringLength },
 } as const satisfies Readonly<Record<string, FileLimit>>;
 
-/** Recursive code, such as `JSON.stringify`, overflows the stack at a few thousand levels. */
+/** The maximum nesting depth of JSON. Recursive code, such as `JSON.stringify`, overflows the stack at a few thousand levels. */
 export const maxJsonDepth = 500;
 
-/** Parsed JSON can take twenty times as much memory as its text, so limiting the file size is not enough. */
+/**
+ * The default limit on the number of values in a JSON file. Parsed JSON can take twenty times as much memory as its text,
+ * so limiting the file size is not enough.
+ */
 export const maxJsonValues = 20_000_000;
 
 /** A notebook with more cells than this takes too long to open in a browser. */

@@ -17,7 +17,10 @@ export function readBytesSync(path: string, limit: FileLimit): Buffer {
   }
 }
 
-/** Gives the error for a missing file our standard wording. It keeps its `code`, which callers test. */
+/**
+ * Replaces the message of a "file not found" error with our standard wording, and keeps its `code`, which callers test.
+ * Other errors are returned unchanged.
+ */
 export function withNotFoundMessage(path: string, error: unknown): unknown {
   if (isNotFound(error)) (error as Error).message = notFoundMessage("File", path);
   return error;

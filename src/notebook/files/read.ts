@@ -43,8 +43,8 @@ export async function readBytes(
   });
   const size = checkFileSize(path, stats, limit);
   await using file = await retryWhileLocked(() => open(path));
-  // The extra byte lets us detect the end of the file. A pipe has no size and a file may grow, so we also count the
-  // bytes as we read them.
+  // Allocate one byte more than the expected size, so that a partly filled buffer signals the end of the file. A pipe has
+  // no size and a file may grow, so we also count the bytes against the limit as we read them.
   let buffer = Buffer.allocUnsafe(size + 1);
   let length = 0;
   if (checkStart !== undefined) {

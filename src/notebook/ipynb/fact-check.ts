@@ -9,8 +9,9 @@ import { isObject, type Notebook } from "./types.ts";
 import { type Fact, extractFacts, plainText } from "./lesson.ts";
 
 /**
- * Compares the prose of a fact with the value of its expression. A number must be the last one in the prose, and must
- * match to the precision with which it is written. Names must appear in order, and not as part of a longer list.
+ * Compares the prose of a fact with the value of its expression. A numeric value must equal the last number in the prose,
+ * to the precision with which that number is written. String values are names, which must appear in the prose in order
+ * and not as part of a longer list. The value `true` always passes.
  *
  * @returns the mismatch, as the end of a sentence that begins with "The words …", or null if they agree.
  */

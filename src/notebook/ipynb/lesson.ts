@@ -8,7 +8,10 @@ export interface Fact {
   /** The index of the cell in the notebook. */
   readonly cell: number;
   readonly expression: string;
-  /** The prose before the comment, starting at the previous comment or at the paragraph, list item or table cell. */
+  /**
+   * The prose before the fact comment. It starts at the previous comment, or at the start of the paragraph, list item or
+   * table cell.
+   */
   readonly words: string;
 }
 
@@ -63,9 +66,9 @@ export const plainText = (markdown: string): string =>
     .trim();
 
 /**
- * Prepares a lesson for learners by removing its fact comments. The built-in lessons, which are marked with
- * `resultsAfterRun`, also lose their stored outputs, so that each result appears only when the learner runs the cell;
- * games are the exception, and are playable from the start. Other notebooks keep their outputs.
+ * Prepares a lesson for learners by removing its fact comments. If its metadata sets `resultsAfterRun`, as that of the
+ * built-in lessons does, the stored outputs are removed too, so that each result appears only when the learner runs the
+ * cell. Games (see {@link gameType}) are kept even then, so that they are playable from the start.
  */
 export function prepareForLearners(lesson: Notebook): Notebook {
   const { paxoslab, ...metadata } = lesson.metadata;

@@ -14,7 +14,7 @@ export interface Parameter {
 
 export interface Parameterized {
   readonly notebook: Notebook;
-  /** Warnings about likely mistakes, each worded to follow the notebook's name. */
+  /** Warnings about likely mistakes. Each is the rest of a sentence that begins with the notebook's file name. */
   readonly warnings: readonly string[];
 }
 

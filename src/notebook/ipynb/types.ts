@@ -132,8 +132,9 @@ export const learnerPrefix = "learner-";
 export const isLearnersId = (id: string): boolean => id.startsWith(learnerPrefix);
 
 /**
- * The id prefixes of collapsed cells that the lab retains in a learner's copy because other cells depend on them. They
- * come either from an earlier version of the lesson or from the current one.
+ * The id prefixes of *retained* cells. When the lab updates a learner's copy of a lesson, it retains some cells in
+ * collapsed form because other cells depend on them. `earlier` marks a cell from an earlier version of the lesson, and
+ * `lesson` one from the current version.
  */
 export const keptPrefixes = {
   earlier: `${learnerPrefix}earlier-`,
@@ -148,8 +149,8 @@ export const otherLanguages = ["hinglish"] as const;
 export type OtherLanguage = (typeof otherLanguages)[number];
 
 /**
- * Whether a cell's source is collapsed, either by JupyterLab's `source_hidden` or because the cell was retained. A
- * collapsed cell still runs.
+ * Whether a cell's source is collapsed, either by JupyterLab's `source_hidden` or because it is a retained cell (see
+ * {@link keptPrefixes}). A collapsed cell still runs.
  */
 export function isFolded({ id = "", metadata }: Cell): boolean {
   const { jupyter } = metadata;

@@ -85,7 +85,11 @@ function onParentExit(callback: () => void): void {
   timer.unref();
 }
 
-/** Windows does not update an orphan's parent id, and its JPY_PARENT_PID is a handle rather than a process id. */
+/**
+ * Whether the process with this id is still our parent. Windows does not update an orphan's parent id, so there we check
+ * that the process is running. JPY_PARENT_PID cannot be used for that, because on Windows it is a handle, not a process
+ * id.
+ */
 function isParent(pid: number): boolean {
   return process.platform === "win32" ? isRunning(pid) : process.ppid === pid;
 }

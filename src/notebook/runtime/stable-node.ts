@@ -3,10 +3,10 @@ import { basename, dirname, join, sep } from "node:path";
 import { nodeCache } from "./fallback-node.js";
 
 /**
- * A path of this Node that is safe to store in a file, such as a kernel specification.
+ * Returns a path to the Node binary that stays valid, and so can be stored in a file such as a kernelspec.
  *
- * @param folder receives the binary if it is the fallback Node, because the cache may be cleared, and other users who
- * read the file may have no access to it.
+ * @param folder if `node` is the fallback Node in the user's cache, it is copied into this folder, because the cache may
+ * be cleared and other users may have no access to it.
  */
 export function stableNodePath(folder: string, node: string = process.execPath): string {
   const cache = nodeCache();
@@ -24,7 +24,7 @@ export function stableNodePath(folder: string, node: string = process.execPath):
   return copy;
 }
 
-/** Homebrew and Snap delete the folder of a version when they upgrade it, but keep a link to the current one. */
+/** Rewrites a Homebrew or Snap path to use the link to the current version, because an upgrade deletes the versioned folder. */
 function withoutVersion(node: string): string {
   const link = node
     .replace(/\/Cellar\/([^/]+)\/[^/]+\//, "/opt/$1/")

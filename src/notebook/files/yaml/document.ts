@@ -20,7 +20,7 @@ const maxDepth = 100;
 export interface YamlLimits {
   /**
    * The maximum number of keys, values, punctuation marks, comments and line breaks. The library parses only a few
-   * hundred thousand per second.
+   * hundred thousand tokens per second.
    */
   readonly tokens: number;
   /** The maximum number of values with aliases expanded, since nine lines of aliases can expand to a billion values. */
@@ -62,7 +62,7 @@ function checkTokens(text: string, max: number): void {
   const parser = new Parser();
   let count = 0;
   for (const token of new Lexer().lex(text)) {
-    // The lexer's own markers are control characters.
+    // Do not count spaces, or the control characters that the lexer inserts as its own markers.
     if (/\n|[^\s\p{Cc}]/u.test(token) && ++count > max)
       throw limitExceeded(
         `${max.toLocaleString("en")} tokens (keys, values, punctuation marks and line breaks)`,
@@ -80,7 +80,8 @@ interface Extent {
 }
 
 /**
- * The extent of an anchor while it is still being measured, because an alias inside its own anchor would nest forever.
+ * The extent recorded for an anchor while its node is being measured. An alias inside its own anchor would nest forever,
+ * and this infinite depth makes it fail the depth check.
  */
 const endless: Extent = { values: 1, depth: Infinity };
 

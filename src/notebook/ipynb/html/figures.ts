@@ -139,8 +139,8 @@ export function framedHtml(html: string): string {
 }
 
 /**
- * Resizes each iframe to the height that it reports. It must run before the first iframe, which may report while the
- * page is still being parsed.
+ * Resizes each iframe to the height that it reports. The script must precede the first iframe, because an iframe may
+ * report its height while the page is still being parsed.
  *
  * This function is serialised into the page, so it cannot refer to anything else in this file.
  */

@@ -156,7 +156,7 @@ const pixelsPerUnit: Readonly<Record<string, number>> = {
 /** The longest accepted style attribute, in characters. */
 const maxStyleLength = 2_000;
 const maxPixels = 1_000;
-/** The largest font size. Relative sizes multiply in nested elements, so those may only make text smaller. */
+/** The largest font size, in pixels. Relative sizes multiply in nested elements, so they are allowed only up to 1em or 100%. */
 const maxFontPixels = 48;
 
 /** Keeps the allowed declarations. `isWhole` is true if none was removed. */

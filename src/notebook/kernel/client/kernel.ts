@@ -161,7 +161,7 @@ export class Kernel {
       this.#pending.delete(id);
       outputs.push(null);
     };
-    // This also prevents an unhandled rejection when only the output is read.
+    // Handling the rejection here also keeps it from being reported as unhandled if the caller only reads the output.
     promise.then(end, end);
     this.#pending.set(id, { onReply, reject });
     this.send("shell", request);
@@ -180,7 +180,8 @@ export class Kernel {
    */
   async interrupt(): Promise<void> {
     if (this.spec.interruptMode === "message") {
-      // The interrupt uses the control channel, so it may overtake an execute_request on the shell channel.
+      // The interrupt uses the control channel, so it may overtake an execute_request on the shell channel. Listing the
+      // requests in flight lets the kernel interrupt them when they arrive.
       await this.request("control", "interrupt_request", { sent_before: [...this.#inFlight] });
     } else if (process.platform === "win32") {
       // On Windows, any signal sent by Node kills the process.

@@ -17,8 +17,9 @@ import {
 /** A location at which V8 can pause, in both the compiled script and the source. */
 interface BreakpointLocation {
   /**
-   * A position just after the previous pausable location, from which V8 advances to this one. The exact position is not
-   * used, because that of a cell's last expression differs between the cell and the same code inside a function.
+   * The position in the compiled script at which to set the breakpoint. It is just after the previous pausable location,
+   * and V8 moves the breakpoint forward from there. The exact position is not used because locations are found in a copy
+   * of the cell that is wrapped in a function, where V8 reports a different position for the last expression.
    */
   readonly generated: Position;
   readonly original: Position;
@@ -86,7 +87,8 @@ export class Breakpoints {
     const breakpoints = this.#validBreakpoints(path);
     if (breakpoints.length > 0) await this.#locate(path, breakpoints);
     for (const breakpoint of breakpoints) {
-      // V8 has normally set it on the right line already, and setting it again would be too late for top-level code.
+      // Keep a breakpoint whose line is the same after compilation. V8 has normally set it correctly already, and setting
+      // it again would come too late for the file's top-level code.
       if (breakpoint.location?.generated.line === breakpoint.location?.original.line) continue;
       await this.#remove(breakpoint);
       await this.#setInFile(breakpoint, path);
@@ -151,7 +153,8 @@ export class Breakpoints {
   }
 
   /**
-   * The cell may not have run yet, so this asks V8 about a probe: the same code inside a function that is never called.
+   * Finds the pausable locations of a cell. The cell may not have run yet, so V8 is asked about a probe instead: the same
+   * code inside a function that is never called.
    */
   async #locationsInCell({ source, code, maps }: CompiledCell): Promise<readonly BreakpointLocation[]> {
     const url = `probe:${(lastProbe += 1)}`;

@@ -22,7 +22,7 @@ export class Debugger {
   /** Set while a client is attached. */
   attached: DebugSession | undefined;
   readonly #publish: Publish;
-  /** Cells wait for this, so that all breakpoints are set in a restarted process before anything runs. */
+  /** Resolves once all breakpoints are set again in a restarted cell process. Cells wait for it before they run. */
   #whenReady: Promise<void> = Promise.resolve();
   #lastSeq = 0;
 

@@ -91,9 +91,10 @@ interface Sources {
 /**
  * Whether an exception will propagate out of the cell.
  *
- * V8 considers a rejection caught if anything awaits the promise. After a cell's first `await`, the kernel itself
- * awaits the cell, so V8 reports every error as caught. This function therefore walks up the calls through each
- * `await`, looking for a `try` statement. If a promise is neither awaited nor returned, V8's answer stands.
+ * V8 considers a rejection caught if anything awaits the promise. After a cell's first `await`, the kernel itself awaits
+ * the cell, so V8 reports every error as caught. This function therefore walks up the calls through each `await`, looking
+ * for a `try` statement. If it reaches a promise that is neither awaited nor returned, it accepts V8's verdict that the
+ * error is caught.
  */
 export async function isUncaught(paused: Paused, sources: Sources): Promise<boolean> {
   if ((paused.data as { readonly uncaught?: boolean } | undefined)?.uncaught === true) return true;

@@ -90,7 +90,8 @@ export class DebugSession {
   /** @param filters "all", "uncaught", both or none. */
   async setExceptionFilters(filters: readonly string[]): Promise<void> {
     this.#exceptionFilters = filters;
-    // After an await, V8 does not know which errors a cell leaves uncaught, so it must pause at all of them.
+    // After an await, V8 cannot tell which errors a cell leaves uncaught. It therefore pauses at all of them, and
+    // `#matchesFilters` decides whether to stop.
     await this.#inspector.post("Debugger.setPauseOnExceptions", {
       state: filters.length > 0 ? "all" : "none",
     });

@@ -49,7 +49,8 @@ export const variableHandlers: Readonly<Record<string, Handler>> = {
     const name = args.text("variableName");
     if (!isIdentifier(name)) return { data: {}, metadata: {} };
     try {
-      // JupyterLab repeats this request at every stop, but with the frame id from the first stop.
+      // JupyterLab repeats this request at every stop, but with the frame id from the first stop, so fall back to the top
+      // frame if the id is stale.
       const [frames = [], requestedId] = [debug.attached?.stop?.frames, args.optionalInteger("frameId")];
       const value = await evaluate(
         debug,

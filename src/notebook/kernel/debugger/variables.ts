@@ -113,8 +113,8 @@ export class Variables {
   }
 
   /**
-   * The initialised top-level variables of all cells. They are not properties of any object, so V8 only gives their
-   * names.
+   * The initialised top-level variables of all cells. They are not properties of any object, and V8 lists only their
+   * names, so their values are read by evaluating those names.
    */
   async globals(): Promise<readonly Variable[]> {
     const { names } = await this.#inspector.post("Runtime.globalLexicalScopeNames", {});

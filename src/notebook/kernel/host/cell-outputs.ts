@@ -22,7 +22,10 @@ export class CellOutputs {
     this.#publish = publish;
   }
 
-  /** Any other message flushes the buffer first, so that its effects appear after the text printed before it. */
+  /**
+   * Handles a message from the cell thread. Printed text is buffered, and any other message flushes the buffer first so
+   * that outputs keep their order.
+   */
   onMessage(message: FromWorker): void {
     if (message.kind === "output") return this.print(message.cellId, message.stream, message.text);
     this.flush();
@@ -154,7 +157,7 @@ export class CellRequests {
   }
 }
 
-/** Further progress bars are only counted. */
+/** The maximum number of progress bars drawn in one output. Any others are summarised as "… and n more". */
 const maxBarsShown = 20;
 /** The length of a text bar, in characters. */
 const textBarLength = 20;

@@ -33,7 +33,8 @@ export type CellEvent =
   /** Output that was written directly to file descriptor 1 or 2, by native code or a child process. */
   | { readonly kind: "native-output"; readonly stream: StreamName; readonly text: string }
   /**
-   * The process has exited, along with everything that cells had started. `error` is set if no running cell reports it.
+   * The process has exited, along with everything that cells had started. `error` explains the exit, and is set only if
+   * no cell was running. Otherwise the running cells fail with that error.
    */
   | { readonly kind: "lost"; readonly error?: CellError };
 
@@ -198,9 +199,9 @@ async function pipesDrained(): Promise<void> {
 const entry = fileURLToPath(new URL(`../worker/entry${extname(import.meta.url)}`, import.meta.url));
 
 /**
- * The stdio configuration of the cell process. On Windows, only an "overlapped" pipe can be read and written at the
- * same time, as the watchdog's is (nodejs/node#43936). The cell thread writes synchronously, which an overlapped pipe does
- * not allow.
+ * The stdio configuration of the cell process. The watchdog's pipe is read and written at the same time, which on Windows
+ * requires an "overlapped" pipe (nodejs/node#43936). The cell thread uses ordinary pipes because it writes synchronously,
+ * which an overlapped pipe does not allow.
  */
 export function stdio(): readonly IOType[] {
   const modes: IOType[] = ["ignore", "pipe", "pipe"];
@@ -212,8 +213,8 @@ export function stdio(): readonly IOType[] {
 
 function flags(memoryLimitMb: number): readonly string[] {
   return [
-    // Loop unrolling makes V8 drop the termination check from some optimised loops around `new Array(1000)`, which
-    // neither an interrupt nor the heap limit could then stop.
+    // Loop unrolling makes V8 drop the termination check from some optimised loops, such as those that call `new
+    // Array(1000)`. Neither an interrupt nor the heap limit could stop such a loop.
     "--no-turboshaft-loop-unrolling",
     // A terminated timer leaves an entry on Node's async hooks stack, which would otherwise abort the process.
     "--no-force-async-hooks-checks",

@@ -38,7 +38,7 @@ export interface PreparedCell {
   readonly isTimed: boolean;
   /** The project's compiler options for this cell. */
   readonly language: LanguageOptions;
-  /** The stdout output of a query magic such as a bare `%types`, or the empty string. */
+  /** The text that a query magic, such as `%types` without an argument, prints to stdout. Empty if the cell has no such magic. */
   readonly answer: string;
   /** Resolves with the result of the type check. Call it promptly if the cell is going to run. */
   readonly admission: () => Promise<TypeCheckVerdict>;
@@ -104,7 +104,7 @@ export class CellTypes {
       };
     }
     const checking = this.service.check(checked);
-    // The caller drops this promise if the cell has syntax errors.
+    // If the cell has syntax errors, the caller never awaits the check, so prevent an unhandled rejection.
     checking.catch(() => undefined);
     return { ...prepared, admission: async () => this.#admit(await checking, cell, warning) };
   }
@@ -150,7 +150,7 @@ export class CellTypes {
     let isShown = false;
     let timer: NodeJS.Timeout | undefined;
     const onStart = (specifiers: readonly string[]): void => {
-      // Clearing the notice afterwards would also erase the output of the commands.
+      // Show no notice after shell commands, because clearing it afterwards would also erase their output.
       if (commands.length > 0) return;
       clearTimeout(timer);
       timer = setTimeout(() => {

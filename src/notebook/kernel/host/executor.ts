@@ -29,8 +29,8 @@ export interface ExecutorOptions {
 }
 
 /**
- * The timeouts for an interrupted cell's cleanups, in milliseconds. When one cleanup times out, the enclosing ones get
- * the next timeout.
+ * The timeouts for successive attempts to run an interrupted cell's cleanups, in milliseconds. If a cleanup hangs, it is
+ * interrupted, and the next attempt runs the cleanups that enclose it.
  */
 const cleanupTimeoutsMs = [3_000, 1_000, 1_000];
 
@@ -184,7 +184,8 @@ export class Executor {
       const compiled = { ...script, code: withCleanups(code), ...(hint && { needs }) };
       const cell: Cell = { id, shell, label, source, isTimed, expressions, ...compiled };
       const admission = await Promise.race([prepared.admission(), whenAborted(stop.signal)]);
-      // An interrupt may have arrived after the type check. There is no await between here and the start of the cell.
+      // Check the signal again, since an interrupt may have arrived just after the type check. None can be missed later,
+      // because there is no await between here and the start of the cell.
       if (!admission || stop.signal.aborted) return notRun(interrupted);
       if (admission.error) return notRun(admission.error);
       if (prepared.answer) this.#outputs.print(id, "stdout", prepared.answer);

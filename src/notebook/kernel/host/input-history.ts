@@ -264,7 +264,10 @@ function parseCharacterClass(content: string): (character: string) => boolean {
   return (character) => isNegated !== ranges.some(({ from, to }) => from <= character && character <= to);
 }
 
-/** On a mismatch, backtracks only to the last `*`, which can match anything that an earlier one could. */
+/**
+ * Matches a string against a glob. On a mismatch it backtracks only to the last `*`, which suffices because that one can
+ * absorb anything that an earlier `*` could.
+ */
 function isMatch(tokens: readonly Token[], text: readonly string[]): boolean {
   let tokenIndex = 0;
   let position = 0;

@@ -13,11 +13,11 @@ interface EarlierCell {
 const maxCells = 1_000;
 
 /**
- * Explains a ReferenceError for a name that an earlier cell declares: that cell failed, or the process has restarted
- * since.
+ * Explains a ReferenceError for a name that an earlier cell declares. The name is missing either because that cell
+ * failed, or because the cell process has restarted since it ran.
  */
 export class MissingNames {
-  /** The earlier cells by source, oldest first. They are only parsed when a name is missing. */
+  /** The earlier cells, keyed by their source, oldest first. The sources are parsed only when a name is missing. */
   readonly #cells = new Map<string, EarlierCell>();
 
   /** Records a finished cell, and returns its outcome with any ReferenceError explained. */

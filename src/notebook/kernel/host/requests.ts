@@ -57,7 +57,7 @@ const kernelInfo: Handler = () => ({
   ],
 });
 
-/** On a restart, it is the client that starts a new kernel on the same ports. */
+/** Shuts the kernel down, even if a restart was requested: the client then starts a new kernel on the same ports. */
 const shutdown: Handler = (request, kernel) => {
   const { restart } = request.message.content;
   const reply = { status: "ok", restart: restart === true };

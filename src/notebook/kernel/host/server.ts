@@ -83,8 +83,8 @@ export class KernelServer {
       publish: this.publish,
       beforeCell: (cell) => this.debugger.beforeCell(cell),
     });
-    // These must subscribe to the cells after the executor, so that it flushes printed text before they publish
-    // anything.
+    // Create the comms and the debugger after the executor. Listeners are called in order of subscription, so the
+    // executor then flushes printed text before either of them publishes anything.
     this.comms = new Comms(cells, this.executor.requests, this.publish);
     this.debugger = new Debugger(cells, this.publish, () => this.executor.interrupt());
     this.#responder = new Responder(this.publish, (channel, { identities, message }, content) => {

@@ -166,7 +166,7 @@ class CellQueue {
     const error = plainError("NotRun", `The cell did not run: ${reason}.`);
     for (const request of requests) {
       await this.#responder.respond("shell", request, () => {
-        // After an ordinary failure, publishing this would repeat it under every later cell of a "Run All".
+        // Do not publish the error if an earlier cell simply failed, or it would appear under every later cell of a "Run All".
         if (reason !== earlierFailure) this.#executor.publishError(error, request);
         return { status: "error", execution_count: null, ...error };
       });

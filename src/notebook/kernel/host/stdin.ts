@@ -70,7 +70,8 @@ export class Stdin {
   }
 
   /**
-   * Retries, because a frontend connects each channel separately and its first cell may ask before stdin is connected.
+   * Sends the input_request, with retries. A frontend connects each channel separately, so its first cell may ask for
+   * input before stdin is connected.
    */
   async #send(pending: PendingInput): Promise<void> {
     const deadline = performance.now() + connectTimeoutMs;

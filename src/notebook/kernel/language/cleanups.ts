@@ -17,8 +17,8 @@ import { childrenOf } from "./walk.ts";
 import { parse } from "./parse.ts";
 
 /**
- * Uses optional chaining, because a function may be serialised and run elsewhere, and a file may run without the
- * kernel.
+ * The start of the generated call that registers a cleanup. It uses optional chaining because the kernel's global may be
+ * missing: a function may be serialised and run elsewhere, and a file may run without the kernel.
  */
 const register = `globalThis.${kernelGlobal}?.onStop?.`;
 

@@ -17,7 +17,10 @@ const takesContext = /\(\s*\w+(?::[^,()]+)?,\s*(?:_?(?:context|ctx)\b|\{\s*(?:ki
 const legacyPattern =
   /\b(?:Property|Method|Parameter|Class)Decorator\b|PropertyDescriptor\b|\(\s*\w+(?::[^,()]+)?,\s*(?:_?(?:key|\w+Key|prop\w*|\w*[nN]ame)\b|\w+\??: *(?:string|PropertyKey)\b)/;
 
-/** The options for legacy decorators. These put accessors on the prototype, which defined class fields would shadow. */
+/**
+ * The options for legacy decorators. Such decorators put accessors on the prototype, so class fields must be assigned
+ * rather than defined, or they would shadow the accessors.
+ */
 export const legacyDecorators: Partial<LanguageOptions> = { hasLegacyDecorators: true, definesFields: false };
 
 /**
@@ -75,7 +78,7 @@ function isLegacyText(text: string): boolean {
 function isLegacyModule(specifier: string, folder: string): boolean {
   const file = specifier.startsWith(".") ? findFile(resolve(folder, specifier)) : undefined;
   if (file !== undefined) return isLegacyText(readModule(file));
-  // Most packages use legacy decorators. Those that support the standard mention its types.
+  // Assume that a package uses legacy decorators, as most do, unless its declarations mention the standard decorator types.
   const cwd = folderOfPackage(packageName(specifier) ?? specifier, folder);
   if (cwd === undefined) return true;
   const types = globSync("**/*.d.{ts,mts,cts}", { cwd, exclude: ["**/node_modules"] });

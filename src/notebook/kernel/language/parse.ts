@@ -8,8 +8,8 @@ export function parse(source: string, lang: Lang = "ts"): ParseResult {
 }
 
 /**
- * Scope analysis needs ranges, which account for a third of the parsing time, so only the few cells that need it use
- * this.
+ * Parses JavaScript with the `range` fields that scope analysis needs. They account for a third of the parsing time, so
+ * this is used only for the few cells that need that analysis.
  */
 export function parseWithRanges(code: string): Program {
   return parseSync("cell.js", code, { lang: "js", sourceType: "module", range: true }).program;
@@ -95,8 +95,9 @@ type Completeness =
   | { readonly status: "invalid" };
 
 /**
- * Sample next lines with which to try completing the code. Some errors are reported far from the end even though more
- * input would fix them: the parser reads `<T>(x: T) =>` as a cast if no body follows.
+ * Sample lines that are appended to code with a syntax error, to test whether more input could complete it. The position
+ * of the error is not enough to tell, because some errors are reported far from the end: for example, the parser reads
+ * `<T>(x: T) =>` as a cast if no body follows.
  */
 const continuations = ["0", "x", "= 0", "{}", "`"];
 

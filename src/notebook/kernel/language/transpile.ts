@@ -65,7 +65,8 @@ export function transpile(source: string, language: LanguageOptions = defaultOpt
 }
 
 /**
- * Whether the cell ends in a decorated class. The compiler appends calls to it, whose value is not the cell's result.
+ * Whether the cell ends in a decorated class. The compiler appends decorator calls after such a class, and their value
+ * must not become the cell's result.
  */
 function endsInClass(source: string, lang: Lang): boolean {
   if (!source.includes("@") || !source.includes("class")) return false;
@@ -161,7 +162,7 @@ function rewriteStatement(
   }
 }
 
-/** A brace at the start of a statement would begin a block. */
+/** Wraps an object literal in parentheses, because a brace at the start of a statement would begin a block. */
 function parenthesizeObject(script: MagicString, { type, start, end }: ExportDefaultDeclarationKind): void {
   if (type !== "ObjectExpression") return;
   script.appendRight(start, "(");

@@ -147,8 +147,8 @@ function asHeader(value: JsonObject): Header {
 }
 
 /**
- * Far deeper than any real header, yet below the depth at which `JSON.stringify` overflows the stack in some Node
- * versions.
+ * The maximum nesting depth of a header. It is far more than any real header needs, yet below the depth at which
+ * `JSON.stringify` overflows the stack in some Node versions.
  */
 const maxHeaderDepth = 500;
 

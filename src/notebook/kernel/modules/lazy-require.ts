@@ -1,4 +1,4 @@
-// Lazy loading, which keeps the kernel's startup fast. It cannot be done from imports.ts, because the module hooks
+// Lazy loading, which keeps the kernel's startup fast. The loading cannot be done in imports.ts, because the module hooks
 // treat anything imported by that file as imported by a cell.
 import { createRequire } from "node:module";
 import { extname } from "node:path";

@@ -30,7 +30,10 @@ const langs = {
   ".cjs": "js",
 } as const;
 
-/** Node can load JavaScript that matches neither pattern as it is, which saves loading the compiler. */
+/**
+ * Patterns that detect JavaScript which needs compiling, one for ES modules and one for scripts. Node loads a file that
+ * does not match as it is, which saves loading the compiler.
+ */
 const needsCompiler = {
   module: /<\/|\/>|\b(?:Deno|finally|using)\b|\bimport\(.(?:npm|jsr|https?):/,
   script: /<\/|\/>|\b(?:import|export|await|finally|using)\b/,

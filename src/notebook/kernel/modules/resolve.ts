@@ -27,7 +27,8 @@ export class Resolver {
     const { customConditions = [] } = this.#configs.for(dirname(parent))?.options ?? {};
     const conditions = [...context.conditions, ...customConditions];
     try {
-      // Fail before Node tries, since it would cache the missing package.json and not find the package once installed.
+      // Fail before Node looks for the package. Node would cache the absence of its package.json, and then not find the
+      // package even after it is installed.
       if (isMissing(specifier, parent)) throw missingModule(specifier, context);
       return nextResolve(specifier, { ...context, conditions });
     } catch (error) {
@@ -216,7 +217,10 @@ export class LocalModules {
   }
 }
 
-/** CommonJS caches resolved paths by folder, so the resolve hook does not see every importer. */
+/**
+ * The CommonJS modules that have required a file. Node caches resolved paths by folder, so the resolve hook does not see
+ * every importer.
+ */
 function commonJsImporters(path: string): readonly string[] {
   return Object.values(require.cache).flatMap((module) =>
     module?.children.some(({ filename }) => filename === path) === true

@@ -35,7 +35,8 @@ export class ProjectConfigs {
   }
 
   /**
-   * Searches upwards, but stops at node_modules, because a package does not use the enclosing project's configuration.
+   * Finds the nearest configuration file in a folder or its ancestors. The search stops at node_modules, because a
+   * package does not use the enclosing project's configuration.
    */
   #find(folder: string): string | undefined {
     for (const name of fileNames) {

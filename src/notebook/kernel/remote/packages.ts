@@ -89,7 +89,8 @@ export class RemotePackages {
     const settings = usesJsr && !(await this.#hasJsrRegistry(prefix)) ? [jsrRegistry] : [];
     const names = packages.map(({ name, range }) => (range === "" ? name : `${name}@${range}`));
     const result = await this.#npm(["install", ...settings, ...names], prefix, signal);
-    // Record the requested ranges, because npm saves different ones and only npm can evaluate every form of range.
+    // Record the requested ranges, so that a later import of the same range counts as installed. The range that npm saves
+    // in package.json may differ, and `isInRange` cannot evaluate every form of range.
     if (!result.failure) await appendFile(join(prefix, rangesFile), `${names.join("\n")}\n`);
     return result;
   }
@@ -180,7 +181,10 @@ export function isInRange(version: string, range: string): boolean | undefined {
   return differs >= fixedParts(sign, given) && actual[differs]! > given[differs]!;
 }
 
-/** How many leading parts of the version must match exactly. A caret fixes those up to the first non-zero part. */
+/**
+ * How many leading parts of the version must match exactly. With `^`, these are the parts up to and including the first
+ * non-zero one.
+ */
 function fixedParts(sign: string, given: readonly number[]): number {
   if (sign === "~") return Math.min(given.length, 2);
   if (sign !== "^") return given.length;

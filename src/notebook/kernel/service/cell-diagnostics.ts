@@ -27,7 +27,10 @@ const code = {
   /** The module has no exports, or lacks a named or default export. */
   missingExport: [1192, 2305, 2306, 2613, 2614],
   assignmentToImport: 2632,
-  /** JSX elements from an untyped package, and variables without a declared type, which are `any` in later cells. */
+  /**
+   * Implicit `any` that a notebook always allows: in JSX elements from an untyped package, and in variables whose type is
+   * neither declared nor inferred, which later cells see as `any`.
+   */
   unknownType: [7005, 7026, 7034],
   /**
    * Implicit `any` in parameters, fields, functions and `this`. A notebook allows these unless the project forbids
@@ -134,7 +137,10 @@ function describeMissingModule(
   return name === ownPackage || isInstalled(name, folder) ? undefined : missingPackage(name, folder);
 }
 
-/** The compiler can only guess the exports of CommonJS, so a missing export is reported at run time instead. */
+/**
+ * Whether the diagnostic concerns a local JavaScript file. The compiler can only guess the exports of a CommonJS file, so
+ * a missing export is left to be reported at run time.
+ */
 function isAboutJavaScript(diagnostic: Diagnostic, { project: { folder } }: DiagnosticContext): boolean {
   const path = /(?:'"|File ')([^"']+)/.exec(textOf(diagnostic))?.[1] ?? "";
   return /^(?:\.|\/|[a-z]:)/i.test(path) && /\.c?jsx?$/.test(findFile(resolve(folder, path)) ?? "");

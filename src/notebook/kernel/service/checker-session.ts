@@ -13,10 +13,14 @@ import { globalsSlot, type Project, type VirtualFile } from "./project.ts";
  */
 const slotsAtOnce = 16;
 /**
- * The server is written in Go. With the default GOGC of 100, garbage collection takes a third of the time of a check.
+ * The GOGC setting of the language server, which is written in Go. With the default of 100, garbage collection takes a
+ * third of the time of a check.
  */
 const garbagePercent = 400;
-/** GOMEMLIMIT. Above it, Go collects garbage continuously, even when idle. The largest lesson needs 0.8 GiB. */
+/**
+ * The GOMEMLIMIT setting of the language server. Above this limit, Go collects garbage continuously, even when idle. The
+ * largest lesson needs 0.8 GiB.
+ */
 const memoryLimit = "3GiB";
 /** Turns off the server's background work. */
 const preferences = {

@@ -95,7 +95,7 @@ export function compilerOptions(
   const options = config?.options ?? {};
   return {
     strict: true,
-    // By default, `error.message` can be used in a catch block without a type check.
+    // Let cells read `error.message` in a catch block without narrowing its type, unless the project turns this option on.
     useUnknownInCatchVariables: false,
     ...Object.fromEntries(
       inheritedOptions.flatMap((name) => (name in options ? [[name, options[name]]] : [])),
@@ -178,7 +178,10 @@ interface Manifest {
   readonly exports?: Readonly<Record<string, string | { readonly types?: string }>>;
 }
 
-/** The package that contains the kernel can be imported from every folder (see modules/resolve.ts). */
+/**
+ * The `paths` entries for the package that contains the kernel, which cells can import from any folder (see
+ * modules/resolve.ts). Empty if the package can already be resolved from `folder`.
+ */
 function pathsOfOwnPackage(folder: string): Readonly<Record<string, readonly string[]>> {
   const path = findPackageJSON(import.meta.url);
   if (path === undefined) return {};

@@ -7,8 +7,8 @@ import type { LanguageService } from "./service.ts";
 import { typesModes } from "./types-mode.ts";
 
 /**
- * Signatures are only resolved for this many completions or fewer, since the compiler recomputes the whole list for
- * each.
+ * Signatures are fetched only if there are at most this many completions, because the compiler recomputes the whole list
+ * for each signature.
  */
 const maxResolvedItems = 6;
 
@@ -75,7 +75,7 @@ function matchingItems(
     .map(({ item }) => item);
 }
 
-/** Some completions also replace the dot, with `?.` or a bracket. */
+/** Strips a leading `.` or `?.`. Some completions replace the dot before the member name too, with `?.` or a bracket. */
 function withoutDot(text: string): string {
   return text.replace(/^\??\./, "");
 }

@@ -115,7 +115,7 @@ function failsAtRunTime(code: number): boolean {
   return isMissingModule(code) || missingName.includes(code) || missingExport.includes(code);
 }
 
-/** The code for `globalThis.name = …`. */
+/** TypeScript's error code for `globalThis.name = …` with an undeclared name. */
 const newGlobal = 7017;
 const missingName = [2304, 2552, 2580, 2581, 2582, 2583, 2584, 2591, 2592, 2593];
 const missingExport = [1192, 2305, 2613, 2614, 2724];
@@ -135,7 +135,8 @@ function hintRank({ code, isWarning, message }: CellDiagnostic): number {
 }
 
 /**
- * A key for deduplicating hints: both operands of a subtraction, or all uses of an empty object, need the same advice.
+ * A key for deduplicating hints. Diagnostics that need the same advice, such as those for both operands of a subtraction
+ * or for all uses of an empty object, get the same key.
  */
 function hintKey({ code, subject }: CellDiagnostic): string {
   const group = [possiblyNullish, notNumbers, unknown, missingProperty].find((codes) => codes.includes(code));

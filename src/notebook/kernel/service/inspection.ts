@@ -60,7 +60,7 @@ export async function inspect(
   return { markdown, plain: plainText(markdown), parts: named };
 }
 
-/** Also tries the previous character, since the cursor may be just after the word. */
+/** The hover text at the cursor. The previous character is tried too, since the cursor may be just after a word. */
 async function hoverAt(draft: Draft, source: string, cursor: number): Promise<string | undefined> {
   const isAfterWord = cursor > 0 && !/^[\p{ID_Continue}$]/u.test(source.slice(cursor));
   const offsets = isAfterWord ? [cursor, cursor - 1] : [cursor];

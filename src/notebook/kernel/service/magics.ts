@@ -29,7 +29,8 @@ export interface Magics {
  * @throws MagicError
  */
 export function readMagics(source: string, isKnown: (name: string) => boolean = () => false): Magics {
-  // If the cell parses as it is, such a line must be inside a template literal or a comment.
+  // A line such as `%npm install` is not valid code, so if the cell parses, the line must be inside a template literal or
+  // a comment.
   const managers =
     source.search(managerLine) < 0 || programOf(source) ? [] : [...source.matchAll(managerLine)];
   const withoutManagers = managers.length > 0 ? source.replaceAll(managerLine, blank) : source;

@@ -42,7 +42,7 @@ export function findWords(source: string): ReadonlySet<string> {
   return new Set(source.match(/[\p{ID_Start}$_][\p{ID_Continue}$\u200C\u200D]*/gu));
 }
 
-/** A `var` inside a block is scoped to the cell, unless it is inside a function. */
+/** Calls `onName` for each name declared by `var` outside a function. Such a name is scoped to the cell even inside a block. */
 function forEachHoistedVar(program: Program, onName: (name: string) => void): void {
   const functions = trackFunctions();
   walk(program, {

@@ -83,7 +83,8 @@ export class Notebook {
 
   /** Whether a cell certainly has no type errors and does not affect other cells. */
   isPlain({ source }: CellText): boolean {
-    // The cell may be replacing one that augmented other types.
+    // Never skip a cell while any cell augments types: this may be an edited version of that cell, and `keep` must then
+    // remove the old augmentation.
     const isAugmented = [...this.#slots.values()].some(({ names }) => names.isAugmenting);
     return !isAugmented && isPlain(source, (name) => this.kindOf(name));
   }
@@ -156,9 +157,9 @@ export class Notebook {
   }
 
   /**
-   * Generates the first line of a cell's file. Variables are redeclared with their type, since any cell may have
-   * assigned to them, while all other names are aliases, which preserve types and documentation. The trailing empty
-   * statement prevents completions that would continue the last import.
+   * Generates the first line of a cell's file. A variable is redeclared with `declare let` and its type, since any cell
+   * may assign to it. Every other name becomes an import alias, which preserves its types and documentation. The trailing
+   * empty statement prevents completions that would continue the last import.
    */
   #declarations(used: readonly (readonly [string, Binding])[], uses: ReadonlySet<number>): string {
     const declarations = used.map(([name, { slot, kind }]) =>

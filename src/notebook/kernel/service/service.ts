@@ -58,7 +58,7 @@ export class LanguageService {
   readonly #untyped = new Set<string>();
   /** The last draft for which completions were prefetched. */
   #prefetched: string | undefined;
-  /** A request refers to the server's current files, which must not change until it is answered. */
+  /** Runs tasks one at a time, because the server's files must not change while a request about them is being answered. */
   readonly #queue = new SerialQueue();
 
   /**

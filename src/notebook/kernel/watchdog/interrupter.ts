@@ -39,8 +39,8 @@ const terminationIntervalMs = 200;
 const terminationTimeoutMs = 5_000;
 
 /**
- * All cells share one thread, so a termination hits whichever cell is busy and also drops the pending continuations of
- * the others. Cells in other subshells may therefore be lost too.
+ * Stops cells by escalating through the steps above. All cells share one thread, so a termination hits whichever cell is
+ * busy and also drops the pending continuations of the others. Cells in other subshells may therefore be lost too.
  */
 export class Interrupter {
   readonly #options: InterrupterOptions;
@@ -96,8 +96,9 @@ export class Interrupter {
   }
 
   /**
-   * Resends the ping and the interrupts on each attempt, since a termination may have hit the code that was about to
-   * answer.
+   * Asks the cells to stop, and returns whether they did within `ms`. If there are none, it returns whether the thread
+   * answered a ping. The messages are sent again on each attempt, since a termination may have hit the code that was
+   * about to answer.
    */
   async #stopsWithin(ms: number): Promise<boolean> {
     const { runningCells, sendToCells } = this.#options;

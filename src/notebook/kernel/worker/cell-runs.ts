@@ -236,8 +236,8 @@ class ReplSession {
   }
 
   /**
-   * Gives a pending termination a harmless script to hit. The script ends by itself after 50 ms, in case the
-   * termination has already hit one of the cell's timers.
+   * Runs a harmless script for a pending termination to hit, so that it cannot hit the kernel's own code. The script ends
+   * by itself after 50 ms, in case the termination has already hit one of the cell's timers.
    */
   absorbTermination(): void {
     const expression = "for (const start = Date.now(); Date.now() - start < 50; );";

@@ -47,7 +47,8 @@ interface Attribute {
 }
 
 /**
- * The current state of one widget. A frontend requests it after a reload, and shows no widgets until all have replied.
+ * The current state of one widget. After a page reload, a frontend requests the state of every widget, and shows none
+ * until all of them have replied.
  */
 export class WidgetState {
   readonly #attributes = new Map<string, Attribute>();
@@ -82,7 +83,7 @@ export class WidgetState {
   }
 }
 
-/** The message that opens a widget has no `method`. */
+/** Whether the data is a state update. The message that opens a widget counts as one, although it has no `method`. */
 function isUpdate(data: unknown): data is Update {
   if (typeof data !== "object" || data === null) return false;
   const { method = "update", state } = data as Partial<Update>;

@@ -43,8 +43,8 @@ export class CellScope implements CellId {
   readonly resources = new Resources();
   readonly #stopped = new AbortController();
   /**
-   * The head of a circular list. It disposes of the resources, and is followed by the pending cleanups in order of
-   * registration.
+   * The head of the circular list of cleanups. Its own cleanup disposes of the cell's resources, and the pending cleanups
+   * follow it in order of registration.
    */
   readonly #cleanups = new PendingCleanup(this, async () => this.resources.dispose());
   #isStopped = false;
@@ -64,9 +64,9 @@ export class CellScope implements CellId {
   }
 
   /**
-   * Registers the copy of a `finally` block or `using` cleanup (see language/cleanups.ts). The code unregisters it by
-   * disposing of the result when it reaches the original. Doing so after an interrupt throws, so that no cleanup runs
-   * twice.
+   * Registers the copy of a `finally` block or `using` cleanup (see language/cleanups.ts). When execution reaches the
+   * original, it unregisters the copy by disposing of the returned object. After an interrupt that disposal throws, so
+   * that the original and the copy never both run.
    */
   onStop(cleanup: Cleanup): Disposable | undefined {
     return this.#isStopped ? undefined : new PendingCleanup(this, cleanup).insertBefore(this.#cleanups);

@@ -18,8 +18,8 @@ export function missingExport(namespace: object, specifier: string, name: string
 }
 
 /**
- * The closest name, if it is within the edit distance of a typo. (`protocols` has `nearest`, but this layer cannot
- * import it.)
+ * The name in `names` that is closest to `name`, if it is close enough to be a typo. This duplicates `nearest` in
+ * `protocols`, which this layer may not import.
  */
 export function similarTo(name: string, names: readonly string[]): string | undefined {
   const maxDistance = name.length < 3 ? 0 : name.length < 6 ? 1 : 2;

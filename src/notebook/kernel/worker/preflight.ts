@@ -27,8 +27,9 @@ const substitutes = new Map([
 ]);
 
 /**
- * The error message for each name that an earlier cell imported but the module does not export. It was not reported
- * then, because that cell did not use the name and it could have been a type.
+ * For each name that an earlier cell imported but its module does not export, the error to report when a later cell uses
+ * the name. The importing cell did not fail, because it did not use the name as a value and so might have been importing
+ * a type.
  */
 export const missingImports = new Map<string, string>();
 

@@ -138,7 +138,8 @@ export class ProgressBars {
   }
 
   /**
-   * If a cell fails in the same event loop turn in which a loop was left, we assume that the exception ended the loop.
+   * Marks as failed the bars whose loops were left in the same event loop turn in which their cell failed. We assume that
+   * the exception ended those loops.
    */
   failCell(cellId: number): void {
     for (const [line, group] of this.#justStopped) {

@@ -8,8 +8,8 @@ export const shellCount = 32;
  * code is terminated.
  *
  * A termination that arrived while the thread was running the kernel's code would leave that work half done. The watchdog
- * therefore marks a cell atomically before terminating it, and when a marked cell ends, the cell thread absorbs the
- * termination before it continues.
+ * therefore marks a cell atomically before terminating it, and when a marked cell ends, the cell thread lets the
+ * termination hit a harmless script before it continues.
  */
 export class RunningCells {
   readonly buffer: SharedArrayBuffer;

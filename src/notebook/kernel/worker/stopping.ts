@@ -24,8 +24,8 @@ export interface TimerOptions {
 }
 
 /**
- * Wraps the timer functions so that callbacks belong to the cell that scheduled them, and are skipped once that cell
- * has been interrupted. Its promises from node:timers/promises then never settle.
+ * Wraps the timer functions so that callbacks belong to the cell that scheduled them, and are skipped once that cell has
+ * been interrupted. The cell's promises from node:timers/promises never settle after an interrupt.
  */
 export function installTimers({ isStopping, onCallback }: TimerOptions): void {
   /** @param shouldSkip whether callbacks of the cell must be skipped. */
@@ -149,8 +149,9 @@ export async function cleanUp(cleanups: Cleanup[]): Promise<Outcome> {
   // Yield first, so that a termination cannot hit the code that is still handling the kernel's message.
   await nextTurn();
   while (cleanups.length > 0 && currentScope()?.isStopped !== true) {
-    // A cleanup may wake up interrupted code, whose termination drops all pending microtasks, including our own
-    // continuation. We therefore inspect the promise's state before awaiting it.
+    // A cleanup may wake up interrupted code, and terminating that code drops all pending microtasks, which would include
+    // our own continuation after an `await`. We therefore wait one turn of the event loop, and await the cleanup only if
+    // it is still pending.
     const running = cleanups.pop()?.();
     running?.catch((error: unknown) => reportError("A cleanup in the interrupted cell failed.", error));
     await nextTurn();
@@ -159,5 +160,8 @@ export async function cleanUp(cleanups: Cleanup[]): Promise<Outcome> {
   return { kind: "ok", expressions: {} };
 }
 
-/** Unlike our wrapper of node:timers/promises, this queues no microtask until the timer fires. */
+/**
+ * Resolves in the next turn of the event loop. Unlike our wrapper of node:timers/promises, it queues no microtask until
+ * the timer fires, so there is none for a termination to drop.
+ */
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

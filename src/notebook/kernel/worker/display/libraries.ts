@@ -174,7 +174,8 @@ export class Libraries {
   }
 
   /**
-   * Checks for jsdom last, so that we only suggest installing it if that would help.
+   * Renders a static image of a figure, or says why there is none. It checks for jsdom last, so that we suggest
+   * installing jsdom only if that would help.
    *
    * @param count the figure's number within its cell.
    */

@@ -21,8 +21,9 @@ export function renderSvg(value: unknown): Representations | undefined {
 }
 
 /**
- * Adds a Markdown form of an SVG, because nbconvert 6.5 strips SVG outputs but prefers Markdown to them. HTML would
- * work too, but JupyterLab would then prefer it to its own interactive Vega charts.
+ * Represents an SVG both as an image and as Markdown. nbconvert 6.5 strips SVG outputs, but uses the Markdown form
+ * instead if there is one. An HTML form would work too, but JupyterLab would prefer it to its own interactive Vega
+ * charts.
  */
 export function svgForms(svg: string): Readonly<Record<string, string>> {
   return { "image/svg+xml": svg, "text/markdown": imageHtml(svg) };
@@ -57,7 +58,10 @@ function withImages(html: string): string {
   return result + html.slice(end);
 }
 
-/** An image cannot inherit the page's colours, so it gets a white background to keep black lines visible. */
+/**
+ * Wraps an SVG in an `<img>`. An image cannot inherit the page's colours, so a white background keeps its black lines
+ * visible.
+ */
 export function imageHtml(svg: string): string {
   const url = `data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}`;
   return `<img alt="A drawing" style="background-color: white; max-width: 100%; vertical-align: middle" src="${url}">`;

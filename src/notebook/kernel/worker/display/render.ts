@@ -59,13 +59,16 @@ async function renderPromise(promise: Promise<unknown>): Promise<Rendering> {
   return isRich ? found : render(promise);
 }
 
-/** Attaching a handler would hide an unhandled rejection, so this reads the state from the inspected text. */
+/** Reads a promise's state from the output of `inspect`, because attaching a handler would hide an unhandled rejection. */
 function stateOf(promise: Promise<unknown>): string {
   const text = inspect(promise, { depth: 0, customInspect: false, maxStringLength: 0, maxArrayLength: 0 });
   return /^[^{]*\{\s*<(pending|rejected)>/.exec(text)?.[1] ?? "fulfilled";
 }
 
-/** Some proxies, such as RPC clients, return a function for every property. Testing with `in` rules those out. */
+/**
+ * The value's own display method, if any. Some proxies, such as RPC clients, return a function for every property, so a
+ * proxy must also pass the `in` test.
+ */
 function displayMethodOf(value: unknown): Function | undefined {
   if (!isDictionary(value) && typeof value !== "function") return undefined;
   if (types.isProxy(value) && !isIn(displayMethod, value)) return undefined;

@@ -11,7 +11,7 @@ import { describe } from "./text.ts";
 
 type Found = Representations | undefined | Promise<Representations | undefined>;
 
-/** Undefined in a browser, where cells have no installed packages. */
+/** The chart and JSX libraries of the notebook's project. Undefined in a browser, where cells have no installed packages. */
 function libraries(): Libraries | undefined {
   return (
     Reflect.get(globalThis, kernelGlobal) as { libraries?: () => Libraries } | undefined
@@ -219,7 +219,7 @@ function encodePng({ width, height, data }: Pixels): Uint8Array {
   const header = Buffer.alloc(13);
   header.writeUInt32BE(width, 0);
   header.writeUInt32BE(height, 4);
-  // Bit depth 8, colour type RGBA, and the only methods for compression, filtering and no interlacing.
+  // Bit depth 8, colour type 6 (RGBA), the standard compression and filter methods, and no interlacing.
   header.set([8, 6, 0, 0, 0], 8);
   const rowLength = width * 4;
   const rows = Buffer.alloc(height * (rowLength + 1));

@@ -5,7 +5,7 @@ import { jsonForScript } from "./markup.ts";
 export interface TableData {
   readonly rows: readonly (readonly string[])[];
   readonly isNumeric: readonly boolean[];
-  /** The total number of rows, of which `rows` may hold only the first. */
+  /** The total number of rows in the table. `rows` may hold only the first part of them. */
   readonly count: number;
   /** Whether the remaining rows were omitted to keep the notebook small. */
   readonly isAtLimit?: boolean;

@@ -22,7 +22,7 @@ type Limits = typeof defaultLimits;
 const checkLimit = 1_000;
 /** The longest text of a table cell, in characters. */
 const textLimit = 200;
-/** An array with more columns, or with a smaller fraction of filled cells, is not shown as a table. */
+/** An array is shown as a table only if it has at most `columnLimit` columns and at least `minFilled` of its cells are filled. */
 const columnLimit = 30;
 const minFilled = 0.5;
 

@@ -68,7 +68,10 @@ export function onlyAbout<M extends { readonly kind: string }>(
   };
 }
 
-/** Restricts the false replacements to messages of this view, excluding the view-change messages that lead to it. */
+/**
+ * Restricts the false replacements (`alternative`) to messages of this view. The view-change messages that lead to the view are
+ * not falsified.
+ */
 export function onlyInView<M extends { readonly kind: string }>(view: number, lies: Lies<M>): Lies<M> {
   const isAbout = (message: M): boolean =>
     "view" in message && message.view === view && message.kind !== "view-change";
@@ -120,7 +123,7 @@ export function withFaulty<V extends ProtocolTypes>(protocol: Protocol<V>, fault
   };
 }
 
-/** Whether this is the state of a faulty node, whose behaviour cannot be inferred from its protocol state. */
+/** Whether this is the wrapped state of a faulty node. Its inner protocol state does not show what the node really does. */
 export function isFaultyState(state: unknown): boolean {
   return typeof state === "object" && state !== null && "inner" in state && "memory" in state;
 }
@@ -144,8 +147,8 @@ export interface Letter<M> {
 /**
  * Sends all these messages at the start, and nothing afterwards.
  *
- * The model checker chooses whether and when each one arrives, so this covers *every* behaviour of a faulty node that
- * sends no other messages.
+ * The model checker chooses whether and when each one arrives, so this one behaviour covers *every* behaviour of a faulty node
+ * that sends no other messages.
  */
 export function sayingAll<V extends ProtocolTypes>(
   letters: readonly Letter<V["message"]>[],

@@ -35,7 +35,7 @@ export function equivocating<V extends ProtocolTypes>(
   return liar("equivocates", (to) => (toldOtherwise.includes(to) ? "lie" : "truth"), lies);
 }
 
-/** A conspiracy: the faulty nodes, and the nodes to which they all lie. */
+/** A conspiracy: the faulty nodes, and the nodes to which they all lie (`toldOtherwise`). */
 export interface Plan {
   readonly faulty: readonly NodeId[];
   readonly toldOtherwise: readonly NodeId[];

@@ -61,8 +61,8 @@ function keyedHash(author: string, content: object): number {
 }
 
 /**
- * Returns a function that gives the names `node 0`, `node 1` and so on. They are cached, because every signature needs
- * one.
+ * Returns a function that turns a number into a name, such as `node 0` or `client 1`. The names are cached, because every
+ * signature needs one.
  */
 export function numbered(kind: string): (number: number) => string {
   const names: string[] = [];

@@ -33,11 +33,14 @@ export interface Model<V extends ProtocolTypes> {
   /** The client requests. Each is submitted at most once, at any time when its node is up. */
   readonly requests?: readonly ClientRequest<V>[];
   /**
-   * By default, requests are submitted in any order. `listed` preserves the listed order at each node. `one at a time`
-   * also waits for the node's next decision before it submits another request, like a client that waits for its reply.
+   * The order in which requests may be submitted; by default any. `listed` preserves the listed order at each node. `one at a
+   * time` does so too, and also waits for the node's next decision before it submits another request there, like a client that
+   * waits for its reply.
    */
   readonly requestOrder?: "any" | "listed" | "one at a time";
-  /** Safety properties, which are checked after every step. Their memories are part of the state. */
+  /**
+   * Safety properties, which are checked after every step. What each property remembers of the run is part of the global state.
+   */
   readonly properties?: readonly Property<V>[];
   /**
    * Predicates that must hold in every global state, like invariants in TLA+ or `always` in Stateright. An unnamed
@@ -68,13 +71,14 @@ export interface Model<V extends ProtocolTypes> {
   /** By default, no node crashes. */
   readonly crashes?: CrashModel;
   /**
-   * Passive nodes, such as learners, which send nothing, set no timers, receive no requests and never crash. The search
-   * delivers their messages last: after the first such delivery, it delivers only to listeners and discards the state of
-   * the other nodes. By default there are no listeners.
+   * Passive nodes, such as learners, which send nothing, set no timers, receive no requests and never crash. The search delivers
+   * their messages last: after the first such delivery, it delivers only to listeners and discards the state of the other nodes.
+   * By default there are no listeners.
    *
-   * This is sound because no node depends on a listener, whose steps can therefore be moved to the end of any run. Only
-   * the order of observations changes, so a violation must not disappear when a listener decides later. That is true of
-   * agreement, validity and "learned implies chosen". If the checker cannot confirm it, it searches all orders instead.
+   * This is sound because no node depends on a listener, so a listener's steps can be moved to the end of any run. Moving them
+   * changes the order in which properties observe events, so each property must still detect a violation when a listener decides
+   * later. Agreement, validity and "learned implies chosen" do. If the checker cannot confirm this for the model's properties, it
+   * searches all orders instead.
    */
   readonly listeners?: readonly NodeId[];
   /**
@@ -86,20 +90,23 @@ export interface Model<V extends ProtocolTypes> {
    */
   readonly deadMessages?: "left out" | "kept";
   /**
-   * The keys of numbers that the protocol only compares and increments, such as the rounds of ballots. `eventually`
-   * treats two states as equal if all these numbers differ by the same offset, so that a duel with ever higher ballots
-   * becomes a cycle, and `within` then bounds the distance between them. The checker tests this assumption on a sample of
-   * offsets, and the verdict says so.
+   * The names of fields that hold counters: numbers that the protocol only compares and increments, such as the rounds of
+   * ballots. `eventually` treats two states as equal if all their counters differ by the same offset, so that a duel with ever
+   * higher ballots becomes a cycle. `within` then bounds the distance between the counters of a state.
+   *
+   * The checker tests on a sample of offsets that the protocol really uses these numbers in this way, and the verdict says so.
    */
   readonly counters?: readonly string[];
   /** Interchangeable nodes, for symmetry reduction. Properties must not distinguish between them. */
   readonly symmetry?: Symmetry;
-  /** Restricts an infinite state space to a finite part. By default there is no restriction. */
+  /**
+   * Restricts an infinite state space to a finite part, by bounding node states and messages. By default there is no restriction.
+   */
   readonly within?: Constraint<V>;
   /**
-   * A predicate on the global states that the search may expand, like CONSTRAINT in TLC. The first states outside it are
-   * still checked. Only a run that stays inside can violate an `eventually`; if a run leaves with an obligation pending,
-   * the result is "bound reached".
+   * A predicate on the global states that the search may expand, like CONSTRAINT in TLC. A state that fails the predicate is
+   * still checked, but its successors are not explored. Only a run that stays within the constraint can violate an `eventually`;
+   * if a run leaves it while an `eventually` is still waiting to be satisfied, the result is "bound reached".
    */
   readonly constraint?: NamedPredicate<V> | StatePredicate<V>;
   /** The phrases with which runs are narrated; anything omitted is printed as data. No verdict depends on them. */
@@ -121,7 +128,10 @@ export interface TimeBounds {
   readonly drift?: number;
   /** The bounds on message delay. By default the minimum is one microsecond and there is no maximum. */
   readonly delay?: { readonly min?: Duration; readonly max?: Duration };
-  /** The longest process pause, by which timers may fire late and messages may wait. By default there are no pauses. */
+  /**
+   * The longest time for which a process may pause, delaying its timers and its incoming messages. By default there are no
+   * pauses.
+   */
   readonly pause?: Duration;
   /** The time at which a run ends. The default is 50 ticks if the protocol reads its clock; otherwise there is no limit. */
   readonly until?: Time;
@@ -139,8 +149,8 @@ export type NetworkModel =
   /** Like `unordered`, except that each link delivers its messages in the order in which they were sent. */
   | { readonly kind: "fifo"; readonly loss?: number; readonly duplication?: number }
   /**
-   * Messages stay in the network and may be delivered any number of times: the message *set* of Lamport's
-   * specifications, which covers any reordering, duplication and loss.
+   * Messages stay in the network and may be delivered any number of times: this is the message *set* of Lamport's specifications,
+   * which covers any reordering, duplication and loss.
    */
   | { readonly kind: "set" };
 
@@ -180,11 +190,11 @@ export type Sometimes<V extends ProtocolTypes> =
   | { readonly name: string; readonly state: (state: SystemState<V>) => boolean };
 
 /**
- * A liveness property: every state that satisfies `whenever` is followed by one that satisfies `holds`, or satisfies
- * it itself. A run that becomes quiescent must have met this obligation by then.
+ * A liveness property: if a state satisfies `whenever`, then that state or a later one must satisfy `holds`. A run that becomes
+ * quiescent must have met this obligation by then.
  *
- * Only fair runs count, including infinite ones: a message that keeps being sent arrives, timers expire, requests
- * are submitted, and a live node takes its steps, although any of these may be delayed.
+ * Only fair runs count, including infinite ones: a message that keeps being sent arrives, timers expire, requests are submitted,
+ * and a live node takes its steps, although any of these may be delayed.
  */
 export interface Eventually<V extends ProtocolTypes> {
   readonly name: string;
@@ -239,7 +249,10 @@ export const invariantsOf = <V extends ProtocolTypes>({
 export const constraintOf = <V extends ProtocolTypes>({ constraint }: Model<V>): NamedPredicate<V> | null =>
   constraint === undefined ? null : withName(constraint, "constraint");
 
-/** Names a bare predicate after its function name or, if that is short, the expression that it returns. */
+/**
+ * Gives a bare predicate a name: its function name if it has one, otherwise the source text of its expression if that is short,
+ * and otherwise `fallbackName`.
+ */
 function withName<V extends ProtocolTypes>(
   predicate: NamedPredicate<V> | StatePredicate<V>,
   fallbackName: string,

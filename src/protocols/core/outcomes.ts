@@ -30,8 +30,8 @@ export function runWithChoices<T>(picks: readonly number[], step: (choose: Choos
 }
 
 /**
- * Runs the outcome with this number, or the last one if there are fewer. They count from 0, and the last choice varies
- * fastest.
+ * Runs the step with the choices that lead to the given outcome, or to the last one if there are fewer outcomes. Outcomes are
+ * numbered from 0, with the last choice varying fastest.
  */
 export function runOutcome<T>(outcome: number, step: (choose: Chooser) => T): ChoicePath<T> {
   let path = runWithChoices([], step);

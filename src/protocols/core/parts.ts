@@ -17,7 +17,10 @@ export type ActionOf<V extends ProtocolTypes> = Exclude<Effect<V>, { readonly ki
 /** The result of one handler within a step. */
 export type PartOfStep<V extends ProtocolTypes> = StepResult<V["state"], ActionOf<V>>;
 
-/** The part of a monitoring lens that can be derived from a protocol's message table. */
+/**
+ * Derives part of a monitoring lens from a protocol's message table. A lens is a set of functions through which generic code,
+ * here the metrics and alarms, reads the messages of a particular protocol.
+ */
 export function messageLens<M extends { readonly kind: string }>(table: MessageTable<M>) {
   return {
     kind: ({ kind }: M): M["kind"] => kind,

@@ -17,7 +17,10 @@ export interface Phrasebook<V extends ProtocolTypes> {
   readonly act: (message: V["message"], name: Name) => string;
   /** Describes a request by completing "A client asks Kurla …": "to get “drains” chosen". */
   readonly wish: (request: V["request"], name: Name) => string;
-  /** Replaces that sentence for a request that models an external event, by its `kind`: "The water reaches Kurla". */
+  /**
+   * Describes a request that models an external event, given the request's `kind`. The result replaces the whole sentence "A
+   * client asks Kurla …", as in "The water reaches Kurla".
+   */
   readonly occasion?: (kind: unknown, node: string) => string;
   /** A verb phrase for a decision: "learns that “drains” is chosen". */
   readonly decision: (decision: V["decision"], name: Name) => string;
@@ -90,7 +93,10 @@ export function phrasesOfMessages<M extends { readonly kind: string }>(
   };
 }
 
-/** The default label. The numbered calls and replies of `withClients` get a short form, such as "call 2: read". */
+/**
+ * The default label. It prints the raw data, except that the numbered calls and replies of `withClients` get a short form, such
+ * as "call 2: read".
+ */
 function defaultLabel(message: unknown): string {
   const { kind, sequence, ...rest } = Object(message) as Readonly<Record<string, unknown>>;
   const key = kind === "call" ? "operation" : kind === "reply" ? "result" : null;

@@ -7,9 +7,9 @@ export interface Scheduled<V extends ProtocolTypes> {
   readonly at: Time;
   readonly action: Action<V>;
   /**
-   * Makes `at` the earliest time of a request. With `node`, the request waits until its node is running instead of being
-   * lost. With `reply`, it also waits for the node's first decision after the previous such request. Requests that wait
-   * at one node keep their order.
+   * Makes a request wait, so that `at` is only its earliest time. With `node`, the request waits until its node is running
+   * instead of being lost. With `reply`, it also waits until the node has made a decision since the previous such request, like a
+   * client that waits for its reply. Requests that wait at one node keep their order.
    */
   readonly waitsFor?: "node" | "reply";
 }

@@ -28,7 +28,8 @@ export function beginRound(state: NodeState, settings: NodeSettings): StepResult
 /** Round 1 needs no phase 1, because no acceptor can have voted before it. */
 export function openRoundOne(state: NodeState, settings: NodeSettings): StepResult {
   const result = enterPhase2(withCoordinator(state, { crnd: 1 }), [], settings);
-  // It is safe to resend *any* after a crash, whereas a classic round could then get a different value.
+  // After a crash, a coordinator that has not persisted `crnd` opens round 1 again. That is harmless in a fast round, where it
+  // only resends *any*, but in a classic round it could propose a second value.
   return isFast(settings.rounds, 1)
     ? result
     : { state: result.state, effects: [persist(result.state), ...result.effects] };
@@ -68,7 +69,7 @@ function enterPhase2(
       : rules.pick(reports, quorums, (round) => isFast(rounds, round));
   if (isFast(rounds, crnd) && rules.mayOpen(reports)) return sendPhase2a(state, null, quorums.acceptors);
   if (picked.kind === "value") return sendPhase2a(state, picked.value, quorums.acceptors);
-  // None of these votes can have chosen a value, so any of their values is safe.
+  // None of the reported votes can have chosen a value, so it is safe to propose any of their values.
   const voted = reports.find(({ vrnd }) => vrnd > noRound);
   const value = voted?.vval ?? proposal?.value;
   if (value === undefined) return { state: withPhase(state, { kind: "free" }), effects: [] };

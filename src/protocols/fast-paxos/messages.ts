@@ -105,8 +105,8 @@ export function nextRoundOf(rounds: Rounds, coordinator: NodeId, above: Round): 
 }
 
 /**
- * The round that can use this round's votes as its phase 1 ("Collision Recovery"). That is the next round if it has the
- * same coordinator, and otherwise there is none.
+ * The round that can use the votes of `round` as its phase 1 ("Collision Recovery" in the paper). That is the next round,
+ * provided that it belongs to the same coordinator's turn; otherwise the result is null.
  */
 export function recoveryOf({ turn }: Rounds, round: Round): Round | null {
   return round % turn.length === 0 ? null : round + 1;

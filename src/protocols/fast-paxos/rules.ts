@@ -9,9 +9,9 @@ export function defaultRules(): Rules {
 }
 
 /**
- * Figure 2 of the paper. Only the votes in the highest reported round `k` matter, because if a value may have been chosen
- * below `k`, they are all for that value. In a classic round they are for a single value anyway. In a fast round there
- * may be several, and only one that satisfies O4 has been or might yet be chosen.
+ * The rule for picking a value, from Figure 2 of the paper. Only the votes in the highest reported round `k` matter: if a value
+ * may have been chosen below `k`, then all votes in `k` are for that value. If `k` is a classic round, its votes are all for one
+ * value anyway. If it is fast they may differ, and only a value that passes `satisfiesO4` has been or might yet be chosen.
  */
 function pick(reports: readonly Report[], quorums: FastQuorums, isFast: (round: Round) => boolean): Pick {
   const k = Math.max(...reports.map(({ vrnd }) => vrnd));

@@ -143,7 +143,7 @@ export function rootedAt(tree: Tree, block: Block): Tree {
   return { root, blocks: fromIndex(tree.blocks, block.view + 1) };
 }
 
-/** The highest QC for a block in the tree, among the given QC and those that the blocks carry. */
+/** The highest QC whose block is in the tree. The candidates are the given QC and those that the blocks carry. */
 export function highestAttached(tree: Tree, more: QC): QC | null {
   const carried = itemsFrom(tree.blocks).flatMap(({ item }) => item.map(({ justify }) => justify));
   let highest: QC | null = null;

@@ -60,6 +60,7 @@ export function isGenuineQC(qc: QC, verifier: Verifier): boolean {
   return isSignedByQuorum(voteFor(qc.view, qc.block), qc.signatures, verifier);
 }
 
+/** Whether a quorum has signed the timeout certificate. */
 export function isGenuineEntry({ view, signatures }: ViewCertificate, verifier: Verifier): boolean {
   return isSignedByQuorum(readyFor(view), signatures, verifier);
 }

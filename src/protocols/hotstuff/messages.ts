@@ -13,7 +13,7 @@ export type Message<C = unknown, R = unknown> =
   | Reply<R>;
 
 /**
- * A leader's proposal. Its votes are the prepare phase of its own block, and the later phases of that block's ancestors.
+ * A leader's proposal. The votes for it serve as the prepare phase of its block, and as later phases of that block's ancestors.
  */
 export interface Generic<C = unknown> {
   readonly kind: "generic";
@@ -53,8 +53,8 @@ export interface Missing {
 }
 
 /**
- * A chain of blocks. `certificate` is the QC of the last one, and each names its parent's digest, so the chain is
- * verifiable.
+ * A chain of blocks. The receiver can verify the whole chain, because `certificate` is the QC of the last block and each block
+ * contains its parent's digest.
  */
 export interface Blocks<C = unknown> {
   readonly kind: "blocks";

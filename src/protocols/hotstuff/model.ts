@@ -93,7 +93,7 @@ export function hotStuffModel(bounds: HotStuffBounds): Model<V> {
   return {
     protocol: underLiar(protocol, liarWith({ branches, correct, votes, shows })),
     nodes: names.slice(0, correct.length + 1),
-    // The property tracks no node individually, so it is compatible with the symmetry.
+    // The property does not record which node did what, so it is compatible with the symmetry.
     properties: [among(correct, logAgreement<V>(logEventIn))],
     sometimes: branches.map((_, index) => committed(`plan ${index + 1}`, correct)),
     // Any message may be redelivered, so a state need not record which ones have arrived, only their effects.
@@ -108,7 +108,10 @@ export function hotStuffModel(bounds: HotStuffBounds): Model<V> {
   };
 }
 
-/** Correct nodes send only their votes to the faulty leader. They still persist, so that a run shows their locks. */
+/**
+ * Replaces the leader with the faulty one. Of the messages of correct nodes, only the votes are kept. Their `persist` effects are
+ * kept too, so that a run shows their locks.
+ */
 function underLiar(protocol: Protocol<V>, { hears }: Liar): Protocol<V> {
   const isKept = (effect: Effect<V>): boolean =>
     effect.kind === "send" ? effect.message.kind === "vote" : ["decide", "persist"].includes(effect.kind);

@@ -144,8 +144,8 @@ function onMessage(state: NodeState, from: NodeId, message: Message, settings: N
 }
 
 /**
- * Runs after each input until nothing changes: votes for a buffered proposal and proposes as leader. Then fetches missing
- * blocks.
+ * Runs after each input. The node votes for a buffered proposal and, if it is the leader, proposes, until neither changes its
+ * state any more. If the input was a message, it then asks the sender for any missing blocks.
  */
 function runToQuiescence(
   before: NodeState,
@@ -259,7 +259,7 @@ function onForward(state: NodeState, { commands }: Forward, settings: NodeSettin
   };
 }
 
-/** A client accepts a result once enough replicas have reported it for one of them to be correct. */
+/** A client accepts a result once so many replicas have reported it that at least one of them must be correct. */
 function onReply(state: NodeState, reply: Reply, settings: NodeSettings): StepResult {
   const { client, sequence, signature } = reply;
   const { rules, group } = settings;

@@ -81,7 +81,7 @@ export function hotStuffMonitoring<C, R>(group: Group, tenure = 1) {
     ...messageLens(hotStuffMessages),
     campaign: () => null,
     leads: (message: ProtocolMessage) => (message.kind === "generic" ? ballotOf(message.block.view) : null),
-    // Leaders run this timer too.
+    // No timer is specific to followers, because leaders run the view timer too.
     isFollowersTimer: () => false,
     isRepeat: ({ kind }: ProtocolMessage, timer: "view" | "retry") => timer === "retry" || kind === "forward",
     vote: (message: ProtocolMessage) => {

@@ -64,8 +64,9 @@ export function onNextSyncView(state: NodeState, settings: NodeSettings): StepRe
 }
 
 /**
- * Starts with the very next view, even if its leader is the one that is failing. Otherwise a faulty leader could withhold
- * its QC, and the same correct node would never get to lead.
+ * The view that the node asks for after a timeout. The first timeout asks for the very next view, even if that view has the same
+ * leader as the one that is failing. If views were skipped, a faulty leader that withholds its QC could make the nodes skip the
+ * same correct leader every time.
  */
 function nextView(state: NodeState, { group, tenure }: NodeSettings): View {
   return viewOf(state) + 1 + (state.pacemaker.timeouts % (group.nodes * tenure));
@@ -77,8 +78,9 @@ export function hasPendingWork({ pool, tree, genericQC }: NodeState): boolean {
 }
 
 /**
- * Whether the chain may stay idle, because the highest QC completes a three-chain after the last command and so proves to
- * every node that all commands are committed. Another QC might convince this node, but would leave the others waiting.
+ * Whether the chain may stay idle. It may if the highest QC completes a three-chain (three certified blocks in consecutive views)
+ * with no command after its first block, because that QC proves to any node that all commands are committed. It is not enough
+ * that this node has seen such a proof in a lower QC, since the others might still be waiting for one.
  */
 function isSettled(tree: Tree, genericQC: QC): boolean {
   const branch = branchTo(tree, genericQC);

@@ -49,7 +49,7 @@ export function requestOf({ commands, places }: Pool, client: number): SealedReq
   return index === null ? null : itemAt(commands, index);
 }
 
-/** Removes the requests of these commands' clients that have been executed. */
+/** For each client of these commands, removes its request from the pool if the sessions show that it has been executed. */
 export function withoutExecuted(pool: Pool, commands: readonly SealedRequest[], sessions: Sessions): Pool {
   let rest = pool;
   for (const { client } of commands) {
@@ -61,7 +61,7 @@ export function withoutExecuted(pool: Pool, commands: readonly SealedRequest[], 
   return rest;
 }
 
-/** Resetting the indices of an empty pool makes all empty pools equal as data. */
+/** Removes a client's request. An emptied pool becomes `emptyPool`, so that all empty pools are equal as data. */
 function without({ commands, places, end }: Pool, client: number, index: number): Pool {
   const rest = withoutItem(commands, index);
   return rest.root === null ? emptyPool : { commands: rest, places: withoutItem(places, client), end };

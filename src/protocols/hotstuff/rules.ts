@@ -28,7 +28,8 @@ function safeNode({ justify }: Block, lockedQC: QC, tree: Tree): boolean {
 }
 
 /**
- * A two-chain locks b′, whose QC is carried by its certified child b″ (Algorithm 4; Algorithm 3 requires direct parents).
+ * The locking rule: when a block b″ is certified, the node locks on its parent b′, whose QC b″ carries. This is the two-chain of
+ * Algorithm 4. (Algorithm 3 also requires b′ to be a direct parent.)
  */
 function locks({ b2 }: Chain): QC | null {
   return b2.justify;

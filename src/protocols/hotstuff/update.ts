@@ -98,7 +98,9 @@ function apply(state: NodeState, block: Block, { service }: NodeSettings): StepR
   return { state: applied, effects: [{ kind: "decide", decision }] };
 }
 
-/** The proxy that is named in the request and, if the client has since retried at another node, that one too. */
+/**
+ * The nodes to reply to: the proxy that the request names and, if the client has since retried at another node, that node too.
+ */
 function proxiesOf(request: SealedRequest, pool: Pool): readonly NodeId[] {
   const latest = requestOf(pool, request.client);
   const hasMoved = latest?.sequence === request.sequence && latest.proxy !== request.proxy;

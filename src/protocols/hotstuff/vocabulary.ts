@@ -22,14 +22,18 @@ export interface NodeState<S = unknown, C = unknown, R = unknown> extends Persis
   readonly entry: ViewCertificate | null;
   /** The state machine after the committed blocks. */
   readonly replica: Replica<S, R>;
-  /** Any node that has this node's blocks can tell that those below this height are committed. */
+  /**
+   * The height below which commits are public: the QCs inside this node's blocks prove to any node that has those blocks that
+   * every lower height is committed.
+   */
   readonly published: Height;
   /** The last view in which it made a proposal. */
   readonly proposed: View;
   /** The proposal for the current view, while one of its ancestors is missing. */
   readonly pending: Generic<C> | null;
-  /** The latest vote and the latest new-view message from each node, which it collects as leader. */
+  /** The latest vote from each node, which this node collects as leader. */
   readonly votes: SparseArray<Vote>;
+  /** The latest new-view message from each node, for a view that this node leads. */
   readonly newViews: SparseArray<NewView>;
   readonly pacemaker: Pacemaker;
   /** The mempool: the unexecuted requests of all clients, which it proposes when it leads. */
@@ -68,6 +72,7 @@ export interface Replica<S = unknown, R = unknown> extends ServiceCopy<S, R> {
 }
 
 export interface Waiting<C = unknown, R = unknown> {
+  /** The client's signed request. */
   readonly wish: SealedRequest<C>;
   /** At most one per replica, sorted by signer. */
   readonly replies: readonly Reply<R>[];
@@ -83,7 +88,9 @@ export interface Rules {
   readonly locks: (chain: Chain) => QC | null;
   /** The latest block that this chain commits, or null. */
   readonly commits: (chain: Chain) => Block | null;
+  /** Whether a quorum has signed the QC. */
   readonly isCertified: (qc: QC, notary: Verifier) => boolean;
+  /** Whether a quorum has signed the timeout certificate. */
   readonly isEntered: (entry: ViewCertificate, notary: Verifier) => boolean;
   /** Whether the request has a valid signature from its client. */
   readonly isAsked: (request: SealedRequest, authentication: Authentication) => boolean;

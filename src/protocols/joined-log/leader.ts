@@ -54,7 +54,10 @@ function stopProposer({ state, effects }: LogStepResult, { proposer }: Settings[
   };
 }
 
-/** Learns that the leader's proposal in this slot is chosen. A node that has not accepted it asks at the next heartbeat. */
+/**
+ * Learns that the leader's proposal in this slot is chosen. A node that has not accepted that proposal does not know the value,
+ * and asks for it when the next heartbeat arrives.
+ */
 export function onChosen(
   node: LogNode,
   { ballot, slot }: MessageOf<"chosen">,

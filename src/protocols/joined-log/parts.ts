@@ -81,7 +81,10 @@ export function courseParts<S, C, R>(): Parts<S, C, R> {
   };
 }
 
-/** Applies P2c in each reported slot, fills the gaps with no-ops, and appends the clients' commands. */
+/**
+ * Builds a new leader's proposals. It adopts the highest-numbered proposal in each reported slot (rule P2c of *Paxos Made
+ * Simple*), fills the gaps with no-ops, and appends the clients' commands.
+ */
 function agenda<C>(
   promises: readonly (readonly SlotProposal<C>[])[],
   from: Slot,
@@ -166,6 +169,7 @@ export interface Joints<C = unknown> {
   readonly recovered: (disk: Disk<C>) => Recovered<C>;
 }
 
+/** The reference implementation of the glue between the parts. */
 export function soundJoints<C>(): Joints<C> {
   return { acceptorAt, withAcceptor, proposals, recovered };
 }

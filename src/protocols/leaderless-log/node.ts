@@ -26,10 +26,11 @@ import type {
 } from "./vocabulary.ts";
 
 /**
- * The default policy. It closes a batch when that is full or one of its commands has waited for `delay`, and returns the
- * commands of a batch that was not chosen to their original positions in the queue.
+ * The default batching policy. It closes a batch when the batch is full or one of its commands has waited for `delay`. If a batch
+ * is not chosen, its commands return to their original positions in the queue.
  *
- * A client's next command waits while its previous one is in flight, so that it cannot overtake one that loses its slot.
+ * A client's next command is held back while its previous one is in flight. Otherwise, if the previous command lost its slot, the
+ * next one could overtake it.
  */
 export const soundBatching: Batching = { nextBatch, afterDecision };
 
@@ -226,7 +227,8 @@ function wake(progress: Progress, { now }: Context, { delay }: Settings): Progre
 }
 
 /**
- * Starts the gap timer if a later slot is decided before the next one, whose decision may be in flight or may never come.
+ * Starts the gap timer if a later slot is decided while slot `next` is not. The missing decision may still be in flight, but it
+ * may also never come, in which case the timer makes this node fill the gap.
  */
 function watchGap(progress: Progress, { gapAfter }: Settings): Progress {
   const { state, effects } = progress;
@@ -238,7 +240,9 @@ function watchGap(progress: Progress, { gapAfter }: Settings): Progress {
   };
 }
 
-/** Proposes an empty batch in each gap. Paxos then chooses either that or the batch that was accepted there earlier. */
+/**
+ * Proposes an empty batch in each gap. Paxos then chooses either the empty batch or one that was accepted in that slot earlier.
+ */
 function fillGaps({ state, effects }: Progress, context: Context, settings: Settings): Progress {
   let progress: Progress = { state: { ...state, isGapWatched: false }, effects };
   for (let slot = state.next; slot < endOf(state.decided); slot++) {

@@ -39,8 +39,8 @@ export interface BatchingInput {
 /** A batching policy, which an exercise can replace. */
 export interface Batching {
   /**
-   * The next batch to propose, or an empty one if it is too early or the window is full. It is called until it returns
-   * that.
+   * Returns the commands of the next batch, or none if it is too early or the window is full. The node calls it repeatedly until
+   * it returns none.
    */
   readonly nextBatch: (desk: BatchingInput) => readonly Command[];
   /** Updates the queue once the slot in which this node proposed `mine` has been decided. */
@@ -84,6 +84,7 @@ export interface NodeState {
   readonly underWay: SparseArray<Batch>;
   /** The time at which the "wake" timer fires, or null if it is stopped. */
   readonly wakeAt: Time | null;
+  /** Whether the "gap" timer is running. */
   readonly isGapWatched: boolean;
 }
 

@@ -41,7 +41,10 @@ export function onPrepare(
   return andThen(grant(state, ballot, settings), (state) => promise(state, from, ballot, slot, settings));
 }
 
-/** Raises the promise. Unless the request comes from the current leader, the node no longer has a leader. */
+/**
+ * Raises the promise to `ballot`. Unless that is the ballot of the leader that the node already follows, the node is left without
+ * a leader and waits for the election to end.
+ */
 function grant(state: NodeState, ballot: Ballot, settings: NodeSettings): StepResult {
   const granted: NodeState = { ...state, promised: ballot };
   if (isFollowing(state.role, ballot)) return unchanged(granted);
@@ -98,8 +101,8 @@ export function isFollowing(role: Role, ballot: Ballot): boolean {
 /**
  * Follows the leader of a ballot that is at least as high as this node's promise, and resubmits pending requests to it.
  *
- * A leader must step down here, because otherwise its next proposal would overwrite what it accepted at the higher
- * ballot.
+ * If this node was itself a leader, it must step down here. Otherwise its next proposal, made at its own lower ballot, would
+ * overwrite what it has accepted at the higher one.
  */
 export function becomeFollower(state: NodeState, leader: Ballot, settings: NodeSettings): StepResult {
   const follows: StepResult = {

@@ -116,8 +116,11 @@ export function onPromise(
 }
 
 /**
- * Steps down because an acceptor has promised a higher ballot. If that ballot has no leader, a still higher one is
- * needed, and a former leader campaigns again soon because the others may still be following it.
+ * Steps down because an acceptor has promised a higher ballot. The node raises its own promise to that ballot, so that its next
+ * campaign uses a still higher one in case that ballot never gets a leader.
+ *
+ * A former leader waits only for the random backoff before it campaigns again, because the other nodes may still be following it
+ * rather than holding an election.
  */
 export function onNack(state: NodeState, { ballot, promised }: Nack, settings: NodeSettings): StepResult {
   const { role } = state;
@@ -132,8 +135,9 @@ export function onNack(state: NodeState, { ballot, promised }: Nack, settings: N
 }
 
 /**
- * A non-member does not campaign. It asks the members for the slots that it has missed, which may show that it has been
- * added, and forwards its pending requests to all of them in case one is the leader.
+ * Handles an election timeout at a non-member, which must not campaign. Instead it asks the members for the slots that it has
+ * missed, since one of those slots may hold the reconfiguration that adds it. It does not know the leader, so it forwards its
+ * pending requests to all members.
  */
 function askMembers(state: NodeState, settings: NodeSettings): StepResult {
   const members = otherMembers(state, settings);
@@ -147,8 +151,9 @@ function askMembers(state: NodeState, settings: NodeSettings): StepResult {
 }
 
 /**
- * Handles a promise that a member of a later configuration sends to an established leader. In the slots where the leader
- * has not proposed yet, its report counts like those received before the election.
+ * Handles a promise that arrives after the election, while the leader still needs promises from the members of a later
+ * configuration. The proposals that the promise reports are merged with those reported before the election, but only for the
+ * slots in which the leader has not proposed yet.
  */
 function onLatePromise(
   state: NodeState,
@@ -159,7 +164,7 @@ function onLatePromise(
 ): StepResult {
   const { replica } = state;
   if (role.prepared === latestTenure(replica).number || role.promises.includes(from)) return unchanged(state);
-  // That member has applied more slots than this leader, so there may be another leader.
+  // The sender has applied slots that this leader has not, so another leader may have got them chosen.
   if (snapshot !== null && snapshot.next > replica.next) {
     return andThen(stepDown(state, settings), (state) => installSnapshot(state, snapshot));
   }

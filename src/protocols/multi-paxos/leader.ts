@@ -228,7 +228,8 @@ function chooseValue(
   const isChanging = role.inFlight.some(({ value }) => value.kind === "reconfigure");
   const reconfiguration = itemAt(role.reconfigurations, latestTenure(replica).number + 1);
   if (reconfiguration !== null && !isChanging) return { value: reconfiguration, role };
-  // Fill the slots before a pending configuration, with no-ops if need be, so that it takes effect promptly.
+  // A configuration that is chosen but not yet in force takes effect at a later slot. Fill the slots up to that one, with no-ops
+  // if need be, so that it takes effect promptly.
   const isUrgent = slot < latestTenure(replica).from;
   const batch = nextBatch(role, isUrgent, settings);
   if (batch === null) return isUrgent ? { value: noOp, role } : null;
@@ -264,7 +265,10 @@ export function onBatchTimer(state: NodeState, settings: NodeSettings): StepResu
   return drive({ ...state, role: { ...role, held: "long enough" } }, settings);
 }
 
-/** Updates the leader after a configuration has been added or has ended, and asks new members for their promises. */
+/**
+ * Updates the leader after slots have been applied, if they added a configuration or ended one. The members of an added
+ * configuration are asked for their promises.
+ */
 function onApplied(before: NodeState, state: NodeState, settings: NodeSettings): StepResult {
   const { role, replica } = state;
   if (role.kind !== "leading" || replica.tenures === before.replica.tenures) return unchanged(state);

@@ -86,7 +86,7 @@ export function onMissing(state: NodeState, from: NodeId, message: Missing): Ste
   };
 }
 
-/** Applies the missed slots and asks for the rest. A leader ignores them, since it learned all it needs in phase 1. */
+/** Applies the missed slots and asks for the rest. A leader ignores the message, since it learned all it needs in phase 1. */
 export function onCatchUp(
   state: NodeState,
   from: NodeId,

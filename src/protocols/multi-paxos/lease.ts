@@ -47,7 +47,7 @@ export function renewed(
   quorums: QuorumSystem,
   settings: NodeSettings,
 ): Lease {
-  // The acknowledgement of a later heartbeat has already arrived.
+  // Ignore the acknowledgement if this node has already acknowledged the same heartbeat or a later one.
   if (since <= (itemAt(lease.loyalSince, node) ?? -1)) return lease;
   return leaseUnder({ ...lease, loyalSince: withItem(lease.loyalSince, node, since) }, quorums, settings);
 }

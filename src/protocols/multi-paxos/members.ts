@@ -66,8 +66,8 @@ export function latestTenure({ tenures }: Replica): Tenure {
 }
 
 /**
- * The receivers of a thrifty leader's proposals: just enough recently responsive nodes to form a phase-2 quorum, or all
- * nodes if too few have responded.
+ * The receivers of a proposal when the leader is thrifty, that is, contacts no more nodes than it must. It picks just enough
+ * recently responsive nodes to form a phase-2 quorum, or all nodes if too few have responded.
  */
 function thriftyQuorum(
   quorums: QuorumSystem,
@@ -117,8 +117,9 @@ export function announce(before: Replica, after: Replica): readonly Action[] {
 }
 
 /**
- * The number of the last configuration in whose slots a leader with these promises may propose. The leader must be a
- * member of every configuration up to that one, because it accepts its own proposals first.
+ * Returns the number of the last configuration in whose slots a leader with these promises may propose. For that configuration
+ * and every earlier one still in use, the leader needs promises from a phase-1 quorum. It must also be a member of each, because
+ * it accepts its own proposals first.
  */
 export function preparedFor(
   { replica: { tenures } }: NodeState,

@@ -19,7 +19,10 @@ import { multiPaxos } from "./node.ts";
 import { multiPaxosPhrases } from "./phrases.ts";
 import type { Configuration, MultiPaxos, Role } from "./vocabulary.ts";
 
-/** Three nodes replicate a ledger. There is one command per slot, and the leaders receive them in turn. */
+/**
+ * Three nodes replicate a ledger. There is one command per slot, and the commands are dealt out in turn to the nodes that may
+ * lead.
+ */
 export const multiPaxosFamily = family({
   name: "multi-paxos",
   title: "Multi-Paxos: three nodes replicate a ledger",

@@ -151,7 +151,10 @@ function step(
   return { state: after.state, effects: [...early, persist(after.state), ...late] };
 }
 
-/** An accept request may be sent before the write, because after a crash the leader never proposes at this ballot again. */
+/**
+ * Whether the effect sends an accept request. Such a request may be sent before the state is persisted, because a leader that
+ * crashes never proposes at the same ballot again.
+ */
 function isProposal(effect: Effect<MultiPaxos>): boolean {
   return effect.kind === "send" && effect.message.kind === "accept";
 }

@@ -49,7 +49,7 @@ export function multiPaxosMonitoring<S, C, R>(quorums: QuorumSystem) {
     campaign: (message: ProtocolMessage) => (message.kind === "prepare" ? message.ballot : null),
     leads: (message: ProtocolMessage) =>
       message.kind === "heartbeat" || message.kind === "accept" ? message.ballot : null,
-    // A leader cancels this timer, and sets it again when it steps down.
+    // Only non-leaders run the election timer: a leader cancels it, and sets it again when it steps down.
     isFollowersTimer: (timer: Timer) => timer === "election",
     isRepeat: ({ kind }: ProtocolMessage, timer: Timer) =>
       timer === "heartbeat"

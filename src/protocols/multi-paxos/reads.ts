@@ -88,8 +88,8 @@ export function answerReads(
 }
 
 /**
- * Retries the pending reads. A quorum read may be waiting for a slot that an earlier leader left unfinished, and that
- * will be chosen only along with the next command, so such a read is submitted as a command itself.
+ * Retries the pending reads. A quorum read that has all its responses may be waiting for a slot that an earlier leader left
+ * unfinished. That slot may not be chosen until another command arrives, so the read is submitted as a command itself.
  */
 export function repeatReads(state: NodeState, settings: NodeSettings): StepResult {
   return itemsFrom(state.reads).reduce(
@@ -137,7 +137,10 @@ function readRequests(state: NodeState, read: PendingRead, settings: NodeSetting
   return broadcast(asked, { kind: "read" as const, client, sequence, by });
 }
 
-/** A slot above every chosen slot as far as this node knows, or null if it cannot answer for this kind of read. */
+/**
+ * The read index that this node reports: the slot below which a reader must apply the log. Returns null for a lease read if this
+ * node may not serve reads from a lease.
+ */
 function readIndexOf(state: NodeState, by: ReadPath, now: Time, { rules }: NodeSettings): Slot | null {
   switch (by) {
     case "lease":
@@ -166,8 +169,8 @@ function withResponse(read: PendingRead, node: NodeId, slot: Slot, { rules }: No
 }
 
 /**
- * Whether the node has enough responses to know how far it must apply the log. A quorum read needs a quorum of the
- * current members, who may change while it waits.
+ * Whether the node has enough responses to know how far it must apply the log. A quorum read needs responses from a phase-1
+ * quorum of the current members. This is recomputed each time, because the membership may change while the read waits.
  */
 function hasReadIndex(state: NodeState, { by, told }: PendingRead, settings: NodeSettings): boolean {
   const quorums = quorumsInForce(state, settings);

@@ -45,7 +45,10 @@ export function defaultRules(): Rules {
   };
 }
 
-/** The first slot that the candidate has not applied, since what it has accepted from there on may not be chosen. */
+/**
+ * A candidate asks for reports from the first slot that it has not applied. What it has itself accepted from there on may not be
+ * what was chosen.
+ */
 function asksFrom({ replica }: NodeState): Slot {
   return replica.next;
 }
@@ -73,7 +76,10 @@ function adopts(reported: SparseArray<Proposal>, slot: Slot): Value | null {
   return itemAt(reported, slot)?.value ?? noOp;
 }
 
-/** The next slot can be applied if this node has accepted the leader's own proposal for it, which is the chosen one. */
+/**
+ * The next slot can be applied if it is below `chosenBelow` and this node has accepted a proposal for it at the leader's ballot.
+ * A leader proposes only one value per slot, so that proposal is the chosen one.
+ */
 function appliesNext({ log, replica: { next } }: NodeState, ballot: Ballot, chosenBelow: Slot): Slot | null {
   if (next >= chosenBelow) return null;
   const accepted = itemAt(log, next);
@@ -97,11 +103,12 @@ function leaseLength(timeout: Duration, clockDrift: number): Duration {
 }
 
 /**
- * No other leader can be elected during the lease, so only this one gets values chosen, and phase 1 has reported all
- * earlier ones. (*Paxos Made Live*, section 5.2; Ongaro's thesis, section 6.4.)
+ * A leader may serve reads while its lease lasts, because it knows every chosen value: no other leader can be elected during the
+ * lease, and phase 1 has reported the values that were chosen earlier. (*Paxos Made Live*, section 5.2; Ongaro's thesis, section
+ * 6.4.)
  *
- * The leader must read its clock after the request has arrived. A pause between that reading and the reply is harmless,
- * because the result was current when the clock was read.
+ * The leader must read its clock after the request has arrived. A pause between that reading and the reply is harmless, because
+ * the result was current when the clock was read.
  */
 function mayServe({ role, replica }: NodeState, now: Time): boolean {
   if (role.kind !== "leading" || role.lease === null) return false;
@@ -110,8 +117,9 @@ function mayServe({ role, replica }: NodeState, now: Time): boolean {
 }
 
 /**
- * Any value chosen before the read was accepted by a phase-2 quorum, at least one member of which is among the
- * responders. (Charapko, Ailijiang and Demirbas, *Linearizable Quorum Reads in Paxos*, 2019, section 3.)
+ * A read waits for the highest slot that any responder reports. That covers every value chosen before the read, because such a
+ * value was accepted by a phase-2 quorum, at least one member of which is among the responders. (Charapko, Ailijiang and
+ * Demirbas, *Linearizable Quorum Reads in Paxos*, 2019, section 3.)
  */
 function readsUpTo(one: Slot, other: Slot): Slot {
   return Math.max(one, other);
@@ -123,10 +131,10 @@ function mayAnswer({ replica }: NodeState, { upTo }: PendingRead): boolean {
 }
 
 /**
- * A configuration takes effect one window after it is chosen. A leader proposes in a slot only after it has applied the
- * slot one window earlier, so it always knows which members govern the slot. Any nearer slot may already have been
- * proposed, or even chosen, by a quorum that does not intersect the new ones. (Lamport's α, in *Reconfiguring a State
- * Machine*, 2010; WINDOW in *Paxos Made Moderately Complex*.)
+ * A configuration takes effect one window after it is chosen. A leader proposes in a slot only after it has applied the slot one
+ * window earlier, so it always knows which members govern the slot. The change cannot take effect sooner, because the slots in
+ * between may already have had values proposed, or even chosen, with old quorums that need not intersect the new ones. (Lamport's
+ * α, in *Reconfiguring a State Machine*, 2010; WINDOW in *Paxos Made Moderately Complex*.)
  */
 function inForceFrom(chosenIn: Slot, window: number): Slot {
   return chosenIn + window;
@@ -144,9 +152,9 @@ function hasVote(node: NodeId, { acceptors }: QuorumSystem): boolean {
 }
 
 /**
- * Phase 1 needs a quorum of the members that govern each slot. Promises from the previous members are not enough, because
- * an earlier leader may have had values accepted, or even chosen, by the new members alone, and can carry on until they
- * promise.
+ * Phase 1 needs a quorum of the members that govern each slot. Promises from the previous members are not enough, because an
+ * earlier leader may have had values accepted, or even chosen, by the new members alone, and that leader can carry on until the
+ * new members promise a higher ballot.
  */
 function isPrepared(promises: NodeSet, quorums: QuorumSystem): boolean {
   return quorums.isPhase1Quorum(promises);

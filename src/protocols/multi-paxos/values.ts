@@ -68,6 +68,7 @@ export interface Tenure {
 
 const firstTenure: Tenure = { number: 0, from: 0, membership: { kind: "initial" } };
 
+/** The replica before any slot has been applied. */
 export function blank<S, C, R>(service: StateMachine<S, C, R>): Replica<S, R> {
   return { next: 0, ...initialCopy(service), tenures: [firstTenure] };
 }

@@ -99,10 +99,14 @@ export interface Leading<C = unknown> {
   readonly seen: Logged;
   /** The reconfigurations to propose, indexed by number. */
   readonly reconfigurations: SparseArray<Reconfigure>;
-  /** The nodes that have responded since the last successful quorum check, and the number of heartbeats since then. */
+  /**
+   * The nodes that have responded since the last successful quorum check. On each heartbeat, the leader checks whether these
+   * nodes form a phase-2 quorum.
+   */
   readonly heard: NodeSet;
+  /** The number of consecutive heartbeats at which the quorum check has failed. */
   readonly unheard: number;
-  /** The nodes that had responded at the last successful quorum check. */
+  /** The value of `heard` at the last successful quorum check. A thrifty leader sends its proposals to these nodes first. */
   readonly responsive: NodeSet;
   /** Null if leases are disabled. States then contain no times, which keeps them finite for the model checker. */
   readonly lease: Lease | null;
@@ -125,14 +129,17 @@ export interface PersistentState<S = unknown, C = unknown, R = unknown> extends 
 /** A read that this node has not answered yet. */
 export interface PendingRead<C = unknown> extends ClientCommand<C> {
   readonly by: ReadPath;
-  /** The nodes that have responded, and the slot below which the log must be applied according to them. */
+  /** The nodes that have told this one how far it must apply the log. */
   readonly told: NodeSet;
+  /** According to those nodes, all slots below this one must be applied before the read is answered. */
   readonly upTo: Slot;
 }
 
 /** A leader's lease. All times are readings of the leader's own clock. */
 export interface Lease {
-  /** The leader may serve reads only once it has applied all slots below this one, which phase 1 reported. */
+  /**
+   * The leader may serve reads only once it has applied all slots below this one, which include every slot reported in phase 1.
+   */
   readonly servesFrom: Slot;
   /** For each node, the send time of the last heartbeat that it acknowledged. */
   readonly loyalSince: SparseArray<Time>;

@@ -257,7 +257,7 @@ function onReport(state: Voter, from: NodeId, vote: Vote | null, { everyone, rul
   const [first, ...others] = reports
     .toSorted((one, other) => one.from - other.from)
     .flatMap((one) => (one.vote === null ? [] : [one.vote]));
-  // Keep the earlier report if it takes precedence over the later one.
+  // Find the reported vote that counts. Of two votes, the one listed first is kept only if it takes precedence over the other.
   const counted = first && others.reduce((best, next) => (rules.counts(best, next) ? best : next), first);
   const plan = rules.planToPropose(mine.own, counted?.plan ?? null);
   return {

@@ -63,7 +63,7 @@ export function isPacket(message: unknown): message is Packet<unknown> {
 /**
  * Wraps a protocol so that messages to the same node share a packet, which the receiver handles in one step.
  *
- * The wrapped protocol keeps all its properties, because to it this looks like a slower network: messages are only ever
+ * The wrapped protocol keeps all its properties, because packing looks to it like a slower network: messages are only ever
  * sent later, and a crash loses those that are still in the outbox.
  *
  * @throws RangeError unless the delay is a non-negative integer.
@@ -126,6 +126,7 @@ function unpacked<V extends ProtocolTypes>(input: Input<Packed<V>>): readonly In
 }
 
 interface SplitEffects<V extends ProtocolTypes> {
+  /** The effects other than messages. */
   readonly done: readonly Effect<Packed<V>>[];
   /** The node's messages to itself, which are sent without delay. */
   readonly own: readonly Letter<V["message"]>[];

@@ -184,7 +184,10 @@ function compareOwn(a: Ballot | null, b: Ballot | null): number {
   return compareBallots(a, b);
 }
 
-/** Each leader has a longer timeout than its predecessor, so that leaders rarely compete. */
+/**
+ * Sets the timer after which this leader takes over. Each leader waits longer than the one listed before it, so that leaders
+ * rarely compete.
+ */
 export function takeOverTimer<V>(self: NodeId, { leaders, patience }: PaxosCommitOptions): Act<V> {
   const waits = 2 * (1 + leaders.indexOf(self));
   return {

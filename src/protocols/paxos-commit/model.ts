@@ -46,8 +46,8 @@ export interface PaxosCommitBounds {
    */
   readonly learns?: "a clerk" | "leaders";
   /**
-   * Selects the variant with fewer messages, in which the leaders must learn because acceptors do not report to the
-   * clerk.
+   * Selects the variant with fewer messages. Its acceptors report the initial votes only to the first leader and not to the
+   * clerk, so the leaders must be the learners.
    */
   readonly bundled?: boolean;
   /** Modifies the protocol, for example to plant a bug. */

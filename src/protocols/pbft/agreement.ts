@@ -33,7 +33,7 @@ export function onRequest(state: NodeState, request: Request, settings: NodeSett
   const isNew = before?.timestamp !== request.timestamp;
   const noted = isNew ? { ...state, pending: withItem(pending, request.client, request) } : state;
   if (!replica.isActive) return { state: noted, effects: [] };
-  // A request is relayed only once, because a proxy that retries also sends it to the primary.
+  // A backup relays a request only the first time, because a proxy that retries sends the request to the primary as well.
   if (!isNew) return unchanged(state);
   if (isPrimary(replica, settings)) return order(inQueue(noted, request), settings);
   const to = primaryOf(replica.view, settings.group);

@@ -55,7 +55,8 @@ export function pbftLies<S, C, R>(authentication: Authentication = signatures): 
           return sealedBy(self, { ...message, digest: digestOfBatch([]) });
         case "reply":
           return sealedBy(self, { ...message, result: "a lie" as R });
-        // Alternate by view between validly omitting the certificates and forging them for other batches.
+        // Alternate by view between two lies: omitting the certificates, which still leaves a valid message, and forging
+        // certificates for other batches.
         case "view-change": {
           const prepared = message.prepared.map((certificate) => forgeCertificate(certificate, known, self));
           return sealedBy(self, { ...message, prepared: (message.view + self) % 2 === 1 ? [] : prepared });
@@ -66,7 +67,7 @@ export function pbftLies<S, C, R>(authentication: Authentication = signatures): 
         }
         case "state":
           return { ...message, snapshot: { ...message.snapshot, sessions: emptyArray } };
-        // Tamper with a request, although only its client could sign the result.
+        // Tamper with a request. The result has no valid signature, because only its client could provide one.
         case "request": {
           const operation = requestsIn(known).find(({ client }) => client !== message.client)?.operation;
           return sealedBy(self, { ...message, operation: operation ?? message.operation });
@@ -88,7 +89,10 @@ export function pbftLies<S, C, R>(authentication: Authentication = signatures): 
 
 type Sealable<S, C, R> = Extract<Message<S, C, R>, Signed>;
 
-/** A conflicting batch: one already ordered at this sequence number, else another known request, else the null request. */
+/**
+ * A batch that conflicts with this pre-prepare. The first choice is another batch already ordered at this sequence number, the
+ * second is another known request, and the last resort is the null request.
+ */
 function otherBatch<S, C, R>(
   { view, sequence, digest }: PrePrepare<C>,
   known: readonly Message<S, C, R>[],

@@ -38,7 +38,7 @@ export interface Request<C = unknown> {
 /** From the primary: "In this view, this batch of requests has this sequence number." (Section 4.2.) */
 export interface PrePrepare<C = unknown> extends Ordering {
   readonly kind: "pre-prepare";
-  /** The signature covers it only through the digest. An empty batch is the null request, which only a new view orders. */
+  /** The signature covers the batch only through its digest. An empty batch is the null request, which only a new view orders. */
   readonly batch: Batch<C>;
 }
 

@@ -108,11 +108,11 @@ interface Correct {
 }
 
 /**
- * A model of PBFT whose faulty primary may send any message about the clients' requests to any replica, with the support
- * of the other faulty replicas.
+ * A model of PBFT whose faulty primary may send any message about the clients' requests to any replica, with the support of the
+ * other faulty replicas.
  *
- * For one view the model is complete, since their messages arrive in any order or not at all. For two views, faulty
- * replicas claim that nothing has prepared, and never present the certificates of others.
+ * For one view the model is complete, since the faulty replicas' messages arrive in any order or not at all. For two views,
+ * faulty replicas claim that nothing has prepared, and never present the certificates of others.
  */
 export function pbftAmongLiars({
   names,
@@ -172,7 +172,10 @@ function isBeginning({ kind, view }: Placed, views: number): boolean {
 
 type Placed = Extract<ResolutionPbft["message"], { readonly view: number }>;
 
-/** Drops messages to faulty replicas and replies to clients, which cannot matter, and lets timers fire at any moment. */
+/**
+ * Drops the messages to faulty replicas and the replies to clients, neither of which can affect a property. With two views, it
+ * also lets the view-change timers of the `impatient` replicas fire at any moment.
+ */
 function withoutIrrelevantMessages(
   protocol: Protocol<ResolutionPbft>,
   {

@@ -46,7 +46,7 @@ export function pbftMonitoring<S, C, R>(group: Group) {
     campaign: (message: ProtocolMessage) => (message.kind === "new-view" ? ballotOf(message.view) : null),
     leads: (message: ProtocolMessage) =>
       message.kind === "new-view" || message.kind === "pre-prepare" ? ballotOf(message.view) : null,
-    // The primary does not run this timer.
+    // Only backups run the view-change timer while a view is active.
     isFollowersTimer: (timer: Timer) => timer === "view change",
     isRepeat: ({ kind }: ProtocolMessage, timer: Timer) =>
       (timer === "retry" && kind === "request") || (timer === "status" && kind === "view-change"),

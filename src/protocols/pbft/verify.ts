@@ -123,11 +123,11 @@ export function latestStable<C>(viewChanges: readonly ViewChange<C>[]): {
 }
 
 /**
- * Section 4.4: for each sequence number after min-s up to max-s, the highest that has prepared, selects the batch that
- * prepared in the highest view, or the null request if none did.
+ * Section 4.4: selects a batch for each sequence number after min-s (the latest stable checkpoint) up to max-s (the highest
+ * number that has prepared). It takes the batch that prepared in the highest view, or the null request if none did.
  *
- * A batch that has been executed anywhere has prepared at a quorum. That quorum shares a correct replica with any quorum
- * of view-change messages, and that replica reports the batch.
+ * A batch that has been executed anywhere has prepared at a quorum. That quorum shares a correct replica with any quorum of
+ * view-change messages, and that replica reports the batch.
  */
 export function chosenBatches<C>(viewChanges: readonly ViewChange<C>[]): readonly Ordered<C>[] {
   const { sequence: minS } = latestStable(viewChanges);

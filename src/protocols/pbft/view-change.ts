@@ -48,7 +48,10 @@ export function onViewChange(state: NodeState, message: ViewChange, settings: No
   );
 }
 
-/** Section 4.5.2: if f + 1 replicas are changing to later views, at least one is correct, so this one joins the lowest. */
+/**
+ * Section 4.5.2: if f + 1 other replicas are changing to later views, at least one of them is correct, so this replica joins the
+ * lowest of those views.
+ */
 function joinViewChange(state: NodeState, settings: NodeSettings): StepResult {
   const { view, viewChanges } = state.replica;
   const later = viewChanges.filter((other) => other.view > view && other.replica !== settings.self);
@@ -131,8 +134,8 @@ function reprocessPrePrepare(state: NodeState, prePrepare: PrePrepare, settings:
 }
 
 /**
- * Keeps only the prepared certificates of earlier views, which later view changes need. Nothing above the last batch that
- * the new view orders has been or can be executed.
+ * Clears the log for a new view, keeping only the entries with a prepared certificate, which later view changes need. Entries
+ * above `maxS`, the last sequence number that the new view orders, are dropped, because none of them has been or can be executed.
  */
 function certificatesIn(log: SparseArray<Entry>, maxS: number): SparseArray<Entry> {
   let kept: SparseArray<Entry> = emptyArray;

@@ -40,10 +40,9 @@ export interface NodeState<S = unknown, C = unknown, R = unknown> {
   readonly replica: Replica<S, C, R>;
   /** The latest unexecuted request of each client. */
   readonly pending: SparseArray<Request<C>>;
-  /**
-   * At the primary: the requests that await a sequence number, and each client's last timestamp that has been given one.
-   */
+  /** At the primary, the requests that await a sequence number. */
   readonly queue: Queue<Request<C>>;
+  /** At the primary, the timestamp of each client's last request that has been given a sequence number. */
   readonly assigned: SparseArray<number>;
   /** The reason why the view-change timer is running, or null if it is stopped. */
   readonly alarm: Alarm | null;
@@ -157,8 +156,9 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
   readonly checkpointEvery?: number;
   /** The distance L between the low and high water marks. By default 2K. */
   readonly logSize?: number;
-  /** The maximum number of batches in flight (by default 16), and of requests in a batch (by default 64). */
+  /** The maximum number of batches in flight. By default 16. */
   readonly window?: number;
+  /** The maximum number of requests in a batch. By default 64. */
   readonly batchSize?: number;
   /** By default messages are signed. */
   readonly authentication?: Authentication;

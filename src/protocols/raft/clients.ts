@@ -29,8 +29,8 @@ import {
 import { commitIndexOf } from "./log.ts";
 
 /**
- * Clients may contact any server, which forwards their commands. In the paper it redirects the client instead
- * (section 8).
+ * Gives the shared client handlers access to the Raft log. Clients may contact any server, which forwards their commands to the
+ * leader, whereas in the paper it redirects the client (section 8).
  */
 export function logAccess(settings: NodeSettings): LogAccess<ServerState, unknown, unknown, Action> {
   return {

@@ -188,7 +188,10 @@ export function beginTransfer(state: ServerState, { to }: Transfer, settings: No
   return sendTimeoutNow({ ...state, role: { ...role, successor } }, settings);
 }
 
-/** The successor starts an election at once, in which the others vote even though they still hear from the leader. */
+/**
+ * Handles the leader's order to take over: the successor starts an election at once. The other servers vote in that election even
+ * though they still hear from the leader.
+ */
 export function onTimeoutNow(state: ServerState, { term }: TimeoutNow, settings: NodeSettings): StepResult {
   const mayCampaign =
     term === state.currentTerm && state.role.kind !== "leader" && mayLead(state, settings.self);

@@ -123,7 +123,7 @@ function advanceCommitIndex(state: ServerState, settings: NodeSettings): StepRes
   return isHigher ? applyUpTo(state, commitIndex, settings) : unchanged(state);
 }
 
-/** Announces commitIndex to the followers that have committed entries but do not know it yet. */
+/** Announces commitIndex to the followers that hold committed entries but have not yet been told that those are committed. */
 function announceCommitIndex(result: StepResult, settings: NodeSettings): StepResult {
   const { role } = result.state;
   if (role.kind !== "leader") return result;

@@ -116,6 +116,7 @@ export interface Replica<S = unknown, R = unknown> extends ServiceCopy<S, R> {
   readonly members: readonly NodeId[];
 }
 
+/** The replica before any entry has been applied. */
 export function blank<S, C, R>(service: StateMachine<S, C, R>, members: readonly NodeId[]): Replica<S, R> {
   return { lastApplied: 0, lastTerm: 0, ...initialCopy(service), members };
 }

@@ -24,8 +24,8 @@ export function isMajority(nodes: NodeSet, members: readonly NodeId[]): boolean 
 }
 
 /**
- * Whether the server may campaign. It must be a member, or have been removed by a configuration that is still uncommitted
- * and may need its help to commit (thesis, section 4.2.2).
+ * Whether the server may campaign. Members may, and so may a server that an uncommitted configuration removes, because its help
+ * may be needed to commit that configuration (thesis, section 4.2.2).
  */
 export function mayLead({ pending, replica }: ServerState, self: NodeId): boolean {
   return [replica, ...pending].some(({ members }) => members.includes(self));

@@ -17,7 +17,7 @@ import { raft } from "./node.ts";
 import { raftPhrases } from "./phrases.ts";
 import type { Raft, Role, ServerState } from "./vocabulary.ts";
 
-/** Three servers replicate a ledger. Each leader begins with a no-op, and the first also receives a command. */
+/** Three servers replicate a ledger. Each leader begins with a no-op, and the first leader also receives a command. */
 export const raftFamily = family({
   name: "raft",
   title: "Raft: three servers replicate a ledger",

@@ -236,7 +236,10 @@ function onRpc(state: ServerState, from: NodeId, message: Rpc, settings: NodeSet
   }
 }
 
-/** A server restarts from its snapshot. commitIndex is volatile (figure 2), so it waits to hear that from the leader. */
+/**
+ * A server restarts from its snapshot. Because commitIndex is volatile (figure 2), it applies the later entries in its log only
+ * once a leader tells it that they are committed.
+ */
 function restart(fresh: ServerState, disk: PersistentState | null, settings: NodeSettings): StepResult {
   const result = disk === null ? unchanged(fresh) : restored(fresh, disk);
   return and(result, [electionTimer("election", settings)]);

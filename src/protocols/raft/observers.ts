@@ -13,7 +13,7 @@ export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
       return { kind, slot: index - 1, executed, entry: { term, content, executed } };
     }
     case "restored":
-      // Slots count from 0 and indices from 1, so the slots below this number are the entries up to and including it.
+      // Slots count from 0 and indices from 1, so a snapshot up to and including index i covers exactly the slots below i.
       return { kind: decision.kind, slot: decision.index };
     case "reconfigured":
     case "answered":
@@ -54,7 +54,7 @@ export function raftMonitoring<S, C, R>(quorums: QuorumSystem) {
       message.kind === "append-entries" || message.kind === "install-snapshot"
         ? { round: message.term, node: message.leaderId }
         : null,
-    // A leader cancels this timer, and sets it again when it steps down.
+    // Only non-leaders run the election timer: a leader cancels it, and sets it again when it steps down.
     isFollowersTimer: (timer: Timer) => timer === "election",
     isRepeat: (message: ProtocolMessage, timer: Timer) =>
       timer === "heartbeat"

@@ -59,8 +59,8 @@ export function onConfirm(
 }
 
 /**
- * Runs after each step, because a leader may now know its commitIndex, or the state machine may have reached a read
- * index.
+ * Makes progress on the pending reads after each step. A leader that has just learned its commitIndex can now start to confirm
+ * its own reads, and any read whose read index has been applied can be answered.
  */
 export function serveReads(before: ServerState, state: ServerState, settings: NodeSettings): StepResult {
   const { knowsCommitIndex } = settings.rules;

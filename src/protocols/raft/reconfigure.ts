@@ -27,7 +27,10 @@ export function submitReconfiguration(state: ServerState, settings: NodeSettings
   return { state, effects: [{ kind: "send", to: role.leader, message: wanted }] };
 }
 
-/** The leader appends the new configuration, which takes effect at once. If it is too early, the sender will retry. */
+/**
+ * At the leader, appends the new configuration, which takes effect at once. If a change is not allowed yet, the request is
+ * ignored and the sender will retry.
+ */
 export function changeMembers(state: ServerState, request: Reconfigure, settings: NodeSettings): StepResult {
   const { role, pending } = state;
   const members = applyChange(membersOf(state), request);

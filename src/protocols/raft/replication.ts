@@ -124,8 +124,9 @@ function isCurrentConflict({ mode, nextIndex, matchIndex }: Progress, { prevLogI
 }
 
 /**
- * The index from which to probe after a conflict. It skips a whole term at a time: to just after the conflicting term in
- * the leader's log or, if the leader has no such term, to the start of that term in the follower's (end of section 5.3).
+ * The index from which to probe after a conflict, skipping a whole term at a time (end of section 5.3). If the leader has entries
+ * of the conflicting term, it probes from just after the last of them. Otherwise it probes from the follower's first entry of
+ * that term.
  */
 function probeIndexAfter(log: Log, { prevLogIndex, conflictTerm, conflictIndex }: Conflict): number {
   if (conflictTerm === null) return conflictIndex;

@@ -41,14 +41,18 @@ function isUpToDate(candidate: Position, voter: Position): boolean {
   return candidate.term === voter.term ? candidate.index >= voter.index : candidate.term > voter.term;
 }
 
-/** Compacted entries always pass the check, since they are committed and so match the leader's (sections 5.3 and 7). */
+/**
+ * The consistency check: whether the log has an entry with this index and term. Compacted entries always pass, since they are
+ * committed and so match the leader's (sections 5.3 and 7).
+ */
 function hasPrevious(log: Log, { index, term }: Position): boolean {
   return index <= log.base.index || termAt(log, index) === term;
 }
 
 /**
- * Deletes existing entries only from the first conflict onwards (section 5.3; step 3 of AppendEntries in figure 2). The
- * message may be delayed, and the leader may already have counted entries that the follower appended after it was sent.
+ * Deletes existing entries only from the first conflict onwards (section 5.3; step 3 of AppendEntries in figure 2). Truncating
+ * the log unconditionally would be unsafe: the message may be a delayed one, and the follower may since have appended later
+ * entries that the leader has counted towards a commit.
  */
 function merged(log: Log, prevLogIndex: number, entries: readonly Entry[]): Log {
   let next = log;
@@ -74,8 +78,8 @@ function mayCommit(log: Log, currentTerm: number, index: number): boolean {
 }
 
 /**
- * Entries beyond the last new one may come from another leader and be deleted later (step 5 of AppendEntries in
- * figure 2).
+ * A follower commits no further than the last entry that the leader's message covers. Any entries beyond that may come from
+ * another leader and be deleted later (step 5 of AppendEntries in figure 2).
  */
 function committedFor(leaderCommit: number, known: number): number {
   return Math.min(leaderCommit, known);

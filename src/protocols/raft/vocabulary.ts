@@ -80,8 +80,12 @@ export interface Leader {
   readonly followers: readonly Progress[];
   /** The commands that it has appended in this term, for deduplication. */
   readonly seen: Logged;
-  /** The servers that have responded since the last successful quorum check, and the number of heartbeats since then. */
+  /**
+   * The servers that have responded since the last successful quorum check. On each heartbeat, the leader checks whether these
+   * servers form a majority.
+   */
   readonly heard: NodeSet;
+  /** The number of consecutive heartbeats at which the quorum check has failed. */
   readonly unheard: number;
   /** The reads for which it is confirming its leadership. */
   readonly confirming: readonly Confirming[];

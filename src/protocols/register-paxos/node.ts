@@ -48,12 +48,11 @@ interface Accepted {
 /** The state of a server. */
 export interface Server {
   readonly ballot: Ballot;
-  /**
-   * The leader's state: its proposal, the promises with their last accepted proposals, and the servers that have
-   * accepted.
-   */
+  /** As leader, the server's proposal. */
   readonly proposal: Proposal | null;
+  /** As leader, the promises that it has received, each with its sender's last accepted proposal. */
   readonly prepares: readonly Prepared[];
+  /** As leader, the servers that have accepted its proposal. */
   readonly accepts: NodeSet;
   /** The acceptor's state: the last proposal that it has accepted. */
   readonly accepted: Accepted | null;

@@ -56,10 +56,11 @@ export type LedgerCommand =
   | { readonly kind: "total" };
 
 /**
- * Opening an account and depositing return "ok", and withdrawing and transferring return "paid". They return "refused"
- * instead if they would overdraw an account, open one twice or use one that is not open, or if the amount is not a
- * positive integer (an account may be opened with 0). `balance` and `total` return the amount, or null for an account
- * that is not open.
+ * The result of a ledger command. `open` and `deposit` return "ok", and `withdraw` and `transfer` return "paid". `balance` and
+ * `total` return the amount, except that the balance of an account that is not open is null.
+ *
+ * A command that moves money returns "refused" if it would overdraw an account, open one twice or use one that is not open. It
+ * also does so if the amount is not a positive integer, although an account may be opened with 0.
  */
 export type LedgerResult = "ok" | "paid" | "refused" | number | null;
 

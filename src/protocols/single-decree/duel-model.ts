@@ -63,8 +63,9 @@ export function duelModel({ timeouts, rounds }: DuelBounds): Model<V> {
 }
 
 /**
- * Makes a duel appear as a cycle of states. Proposers start from round 0 rather than from no ballot, so that their
- * behaviour is unchanged when all rounds are shifted, and they do not count attempts, which affect only the timeouts.
+ * Makes a duel appear as a cycle of states, by two changes. Proposers start from round 0 rather than from no ballot, so that they
+ * behave the same when all rounds are shifted by an offset. They also do not count their attempts, because that count would grow
+ * forever and affects only the timeouts.
  */
 function countedFromZero(protocol: Protocol<V>): Protocol<V> {
   return {

@@ -148,8 +148,9 @@ export interface SeparateRoles {
   /** The number of ballots, counted from the lowest that the proposers can use. */
   readonly ballots: number;
   readonly crashes?: number;
-  /** The maximum numbers of lost and of duplicated messages. Both default to 0. */
+  /** The maximum number of lost messages. By default 0. */
   readonly loss?: number;
+  /** The maximum number of duplicated messages. By default 0. */
   readonly duplicate?: number;
   /**
    * `unsaid` suppresses the acceptors' nacks, while keeping the other effects of those steps, and gives far fewer states.
@@ -216,7 +217,8 @@ export function separateRoles(
       : {}),
     within: {
       name: nacks === "said" ? lowest.name : `${lowest.name}, refusals unsaid`,
-      // Only proposers start ballots, so an acceptor's response must never put a step out of bounds.
+      // The bound applies only to the messages of proposers, since only they start ballots. An acceptor's response must never put
+      // a step out of bounds.
       message: (message, from) => from < acceptors || lowest.message(message),
     },
   };

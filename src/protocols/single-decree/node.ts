@@ -176,8 +176,8 @@ function announceChosen<V>(
 }
 
 /**
- * An acceptance at a higher ballot shows that its proposer missed the announcement. Repeats it, since that proposer would
- * otherwise retry forever.
+ * Repeats the announcement of the chosen value. An acceptance at a ballot above the one that chose the value shows that its
+ * proposer has missed the announcement, and that proposer would otherwise retry forever.
  */
 function repeatChosen<V>(decision: Decision<V>, ballot: Ballot, { audience }: Learners): SendChosen<V> {
   if (!isAbove(ballot, decision.ballot) || !audience.includes(ballot.node)) return [];

@@ -15,7 +15,10 @@ import { twoPhaseCommitPhrases } from "./phrases.ts";
 export interface TwoPhaseCommitOptions {
   readonly coordinator: NodeId;
   readonly participants: readonly NodeId[];
-  /** The timeout with which the coordinator waits for votes, and a prepared participant for the outcome. */
+  /**
+   * The timeout: how long the coordinator waits for votes, and how long a prepared participant waits before it asks for the
+   * outcome.
+   */
   readonly patience: Duration;
 }
 
@@ -149,7 +152,10 @@ function answer<V>(state: NodeState<V>, to: NodeId): Step<V> {
   return { state, effects: [{ kind: "send", to, message: { kind: outcome, value } }] };
 }
 
-/** After a crash the coordinator resends its persisted outcome. If there is none it aborts, since no "commit" was sent. */
+/**
+ * After a crash, the coordinator resends the outcome that it has persisted. If it has persisted none, it cannot have sent
+ * "commit", so it aborts.
+ */
 function recover<V>(disk: NodeState<V>, self: NodeId, options: TwoPhaseCommitOptions): Step<V> {
   const { coordinator } = disk;
   const waiting = disk.participant.kind === "prepared" ? [waitForOutcome<V>(options)] : [];

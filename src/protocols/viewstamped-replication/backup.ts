@@ -120,7 +120,10 @@ export function onNewState(
   return andThen(adopt({ ...state, view }, history, settings), (state) => becomeBackup(state, settings));
 }
 
-/** Clients may contact any replica. In the paper, they know the configuration and contact the primary directly. */
+/**
+ * Gives the shared client handlers access to the log. Clients may contact any replica, whereas in the paper they know the
+ * configuration and contact the primary directly.
+ */
 export function logAccess(settings: NodeSettings): LogAccess<ReplicaState, unknown, unknown, Action> {
   return {
     sessionsOf: ({ application }) => application.sessions,

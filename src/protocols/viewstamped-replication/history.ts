@@ -11,8 +11,8 @@ import type { History, OpNumber } from "./messages.ts";
 import type { NodeSettings, ReplicaState, StepResult } from "./vocabulary.ts";
 
 /**
- * The part of the log after this operation. If some of that has been compacted, it returns the whole log and a
- * checkpoint.
+ * The part of the log after this operation. If some of it has been compacted, the result is all that remains of the log, together
+ * with a checkpoint.
  */
 export function historyAfter(
   { log, logStart, opNumber, application }: ReplicaState,
@@ -82,8 +82,8 @@ function executeNext(
 }
 
 /**
- * Compacts the log, with the application state serving as the checkpoint (section 5.1). That state is immutable, so it
- * need not be copied.
+ * Compacts the log, with the application state serving as the checkpoint (section 5.1). That state is immutable, so it need not
+ * be copied. The last `kept` committed operations stay in the log.
  */
 function compactLog(state: ReplicaState, kept: number): ReplicaState {
   const logStart = Math.max(state.logStart, state.application.commitNumber - kept + 1);

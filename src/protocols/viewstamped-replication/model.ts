@@ -35,7 +35,9 @@ export interface ReplicationBounds<S, C, R> extends CommonBounds<C> {
   readonly protocol: Protocol<ViewstampedReplication<S, C, R>>;
   /** The highest view that the search explores. */
   readonly view: number;
-  /** One command for each client, and the replica that receives it once. That replica must be the primary at some point. */
+  /**
+   * One command for each client, with the replica to which it is submitted, once. That replica must be the primary at some point.
+   */
   readonly asked: readonly { readonly node: NodeId; readonly command: C }[];
   /** The replicas that may time out and start a view change. */
   readonly impatient: readonly NodeId[];

@@ -188,15 +188,15 @@ function onMessage(state: ReplicaState, from: NodeId, message: Message, settings
 }
 
 /**
- * Starts a replica, in view 0 if this is its first start. After a crash it has lost its state, and takes part in nothing
- * until it has recovered that from the others (section 4.3).
+ * Starts a replica, in view 0 if this is its first start. After a crash it has lost its state, and takes part in nothing until it
+ * has recovered that state from the others (section 4.3).
  *
- * Two numbers must survive a crash. One is the paper's nonce, for which the recovery count is used. The other is the
- * view-number, which the paper does not store, and without which operations can be lost: a replica sends DoViewChange,
- * crashes, recovers into the previous view, and prepares operations there that are missing from the log it sent.
- * (Michael, Ports, Sharma and Szekeres, *Recovering Shared Objects Without Stable Storage*, 2017.) As in the original
- * protocol (Oki and Liskov, 1988), the view-number is therefore persisted before any message of the view is sent, and no
- * replica recovers into an earlier view. Normal operation never writes to disk.
+ * Two numbers must survive a crash. One is the recovery count, which serves as the paper's nonce. The other is the view-number,
+ * which the paper does not store. Without it, operations can be lost: a replica sends DoViewChange, crashes, recovers into the
+ * previous view, and prepares operations there that are missing from the log it sent. (Michael, Ports, Sharma and Szekeres,
+ * *Recovering Shared Objects Without Stable Storage*, 2017.) As in the original protocol (Oki and Liskov, 1988), the view-number
+ * is therefore persisted before any message of the view is sent, and no replica recovers into an earlier view. Normal operation
+ * never writes to disk.
  */
 function start(fresh: ReplicaState, disk: PersistentState | null, settings: NodeSettings): StepResult {
   if (disk === null) {

@@ -42,7 +42,7 @@ export function replicationMonitoring<S, C, R>(replicas: number) {
           return null;
       }
     },
-    // A new primary cancels this timer.
+    // The primary does not run the view-change timer: a new primary cancels it.
     isFollowersTimer: (timer: Timer) => timer === "view-change",
     isRepeat: ({ kind }: ProtocolMessage, timer: Timer) =>
       timer === "heartbeat" ? kind !== "commit" : timer === "retry" && kind === "request",

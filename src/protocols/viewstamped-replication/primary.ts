@@ -84,8 +84,8 @@ export function onPrepareOk(
 }
 
 /**
- * Executes the operations that a quorum has prepared, and sends Commit immediately because backups have waiting clients
- * too. In the paper only the primary replies to clients, so backups can learn the commit-number from the next Prepare.
+ * Executes the operations that a quorum has prepared, and sends Commit immediately because backups have waiting clients too. In
+ * the paper only the primary replies to clients, so its backups can wait for the next Prepare to learn the commit-number.
  */
 function commit(state: ReplicaState, prepared: readonly OpNumber[], settings: NodeSettings): StepResult {
   const backups = prepared.filter((_, replica) => replica !== settings.self);

@@ -13,30 +13,40 @@ export function defaultRules(): Rules {
   return { takesPart, committed, mayVote, prefers, recovers, execute };
 }
 
-/** A replica takes part only in its own view and in normal status, so that the log in its DoViewChange stays complete. */
+/**
+ * A replica takes part only in its own view and in normal status, so that it never prepares an operation that is missing from a
+ * DoViewChange that it has already sent.
+ */
 function takesPart({ status, view: mine }: ReplicaState, view: ViewNumber): boolean {
   return status.kind === "normal" && view === mine;
 }
 
-/** f backups and the primary form a quorum of f + 1. */
+/** An operation is committed once f backups have prepared it, because together with the primary they form a quorum of f + 1. */
 function committed(backups: readonly OpNumber[], failures: number): OpNumber {
   return backups.toSorted((a, b) => b - a)[failures - 1] ?? 0;
 }
 
-/** Together with f others, f + 1 replicas have left the old view before the new primary compares logs. */
+/**
+ * A replica sends DoViewChange once f others have started the view change. Including itself, f + 1 replicas have then left the
+ * old view before the new primary compares logs.
+ */
 function mayVote(others: number, failures: number): boolean {
   return others >= failures;
 }
 
-/** Prefers the log with the later normal view, and then the longer one. That log contains all committed operations. */
+/**
+ * Prefers the log with the later normal view, and then the longer one. The best of f + 1 logs in this order contains all
+ * committed operations.
+ */
 function prefers(one: DoViewChange, other: DoViewChange): boolean {
   if (one.normalView !== other.normalView) return one.normalView > other.normalView;
   return one.history.opNumber > other.history.opNumber;
 }
 
 /**
- * Recovery needs f + 1 responses, including one from the primary of the latest view, whose log contains every operation
- * that this replica has prepared. The persisted view also counts towards the latest (see `start` in node.ts).
+ * Recovery needs f + 1 responses, including one from the primary of the latest view, whose log contains every operation that this
+ * replica has prepared. The latest view is the highest among those in the responses and the one that this replica has persisted
+ * (see `start` in node.ts).
  */
 function recovers({ responses, failures, view: known }: RecoveryQuestion): RecoveryResponse | null {
   const answers = itemsFrom(responses).map(({ item }) => item);

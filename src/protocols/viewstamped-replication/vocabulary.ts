@@ -79,8 +79,9 @@ export interface ViewChange<S = unknown, C = unknown, R = unknown> {
   readonly hasVoted: boolean;
   /** At the new primary, the replicas that have sent DoViewChange. */
   readonly doViewChanges: NodeSet;
-  /** The DoViewChange with the most recent log so far, and the highest commit-number in any of them. */
+  /** At the new primary, the DoViewChange with the most recent log so far. */
   readonly best: DoViewChange<S, C, R> | null;
+  /** At the new primary, the highest commit-number in any DoViewChange. */
   readonly commitNumber: OpNumber;
 }
 
@@ -130,7 +131,10 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
   readonly replicas: number;
   readonly service: StateMachine<S, C, R>;
   readonly timing?: Partial<Timing>;
-  /** The number of operations between checkpoints. As many are retained for lagging replicas. By default 1,000. */
+  /**
+   * The number of operations between checkpoints. After a checkpoint, the same number of operations stays in the log for lagging
+   * replicas. By default 1,000.
+   */
   readonly checkpointEvery?: number;
   /** Replacements for some of the rules, such as a student's solution or a planted bug. */
   readonly rules?: Partial<Rules<S, C, R>>;

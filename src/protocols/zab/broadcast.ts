@@ -225,7 +225,7 @@ const zxidBefore = ({ log }: ProcessState, position: number): Zxid =>
 /** The last transaction that this process knows to be committed. */
 export const lastDelivered = (state: ProcessState): Zxid => zxidBefore(state, state.replica.delivered);
 
-/** Clients may contact any process, as in ZooKeeper. */
+/** Gives the shared client handlers access to the history. Clients may contact any process, as in ZooKeeper. */
 export function logAccess(settings: NodeSettings): LogAccess<ProcessState, unknown, unknown, Action> {
   return {
     sessionsOf: ({ replica }) => replica.sessions,

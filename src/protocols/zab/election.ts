@@ -96,7 +96,10 @@ function isBetter(one: Candidate, other: Candidate): boolean {
   return (compareZxids(one.last, other.last) || one.node - other.node) > 0;
 }
 
-/** Counts a vote. A CEPOCH is a vote for its receiver. */
+/**
+ * Counts a vote, and leads or follows once a quorum supports this process's candidate. A CEPOCH message counts as a vote for its
+ * receiver.
+ */
 export function countVote(
   state: ProcessState,
   voter: NodeId,

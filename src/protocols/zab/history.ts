@@ -36,7 +36,10 @@ export function appended(state: ProcessState, transaction: Transaction): Process
   return { ...state, log: withItem(log, length, transaction), length: length + 1 };
 }
 
-/** Replaces the history, and also the replica if the history comes with one that has delivered more. */
+/**
+ * Replaces this process's history. If the new history comes with a replica that has delivered more, that replica is installed
+ * too.
+ */
 export function adopt(state: ProcessState, { log, from: logStart, length, replica }: History): StepResult {
   const adopted = { ...state, log, logStart, length };
   if (replica === null || replica.delivered <= state.replica.delivered) return unchanged(adopted);

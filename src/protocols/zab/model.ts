@@ -38,7 +38,7 @@ export const zabFamily = family({
 export interface ZabBounds<S, C, R> extends CommonBounds<C>, Oracle {
   /** An instance of Zab with three processes. */
   readonly protocol: Protocol<Zab<S, C, R>>;
-  /** One command for each client, and the process that receives it once. That process must lead at some point. */
+  /** One command for each client, with the process to which it is submitted, once. That process must lead at some point. */
   readonly asked: readonly { readonly node: NodeId; readonly command: C }[];
 }
 
@@ -126,7 +126,10 @@ function readyToStepDown<S, C, R>(state: ProcessState<S, C, R>): ProcessState<S,
   return role.kind === "leading" ? { ...state, role: { ...role, phase: "discovery" } } : state;
 }
 
-/** The oracle's answer, as another process's vote for the leader. Together with the process's own, that is two of three. */
+/**
+ * The oracle's answer, in the form of another process's vote for the leader. This process adopts that vote as its own, which
+ * makes a majority of two out of three.
+ */
 function answerOf<S, C, R>(
   { leaders }: Oracle,
   { role, round }: ProcessState<S, C, R>,

@@ -39,7 +39,7 @@ export function zabMonitoring<S, C, R>(processes: number) {
       message.kind === "commit-ld" || message.kind === "propose" || message.kind === "commit"
         ? ballotOf(message.epoch)
         : null,
-    // An established leader cancels this timer.
+    // An established leader does not run the election timer.
     isFollowersTimer: (timer: Timer) => timer === "election",
     isRepeat: ({ kind }: ProtocolMessage, timer: Timer) =>
       timer === "heartbeat" ? kind !== "ping" : timer === "retry" && kind === "request",

@@ -44,8 +44,8 @@ function mayAccept(accepted: AcceptedEpoch, epoch: Epoch, leader: NodeId): boole
 }
 
 /**
- * Prefers the history with the later epoch, and then the one with the higher zxid. It contains all committed
- * transactions.
+ * Prefers the history with the later epoch, and then the one with the higher zxid. The best history of a quorum in this order
+ * contains all committed transactions.
  */
 function prefers(one: AckEpoch, other: AckEpoch): boolean {
   if (one.current !== other.current) return one.current > other.current;

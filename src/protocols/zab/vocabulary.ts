@@ -90,8 +90,9 @@ export interface Leading<S = unknown, C = unknown, R = unknown> {
   readonly epoch: Epoch;
   /** The accepted epoch that each process has reported. */
   readonly epochs: SparseArray<Epoch>;
-  /** The processes that have sent ACK-E, and the one of those messages with the most recent history. */
+  /** The processes that have sent ACK-E. */
   readonly acknowledged: NodeSet;
+  /** The ACK-E with the most recent history so far. */
   readonly best: AckEpoch<S, C, R> | null;
   /** The length of the history with which the epoch began. */
   readonly initial: number;
@@ -101,8 +102,12 @@ export interface Leading<S = unknown, C = unknown, R = unknown> {
   readonly sentBefore: number;
   /** The commands in the history, for deduplication. */
   readonly requested: Logged;
-  /** The processes that have responded since the last successful quorum check, and the number of heartbeats since then. */
+  /**
+   * The processes that have responded since the last successful quorum check. On each heartbeat, the leader checks whether these
+   * processes form a quorum.
+   */
   readonly heard: NodeSet;
+  /** The number of consecutive heartbeats at which the quorum check has failed. */
   readonly unheard: number;
 }
 

@@ -89,8 +89,8 @@ export function onRetryTimer<State extends WithClients<C>, C, R, Action>(
 }
 
 /**
- * Replies to those clients of the `executed` commands whose pending command is now in their session. If `executed` is
- * null, as after a snapshot has been installed, all waiting clients are checked.
+ * Replies to the waiting clients whose command has now been executed, as their session shows. Only the clients of the `executed`
+ * commands are checked, or all waiting clients if `executed` is null, as it is after a snapshot has been installed.
  */
 export function answerClients<State extends WithClients<unknown>, R>(
   state: State,
@@ -105,7 +105,7 @@ export function answerClients<State extends WithClients<unknown>, R>(
     const session = itemAt(sessions, client);
     if (asked === null || session === null || asked.sequence > session.sequence) continue;
     waiting = withoutItem(waiting, client);
-    // A higher sequence number means that the client has already had its reply from another node.
+    // If the session is ahead of the pending command, the client has had its reply from another node and moved on.
     if (asked.sequence === session.sequence) effects.push(answerEffect(client, session));
   }
   return waiting === state.waiting ? unchanged(state) : { state: { ...state, waiting }, effects };

@@ -1,7 +1,7 @@
 import { emptyArray, itemAt, itemsFrom, withItem, type SparseArray } from "../sparse-array.ts";
 
 /**
- * A deterministic state machine, such as a replicated log executes: replicas that apply the same commands in the
+ * A deterministic state machine, which executes the commands of a replicated log. Replicas that apply the same commands in the
  * same order reach the same state (Lamport, *Time, Clocks*, 1978; Schneider, *Implementing Fault-Tolerant Services*,
  * 1990). States, commands and results are plain data, and `apply` must be pure.
  *

@@ -48,7 +48,10 @@ export function orderOfClusters(
     return chains === null ? "impossible" : (inOrder(chains) ?? "impossible");
   };
 
-  /** Tries each result that a required read could have had: every value that was not certainly overwritten before it. */
+  /**
+   * Handles a read that must take effect but has no observed result, by trying each value that it could have returned. The
+   * candidates are the values that were not certainly overwritten before the read was invoked.
+   */
   const withSomeResult = (
     unknown: Candidate,
     tasks: readonly Candidate[],
@@ -132,8 +135,9 @@ function clustersIn(
 /** Clusters that are linked by compare-and-set operations, and which no other write may therefore interrupt. */
 interface Chain {
   readonly tasks: readonly Candidate[];
-  /** The earliest return and the latest invocation of its calls. */
+  /** The earliest return among its calls. */
   readonly until: number;
+  /** The latest invocation among its calls. */
   readonly from: number;
 }
 
@@ -159,9 +163,11 @@ function chainsOf(clusters: Clusters): readonly Chain[] | null {
 }
 
 /**
- * Orders the chains, or returns null. A chain must precede another if one of its calls returned before one of the other's
- * was invoked. An order exists unless two chains must precede each other, because in a longer cycle the chain with the
- * earliest return must precede all the others, including its own predecessor.
+ * Orders the chains, or returns null if no order exists. A chain must precede another if one of its calls returned before one of
+ * the other's calls was invoked.
+ *
+ * These constraints can be met unless they form a cycle, and it is enough to look for cycles of two chains. In a longer cycle,
+ * the chain with the earliest return must precede all the others, so it forms a cycle of two with its own predecessor.
  */
 function inOrder(chains: readonly Chain[]): readonly Candidate[] | null {
   const byFrom = chains.toSorted((a, b) => a.from - b.from);
@@ -175,7 +181,8 @@ function inOrder(chains: readonly Chain[]): readonly Candidate[] | null {
     let next = byFrom[earliest]!;
     const returned = byUntil[first]!;
     if (next.from > returned.until) {
-      // Only the chain with the earliest return can come next, and only if no other returns before its last invocation.
+      // Only the chain with the earliest return can come next. If a call of another chain returns before this chain's last
+      // invocation, each of the two must precede the other, and there is no order.
       let second = first + 1;
       while (second < chains.length && placed.has(byUntil[second]!)) second++;
       if (second < chains.length && byUntil[second]!.until < returned.from) return null;

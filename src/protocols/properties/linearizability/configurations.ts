@@ -1,8 +1,8 @@
 /**
- * The set of configurations that a search has visited. Each consists of a barrier, a state id and a bit set of calls.
+ * The set of configurations that a search has visited. Each consists of a barrier (the earliest return of a call that is not yet
+ * linearized; see progress.ts), a state id and a bit set of calls.
  *
- * It is an open-addressing hash table in a single Int32Array, so a configuration takes about 16 bytes, far less than an
- * object.
+ * It is an open-addressing hash table in a single Int32Array, so a configuration takes about 16 bytes, far less than an object.
  */
 export class ConfigurationSet {
   readonly #width: number;

@@ -32,15 +32,15 @@ export interface Counterexample<Result> {
   readonly part: string;
   /** The indices of these calls in the history, sorted by invocation. */
   readonly calls: readonly number[];
-  /** The call among them that returned last, whose result fits no linearization. */
+  /** The call to blame, whose result fits no linearization. Of the listed calls, it returned last. */
   readonly blamed: number;
   /**
    * The results that this call could have returned instead, or null if there are too many or finding them takes too long.
    */
   readonly couldReturn: readonly Result[] | null;
   /**
-   * The last few calls that would on their own explain its result, apart from those in `calls`. They are not part of the
-   * proof.
+   * The last few calls that would on their own explain the blamed result, such as the write of a stale value. Those already in
+   * `calls` are left out. They only help to explain the violation, and are not part of its proof.
    */
   readonly sources: readonly number[];
   /** Whether the violation also depends on the results of calls that are not listed. */
@@ -123,7 +123,10 @@ export function buildCounterexample(
   };
 }
 
-/** Finds the first return after which no linearization exists, by binary search, and the history as it was at that time. */
+/**
+ * Finds by binary search the call to blame, whose return is the first after which no linearization exists. It also returns the
+ * history as it was at that moment.
+ */
 function findBlamedCall(
   tasks: readonly Task[],
   stuckAt: Task | undefined,
@@ -140,7 +143,7 @@ function findBlamedCall(
       .filter(({ from }) => from <= returns[last]!.until)
       .map((task) => (known.has(task) ? task : { ...asOptional(task), until: Infinity }));
   };
-  // The full search got past all earlier returns, so this one is usually the answer and is probed first.
+  // The full search got past every return before that of `stuckAt`, so that call is usually the one to blame and is probed first.
   let low = returns.findIndex((task) => task.until === (stuckAt ?? task).until);
   let high = returns.length - 1;
   let isCertain = true;
@@ -180,8 +183,8 @@ function findMinimalViolation(
 }
 
 /**
- * A minimal set of nearby calls without which a linearization would exist. It is empty if that is too large or too
- * expensive to find.
+ * A minimal set of calls near the blamed one such that a linearization exists once they are made optional. The result is empty if
+ * that set is too large or too expensive to find.
  */
 function findConflictingCalls(
   tasks: readonly Task[],
@@ -203,8 +206,8 @@ function findConflictingCalls(
 }
 
 /**
- * Orders the call itself first, then the calls that returned before its invocation, which explain most, then concurrent
- * ones.
+ * Returns a comparator that sorts calls by their relevance to `call`. The call itself comes first, then the calls that returned
+ * before its invocation, which explain the most, and then the concurrent ones.
  */
 function nearestTo(call: Task) {
   const distance = (other: Task): number => (other === call ? 0 : other.until < call.from ? 1 : 2);
@@ -223,7 +226,8 @@ function otherResults(
   tasks: readonly Task[],
   blamed: Task,
 ): { readonly results: readonly unknown[]; readonly areAll: boolean } {
-  // States must not be merged here, because they may differ in results that no client has received.
+  // The search normally merges the states that no received result distinguishes (see `telling`). That must be disabled here,
+  // because such states may differ in the other results that they allow.
   const unmerged = { ...specification, telling: () => () => true };
   const results: unknown[] = [];
   for (;;) {

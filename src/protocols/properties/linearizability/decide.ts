@@ -26,7 +26,10 @@ export type Decision =
     }
   | { readonly kind: "unknown"; readonly steps: number; readonly undecided: readonly string[] };
 
-/** The number of steps that each object gets in the first round. It doubles each round, up to about a tenth of a second. */
+/**
+ * The number of search steps that each object gets in the first round. The number doubles with each round up to `largestSlice`,
+ * which takes about a tenth of a second to run.
+ */
 const firstSlice = 1_000;
 const largestSlice = 100_000;
 

@@ -9,8 +9,9 @@ export interface Findings {
   readonly sources: readonly Task[];
   /** A call that took effect after the last source and before the blamed call. */
   readonly supersededBy: Task | undefined;
-  /** The results that the blamed call could have returned, and whether that list is complete. */
+  /** The results that the blamed call could have returned. */
   readonly results: readonly unknown[];
+  /** Whether `results` is complete. */
   readonly areAll: boolean;
   /** The number of other calls on the object. */
   readonly others: number;

@@ -1,7 +1,7 @@
 // The mutable state of the search in search.ts: the tasks that are linearized so far, and the stack for backtracking.
 //
-// Suppose that A lasts from time 0 to 2, B from 1 to 5 and C from 3 to 4. At first the barrier is the return of A, so
-// only A and B are open. If B is done first, the barrier stays and B's slot is set. Once A is done too, the barrier moves
+// Suppose that A lasts from time 0 to 2, B from 1 to 5 and C from 3 to 4. At first the barrier is the return of A, so only A and
+// B are open. If B is done first, the barrier stays and B is marked in the bit set `slots`. Once A is done too, the barrier moves
 // to the return of C, which becomes open.
 //
 // Invariant: every task that returns before the barrier is done, and no task that is invoked after it is.
@@ -134,15 +134,16 @@ interface UnobservedTasks {
 }
 
 /**
- * Prunes the search in an *unobserved* state, which is one that no result can distinguish (see the specification's
- * `telling`). Such a state is a dead end if some task cannot take effect in it, and must return before any task that
- * leaves it is invoked. Without this check, the search would try every subset of the tasks in between.
+ * Prunes the search in an *unobserved* state, which is one that no result can distinguish (see the specification's `telling`).
+ * Such a state is a dead end if some required task cannot take effect in it, and that task returns before the invocation of any
+ * remaining task that could lead to an observed state. Without this check, the search would try every subset of the tasks in
+ * between.
  */
 export class DeadEnds {
   readonly #time: Timeline;
-  /** For each rank in the order of returns, the next rank whose task cannot take effect. */
+  /** For each position (rank) in the order of returns, the first rank from there on whose task cannot take effect. */
   readonly #stuckFrom: Int32Array;
-  /** For each task, the next task that leads to an observed state. */
+  /** For each task, the first task from there on, in order of invocation, that may lead to an observed state. */
   readonly #escapeFrom: Int32Array;
   readonly #count: number;
 
@@ -186,8 +187,9 @@ export class Choices {
   readonly #barrier: Int32Array;
   readonly #slots: Int32Array;
   readonly #state: Int32Array;
-  /** For each frame, the next task to try and the index of its outcome, which may be `never`. */
+  /** For each frame, the next task to try. */
   readonly task: Int32Array;
+  /** For each frame, the index of that task's next outcome to try, or `never`. */
   readonly outcome: Int32Array;
 
   constructor(tasks: number, words: number) {

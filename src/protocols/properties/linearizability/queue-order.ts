@@ -7,22 +7,24 @@ interface Item {
   readonly enqueue: Candidate;
   /** Null if the item is never dequeued. */
   dequeue: Candidate | null;
-  /** The latest time at which it can have been enqueued, which is before it was dequeued. */
+  /** The latest time at which it can have been enqueued: the return of its enqueue or, if that is earlier, of its dequeue. */
   addedBy: number;
-  /** The earliest and latest times at which it can have been dequeued, or Infinity if it never is. */
+  /** The earliest time at which it can have been dequeued, or Infinity if it never is. */
   takenFrom: number;
+  /** The latest time at which it can have been dequeued, or Infinity if it never is. */
   takenBy: number;
 }
 
 type Access = { readonly adds: unknown } | "takes";
 
 /**
- * Linearizes a queue history without a search, provided that each item is enqueued once and that dequeues find the queue
- * empty only at the end.
+ * Linearizes a queue history without a search, provided that each item is enqueued once and that dequeues find the queue empty
+ * only at the end.
  *
  * Such a history is linearizable unless one item is enqueued before another but dequeued after it. (Henzinger, Sezgin and
- * Vafeiadis, *Aspect-Oriented Linearizability Proofs*, 2013.) A pending dequeue may have removed any item, so it is
- * assigned one that must be gone before a later item is dequeued, earliest deadline first.
+ * Vafeiadis, *Aspect-Oriented Linearizability Proofs*, 2013.) A pending dequeue may have removed any item, so pending dequeues
+ * are used to account for the items that must have been removed because a later item was dequeued. The items with the earliest
+ * deadlines are assigned first.
  */
 export function orderOfItems(accessOf: (operation: unknown) => Access): Shortcut {
   return (calls) => {
@@ -105,8 +107,8 @@ function takeUrgent(items: readonly Item[], pendingDequeues: readonly Candidate[
     .every(({ item, deadline }, index) => {
       const dequeue = byFrom[index];
       if (dequeue === undefined || dequeue.from > deadline) return false;
-      // Assume that the dequeue has no deadline. If even that fails there is no order, and otherwise `interleave` checks
-      // it.
+      // Ignore the dequeue's own deadline for now. If there is no order even without it, there is none with it, and if there is
+      // one, `interleave` checks the deadline.
       take(item, { ...dequeue, observed: { result: item.value } }, Infinity);
       return true;
     });
@@ -117,7 +119,7 @@ function fifoOrder(items: readonly Item[]): readonly Item[] | null {
   const byStart = items.toSorted((a, b) => a.enqueue.from - b.enqueue.from);
   const byAdded = items.toSorted((a, b) => a.addedBy - b.addedBy);
   const byTaken = items.toSorted((a, b) => a.takenBy - b.takenBy);
-  /** The items that no remaining item must precede on account of its enqueue. */
+  /** The items that may come next, because no remaining item was certainly enqueued before them. */
   const ready = new TinyQueue<Item>([], (a, b) => a.takenFrom - b.takenFrom);
   const placed = new Set<Item>();
   let [started, added, taken] = [0, 0, 0];

@@ -50,7 +50,8 @@ export function mustPrecede(
 ): boolean {
   if (first.until < second.from) return true;
   if (second.until < first.from) return false;
-  // This specification allows `first` only after `second`. Its operations are tasks, because two operations may be equal.
+  // This specification allows `first` only after `second`, so if it has no linearization, `first` must come first. It uses the
+  // tasks themselves as operations, because two tasks may have equal operations and must be told apart.
   const reversed: AnySpecification = {
     name: specification.name,
     initial: () => [specification.initial(part), false],

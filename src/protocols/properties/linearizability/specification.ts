@@ -1,9 +1,8 @@
 import { stringify } from "safe-stable-stringify";
 
 /**
- * Defines how an object behaves when operations run one at a time, which is the standard that linearizability holds
- * a concurrent history to (Herlihy and Wing, section 2.2). States, operations and results are plain data and are
- * compared structurally.
+ * Defines how an object behaves when operations run one at a time. Linearizability judges a concurrent history against this
+ * behaviour (Herlihy and Wing, section 2.2). States, operations and results are plain data and are compared structurally.
  */
 export interface SequentialSpecification<State, Operation, Result> {
   readonly name: string;

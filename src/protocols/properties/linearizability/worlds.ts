@@ -1,10 +1,10 @@
 // The online linearizability check for one object. A *world* is one state in which the object may be, together with the
 // outstanding calls that have already taken effect in it.
 //
-// For example, if a read returns 1 while write(1) is outstanding, only a world in which the write has taken effect
-// remains. If the read returns a value that nobody wrote, no world remains.
+// For example, if a read returns 1 while write(1) is outstanding, only a world in which the write has taken effect remains. If
+// the read returns a value that nobody wrote, no world remains.
 //
-// Invariant: the history so far is linearizable exactly if at least one world remains.
+// Invariant: the history so far is linearizable if and only if at least one world remains.
 
 import { sameData } from "../../core/index.ts";
 import type { CallId } from "./history.ts";

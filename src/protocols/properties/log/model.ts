@@ -6,7 +6,7 @@ import { appliedInOrder, atMostOnce, logAgreement, type LogLens } from "./agreem
 /** The bounds that all models of replicated logs have in common. */
 export interface CommonBounds<C> {
   readonly nodes: number | readonly string[];
-  /** One command for each client, and the node that receives it once. That node must lead at some point. */
+  /** One command for each client, with the node to which it is submitted, once. That node must lead at some point. */
   readonly asked: readonly { readonly node: NodeId; readonly command: C }[];
   readonly crashes?: number;
 }
@@ -88,9 +88,9 @@ export function reduced<V extends Logging>(
 /**
  * Checks that a step persists at most once, and before its other effects.
  *
- * A crash during such a step is then covered by a crash immediately after it: the unsent messages are in flight, where
- * they may be delayed forever, and although the step's decisions have been made, any violation that occurs without them
- * also occurs with them.
+ * A model then need not crash a node in the middle of a step, because a crash immediately after the step covers that case.
+ * The messages that would have stayed unsent are in flight instead, where they may be delayed forever. The step's decisions
+ * are made rather than lost, but any violation that occurs without them also occurs with them.
  *
  * @throws Error if the step persists later, because crashes between steps would then not cover all crashes.
  */

@@ -170,10 +170,11 @@ interface CompletenessMemory<S, C, R> {
 }
 
 /**
- * Leader Completeness: if a log entry is committed in a given term, then that entry will be present in the logs of the
- * leaders for all higher-numbered terms (figure 3).
+ * Leader Completeness: if a log entry is committed in a given term, then that entry will be present in the logs of the leaders
+ * for all higher-numbered terms (figure 3).
  *
- * The leader that commits an entry is the first to apply it, so its persisted term is the term of the commit.
+ * The leader that commits an entry is the first to apply it, so the monitor takes the persisted term of the first server to apply
+ * an entry as the term in which it was committed.
  */
 export function leaderCompleteness<S, C, R>(): Property<Raft<S, C, R>, CompletenessMemory<S, C, R>> {
   return {

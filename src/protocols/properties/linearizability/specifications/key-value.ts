@@ -51,7 +51,8 @@ export const keyValueMap: SequentialSpecification<string | null, KeyValueOperati
       if (operation.kind === "cas" && operation.expected !== null) seen.add(operation.expected);
     }
     const sorted = [...seen].sort();
-    // If no result starts with this string, appending cannot produce one. Recorded histories may also contain numbers.
+    // A string is observed only if it is a prefix of one that a call has read or expects, because otherwise no append can turn it
+    // into such a string. Recorded histories may also contain numbers, which always count as observed.
     return (text) => typeof text !== "string" || isBeginningOfSome(text, sorted);
   },
   shortcut: orderOfClusters((operation, observed) => accessOf(operation as KeyValueOperation, observed)),
@@ -88,7 +89,10 @@ function accessOf(operation: KeyValueOperation, observed: Observed<unknown>): Ac
   }
 }
 
-/** Whether some string in the sorted list starts with `text`. If so, the first one that is not less than `text` does. */
+/**
+ * Whether some string in the sorted list starts with `text`. It is enough to check the first string that is not less than `text`,
+ * which a binary search finds.
+ */
 function isBeginningOfSome(text: string, sorted: readonly string[]): boolean {
   let [low, high] = [0, sorted.length];
   while (low < high) {

@@ -56,7 +56,10 @@ export function register<Value>(
   };
 }
 
-/** A failed `cas` reveals only what the register did not hold, so the shortcut cannot use it. */
+/**
+ * The value that an operation reads and the value that it writes. Returns null for a failed `cas`, which the shortcut cannot use
+ * because it reveals only what the register did not hold.
+ */
 function accessOf(operation: RegisterOperation<unknown>, observed: Observed<unknown>): Access | null {
   switch (operation.kind) {
     case "read":
@@ -68,7 +71,10 @@ function accessOf(operation: RegisterOperation<unknown>, observed: Observed<unkn
   }
 }
 
-/** Extends the observed values with those that a `cas` expects if it would write one of them, up to a fixed point. */
+/**
+ * Extends the set of observed values. If a `cas` would write an observed value, the value that it expects counts as observed too,
+ * and this is repeated until the set stops growing.
+ */
 function withExpected<Value>(
   seen: ReadonlySet<unknown>,
   calls: readonly { readonly operation: RegisterOperation<Value> }[],

@@ -47,7 +47,7 @@ export interface Counterexample<V extends ProtocolTypes> {
   readonly script: Script<V>;
   /** For an infinite run, the cycle that repeats forever. */
   readonly loop?: Loop;
-  /** The position of the cycle in {@link story} and in the virtual time of {@link run}. */
+  /** Where that cycle begins in {@link story}, and which span of virtual time it covers in {@link run}. */
   readonly lap?: DrawnLap;
   /** Whether the run is feasible in real time. This is not checked for infinite runs. */
   readonly timing: Timing;

@@ -12,8 +12,11 @@ export function stopCondition({ seconds = Infinity, signal, shouldStop }: Deadli
   return () => performance.now() >= end || signal?.aborted === true || shouldStop?.() === true;
 }
 
-/** How long each analysis may delay a violation that is already known, in seconds. */
+/** The time limit, in seconds, of each optional analysis that follows a search, so that it hardly delays a known verdict. */
 export const followUpSeconds = 2;
 
-/** How long a failing random run may be shortened, and how long other walkers may then take to finish lower seeds. */
+/**
+ * The time limit, in seconds, for shortening a failing random run. Once a walker has found a violation, the other walkers get the
+ * same time to finish the batches that have lower seeds.
+ */
 export const shorteningSeconds = 5;

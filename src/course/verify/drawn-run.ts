@@ -1,4 +1,5 @@
-// Kept separate from search results, because exercise verdicts also draw runs and must not load the model checker.
+// Draws a failing run. This module is separate from the search results because the verdicts of exercises also draw runs, and they
+// must not load the model checker.
 import {
   formatDuration,
   type Phrasebook,
@@ -22,7 +23,7 @@ export interface RunToDraw<V extends ProtocolTypes> {
   readonly property: string;
   /** What goes wrong, in one sentence. */
   readonly problem?: string;
-  /** Precomputed player data. The process that judged the run knows more about it than the trace contains. */
+  /** Precomputed data for the player. The process that judged the run supplies it, because it knows more than the trace does. */
   readonly playback?: Playback;
   /** The line of the learner's code that created a message. */
   readonly lineOf?: (message: V["message"]) => number | null;

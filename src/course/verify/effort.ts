@@ -48,12 +48,13 @@ type AskedOfEndlessRuns = Pick<Model<ProtocolTypes>, "eventually"> | { readonly 
 
 /**
  * Lists the properties that random runs cannot check, such as liveness in infinite runs.
- * @param untested the invariants, if these are randomised fault runs.
+ *
+ * @param untested the model's invariants. Pass them for randomised fault runs, which cannot evaluate invariants.
  */
 export function leftToSearch(model: AskedOfEndlessRuns, untested?: Named): readonly string[];
 export function leftToSearch(model: AskedOfEndlessRuns): readonly string[];
 export function leftToSearch({ eventually = [] }: AskedOfEndlessRuns, invariants?: Named): readonly string[] {
-  // `models.map(leftToSearch)` passes an index.
+  // A caller that writes `models.map(leftToSearch)` passes an index as the second argument, which must be ignored.
   const untested: Named = Array.isArray(invariants) ? invariants : [];
   const names = (list: Named): string => list.map(({ name }) => `"${name}"`).join(", ");
   return [

@@ -99,7 +99,7 @@ export interface ToldRun {
 
 export interface ToldStep {
   readonly text: string;
-  /** Notes on property memories that changed, and on `sometimes` properties reached for the first time. */
+  /** A note for each property whose `memory` changed, and for each `sometimes` property that holds for the first time. */
   readonly notes: readonly string[];
   /** The `sometimes` properties that this step is the first to satisfy. */
   readonly firstSeen: readonly string[];
@@ -122,8 +122,7 @@ function narrateRun<V extends ProtocolTypes>(
   const beginning = propertyStatuses(model, before.state, obligations, seen, name);
   const steps: ToldStep[] = [];
   for (const action of script) {
-    // A run ends at its first violation.
-    if (before.broken !== null) break;
+    if (before.broken !== null) break; // A run ends at its first violation.
     checkpoint();
     const after = apply(model, before.state, action);
     const step = steps.length + 1;
@@ -147,7 +146,7 @@ function narrateRun<V extends ProtocolTypes>(
     formatStatus(status),
     ...(properties[nth]?.history?.(seen, name) ?? []).map((line) => `  ${line}`),
   ]);
-  // An invariant has no line of its own, unless it ends the run.
+  // Invariants are not listed above, so a violated one, which ends the run, needs a line of its own.
   const { broken } = before;
   const isReported = broken === null || properties.some((property) => property.name === broken.property);
   return {
@@ -175,8 +174,7 @@ export interface PropertyStatus {
   readonly why: string;
 }
 
-/** The maximum length of a formatted property memory. */
-const maxMemoryLength = 100;
+const maxMemoryLength = 100; // In characters of a property's formatted memory.
 
 /** The status of a liveness obligation: not yet triggered by `whenever`, pending, or fulfilled. */
 type Obligation = "not begun" | "open" | "over";

@@ -91,7 +91,7 @@ export interface Explored {
   /** The bar in its group: "one crash". */
   readonly series: string;
   readonly states: number;
-  /** Whether the search was exhaustive; if not, the bar is hatched, and its number says "more than". */
+  /** Whether the search was exhaustive. If it was not, the chart hatches the bar and labels it "more than". */
   readonly isAll: boolean;
 }
 

@@ -61,7 +61,7 @@ export function parseRecording(text: string): Recording {
   return data as Recording;
 }
 
-/** A random walk, which finds the longest counterexamples, takes at most 1,000 steps. */
+/** The limit on the length of a script. The longest counterexamples come from random walks, which take at most 1,000 steps. */
 const maxActions = 10_000;
 
 function isSubject(subject: RecordedSubject | undefined): boolean {

@@ -37,8 +37,8 @@ export type Outcome =
   | { readonly kind: "held" }
   | { readonly kind: "violated"; readonly property: string }
   /**
-   * A step depends on its clock, which a search without `time` does not advance. Either there was no violation, or
-   * `property` is violated by a run that may be impossible in real time.
+   * A step reads its clock, but clocks advance only in a model with `time`. Either no violation was found, or `property` is
+   * violated by a run that may be impossible in real time.
    */
   | { readonly kind: "not decided"; readonly property?: string }
   /** There is no violation so far, but some states are unexplored. */
@@ -165,8 +165,8 @@ export function headline<V extends ProtocolTypes>(verdict: VerificationResult<V>
     case "violated": {
       const steps =
         counterexample === null ? "" : ` after ${formatCount(counterexample.story.length, "step")}`;
-      // An `eventually` property is named after the good outcome, so its bare name would read as if that were the
-      // fault.
+      // An `eventually` property is named after the desired outcome. "Violated: a value is chosen" would read as if that outcome
+      // were the fault.
       const what =
         report.violation?.kind === "eventually" ? `"${outcome.property}" may never happen` : outcome.property;
       return `Violated: ${what}, in ${protocol}${steps}: ${counterexample?.problem ?? report.violation?.problem}${assuming(report)}.`;
@@ -259,7 +259,7 @@ export function specificationText(
 
 export type Sources = NonNullable<Report<ProtocolTypes>["sources"]>;
 
-/** Sources are measured on the first states only. */
+/** The heading of the table of sources. It says "near the start" because only the first states of a search are measured. */
 export const sourcesTitle = "Main sources of state explosion, measured near the start of the search:";
 
 export const factor = (times: number): string => `× ${times.toFixed(times < 10 ? 1 : 0)}`;
@@ -271,6 +271,6 @@ function sourceLines(sources: Sources = []): readonly string[] {
   return [sourcesTitle, ...rows, ...adviceOn(sources)];
 }
 
-/** The advice for the largest source that has any. */
+/** The advice for the largest source of state explosion that comes with advice; empty if none does. */
 export const adviceOn = (sources: Sources): readonly string[] =>
   sources.flatMap(({ advice }) => advice ?? []).slice(0, 1);

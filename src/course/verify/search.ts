@@ -25,7 +25,7 @@ export interface SearchOptions {
 export interface Drivable<Found> {
   advance(states: number): boolean;
   report(): Found;
-  /** Whether the search will be saved. Then it has to complete the state that it is expanding before it stops. */
+  /** Whether the search will be saved. If so, it must not be interrupted in the middle of expanding a state. */
   readonly willBeSaved?: boolean;
 }
 

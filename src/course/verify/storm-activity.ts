@@ -27,10 +27,13 @@ const minShare = 1 / 4;
 /** Counts the requests and answers in randomised fault runs, to tell whether the runs exercised the protocol. */
 export class StormActivity<V extends ProtocolTypes> {
   readonly #model: Model<V>;
+  /** Recognises invocations and responses among the events; null if the model does not say what counts as an answer. */
   readonly #lens: ClientLens<V, unknown, unknown> | null;
-  /** Whether a property judges the answer to each request, so that a request without an answer tests little. */
+  /**
+   * Whether clients wait for each answer and a property checks those answers. If so, only answered requests count as progress.
+   */
   readonly #needsAnswers: boolean;
-  /** For the current run: the id of each client's open call, and the counts for each node. */
+  /** The id of each client's open call in the current run. */
   readonly #open = new Map<number, unknown>();
   #submitted: number[];
   #answered: number[];
@@ -71,11 +74,13 @@ export class StormActivity<V extends ProtocolTypes> {
       this.#answered[node]!++;
   }
 
+  /** Ends the current randomised fault run ("storm") and adds its counts to the totals. */
   endStorm(): void {
     const { requests = [] } = this.#model;
     const [submitted, answered] = [sum(this.#submitted), sum(this.#answered)];
     const completed = this.#lens === null ? submitted : answered;
-    // Calls that block by design, as on a lock that is never released, have at least all been made.
+    // A run is stuck only if some requests were never submitted. A call may block by design, as on a lock that is never released,
+    // so missing answers alone do not make a run stuck.
     const isStuck = submitted < requests.length && completed < minShare * requests.length;
     this.#total.storms++;
     this.#total.submitted += submitted;

@@ -39,6 +39,7 @@ export interface StormTest<V extends ProtocolTypes> {
   readonly properties: readonly Property<V>[];
   readonly stepInvariants?: readonly StepInvariant<V>[];
   readonly sometimes: readonly Sometimes<V>[];
+  /** The requests and faults from which each randomised run ("storm") is drawn. */
   readonly storms: StormProfile<V>;
   readonly referee?: () => Referee<V>;
 }
@@ -76,7 +77,7 @@ export function asStorms<V extends ProtocolTypes>(model: Model<V>): StormProfile
       ...(model.time && faultsInTime(model)),
       crashes: mayCrash ? everyFault.crashes : 0,
       ...(crashes?.nodes && { crashing: crashes.nodes }),
-      // If a message were lost, the next one would overtake it.
+      // A partition or cut loses messages, and the next message on a FIFO link would then overtake the lost one.
       ...(model.network?.kind === "fifo" ? { partitions: 0, cuts: 0 } : {}),
       diskLoss: crashes?.disk === "may be lost" ? 0.5 : 0,
     },
@@ -85,7 +86,10 @@ export function asStorms<V extends ProtocolTypes>(model: Model<V>): StormProfile
   };
 }
 
-/** Unordered requests come at any time, and a few never. Ordered ones wait for their turn, so that none is skipped. */
+/**
+ * Draws the times of the requests, up to `calm`, when the faults end. Unordered requests come at any time, and one in ten is left
+ * out. Ordered requests wait for their turn, so that none is skipped.
+ */
 function drawRequests<V extends ProtocolTypes>(
   { requests = [], requestOrder = "any" }: Model<V>,
   calm: Time,

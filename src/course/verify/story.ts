@@ -37,7 +37,7 @@ export function sentenceFor<V extends ProtocolTypes>(
   const trace = { protocol: model.protocol.name, seed: null, names: namesOf(model), events };
   const narrated = tell(trace, phrases).map(({ text }) => text);
   const extra = action.kind === "duplicate" ? "A duplicate stays in flight: " : "";
-  // A restart follows an earlier crash, which this sentence leaves out.
+  // The trace of a restart begins with a crash, so that it is narrated as a restart. Skip the sentence for that crash.
   return extra + narrated.slice(action.kind === "restart" ? 1 : 0).join(" ");
 }
 

@@ -55,7 +55,7 @@ export function timingOf<V extends ProtocolTypes>(
   const taken: StepTaken<V>[] = [];
   const network = model.network?.kind === "set" ? ({ network: "set" } as const) : {};
   const { trace } = play({ protocol, nodes, script, ...network, onStep: (step) => taken.push(step) });
-  // The first steps are the starts of the nodes, which no script has.
+  // The steps in `taken` begin with the start of each node. Those starts are not in the script, so they have no entry here.
   const outcomes = script.flatMap((action) =>
     action.kind === "drop" || action.kind === "crash" ? [] : [action.outcome],
   );
@@ -114,7 +114,7 @@ export function timingOf<V extends ProtocolTypes>(
 const timings = { yes: "possible", perhaps: "not in this order", no: "only with wrong clocks" } as const;
 
 interface Running {
-  /** The index of the moment at which it was set. */
+  /** The index of the step in which the timer was set. */
   readonly since: number;
   readonly span: TimerSpan;
 }
@@ -158,13 +158,19 @@ class DifferenceConstraints {
   }
 }
 
-/** The state limits of the two searches. In the guided one, each message in flight counts as an extra state. */
+/**
+ * The state limits of the two searches in {@link allowsOtherOrder}: one guided by the script, and one of the whole model. In the
+ * guided search, each message in flight counts as an extra state.
+ */
 const stateLimits = { guided: 10_000, whole: 20_000 };
 
 /**
- * Whether some run with exact clocks violates the same property as this script, which is itself infeasible. Returns
- * `perhaps` if that is too expensive to decide. The answer only annotates a known violation, so it has a deadline, and
- * faults in other runs are not reported in its place.
+ * Given a script that is infeasible with exact clocks, decides whether some feasible run violates the same property. Returns
+ * `perhaps` if that is too expensive to decide.
+ *
+ * The answer only annotates a known violation, so the search has a deadline. For the same reason, an error in another run gives
+ * `perhaps` instead of being reported.
+ *
  * @param spans the durations of the timers in the script.
  */
 export function allowsOtherOrder<V extends ProtocolTypes>(

@@ -41,8 +41,8 @@ export interface VerifyOptions<V extends ProtocolTypes> extends SearchOptions {
   /** The phrasebook with which to narrate counterexamples. */
   readonly phrases?: Partial<Phrasebook<V>>;
   /**
-   * Loads a fresh copy of the protocol's code. At the end, some steps are repeated with a few of them, to find code that
-   * caches results outside of its state.
+   * Loads a fresh copy of the protocol's code. After the search, some steps are repeated on a few such copies, to detect code
+   * that caches results outside its state.
    */
   readonly again?: () => Promise<Protocol<V>>;
   /** A saved search to resume. `verify` throws a ChangedModelError if it belongs to a different model. */
@@ -50,8 +50,8 @@ export interface VerifyOptions<V extends ProtocolTypes> extends SearchOptions {
   /** Called if a limit stops the search, with the data needed to resume it, or with null if it cannot be saved. */
   readonly keep?: (saved: SavedSearch | null) => Promise<void>;
   /**
-   * By default, a search of more than 100,000 states shares its time with random walks, and ends if these find a violation.
-   * `off`: only search, so that every counterexample is a shortest one.
+   * By default, random walks run alongside a search once it has found 100,000 states, and the search ends if a walk finds a
+   * violation. With `off` there are no walks, so every counterexample is a shortest one.
    */
   readonly walks?: "beside the search" | "off";
   /** The walkers that take these walks, such as worker threads. By default, the search's own thread takes them. */
@@ -129,7 +129,7 @@ export async function verify<V extends ProtocolTypes>(
   return verificationResult({ ...searched, model, report, counterexample: found, phrases });
 }
 
-/** Looks for data that the protocol keeps in its module. Returns false if it was stopped first. */
+/** Repeats steps on fresh copies of the code, to detect data kept in module variables. Returns false if it was stopped early. */
 async function checkWithFreshCopies<V extends ProtocolTypes>(
   exploration: Explorer<V>,
   again: () => Promise<Protocol<V>>,

@@ -14,14 +14,14 @@ import { explainingFaults } from "./faulty-run.ts";
 
 /** Which random walks to take. They come in batches, and each batch has a seed. */
 export interface WalkPlan {
-  /** The seed of the first batch; the next batch has the next one. By default 1. */
+  /** The seed of the first batch, 1 by default. Later batches count up from it. */
   readonly seed?: number;
   /** The increment between seeds, for threads that share the work. The default is 1. */
   readonly stride?: number;
   /** Stop after this many walks. The default is 100,000. */
   readonly walks?: number;
   readonly seconds?: number;
-  /** The memory for the tables of all walkers together. By default, each has 2,048. */
+  /** The memory limit for the tables of all walkers together. By default, each walker may use 2,048 MB. */
   readonly megabytes?: number;
   /** Called several times a second with the number of walks so far. */
   readonly onProgress?: (progress: { readonly walks: number; readonly seed: number }) => void;
@@ -44,7 +44,7 @@ export type Walker<V extends ProtocolTypes> = (plan: WalkPlan) => Promise<readon
 
 export const defaultWalks = 100_000;
 
-/** In milliseconds: `setTimeout` fires at once for anything longer. */
+/** The longest delay that `setTimeout` supports, in milliseconds. With a longer one it fires at once. */
 const longestTimeout = 2 ** 31 - 1;
 
 const defaultMegabytes = defaultMemory / 2 ** 20;
@@ -54,7 +54,7 @@ export const slice = 50;
 
 export const yieldToEventLoop = async (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 0));
 
-/** After this many walks beside a search on the same thread, their share of the time falls from a half to a tenth. */
+/** Walks that share a thread with a search get half of the time until this many have been taken, and about a tenth afterwards. */
 const firstWalks = 1_000;
 
 /** A walker on this thread. @param isBesideSearch whether a search shares the thread. */
@@ -84,7 +84,7 @@ export function localWalker<V extends ProtocolTypes>(model: Model<V>, isBesideSe
   };
 }
 
-/** A batch ends when its tables are full, which frees them, or when it has shortened a violation for long enough. */
+/** Ends a batch when its tables exceed the memory limit, since that frees them, or when shortening a violation takes too long. */
 function batchStopCondition<V extends ProtocolTypes>(
   batch: Walks<V>,
   shouldStop: () => boolean,
@@ -110,7 +110,7 @@ export async function shareWalks<V extends ProtocolTypes>(
   /** The lowest seed with a violation so far. Higher seeds can be abandoned. */
   let lastSeed = Infinity;
   const overdue = new AbortController();
-  // Another thread starts late, so its own count of the seconds would end late too.
+  // Enforce the time limit here as well, because a walker on another thread starts its own clock late.
   const deadline = setTimeout(
     () => overdue.abort(),
     Math.min(1000 * (plan.seconds ?? Infinity), longestTimeout),
@@ -171,7 +171,7 @@ export class ConcurrentWalks<V extends ProtocolTypes> {
     walkers: readonly Walker<V>[],
     limits: { shouldStop: () => boolean; megabytes: number | undefined },
   ) {
-    // Without a limit, what a walker finds must not depend on how many there are.
+    // The default limit grows with the number of walkers, so that what each walker finds does not depend on how many there are.
     const { shouldStop, megabytes = defaultMegabytes * walkers.length } = limits;
     this.#walkers = walkers;
     this.#plan = { walks: Infinity, signal: this.#end.signal, shouldStop, megabytes: megabytes / 10 };
@@ -186,7 +186,7 @@ export class ConcurrentWalks<V extends ProtocolTypes> {
       this.#batches = shareWalks(this.#walkers, this.#plan);
       this.#batches.then(
         (batches) => (this.#hasFoundFault = seedOfViolation(batches) < Infinity),
-        // `addTo` throws the error.
+        // The error is not lost: `addTo` awaits the same promise and throws it.
         () => (this.#hasFoundFault = true),
       );
     }

@@ -113,7 +113,7 @@ function payments<V extends ProtocolTypes>(replicas: number): StormProfile<V> {
   };
   return {
     nodes: committee.slice(0, replicas),
-    // A leader's first dozen messages are its election; crashes must also hit later ones.
+    // A leader's first dozen messages belong to its election, so crash points must reach further than that.
     strikesAmong: 60,
     lengths: [milliseconds(300), milliseconds(600), milliseconds(1_200)],
     wakeUps: [seconds(1)],
@@ -251,7 +251,7 @@ export function subjectNamed(name: string, settings: Partial<Settings>): Subject
     throw new SettingError(`Unknown model ${name}; expected one of ${known}.`);
   }
   const found = family.subject(resolveSettings(family, settings));
-  // Settings bound the model. A user who gives some wants to see the model with these bounds.
+  // Settings are bounds on the model. A user who gives any wants that bounded model tested, and not the full protocol.
   const storms = Object.keys(settings).length === 0 ? wholeProtocols.get(family.name) : undefined;
   return found.kind === "protocol" && storms !== undefined ? { ...found, storms } : found;
 }

@@ -10,7 +10,8 @@ export type ToHoldOptions = Pick<
 >;
 
 declare global {
-  // Vitest's own interfaces have other type parameters in each major version; this one, which they extend, has none.
+  // Extend Chai's interface because it has no type parameters. Vitest's own interfaces inherit from it, and their type parameters
+  // differ between major versions.
   namespace Chai {
     interface Assertion {
       /**

@@ -161,14 +161,17 @@ export type ClientTimer = "call again";
 
 /** How one client retries, and which servers it contacts. */
 export interface ClientSettings {
-  /** The total number of its operations. The bound lets the dead-message analysis terminate. */
+  /**
+   * The total number of the client's operations. It ignores any further request, because the checker's analysis of which messages
+   * can still have an effect repeats each request without limit, and would otherwise never end.
+   */
   readonly calls: number;
   readonly attempts: number;
   readonly timeout: Duration;
   readonly serverFor: (client: NodeId, attempt: number) => NodeId;
 }
 
-/** The protocol types of a client. */
+/** The protocol types of a single client. {@link WithClients} combines them with those of the servers. */
 export interface Clients<Operation, Result> {
   readonly state: ClientState<Operation>;
   readonly message: ClientCall<Operation> | ClientReply<Result>;

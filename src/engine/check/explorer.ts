@@ -92,7 +92,7 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
   #assumptions: readonly string[] = [];
   /** Null until the search has ended. */
   #gaps: readonly string[] | null = null;
-  /** The warning about an unbounded field, and the number of states at which to look again. */
+  /** The warning about an unbounded field, if any. It is computed again when the search has `#nextCheckAt` states. */
   #growth: string | null = null;
   #nextCheckAt = firstCheckAt;
   #sources: readonly StateSource[] | undefined;
@@ -207,7 +207,7 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
       const isWatched = this.#limits.surroundings !== "not watched";
       const violated = search.violation?.property;
       const assumptions = checkPremises(model, space, { isExhausted, violated, isWatched, isUnconfirmed });
-      // The listener check passes extra events to the properties, so the gaps must be computed first.
+      // Compute the gaps first: the listener check passes extra events to the properties, which would then seem to have occurred.
       const gaps = isExhausted ? findCoverageGaps(model, space.tables, { states, outside }) : [];
       const delaysListeners = isExhausted && space instanceof ProtocolSpace && model.listeners !== undefined;
       return { assumptions, gaps, isSound: !delaysListeners || mayDelayListeners(space.tables) };
@@ -272,8 +272,7 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
     if (search.violation === null) return null;
     const { property, problem, arrival } = search.violation;
     const script = search.scriptTo(arrival);
-    // With the original node ids, the message differs, and a different one of several symmetric invariants may be
-    // violated.
+    // With symmetry, replay the script. The real node ids change the message, and perhaps which symmetric invariant is false.
     const broken = symmetry === null ? { property, problem } : outcomeAfter(model, script).broken!;
     return { kind: "always", ...broken, script };
   }

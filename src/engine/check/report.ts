@@ -55,7 +55,7 @@ export interface Report<V extends ProtocolTypes> {
   readonly states: number;
   /** States generated, duplicates included. */
   readonly generated: number;
-  /** The number of states on the longest shortest path: 1 if there is only the initial state. */
+  /** The number of breadth-first levels reached: 1 if there is only the initial state. */
   readonly depth: number;
   /** The frontier of unexpanded states. Missing if it is empty, or if the search has moved on to liveness. */
   readonly waiting?: Waiting;
@@ -101,8 +101,8 @@ export interface Report<V extends ProtocolTypes> {
   /** For a large or incomplete search, the sources of state explosion, largest first. */
   readonly sources?: readonly StateSource[];
   /**
-   * A limit that the search cannot honour, which is reported before the first `advance`, or a note on where a limit
-   * struck.
+   * A warning about a limit that the search cannot honour, which is available before the first `advance`. It may instead say that
+   * a limit was reached before the first step.
    */
   readonly warning?: string;
   /** The random walks, if some were taken. */

@@ -61,10 +61,7 @@ export class StepFault extends Error {
   }
 }
 
-/**
- * A function of a model, other than `step`, throws or returns something invalid. The message names the function's
- * owner.
- */
+/** A function of a model, other than `step`, throws or returns something invalid. The message says which function it is. */
 export class ModelFault extends Error {
   override readonly name = "ModelFault";
 }

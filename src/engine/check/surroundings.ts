@@ -71,7 +71,7 @@ function at(path: string): object | null {
 /** The number of active searches. The first installs the wrappers, and the last removes them. */
 let watchers = 0;
 let restoreGlobals: readonly (() => void)[] = [];
-/** Whether code that should be pure is running, and the first impure call that it has made. */
+/** Whether code that should be pure is running. `found` describes the first impure call that this code has made. */
 let isInPureCall = false;
 let found: string | null = null;
 let calls = 0;
@@ -242,7 +242,7 @@ export class WatchedClock {
   }
 }
 
-/** A second, and thirty years. */
+/** The times at which a step is repeated to see whether it depends on its clock: after about a second, and after thirty years. */
 const otherTimes = [milliseconds(1_000) + 1, milliseconds(1e12) + 1];
 
 /**
@@ -257,7 +257,7 @@ export function dependsOnTime<V extends ProtocolTypes>(
     try {
       return !sameData(step(now), atZero);
     } catch {
-      // At time 0 it did not throw.
+      // The step did not throw at time 0, so throwing now is a difference.
       return true;
     }
   });

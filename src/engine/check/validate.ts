@@ -4,10 +4,10 @@ import { PlainDataError } from "./canonical.ts";
 import { requirePlainData } from "./plain-data.ts";
 import { requireLimits, requireModel } from "./schema.ts";
 
-/** The engine uses one bit for each `sometimes` property. */
+/** The limit on `sometimes` properties, because the engine gives each of them one bit of an integer. */
 const maxSometimes = 30;
 
-/** The number of combinations of fast and slow clocks is exponential in the number of nodes. */
+/** The limit on nodes in a model with drift, because the combinations of fast and slow clocks grow exponentially with them. */
 const maxDriftingNodes = 10;
 
 /** @throws RangeError that names the first invalid setting. */

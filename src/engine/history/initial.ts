@@ -17,7 +17,7 @@ export function withInitial(history: RecordedHistory, value: unknown): RecordedH
     );
   }
   if (specification.name !== "transactions") {
-    // Jepsen's maps have their own representation of a missing value.
+    // A null initial value changes nothing. Keep the specification, since a Jepsen map represents a missing value as "".
     return value === null
       ? history
       : { ...history, specification: { ...specification, initial: () => value } };
@@ -25,7 +25,7 @@ export function withInitial(history: RecordedHistory, value: unknown): RecordedH
   const beginning = (keys: readonly string[]): object => Object.fromEntries(keys.map((key) => [key, value]));
   if (specification.partition !== undefined)
     return { ...history, specification: { ...specification, initial: (key) => beginning([key]) } };
-  // The shortcut for multi-step transactions assumes that all keys start empty.
+  // Remove the specification's `shortcut` for multi-step transactions, because it assumes that all keys start empty.
   const { shortcut: _, ...searched } = specification;
   const state = beginning(calls.flatMap(stepsOf).map(([, key]) => key));
   return { ...history, specification: { ...searched, initial: () => state } };

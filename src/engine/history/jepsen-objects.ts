@@ -33,7 +33,7 @@ const objects: readonly JepsenObject[] = [
  */
 export function inferObject(operations: readonly Recorded[]): ObjectChecker {
   const used = [...new Set(operations.map(({ f }) => f))];
-  // A history with only reads is recognised as a set by the values that they return.
+  // Registers and sets both support `read`. If a history has only reads and one of them returns a set, treat it as a set.
   const sign = used.join() === "read" && operations.some(({ end }) => isSet(end?.value)) ? ["add"] : [];
   const object = objects.find(({ kinds }) => [...used, ...sign].every((f) => kinds.includes(f)));
   if (object !== undefined) return { object: object.name, ...object.checker(operations) };
@@ -90,7 +90,7 @@ const stringMaps: Omit<ObjectChecker, "object"> = {
   effectsOf(recorded) {
     const { f, key, line } = recorded;
     if (key === undefined) throw lineError(line, `the operation ${f} needs a :key`);
-    // For the same reason, deleting a key is writing the empty string.
+    // A missing key reads as the empty string, so deleting a key is the same as writing that string.
     if (f === "delete") return registers.effectsOf({ ...recorded, f: "put", value: "" });
     return registers
       .effectsOf(recorded)

@@ -19,6 +19,7 @@ interface Operation {
   /** Null if the history has no processes. Each completion then belongs to the preceding invocation. */
   readonly process: number | null;
   readonly type: "invoke" | "ok" | "fail" | "info";
+  /** The name of the operation, such as "read". Jepsen calls it `:f`. */
   readonly f: string;
   /** Undefined if the entry has no `:value`. */
   readonly value: unknown;

@@ -42,6 +42,7 @@ export interface Recorded {
   readonly line: number;
   /** The index of the invocation in the history. */
   readonly at: number;
+  /** The name of the operation, such as "read". Jepsen calls it `:f`. */
   readonly f: string;
   /** Undefined if the invocation has no `:value`. */
   readonly value: unknown;

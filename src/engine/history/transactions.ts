@@ -107,7 +107,9 @@ function firstValues(operations: readonly Recorded[]): ReadonlyMap<string, reado
       until,
     }));
   });
-  /** The earliest completion of a write to each key, and the earliest invocation of a write of each value. */
+  /**
+   * For each key, when its first write completed (`ended`). For each key and value, when its first write was invoked (`begun`).
+   */
   const ended = new Map<string, number>();
   const begun = new Map<unknown, number>();
   for (const { kind, key, item, from, until } of steps) {

@@ -44,6 +44,7 @@ export interface AlarmReport {
   readonly within: Duration;
   /** Sorted by the time when they were raised. */
   readonly alarms: readonly Alarm[];
+  /** The periods in which each node could detect unresponsive nodes. */
   readonly watches: readonly ObservationPeriod[];
 }
 
@@ -78,7 +79,9 @@ interface Observer {
   readonly open: (Alarm | null)[];
 }
 
-/** When to check whether `node` has replied or, if it is null, whether the observer is still sending requests. */
+/**
+ * A scheduled check of whether `node` has replied. If `node` is null, it checks whether the observer is still sending requests.
+ */
 interface Deadline {
   readonly at: Time;
   readonly observer: Observer;
@@ -226,6 +229,7 @@ export interface RuleScore {
 }
 
 export interface Detection {
+  /** The actual breach of the rule. */
   readonly danger: ActualBreach;
   /** The time from the breach to the alarm; null if there was no alarm. */
   readonly delay: Duration | null;
@@ -245,7 +249,10 @@ export function scoreRule(
   return { rule, detections, falseAlarms };
 }
 
-/** Detection takes up to twice `within`, because an answer may be in flight when the breach begins. */
+/**
+ * Whether the observer was watching for long enough to detect a breach. Detection takes up to twice `within`, because an answer
+ * may be in flight when the breach begins.
+ */
 function sees({ observer, from, to }: ObservationPeriod, danger: ActualBreach, within: Duration): boolean {
   if (observer !== danger.observer) return false;
   return end(to, danger.to) - Math.max(from, danger.from) > 2 * within;

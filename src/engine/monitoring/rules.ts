@@ -10,7 +10,7 @@ export interface AlarmRule {
 }
 
 export interface RuleBreach {
-  /** `error`: no progress is possible. */
+  /** `error` means that no progress is possible. */
   readonly severity: "warn" | "error";
   readonly words: string;
 }
@@ -234,7 +234,7 @@ export interface TimedBreach extends RuleBreach {
   readonly at: Time;
 }
 
-/** The breaches of a rule, one for each change. */
+/** The history of a breach: a finding for its start and for each later change, and the worst severity among them. */
 export interface Breaches {
   readonly findings: readonly TimedBreach[];
   readonly worst: RuleBreach["severity"];

@@ -102,6 +102,7 @@ export class Proposals {
 const nothing = { change: "nothing", took: 0 } as const;
 
 export interface LeaderMetrics {
+  /** The periods of leadership, in order. */
   readonly reigns: readonly LeaderPeriod[];
   /** The number of leader changes, including re-elections of the same node. */
   readonly changes: number;

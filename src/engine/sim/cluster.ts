@@ -89,7 +89,7 @@ export class Cluster<V extends ProtocolTypes> {
   now: Time = 0;
   steps = 0;
   eventCount = 0;
-  /** The step of the last decision, fault or request; of many requests without a decision, only the first 20 count. */
+  /** The step of the last decision, fault or request. Only the first 20 requests after a decision count as progress. */
   lastProgressStep = 0;
   decisionCount = 0;
   requestCount = 0;
@@ -205,7 +205,10 @@ export class Cluster<V extends ProtocolTypes> {
     this.#options.observer?.(event);
   }
 
-  /** Returns `refused` if the referee forbids the step, and otherwise its transition if that has been computed. */
+  /**
+   * Asks the referee whether the step may happen. Returns `refused` if not, and otherwise the transition, or undefined if it has
+   * not been computed yet.
+   */
   #permitted(host: Host<V>, input: Input<V>, known?: Transition<V>): Transition<V> | undefined | "refused" {
     const { referee } = this.#options;
     if (referee === undefined) return known;

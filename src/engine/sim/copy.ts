@@ -1,4 +1,4 @@
-// Copies of a node's data, in the form that the model checker gives them: without `undefined` fields, and with 0 for -0.
+// Copies a node's data, and normalises it as the model checker does: `undefined` fields are dropped, and -0 becomes 0.
 import { isSparseArray } from "../../protocols/core/index.ts";
 
 type Fields = Record<string, unknown>;

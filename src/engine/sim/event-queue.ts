@@ -26,7 +26,10 @@ export interface Arrival<V extends ProtocolTypes> extends Due {
 /** The `send` event of the message. */
 export type Sent<V extends ProtocolTypes> = Extract<EffectEvent<V>, { kind: "send" }>;
 
-/** A timer expires. It is ignored if the timer has since been cancelled or reset, which gives it a new ticket. */
+/**
+ * A timer expires. `ticket` is the timer's generation number: the event is ignored if the timer has since been cancelled, or has
+ * been reset and so has a new ticket.
+ */
 interface TimerExpiry<V extends ProtocolTypes> extends Due {
   readonly kind: "timer";
   readonly node: NodeId;
@@ -48,6 +51,7 @@ export type Incoming<V extends ProtocolTypes> =
   | Pick<TimerExpiry<V>, "kind" | "timer">
   | Pick<ClientRequest<V>, "kind" | "request">;
 
+/** Any input except `start`: a message, a timer expiry or a request. */
 export type Handled<V extends ProtocolTypes> = Exclude<Input<V>, { readonly kind: "start" }>;
 
 /** Converts an incoming event to the input of the protocol's `step`. */
@@ -62,7 +66,7 @@ export function inputOf<V extends ProtocolTypes>(incoming: Incoming<V>): Handled
   }
 }
 
-/** A node finishes its step, unless it has crashed or been paused. */
+/** A node finishes the work on a step. The event is ignored if the node has crashed or been paused in the meantime. */
 export interface WorkDone extends Due {
   readonly kind: "done";
   readonly node: NodeId;

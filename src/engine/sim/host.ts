@@ -34,9 +34,9 @@ export class Host<V extends ProtocolTypes> {
   clock: Time | null = null;
   /** Selects the outcome of the next step while a script is replayed. */
   outcome = 0;
-  /** The options that its latest step got from `choose`. */
+  /** The options that `choose` returned in the latest step. */
   chosen: readonly unknown[] = nothing;
-  /** The step it is working on. */
+  /** The step that the node is working on, if a work model makes steps take time. */
   job: Job<V> | null = null;
   /** Whether the node has decided anything, before or after a crash. */
   hasDecided = false;

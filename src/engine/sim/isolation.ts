@@ -30,7 +30,10 @@ export function isolated<V extends ProtocolTypes>(protocol: Protocol<V>, keepsSt
 class IsolatedNode<V extends ProtocolTypes> implements NodeCode<V> {
   readonly #protocol: Protocol<V>;
   readonly #keepsStates: boolean;
-  /** The latest copies. Their successors share the unchanged parts, which keeps traces and journals small. */
+  /**
+   * The latest copies of the persisted value and of a sent message. The next copy shares its unchanged parts with the latest one,
+   * which keeps traces and journals small.
+   */
   #lastPersisted: unknown;
   #lastSent: unknown;
 
@@ -39,7 +42,7 @@ class IsolatedNode<V extends ProtocolTypes> implements NodeCode<V> {
     this.#protocol = protocol;
   }
 
-  /** `initial` may return the same object for every node and every restart. */
+  /** Copies the initial state, because the protocol's `initial` may return the same object for every node and every restart. */
   initial(self: NodeId): V["state"] {
     return copyOf(this.#protocol.initial(self));
   }

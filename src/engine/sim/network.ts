@@ -23,7 +23,10 @@ export type Latency =
   | { readonly kind: "uniform"; readonly min: Duration; readonly max: Duration }
   /** `min` plus an exponentially distributed delay of the given mean: queueing in the network. */
   | { readonly kind: "exponential"; readonly min: Duration; readonly mean: Duration }
-  /** A long tail: half of the messages are faster than `median`, a few much slower. `sigma` 0.3 to 1. */
+  /**
+   * A long tail: half of the messages are faster than `median`, and a few are much slower. Typical values of `sigma` are 0.3 to
+   * 1.
+   */
   | { readonly kind: "log-normal"; readonly median: Duration; readonly sigma: number };
 
 /**
@@ -34,6 +37,7 @@ export type Latency =
  * const lossy: Network = { ...reliableNetwork, loss: 0.2 };
  */
 export interface Network extends Link {
+  /** Overrides the settings of the link from one node to another. */
   readonly link?: (from: NodeId, to: NodeId) => Partial<Link> | undefined;
   /** Periods during which the settings of every link are overridden. If two overlap, the first applies. */
   readonly spells?: readonly NetworkPeriod[];

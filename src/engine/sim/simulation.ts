@@ -106,7 +106,7 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
     const { protocol, seed, observer } = this.#setup;
     const explanation = this.#guard.explain(ended);
     const heading = { protocol: protocol.name, seed, names: this.#names, ended, explanation };
-    // The observer has seen the whole run, so the report covers it too.
+    // An observer has already seen the whole run, so with one, do not cut the report back to the point where progress stopped.
     return report(this.#cluster, heading, (observer ? null : this.#guard.snapshot) ?? undefined);
   }
 

@@ -34,6 +34,7 @@ export interface Storm<V extends ProtocolTypes> {
   readonly network: Network;
   /** The speed of each node's clock; 1 is exact. */
   readonly clockRates: readonly number[];
+  /** The requests, faults and crash points of the run. */
   readonly happenings: readonly StormEvent<V>[];
 }
 
@@ -116,7 +117,7 @@ export interface StormProfile<V extends ProtocolTypes> {
   readonly faults?: Omit<FaultProfile, "until">;
   /** The maximum number of crashes in the middle of a step; 3 by default. */
   readonly strikes?: number;
-  /** Such a crash precedes one of a node's first `strikesAmong` effects of some kind; 8 by default. */
+  /** Such a crash happens just before one of a node's first `strikesAmong` writes, sends or decisions; 8 by default. */
   readonly strikesAmong?: number;
   /** The maximum relative clock drift; 0.2 by default. */
   readonly clockDrift?: number;
@@ -193,7 +194,10 @@ function drawCrashPoint(crashing: readonly NodeId[], among: number, random: Rand
   return { kind: "strike", node: random.pick(crashing), effect, nth: random.integer(1, among) };
 }
 
-/** Restarts a node several times, because a crash in the middle of a step may happen after the fault period. */
+/**
+ * Schedules a restart of the node at each of these times, followed by the `late` request. One restart is not enough, because a
+ * crash in the middle of a step may happen after the fault period.
+ */
 function recoveryEvents<V extends ProtocolTypes>(
   node: NodeId,
   times: readonly Time[],

@@ -13,8 +13,8 @@ import { formatList } from "../../text/index.ts";
 import type { EffectEvent, FaultEvent, InputEvent, Trace, TraceEvent } from "./trace.ts";
 
 /**
- * `brief` omits messages that a node sends to itself and disk writes that precede its replies, for views that already
- * show the disks.
+ * The level of detail of a narration. `brief` is for views that already show the disks: it omits the messages that a node sends
+ * to itself, and disk writes unless they follow a send.
  */
 export type Detail = "full" | "brief";
 

@@ -77,7 +77,8 @@ export function compressor(compression: Compression): Compressor {
     bytes = -emptyBlock;
     // A full flush resets the compression state.
     deflate.push(packet, compression === "stream" ? Z_SYNC_FLUSH : Z_FULL_FLUSH);
-    // A single packet that would grow is sent uncompressed; a stream needs every packet.
+    // A packet that is compressed alone is sent as it is if compression would make it larger. A stream must compress every
+    // packet.
     return compression === "stream" ? bytes : Math.min(bytes, packet.length);
   };
 }

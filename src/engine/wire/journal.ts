@@ -86,7 +86,7 @@ export class DiskMeter<V extends ProtocolTypes> {
 
   /** Counts an event, from the observer of a simulation or from a trace. */
   see(event: TraceEvent<V>): void {
-    // A lost disk is empty.
+    // Take the disk's contents from the start event, because a crash may have lost the disk.
     if (event.kind === "start") this.#disks.set(event.node, event.persisted);
     if (event.kind !== "persist") return;
     this.#writes++;

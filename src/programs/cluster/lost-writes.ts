@@ -13,7 +13,8 @@ import type { ClusterRun } from "./run.ts";
 /** The maximum number of writes before a crash that are considered as lost. */
 const maxSuspects = 30;
 /**
- * Responses sent just before a crash still arrive within this many milliseconds, which is less than a restart takes.
+ * A response that was sent just before a crash is assumed to arrive within this many milliseconds. A restart takes longer, so no
+ * response from a restarted node falls into this window.
  */
 const answersInFlight = 100;
 /** The step limit of one linearizability check. */
@@ -45,8 +46,8 @@ export function lostWrites(
     return decide(partsOf(left, specification), specification, maxSteps).kind === "linearizable";
   };
   /**
-   * Whether the calls after `since` fit an object that was reset to its initial state. The last write then represents
-   * all lost ones.
+   * Whether the calls after `since` are linearizable on an object that was reset to its initial state. If they are, the crash
+   * lost every write, and the last write is reported to stand for all of them.
    */
   const wasReset = (since: number, horizon: number): boolean => {
     const later = indexes
@@ -56,7 +57,7 @@ export function lostWrites(
     return decide(partsOf(later, specification), specification, maxSteps).kind === "linearizable";
   };
   const crashes = faults.filter((fault) => isCrash(fault.kind) && fault.from * 1_000 < blamedAt);
-  // A later crash may have lost further writes, so in that case also try the history up to the invalid result.
+  // A later crash may have lost further writes. If there is one, also try the history only up to the invalid result.
   const isLast = !faults.some((fault) => isCrash(fault.kind) && fault.from * 1_000 > blamedAt);
   for (const horizon of isLast ? [Infinity] : [Infinity, blamedAt]) {
     for (const { from } of crashes.toReversed()) {

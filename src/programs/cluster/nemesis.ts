@@ -15,18 +15,21 @@ export interface PlannedFault {
   readonly kind: FaultKind;
   /** The affected nodes. For a partition, these are the minority side. */
   readonly nodes: readonly NodeId[];
-  /** Whether the current leader replaces one of these nodes. */
+  /** Whether to aim at the leader: whichever node leads when the fault is injected then replaces one of `nodes`. */
   readonly targetsLeader: boolean;
   /** The nodes that must not be affected, even if one is the leader. */
   readonly spared: readonly NodeId[];
   /** Whose disks stall before a power failure. */
   readonly stalls: Stall;
   readonly duration: number;
-  /** The fault-free time before it. */
+  /** The fault-free time before the fault. */
   readonly calmBefore: number;
 }
 
-/** Each choice exposes a different bug: a response that relies on a single disk, or on the memory of a majority. */
+/**
+ * The sets of disks that can stall before a power failure. They expose different bugs: a response that relies on a single disk,
+ * or one that relies on data which a majority holds only in memory.
+ */
 const stalls = ["majority without the leader", "leader", "majority with the leader"] as const;
 type Stall = (typeof stalls)[number];
 
@@ -36,7 +39,7 @@ export interface Fault extends Pick<PlannedFault, "kind" | "nodes"> {
   readonly description: string;
   readonly from: number;
   readonly to: number;
-  /** Whether it hit the presumed leader, which is the node that had sent the most messages. */
+  /** Whether the fault hit the presumed leader (see `Target.presumedLeader`). */
   readonly hitsLeader: boolean;
   /** Whether nodes lost writes that were not on disk yet. */
   readonly hitsUnsynced: boolean;
@@ -200,8 +203,8 @@ async function failPower(
 }
 
 /**
- * Stalls disks and waits until responses cease. A late response is either for synced data or is the bug that we are
- * looking for.
+ * Stalls disks and waits until responses cease. A response that still arrives either covers data that was synced before the
+ * stall, or acknowledges unsynced data, which is the bug that this test looks for.
  */
 async function stall(
   target: Target,

@@ -127,8 +127,8 @@ class Clients {
     this.#options = options;
     this.#random = createRandom(options.seed);
     this.signal = AbortSignal.any([this.#stop.signal, ...(options.signal ? [options.signal] : [])]);
-    // A premature response may come directly from the leader or through another node. To test both, most clients switch
-    // between the leader and the followers after every two kills.
+    // A premature response, sent before its write is durable, may come directly from the leader or through another node. To test
+    // both paths, client 0 contacts the leader, client 1 a follower, and the others switch after every two kills.
     const prefersLeader = (number: number): boolean =>
       number === 0 || (number > 1 && recorder.faults.filter(({ kind }) => kind === "kill").length % 4 < 2);
     this.#all = Array.from(

@@ -9,13 +9,17 @@ export interface Target {
   /** Kills the nodes simultaneously, as a power failure would. */
   kill(nodes: readonly NodeId[]): Promise<void>;
   restart(nodes: readonly NodeId[]): Promise<void>;
-  /** The node that has recently sent the most messages, which is the leader if there is one. */
+  /**
+   * The best guess at the current leader. etcd is asked; among our own nodes, it is the one that recently sent the most messages.
+   */
   presumedLeader(): NodeId;
   /** @param duration when `resume` will be called, in milliseconds. */
   pause(nodes: readonly NodeId[], duration: number): void;
   resume(nodes: readonly NodeId[]): void;
   setLinks(faults: readonly LinkFault[]): void;
-  /** Makes the nodes' disks complete only the sync in progress until they restart. Not every system supports this. */
+  /**
+   * Stalls the nodes' disks until they restart: a sync in progress completes, but no later one. Not every system supports this.
+   */
   stallDisks?(nodes: readonly NodeId[]): void;
   /** Whether a node has writes that its stalled disk has not synced, and that a power failure would destroy. */
   hasUnsynced?(): boolean;

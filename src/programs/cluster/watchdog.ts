@@ -2,9 +2,11 @@ import { rmSync } from "node:fs";
 import { createInterface } from "node:readline";
 
 /**
- * The watchdog process, which kills a cluster's nodes when the parent exits for any reason, because a paused node could
- * not notice that itself. Each line on standard input reports a process that started (`+12`) or exited (`-12`). The
- * argument is the folder to remove afterwards.
+ * The watchdog process, which kills a cluster's nodes when the parent process exits for any reason. It is needed because a paused
+ * node cannot notice that its parent has gone.
+ *
+ * Each line on standard input reports a process that started (`+12`) or exited (`-12`). The argument is the folder to remove
+ * afterwards.
  */
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => {});
 

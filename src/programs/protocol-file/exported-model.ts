@@ -112,7 +112,10 @@ export interface ClusterSetup {
   readonly timing: LeaderTiming;
 }
 
-/** Builds a protocol for any service. Clients send an {@link Execute} to any node, which decides an {@link Answered}. */
+/**
+ * Builds a protocol for any service. A client sends an {@link Execute} to any node, and gets its result as an {@link Answered}
+ * decision.
+ */
 export type Builder = (setup: ClusterSetup) => unknown;
 
 /** The module's protocol builder; null if it exports none. */
@@ -121,7 +124,10 @@ export function builderIn(module: Exported): Builder | null {
   return typeof exported === "function" ? (exported as Builder) : null;
 }
 
-/** Real disks and processors are slower than simulated ones. The heartbeat and election timeout are etcd's defaults. */
+/**
+ * The timeouts for real processes, whose disks and processors are slower than simulated ones. The heartbeat and the election
+ * timeout (`patience`) are etcd's defaults.
+ */
 export const timing: LeaderTiming = {
   heartbeat: milliseconds(100),
   patience: milliseconds(1_000),

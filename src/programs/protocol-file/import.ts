@@ -75,7 +75,7 @@ function acceptWindowsFiles(): void {
   });
 }
 
-/** Whether a module belongs neither to a package nor to this program, whose modules are stateless. */
+/** Whether a module is the user's own code. Installed packages and this program's modules, which are stateless, are not. */
 const isUsersFile = (url: string): boolean =>
   url.startsWith("file:") && !url.includes("/node_modules/") && !url.startsWith(home);
 

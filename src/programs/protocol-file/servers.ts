@@ -20,8 +20,8 @@ import { judgesCalls, type Judges } from "../../protocols/properties/index.ts";
 import { FileError, isExecute } from "./import.ts";
 
 /**
- * The servers of a model, adapted for external clients. A client sends an {@link Execute} to a node, and some node
- * decides the {@link Answered}.
+ * The servers of a model, adapted for external clients. A client sends an {@link Execute} to a node, and some node responds by
+ * emitting an {@link Answered} as a decision.
  */
 export interface Servers {
   readonly protocol: Protocol<ProtocolTypes>;
@@ -31,7 +31,7 @@ export interface Servers {
   readonly commands: readonly unknown[];
   /** The sequential specification of the service. */
   readonly specification: Judges<ProtocolTypes>["specification"];
-  /** Translate a command and a result into the terms of the specification. */
+  /** `operationOf` and `resultOf` translate a command and its result into the terms of the specification. */
   readonly operationOf: (command: unknown) => unknown;
   readonly resultOf: (result: unknown) => unknown;
   /** Whether a client may retry with the same sequence number. */

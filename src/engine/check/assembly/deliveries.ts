@@ -89,8 +89,8 @@ function list(local: Local, begin: usize): usize {
 }
 
 /**
- * Counts a listener's deliveries without listing them. Afterwards `deliveries` is 1 + the number within the bounds, and
- * `deliveriesEnd` is the number outside.
+ * Counts a listener's deliveries without listing them. The counts are stored in its two address fields: `deliveries` becomes 1
+ * plus the number of deliveries that stay within the bounds, and `deliveriesEnd` the number that leave them.
  */
 export function countFor(listener: Local): void {
   if (listener.deliveries !== 0) return;

@@ -57,7 +57,7 @@ let lastActionId = 0;
 let lastPhase = 0;
 /** Null for a crash. */
 let last: Step | null = null;
-// The host of that node in p, and the monitor state in p.
+// In the parent state p: the host of the node that took t, and the monitor state.
 let hostBefore = 0;
 let monitorStateBefore = 0;
 

@@ -12,7 +12,10 @@ import { eventOf, hostOf, MessageGroup, rules } from "./tables";
 /** The fields of a local state that every expansion reads, kept small so that many fit into the CPU cache. */
 @unmanaged
 export class Local {
-  /** The address of the enabled deliveries (./deliveries.ts); 0 until first needed. For a listener, a count instead. */
+  /**
+   * The address of the enabled deliveries (./deliveries.ts); 0 until first needed. A listener stores a count here (see
+   * `countFor`).
+   */
   deliveries: usize;
   deliveriesEnd: usize;
   host: i32;

@@ -13,10 +13,13 @@ declare function onViolation(monitorState: i32, label: i32): void;
 /** The successor under construction. */
 export let next = changetype<Cells<i32>>(0);
 let isStoring = false;
-/** The `sometimes` bits already reported while storing, and whether a violation has been found while storing. */
+/** The `sometimes` properties, one bit each, that have already been reported while successors were being stored. */
 let seen = 0;
+/** Whether a violation has been found while successors were being stored. */
 export let isBroken = false;
-/** Counts of the steps that were not reported individually: those within the bounds, and those that leave them. */
+/**
+ * The number of generated steps that were not reported to TypeScript individually. `outside` counts those that leave the bounds.
+ */
 let generated = 0;
 let outside = 0;
 
@@ -67,7 +70,8 @@ export function offer(actionCode: i32, actionId: i32, budget: Budget, step: Step
 function forgetOthers(): void {
   for (let node = 0; node < rules.nodes; node++) {
     if (rules.isListener.get(node)) continue;
-    // On first use, the host id is replaced by the bitwise complement of its local state's id.
+    // The entry starts as the id of a placeholder host. On first use it is replaced by the bitwise complement of the id of that
+    // host's local state, so a negative entry has already been converted.
     if (rules.forgotten.get(node) >= 0) {
       beginLocal(0);
       rules.forgotten.set(node, ~endLocal(rules.forgotten.get(node), 0, false));

@@ -58,7 +58,10 @@ const period = 256;
 @unmanaged
 class Store {
   size: i32;
-  /** The table has `round + split` chunks: the first `split` of this round have been split in two. */
+  /**
+   * The table has `round + split` chunks. It had `round` when the current round of splits began, and the first `split` of those
+   * have since been split in two.
+   */
   round: i32;
   split: i32;
   /** The size at which the table grows next. */

@@ -88,7 +88,8 @@ function localIn(node: i32): Local {
 
 /** Delivers, duplicates or drops each message in flight. */
 function takeArrivals(budget: Budget): void {
-  // If so, every delivery to a listener leads to the same state as it did before the last step.
+  // If the last step did not affect the listeners, each delivery to a listener leads to the same state as it did from the parent.
+  // Those states are known, so the deliveries only need to be counted.
   const isAsBefore = keepsListeners && !budget.isListenersOnly && !budget.mayDuplicate;
   const count = collect(vector, !isAsBefore);
   if (isAsBefore) countListeners();
@@ -238,7 +239,8 @@ function take(
 
 /** Whether the search has already found the successor. */
 function isKnownSuccessor(actionCode: i32, event: i32, node: i32, step: Step, monitorState: i32): bool {
-  // The first delivery to a listener disables the steps of all other nodes.
+  // The first delivery to a listener disables the steps of all other nodes, so it closes no diamond. Its target is known only if
+  // the last step did not affect the listeners.
   if (
     rules.hasListeners &&
     rules.isListener.get(node) &&

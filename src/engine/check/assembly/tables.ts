@@ -109,7 +109,7 @@ export class Budget {
   mayLose: i32;
   mayDuplicate: i32;
   isListenersOnly: i32;
-  /** Whether some request has led to this budget. */
+  /** Whether submitting a request has led to this budget. It makes sure that `onSubmitted` is called only once per budget. */
   isAfterRequest: i32;
   /** The enabled requests, as pairs of an event and the budget after it. */
   knownSubmissions: List<i32> | null;

@@ -14,7 +14,10 @@ export interface RenamedResult {
   readonly isAnswer: boolean;
 }
 
-/** The checker cannot distinguish real asymmetry from ids that it fails to rename, so the advice covers both. */
+/**
+ * The advice in a symmetry error. It covers two causes that the checker cannot tell apart: a model that really is asymmetric, and
+ * node ids that the checker fails to rename.
+ */
 const advice =
   "Either the model treats these nodes differently, or it stores their ids where the checker does not rename them. " +
   "It renames an id or a sorted list of ids under the keys in `idsUnder`; ids as the keys of a record, as positions in a list " +
@@ -62,7 +65,7 @@ export class Asymmetry<V extends ProtocolTypes> {
     const expected = monitors.partsOf(this.#renaming.monitorState(next, swap));
     const at = monitors.partsOf(mirrored).findIndex((part, index) => part !== expected[index]);
     const { name, unguarded = {} } = this.#model.properties![at]!;
-    // A built-in property: the author cannot change the form of its memory.
+    // This is a built-in property, so the usual advice does not apply: the author cannot change the form of its memory.
     if ("judges" in unguarded) {
       return new SymmetryError(
         `"${name}" does not support model.symmetry for nodes ${this.#swapped(swap)}, because the checker cannot rename ` +

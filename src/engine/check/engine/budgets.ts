@@ -56,7 +56,7 @@ export class Budgets<V extends ProtocolTypes> {
     return this.#budgets.length;
   }
 
-  /** All budgets, indexed by id. `isAftermath` is the saved name of {@link isListenersOnly}. */
+  /** All budgets, indexed by id. Saved searches store {@link isListenersOnly} under the name `isAftermath`. */
   get values(): readonly (Budget & { readonly isAftermath: boolean })[] {
     return this.#budgets.map((budget, id) => ({ ...budget, isAftermath: this.isListenersOnly[id]! }));
   }

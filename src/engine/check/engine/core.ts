@@ -1,6 +1,6 @@
 import { shared, unshared } from "./compiled.ts";
 
-// Captured at load time, because the process that judges a solution removes this global before it searches.
+// Captured at load time, because the process that grades an exercise solution deletes this global before it searches.
 const { WebAssembly } = globalThis;
 
 /** The exports of ../assembly/index.ts. Booleans are returned as 1 or 0. */
@@ -85,7 +85,7 @@ export type Contract = HelperMessage;
 export function runHelperThread({ module, memory }: HelperMessage): number {
   const calls = instantiate(module, memory, () => ({}));
   try {
-    // The loop is on this side because a WebAssembly function that never returns is never replaced by optimised code.
+    // The loop is in TypeScript because a WebAssembly function that never returns is never replaced by optimised code.
     while (calls.help() === 1);
   } catch (error) {
     // The search thread gets the same error and reports it.
@@ -127,8 +127,8 @@ function instantiate(
 }
 
 /**
- * Allocates shared memory, or returns null if that fails. It has its full size from the start, because one thread would
- * not notice in time that the other had grown it.
+ * Allocates shared memory, or returns null if that fails. The memory has its full size from the start, because if one thread grew
+ * it, the other would not notice in time.
  */
 function sharedMemory(bytes: number): WebAssembly.Memory | null {
   const pages = Math.min(2 ** 16, Math.ceil((1.25 * bytes + 2 ** 27) / pageSize));

@@ -61,7 +61,7 @@ function unsubmittedRequests<V extends ProtocolTypes>(
   });
 }
 
-/** Crashes are always possible, whereas loss and duplication need at least one message. */
+/** Reports message faults that the model allows but that never happened. Crashes need no such check: they are always possible. */
 function unusedFaults<V extends ProtocolTypes>(
   model: GuardedModel<V>,
   { events }: SearchTables<V>,
@@ -126,8 +126,8 @@ export function findUnboundedGrowth<V extends ProtocolTypes>(
 const maxLocals = 20_000;
 
 /**
- * The node states and messages that occur in real runs, in order of discovery. The host and event tables cannot be used
- * for this, because they also contain the over-approximation of the dead-message analysis.
+ * The node states and messages that occur in real runs, in order of discovery. They are taken from the local states, because the
+ * host and event tables also contain unreachable entries that the dead-message analysis has added.
  */
 function reachableValues<V extends ProtocolTypes>({
   hosts,
@@ -203,7 +203,7 @@ function growingField(values: readonly unknown[]): GrowingField | null {
   // The size of a number is its magnitude, and that of a string or array is its length.
   let partsLeft = 0;
   const measure = (data: unknown, field: Field, quarter: number): void => {
-    // The outer fields always count, however large their siblings are.
+    // Fields in the top two levels are always measured, even after large siblings have used up the limit.
     if (partsLeft-- <= 0 && field.depth > 2) return;
     if (typeof data === "number" || typeof data === "string") {
       const size = typeof data === "number" ? Math.abs(data) : data.length;

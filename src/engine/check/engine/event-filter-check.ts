@@ -78,7 +78,10 @@ function checkProperty<V extends ProtocolTypes>(
   ];
 }
 
-/** Any use of a revoked proxy throws, so an `observe` that returns it would return any other object without reading it. */
+/**
+ * A stand-in for any object memory. Every use of a revoked proxy throws, so if `observe` returns this one, it has not read it and
+ * would return any other object unchanged too.
+ */
 const { proxy: opaque, revoke } = Proxy.revocable({}, {});
 revoke();
 
@@ -105,10 +108,13 @@ function tryObserve<V extends ProtocolTypes>(
 }
 
 /**
- * An `observe` may rely on `watches` to select its events, as `(count) => count + 1` does. Such code fails on other
- * events or treats them like an event of an unknown kind, whereas code that singles out a hidden kind was meant to see
- * it.
- * @throws ModelFault if the reaction to a hidden event shows that the property was meant to see it.
+ * Decides whether the reaction of `observe` to a hidden event shows a mistake in the filter.
+ *
+ * An `observe` may rely on `watches` to select its events, as `(count) => count + 1` does. Such code either fails on a hidden
+ * event or treats it like an event of an unknown kind, and both are accepted. Code that singles out the hidden kind, however, was
+ * meant to see it. A reaction to an event that `sees` hides is always a mistake.
+ *
+ * @throws ModelFault if the reaction shows that the property was meant to see the event.
  */
 function requireFilter<V extends ProtocolTypes>(
   property: Property<V>,

@@ -133,8 +133,8 @@ function limitSample<V extends ProtocolTypes>(
 }
 
 /**
- * The kinds of message to which no receiver ever replies, each with the aspects that it changes. Such a message is
- * either in flight or recorded at its receiver, so erasing only one of the two merges no states.
+ * The kinds of message to which no receiver ever replies, each with the aspects of the receiver that it changes. Such a message
+ * is either still in flight or recorded in those aspects, so states merge only if both are erased together.
  */
 function unansweredKinds<V extends ProtocolTypes>(
   { events, locals, nodes, steps }: SearchTables<V>,

@@ -20,7 +20,10 @@ export class HelperThread {
     this.#help = help;
   }
 
-  /** The helper stops after being idle for a while, so it is woken again, but not before it has had time to respond. */
+  /**
+   * Starts the helper, or wakes it if it has stopped after being idle. After each wake-up the search expands `interval` more
+   * states before it tries again, so that the helper has time to respond.
+   */
   wakeIfNeeded(expanded: number): void {
     const { calls, order } = this.#core;
     if (order === null || expanded < this.#calledAt + interval) return;

@@ -38,7 +38,7 @@ export class CheckSchedule {
   #wasModelCalled = false;
   /** How many states had been expanded at the last check. */
   #checkedAt = 0;
-  /** Checks happen only at multiples of this. */
+  /** A check happens only when the number of expanded states is a multiple of this stride. */
   #stride = 1;
 
   /** The number of expanded states at which the next check may be due. */
@@ -58,7 +58,7 @@ export class CheckSchedule {
     return (this.#wasModelCalled = true);
   }
 
-  /** A long vector counts as several states. */
+  /** Brings the next check forward for a long vector, which costs as much as several states. */
   countVector(length: number): void {
     this.#dueAt -= length >> 5;
   }

@@ -50,7 +50,8 @@ export function mayDelayListeners<V extends ProtocolTypes>({
     }
     return true;
   } catch (error) {
-    // A property throws in the other order. If a real run gets there, the search without the reduction reports it.
+    // A property throws when the steps are swapped. The search then restarts without the reduction, and reports the error if a
+    // real run reaches it.
     if (error instanceof ModelFault) return false;
     throw error;
   }

@@ -26,7 +26,7 @@ export interface MonitorCache<V extends ProtocolTypes> {
   readonly steps?: { readonly sights: readonly (readonly number[])[]; readonly transitions: Int32Array };
 }
 
-/** Stands for the next state of a property's transition that violates it. */
+/** The value that is cached in place of the next state when a transition violates its property. */
 const isBroken = -2;
 
 /**
@@ -96,6 +96,7 @@ export class Monitors<V extends ProtocolTypes> {
     return this.#interners.map(({ values }) => values);
   }
 
+  /** The cached states and transitions of all monitors. */
   get lessons(): MonitorCache<V> {
     return {
       parts: this.statesByProperty,
@@ -127,8 +128,8 @@ export class Monitors<V extends ProtocolTypes> {
   }
 
   /**
-   * Restores the ids of a saved search and recomputes its transitions. Returns whether all results are unchanged. They
-   * are cached again, so that they are also compared if the search is saved and resumed a second time.
+   * Restores the ids of a saved search and recomputes its transitions. Returns whether all results are unchanged. The recomputed
+   * transitions enter the cache, so that they are compared again if the search is saved and resumed once more.
    */
   restore({ parts, memories, observations, lessons, steps }: MonitorCache<V>): boolean {
     const isKnown = parts.every((values, index) =>

@@ -34,16 +34,20 @@ export function without<V extends ProtocolTypes>(
   return { ...rest, ...(crashes && { crashes: { ...crashes, nodes } }) };
 }
 
-/** How many pairs of monitor state and hidden event to try per property, after an exhaustive search and after any other. */
+/** The limit, per property, on the pairs of monitor state and hidden event to try. It is higher after an exhaustive search. */
 const maxCalls = { exhausted: 2_000_000, otherwise: 20_000 };
 
 interface SearchOutcome {
   readonly isExhausted: boolean;
-  /** The violated property, if any. That verdict does not depend on the other properties. */
+  /**
+   * The violated property, if any. Only its event filters are checked, because that verdict does not depend on other properties.
+   */
   readonly violated: string | undefined;
-  /** From `Limits.surroundings`. Unwatched steps run behind a wrapper and are too expensive to repeat in full. */
+  /**
+   * False if `Limits.surroundings` is "not watched". Steps then run behind a wrapper, and are too expensive to repeat in full.
+   */
   readonly isWatched: boolean;
-  /** Whether the search resumes a saved search that has no digests. */
+  /** Whether the search resumes one that an earlier version saved without digests, so that a changed model could go unnoticed. */
   readonly isUnconfirmed: boolean;
 }
 

@@ -109,7 +109,8 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
     const sink = this.#invariants?.before(to) ?? to;
     if (this.#model.constraint === undefined) return this.#successors.expand(vector, sink, isDequeued);
     this.isOutsideConstraint = !this.tables.rules.isWithin(this.hostsOf(vector), () => this.view(vector));
-    // Disable the diamond reduction: the other side of a diamond may pass through a state outside the constraint.
+    // Omitting `isDequeued` disables the diamond reduction (../assembly/diamonds.ts). It would be unsound here, because the other
+    // side of a diamond may pass through a state outside the constraint.
     if (this.isOutsideConstraint) sink.outside();
     else this.#successors.expand(vector, sink);
   }

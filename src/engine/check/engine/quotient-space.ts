@@ -54,8 +54,8 @@ export class QuotientSpace<V extends ProtocolTypes> extends SinkDecorator implem
 
   expand(vector: Int32Array, length: number, sink: Sink): void {
     this.#inner.expand(vector, length, this.before(sink));
-    // A violation is reported even after the deadline, and its run can be reconstructed only from steps that were
-    // checked.
+    // Finish the check even after the deadline: the violation will be reported, and its run can be reconstructed only from steps
+    // whose symmetry has been checked.
     if (this.#isBroken) uninterrupted(() => this.check.expanded(vector));
     else this.check.expanded(vector);
   }
@@ -108,8 +108,9 @@ export class QuotientSpace<V extends ProtocolTypes> extends SinkDecorator implem
   }
 
   /**
-   * A step that chooses among nodes numbers its outcomes by node id. This finds the real outcome that, after renaming,
-   * has the same result as the stored outcome has in the last representative.
+   * Translates the outcome index of a stored step. A step that chooses among nodes numbers its outcomes by node id, so the index
+   * changes under a permutation. This finds the outcome in the real state whose result equals the renamed result of the stored
+   * outcome.
    */
   #realOutcome(
     { actionCode, actionId }: NumberedStep,

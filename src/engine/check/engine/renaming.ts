@@ -103,7 +103,8 @@ export class Renaming<V extends ProtocolTypes> {
     return locals.id(
       this.#hosts.get(host!, nth),
       renamed.sort((a, b) => a - b),
-      // Keep dead messages: the symmetry check verifies separately that the same messages are dead at the other node.
+      // Keep dead messages here. The symmetry check verifies separately that a message is dead at a node exactly if its image is
+      // dead at the image of that node.
       true,
     );
   }
@@ -210,7 +211,7 @@ function renameIds(key: string, value: unknown, permutation: Permutation): unkno
   const renamed = (id: unknown): number => (typeof id === "number" ? permutation[id] : undefined) ?? refuse();
   if (value === null || value === undefined) return value;
   if (!Array.isArray(value)) return renamed(value);
-  // The result is sorted, so any other order would be lost.
+  // The renamed list is sorted, so reject an unsorted list, whose order would be lost.
   if (value.some((id, at) => id < value[at - 1])) refuse();
   return value.map(renamed).sort((a, b) => a - b);
 }

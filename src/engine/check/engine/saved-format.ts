@@ -15,8 +15,9 @@ export interface SavedSearch {
   readonly model: Readonly<Record<string, string>>;
   readonly tables: SavedTables;
   readonly states: SavedStates;
+  /** The first witness of each `sometimes` property on states. */
   readonly stateSightings: readonly (readonly [index: number, arrival: PathEnd])[];
-  /** See `ProtocolSpace.seesMessages`. */
+  /** Whether the search delivers even no-op messages, because a predicate reads the messages in flight. */
   readonly seesMessages?: true;
   /** The reductions that the search has abandoned. */
   readonly without?: readonly Reduction[];
@@ -34,8 +35,10 @@ export interface SavedTables {
   readonly locals: Int32Array;
   readonly budgets: Budgets<ProtocolTypes>["values"];
   readonly afterRequests: readonly number[];
+  /** The cached states and transitions of the monitors. */
   readonly lessons: MonitorCache<ProtocolTypes>;
-  /** The (host, event) pairs whose steps were computed, and a digest of their results. */
+  /** The (host, event) pairs whose steps were computed. */
   readonly asked: Int32Array;
+  /** A digest of the results of the steps in `asked`. */
   readonly answers: number;
 }

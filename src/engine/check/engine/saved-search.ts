@@ -73,7 +73,10 @@ export function toSavedSearch<V extends ProtocolTypes>(
   };
 }
 
-/** Hashes the transition labels, because a changed step may keep its state and messages and yet decide something else. */
+/**
+ * Hashes the transition labels. The digest of the step results does not cover them, so it would miss a changed step that has the
+ * same state and messages but decides something else.
+ */
 function digestLabels<V extends ProtocolTypes>(
   { steps, monitors }: SearchTables<V>,
   asked: Int32Array,
@@ -170,7 +173,8 @@ export function recheckStates<V extends ProtocolTypes>(
 ): void {
   const { rules } = space.tables;
   const outside = statesOutside(model, space, states);
-  // Without `within`, each excluded step corresponds to one state outside the constraint.
+  // Searches saved by earlier versions have no digests, so compare counts instead. Without `within`, each excluded step
+  // corresponds to one state outside the constraint.
   const isSame =
     digests === undefined
       ? model.within !== undefined || outside.length === states.outsideSteps

@@ -53,8 +53,7 @@ export class SearchTables<V extends ProtocolTypes> {
   readonly handlers: HandlerCache<V>;
   readonly rules: StatePredicates<V>;
   /**
-   * Notified of each cache miss in the core, and thus of exactly the steps and monitor transitions that occur in
-   * expanded states.
+   * Notified of each cache miss in the core. It therefore sees exactly the steps and monitor transitions of the expanded states.
    */
   onLookup: Lookups | null = null;
 

@@ -136,7 +136,7 @@ export class Search<Step> implements Sink {
   }
 
   #begin(): void {
-    // A space may analyse the protocol before its initial state, and abandons that analysis if it is interrupted.
+    // A space may first run the dead-message analysis, which it abandons if it is interrupted.
     const shouldStop = (): boolean => (this.#wasInterrupted ||= this.#limits.shouldStop());
     interruptWhen(shouldStop, () => this.#space.begin(this));
     this.#flush();
@@ -266,7 +266,7 @@ export class Search<Step> implements Sink {
   }
 
   offer(vector: Int32Array, length: number, actionCode: number, actionId: number): void {
-    // An invariant has just been evaluated, which may be as slow as a step.
+    // The model's code, such as an invariant, has just run and may have been slow, so check whether to stop.
     if (this.#checks.hasCalledModel() && this.#initial.length > 0) checkpoint();
     this.#checks.countVector(length);
     this.#store.offer(vector, length, actionCode, actionId);

@@ -20,7 +20,7 @@ export class CachedPredicate<V extends ProtocolTypes> {
   readonly #nodes = new VectorTable();
   /** Results by the id of the host vector; missing where the predicate read more than the nodes. */
   readonly #known: boolean[] = [];
-  /** Whether the predicate has ever read `time`, and `inFlight`. */
+  /** Whether the predicate has ever read the state's `time`. `readsMessages` records the same for `inFlight`. */
   readsTime = false;
   readsMessages = false;
 

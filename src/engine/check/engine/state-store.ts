@@ -26,6 +26,7 @@ export interface SavedStates {
   readonly levelEnd: number;
   readonly generated: number;
   readonly outsideSteps: number;
+  /** The first witness of each `sometimes` property on events. */
   readonly sightings: readonly (readonly [bit: number, arrival: PathEnd])[];
 }
 

@@ -26,8 +26,10 @@ export class StateWitnesses<V extends ProtocolTypes> {
   }
 
   /**
-   * Records this state as a witness where it is the first.
+   * Records this state as the witness of each property that it satisfies and that has no witness yet.
+   *
    * @param hosts the host of each node.
+   *
    * @param decode decodes the whole state.
    */
   lookAt(hosts: Int32Array, decode: () => SystemState<V>, arrival: PathEnd): void {

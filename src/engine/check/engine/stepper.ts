@@ -55,7 +55,7 @@ export class Stepper<V extends ProtocolTypes> {
   readonly #states: Interner<V["state"]>;
   readonly #effects: Interner<readonly Effect<V>[]>;
   readonly #recorded: RecordedStep<V>[] = [];
-  /** The first results of `initial`. */
+  /** For each node, the id of the state that the first call of `initial` returned. */
   readonly #initial: number[] = [];
   #steps = 0;
   #probes = 0;
@@ -162,7 +162,10 @@ export class Stepper<V extends ProtocolTypes> {
     }
   }
 
-  /** Only compares the results, which is several times faster than {@link #ask}. The caller diagnoses a mismatch. */
+  /**
+   * Repeats a step and only compares the results, which is several times faster than {@link #run}. The caller diagnoses a
+   * mismatch.
+   */
   #isRepeatable(
     { node: self, state, now, next }: RecordedStep<V>,
     before: V["state"],

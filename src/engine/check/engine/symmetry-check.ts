@@ -57,14 +57,17 @@ export class SymmetryCheck<V extends ProtocolTypes> implements Lookups {
   /** Pairs of host and event, and pairs of monitor state and label. */
   readonly #steps = new Worklist();
   readonly #transitions = new Worklist();
-  /** For each label, the monitor states in which it occurs and its images. Every combination of the two is checked. */
+  /**
+   * For each label, the monitor states in which it occurs. Each of them is checked against every entry of that label in
+   * `#mirrors`.
+   */
   readonly #memories: number[][] = [];
   readonly #mirrors: Map<string, MirroredLabels>[] = [];
   /** The combinations of hosts for which the invariants and the constraint are known to be symmetric. */
   readonly #hosts = new VectorTable();
   readonly #areHostsChecked: boolean[] = [];
   /**
-   * Whether a message was dropped as dead although its image is live. The search must then restart and keep all
+   * Whether some message is dead at a host while its image under a swap is live. The search must then restart and keep all
    * messages.
    */
   dropsLiveMessages: boolean | undefined;
@@ -94,7 +97,7 @@ export class SymmetryCheck<V extends ProtocolTypes> implements Lookups {
   /** Checks a state that has just been expanded, and the steps that first occurred in it. @throws SymmetryError */
   expanded(vector: Int32Array): void {
     this.dropsLiveMessages ??= !this.#areDeadMessagesSymmetric();
-    // The core does not look up a transition with the empty label, but the label of its image may not be empty.
+    // The core never looks up the empty label, so queue it here: the image of a step with that label may have a non-empty one.
     this.transition(vector[this.#tables.monitorSlot]!, 0);
     for (let next; (next = this.#steps.take());) this.#checkStep(...next);
     for (let next; (next = this.#transitions.take());) this.#checkTransition(...next);
@@ -121,7 +124,7 @@ export class SymmetryCheck<V extends ProtocolTypes> implements Lookups {
       };
       const found = this.#tables.rules.firstFalse(image, decode);
       if (nth === 0) own = found;
-      // Invariants may be symmetric only together, such as one for each node.
+      // Any two false invariants count as the same result, since invariants may be symmetric only as a set, such as one per node.
       else if (found !== own && !(isInvariant(found) && isInvariant(own)))
         throw this.#asymmetry.ofState([own, found].find(isInvariant)?.name, hosts, image);
     }
@@ -164,7 +167,10 @@ export class SymmetryCheck<V extends ProtocolTypes> implements Lookups {
     }
   }
 
-  /** Null for a step that is not taken because it leaves `within`. The order of effects matters only to the properties. */
+  /**
+   * The result of a step after the nth permutation; null if the step is not taken because it leaves `within`. The messages are
+   * sorted, because their order matters only to the properties, which are checked separately.
+   */
   #renamed({ host, sent, flags, sometimesBits }: StepResult, nth: number): RenamedResult | null {
     if ((flags & (isOutside | isUnchanged)) === isOutside) return null;
     const messages = nth === 0 ? sent : sent.map((message) => this.#renaming.event(message, nth));
@@ -217,8 +223,8 @@ export class SymmetryCheck<V extends ProtocolTypes> implements Lookups {
   }
 
   /**
-   * The dead-message analysis also follows steps that no run takes, so an asymmetry here is no reason to reject the
-   * model.
+   * Whether every live message stays live under each swap. The dead-message analysis also follows steps that no run takes, so an
+   * asymmetry here only disables that reduction and is no reason to reject the model.
    */
   #areDeadMessagesSymmetric(): boolean {
     const { locals, hosts, events } = this.#tables;

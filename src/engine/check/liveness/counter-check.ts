@@ -17,8 +17,8 @@ import { shiftCounters } from "./relative-states.ts";
 import type { StateGraph } from "./state-graph.ts";
 
 /**
- * The offsets to add to all counters. The small ones expose comparisons with small constants, and the last exposes any
- * threshold below a million.
+ * The offsets to add to all counters. The small offsets expose code that compares a counter with a small constant, and the last
+ * one exposes any threshold below a million.
  */
 const offsets = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 1_000_003];
 
@@ -35,8 +35,8 @@ export class CounterCheck<V extends ProtocolTypes> {
   readonly #keys: ReadonlySet<string>;
   #hasCheckedMemories = false;
   /**
-   * The steps that take a counter from `initial` or from a request. Those values are not normalised with the rest of
-   * the state, so the graph's target for such a step is unreliable.
+   * The steps that take a counter from `initial` or from a request. Such a counter is an absolute value, which is not lowered
+   * with the rest of the state, so the graph may have the wrong target for these steps.
    */
   readonly absolute = new Set<number>();
 
@@ -126,7 +126,10 @@ export class CounterCheck<V extends ProtocolTypes> {
     };
   }
 
-  /** Shifts each part of the state lazily, because results that depend only on the nodes are cached. */
+  /**
+   * A view of the state with `by` added to its counters. Each part is shifted only when it is read, because a predicate's result
+   * can be cached only if it has read nothing but the nodes.
+   */
   #raisedView(state: SystemState<V>, by: number): SystemState<V> {
     return new Proxy(state, {
       get: (_, key: keyof SystemState<V>) => {
@@ -136,7 +139,10 @@ export class CounterCheck<V extends ProtocolTypes> {
     });
   }
 
-  /** The monitor states matter to this graph only if a predicate reads them. */
+  /**
+   * Tests that the safety properties commute with the offsets. This is needed only once a predicate reads their memories, because
+   * the monitor states do not otherwise affect liveness.
+   */
   #checkMemories(): void {
     this.#hasCheckedMemories = true;
     const { parts, observations, lessons } = this.#graph.space.tables.monitors.lessons;

@@ -21,7 +21,10 @@ interface FairStep extends NumberedStep {
   /** The host that takes the step. */
   readonly host: number;
   readonly met: readonly number[];
-  /** In a message set, the messages that it sends. Other networks require delivery for as long as a message is in flight. */
+  /**
+   * The messages that the step sends, if the network is a message set, where sending a message demands its delivery. Empty on
+   * other networks, which demand delivery for as long as a message is in flight.
+   */
   readonly sent: readonly number[];
 }
 
@@ -83,8 +86,8 @@ export class FairSteps<V extends ProtocolTypes> {
         ? [events.id({ kind: "message", node: effect.to, from: node, message: effect.message })]
         : [],
     );
-    // A duplicate leaves the original in flight, which must still be delivered, so no fair run duplicates one message
-    // forever.
+    // A duplicate does not count as the delivery of the original, which stays in flight. No fair run can therefore duplicate one
+    // message forever without delivering it.
     if (code === stepKind.duplicate) return { met: timers, sent: [] };
     if (kind !== "set") return { met: [own, ...timers], sent: [] };
     return { met: [own, ...timers, ...sent.map(sendCondition)], sent };

@@ -127,7 +127,8 @@ export function findPendingStates<V extends ProtocolTypes>(
     try {
       return question.holdsIn(graph.hosts(state), () => decode(tables, graph.vector(state)));
     } catch (error) {
-      // A predicate may rely on the constraint, for example on a node being up. Outside it, a failure counts as false.
+      // A predicate may assume that the constraint holds, for example that a node is up. If it throws in a state outside the
+      // constraint, it counts as false.
       if (error instanceof ModelFault && graph.isOutsideConstraint(state)) return false;
       throw error;
     }

@@ -29,10 +29,13 @@ export class StateGraph<V extends ProtocolTypes> implements Sink {
   readonly #stepIds = new IntList();
   /** For each edge, by how much the counters of its target have been lowered. */
   readonly #rises = new IntList();
-  /** For each state, the state and the edge by which it was found first; -1 for the initial one. */
+  /**
+   * For each state, the state from which it was first found, or -1 for the initial state. `#arrivals` holds the edge that was
+   * taken.
+   */
   readonly #parents = new IntList();
   readonly #arrivals = new IntList();
-  /** For each state, {@link isCut}, {@link isBusy} and {@link isOutsideConstraint}. */
+  /** For each state, a bit mask of {@link isCut}, {@link isBusy} and {@link isOutsideConstraint}. */
   readonly #flags = new IntList();
   /** The state being expanded. */
   #vector: Int32Array = new Int32Array(0);

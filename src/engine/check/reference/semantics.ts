@@ -64,7 +64,7 @@ export function initialOutcome<V extends ProtocolTypes>(
       ...(model.requestOrder === "one at a time" && { awaited: [] }),
       faultsLeft: faultsOf(model),
       memories: properties.map(({ initial }) => initial),
-      // `models.map(initialOutcome)` passes an index.
+      // `models.map(initialOutcome)` passes an index as `paces`, which must be ignored.
       ...(model.time && { time: timeAtStart(model, Array.isArray(paces) ? paces : undefined) }),
     },
     seen: [],
@@ -153,7 +153,7 @@ function applyUntimed<V extends ProtocolTypes>(
   }
 }
 
-/** The input with the message as its sender created it, because a script has its keys sorted. */
+/** The input for a delivery. It takes the message from the network, because the script's copy has lost its key order. */
 function arrival<V extends ProtocolTypes>(
   { inFlight }: SystemState<V>,
   { from, to, message }: Envelope<V>,

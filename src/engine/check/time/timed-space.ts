@@ -35,7 +35,7 @@ import { boundsIn, pacesOf, shownAt, defaultTicks, type Bounds } from "./clocks.
  */
 export class TimedSpace<V extends ProtocolTypes> implements Space<ScriptAction<V>>, TimedTables<V> {
   readonly tables: SearchTables<V>;
-  /** Only liveness checks need this, and they do not support `time`. */
+  /** Always false, because only liveness checks read it, and they do not support `time`. */
   readonly isQuiescent = false;
   readonly #model: Model<V>;
   readonly #bounds: Bounds;
@@ -46,8 +46,7 @@ export class TimedSpace<V extends ProtocolTypes> implements Space<ScriptAction<V
   readonly #agenda: Agenda<V>;
   readonly #after: Agenda<V>;
   readonly #slots: ReturnType<typeof slotsAfter>;
-  /** The buffer for the successor. */
-  #next = new Int32Array(64);
+  #next = new Int32Array(64); // The buffer for the successor.
   readonly #head: Int32Array;
   readonly #hosts: Int32Array;
   /** The step being computed, for error reports. */
@@ -287,9 +286,8 @@ export class TimedSpace<V extends ProtocolTypes> implements Space<ScriptAction<V
     if (broken !== null) sink.broken(broken.property, broken.problem);
   }
 
-  /** The host of each node. The array is reused by the next call. */
   hostsOf(vector: Int32Array): Int32Array {
-    return copy(vector, this.#hosts, this.#hosts.length);
+    return copy(vector, this.#hosts, this.#hosts.length); // The array is reused by the next call.
   }
 
   script(steps: readonly NumberedStep[]): readonly ScriptAction<V>[] {

@@ -41,8 +41,8 @@ const codeBits = 12;
 const codeMask = 2 ** codeBits - 1;
 
 /**
- * Encodes a timed step. The low bits of its code hold the kind and crash point. The high bits hold the id of a number
- * whose integer part is the wait and whose fraction encodes the outcome.
+ * Encodes a timed step. The low bits of its action code hold the kind and the crash point. The high bits hold the id of an
+ * interned number, whose integer part is the wait before the step and whose fraction encodes the outcome of `choose`.
  */
 export function timedStep<V extends ProtocolTypes>(
   { numbers }: TimedTables<V>,

@@ -19,7 +19,7 @@ import type { SearchTables } from "../engine/search-tables.ts";
 /** A batch ends after this many walks or this many generated states. */
 const maxWalks = 1_000;
 const maxStates = 1_000_000;
-/** The length limits from which each walk draws one. Most models become quiescent earlier. */
+/** The possible limits on the length of a walk; each walk picks one at random. Most models become quiescent before the limit. */
 const lengths = [60, 250, 1_000];
 
 /** The results of a batch of walks. */

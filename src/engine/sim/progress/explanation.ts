@@ -20,7 +20,7 @@ export function explainShortage(
 }
 
 export interface Repetition {
-  /** Null if no events are left. */
+  /** The timeouts and latencies of the trial run; null if the run ended because no events were left. */
   readonly pace: TrialTimings | null;
   readonly hasDecided: boolean;
   /** Whether a request came after the last decision. */

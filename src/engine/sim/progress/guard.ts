@@ -35,10 +35,10 @@ export interface Progress<V extends ProtocolTypes> {
 export const defaultStepLimit = 1_000_000;
 
 /**
- * Ends a run in which nothing more can be decided. It checks only after many steps without a decision, fault or
- * request, and then at doubling intervals.
+ * Ends a run in which nothing more can be decided. The guard first checks after many steps without a decision, fault or request,
+ * and then at doubling intervals.
  *
- * Before it ends a run, it simulates the best case in a {@link TrialRun} and confirms that even that decides nothing.
+ * Before it ends a run, it simulates the best case in a {@link TrialRun} to confirm that nothing is decided even then.
  */
 export class ProgressGuard<V extends ProtocolTypes> {
   /** The step at which to check next. */
@@ -80,7 +80,7 @@ export class ProgressGuard<V extends ProtocolTypes> {
     if (!this.#run.hasActiveFaults()) return null;
     const isDone = cluster.hosts.every(({ isUp, hasDecided }) => hasDecided || !isUp);
     if (ended === "quiet" && (cluster.requestCount === 0 || isDone)) return null;
-    // Too few steps to tell.
+    // Too few steps have passed since the last progress to conclude that the run is stuck.
     if (ended !== "quiet" && cluster.steps - cluster.lastProgressStep < cluster.hosts.length) return null;
     const rest = this.#run.schedule(false);
     if (rest === null) return null;
@@ -163,7 +163,8 @@ export class ProgressGuard<V extends ProtocolTypes> {
     const baseSteps = shortage === null ? 400 + 1.2 * count ** 2 : 100 + 20 * count;
     let first: TrialTimings | null = null;
     for (const timing of timingsFor(start, shortage === null)) {
-      // If no node is missing, the protocol may only be slow: it may count to a thousand before it retries.
+      // If enough nodes are available, the protocol may just be slow (it might count to a thousand before it retries), so make
+      // the first trial a long one.
       const steps = first === null && shortage === null ? Math.max(baseSteps, idleLimit.trialRun) : baseSteps;
       const pace = new TrialRun(start, timing).run(steps, Math.max(2 * steps, idleLimit.trialRun));
       if (pace === null) return null;
@@ -177,9 +178,9 @@ export class ProgressGuard<V extends ProtocolTypes> {
 
 /** Thresholds, in steps without a decision, fault or request. */
 const idleLimit = {
-  /** The wait while the schedule still has entries. */
+  /** The minimum before a run is ended while its schedule still has entries. */
   scheduled: 400,
-  /** The wait before reading ahead in a generated schedule. */
+  /** The minimum before the guard reads ahead in a generated schedule. */
   generated: 400,
   repeating: 1_000,
   bounded: 10_000,

@@ -47,7 +47,7 @@ export interface TrialTimings {
   readonly isRandom: boolean;
 }
 
-/** A decision takes at most this many messages in sequence. */
+/** The number of consecutive message delays that a decision is assumed to need at most. */
 const hops = 6;
 
 /** Whether even the fastest answer comes after the longest timer. */
@@ -191,7 +191,7 @@ export class TrialRun<V extends ProtocolTypes> {
     this.#queue.push({ at: this.#now + takes, order: this.#order++, kind: "arrival", sent });
   }
 
-  /** Limits latencies to 8 times the longest timer: slower messages make no difference. */
+  /** The latency of a message, capped at 8 times the longest timer, because a still slower message would make no difference. */
   #travel(from: NodeId, to: NodeId): Duration {
     const latency = this.#latency(from, to);
     this.#fastest = Math.min(this.#fastest, latency);

@@ -166,7 +166,7 @@ const startTimeout = 60_000;
 /** The environment without the ETCD_ variables, which belong to another etcd on this machine. */
 function environment(): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(([name]) => !name.startsWith("ETCD_"));
-  // Version 3.4 refuses to start on ARM without it.
+  // etcd 3.4 refuses to start on ARM without `ETCD_UNSUPPORTED_ARCH`.
   return { ...Object.fromEntries(kept), ETCD_UNSUPPORTED_ARCH: process.arch };
 }
 

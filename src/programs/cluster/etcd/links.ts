@@ -64,7 +64,7 @@ export class MemberLinks {
     }
   }
 
-  /** The member that sent a request, or undefined if it carries no member's address, as a probe does not. */
+  /** The member that sent a request; undefined if the request carries no member's address, as is the case for a health probe. */
   #sender({ headers }: IncomingMessage): NodeId | undefined {
     const port = /:(\d+)$/.exec(String(headers["x-peerurls"]))?.[1];
     const node = this.#ports.indexOf(Number(port));

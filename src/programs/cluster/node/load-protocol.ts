@@ -93,8 +93,8 @@ async function fromFile(path: string, setup: ClusterSetup): Promise<LoadedProtoc
 }
 
 /**
- * The properties that are not checked: a cluster sees only the clients' calls, which the first `linearizability`
- * checks.
+ * The names of the properties that a cluster cannot check. It sees only the clients' calls, so it checks the model's first
+ * `linearizability` property and nothing else.
  */
 function uncheckedProperties(model: Model<ProtocolTypes>): readonly string[] {
   const { properties = [], stepInvariants = [], eventually = [], sometimes = [] } = model;
@@ -132,6 +132,7 @@ type AnyFunction = (...args: never[]) => unknown;
 /** The exercise solutions found in a learner's folder. */
 interface Solutions {
   readonly parts: Partial<Parts>;
+  /** The functions of the capstone exercise, which connect the other parts. */
   readonly joints: Partial<Joints>;
   /** The exercises that were found. */
   readonly found: readonly string[];

@@ -62,7 +62,8 @@ export function estimateRatio(pairs: readonly Pair[]): Estimate | null {
   };
   const t = jStat.studentt.inv((1 + confidence) / 2, count - 1);
   const reduced = (product: number, shared: number): number => product - (t ** 2 * shared) / count;
-  // Solve a·r² − 2·b·r + c ≤ 0, the ratios r for which a t-test cannot distinguish mean(second − r·first) from zero.
+  // The interval consists of the ratios r for which a t-test cannot distinguish mean(second − r·first) from zero. These are the
+  // solutions of a·r² − 2·b·r + c ≤ 0.
   const a = reduced(firstMean ** 2, covariance(first, first));
   const b = reduced(firstMean * secondMean, covariance(first, second));
   const c = reduced(secondMean ** 2, covariance(second, second));

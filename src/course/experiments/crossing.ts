@@ -3,10 +3,10 @@ import { estimateMean } from "./statistics/summary.ts";
 import type { Sweep } from "./sweep.ts";
 
 export interface CrossingOptions<P extends Point, M extends Measures> {
-  /** A parameter with numbers as values, and the measure to compare. */
+  /** `x` is a numeric parameter, and `y` is the measure to compare. */
   readonly x: keyof P & string;
   readonly y: keyof M & string;
-  /** The two values of the parameter `by` to compare. */
+  /** The parameter that distinguishes the curves. `between` gives its value for each of the two curves. */
   readonly by: keyof P & string;
   readonly between: { readonly first: Value; readonly second: Value };
 }

@@ -34,7 +34,7 @@ export interface Experiment<P extends Point = Point, M extends Measures = Measur
   readonly measures: M;
   /** The default number of seeds at each point. */
   readonly seeds: number;
-  /** The default plot; without it, the first measures against the first parameter that varies. */
+  /** The default plot. If it is omitted, the first measures are plotted against the first parameter that varies. */
   readonly plot?: Plot<keyof P & string, keyof M & string>;
   /** Validates a point. Returns an error message that names the offending parameter, or null if the point is valid. */
   refuses?(parameters: P): string | null;

@@ -19,7 +19,7 @@ export function formatCsv({ parameters, measures, runs }: Sweep, hasUnits?: bool
     const record: Readonly<Record<string, Value | null>> = { ...run.parameters, seed: run.seed, ...measured };
     return fields.map((field) => record[field] ?? "");
   });
-  // `sweeps.map(formatCsv)` passes an index.
+  // Compare with `true`, because `sweeps.map(formatCsv)` passes an array index as `hasUnits`.
   const headings = hasUnits === true ? fields.map((field) => headingOf(field, measures)) : fields;
   return `${Papa.unparse({ fields: headings, data }, { newline: "\n" })}\n`;
 }
@@ -133,7 +133,10 @@ function parseObject(text: string): SweepFile {
 /** The maximum length of a JavaScript string, which limits the size of a result file. */
 const maxMegabytes = 512;
 
-/** Rejects a small shard file that describes a huge sweep, because loading it enumerates every run of that sweep. */
+/**
+ * Rejects a sweep too large to fit in a result file. Even a small shard file can describe such a sweep, and loading the shard
+ * would enumerate every one of its runs.
+ */
 function requireWritable({ parameters, seeds }: Heading): void {
   const lists = Object.entries(parameters);
   const runs = lists.reduce((product, [, values]) => product * values.length, seeds.count);

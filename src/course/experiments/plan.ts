@@ -122,7 +122,7 @@ function requireSeeds({ first, count }: Seeds): void {
   if (!Number.isSafeInteger(count) || count < 1) {
     throw new SweepError(`A sweep needs at least 1 seed for each point; got ${count}.`);
   }
-  // Seeds are truncated to 32 bits (core/random.ts): larger ones could be equal.
+  // Seeds are truncated to 32 bits (core/random.ts), so a larger seed would repeat the run of a smaller one.
   if (!Number.isInteger(first) || first < 0 || first + count > 2 ** 32) {
     throw new SweepError(
       `Seeds must be integers from 0 to ${2 ** 32 - 1}; got ${first} to ${first + count - 1}.`,
@@ -130,7 +130,7 @@ function requireSeeds({ first, count }: Seeds): void {
   }
 }
 
-/** More results would not fit into the memory of one process. */
+/** The maximum number of runs in a sweep. More results would not fit into the memory of one process. */
 const maxRuns = 1_000_000;
 
 function requireFeasible(parameters: Grid<Point>, { count }: Seeds): void {
@@ -274,7 +274,7 @@ function validateMeasurements<M extends Measures>(measures: M, measured: Measure
         error: `The run measured ${name} as ${formatValue(value)}, but it must be 100 (yes) or 0 (no).`,
       };
     }
-    // JSON has no -0: a fresh result must equal the same one read from a file.
+    // Adding 0 turns -0 into 0. JSON has no -0, and a fresh result must equal the same result read back from a file.
     numbers[name] = value === null ? null : Number(value) + 0;
   }
   return { measures: numbers as Measured<M> };

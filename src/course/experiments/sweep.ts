@@ -63,7 +63,7 @@ export function assemble<P extends Point, M extends Measures>(
   results: readonly RunResult<P, M>[],
 ): Sweep<P, M> {
   const byKey = new Map(results.map((result) => [keyOf(result), result]));
-  // Other programs may have changed the order of a run's parameters.
+  // Take each run's parameters from the grid, because another program may have reordered their keys in the file.
   const runs = runsOf(heading.parameters, heading.seeds, null).flatMap((run) => {
     const result = byKey.get(keyOf(run));
     return result === undefined ? [] : [{ ...result, parameters: run.parameters }];
@@ -85,10 +85,9 @@ export interface SweepProgress {
 }
 
 /**
- * Runs an experiment sequentially in the current thread, which suits notebooks and small sweeps. `paxoslab
- * experiment` runs large ones in parallel.
- *
- * @throws SweepError if the options do not fit the experiment, or a run fails.
+ * Runs an experiment sequentially in the current thread, which suits notebooks and small sweeps. `paxoslab experiment` runs large
+ * ones in parallel. A run that fails is recorded with its error.
+ * @throws SweepError if the options do not fit the experiment.
  */
 export function sweepHere<P extends Point, M extends Measures>(
   experiment: Experiment<P, M>,

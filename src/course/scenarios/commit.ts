@@ -31,7 +31,7 @@ export type CommitProtocol = (typeof commitProtocols)[number];
 
 export interface CommitTrialOptions {
   readonly protocol: CommitProtocol;
-  /** There are 2f + 1 participants; in Paxos Commit they are also acceptors, of which f may crash. */
+  /** There are 2f + 1 participants. In Paxos Commit they are also the acceptors, f of which may crash. */
   readonly f: number;
   readonly seed: number;
 }
@@ -44,17 +44,17 @@ export interface CommitReport {
   /** Participants that are up, have voted yes, and do not know the outcome after five seconds. */
   readonly blocked: readonly NodeId[];
   /**
-   * The time from the crash until the last participant learned the outcome: null if one never did, and 0 if
-   * none had to wait.
+   * The time from the crash until the last participant learned the outcome. It is null if some participant stays blocked, and 0
+   * if none had to wait.
    */
   readonly wait: Duration | null;
-  /** Null unless one node committed and another aborted. */
+  /** Describes the violation if one node committed and another aborted. Null otherwise. */
   readonly problem: string | null;
 }
 
 /** The cost of a transaction when nothing fails. */
 export interface CommitCosts {
-  /** Until every participant knows the outcome, in one-way network delays. */
+  /** The time until every participant knows the outcome, in one-way network delays. */
   readonly delays: number;
   readonly messages: number;
   readonly bytes: number;
@@ -129,7 +129,10 @@ export function commitCosts(protocol: CommitProtocol, f: number): Required<Commi
   return { delays: (Math.max(...decisions.map(({ at }) => at)) - opening) / delay, messages, bytes, sent };
 }
 
-/** In Paxos Commit, a participant's vote is its proposal to all acceptors that it is prepared. */
+/**
+ * Whether the message is a yes vote. In Paxos Commit a participant votes by sending its own phase 2a message, which has no
+ * ballot.
+ */
 function isVote({ kind, ballot }: CommitTypes["message"]): boolean {
   return kind === "vote-yes" || (kind === "2a" && ballot === null);
 }
@@ -216,7 +219,7 @@ export interface VoterMoment {
   ) => Transition<TwoPhaseCommit<string>>;
 }
 
-/** The step of a participant that stops waiting and acts as if the coordinator had sent this outcome. */
+/** Builds a step in which a participant stops waiting and acts as if the coordinator had sent it `outcome`. */
 export const asIfTold =
   (outcome: "commit" | "abort") =>
   ({ state, step }: VoterMoment): Transition<TwoPhaseCommit<string>> =>

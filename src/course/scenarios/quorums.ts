@@ -82,8 +82,8 @@ export function majoritiesOf<T>(members: readonly T[]): readonly (readonly T[])[
 const upToTen = nodes(10).map((node) => node + 1);
 
 /**
- * The smallest size at which any two quorums share more than `liars` nodes, or null if the correct nodes
- * alone could not form such a quorum.
+ * Finds the smallest quorum size at which any two quorums share more than `liars` nodes, the number of Byzantine nodes. Returns
+ * null if the correct nodes are too few to form such a quorum on their own.
  */
 function searchSmallestQuorum(count: number, liars: number): number | null {
   const possible = upToTen.filter((size) => size <= count - liars);
@@ -116,7 +116,7 @@ export const liarsTable = () =>
     };
   });
 
-/** The pairs of minimal majorities, one from each membership, that are disjoint. */
+/** Lists the disjoint pairs that consist of a minimal majority of `before` and a minimal majority of `after`. */
 export function majoritiesApart(before: readonly NodeId[], after: readonly NodeId[]) {
   const names = (wards: readonly NodeId[]): string => wards.map((ward) => committee[ward]).join(", ");
   return majoritiesOf(before).flatMap((oldMajority) =>
@@ -129,7 +129,7 @@ export function majoritiesApart(before: readonly NodeId[], after: readonly NodeI
   );
 }
 
-/** For each phase, the fraction of failure combinations that leave it a quorum. */
+/** For each phase, the fraction of all combinations of failed acceptors in which the survivors still form a quorum. */
 export interface QuorumsLeft {
   readonly phase1: number;
   readonly phase2: number;
@@ -208,8 +208,8 @@ export function quorumSizesTable(): readonly Readonly<Record<string, string | nu
 }
 
 /**
- * Tabulates how often each quorum system still has a quorum, over every way in which that many nodes can
- * fail.
+ * Tabulates how often each quorum system still has a quorum. Each entry of `failed` is a number of failed nodes, and every
+ * combination of that many nodes is counted.
  */
 export function quorumsLeftTable(
   systems: Readonly<Record<string, QuorumSystem>>,

@@ -31,23 +31,20 @@ interface ScenarioSetup<V extends ProtocolTypes, Summary> extends Omit<Setup<V>,
   readonly summary: (run: Run<V>) => Summary;
 }
 
-/**
- * The result of a scenario that runs the simulator itself, for example to search for a seed or to compare
- * runs.
- */
+/** Returned instead of a setup by a scenario that runs the simulator itself, for example to search for a seed. */
 interface CompletedRun<V extends ProtocolTypes, Summary> extends Labels {
   readonly run: Run<V>;
   readonly summary: Summary;
 }
 
-/** By default the title is the scenario's, and each node is in a group by itself. */
+/** Optional labels for figures. By default the title is the scenario's, and each node is in a group by itself. */
 type Labels = Partial<Pick<Story<ProtocolTypes, unknown>, "title" | "groupOf">>;
 
 interface ScenarioData<Options extends SeededOptions, V extends ProtocolTypes, Summary> extends Omit<
   Scenario<Options, V, Summary>,
   "run"
 > {
-  /** Receives the defaults merged with the caller's overrides. */
+  /** Returns a setup to simulate, or a completed run. `options` holds the defaults merged with the caller's overrides. */
   readonly story: (options: Options) => ScenarioSetup<V, Summary> | CompletedRun<V, Summary>;
 }
 
@@ -105,9 +102,8 @@ export const numbersBelow = (count: number): readonly number[] =>
 export const seedsUpTo = (count: number): readonly number[] => numbersBelow(count).map((index) => index + 1);
 
 /**
- * Finds the first seed, from `first` upwards, whose run takes the course that a scenario needs.
- *
- * @param wanted - Describes that course, for the error message.
+ * Finds the first seed, from `first` upwards, for which `fits` returns true.
+ * @param wanted - Describes the run that is wanted, for the error message.
  * @throws RangeError if none of the `tries` seeds fits.
  */
 export function firstSeed(

@@ -31,6 +31,7 @@ export interface Scene<V extends ProtocolTypes> {
   readonly title: string;
   /** The nodes that get a lane in the diagram. Default: those involved in the run. */
   readonly nodes?: readonly string[];
+  /** The name of the node that the learner plays. */
   readonly you: string;
   /** Default: the protocol's own phrasebook. */
   readonly phrases?: Phrasebook<V>;
@@ -155,6 +156,7 @@ export const tillRequest = (client: number, command: string): Execute<string> =>
   command,
 });
 
+/** The types shared by all protocols that replicate `till`, the fund. */
 export interface Till extends ProtocolTypes {
   readonly request: { readonly kind: string; readonly client?: number; readonly command?: string };
   readonly decision: { readonly kind: string; readonly client?: number; readonly result?: string };
@@ -200,7 +202,7 @@ interface Applied {
   readonly what: string;
 }
 
-/** Log agreement with a message for learners: no two nodes apply different commands at the same position. */
+/** Checks that no two nodes apply different commands at the same log position, and words any violation for learners. */
 export function sameLog<V extends ProtocolTypes>(
   lens: LogLens<V>,
   position: { readonly name: "Slot" | "Index"; readonly first: 0 | 1 },
@@ -232,8 +234,8 @@ export function sameLog<V extends ProtocolTypes>(
 }
 
 /**
- * The arguments of `player(...turn)`. They are defined here rather than in the lesson, where the code would
- * give away the answer.
+ * The run and the options of a scene, to be spread into `player(...turn)`. Scenes are defined here rather than in the lesson,
+ * where their code would give away the answer.
  */
 export type YourTurn<V extends ProtocolTypes> = readonly [run: Run<V>, options: Omit<Scene<V>, "run">];
 

@@ -115,7 +115,7 @@ export const simulateCommittee = <V extends ProtocolTypes>(
   setup: Pick<Setup<V>, "protocol"> & Partial<Setup<V>>,
 ): Run<V> => simulate<V>({ nodes: committee.slice(0, count), seed: 1, network: steadyNetwork, ...setup });
 
-/** Has a ward's representative propose a value. */
+/** Schedules a request that makes a ward's representative propose a value. */
 export const wardProposes = (ward: Ward, at: Time, value: string) =>
   submit(representativeOf(ward), { kind: "propose", value }, at);
 

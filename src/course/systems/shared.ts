@@ -60,10 +60,7 @@ export function stepOfGroup<S, C, R>(
   return { state: result.state, effects, answers };
 }
 
-/**
- * Merges the result of starting, retrying or completing a call into a client's state, and appends further
- * effects.
- */
+/** Merges the result of starting, retrying or completing an RPC into a client's state. The effects in `more` are appended. */
 export const withCall = <State extends { readonly caller: unknown }, Called, const More = never>(
   state: State,
   { caller, effects }: { readonly caller: State["caller"]; readonly effects: readonly Called[] },
@@ -71,9 +68,8 @@ export const withCall = <State extends { readonly caller: unknown }, Called, con
 ) => ({ state: { ...state, caller }, effects: [...effects, ...more] });
 
 /**
- * The periods during which a node held each of some items, such as tasks. A crash ends all of them.
- *
- * @param after - The items that the node holds after an event, or null if the event does not affect them.
+ * Lists the periods during which a node held each item, such as a task. A crash ends all of the node's periods.
+ * @param after - Returns the items that the node holds after an event, or null if the event does not affect them.
  */
 export function spansOf<V extends ProtocolTypes, Item>(
   node: NodeId,

@@ -90,9 +90,8 @@ const describeSearch = ({ group, series, states, isAll }: Explored): string =>
 const nines = [0, 0.5, 0.9, 0.99, 0.999, 0.9999, 0.99999];
 
 /**
- * The cumulative distribution of latencies, with an axis that gives the rare slow commands as much space as
- * all others, as HDR histograms do.
- *
+ * Plots the cumulative distribution of latencies. As in HDR histograms, the percentile axis is stretched so that the rare slow
+ * commands get as much space as all others.
  * @throws RangeError if there is no distribution, or an empty one.
  */
 export function latencyPercentiles(

@@ -82,7 +82,7 @@ export function sweepStrip(sweep: Sweep, options: StripOptions<string, string>):
   });
 }
 
-/** The position of a series' dots relative to the centre of each value, and their width. */
+/** The strip in which one series is drawn. `middle` is its offset from the centre of each x value, and `width` is its width. */
 interface Lane {
   readonly nth: number;
   readonly name: string;

@@ -79,8 +79,8 @@ export interface NightSummary extends ResolutionSummary {
 const lies = pbftLies<readonly string[], string, string>();
 
 /**
- * Four requests with random delays, one temporarily partitioned replica, and one Byzantine replica, which is
- * the first or second primary. For a third of the seeds it sends the same lie to everybody, and otherwise to
+ * A run with four requests, random delays, one temporarily partitioned replica and one Byzantine replica, which is the first or
+ * second primary. For a third of the seeds the Byzantine replica sends the same lie to everybody; for the other seeds it lies to
  * only two replicas.
  */
 export const nightWithLiar: Scenario<NightOptions, ResolutionPbft, NightSummary> = scenario({

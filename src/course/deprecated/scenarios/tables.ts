@@ -137,7 +137,7 @@ export type SchemaRow = Readonly<{
   "asked at": string;
   "message delays": number;
   messages: number;
-  /** With clients at all nodes at the same time. */
+  /** The latencies are measured with clients at all nodes at the same time. */
   "median (ms)": number;
   "99 % within (ms)": number;
   "a node crashes: gap (ms)": number;
@@ -219,9 +219,9 @@ function peerCommandCosts(count: number): Pick<CommandCosts, "delays" | "message
 }
 
 /**
- * Clients use all nodes in turn, and one node crashes and restarts. Its unanswered clients are not counted:
- * peers keep no sessions, so a retry might be executed twice. After its restart the node catches up slot by
- * slot, and its clients wait for that.
+ * Measures the leaderless log while clients use all nodes in turn and one node crashes and restarts. Clients left unanswered by
+ * the crash do not retry and are not counted, because peers keep no sessions and might execute a retry twice. After its restart
+ * the node catches up slot by slot, which delays its new clients.
  */
 function peersUnderLoad(count: number, seed: number): UnderLoad {
   const { troubles, until } = randomOutage({ f: 1, seed });

@@ -43,7 +43,7 @@ export default experiment({
   },
 });
 
-/** Scores every rule on a run whose reachable nodes, at the worst moment, exceed a majority by `distance`. */
+/** Scores every rule on a run in which, at the worst moment, `distance` more nodes than a majority are reachable. */
 const scoreRules = memoise((nodes: number, distance: number, seed: number): readonly RuleScore[] => {
   const cutOff = nodes - majoritySize(nodes) - distance;
   return shrinkingCluster.run({ seed, nodes, cutOff, every: milliseconds(500), rate: 10 }).summary.judgements;

@@ -4,9 +4,9 @@ import { experiment } from "../experiment.ts";
 import { firstProblem, atLeast, integerAtLeast } from "../helpers.ts";
 
 /**
- * A round of phase 2 and a disk write cost the same for one command as for many; only the messages to and from clients are
- * paid for each. So larger batches raise the throughput, until there are not enough waiting clients to fill them. Beyond
- * that it can fall again: the clients then wait in fewer and larger groups, and the leader waits between them.
+ * A round of phase 2 and a disk write cost the same for one command as for many, and only client messages are paid for per
+ * command. Larger batches therefore raise the throughput until there are too few waiting clients to fill them. Beyond that point
+ * throughput can fall again, because the clients form fewer and larger groups and the leader is idle between groups.
  */
 export default experiment({
   name: "batch-size",

@@ -4,8 +4,8 @@ import { experiment } from "../experiment.ts";
 import { memoise } from "../helpers.ts";
 
 /**
- * What an acceptor stores: a promise and a proposal for each slot; one promise for all slots; or only the end
- * of the log.
+ * The storage layouts of an acceptor: a promise and a proposal for each slot; a single promise for all slots; or a single promise
+ * with a snapshot that replaces all but the end of the log.
  */
 const layouts = ["a promise for each slot", "one promise", "one promise and snapshots"] as const;
 

@@ -4,8 +4,8 @@ import { experiment } from "../experiment.ts";
 import { greaterThan, firstProblem, integerAtLeast } from "../helpers.ts";
 
 /**
- * The leader crashes under a steady load. There are no answers until the election timeout has passed, a new
- * leader is elected, and it has proposed again what may have been chosen before.
+ * The leader crashes under a steady load. Clients get no answers until the election timeout has passed, a new leader has been
+ * elected, and that leader has re-proposed every value that may already have been chosen.
  */
 export default experiment({
   name: "leader-crash",

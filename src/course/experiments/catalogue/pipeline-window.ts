@@ -6,9 +6,9 @@ import { greaterThan, firstProblem, integerAtLeast } from "../helpers.ts";
 const [clients, batch] = [64, 4];
 
 /**
- * With a window of 1, a command waits for the round trips of all commands before it. A wider window shortens the wait until
- * all commands of the clients are in flight. On a fast network the leader is saturated sooner; a wider window then only
- * spreads the same commands over more slots, and each slot costs the leader time.
+ * With a window of 1, a command waits for the round trips of all commands before it. A wider window shortens that wait, up to the
+ * point where every client's command is in flight. On a fast network the leader saturates before that point. Widening the window
+ * further then only spreads the same commands over more slots, each of which costs the leader time.
  */
 export default experiment({
   name: "pipeline-window",

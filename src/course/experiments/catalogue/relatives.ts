@@ -59,5 +59,5 @@ export default experiment({
   },
 });
 
-/** Without faults and with a constant latency, only the first election depends on the seed. */
+/** One seed is enough, because without faults and with a constant latency only the first election depends on the seed. */
 const costsOf = memoise((protocol: string, f: number) => findComparedProtocol(protocol).calm({ f, seed: 1 }));

@@ -4,9 +4,9 @@ import { experiment } from "../experiment.ts";
 import { integerAtLeast } from "../helpers.ts";
 
 /**
- * A leader that sends its proposals only to a quorum saves messages. The other nodes learn what was chosen
- * from heartbeats, and their clients wait for that. When a node of the quorum crashes, proposals wait until
- * the leader tries the others.
+ * A leader that sends its proposals only to a quorum saves messages. Nodes outside the quorum learn what was chosen only from
+ * heartbeats, so their clients wait longer. When a member of the quorum crashes, proposals stall until the leader tries the other
+ * nodes.
  */
 export default experiment({
   name: "thrifty",

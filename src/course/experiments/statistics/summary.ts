@@ -6,7 +6,7 @@ import jStat from "jstat";
 /** The summary of the runs at one point of the grid. */
 export interface PointSummary<P extends Point = Point, M extends Measures = Measures> {
   readonly parameters: P;
-  /** Runs at this point, and how many of them failed. */
+  /** The number of runs at this point; `failed` counts those that ended in an error. */
   readonly runs: number;
   readonly failed: number;
   readonly measures: { readonly [K in keyof M]: MeasureSummary };
@@ -111,7 +111,10 @@ export function estimateMean(numbers: readonly number[], alpha = 1 - confidence)
   };
 }
 
-/** Turns a quantile of Student's distribution into one of the studentised mean of such a skewed sample. */
+/**
+ * Returns a function that converts a quantile of Student's t distribution into the corresponding quantile of the studentised
+ * mean, allowing for the skewness of this sample.
+ */
 function skewnessCorrection(numbers: readonly number[], mean: number): (quantile: number) => number {
   const count = numbers.length;
   const differences = numbers.map((x) => x - mean);
@@ -155,13 +158,11 @@ export function estimateShare(numbers: readonly number[]): Estimate | null {
 }
 
 /**
- * A quantile whose interval comes from the order statistics: this assumes nothing about the distribution,
- * which often has a long tail. (David and Nagaraja, *Order Statistics*, 3rd ed., section 7.1.)
- *
- * The number of runs below the true quantile has a binomial distribution. The interval ends at the two runs
- * that are too low or too high with a probability of at most 2.5 % each.
- *
- * @param sorted - In ascending order.
+ * Estimates a quantile. The confidence interval comes from order statistics, so it assumes nothing about the distribution, which
+ * often has a long tail (David and Nagaraja, *Order Statistics*, 3rd ed., section 7.1).
+ * The number of runs below the true quantile is binomially distributed. The interval's ends are the two measurements chosen so
+ * that the true quantile lies beyond each with a probability of at most 2.5 %.
+ * @param sorted - The measurements, in ascending order.
  */
 export function estimateQuantile(sorted: readonly number[], probability: number): Estimate | null {
   const count = sorted.length;

@@ -50,6 +50,7 @@ export interface BranchesSummary {
 }
 
 const wards = committee.slice(0, 4);
+/** `liar` is Bandra, the Byzantine leader. */
 const [liar, kurla, andheri, dadar] = [0, 1, 2, 3] as const;
 const correct = [kurla, andheri, dadar] as const;
 
@@ -134,13 +135,13 @@ export function branchesProtocol(options: Partial<BranchesOptions> = {}): Protoc
 }
 
 interface AttackState {
-  /** The command of the branch being built, the branch's last block, and the replicas that voted for it. */
+  /** `plan` is the command of the branch being built, `last` is its latest block, and `votes` lists that block's voters. */
   readonly plan: string;
   readonly last: Block<string> | null;
   readonly votes: readonly NodeId[];
 }
 
-/** Proposes the next block of the branch as soon as the previous one has three votes, counting its own. */
+/** The Byzantine leader, which proposes a branch's next block as soon as the previous one has three votes, counting its own. */
 const forkingLeader = (branchPlan: BranchPlan): Behaviour<ResolutionHotStuff, AttackState> => ({
   name: "lets two branches grow",
   initial: { plan: "", last: null, votes: [] },
@@ -171,7 +172,7 @@ function proposeNextBlock(
   const { justify } = content;
   const next = branchPlan[memory.plan]?.find(({ view }) => view > justify.view);
   if (next === undefined) {
-    // The branch is complete, so hand the certificate to the next leader, as a correct leader would.
+    // The branch is complete, so send its last certificate to the next leader, as a correct leader would.
     const signature = { signer: liar, seal: 0 };
     const newView = send(kurla, { kind: "new-view", view: justify.view + 1, justify, signature });
     return { memory: { ...memory, votes: [] }, effects: [newView] };

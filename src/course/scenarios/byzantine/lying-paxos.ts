@@ -26,7 +26,7 @@ import { andheri, bandra, committee, kurla } from "../wards.ts";
 const wards = ["Bandra", "Kurla", "Andheri"] as const;
 const [drains, pumps] = ["drains", "pumps"] as const;
 
-/** A story in which Paxos, which tolerates only crashes, meets a lying node. */
+/** A scenario in which Paxos, which tolerates only crashes, runs with a Byzantine node. */
 export interface ByzantineStory {
   readonly name: string;
   readonly title: string;
@@ -98,9 +98,9 @@ export interface BlockVote {
 }
 
 /**
- * "A block is valid once a majority of the validators has voted for it": the shortest run in which two blocks
- * are valid, or null if there is none. With three or five validators one liar is enough; with four it takes
- * two.
+ * Tests the claim that "a block is valid once a majority of the validators has voted for it". Returns the shortest run in which
+ * two blocks are valid, or null if there is none. With three or five validators one Byzantine validator is enough to produce such
+ * a run, whereas with four it takes two.
  */
 export function twoBlocks({
   validators,

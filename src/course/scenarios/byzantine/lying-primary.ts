@@ -64,8 +64,8 @@ export const lyingSuccessor: Variant = {
 const keys = keysOf(signatures);
 
 /**
- * An equivocating primary. It assigns sequence number 1 to the first request when talking to Kurla, and to
- * the second request when talking to Andheri and Dadar, to whom it also sends a matching commit.
+ * An equivocating primary that waits for two requests and assigns sequence number 1 to both. Kurla gets a pre-prepare for the
+ * first request, while Andheri and Dadar get a pre-prepare and a commit for the second.
  */
 const equivocatingPrimary: Behaviour<ResolutionPbft, readonly Request<string>[]> = {
   name: "orders one plan here and another there",

@@ -40,7 +40,7 @@ export interface ResolutionOptions extends SeededOptions {
   /** Further events, such as partitions and crashes. */
   readonly happenings: readonly Scheduled<ResolutionPbft>[];
   readonly rules: Partial<Rules<string>>;
-  /** No messages are lost by default, so replicas rarely need to send their status. */
+  /** The default network loses no messages, so the default interval between status messages is long. */
   readonly timing: Partial<Timing>;
   readonly checkpointEvery: number;
   /** The minimum latency of a message; `jitter` is the most that is added to it at random. */

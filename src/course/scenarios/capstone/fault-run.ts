@@ -48,8 +48,8 @@ export interface JoinedStormSummary {
 }
 
 /**
- * Three clients send a few commands each and retry at other replicas. After the faults end, every replica
- * gets one more request.
+ * The workload of a randomised fault run ("storm"). Three clients send a few commands each and retry them at other replicas.
+ * After the faults end, every replica gets one more request.
  */
 const profile = (wards: readonly string[]): StormProfile<JoinedLedger> => ({
   nodes: wards,
@@ -123,7 +123,8 @@ function findInconsistency({ states, decisions }: Run<JoinedLedger>): string | n
       return `Slot ${slot} holds ${formatValue(item)} in ${committee[node]}, and ${formatValue(other)} elsewhere.`;
     }
   }
-  // A log is known to be complete only if its replica is up and has answered a request sent after the faults.
+  // The longest log is known to be complete only if some replica that is still up has answered its final request, the one sent
+  // after the faults. Otherwise the answers cannot be checked against it.
   const isComplete = decisions.some(
     ({ node, decision }) => decision.client === lateClient(node) && states[node] !== null,
   );
@@ -183,7 +184,7 @@ export interface StormyNights {
   readonly wrong: readonly { readonly seed: number; readonly answers: number; readonly problem: string }[];
 }
 
-/** Does `count` randomised fault runs of the assembled ledger, with seeds 1 to `count`. */
+/** Performs `count` randomised fault runs ("stormy nights") of the assembled ledger, with seeds 1 to `count`. */
 export function stormyNights(
   count: number,
   ledger: Pick<Partial<JoinedStormOptions>, "parts" | "joints">,
@@ -211,8 +212,8 @@ const answers = [
 ];
 
 /**
- * A recording of `paxoslab cluster run solutions --seed 7` on a busy two-core machine. Only a count was kept
- * for each window, so its answers are spread evenly across it.
+ * A recording of `paxoslab cluster run solutions --seed 7` on a busy two-core machine. Only the number of answers in each
+ * sampling window was recorded, so the answer times are spread evenly across each window.
  */
 export const recordedCluster = {
   words: "the reference solutions",

@@ -19,8 +19,7 @@ export interface CalmOptions {
 /** The cost of a single command when nothing fails and nothing is batched. */
 export interface CalmCosts {
   /**
-   * The cost of a command sent to the leader; `atFollower` is for any other node. Null if some went
-   * unanswered.
+   * The cost of a command sent to the leader; `atFollower` is the cost at a follower. Each is null if a command went unanswered.
    */
   readonly atLeader: CommandCosts | null;
   readonly atFollower: CommandCosts | null;
@@ -56,7 +55,7 @@ const requestTimes: readonly Time[] = Array.from(
 
 const endsAt: Time = startsAt + (commands + 1) * interval;
 
-/** Subtracts an idle run from runs with the same seed whose commands go to the leader or to a follower. */
+/** Measures the cost per command at the leader and at a follower, subtracting the traffic of an idle run with the same seed. */
 export function measureCommandCosts<V extends ProtocolTypes>(
   system: CounterSystem<V>,
   nodes: number,
@@ -138,7 +137,7 @@ export interface Answered {
   readonly took: Duration;
 }
 
-/** The longest gap between answers that ends after `from`. A gap still open at `to` is cut off there. */
+/** The longest gap between answers that ends after `from`. A gap that is still open at `to` counts only up to `to`. */
 export function longestSilence(answers: readonly Answered[], from: Time, to: Time): Duration {
   let [longest, last]: [Duration, Time] = [0, 0];
   for (const { at } of [...answers, { at: to }]) {

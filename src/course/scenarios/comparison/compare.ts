@@ -67,8 +67,8 @@ const [lookBehind, lookAhead, minGap] = [50, 150, 150].map((time) => millisecond
 ];
 
 /**
- * Whether clients see a gap of more than 150 ms just as a partitioned leader rejoins. That is longer than
- * message delays explain, and shorter than an election timeout.
+ * Whether clients go more than 150 ms without an answer just as a partitioned leader rejoins. The threshold is too long to be
+ * explained by message delays, but shorter than an election timeout.
  */
 export function stopsAfterRepair({ schedule, answers }: Pick<Comparison, "schedule" | "answers">): boolean {
   const healedAt = schedule.troubles.find(({ kind }) => kind === "cut off")?.to;

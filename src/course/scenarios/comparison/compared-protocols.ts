@@ -42,15 +42,16 @@ export interface ProtocolEntry<V extends ProtocolTypes> extends ProtocolDescript
   readonly system: (nodes: number, timing: CommonTiming) => ComparedSystem<V>;
 }
 
-/** The protocol, replicating a counter. */
+/** A protocol that replicates a counter, with the accessors needed to observe its log. */
 export interface ComparedSystem<V extends ProtocolTypes> extends Omit<CounterSystem<V>, "properties"> {
   readonly logEventIn: LogLens<V>;
-  /** The part of the log that nodes keep on disk, if any. */
+  /** Extracts the log from a node's disk. Omitted if the protocol keeps no log on disk. */
   readonly onDisk?: DiskLens<V>;
 }
 
-/** An entry with its type parameter erased, so that different protocols fit in one list. */
+/** A {@link ProtocolEntry} with its type parameter erased, so that different protocols fit in one list. */
 export interface ComparedProtocol extends ProtocolDescription {
+  /** Measures the cost of a command in a fault-free run. */
   readonly calm: (options: CalmOptions) => CalmCosts;
   /** Runs a fault schedule on the smallest cluster that tolerates f faults. */
   readonly trial: (f: number, options: TrialOptions) => TrialReport;
@@ -71,8 +72,8 @@ export interface ComparedProtocol extends ProtocolDescription {
 }
 
 /**
- * The timeouts that all protocols share, so that none detects a crash sooner than another. Protocols without
- * such a timeout use them for the closest equivalent.
+ * The timeouts that all protocols share, so that none detects a crash sooner than another. A protocol that lacks one of these
+ * timeouts uses the value for its closest equivalent.
  */
 export interface CommonTiming {
   /** The interval between a leader's heartbeats. */

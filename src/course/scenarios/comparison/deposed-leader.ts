@@ -18,8 +18,8 @@ export type WardZab = Zab<LedgerState, LedgerCommand, LedgerResult>;
 
 export interface DeposedLeaderOptions extends SeededOptions {
   /**
-   * Whether the leader crashes after its proposal. If not, it proposes the same command again as a follower
-   * of the next leader, with a zxid of the new epoch.
+   * Whether the leader crashes after its proposal. If it stays up, it becomes a follower of the next leader and submits the
+   * command again, which then gets a zxid of the new epoch.
    */
   readonly crashes: boolean;
   /** Replaces some rules of the protocol. */

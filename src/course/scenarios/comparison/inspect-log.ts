@@ -13,7 +13,7 @@ import { crashAndRestart, runWithClients, type CounterSystem } from "../monitori
 import { watchClients } from "./command-costs.ts";
 import { opening } from "./schedule.ts";
 
-/** The log on a node's disk; slots below `start` have been truncated. */
+/** Extracts the log from a node's disk. Slots below `start` have been truncated. */
 export type DiskLens<V extends ProtocolTypes> = (persisted: V["persisted"]) => {
   readonly start: number;
   readonly entries: readonly { readonly slot: number }[];
@@ -25,11 +25,9 @@ export interface CloserLook {
   readonly hadHole: boolean | null;
   /** How many elections were won. */
   readonly elections: number;
-  /**
-   * How many winners lacked an executed command when their election began; null if nodes keep no log on disk.
-   */
+  /** How many winners lacked an already executed command when their election began. Null if nodes keep no log on disk. */
   readonly lacking: number | null;
-  /** Commands that were executed after a later one of the same leader. */
+  /** The number of commands that were executed after a command submitted later to the same leader. */
   readonly overtaken: number;
 }
 
@@ -42,9 +40,9 @@ const crashAt: Time = opening + milliseconds(500);
 const endsAt: Time = crashAt + seconds(2);
 
 /**
- * All clients use the leader, one message in ten is lost, and then the leader crashes permanently. Clients
- * without an answer try the next node, in the same order. Messages between two nodes arrive in order, so only
- * the crashed leader's proposals can break the order.
+ * Runs a leader crash and reports how the log behaves. All clients use the leader, one message in ten is lost, and then the
+ * leader crashes permanently. Clients without an answer retry at the next node, in their original order. Links are FIFO, so only
+ * the crashed leader's unfinished proposals can cause commands to be executed out of order.
  */
 export function inspectLog<V extends ProtocolTypes>(
   system: CounterSystem<V>,
@@ -89,7 +87,7 @@ export function inspectLog<V extends ProtocolTypes>(
  * command's position in the log.
  */
 function overtaken(results: ReadonlyMap<number, number>): number {
-  // The first command was sent before there was a known leader.
+  // Skip the first command, because it was sent before a leader was known.
   const inOrder = [...results]
     .toSorted(([a], [b]) => a - b)
     .slice(1)

@@ -8,11 +8,11 @@ import {
 } from "../../../protocols/core/index.ts";
 
 /**
- * The faults of a run, by position relative to the leader instead of by node. The same schedule then fits
- * protocols with different numbers of nodes.
+ * The faults of a run. Each fault identifies its victims by their offset from the leader rather than by node ID, so that one
+ * schedule fits protocols with different numbers of nodes.
  */
 export interface FaultSchedule {
-  /** In order of time. */
+  /** The faults, in chronological order. */
   readonly troubles: readonly ScheduledFault[];
   /** When clients stop sending requests. */
   readonly until: Time;
@@ -53,7 +53,7 @@ interface Interval {
   readonly to: Time;
 }
 
-/** When clients start; there is a leader by then. */
+/** The time at which clients start. A leader has been elected by then. */
 export const opening: Time = 1_000_000;
 
 /** A slow node is paused for `slowPause` out of every `slowTurn`. */

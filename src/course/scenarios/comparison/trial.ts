@@ -61,7 +61,7 @@ export interface FaultEffect {
   readonly trouble: ScheduledFault;
   /** The nodes that it hit. */
   readonly victims: readonly NodeId[];
-  /** The longest time without an answer, from the start of the fault to the next one. */
+  /** The longest time without an answer between the start of this fault and the start of the next. */
   readonly gap: Duration;
 }
 

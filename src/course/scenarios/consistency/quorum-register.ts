@@ -192,9 +192,8 @@ export const registerNames = [...committee.slice(0, copies), "treasurer", "Asha"
 export const balanceRegister = register<number>(oldValue);
 
 /**
- * The treasurer overwrites 500 with 380. The write reaches Bandra at once, and the other replicas after 100
- * ms. In between, Asha reads from R replicas starting with Bandra, and then Farhan from R starting with
- * Andheri.
+ * The treasurer overwrites 500 with 380. The write reaches Bandra after 10 ms, but the other replicas only after 100 ms. In
+ * between, Asha reads from R replicas starting with Bandra, and then Farhan reads from R replicas starting with Andheri.
  */
 export const readWriteQuorums: Scenario<ReadWriteOptions, QuorumRegister, ReadWriteSummary> = scenario({
   name: "read-write-quorums",

@@ -53,7 +53,7 @@ export interface SharedAccount {
 
 type State = SharedAccount["state"];
 
-/** How long after making a change a replica rebroadcasts all that it has seen, in case messages were lost. */
+/** The delay after a change before the replica rebroadcasts every change that it has seen, in case messages were lost. */
 const resendDelay = milliseconds(110);
 
 /**

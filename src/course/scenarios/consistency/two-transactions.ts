@@ -122,7 +122,7 @@ export interface Transactions {
   readonly decision: { readonly value: "committed" | "aborted" | "refused" };
 }
 
-/** A transaction: if the accounts in `reads` total at least `minTotal`, add `amount` to the account `writes`. */
+/** A transaction: if the accounts in `reads` total at least `least`, add `amount` to the account `writes`. */
 export interface Plan {
   readonly kind: "begins";
   readonly reads: readonly string[];

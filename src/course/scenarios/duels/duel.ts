@@ -68,7 +68,7 @@ export function refusedProposer(rival: "goes on" | "fails"): Run<V> {
       ...patient,
       step(state: V["state"], input: Input<V>, context: Context): Transition<V> {
         if (context.self === kurla) return eager.step(state, input, context);
-        // Bandra sees only its own acceptor's nack, so that ignoring that one message amounts to giving up.
+        // Drop the nacks from other acceptors, so that Bandra sees only one. A learner who ignores that nack then never retries.
         const isRemoteNack =
           input.kind === "message" && input.message.kind === "nack" && input.from !== bandra;
         return isRemoteNack ? unchanged(state) : patient.step(state, input, context);
@@ -91,7 +91,7 @@ export interface DuelOptions extends SeededOptions {
   /** How many nodes propose: 1 to 5. */
   readonly proposers: number;
   readonly strategy: DuelStrategy;
-  /** The time between two proposals; null draws each moment at random from the first round trip. */
+  /** The time between consecutive proposals. With null, each proposal is made at a random time during the first round trip. */
   readonly apart: Duration | null;
   /** The latency between proposers; for all other messages it is 10 ms. */
   readonly near: Duration;

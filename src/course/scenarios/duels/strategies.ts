@@ -2,7 +2,7 @@ import { milliseconds, nodes, type Duration, type NodeId } from "../../../protoc
 import { doublingBackoff, fixedBackoff, type RetryPolicy } from "../../../protocols/single-decree/index.ts";
 import type { Latency, Network } from "../../../engine/sim/index.ts";
 
-/** When competing proposers propose and retry. All follow the same rule; only their rank differs. */
+/** Determines when competing proposers first propose and when they retry. All use the same strategy and differ only in rank. */
 export interface DuelStrategy {
   readonly retry: RetryPolicy;
   /** How long the proposer of a rank (0, 1, …) waits before its first proposal. */
@@ -12,7 +12,7 @@ export interface DuelStrategy {
 /** The duration of one phase in the duels' network: 10 ms each way. */
 export const phaseDuration: Duration = milliseconds(20);
 
-/** All propose immediately, and retry by this policy after a refusal. */
+/** A strategy in which all proposers start immediately and, after a refusal, retry according to `retry`. */
 export const competingProposers = (retry: RetryPolicy): DuelStrategy => ({ retry, holdBack: () => 0 });
 
 /** Retries immediately after a refusal. */

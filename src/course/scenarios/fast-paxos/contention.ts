@@ -142,7 +142,7 @@ function summarise(
   const reached = firstDecision(trace, proposers);
   const first = decisions.find(({ node }) => node === reached?.node);
   const sent = sentIn(trace);
-  /** By value, the acceptors that voted for it in this round. */
+  /** For each value, the acceptors that voted for it in this round. */
   function votersIn(round: number) {
     const votes = sent.flatMap(({ node, message }) =>
       message.kind === "2b" && message.round === round ? { node, value: message.value } : [],
@@ -183,7 +183,8 @@ export function firstDecision<V extends ProtocolTypes>(
   among: readonly NodeId[],
 ): FirstDecision | null {
   /**
-   * The longest causal chain of messages that has reached each node; `carried` is the same for each message.
+   * `chains` holds the length of the longest causal chain of messages that has reached each node. `carried` holds the length of
+   * the chain that ends with each message.
    */
   const chains = new Map<NodeId, number>();
   const carried = new Map<number, number>();
@@ -216,7 +217,7 @@ function alwaysIntersect(count: number, phase1: number, fast: number): boolean {
   return groups.every((first) => groups.every((second) => (phase1Quorum & first & second) !== 0));
 }
 
-/** The size of the smallest safe fast quorum, found by trying all quorums. {@link leastFast} computes it. */
+/** The size of the smallest safe fast quorum, found by trying all quorums. {@link leastFast} gives the same by a formula. */
 export const leastFastByTrying = (count: number, phase1: number): number =>
   nodes(count)
     .map((node) => node + 1)

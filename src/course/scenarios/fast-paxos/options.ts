@@ -87,8 +87,8 @@ export const opening: Time = milliseconds(100);
 export type LatencyBetween = (from: NodeId, to: NodeId, participants: Participants) => Duration;
 
 /**
- * Assigns the acceptors to the proposers in turn. A proposer's messages to its own acceptors take `near`, all
- * others `far`.
+ * Assigns the acceptors to the proposers round-robin. Messages from a proposer to its own acceptors take `near`, and all other
+ * messages take `far`.
  */
 export function nearAndFar(near: Duration, far: Duration): LatencyBetween {
   return (from, to, { acceptors, proposers }) => {

@@ -58,7 +58,10 @@ const floodPhrases: Phrasebook<FloodGates> = {
 /** How figures label this protocol's decision. */
 export const floodWords = { decision: (): string => "closes its gate", decided: "closes its gate" };
 
-/** Wraps a step function as a protocol. The arrival of the water is only for the property to observe. */
+/**
+ * Wraps a step function as a protocol. The "is reached by the flood" request is never passed to `step`: it exists only so that a
+ * property can check whether the gate was closed in time.
+ */
 function floodGates(step: WardStep): Protocol<FloodGates> {
   return {
     name: "flood gates",

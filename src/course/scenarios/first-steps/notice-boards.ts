@@ -102,8 +102,8 @@ function twoNotices(
 const byNumbers: IsHigher = (a, b) => compareBallots(a, b) > 0;
 
 /**
- * Every node keeps the highest ballot, but Kurla's message, which carries it, is still in flight when Andheri
- * acts.
+ * A run in which every node keeps the value with the highest ballot, and agreement still fails: Kurla's message has the highest
+ * ballot, but is still in flight when Andheri acts.
  */
 export const highestWins = (): Run<NoticeBoards> =>
   twoNotices(byNumbers, ballotOf(1, 0), ballotOf(1, 1), { pumpsAt: 20, delay: milliseconds(70) });

@@ -126,7 +126,7 @@ function administrator({ way, crashes, seed, endsAt }: MovingOptions, clients: C
     return [submit(node, { kind: "reconfigure", number: completedSteps + 1, membership }, at)];
   }
 
-  /** Requests the next configuration as soon as the last one is in the log. */
+  /** Requests the next configuration as soon as the previous one is in the log. After the first, it also injects the crashes. */
   function requestNextStep({ at, decision }: Decided<CounterPaxos>): readonly Scheduled<CounterPaxos>[] {
     if (decision.kind !== "reconfigured" || decision.number <= completedSteps) return [];
     completedSteps = decision.number;

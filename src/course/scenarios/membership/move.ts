@@ -29,11 +29,11 @@ export type MoveWay = "directly" | "jointly" | "one by one";
 
 export interface MoveOptions extends SeededOptions {
   readonly way: MoveWay;
-  /** The maximum number of slots in flight. A configuration takes effect that many slots after its own. */
+  /** The maximum number of slots in flight. A configuration chosen in slot s takes effect in slot s + `window`. */
   readonly window: number;
   /** The time between two payments, each requested at Bandra and at Dadar; null for no payments. */
   readonly every: Duration | null;
-  /** Nodes that crash permanently, `after` the first reconfiguration request. */
+  /** Nodes that crash permanently. `after` is the time from the first reconfiguration request to the crash. */
   readonly deaths: { readonly nodes: readonly NodeId[]; readonly after: Duration } | null;
   /** How long the simulation runs after the first request. */
   readonly length: Duration;
@@ -106,7 +106,9 @@ function play(options: MoveOptions, untilTime: Time): Run<WardLog> {
 
 /** The client that opens the fund. Every payment has its own client. */
 const openingClient = 0;
-/** Each new member gets a payment request long after the change. */
+/**
+ * The ID of the client that sends a payment to a new member long after the change, to test whether that member serves clients.
+ */
 const lateClient = (node: NodeId): number => 10_000 + node;
 
 const reconfigure = (steps: readonly Membership[], index: number): Reconfigure => ({
@@ -115,7 +117,7 @@ const reconfigure = (steps: readonly Membership[], index: number): Reconfigure =
   membership: steps[index]!,
 });
 
-/** Requests the next configuration from each node that reports the previous one as chosen. */
+/** When a node reports that a configuration was chosen, submits the next configuration to that node. */
 function nextStep({ at: time, node, decision }: Decided<WardLog>, steps: readonly Membership[]) {
   if (decision.kind !== "reconfigured" || decision.number >= steps.length) return [];
   return [submit(node, reconfigure(steps, decision.number), time)];
@@ -138,10 +140,11 @@ export interface MoveSummary {
   /** How many configurations are in the log. */
   readonly configurations: number;
   /**
-   * From the slot of the first configuration to the first slot under the last one; null if none was reached.
+   * The number of slots from the one that holds the first configuration to the one in which the last takes effect. Null if the
+   * change did not complete.
    */
   readonly slots: number | null;
-  /** How many of these slots hold a no-op. */
+  /** How many of the slots counted in `slots` hold a no-op. */
   readonly noOps: number;
   /** From the first request until a slot was applied under the last configuration; null if none was. */
   readonly time: Duration | null;
@@ -192,8 +195,9 @@ const pairs = nodes(movingWards.length).flatMap((node, _, all) =>
 );
 
 /**
- * Counts how many of the 15 pairs of nodes can crash permanently, the given time into the reconfiguration,
- * without stopping it. The change must complete, and every surviving new member must serve clients.
+ * Counts how many of the 15 pairs of nodes can crash permanently without stopping the reconfiguration. The crash comes
+ * `afterMilliseconds` after the first request. A pair counts if the change completes and every surviving new member serves
+ * clients.
  */
 export function pairsThatMayFail(way: MoveWay, afterMilliseconds: number): number {
   return pairs.filter((dead) => {

@@ -63,9 +63,7 @@ function runScene(
   });
 }
 
-/**
- * A scene about the slot at which a new configuration takes effect. Kurla has not learned that it was chosen.
- */
+/** A scene about the slot at which a new configuration takes effect. Kurla has not learned that the configuration was chosen. */
 export function nextSlotScene(): Scene<TillPaxos> {
   const others = [kurla, andheri];
   const schedule = [

@@ -70,8 +70,8 @@ export const bmcSeat: Scenario<SeatOptions, WardLog, LogSummary> = scenario({
 });
 
 /**
- * Looks for a seed with these leaders under both the default rules and the given ones, so that the runs can
- * be compared; if there is none, uses one for the default rules.
+ * Finds a seed for which Bandra leads first and Kurla second under both the default rules and the given ones, so that the two
+ * runs can be compared. If there is no such seed, it returns one that works for the default rules.
  */
 function seedWhereKurlaFollows(options: SeatOptions): number {
   const { seed: first, rules } = options;

@@ -47,6 +47,7 @@ export const counter: StateMachine<number, number, number> = markPure({
 export interface CounterSystem<V extends ProtocolTypes> {
   readonly protocol: Protocol<V>;
   readonly properties: readonly Property<V>[];
+  /** Tells the metrics code how to interpret this protocol's messages, requests and decisions. */
   readonly lens: MonitoringLens<V>;
   readonly sessions: CounterSessions<V>;
 }
@@ -83,7 +84,7 @@ export interface CounterOptions {
   readonly isSticky?: boolean;
   /** Whether a leader first sends its proposals only to a quorum. */
   readonly isThrifty?: boolean;
-  /** Turns on leader leases, for clocks with at most this relative error. */
+  /** Enables leader leases. The value is the maximum relative clock error that the leases must tolerate. */
   readonly clockDrift?: number;
   readonly window?: number;
 }
@@ -97,7 +98,7 @@ export function counterSystem({ nodes: count, ...options }: CounterOptions): Cou
   });
 }
 
-/** Actions that are chosen when their time comes, because they depend on earlier events. */
+/** Actions that are computed only when time `at` is reached, because they depend on earlier events in the run. */
 export interface Moment<V extends ProtocolTypes> {
   readonly at: Time;
   readonly actions: (at: Time) => readonly Scheduled<V>["action"][];
@@ -114,8 +115,8 @@ interface PendingRequest {
 }
 
 /**
- * An open workload: clients send one command each, at a steady rate. A client whose node is down, or crashes
- * before it answers, tries the next node.
+ * An open-loop workload: clients arrive at a steady rate and send one command each. A client tries the next node if its own is
+ * down or crashes before answering.
  */
 export class Clients<V extends ProtocolTypes> {
   readonly #nodes: number;
@@ -202,7 +203,7 @@ interface RunOptions<V extends ProtocolTypes> {
   /** The time by which every temporary fault has ended. Default: the end of the run. */
   readonly repairedBy?: Time;
   readonly trace: "full" | "off";
-  /** The events of the run, which may depend on the leader and on waiting clients. */
+  /** Builds the schedule of requests and faults, which may depend on the current leader and on the waiting clients. */
   readonly story: (clients: Clients<V>, meter: Meter<V>) => readonly Moment<V>[];
   readonly observer?: (event: TraceEvent<V>) => void;
 }
@@ -241,7 +242,7 @@ export interface Outage {
   readonly victims: () => readonly NodeId[];
 }
 
-/** The crash and the restart; clients of the crashed nodes soon try another one. */
+/** Schedules an outage. Shortly after the crash, the clients of the crashed nodes retry at other nodes. */
 export function crashAndRestart<V extends ProtocolTypes>(
   { at, restartAt, victims }: Outage,
   clients: Clients<V>,

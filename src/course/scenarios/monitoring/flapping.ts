@@ -30,7 +30,7 @@ export interface ShrinkingOptions extends SeededOptions {
   readonly quorums: { readonly phase1: number; readonly phase2: number } | null;
   /** How many nodes are cut off, one after the other; then they come back in reverse order. */
   readonly cutOff: number;
-  /** The time between two such events. */
+  /** The time from one disconnection or reconnection to the next. */
   readonly every: Duration;
   /** How long a node may take to answer before it counts as unresponsive. */
   readonly within: Duration;
@@ -40,7 +40,7 @@ export interface ShrinkingOptions extends SeededOptions {
 }
 
 export interface ShrinkingSummary {
-  /** The leader at the start, which is never cut off. */
+  /** The scores of the 60% rule and the quorum-distance rule, in that order, counting only the alarms raised at `leader`. */
   readonly leader: NodeId | null;
   readonly until: Time;
   readonly alarms: AlarmReport;
@@ -135,10 +135,7 @@ export interface FlappingOptions extends SeededOptions {
   readonly nodes: number;
   /** Whether nodes that hear from a leader refuse to vote for others. */
   readonly isSticky: boolean;
-  /**
-   * One node alternates between receiving nothing for `deafFor` and receiving normally for `hearsFor`. It can
-   * always send.
-   */
+  /** The flapping node receives nothing for `deafFor`, then receives normally for `hearsFor`, and so on. It can always send. */
   readonly deafFor: Duration;
   readonly hearsFor: Duration;
   readonly rate: number;
@@ -147,7 +144,7 @@ export interface FlappingOptions extends SeededOptions {
 }
 
 export interface FlappingSummary {
-  /** A node that was not the leader when the fault began. */
+  /** The flapping node, which was not the leader when the fault began. */
   readonly flapper: NodeId;
   readonly changesPerMinute: number;
   /** The share of time without a leader, from 0 to 1. */
@@ -160,9 +157,8 @@ export interface FlappingSummary {
 }
 
 /**
- * A one-way partition: one node receives nothing, suspects the leader and starts election after election,
- * with ever higher ballots, because its own messages arrive. (Ongaro's thesis, section 4.2.3, on disruptive
- * servers.)
+ * A one-way partition in which one node can send but not receive. It suspects the leader and starts election after election with
+ * ever higher ballots, which do reach the other nodes (see Ongaro's thesis, section 4.2.3, on disruptive servers).
  */
 export const flappingNode: Scenario<FlappingOptions, CounterPaxos, FlappingSummary> = scenario({
   name: "flapping-node",

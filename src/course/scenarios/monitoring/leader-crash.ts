@@ -45,9 +45,9 @@ export interface LeaderCrashSummary {
   /** The longest time between two answers. */
   readonly gap: Duration;
   readonly silence: Silence | null;
-  /** From the crash of the leader until another node led. */
+  /** The time from the leader's crash until another node became leader. */
   readonly leaderless: Duration;
-  /** Commands that clients requested, that were executed, and that were answered. */
+  /** The number of commands requested. `executed` and `answered` count how many were executed and answered. */
   readonly asked: number;
   readonly executed: number;
   readonly answered: number;

@@ -66,13 +66,13 @@ export const bmcLedgerStorm: Scenario<LedgerStormOptions, WardLog, LedgerStormSu
 });
 
 /**
- * Four clients with a few commands each. A client sends its next command after a while, whether or not the
- * last was answered, and until then may retry at any node. In half of the runs all clients use the same node
- * at the same time, which leaves several slots unfinished when that node fails.
+ * The workload of a randomised fault run ("storm"): four clients with a few commands each. A client sends its next command after
+ * a while, whether or not the previous one was answered, and until then may retry at any node. In half of the runs all clients
+ * use the same node at the same time, which leaves several slots unfinished when that node fails.
  */
 export const paymentStorm = (wards: readonly string[]): StormProfile<WardLog> => ({
   nodes: wards,
-  // A leader's first dozen messages are its election; crashes must also hit later ones.
+  // A leader sends about a dozen messages to get elected, and crashes must also be able to hit its later messages.
   strikesAmong: 60,
   lengths: [milliseconds(600), seconds(1), seconds(2)],
   requests: (everybody, faultsEndAt, random) => {

@@ -121,7 +121,10 @@ export const bmcCutOff: Scenario<CutOffOptions, WardLog, LogSummary> = scenario(
   },
 });
 
-/** Uses the default rules: other rules change nothing before the second election. */
+/**
+ * Finds a seed for which Bandra leads first and exactly one node leads after it. The search uses the default rules, because
+ * replacing them has no effect before the second election.
+ */
 function seedOfTwoLeaders({ seed: first, asksAgain }: CutOffOptions): number {
   return firstSeed(first, 500, "Bandra as the first leader and one ward after it", (seed) => {
     const { ballotsLed } = summariseLog(playCutOff({ ...bmcCutOff.defaults, asksAgain, seed }));

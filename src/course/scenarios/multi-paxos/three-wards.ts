@@ -156,8 +156,8 @@ export const lateWard = (): Run<WardLog> => {
 };
 
 /**
- * Kurla leads, and a disk write takes longer than a message. Client 1's request finds the leader idle, while
- * those of clients 2 to 5 arrive as its slot is being decided. A slot holds up to four payments.
+ * Kurla leads, and a disk write takes longer than a message. Client 1's request finds the leader idle, whereas the requests of
+ * clients 2 to 5 arrive while client 1's slot is being decided. A slot holds up to four payments.
  */
 export const busyLeader = (): Run<WardLog> =>
   play({

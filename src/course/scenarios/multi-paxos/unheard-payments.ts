@@ -50,8 +50,8 @@ export interface LogEntry {
 }
 
 /**
- * Rules under which replicas discard every entry that `mayForget` allows, so that a new leader never hears of
- * it. They are meant for runs without snapshots, and each replica assumes that the others have got as far as
+ * Builds rules under which replicas discard an entry whenever `mayForget` allows it, so that a new leader never hears of that
+ * entry. The rules are meant for runs without snapshots, and each replica assumes that the others have applied as many slots as
  * it has.
  */
 export function forgetful(mayForget: (entry: LogEntry) => boolean): WardRules {
@@ -62,7 +62,7 @@ export function forgetful(mayForget: (entry: LogEntry) => boolean): WardRules {
       itemsFrom(log, from).flatMap(({ index: slot, item }) =>
         isKept(slot, replica.next) ? [{ slot, ...item }] : [],
       ),
-    // The reports include the leader's own log, starting at the first slot that it has not applied.
+    // The reports include the leader's own log, so the first reported slot stands for the first slot that it has not applied.
     adopts(reported, slot) {
       const [first] = itemsFrom(reported);
       return isKept(slot, first?.index ?? slot) ? (itemAt(reported, slot)?.value ?? noOp) : noOp;
@@ -70,7 +70,7 @@ export function forgetful(mayForget: (entry: LogEntry) => boolean): WardRules {
   };
 }
 
-/** An acceptor that remembers only the last proposal of each proposer, as some texts say. */
+/** A planted bug, taken from some texts: an acceptor remembers only the last proposal of each proposer. */
 export const lastOfEachProposer: WardRules = {
   reports: ({ log }, from) => lastOfEach(log, from),
   adopts: (reported, slot) => lastOfEach(reported).find((last) => last.slot === slot)?.value ?? noOp,

@@ -133,7 +133,7 @@ export function deliverLetters(
 const accepted = ({ accepted: vote }: AcceptorState<string>): string =>
   vote === null ? "nothing" : `${vote.value} at ${formatBallot(vote.ballot)}`;
 
-/** The moment at which a value became chosen, which no node in the run can observe. */
+/** The moment at which a value became chosen. No node can observe this moment; it is computed from the trace. */
 export interface Choice {
   readonly value: string;
   readonly ballot: Ballot;

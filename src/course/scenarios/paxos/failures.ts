@@ -77,7 +77,7 @@ export function powerCut({ strikes = "after the promise", disk = "kept", accepto
       strikes === "as it writes" ? [{ node: kurla, effect: ({ kind }) => kind === "persist", nth: 2 }] : [],
     messageFaults: [
       { from: bandra, to: kurla, message: { kind: "accept", ...vote }, delay: milliseconds(6) },
-      // Otherwise Andheri would learn of Bandra's vote and adopt "drains".
+      // Drop Bandra's promise, or Andheri would learn of Bandra's vote and adopt "drains".
       {
         from: bandra,
         to: andheri,
@@ -116,7 +116,7 @@ export function restartedProposer(): Run<V> {
       restart(bandra, milliseconds(22)),
       propose(bandra, "pumps", milliseconds(24)),
     ],
-    // Its first two writes are its ballot and its promise.
+    // Bandra's first two writes are its ballot and its promise, so the third is its vote.
     crashBefore: [{ node: bandra, effect: ({ kind }) => kind === "persist", nth: 3 }],
     messageFaults: [kurla, andheri].map((to) => ({ from: bandra, to, message, delay: milliseconds(10) })),
   });

@@ -62,7 +62,7 @@ export function proposerWith({ valueToPropose }: ProposerRules): ProposerRole<st
     ...proposer,
     onPromise(state: StateWithReports, from, message, context) {
       const step = proposer.onPromise(state, from, message, context);
-      if (step.state === state) return step; // For another ballot, or the same promise again.
+      if (step.state === state) return step; // The promise is a duplicate, or is for another ballot.
       const reports = [...(state.reports ?? []), message.accepted];
       const { phase } = step.state;
       if (phase.kind !== "accepting")
@@ -124,8 +124,8 @@ export function acceptorThatWrites(mustWrite: WriteRule): AcceptorRole<string> {
 }
 
 /**
- * A planted bug, as some texts describe Multi-Paxos: the proposer runs phase 1 once and then sends its i-th
- * value at ballot n + i, without slots.
+ * A planted bug, modelled on how some texts describe Multi-Paxos. The proposer runs phase 1 once and then, instead of using
+ * slots, increments its ballot for each further value.
  */
 export const countsBallotsUp: ProposerRole<string> = {
   ...proposer,

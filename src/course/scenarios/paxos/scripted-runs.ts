@@ -30,7 +30,7 @@ export interface EveningCast {
 
 const defaultCast: EveningCast = { wards: ["Bandra", "Kurla", "Andheri"], plans: ["drains", "pumps"] };
 
-/** A scripted three-node run whose outcome hinges on a single reply. */
+/** A scripted three-node run (an "evening") whose outcome hinges on a single reply. */
 export type Evening = (roles?: Partial<Roles<string>>, cast?: EveningCast) => Run<V>;
 
 interface RunScript {
@@ -179,9 +179,8 @@ export interface UnnamedEvening {
 }
 
 /**
- * A run for the learner to diagnose, in which a broken rule lets two values be chosen. The number does not
- * reveal which rule.
- *
+ * A run for the learner to diagnose, in which a broken rule lets two values be chosen. Runs are selected by number, so that the
+ * call does not reveal which rule is broken.
  * @param number - From 1 to 4.
  * @throws RangeError if the number is out of range.
  */

@@ -24,7 +24,7 @@ const refuse = ({ state, input }: Moment): Transition => {
 
 const wait = ({ state }: Moment): Transition => unchanged(state);
 
-/** The step that the node would take if its acceptor state had these fields instead. */
+/** Builds the step that the node would take if `overrides` replaced those fields of its acceptor state. */
 const asIf =
   (overrides: Partial<AcceptorState>) =>
   ({ state, step }: Moment): Transition =>

@@ -23,9 +23,9 @@ import { propose, successionIn, summariseMeeting, type MeetingSummary } from "./
 
 export interface TakeoverOptions extends SeededOptions {
   /**
-   * How many of the other four get Bandra's accept request before it crashes, in the order Kurla, Andheri,
-   * Dadar, Colaba. 0 is a crash right after phase 1. With 3, a majority accepts, and the value is chosen
-   * although its proposer never learns it.
+   * How many of the other four nodes get Bandra's accept request before it crashes, in the order Kurla, Andheri, Dadar, Colaba.
+   * With 0, Bandra crashes right after phase 1. With 3, a majority accepts, so the value is chosen although Bandra never learns
+   * that.
    */
   readonly acceptsSent: number;
   /** The node that proposes next: 1 (Kurla) to 4 (Colaba). */
@@ -63,7 +63,7 @@ export const bmcTakeover: Scenario<TakeoverOptions, SingleDecree<string>, Meetin
       crashBefore: [
         {
           node: bandra,
-          // A message to itself is lost in the crash, so it does not count.
+          // Bandra's accept request to itself is lost in the crash, so it is not counted.
           effect: (effect) =>
             effect.kind === "send" && effect.message.kind === "accept" && effect.to !== bandra,
           nth: acceptsSent + 1,

@@ -72,7 +72,7 @@ export const raftFigure7: Scenario<Figure7Options, Journal, Figure7Summary> = sc
       ),
       nodes: sevenServers,
       network: constantNetwork(milliseconds(5), "fifo"),
-      // Slower clocks, so that no other election timer fires first.
+      // The followers' clocks run slow, so that the election timer of node 0 fires first.
       clockRates: sevenServers.map((_, node) => (node === 0 ? 1 : 0.2)),
       properties: journalSafety(),
       untilTime: seconds(1),
@@ -161,7 +161,7 @@ export function raftFigure8(changes: Partial<Figure8Options> = {}): Figure8Story
       members: nodes(fiveServers.length),
       service: journal,
       batchSize: 1,
-      // As in figure 2 of the paper, so that the logs hold only what the figure shows.
+      // Plain Raft as in figure 2 of the paper, without extensions, so that the logs hold only what figure 8 shows.
       hasNoOp: false,
       tellsCommit: false,
       isSticky: false,
@@ -189,7 +189,7 @@ function figure8Script(protocol: Protocol<Journal>, ending: "d" | "e") {
     moments.push({ at: writer.now, words: caption });
     logs.push(fiveServers.map((_, node) => termsOf(writer.state(node))));
   }
-  /** Sends vote requests to these voters, whether they grant them or not. */
+  /** Starts an election and delivers the vote requests to `voters`, who may or may not grant their votes. */
   function elect(candidate: NodeId, voters: readonly NodeId[]): void {
     writer.fireTimer(candidate, "election");
     writer.exchange(candidate, voters);

@@ -119,14 +119,16 @@ export interface LostMajorityOptions extends SeededOptions {
    * reply.
    */
   readonly others: "dead for good" | "without a connection";
-  /** How long before that Andheri was partitioned, in milliseconds. */
+  /** How long before the failure of Bandra and Kurla the partition cut Andheri off, in milliseconds. */
   readonly behind: number;
   /** Whether Andheri's disk is rewritten to make it the only member. Dadar and Colaba are added later. */
   readonly isForced: boolean;
 }
 
 export interface LostMajoritySummary {
-  /** The payments acknowledged before the failure. The next two fields count those acknowledged after it. */
+  /**
+   * The number of payments acknowledged before the failure. `paidInAndheri` and `paidInBandra` count those acknowledged later.
+   */
   readonly paidBefore: number;
   readonly paidInAndheri: number;
   readonly paidInBandra: number;
@@ -146,7 +148,7 @@ export const lostMajorityMoments = {
 } as const;
 
 /**
- * Only Andheri, one of three members, still responds. A payment is requested every 20 ms at Bandra, and later
+ * A three-member cluster loses its majority: only Andheri still responds. A payment is requested every 20 ms at Bandra, and later
  * at Andheri too.
  */
 export const bmcLostMajority: Scenario<LostMajorityOptions, WardRaft, LostMajoritySummary> = scenario({

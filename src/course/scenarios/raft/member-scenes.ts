@@ -53,7 +53,7 @@ export function firstChangeScene(): Scene<RaftWithRepair> {
     protocol,
     electLeader(protocol, bandra, [kurla, andheri, dadar, colaba], 6).snapshot,
   );
-  /** The protocol in which the administrator's "repair" request stands for the given membership change. */
+  /** Wraps the protocol so that the administrator's "repair" request performs the given membership change. */
   const withRepair = (change: "add" | "remove", server: NodeId): Protocol<RaftWithRepair> => ({
     ...cluster,
     step(state, input, context) {
@@ -158,8 +158,8 @@ export function strangerScene(): Scene<RaftWithIgnoreFlag> {
 }
 
 /**
- * The single-server membership bug that Ongaro reported in 2015. Bandra has added Colaba, only those two know
- * it, and Kurla is the next leader.
+ * The single-server membership bug that Ongaro reported in 2015. Bandra has added Colaba, but only Bandra and Colaba have that
+ * entry, and Kurla is the next leader.
  */
 export function twoChangesScene(): Scene<TillRaft> {
   const settings = { members: nodes(4), tellsCommit: false };

@@ -25,10 +25,7 @@ export interface ReadIndexSummary {
   readonly answered: number;
   /** The number of reads that Bandra answered while it was partitioned. */
   readonly answeredInFlood: number;
-  /**
-   * The extra messages per answered read while there are no payments; `writesPerRead` counts disk writes
-   * likewise.
-   */
+  /** The extra messages per answered read, measured while there are no payments. `writesPerRead` is the same for disk writes. */
   readonly messagesPerRead: number;
   readonly writesPerRead: number;
 }
@@ -44,11 +41,9 @@ export const readIndexMoments = {
 } as const;
 
 /**
- * Raft on three servers. Every 30 ms a client reads the fund's balance at Bandra, the leader, and another at
- * Kurla.
- *
- * Seeds are tried from `seed` upwards until the others commit a payment before Bandra notices that it is
- * partitioned, since only then can a read be stale.
+ * Raft on three servers. Every 30 ms one client reads the fund's balance at Bandra, the leader, and another reads it at Kurla. A
+ * read can be stale only if the others commit a payment before Bandra notices that it is partitioned, so seeds are tried from
+ * `seed` upwards until that happens.
  */
 export const bmcReadIndex: Scenario<ReadIndexOptions, WardRaft, ReadIndexSummary> = scenario({
   name: "bmc-read-index",

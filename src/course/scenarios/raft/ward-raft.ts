@@ -40,8 +40,8 @@ export const letLead = (time: Time, to: NodeId, recipient: NodeId): Scheduled<Wa
   submit(recipient, { kind: "transfer", to }, time);
 
 /**
- * Opens the fund, and then has a new client pay 1 from it at regular intervals, at each of the given nodes in
- * turn.
+ * Schedules payments at regular intervals, each from a new client and sent to the nodes in `wards` in turn. Client 0 opens the
+ * fund, and every other client pays 1 from it.
  */
 export function payments(
   wards: readonly NodeId[],
@@ -107,8 +107,8 @@ const incidents: Readonly<Record<string, readonly [what: string, faults: readonl
 };
 
 /**
- * Four incidents to diagnose, each with the metrics of ten seconds on five Raft servers. Bandra leads at
- * first.
+ * Four incidents for the learner to diagnose. Each comes with the metrics of ten seconds of load on five Raft servers, of which
+ * Bandra is the first leader.
  */
 export function nightsOnCall({ preVote = false } = {}) {
   return Object.entries(incidents).map(([night, [what, faults]]) => {

@@ -25,7 +25,7 @@ import { cutLinks, outage, pause, reconnect, resume, separate, submit } from "..
 import { bandra, committee } from "../wards.ts";
 
 export interface ReadStormOptions extends SeededOptions {
-  /** The maximum relative clock error, both real and assumed by the protocol. */
+  /** The maximum relative clock error. The simulated clocks stay within it, and the protocol is configured for it. */
   readonly clockDrift: number;
   /** Replaces some rules of the protocol. */
   readonly rules: WardRules;
@@ -124,8 +124,9 @@ function balanceReads(node: NodeId, faultsEndAt: Time, random: Random): readonly
 }
 
 /**
- * Sends each payment to every node, because an unanswered payment tells the linearizability checker little.
- * All payments are equal, so unanswered ones are interchangeable, which greatly reduces the orders to check.
+ * Schedules one client's payments. Each is sent to every node, because an unanswered payment tells the linearizability checker
+ * little. All payments are for the same amount, so unanswered ones are interchangeable, which leaves the checker far fewer orders
+ * to try.
  */
 function payments(client: number, everybody: readonly NodeId[], faultsEndAt: Time, random: Random) {
   return requestTimes(faultsEndAt, milliseconds(70), random).flatMap((at, sequence) => {
@@ -156,7 +157,7 @@ export function readNights(
 }
 
 export interface LeaseFaultPeriod {
-  /** The leader must have been elected by then. */
+  /** The earliest time of a fault. The leader must have been elected by then. */
   readonly from: Time;
   readonly until: Time;
 }
@@ -197,7 +198,7 @@ export function leaseFaults<V extends ProtocolTypes>(
     ...electionTrigger(random.integer(from, until - milliseconds(250))),
     ...numbersBelow(random.integer(0, 3)).flatMap(() => {
       const [node, at] = [random.pick(everybody), random.integer(from, until)];
-      // It restarts before any timeout.
+      // The outage is so short that the node restarts before any timeout expires.
       return outage(node, at, at + milliseconds(2));
     }),
   ];

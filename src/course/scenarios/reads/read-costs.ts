@@ -24,7 +24,7 @@ export interface ReadingSummary {
   readonly asked: number;
   readonly answered: number;
   readonly latency: Distribution;
-  /** Without heartbeats and their replies; null if no read was answered. */
+  /** The messages per answered read, excluding heartbeats and their replies. Null if no read was answered. */
   readonly messagesPerRead: number | null;
   readonly problem: string | null;
 }
@@ -72,7 +72,7 @@ export const reading: Scenario<ReadingOptions, CounterPaxos, ReadingSummary> = s
 
 const startsAt: Time = seconds(1);
 
-/** Early enough to reach all nodes before the first read. */
+/** The initial write, sent early enough to reach all nodes before the first read. */
 const firstWrite: Moment<CounterPaxos> = {
   at: milliseconds(800),
   actions: () => [
@@ -82,7 +82,7 @@ const firstWrite: Moment<CounterPaxos> = {
 
 const isHeartbeat = ({ kind }: CounterPaxos["message"]): boolean => kind === "heartbeat" || kind === "alive";
 
-/** Each client reads once; the last ones a second before the end. */
+/** Schedules one read per client. The last is sent about a second before the run ends. */
 function scheduleReads(
   { rate, by, endsAt }: ReadingOptions,
   currentReader: () => NodeId | null,

@@ -96,7 +96,9 @@ function paymentsIn(calls: readonly Call[]): readonly Payment[] {
   });
 }
 
-/** A node cancels its election timer when it is elected, and sets it again when it steps down. */
+/**
+ * Infers the periods of leadership from the election timer, which a node cancels when elected and sets again on stepping down.
+ */
 function leaderPeriodsIn({ trace, endedAt }: Run<WardLog>): readonly LeaderPeriod[] {
   const periods: LeaderPeriod[] = [];
   const electedAt = new Map<NodeId, Time>();
@@ -174,9 +176,7 @@ export function leaseSpansIn({ trace }: Run<WardLog>, terms: LeaseTerms): LeaseS
   return { promises, leases };
 }
 
-/**
- * The latest time, by the leader's clock, that a whole quorum has acknowledged. The lease is counted from it.
- */
+/** The latest time, by the leader's clock, up to which a whole quorum has acknowledged its heartbeats. The lease starts then. */
 function quorumAcknowledgedAt(acknowledgedAt: ReadonlyMap<NodeId, Time>, quorums: QuorumSystem): Time | null {
   const latestFirst = [...acknowledgedAt].toSorted(([, a], [, b]) => b - a);
   for (const [index, [, since]] of latestFirst.entries()) {
@@ -186,7 +186,7 @@ function quorumAcknowledgedAt(acknowledgedAt: ReadonlyMap<NodeId, Time>, quorums
   return null;
 }
 
-/** Merges a span with the last one of its node if they overlap or touch. */
+/** Adds a span to `spans`, merging it with the last span of the same node and leader if the two overlap or touch. */
 function extend(spans: LeaseSpan[], span: LeaseSpan): void {
   const last = spans.findLastIndex(({ node, leader }) => node === span.node && leader === span.leader);
   const previous = spans[last];

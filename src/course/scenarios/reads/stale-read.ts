@@ -114,7 +114,7 @@ function play({ seed, bandraClock, clockDrift, by, rules }: StaleReadOptions): R
   });
 }
 
-/** A paused node receives its messages when it resumes. */
+/** The other nodes start out paused. They receive any queued messages when they resume. */
 const lateStarts: readonly Scheduled<WardLog>[] = others.flatMap((node) => [
   pause(node),
   resume(node, staleReadMoments.opening),
@@ -122,10 +122,7 @@ const lateStarts: readonly Scheduled<WardLog>[] = others.flatMap((node) => [
 
 const payingClient = 1;
 
-/**
- * Opens a fund of 50 and then pays out 5 at a time, all at Kurla. The times avoid the period without a
- * leader.
- */
+/** Opens a fund of 50 and then pays out 5 at a time, all at Kurla. No request falls in the period without a leader. */
 const payments: readonly Scheduled<WardLog>[] = [1_400, 1_500, 1_600, 1_920, 1_970, 2_020, 2_300].map(
   (at, sequence) => {
     const command = sequence === 0 ? openFund(50) : pay(5);

@@ -40,7 +40,7 @@ export interface DeskOptions extends SeededOptions {
   readonly size: number;
   readonly delay: Duration;
   readonly window: number;
-  /** When desk 0 is partitioned from all others while it still accepts commands; null for never. */
+  /** The period in which desk 0 is partitioned from all other nodes but still accepts commands. Null for no partition. */
   readonly cutOff: { readonly from: Time; readonly to: Time } | null;
   readonly latency: Network["latency"];
   /** The CPU and disk time of a step; null for none. */
@@ -216,8 +216,8 @@ function summarise(events: readonly TraceEvent<LeaderlessLog>[]): DeskSummary {
 const commandKey = ({ client, number }: Pick<Command, "client" | "number">): string => `${client}.${number}`;
 
 /**
- * Batching as some articles describe it, with two errors: a batch is closed only when it is full, and it is
- * dropped after *any* decision, even one for another batch. One batch is in flight at a time.
+ * Batching as some articles describe it, with two bugs. First, a batch is proposed only once it is full. Second, the batch is
+ * discarded as soon as its slot is decided, even if another node's batch won that slot. One batch is in flight at a time.
  */
 export const naiveBatching: Batching = {
   nextBatch: ({ queue, underWay: inFlight, size }) =>

@@ -54,8 +54,8 @@ export interface ThroughputOptions extends SeededOptions {
   /** The maximum latency added at random. */
   readonly jitter: Duration;
   /**
-   * How long the cluster runs before measurement starts. If this is too short, more seeds will not help,
-   * because all runs start the same way. To check it, double it and see whether the result changes.
+   * How long the cluster runs before measurement starts. Averaging over more seeds cannot make up for too short a warm-up,
+   * because all runs start the same way. To check the value, double it and see whether the result changes.
    */
   readonly warmUp: Duration;
   /** The length of the measurement. */
@@ -110,21 +110,18 @@ export function storePaxos(
     batch: { size: batch, delay },
     window,
     snapshotEvery,
-    // The others start late and vote at once, so node 0 becomes leader.
+    // The other nodes start late and, without stickiness, vote at once, so node 0 becomes leader.
     isSticky: false,
     timing: { heartbeat: milliseconds(50), patience: electionTimeout, spread: 0, retry: electionTimeout },
   });
 }
 
 /**
- * Multi-Paxos with `maySend` as its batching rule.
- *
- * The rule needs to know whether the leader is busy, but a step cannot see the queue of pending inputs. A 1
- * µs batch timer queues up behind them, however, so the leader counts as busy until that timer fires.
- *
- * Each step first runs with an unlimited batch size, which only queues the commands. If `maySend` then
- * releases n batches, the step is redone from the same state with a window that is exactly n slots wider than
- * what is in flight.
+ * Multi-Paxos with `maySend` as its batching rule. The rule needs to know whether the leader is busy, but a step cannot see the
+ * queue of pending inputs. The leader therefore sets a 1 µs batch timer, which queues up behind those inputs, and counts as busy
+ * until that timer fires.
+ * Each step first runs with an unlimited batch size, which only queues the commands. If `maySend` then releases n batches, the
+ * step is redone from the same state with a window that has room for exactly n more slots.
  */
 function withBatchRule(options: ThroughputOptions): Protocol<StorePaxos> {
   const { maySend, batch: size, window } = options;
@@ -162,7 +159,7 @@ export function cluster<V extends Store>(protocol: Protocol<V>, options: Through
     schedule: [
       ...others.map((node) => crash(node)),
       ...others.map((node) => restart(node, electionTimeout / 2)),
-      // Spread over a round trip, so that they do not all arrive at once.
+      // Spread the first requests over a round trip, so that they do not all arrive at once.
       ...Array.from({ length: clients }, (_, client) =>
         ask(opening + Math.floor((2 * latency * client) / clients), client, 0),
       ),
@@ -199,7 +196,7 @@ export interface Throughput {
   /** With all headers; null unless bytes were counted. */
   readonly bytesPerCommand: number | null;
   readonly wire: WireReading | null;
-  /** How many elections were started; should be 0. */
+  /** The number of prepare messages sent during the measurement. It should be 0, meaning that no election was started. */
   readonly campaigns: number;
 }
 

@@ -40,8 +40,8 @@ export interface StorageSample {
   /** The size of its disk: one promise for all slots, a snapshot, and the log after it. */
   readonly compact: number;
   /**
-   * The size if each slot were a separate single-decree Paxos instance that kept its promise and proposal
-   * forever. Null if the log has been truncated.
+   * The size that the disk would have if each slot were a separate single-decree Paxos instance that kept its promise and
+   * proposal forever. Null if the log has been truncated.
    */
   readonly slotBySlot: number | null;
 }

@@ -95,9 +95,9 @@ export interface PlainMajorityScenarioOptions extends SeededOptions {
 }
 
 /**
- * A plain majority vote. If votes are final, Bandra's ten partitioned voters and a split vote leave both
- * values short of 114. With `askAgain`, Bandra's representative wins but crashes before announcing the
- * result, and the others go on to decide a different value.
+ * A plain majority vote, which fails in one of two ways. If votes are final, Bandra's ten voters are partitioned and the rest
+ * split their votes, so neither value gets the 114 votes that it needs. With `askAgain`, Bandra's representative wins but crashes
+ * before announcing the result, and the others go on to decide a different value.
  */
 export const naiveMajority: Scenario<PlainMajorityScenarioOptions, NaiveVote<string>, VoteSummary> = scenario(
   {
@@ -127,7 +127,7 @@ export const naiveMajority: Scenario<PlainMajorityScenarioOptions, NaiveVote<str
         ...assembly,
         title: "Plain majority with a second vote: two results",
         protocol,
-        // Dadar proposes a little later, so most vote for Bandra first; no node then receives Bandra's result.
+        // Dadar proposes a little later, so most nodes vote for Bandra first. Bandra crashes before it can announce its result.
         schedule: [wardProposes("Bandra", 0, drains), wardProposes("Dadar", milliseconds(40), pumps)],
         crashBefore: [crashBeforeSending(representativeOf("Bandra"), "result")],
       };

@@ -23,7 +23,7 @@ import { crashBeforeSending, steadyNetwork, submit } from "../schedule.ts";
 import { committee, corporators, drains, pumps, representativeOf } from "../wards.ts";
 import { assembly, type VoteSummary } from "./naive.ts";
 
-/** A vote as passed to the learner's rule 2. `attempt` is an older name for `ballot`. */
+/** A vote as it is passed to `counts`, the learner's second rule. Its `attempt` field is an older name for `ballot`. */
 export type ReportedVote = Vote & { readonly ballot: Ballot };
 
 export type Rules = Partial<
@@ -37,8 +37,8 @@ function vote(rules: Rules, everyone = nodes(3), askAgainAfter = milliseconds(30
   const { planToPropose, counts, mayAnswer } = { ...noRules, ...rules };
   const own: VotingRules = {
     planToPropose(...args) {
-      // A learner's function may return nothing. Voters would take a null result for no result and never
-      // finish.
+      // A learner's function may return nothing. Substitute a placeholder, because voters would mistake a null result for "not
+      // decided yet" and the run would never finish.
       const plan = planToPropose(...args);
       return typeof plan === "string" && plan !== "" ? plan : noPlan;
     },
@@ -207,7 +207,7 @@ export function tryRules(
   });
 }
 
-/** One line per rule, which either confirms it or shows a test case that it fails. */
+/** Tests the learner's rules. Returns one line per rule, which either confirms the rule or shows a test case that it fails. */
 export const checkRules = (rules: Rules): string =>
   Object.entries(rules)
     .map(([name, own]) => {

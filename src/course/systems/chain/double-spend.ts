@@ -80,8 +80,8 @@ export function doubleSpend({ rule = 7, isKurlaLying = false }: DoubleSpendOptio
       observations.push({ node, at, owner: decision.owner });
   } else {
     const group = { ...byzantineGroup(seats.length), quorum: rule };
-    // A commit needs three consecutive successful views, and a leader across the partition is silent, so each
-    // leader keeps its role for several views.
+    // A commit needs three consecutive successful views, but a view fails if its leader is on the other side of the partition.
+    // Each leader therefore keeps its role for several views (`tenure`).
     const protocol = hotStuff({ group, service: coinService, tenure: 4, timing: { doublings: 1 } });
     const payments = shops.map(({ shop, client, node }) =>
       submit(node, { kind: "execute", client, sequence: 1, command: payment(shop) }, paymentAt),

@@ -179,7 +179,7 @@ export interface FencedLock {
   readonly serve: (page: Page, request: PageRequest) => { readonly page: Page; readonly isAccepted: boolean };
 }
 
-/** Adapts an implementation to the options of a Chubby cell: `sleepingHolder.run(cellRules(yours))`. */
+/** Adapts a learner's {@link FencedLock} to the options of a Chubby cell, as in `sleepingHolder.run(cellRules(yours))`. */
 export function cellRules({ acquire, release, expire, serve }: FencedLock) {
   const locks: NonNullable<CellOptions["locks"]> = {
     ...lockService,

@@ -55,7 +55,7 @@ const callTimeout: Duration = 400_000;
 
 /** Sends a command, abandoning any call that is still outstanding. */
 export function call<C>(caller: Caller<C>, command: C, now: Time): CallResult<C> {
-  // Derived from the clock, so that a restarted client never reuses a sequence number.
+  // The sequence number is derived from the clock, so that a restarted client never reuses one.
   const sequence = Math.max(now, caller.sequence + 1);
   const next = { ...caller, sequence, waiting: command };
   return { caller: next, effects: sendCall(next, command) };
@@ -171,7 +171,7 @@ class ServerStep<S, C, F, P extends ProtocolTypes> {
     }
   }
 
-  /** A client's ID is its node ID. Commands that a server submitted itself get no reply. */
+  /** Sends a command's result to its client, whose ID is its node ID. Commands that a server submitted itself get no reply. */
   #reply({ kind, client, sequence, result }: Answered): void {
     if (kind !== "answered" || client < this.#options.servers) return;
     const message: Reply<unknown> = { kind: "reply", sequence, result };
@@ -182,7 +182,7 @@ class ServerStep<S, C, F, P extends ProtocolTypes> {
     if (front !== this.#state.front) this.#state = { ...this.#state, front };
     for (const { to, message } of send) this.#effects.push({ kind: "send", to, message });
     if (announce !== undefined) this.#effects.push(decide(announce));
-    // The clock serves as the sequence number, because it keeps increasing across crashes.
+    // A server's own command uses the clock as its sequence number, because the clock keeps increasing across crashes.
     if (command === null) return;
     const { self, now } = this.#context;
     this.#execute(self, { sequence: now, command });
@@ -203,8 +203,8 @@ class ServerStep<S, C, F, P extends ProtocolTypes> {
 }
 
 /**
- * When each client's lease expires, by the leader's clock. Only the leader tracks this, in memory, and only
- * the expiry goes through the log. Null at all other servers.
+ * When each client's lease expires, by the leader's clock. Only the leader tracks leases, and only in memory; at all other
+ * servers the value is null. Renewals bypass the log, but an expiry is committed through it.
  */
 export type Leases = Readonly<Record<NodeId, Time>> | null;
 

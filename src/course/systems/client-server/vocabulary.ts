@@ -61,12 +61,13 @@ export interface ServerView<S> {
   readonly now: Time;
 }
 
+/** The result of one step of a {@link Front}: its new state, and what the server should do. */
 export interface FrontTurn<F, C, M, D> {
   readonly front: F;
   readonly send?: readonly { readonly to: NodeId; readonly message: M }[];
   /**
-   * A command from the server itself, such as expiring a session. It is submitted once and never retried, so
-   * that a deposed leader's outdated view is discarded along with it.
+   * A command from the server itself, such as expiring a session. It is submitted once and never retried, because a leader that
+   * has since been deposed may have based it on outdated information.
    */
   readonly command?: C | null;
   readonly announce?: D;

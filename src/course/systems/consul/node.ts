@@ -142,8 +142,7 @@ function agentStep(agent: Agent, input: Input<Programs>, { self, now }: Context)
 }
 
 /**
- * Suspects the member that did not answer the last ping, and pings the next. Unlike SWIM, it tries no
- * indirect pings.
+ * Marks the member that did not answer the previous ping as suspect, and pings the next. Unlike SWIM, it tries no indirect pings.
  */
 function ping(agent: Agent, self: NodeId): Result {
   const { pinged, beliefs } = agent;

@@ -47,7 +47,7 @@ export interface Running {
 export const controller = members;
 
 /**
- * These programs never talk to each other. Each watches the store and acts until the actual state matches the
+ * The controller and the kubelets never talk to each other. Each watches the store and acts until the actual state matches the
  * desired state (Kubernetes documentation, *Controllers*).
  */
 export const kubernetes: Protocol<Kubernetes> = {

@@ -133,8 +133,7 @@ export interface Clients {
 }
 
 /**
- * The protocol types of etcd's clients. In real Kubernetes the only client is the API server, which relays
- * for the rest.
+ * The protocol types of etcd's clients. In real Kubernetes only the API server talks to etcd, on behalf of all other programs.
  */
 export interface Programs extends ProtocolTypes {
   readonly message: Message;

@@ -10,7 +10,7 @@ export type Step =
   | {
       readonly kind: "deliver";
       readonly message: string;
-      /** May be null if only one such message is in flight. */
+      /** The message's ballot. It may be null if only one message of this kind is in flight between the two nodes. */
       readonly ballot: string | null;
       readonly from: NodeId;
       readonly to: NodeId;
@@ -87,7 +87,8 @@ function nodeNamed(text: string, names: readonly string[]): NodeId {
 }
 
 /**
- * Formats an action as a schedule line. The ballot is omitted if it is the only such message among `others`.
+ * Formats an action as a schedule line. A message's ballot is omitted if `others` holds exactly one delivery with the same kind,
+ * sender and recipient.
  */
 export function formatStep(
   action: ScriptAction<V>,

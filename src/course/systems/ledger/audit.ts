@@ -100,7 +100,7 @@ export function entriesIn(
 interface TimestampMonitor {
   /** The highest timestamp returned to any client so far, and its transfer. */
   readonly highest: { readonly transfer: number; readonly timestamp: Time } | null;
-  /** For each transfer, the value of `highest` when it was first requested. */
+  /** For each transfer, the value that `highest` had when the transfer was first requested. */
   readonly before: Readonly<Record<number, TimestampMonitor["highest"]>>;
   readonly problem: string | null;
 }

@@ -12,7 +12,7 @@ export interface Change {
 export type Vote = "yes" | "no";
 export type Outcome = "commit" | "abort";
 
-/** One branch's accounts. The value is opaque to everything but its rules, and must be plain data. */
+/** The state of one branch's accounts. Only {@link BookRules} looks inside it, and it must be plain data. */
 export type Book = unknown;
 
 /** What the coordinator of a transfer knows when it must decide. */

@@ -17,7 +17,7 @@ export interface Place {
 
 /** The commands in a branch's replicated log. */
 export type BranchCommand =
-  /** A client has requested the transfer `request` from this branch, which becomes its coordinator. */
+  /** A client has requested the transfer `wish` from this branch, which becomes its coordinator. */
   | { readonly kind: "begin"; readonly wish: Transfer; readonly latest: Time }
   | { readonly kind: "prepare"; readonly order: Order; readonly latest: Time }
   | ({ readonly kind: "vote"; readonly transfer: number; readonly branch: number } & Prepared)
@@ -49,6 +49,7 @@ export interface BranchState {
 }
 
 export interface Coordinated {
+  /** The client's request. */
   readonly wish: Transfer;
   /** An upper bound on the true time at which the branch received the request. */
   readonly asked: Time;
@@ -149,8 +150,8 @@ function withVote(
 }
 
 /**
- * Decides the transfer if the rules allow. The commit timestamp is at least every prepare timestamp and the
- * time of the request, and higher than any earlier timestamp in this branch (section 4.2.1).
+ * Decides the transfer if the rules allow it. The commit timestamp is no lower than any prepare timestamp or the time of the
+ * request, and is higher than any earlier timestamp in this branch (section 4.2.1).
  */
 function tryToDecide(state: BranchState, transfer: number, isLate: boolean, rules: BookRules): BranchState {
   const known = state.coordinated[transfer];

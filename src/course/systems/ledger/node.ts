@@ -165,8 +165,8 @@ function submit(
   // Derived from the clock, so that sequence numbers keep increasing after a crash.
   const sequence = Math.max(state.sequence + 1, context.now);
   const members = context.settings.branches[context.branch]!.members;
-  // A client may have only one command outstanding, so each transfer and member gets two client IDs: one for
-  // commands whose result is needed for a reply, and one for the rest.
+  // A client may have only one command outstanding, so each pair of transfer and member gets two client IDs. One is for commands
+  // whose result is needed for a reply, and the other is for all remaining commands.
   const client = 2 * (transferOf(command) * members.length + members.indexOf(context.self)) + (asked ? 1 : 0);
   const pendingReplies = asked === undefined ? state.asked : [...state.asked, asked(sequence)];
   const request = { kind: "execute", client, sequence, command } as const;
@@ -207,7 +207,7 @@ function sendOrHandle(
     : { state, effects: [send(to, message)] };
 }
 
-/** The branch's leader sends out the unfinished tasks in its log, and times out transfers that lack votes. */
+/** At the branch's leader, sends out the unfinished tasks in the log and aborts transfers whose votes are overdue. */
 function sendOpenTasks(before: MemberState, context: StepContext): Result {
   const { branches, patience: voteTimeout } = context.settings;
   if (before.group.role.kind !== "leading") {

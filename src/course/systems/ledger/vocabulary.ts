@@ -13,6 +13,7 @@ export interface Ledger {
   /** May be submitted to any member of the paying branch, which coordinates the transfer. */
   readonly request: Transfer;
   readonly persisted: PersistentState<BranchState, BranchCommand, BranchResult>;
+  /** "errands" is the retry timer for unfinished tasks. */
   readonly timer: Group["timer"] | "errands" | "commit wait";
   readonly decision: Settled | Refused;
 }
@@ -44,9 +45,7 @@ export interface Refused {
 
 export interface MemberState {
   readonly group: NodeState<BranchState, BranchCommand, BranchResult>;
-  /**
-   * The transfers whose clients are waiting at this node. Like their connections, this is lost in a crash.
-   */
+  /** The transfers whose clients are waiting at this node. The list is lost in a crash, as the clients' connections are. */
   readonly clients: readonly number[];
   /** The commit timestamp that the commit-wait timer is waiting for, or null if the timer is not running. */
   readonly alarm: number | null;

@@ -234,14 +234,11 @@ export interface PaxosRules {
   /** Proposer: adds the sender of a promise to the set of acceptors that have promised. */
   readonly withVoter: (voters: NodeSet, from: NodeId) => NodeSet;
   /**
-   * Proposer: which of two reported proposals it keeps. It proposes the value that it ends up with, or else
-   * its own.
+   * Proposer: which of two reported proposals it keeps. In phase 2 it proposes the value of the one that it has kept, or its own
+   * value if there is none.
    */
   readonly keep: (known: Vote, reported: Vote) => Vote;
-  /**
-   * Proposer: the value for a repeated accept request when a promise arrives during phase 2, or null to send
-   * none.
-   */
+  /** Proposer: when a late promise arrives during phase 2, the value to send in a new accept request, or null to send none. */
   readonly askAgain: (asked: string, reported: Vote) => string | null;
 }
 

@@ -179,8 +179,7 @@ export function powerFailureScene(): Scene<V> {
 }
 
 /**
- * Bandra gets one command chosen using both phases. `delays` is the number of message delays until it learns
- * that.
+ * Bandra gets one command chosen using both phases. `delays` is the number of message delays until Bandra learns the decision.
  */
 export function bothPhases(): { readonly run: Run<SingleDecree<string>>; readonly delays: number } {
   const run = committeeRun([propose(bandra, "drains")], { wards: 3, network });
@@ -188,7 +187,7 @@ export function bothPhases(): { readonly run: Run<SingleDecree<string>>; readonl
   return { run, delays: (learned?.at ?? Infinity) / milliseconds(10) };
 }
 
-/** A leader proposes a write after the last `down` of its followers have crashed. */
+/** Simulates a leader that proposes a write while `down` of its followers are down. `servers` includes the leader. */
 export function writeWithout(down: number, servers: number, mayCommit: MayCommit): Run<Broadcast> {
   return simulate<Broadcast>({
     protocol: broadcasting(servers, mayCommit),

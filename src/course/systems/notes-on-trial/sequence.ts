@@ -46,8 +46,8 @@ export function broadcasting(servers: number, mayCommit: MayCommit): Protocol<Br
 }
 
 /**
- * The ballot and slot that a leader uses for its value number `index`. Without a slot, learners append the
- * value.
+ * Gives the ballot and slot in which a leader proposes its value number `index`. If there is no slot, learners append the value
+ * to their logs in the order in which they learn it.
  */
 export type Numbering = (ballot: number, index: number) => Numbered;
 

@@ -37,8 +37,8 @@ import {
  * in turn. The first report in the arbitrators' log wins. The loser leaves when it hears the verdict, or when
  * it times out waiting for one.
  *
- * Invariant: with arbitration, the winner takes over only after both timeouts have passed, so the loser has
- * stopped by then.
+ * Invariant: with arbitration, the winner takes over only after the lease and the verdict timeout have both run out, so the
+ * loser has stopped by then.
  *
  * Sources: Kakivaya et al., *Service Fabric* (2018), and `Federation/ArbitrationOperation.cpp` in the public
  * code. There, arbitrators vote individually and replicas belong to a separate subsystem; here one
@@ -113,7 +113,10 @@ function onMessage(state: RingNode, from: NodeId, message: Ring["message"], cont
   }
 }
 
-/** Each reporter and suspect pair has its own client ID, so that a repeated report gets the same verdict. */
+/**
+ * Submits a command to the group's log. Each pair of reporter and suspect has its own client ID, so that a repeated report is
+ * treated as a duplicate and gets the same verdict.
+ */
 function submit(state: RingNode, command: RingCommand, context: StepContext): Result {
   const count = context.settings.nodes;
   const request =
@@ -133,8 +136,7 @@ function stepGroup(state: RingNode, input: Input<RingGroup>, context: StepContex
 }
 
 /**
- * The group's leader replaces any member that has been expelled, and a new member announces that it is a
- * replica.
+ * Repairs the replica group. Its leader replaces any expelled member, and a newly added member announces that it is a replica.
  */
 function repair(state: RingNode, context: StepContext): Result {
   const { role, replica } = state.group;
@@ -225,8 +227,8 @@ function onRenewed(state: RingNode, from: NodeId, sentAt: Time): Result {
 }
 
 /**
- * The loser leaves. The winner computes the time by which the loser must have left even if it never hears the
- * verdict.
+ * Handles a verdict. An expelled node leaves. Any other node works out, for each expelled neighbour, the time by which that
+ * neighbour must have stopped even if it never hears the verdict.
  */
 function onVerdict(state: RingNode, out: readonly NodeId[], context: StepContext): Result {
   const { now, self, settings } = context;

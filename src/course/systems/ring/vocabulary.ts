@@ -38,7 +38,7 @@ export type RingDecision =
   /** The node has become a replica, and holds this many strings. */
   | { readonly kind: "replica"; readonly texts: number };
 
-/** Why a node stops: it lost the verdict, got no verdict in time, or restarted after a crash. */
+/** Why a node stops: the arbitrators expelled it, no verdict arrived in time, or it restarted after a crash. */
 export type LeavingReason = "verdict" | "no verdict" | "restart";
 
 export interface RingNode {

@@ -33,8 +33,8 @@ export type Message =
   | { readonly kind: "up to date" };
 
 /**
- * A proxy subscribes, stating the version that it uses. The same message also answers a configuration: the
- * new version means ACK, and the old one together with `rejected` means NACK (Envoy documentation, *xDS
+ * A proxy's subscription, which states the version that the proxy uses. The proxy also sends it in reply to a configuration:
+ * stating the new version is an ACK, whereas stating the old version and setting `rejected` is a NACK (Envoy documentation, *xDS
  * protocol*).
  */
 export interface Discover {

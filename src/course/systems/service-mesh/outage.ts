@@ -23,7 +23,7 @@ import {
 } from "./node.ts";
 
 export interface ControlPlaneOutageOptions extends SeededOptions {
-  /** Whether the control plane crashes. If it does not, the third configuration is not published either. */
+  /** Whether the control plane crashes. The third configuration is published only if it does. */
   readonly crashes: boolean;
   readonly proxies: ProxyRules;
 }

@@ -74,7 +74,7 @@ function onMessage(state: ExtentNode, from: NodeId, message: Message, rules: Str
   }
 }
 
-/** The primary chooses the offset (section 4.3.1), and ignores a duplicate block. */
+/** At the primary, appends a block and replicates it. The primary chooses the offset (section 4.3.1) and ignores duplicates. */
 function onAppend(
   state: ExtentNode,
   writer: NodeId,

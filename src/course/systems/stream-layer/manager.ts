@@ -127,7 +127,7 @@ function onFailed(state: ManagerNode, writer: NodeId, extent: number): Result {
     return { state, effects: [send(writer, next)] };
   }
   const known = extents[extent];
-  // This manager has not heard of the extent yet. The writer will retry.
+  // If this manager has not heard of the extent yet, it does nothing, and the writer will retry.
   if (known === undefined) return { state, effects: [] };
   return {
     state: { ...state, sealing: { ...state.sealing, [extent]: { writer, lengths: {} } } },

@@ -57,7 +57,7 @@ export interface StreamDay {
   readonly run: Run<StreamLayer>;
   /** When blocks were acknowledged. */
   readonly acknowledged: readonly Time[];
-  /** The number of messages to or from managers, and of all others. */
+  /** `managers` counts the messages to or from managers, and `data` counts all others. */
   readonly messages: { readonly managers: number; readonly data: number };
   readonly hosted: readonly Hosted[];
 }

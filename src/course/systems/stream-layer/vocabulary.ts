@@ -160,7 +160,7 @@ export interface ManagerState {
   readonly extents: readonly Extent[];
   /** The length of each extent but the last. */
   readonly lengths: readonly number[];
-  /** For each node, the last extent during whose sealing it failed to reply. */
+  /** For each node that has failed to reply while an extent was being sealed, the latest such extent. */
   readonly silent: Readonly<Record<NodeId, number>>;
 }
 
@@ -190,7 +190,7 @@ export function managerService(
       silent: {},
     },
     apply(state, { extent, length, silent }) {
-      // Another manager sealed it first, and a sealed length never changes.
+      // If another manager has already sealed this extent, return that result, because a sealed length never changes.
       if (extent < state.lengths.length) return { state, result: resultOf(state, extent) };
       const lastSilent = { ...state.silent, ...Object.fromEntries(silent.map((node) => [node, extent])) };
       const next = { extent: extent + 1, replicas: chooseReplicas(extentNodes, lastSilent, extent + 1) };

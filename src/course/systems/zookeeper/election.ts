@@ -40,10 +40,7 @@ export interface ElectionSummary {
   readonly leaders: readonly { readonly name: string; readonly since: Time }[];
   /** The time from the first leader's crash until the next leader took over. */
   readonly leaderless: Duration | null;
-  /**
-   * The number of watch events sent after the crash; `questions` counts the reads that clients made in that
-   * time.
-   */
+  /** The number of watch events sent after the crash. `questions` counts the reads that clients made after the crash. */
   readonly woken: number;
   readonly questions: number;
 }
@@ -146,13 +143,13 @@ function onMessage(state: Candidate, message: Message, self: NodeId, watches: Wa
     case "children": {
       const rank = message.children.indexOf(state.own ?? "");
       if (rank === 0) return { state, effects: [decide("leads")] };
-      // Its own znode has not reached its server yet, or its session has expired.
+      // The candidate's znode is not listed: it has not reached this server yet, or the candidate's session has expired.
       if (rank === -1) return { state, effects: [] };
       const watched = message.children[watches === "leader" ? 0 : rank - 1]!;
       return { state, effects: [ask(self, { kind: "watch", path: watched })] };
     }
     case "version":
-      // The znode was deleted before the watch was set.
+      // A null version means that the znode was deleted before the watch was set, so list the candidates again.
       return { state, effects: message.version === null ? [getChildren] : [] };
     case "event":
       return { state, effects: [getChildren] };

@@ -171,7 +171,7 @@ interface Watch {
 }
 
 export interface WatchRules {
-  /** The watches that are left after these have fired. */
+  /** The watches that remain set after those in `fired` have fired. */
   readonly remaining: (watches: readonly Watch[], fired: readonly Watch[]) => readonly Watch[];
 }
 

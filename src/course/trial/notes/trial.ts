@@ -94,7 +94,7 @@ export interface Finding {
   readonly run: object | null;
 }
 
-/** The findings by version, such as `as written` and `mended`. They display themselves as a table. */
+/** The findings for each version of a note, such as `as written` and `mended` (corrected). They display themselves as a table. */
 export type Findings<Version extends string> = Readonly<Record<Version, Finding>>;
 
 export function findings<Version extends string>(versions: Findings<Version>): Findings<Version> {
@@ -109,9 +109,9 @@ export function findings<Version extends string>(versions: Findings<Version>): F
 type Bounds = Partial<SeparateRoles>;
 
 /**
- * Tests each version of a rule. The model checker first searches for a run with three acceptors and two
- * proposers in which two values are chosen. If there is none, five-node simulations test liveness and message
- * cost.
+ * Tests each version of a claim, given as overrides of the Paxos rules, and returns a finding for each. The model checker first
+ * searches for a run with three acceptors and two proposers in which two values are chosen. If there is none, five-node
+ * simulations test liveness and message cost.
  */
 export async function trial<Version extends string>(
   versions: Readonly<Record<Version, Partial<PaxosRules>>>,
@@ -177,7 +177,7 @@ export async function allRuns(
   );
 }
 
-/** The ratio of messages to the correct rules above which a version counts as wasteful. */
+/** A version counts as wasteful if it sends more than this many times as many messages as the correct rules. */
 const wastefulRatio = 1.25;
 const seeds = seedsUpTo(20);
 

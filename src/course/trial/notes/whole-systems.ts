@@ -20,8 +20,8 @@ import { fastPaxosModel, verify } from "../../verify/index.ts";
 import { allRuns, findings, trial, type Findings, type Verdict } from "./trial.ts";
 
 /**
- * Compares failover by a single monitor, which switches one node off and the other on, with a Paxos vote of
- * all three.
+ * Compares two ways to fail over from Bandra to Kurla. In the version as written, a single monitor switches Bandra off and Kurla
+ * on. In the corrected ("mended") version, three acceptors use Paxos to agree on which node continues.
  */
 export async function whoGoesOn(): Promise<Findings<"as written" | "mended">> {
   const result = await verify(
@@ -174,15 +174,19 @@ const fenced = {
 };
 
 /**
- * Two nodes batch payments for the same slots, and discard a batch once its slot is decided, even for another
- * batch.
+ * Counts the payments that are lost when two nodes compete for the same slots with a faulty batching rule: a node discards its
+ * batch as soon as the slot is decided, even if the other node's batch won.
  */
 const lostPayments = (): number =>
   rivalDesks.run({ batching: { ...soundBatching, afterDecision: (waiting) => waiting } }).summary.lost.length;
 
+/** Whether log safety is violated if a new configuration takes effect in the very next slot. */
 const isLogBroken = (): boolean =>
   bmcSeat.run({ rules: { inForceFrom: (slot) => slot + 1 } }).run.violation !== null;
 
-/** One of two followers is down, and the leader waits for more than half of its followers. */
+/**
+ * Whether a write commits on three servers with one follower down, if the leader waits for acknowledgements from more than half
+ * of its two followers.
+ */
 const commitsWithoutOne = (): boolean =>
   writeWithout(1, 3, (acks, followers) => acks > followers / 2).decisions.length > 0;

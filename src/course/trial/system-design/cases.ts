@@ -40,7 +40,7 @@ export interface SiteFault {
 
 export interface Case {
   readonly customersIn: readonly Place[];
-  /** Writes per second; `reads` is likewise a rate. */
+  /** Writes per second; `reads` is the number of reads per second. */
   readonly writes: number;
   readonly reads: number;
   readonly blows: readonly SiteFault[];
@@ -103,7 +103,7 @@ interface Customer {
   readonly place: Place;
   readonly isWrite: boolean;
   readonly askedAt: Time;
-  /** The highest number returned to anybody before this request. A lower result is a stale read. */
+  /** The highest number that any write had returned before this request. A read that returns less is stale. */
   readonly known: number;
   /** The machine that has the request; `since` is when it was sent there. */
   readonly node: NodeId;
@@ -119,6 +119,7 @@ export interface Answer {
   readonly at: Time;
   readonly took: Duration;
   readonly result: number;
+  /** Whether this was a stale read. */
   readonly isOld: boolean;
 }
 

@@ -78,7 +78,10 @@ function quorumsFor(protocol: Design["protocol"], count: number, sizes: Design["
   return sizes === undefined ? majority(everybody) : flexible(everybody, sizes);
 }
 
-/** Sends several heartbeats per election timeout, and retries only when no reply can still be in flight. */
+/**
+ * Derives the timeouts from a design. The leader sends several heartbeats per election timeout, and a retry is sent only once no
+ * reply can still be in flight.
+ */
 function timingFor(protocol: Design["protocol"], places: readonly Place[], electionTimeout: Duration) {
   const farthest = Math.max(...places.flatMap((from) => places.map((to) => siteLatency(from, to))));
   return {
@@ -167,7 +170,7 @@ function checksOf({ damage, goals, reads }: Case, { places }: Design, night: Nig
   const latencyChecks = (label: string, waits: Night["write"], limit: Duration): readonly Check[] =>
     Object.entries(waits).map(([place, wait]) => row(`${label} from ${place}`, ms(limit), ms(wait), " ms"));
   return [
-    // The number of a lost write is given out again, so it is among the doubled ones if the system goes on.
+    // If the system keeps running, a lost write's number is issued again and also counts as doubled, so the two are not added.
     row(damage, 0, old + Math.max(doubled, lost)),
     row("longest time without an answer", ms(goals.silence), ms(silence), " ms"),
     row("customers without any answer", 0, unanswered),

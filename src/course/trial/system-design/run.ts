@@ -31,13 +31,9 @@ const endsAt = seconds(14);
 const repairTime = seconds(2);
 
 /**
- * Runs a design through the faults of a case. Every design faces the same faults, which always hit the
- * current leader.
- *
- * Which site leads at that moment is partly luck. So if a design passes, it is run again with each of its
- * sites as the first leader and each site-wide fault on its own, and the first of those runs to miss a goal
- * is returned.
- *
+ * Runs a design through the faults of a case. Every design faces the same faults, which always hit the current leader.
+ * Which site leads at that moment is partly luck, so a design that passes is tested further: it is run once for every combination
+ * of initial leader's site and site-wide fault. The first of those runs to miss a goal is returned instead.
  * @throws RangeError if the design is invalid.
  */
 export function playNight(name: CaseName, design: Design): ShownNight {

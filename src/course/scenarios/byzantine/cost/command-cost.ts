@@ -40,7 +40,7 @@ export interface CommandCost {
 /** The latency of every message. */
 const delay: Duration = milliseconds(1);
 
-/** PBFT's checkpoint interval, so that each command pays its share of one checkpoint. */
+/** The number of commands to measure. It equals PBFT's checkpoint interval, so the average includes one checkpoint. */
 const commands = 100;
 
 /** Long enough for all messages of one command to arrive before the next command. */
@@ -96,7 +96,9 @@ export interface FaultTolerantProtocol {
   readonly tolerates: "crashes" | "lies";
   /** The number of replicas needed to tolerate f faults. */
   readonly replicasFor: (f: number) => number;
+  /** Measures the cost of one command in an otherwise idle group. */
   readonly alone: (f: number) => CommandCost;
+  /** Measures the throughput and latency of a saturated group. */
   readonly loaded: (options: Pick<LoadOptions, "f" | "seed"> & Partial<LoadOptions>) => Load;
 }
 
@@ -166,7 +168,7 @@ function measureLoad<V extends ProtocolTypes>(system: ServedProtocol<V>, options
   const { meter, setup, ask, answerIn } = servedGroup(system, replicas, { patience: seconds(2), batch });
   const plainWork = costs<V>({ handle, send, persist: 0 });
   const start = (client: number) => ask(opening + Math.floor((4 * latency * client) / clients), client);
-  // Answers arrive in bursts, one per block, so a fixed measurement window would bias every seed alike.
+  // Start measuring at a random time. Answers arrive in bursts, one per block, so a fixed start would bias all seeds alike.
   const from = opening + warmUp + createRandom(seed).integer(0, milliseconds(20));
   const sent = new Map<number, Time>();
   const latencies: Duration[] = [];

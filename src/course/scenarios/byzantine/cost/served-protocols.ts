@@ -74,7 +74,7 @@ export function servedGroup<V extends ProtocolTypes>(
   };
 }
 
-/** When the first request arrives; there is a leader by then. */
+/** The time of the first request. A leader has been elected by then. */
 export const opening = seconds(2);
 
 export const servedPaxos: ServedProtocol<ServedPaxos> = {

@@ -16,8 +16,8 @@ export interface SignatureCosts {
 }
 
 /**
- * Ed25519 on one core of a current server, by `openssl speed ed25519`: about 40,000 signatures and 15,000
- * checks a second.
+ * Ed25519 on one core of a current server. `openssl speed ed25519` reports about 40,000 signatures and 15,000 verifications per
+ * second.
  */
 export const ed25519: SignatureCosts = { sign: microseconds(25), check: microseconds(65) };
 
@@ -26,7 +26,9 @@ export const ed25519: SignatureCosts = { sign: microseconds(25), check: microsec
  */
 export const unsigned: SignatureCosts = { sign: 0, check: 0 };
 
-/** Counts the signatures that nodes make and check. A node checks each signature once. */
+/**
+ * Counts the signatures that nodes make and check. If a node has already made or checked a signature, a further check is free.
+ */
 export class SignatureMeter {
   readonly #known = new Map<NodeId, Set<string>>();
   #self: NodeId = 0;

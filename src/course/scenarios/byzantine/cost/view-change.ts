@@ -19,11 +19,11 @@ import { realSizes, signaturesIn, type Certificates } from "./signature-costs.ts
  * crash. Client messages, including forwarded ones, are not counted.
  */
 export interface ViewChangeCost {
-  /** Only the messages of the view change itself. */
+  /** The traffic of the view change alone. */
   readonly change: ReplicaTraffic;
-  /** Including the phases that commit the new view's first command. */
+  /** The traffic of the view change plus that of the phases that commit the new view's first command. */
   readonly toCommit: ReplicaTraffic;
-  /** From the crash to the execution. */
+  /** The time from the crash until the command is executed. */
   readonly time: Time;
 }
 
@@ -31,7 +31,7 @@ export interface ReplicaTraffic {
   readonly messages: number;
   /** Assumes full-length signatures and digests, and includes TCP and IP headers. */
   readonly bytes: number;
-  /** Called "authenticators" in HotStuff's paper (section 2). */
+  /** The number of signatures, which the HotStuff paper calls "authenticators" (section 2). */
   readonly signatures: number;
 }
 
@@ -94,8 +94,8 @@ const [firstClient, secondClient] = [0, 1];
 /** How to recognise the messages of a view change. */
 interface ViewChangeProtocol<V extends ProtocolTypes> extends ServedProtocol<V> {
   /**
-   * The leader that this message implies, or null if it implies none. A null message asks for the first
-   * leader.
+   * Infers from a message which leader to crash, or returns null if the message does not tell. Called with a null message, it
+   * returns the initial leader, if that is known.
    */
   readonly leaderAfter: (message: V["message"] | null, replicas: number) => NodeId | null;
   /** Whether a message goes to or from a client, or is forwarded for one. */

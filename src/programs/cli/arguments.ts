@@ -73,7 +73,7 @@ async function matchesOf(pattern: string): Promise<readonly string[]> {
   return matches.length === 0 ? [pattern] : matches.sort();
 }
 
-/** Parses a seed: an integer, or a string such as a CI secret, from which a seed is derived that does not reveal it. */
+/** Parses a seed, which is an integer or a string such as a CI secret. The seed derived from a string does not reveal it. */
 export function parseSeed(text: string): number {
   const seed = Number(text);
   if (/^-?\d+$/.test(text) && Number.isSafeInteger(seed)) return seed;

@@ -26,7 +26,10 @@ export function requireCompleteInstallation(): void {
   if (problem !== undefined) throw new CliError(problem, unavailableExitCode);
 }
 
-/** The exit code that most commands use for an unreadable file. The others convert a LimitError themselves. */
+/**
+ * The exit code that most commands use for an unreadable file. A command with a different code converts a LimitError to a
+ * CliError itself.
+ */
 const unreadableFileExitCode = 3;
 
 /**

@@ -2,7 +2,8 @@
 export const exitCode = { ok: 0, badUsage: 2, bug: 70, interrupted: 130 } as const;
 
 /**
- * Maps a name to its exit code and its description in the help. If two names share a code, only one has a description.
+ * Maps the name of each outcome to its exit code and its description in the help. If two outcomes share a code, only one of
+ * them has a description.
  */
 type Table = Readonly<Record<string, readonly [code: number, meaning?: string]>>;
 

@@ -7,8 +7,8 @@ import { badUsage, CliError, cannotBeWritten } from "./errors.ts";
 /** Writes the output files that the user has named. Every error is a CliError with the exit code `code`. */
 
 /**
- * Writes a file and reports that on standard error. @param write overrides the atomic write, which `/dev/stdout` does
- * not support.
+ * Writes a file and reports that on standard error.
+ * @param write replaces the default atomic write, which does not work for a path such as `/dev/stdout`.
  */
 export async function writeOutputFile(
   file: string,
@@ -24,7 +24,7 @@ export async function writeOutputFile(
   process.stderr.write(`Wrote ${file}\n`);
 }
 
-/** Called before the work, so that its result is not lost because a folder is missing. */
+/** Checks that the output files are writable before a command starts its work, so that the result is not lost at the end. */
 export async function requireWritable(files: readonly (string | undefined)[], code: number): Promise<void> {
   for (const file of files) {
     const reason = file === undefined ? null : await whyUnwritable(file);

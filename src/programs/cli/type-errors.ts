@@ -88,7 +88,7 @@ function optionsFor(folder: string, config: ProjectConfig | undefined, maySketch
   };
 }
 
-/** The compiler's exit code only says whether there are errors. */
+/** Runs the compiler and returns its output. A non-zero exit code is not a failure here: it only means there are type errors. */
 async function outputOf(command: string, args: readonly string[]): Promise<string> {
   return new Promise((done, fail) => {
     execFile(command, args, { maxBuffer: 2 ** 26 }, (error, stdout) => {

@@ -81,8 +81,8 @@ export class Graders {
     const { outside } = prepared;
     const request: JudgeRequest = { slug, ...(packed && { packed }), seed, sandboxCode, outside };
     const first = await this.#judge(request);
-    // Under load, an answer takes more CPU time. Retry a timed-out submission alone, so that contention never costs
-    // points.
+    // A busy machine inflates even CPU time, so a submission that timed out is retried with nothing else running. That way,
+    // contention never costs a student points.
     const hasTime = performance.now() - began < this.#limits.wall / 2;
     const judging = isCutShort(first) && hasTime ? await this.#judgeExclusively(request) : first;
     switch (judging.kind) {

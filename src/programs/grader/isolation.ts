@@ -18,8 +18,8 @@ export type Isolation =
    */
   | { readonly kind: "bubblewrap" }
   /**
-   * QuickJS, an interpreter in WebAssembly, in a thread that can be ended. It works everywhere, but it is
-   * one barrier instead of three.
+   * QuickJS, an interpreter compiled to WebAssembly, in a thread that can be terminated. It works everywhere, but is a single
+   * barrier, whereas "bubblewrap" has three: the realm, Node's permissions and the sandboxed process.
    */
   | { readonly kind: "quickjs" };
 

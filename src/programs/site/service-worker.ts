@@ -53,7 +53,7 @@ function serviceWorker({ version, files }: OfflineFiles, store: typeof cacheFile
   const waitMs = 2_500;
   let waitsUntil = 0;
 
-  /** Yields the CPU to running cells and to the judge. */
+  /** Pauses downloads while a page is busy, so that they do not slow down running cells or the judge. */
   const waitWhilePageIsBusy = async (): Promise<void> => {
     for (let ms = waitsUntil - Date.now(); ms > 0; ms = waitsUntil - Date.now()) {
       await new Promise((resolve) => setTimeout(resolve, ms));

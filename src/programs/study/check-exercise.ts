@@ -69,7 +69,7 @@ export async function checkFile(
   return { slug, file, ...(await judgeInRunner(runnerOf(child), task, options)) };
 }
 
-/** Ten times what a check needs, yet small enough to stop a runaway solution before the machine slows down. */
+/** The heap limit: ten times what a check needs, yet small enough to stop a runaway solution before the machine slows down. */
 const heapMegabytes = 1024;
 
 function forkChecker(): ChildProcess {

@@ -1,4 +1,4 @@
-// Imported explicitly, because `purify` removes the global before the solution runs.
+// `process` is imported explicitly, because `purify` removes the global before the solution runs.
 import process from "node:process";
 import { inspect } from "node:util";
 import { setImportRules } from "../../notebook/files/index.ts";
@@ -9,7 +9,7 @@ import { judgeSolution } from "./judge-solution.ts";
 
 /** The process in which one solution is judged. */
 process.on("message", async (request: Preparation | Task) => {
-  // Loading an exercise takes longer than judging most solutions.
+  // The exercise can be loaded in advance, because that takes longer than judging most solutions.
   if ("prepare" in request) return prepare(request);
   const load = async (name: string) => import(name) as Promise<object>;
   const result = await judgeSolution(request, (progress) => void process.send?.(progress), load);

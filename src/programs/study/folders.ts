@@ -28,7 +28,7 @@ export function exercisesFolder(from: string = process.cwd()): string | null {
   }
 }
 
-/** `handed-out.txt` marks the package's own folder, in a clone or an installation. */
+/** Whether this is a learner's folder of exercises. The package's own folder is recognised by its `handed-out.txt`. */
 const belongsToLearner = (exercises: string): boolean =>
   !existsSync(join(exercises, "handed-out.txt")) &&
   catalogue.some(({ slug }) => existsSync(join(exercises, slug)));
@@ -44,7 +44,10 @@ export function shownPath(path: string): string {
   return relativePath.startsWith("..") || isAbsolute(relativePath) ? path : relativePath;
 }
 
-/** The folder for the learner's copies: PAXOSLAB_WORK, or else `work` in a clone, or else in the user's data folder. */
+/**
+ * The folder for the learner's copies: PAXOSLAB_WORK if it is set, and otherwise `work`, which is in the repository if the
+ * package is a Git clone and in the user's data folder if not.
+ */
 export function defaultWorkFolder(): string {
   const chosen = process.env["PAXOSLAB_WORK"];
   if (chosen !== undefined && chosen !== "") return resolve(chosen);

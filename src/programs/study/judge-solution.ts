@@ -88,7 +88,7 @@ function withPlaybacks(verdict: Verdict, lines: MessageLines): Verdict {
   return { ...verdict, cases };
 }
 
-/** Failing runs are short, so recording more messages would only cost time. */
+/** The maximum number of messages whose source line is recorded. Failing runs are short, so more would only cost time. */
 const maxMessages = 50_000;
 
 const lineByMessage = new Map<string, number | "several">();
@@ -113,7 +113,7 @@ function markMessages(source: string): string {
   return text.toString();
 }
 
-/** The messages so far that only one line has created. */
+/** The source line of each message so far, omitting messages that more than one line has created. */
 function linesOfMessages(): MessageLines {
   return Object.fromEntries(
     [...lineByMessage].filter((entry): entry is [string, number] => entry[1] !== "several"),
@@ -183,7 +183,7 @@ async function directSubject(script: string, port: AnyPort, load: LoadModule): P
       return parseAnswer(text, question.call, defaultLimits.answer);
     },
     restart() {
-      // Its output was already shown when it was first loaded.
+      // Silence the reloaded solution, because its output was already shown the first time.
       globalThis.console = silent!;
       current = loaded();
     },

@@ -9,7 +9,7 @@ import { catalogue } from "../../course/judge/index.ts";
 import { courseExercises, defaultWorkFolder, exercisesHere } from "./folders.ts";
 import { idOf, isOfCourse, withLocalImports, isUntouched, keepBeside, layOut } from "./stubs.ts";
 
-/** Several cells may start a migration at once. */
+/** Serialises migrations, because several notebook cells may start one at the same time. */
 const queue = new SerialQueue();
 
 /**
@@ -39,7 +39,10 @@ export const migrateSolutions = async (
 
 const warn = (sentence: string): void => void process.stderr.write(`${sentence}\n`);
 
-/** Resolves a path such as `exercises/ballots` to the learner's own copy, if it is the package's folder or does not exist. */
+/**
+ * Resolves a path. One such as `exercises/ballots` is redirected to the learner's own copy if it is in the package's
+ * `exercises` folder, or if it is under `./exercises` and does not exist.
+ */
 export async function learnersPath(path: string): Promise<string> {
   const full = resolve(path);
   const folders = existsSync(full) ? [courseExercises] : [courseExercises, resolve("exercises")];
@@ -64,7 +67,10 @@ async function learnersTextsIn(folder: string): Promise<ReadonlyMap<string, stri
   return written;
 }
 
-/** Skips files that were copied before, since the learner may have edited the copy. @returns the paths of the new copies. */
+/**
+ * Copies the files, except those that were copied before, since the learner may have edited the copy.
+ * @returns the paths of the new copies.
+ */
 async function copyOnce(written: ReadonlyMap<string, string>, exercises: string): Promise<readonly string[]> {
   const note = join(exercises, ".taken-along.json");
   const before = await copiedBefore(note);
@@ -95,7 +101,7 @@ async function copiedBefore(note: string): Promise<readonly string[]> {
   }
 }
 
-/** False if git is missing or this is not a clone, since there is then no pull to obstruct. */
+/** Whether Git reports modified `.ts` files in the folder, which would obstruct `git pull`. False without Git or a clone. */
 async function isChangedInGit(folder: string): Promise<boolean> {
   const status = ["status", "--porcelain", "--untracked-files=no", "--", "*.ts"];
   return promisify(execFile)("git", status, { cwd: folder }).then(

@@ -134,7 +134,7 @@ type LedgerParts = Parts<LedgerState, LedgerCommand, LedgerResult>;
 
 export interface OwnLedger {
   readonly parts: LedgerParts;
-  /** The functions of the exercise `capstone`, which connect the parts. */
+  /** The glue code from the exercise `capstone`: the functions that connect the parts. */
   readonly joints: Joints<LedgerCommand>;
   /** A sentence for each exercise that says whose solution is used. */
   readonly sentences: readonly string[];

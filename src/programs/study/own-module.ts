@@ -51,10 +51,10 @@ async function importFile(file: string): Promise<object> {
 
 /**
  * Judges functions that you have written in a notebook as parts of an exercise: `await check("ballots", { isHigher })`. The
- * reference does the rest. The result displays itself.
+ * reference solution supplies the exercise's other functions. The result displays itself.
  *
  * @param slug the name of the exercise's folder.
- * @param functions by name. The lessons say which ones an exercise accepts, and so does the error.
+ * @param functions your functions, by name. The lessons say which ones an exercise accepts, and the error lists them too.
  * @throws RangeError if there is no such exercise, or if it does not accept one of the functions.
  */
 export async function check(slug: string, functions: OwnFunctions): Promise<FunctionVerdict>;
@@ -89,7 +89,7 @@ async function checkOwnFile(slug: string, options: CheckOptions): Promise<Checke
   return displayed(checked);
 }
 
-/** A learner who runs a whole lesson does not want a list of the stub's failures. */
+/** Skips an unedited stub, because a learner who runs a whole lesson does not want a list of the stub's failures. */
 async function checkUnlessStub(slug: string, file: string, options: CheckOptions): Promise<Checked> {
   const isStub = !existsSync(file) || (await isUntouched(slug, file));
   return isStub ? notBegun(slug, file) : checkFile(slug, file, options);

@@ -1,10 +1,10 @@
 import * as v from "valibot";
 import { version } from "../../notebook/runtime/browser.ts";
 
-/** JSON reads `1e999` as Infinity, and would write that back as null. */
+/** Only finite numbers are accepted, because `JSON.parse` reads `1e999` as Infinity, which would be written back as null. */
 const number = v.pipe(v.number(), v.finite());
 
-/** A list of this length is built from the number of hints. */
+/** Bounds the stored number of hints, because `openedHints` allocates an array of that length. */
 const maxHints = 1_000;
 
 const ofExercise = v.object({
@@ -19,7 +19,10 @@ const ofExercise = v.object({
   passedWith: v.optional(v.string()),
   /** How many hints were opened. */
   hints: v.pipe(number, v.maxValue(maxHints)),
-  /** Which ones, counted from 0, in the order in which they were opened. Earlier versions opened them in order, and lack this field. */
+  /**
+   * The indexes of the opened hints, in the order in which they were opened. Earlier versions lack this field, because they
+   * always opened hints in sequence.
+   */
   openHints: v.optional(v.pipe(v.array(number), v.maxLength(maxHints))),
   solutionShown: v.boolean(),
 });

@@ -59,7 +59,7 @@ export class ProgressError extends Error {
   override readonly name = "ProgressError";
 }
 
-/** A cell may check several exercises at once. */
+/** Serialises updates of the file, because a notebook cell may check several exercises at once. */
 const notes = new SerialQueue();
 
 async function note(

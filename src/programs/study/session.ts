@@ -46,6 +46,7 @@ export type Key =
   | "enter"
   | "escape";
 
+/** An input event for {@link advance}. */
 export type Happening =
   | { readonly kind: "key"; readonly key: Key }
   | ({ readonly kind: "begun" } & Pick<Session, "slug" | "file" | "hints" | "isSolutionHidden">)
@@ -217,7 +218,7 @@ function anotherHint(session: Session): SessionStep {
   };
 }
 
-/** The unopened hint for the first mistake, or else the first unopened one. */
+/** The next hint to open: an unopened one for the first failing check that has one, or else the first unopened hint. */
 function nextHint({ checked, hints }: Session, opened: readonly number[]): number | undefined {
   const cases = checked?.kind === "judged" ? mendFirst(checked.verdict.cases) : [];
   const fitting = cases.flatMap(({ hint }) => (hint === undefined ? [] : [hint - 1]));

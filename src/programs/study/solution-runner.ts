@@ -8,7 +8,7 @@ export interface Task {
   readonly slug: string;
   /** Present for a course's own exercise. */
   readonly packed?: PackedExercise;
-  /** Source text, or the index of a planted bug, with which tests compare verdicts across runtimes. */
+  /** The source text, or the index of one of the exercise's mutants. Tests use mutants to compare verdicts across runtimes. */
   readonly solution: { readonly text: string } | { readonly planted: number };
   readonly seed: number;
   /** Whether to record which line creates each message. */
@@ -103,7 +103,7 @@ export async function judgeInRunner(
     const begin = (): void => {
       const timeout = seconds * wallClockFactor;
       stopAfter(timeout, `The check was stopped after ${timeout} s. Is your solution waiting for something?`);
-      // Only Linux reports it. Elsewhere, the wall-clock limit has to suffice.
+      // Processor time is available only on Linux. Elsewhere, the wall-clock limit has to suffice.
       const used = (): number => runner?.processorTime?.() ?? 0;
       // Starting up and loading the exercise do not count against the solution.
       const before = used();

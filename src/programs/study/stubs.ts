@@ -28,7 +28,7 @@ export function handedOut(slug: string): string {
   return existsSync(aside) ? aside : join(courseExercises, slug);
 }
 
-/** A course's own exercise keeps these files beside its stub. */
+/** A custom exercise has these files beside its stub, but they must not be copied to the learner. */
 const notHandedOut = ["judge.ts", "solution.ts"];
 
 /** Copies an exercise into the learner's folder, if it is not there yet. */
@@ -51,7 +51,10 @@ export async function layOut(slug: string, exercises: string): Promise<void> {
   await updateExercise(slug, exercises);
 }
 
-/** Links the package into the folder if editors could not otherwise resolve `paxoslab`, as they can in a clone or a project. */
+/**
+ * Links the package into the folder's `node_modules`, so that editors can resolve `paxoslab`. This is unnecessary inside a
+ * clone or a project that has it installed.
+ */
 async function linkPackage(exercises: string): Promise<void> {
   try {
     createRequire(join(exercises, "any.js")).resolve("paxoslab/package.json");
@@ -141,7 +144,10 @@ let hidden: readonly string[] = [];
 /** Hides the solutions of these exercises in this process, for the `hideSolutions` of a course file. */
 export const hideSolutions = (slugs: readonly string[]): void => void (hidden = slugs);
 
-/** A deleted solution counts as hidden, since deleting it is the only protection against learners who can read the disk. */
+/**
+ * Whether the course hides the reference solution. A missing file counts as hidden too, because deleting it is the only way to
+ * keep it from learners who can read the disk.
+ */
 export const isSolutionHidden = (slug: string): boolean =>
   hidden.includes(slug) || !existsSync(solutionPath(slug));
 
@@ -151,7 +157,10 @@ export async function solutionText(slug: string): Promise<string> {
   return readText(solutionPath(slug));
 }
 
-/** What the grader compares submissions with, hidden or not. A text is empty if its file is missing. */
+/**
+ * The texts that the grader's plagiarism check compares submissions with, including a hidden solution. A text is empty if its
+ * file is missing.
+ */
 export function givenTexts(slug: string): Readonly<Record<"stub" | "task" | "solution", string>> {
   const textOf = (file: string): string => (existsSync(file) ? readTextSync(file) : "");
   const folder = handedOut(slug);
@@ -203,7 +212,10 @@ export async function updateUntouched(folder: string, files: ExerciseFiles): Pro
     await writeAtomically(join(folder, noteName), `${JSON.stringify(note)}\n`);
 }
 
-/** Null if it is damaged. Without a record, a file counts as edited unless `handed-out.txt` lists its contents. */
+/**
+ * Reads the folder's record of digests, or returns null if it is damaged. Without a recorded digest, a file counts as edited
+ * unless `handed-out.txt` lists its contents.
+ */
 async function noteIn(folder: string): Promise<Partial<Record<string, string>> | null> {
   if (!existsSync(join(folder, noteName))) return {};
   try {
@@ -224,7 +236,7 @@ export const idOf = (text: string): string => {
     .slice(0, 12);
 };
 
-/** By stub or visible test, the ids of all versions that were ever handed out. The current one is last. */
+/** Maps each stub and visible test to the ids of all its released versions, with the current one last. */
 export function textsOfCourse(): ReadonlyMap<string, readonly string[]> {
   const lines = readTextSync(join(packageRoot, "exercises/handed-out.txt")).trim().split("\n");
   return new Map(

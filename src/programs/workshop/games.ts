@@ -39,6 +39,7 @@ type LogEntry = { readonly step: number } & (
 interface PlayedGame {
   /** Counts how often the step has been played, so that answers to an earlier game are ignored. */
   readonly round: number;
+  /** The state of the game. */
   readonly evening: Game;
   /** The seat of each participant. */
   readonly seats: Map<number, number>;
@@ -132,7 +133,8 @@ class GameLog {
 }
 
 /**
- * In milliseconds: the long-poll timeout, and how recently a participant must have polled to be seated at the start.
+ * In milliseconds. `longPoll` is the long-poll timeout. A participant gets a seat when a game starts only if they have polled
+ * within the last `present` milliseconds.
  */
 const timeouts = { longPoll: 20_000, present: 25_000 } as const;
 
@@ -255,8 +257,8 @@ async function longPoll<View>(
 }
 
 /**
- * Identifies the state of a participant's node. Null for the board and for unseated participants, whom any move may
- * affect.
+ * A value that changes whenever the participant's node does. It is null for the board and for participants without a seat,
+ * because any move may change their view.
  */
 function revisionOf(played: PlayedGame | undefined, participant = -1): string | null {
   const seat = played?.seats.get(participant);

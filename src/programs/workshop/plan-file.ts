@@ -25,6 +25,7 @@ const ownQuestion = v.strictObject({
   anonymous: v.optional(v.boolean()),
 });
 
+/** The kind of game that the participants play. */
 const evening = v.picklist(gameKinds);
 const cluster = v.union([
   v.pipe(

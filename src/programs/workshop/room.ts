@@ -54,7 +54,7 @@ export class Room {
   /** How many bytes of reports each participant has sent. */
   readonly #reportedBytes: Map<number, number>;
   #state: RoomState;
-  /** Incremented on each change that the respective audience can see. */
+  /** A version counter for each audience, which is incremented on every change that the audience can see. */
   #versions = { participants: 1, instructor: 1 };
   /** Emits an event named after each audience whose view has changed. */
   readonly #changes = new EventEmitter().setMaxListeners(0);
@@ -84,7 +84,7 @@ export class Room {
   }
 
   /**
-   * Removes the oldest participant who has never polled or sent anything, as is typical of entries created by a script.
+   * Removes the oldest participant who has never polled or sent anything, which suggests that a script joined, not a person.
    *
    * @returns false if there is none.
    */
@@ -142,7 +142,7 @@ export class Room {
     return id === undefined ? undefined : this.#state.participants.get(id);
   }
 
-  /** The total size of a participant's reports in bytes, if these were added. */
+  /** What the total size of a participant's reports would be after adding `reports`, in bytes. */
   sizeWith(participant: Participant, reports: readonly SequencedAction[]): number {
     return (this.#reportedBytes.get(participant.id) ?? 0) + Buffer.byteLength(JSON.stringify(reports));
   }

@@ -35,7 +35,8 @@ export function readBody<Schema extends v.GenericSchema>(
 /** The long-poll timeout in milliseconds, well below the minute after which proxies tend to close a request. */
 const longPollMs = 20_000;
 /**
- * The limit on wrong codes per minute and IP address. Correct ones are not counted, since a class may share an address.
+ * The limit on wrong join codes per minute and IP address. Correct codes are not counted, since a whole class may share one
+ * address.
  */
 const maxWrongCodes = 60;
 /** Quotas that stop anyone from filling the disk. */
@@ -105,7 +106,10 @@ async function addEntryRoutes(app: FastifyInstance, room: Room, limits: Limits):
   });
 }
 
-/** Explains why a report is impossible, or returns null. Judging happens in the browser, so no more can be verified. */
+/**
+ * Explains why a reported score is impossible, or returns null. Solutions are judged in the participant's browser, so the
+ * server can check only that a score is plausible.
+ */
 async function whyImpossible({ deed }: SequencedAction, room: Room): Promise<string | null> {
   if (deed.kind !== "checked") return null;
   const { exercise, points, of } = deed;

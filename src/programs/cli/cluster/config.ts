@@ -38,9 +38,7 @@ export interface ClusterConfig {
   readonly nemesis: readonly FaultKind[];
   readonly spared?: ClusterRunOptions["spared"];
   readonly timeout?: ClusterRunOptions["timeout"];
-  /**
-   * A custom protocol may be able to replace a failed server only once, in which case a longer run tests nothing more.
-   */
+  /** Set for a custom protocol that might survive only one failover, in which case a longer run would test nothing more. */
   readonly mayFailOverOnce?: boolean;
   /** The names of the properties in the user's file that a cluster cannot check. */
   readonly unchecked?: readonly string[];

@@ -176,7 +176,8 @@ function violationLines(run: ClusterRun): readonly string[] {
 }
 
 /**
- * The indexes of the calls to show: the invalid result, the lost writes, and the latest calls that conflict with it.
+ * The indexes of the calls to show: the call with the invalid result, the lost writes, and the latest other calls of the
+ * counterexample.
  */
 function shownCalls(run: ClusterRun): readonly number[] {
   const { calls, verdict } = run;
@@ -264,11 +265,14 @@ function coverageOf(run: Pick<ClusterRun, "calls" | "faults" | "nodes" | "specif
 }
 
 /**
- * The thresholds of a convincing run. If a protocol responds before it syncs, about every second kill reveals a lost
- * write.
+ * The minimum coverage of a convincing run. Several kills are needed because, if a protocol responds before it syncs to disk,
+ * only about every second kill reveals a lost write.
  */
 const thresholds = { killHits: 4, leaderFailures: 2 };
 
-/** Whether such a run would often miss a protocol that responds too early, or that loses data in a failover. */
+/**
+ * Whether a run with this coverage could easily miss a protocol that responds before it syncs, or that loses data in a
+ * failover.
+ */
 const isWeak = ({ killHits, leaderFailures }: Coverage, nodes: number): boolean =>
   killHits < thresholds.killHits || (nodes > 1 && leaderFailures < thresholds.leaderFailures);

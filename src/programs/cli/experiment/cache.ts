@@ -179,7 +179,7 @@ function resolveImport(specifier: string, importer: string): string | Manifest |
     const manifest = path === undefined ? null : (JSON.parse(readTextSync(path)) as Manifest);
     return manifest?.name === "paxoslab" ? require.resolve(specifier) : manifest;
   } catch {
-    // The import is never reached; otherwise the module would not have loaded.
+    // The experiment has already loaded, so an import that cannot be resolved was not executed and can be ignored.
     return null;
   }
 }

@@ -2,7 +2,7 @@ import { type Experiment, SweepError, validateExperiment } from "../../../course
 import { FileError, importFile, type Exported } from "../../protocol-file/import.ts";
 
 /**
- * Loads the experiment from a file. Every thread does so, so this module imports little.
+ * Loads the experiment from a file. Every worker thread calls this, so the module has few imports, to start quickly.
  *
  * @throws FileError
  */

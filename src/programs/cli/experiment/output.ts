@@ -55,7 +55,7 @@ export async function requireOutput({ out, figure }: OutputFlags): Promise<void>
   await requireWritable([out, figure], experimentExitCode.file);
 }
 
-/** Further failures usually repeat the first few. */
+/** Only a few failures are printed, because the rest usually repeat them. */
 const maxFailuresShown = 5;
 
 /** Reports failed runs on standard error, each with the command that reproduces it. */

@@ -31,7 +31,7 @@ export function mainMeasure({ measures, plot }: Pick<Sweep, "measures" | "plot">
   return drawn ?? Object.keys(measures)[0]!;
 }
 
-/** Fewer runs give too poor an estimate of the variance. */
+/** The minimum number of seeds at each point, because fewer give too poor an estimate of the variance. */
 const minSeeds = 30;
 const maxSeeds = 10_000;
 

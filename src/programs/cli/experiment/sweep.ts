@@ -53,7 +53,7 @@ export async function runSweep(task: SweepTask): Promise<SweepResult> {
   const find = (run: PlannedRun): RunResult | null => earlier.get(keyOf(run)) ?? cache?.find(run) ?? null;
   const results = plan.runs.flatMap((run) => find(run) ?? []);
   const todo = plan.runs.filter((run) => find(run) === null);
-  // Warn about a damaged cache only while there are runs to compute, since it no longer matters afterwards.
+  // A damaged cache file matters only if runs have to be computed again, so there is no warning otherwise.
   if (todo.length > 0)
     for (const warning of cache?.warnings ?? []) process.stderr.write(`paxoslab: ${warning}\n`);
   const known = results.length;
@@ -72,7 +72,7 @@ export async function runSweep(task: SweepTask): Promise<SweepResult> {
   return { ...progress(), sweep, wasInterrupted: task.stop?.aborted === true && sweep.missing > 0 };
 }
 
-/** Each thread takes the next run when it is free. */
+/** Executes the runs on a pool of threads, each of which takes the next run as soon as it is free. */
 async function runOnThreads(
   runs: readonly PlannedRun[],
   { file, jobs, stop, kill }: SweepTask,

@@ -58,10 +58,15 @@ const isPersonal = (key: string): boolean => !sharedKeys.includes(key) && !local
 
 const isEmpty = (value: unknown): boolean => value === "" || (Array.isArray(value) && value.length === 0);
 
-/** Written from the parsed values, so that no comment survives. */
+/** Serialises the parsed rules instead of copying the course file, so that the instructor's comments are left out. */
 const yamlOf = (rules: Fields): string => stringify(rules, { schema: "failsafe", lineWidth: 0 });
 
-/** @param omitted exercises that the bundle lacks: its grader would reject a rule that mentions one. */
+/**
+ * Selects the rules that apply to every student.
+ *
+ * @param omitted the exercises that are not in the bundle. Their rules are removed, because the bundle's grader would reject a
+ * rule for an unknown exercise.
+ */
 function sharedRules(fields: Fields, omitted: readonly string[]): Fields {
   const isKept = (slug: unknown): boolean => !omitted.includes(String(slug));
   const keptHomework = ([name, homework]: [string, unknown]): readonly [string, Fields][] => {
@@ -102,8 +107,8 @@ async function exerciseFiles(
 }
 
 /**
- * The judge compares answers with the solution's, so it has to contain the solution. Minifying removes its comments and
- * local names.
+ * Bundles an exercise's judge into one minified file. The judge has to contain the solution, because it compares a
+ * submission's answers with the solution's, but minifying at least removes the comments and local names.
  */
 async function minifiedJudge(folder: string): Promise<string> {
   const { outputFiles } = await build({

@@ -57,13 +57,17 @@ async function warnOfCopiedExample(folder: string): Promise<void> {
     warn(`${task} still describes the example task, nextTicket. Replace it with your own.`);
 }
 
-/** Called before anything is graded, so that a misspelt name or a wrong time is reported at once. */
+/**
+ * Applies the course's rules to a dummy report, so that a misspelt student name or an invalid time in the course file is
+ * reported before anything is graded.
+ */
 export function rejectUnknownStudents(
   course: Course,
   students: readonly (readonly string[])[],
   members: readonly Member[],
 ): void {
-  // Use exercises with a deadline first, so that times are validated too. Each path may belong to a different homework.
+  // Each path may hold a different homework, so each gets its own dummy exercise. Exercises with a deadline come first, so
+  // that the times in the course file are validated too.
   const slugs = [...new Set([...course.deadlines.keys(), ...catalogue.map(({ slug }) => slug)])];
   const result = { kind: "not readable", sentence: "" } as const;
   const reports = students.map((names, index): ClassReport => {

@@ -82,7 +82,7 @@ function validateOut(out: string, format: GradeFlags["format"]): void {
   throw fileError(message);
 }
 
-/** Called before grading, which may take an hour. */
+/** Checks that the report can be written before grading starts, because grading may take an hour. */
 function requireWritableFolder(out: string, folder: string): void {
   try {
     makeFolder(folder);
@@ -151,7 +151,10 @@ function renderOrRefuse(report: ClassReport, format: GradeFlags["format"], uploa
   }
 }
 
-/** The time of the checked-out commit, which is how Classroom 50 submits work. Outside a checkout, the current time. */
+/**
+ * The submission time for Classroom 50, where students submit by committing: the time of the checked-out commit, or the
+ * current time outside a Git checkout.
+ */
 function submittedAt(): string {
   const { status, stdout } = spawnSync("git", ["rev-list", "--max-count=1", "--timestamp", "HEAD"], {
     encoding: "utf8",

@@ -75,7 +75,8 @@ const changesOf = (items: readonly PersonalData[]): ReadonlyMap<string, string |
   ]);
 
 /**
- * Collects names and email addresses, without platform IDs. Reports add the students who have since left the roster.
+ * Collects the names (without platform IDs) and email addresses to search for. Reports are read as well as rosters, because
+ * they also name students who have since left the course.
  */
 async function collectNames(items: readonly PersonalData[]): Promise<readonly string[]> {
   const found: (readonly (string | undefined)[])[] = [];

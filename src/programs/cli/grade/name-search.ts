@@ -33,7 +33,10 @@ const wordsOf = (text: string): readonly string[] =>
     .toLowerCase()
     .match(wordPattern) ?? [];
 
-/** Matches whole words, however they are separated: Asha Rao also as `Rao, Asha`, `asha-rao` and `raoasha`. */
+/**
+ * Finds names in a text as whole words, whatever separates them and whichever word comes first. For example, Asha Rao also
+ * matches `Rao, Asha`, `asha-rao` and `raoasha`.
+ */
 class NameIndex {
   readonly #names = new Map<string, string>();
   readonly #prefixes = new Set<string>();
@@ -70,8 +73,8 @@ class NameSearch implements SearchResult {
   readonly notSearched: string[] = [];
   readonly #whole: NameIndex;
   /**
-   * Matches parts of names, because comments in a course file often use only a first name. Elsewhere that would match
-   * too much.
+   * Matches single parts of names. It is used only for YAML comments, where instructors often write just a first name, because
+   * in other text it would match too much.
    */
   readonly #parts: NameIndex;
   readonly #changes: ReadonlyMap<string, string | null>;
@@ -146,7 +149,8 @@ class NameSearch implements SearchResult {
 /**
  * Searches the names and contents of all files, including hidden ones and the entries of zip files.
  *
- * @param changes searches the folder as it will be: with these paths deleted (null), or with this text in them.
+ * @param changes the pending changes, by path: null for a deletion, or the file's new text. The folder is searched as if they
+ * had already been made.
  */
 export async function searchNames(
   folder: string,

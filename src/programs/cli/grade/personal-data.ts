@@ -27,15 +27,18 @@ export interface PersonalData {
 }
 
 /**
- * Inside a semester folder, our files are recognised only by their paths: anything else was saved by the instructor,
- * even if it is a copy of a report. Elsewhere, `grade --out` may have written anywhere, so reports are recognised by
- * their contents.
+ * Finds the personal data in a folder and its subfolders.
+ *
+ * Inside a semester folder, our files are recognised only by their paths, because any other file was saved by the instructor,
+ * even if it is a copy of a report. Elsewhere, reports are recognised by their contents, because `grade --out` can write to
+ * any path.
  */
 export const findPersonalData = (folder: string): Promise<readonly PersonalData[]> =>
   walk(folder, false, new Set());
 
 /**
- * @param taken the paths marked for deletion so far. The walk does not enter them, because students wrote some of them.
+ * @param taken the paths marked for deletion so far. The walk skips them, because they include submissions, whose contents
+ * students control.
  */
 async function walk(
   folder: string,
@@ -141,7 +144,10 @@ async function courseFileAt(path: string): Promise<CourseFile | null> {
   return isFields(fields) ? { path, text, document, fields } : null;
 }
 
-/** Empty for a `course.yaml` of another program, even if that has a key `homework`. */
+/**
+ * The names of the homework in a course file. Empty if the `course.yaml` belongs to another program, even if it has a
+ * `homework` key.
+ */
 function homeworkNames({ homework }: Fields): readonly string[] {
   const entries = isFields(homework) ? Object.entries(homework) : [];
   return entries.every(([, value]) => isFields(value) && "exercises" in value)
@@ -171,7 +177,10 @@ function personalEntries({ path, document, fields }: CourseFile): readonly Perso
   return [{ location: path, description: `only its ${keys.join(", ")}`, paths: [], replacement, students }];
 }
 
-/** Release 0.2.0 copied the whole course file into the bundle for GitHub Actions. */
+/**
+ * Finds personal data in the course file of a GitHub Actions bundle. Release 0.2.0 copied the whole file there, including its
+ * comments and its entries about students.
+ */
 async function copyInBundle(repository: string): Promise<readonly PersonalData[]> {
   const path = join(repository, actionsCoursePath);
   const copy = isFolder(join(repository, ".github")) ? await courseFileAt(path) : null;
@@ -186,7 +195,10 @@ async function copyInBundle(repository: string): Promise<readonly PersonalData[]
   ];
 }
 
-/** Until the first checkpoint, SQLite has the definitions of the tables only in its write-ahead log. */
+/**
+ * Finds a workshop room's database, which is recognised by one of its table definitions. The write-ahead log is examined too,
+ * because until its first checkpoint SQLite has the definitions only there.
+ */
 async function findRoom(folder: string): Promise<readonly PersonalData[]> {
   const room = join(folder, "room.sqlite");
   const files = [room, `${room}-wal`, `${room}-shm`].filter(isFile);

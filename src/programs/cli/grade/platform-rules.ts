@@ -9,7 +9,7 @@ import { readUserFile, warn } from "./course.ts";
 import type { GradeFlags } from "./deliver.ts";
 
 /**
- * What the instructor must know about the rules of a course in a bundle, each with its remedy.
+ * Describes each rule of the course that the platform cannot apply, and what the instructor can do instead.
  *
  * @param graded the exercises that the bundle grades; empty for all.
  */
@@ -64,7 +64,10 @@ const time = v.pipe(
 );
 const assignment = v.nullish(v.object({ due_date: v.nullish(time) }));
 
-/** gradescope-autograders.readthedocs.io, "Submission Metadata". A user's own `assignment` has their extended due date. */
+/**
+ * The format is documented at gradescope-autograders.readthedocs.io, under "Submission Metadata". The `assignment` of each
+ * user holds that user's due date, including any extension.
+ */
 const metadataSchema = v.pipe(
   v.string(),
   v.parseJson(),
@@ -143,7 +146,7 @@ function warnOfMissingTime({ report, course }: Graded): void {
     );
 }
 
-/** Prepares the report of one submission for the rules of the course, and lists the rules that cannot apply to it. */
+/** Prepares the report of one submission for the course's rules, and warns about the rules that cannot be applied to it. */
 export async function onPlatform(graded: Graded, format: Format, submission: string): Promise<Graded> {
   const { extensions, excused, adjust, file } = graded.course;
   const student = graded.report.grades[0]?.student ?? "";

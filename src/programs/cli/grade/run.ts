@@ -73,7 +73,7 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
       : await gradeSubmissions(paths, exercises, flags, { verdictPath: verdicts, members: members ?? [] });
   if (report === null) return gradeExitCode.interrupted;
   for (const note of report.notes ?? []) warn(note);
-  // An exercise that has no submission in this shard may have one in another.
+  // Exercises without submissions are dropped, unless they were requested or another shard may have submissions for them.
   const isComplete = flags.shard === undefined && flags.exercise === undefined;
   const submitted = isComplete ? withoutUnsubmitted(report) : report;
   const rostered = members === null ? null : withWholeRoster(submitted, members, course);
@@ -84,7 +84,7 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
       : { report: everybody, course };
   const all =
     prepared.course === null ? everybody : withCourseRules(prepared.report, prepared.course, rostered);
-  // Free late days may have been used for exercises that this report leaves out.
+  // Filter only after the course's rules are applied, because the omitted exercises may have used up free late days.
   const marked = flags.from === true ? onlyExercises(all, flags) : all;
   await writeReport(earlier === null ? marked : withEarlier(marked, earlier, flags), flags, members ?? []);
   // Per-submission platforms treat a non-zero exit code as a broken grader and show no report.

@@ -63,7 +63,10 @@ export async function initSemester(day: string, { folder }: SemesterFlags): Prom
 When ${first} is due, put the downloaded submissions into ${join(submissions, first)}, and run: paxoslab semester grade ${first}`);
 }
 
-/** Judges what has not been judged yet. @returns the exit code. */
+/**
+ * Grades one homework, judging only new or changed submissions.
+ * @returns the exit code.
+ */
 export async function gradeHomework(name: string, flags: SemesterFlags): Promise<number> {
   const semesterFolder = await loadSemesterFolder(flags.folder);
   const { file, homework } = semesterFolder.course;
@@ -74,11 +77,17 @@ export async function gradeHomework(name: string, flags: SemesterFlags): Promise
   return update(semesterFolder, flags, name);
 }
 
-/** Judges only homework whose stored verdicts are damaged or lost. @returns the exit code. */
+/**
+ * Writes the totals. A homework is judged again only if its stored verdicts are damaged or lost.
+ * @returns the exit code.
+ */
 export const writeTotal = async (flags: SemesterFlags): Promise<number> =>
   update(await loadSemesterFolder(flags.folder), flags, null);
 
-/** Returns null if interrupted. @param stored the report of an earlier run, whose seed is reused. */
+/**
+ * Judges a homework and saves the report. Returns null if interrupted.
+ * @param stored the report of an earlier run, whose seed is reused.
+ */
 async function judge(
   homework: Homework,
   semesterFolder: SemesterFolder,
@@ -102,7 +111,10 @@ async function judge(
 /** A homework together with its grades from the previous run. */
 type StoredHomework = GradedHomework & { readonly earlier: ClassReport | null };
 
-/** Null if judging was interrupted. @param fresh the homework to judge. */
+/**
+ * Loads every graded homework, judging it again if its stored report is missing or damaged. Returns null if interrupted.
+ * @param fresh the homework to judge in any case, or null for `semester total`.
+ */
 async function loadGradedHomework(
   semesterFolder: SemesterFolder,
   flags: SemesterFlags,
@@ -125,7 +137,7 @@ async function loadGradedHomework(
     if (report === null) return null;
     const read = await withTables(homework, report, earlier, semesterFolder);
     if (isJudgedNow) graded.push({ ...read, changed: [], earlier });
-    // Only `total` takes the time to read the submissions of earlier homework.
+    // Checking earlier homework for changed submissions is slow, so only `semester total` does it.
     else graded.push({ ...(fresh === null ? await withChanges(read, semesterFolder) : read), earlier });
   }
   if (graded.length > 0) return graded;
@@ -134,7 +146,10 @@ async function loadGradedHomework(
   );
 }
 
-/** Writes the totals, and the files of each homework that has changed. @param fresh the homework to judge. */
+/**
+ * Writes the totals, and the files of each homework that has changed.
+ * @param fresh the homework to judge, or null for `semester total`.
+ */
 async function update(
   semesterFolder: SemesterFolder,
   flags: SemesterFlags,
@@ -177,7 +192,10 @@ async function update(
   return exitCodeOf(semester.report, doubts);
 }
 
-/** @returns the changes that an upload cannot express. */
+/**
+ * Writes a homework's pages, upload files and grades.
+ * @returns warnings about grades that have been withdrawn since an earlier run, because a new upload cannot remove them.
+ */
 async function writeHomework(
   semester: Semester,
   homework: StoredHomework,
@@ -233,8 +251,9 @@ async function writeUploads(
 }
 
 /**
- * Prepares a report for a comparison by person instead of by submission. A student's name gains or loses its email
- * address when a namesake joins or leaves, so the names are taken from the current report.
+ * Prepares a report for a comparison by person instead of by submission. Students who share a name are told apart by their
+ * email addresses, so a student's label changes when another with that name joins or leaves. The labels are therefore taken
+ * from the current report.
  */
 function byPerson(report: ClassReport, current: ClassReport): ClassReport {
   const names = new Map(

@@ -112,8 +112,8 @@ function initialHint(value: unknown): string {
 }
 
 /**
- * The search's memory grows with every step, so a timed search also stops at half of the machine's or container's
- * memory.
+ * The limits of the search for `--max-seconds`. Its memory use grows with every step, so it also stops once it uses half of
+ * the machine's or container's memory.
  */
 function limits(maxSeconds: number | undefined): LinearizabilityOptions {
   if (maxSeconds === undefined) return {};
@@ -157,14 +157,17 @@ const heapFor = { character: 3, call: 1_800, token: 60 };
 /** The part of the heap that only holds new objects, in bytes. */
 const youngGeneration = 192 * 2 ** 20;
 
-/** Node aborts without a useful message when its heap is full. @throws HistoryError if the history would fill it. */
+/**
+ * Checks in advance that the history fits in the heap, because Node aborts without a useful message when the heap is full.
+ * @throws HistoryError if it does not fit.
+ */
 function requireHeap(text: string): void {
   // In every format, one of these words occurs once per call.
   let calls = 0;
   for (const _ of text.matchAll(/[:"]invoke/g)) calls++;
   const { heap_size_limit: limit } = getHeapStatistics();
   const heap = Math.max(limit - youngGeneration, limit / 8);
-  // A file with few calls may still have many values. In a log, only the lines with calls are parsed.
+  // A file with few calls may still hold many values. A log is exempt, because only its lines with calls are parsed.
   const mayHaveTooMany = (heapFor.character + heapFor.token) * text.length > heap && !isLog(text);
   const tokens = mayHaveTooMany ? countTokens(text) : 0;
   const needed = heapFor.character * text.length + Math.max(heapFor.call * calls, heapFor.token * tokens);

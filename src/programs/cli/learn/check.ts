@@ -45,11 +45,14 @@ export async function checkOnce(what: string, { seed = "1", course }: CheckFlags
 interface Solution {
   readonly slug: string;
   readonly file: string;
-  /** As the grader has extracted it from the file. */
+  /** The solution's source, if the grader's reader extracted it from the file, for example from a notebook. */
   readonly text?: string;
 }
 
-/** Reads a file that is not simply named after an exercise, as `grade` would read it. Empty if it has no solution. */
+/**
+ * Extracts the solutions from a submission file, as `grade` would. The result is empty if the file contains none, or if it is
+ * simply named after an exercise, such as `acceptor.ts`, and can be checked directly.
+ */
 async function solutionsIn(file: string): Promise<readonly Solution[]> {
   const slugs = catalogue.map(({ slug }) => slug);
   if (slugs.includes(basename(file, ".ts")) || !statSync(file, { throwIfNoEntry: false })?.isFile())
@@ -71,7 +74,7 @@ async function solutionsIn(file: string): Promise<readonly Solution[]> {
 
 async function checkSolution({ slug, file, text }: Solution, seed: number): Promise<number> {
   const [typeErrors, checked] = await Promise.all([
-    // Imports do not resolve where a submission was saved, and the grader ignores types.
+    // A submission is not type-checked: its imports do not resolve from its folder, and the grader ignores types anyway.
     text === undefined ? typeErrorsFirst(file) : "",
     checkFile(slug, file, { seed, ...(text !== undefined && { text }) }),
   ]);
@@ -80,7 +83,7 @@ async function checkSolution({ slug, file, text }: Solution, seed: number): Prom
   if (checked.kind === "not judged") return checkExitCode.notPassed;
   const stricter = stricterTaskNotice((await readProgress()).exercises[slug] ?? untouched);
   if (!isPass(checked.verdict) && stricter !== null) process.stdout.write(`${stricter}\n`);
-  // A file elsewhere may be somebody else's.
+  // Only the learner's own solution file counts as progress, because any other file may be somebody else's.
   if (isLearnersFile(slug, file)) {
     await noteProgress(slug, (before) => afterAttempt(before, checked.verdict, new Date())).catch(
       (error: unknown) => {

@@ -106,10 +106,10 @@ export async function learn(slug: string | undefined, { dir, course }: LearnFlag
   }
 }
 
-/** Restores the terminal when a signal ends the program. */
+/** The signals that end the program. They are handled so that the terminal is restored first. */
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** Drives the pure session: feeds it keys and results, and carries out its effects. */
+/** Drives the session, which is a pure state machine: feeds it keys and results, and carries out its effects (`Wish`). */
 class LearnLoop {
   readonly #exercises: string;
   readonly #watcher = new SaveWatcher(

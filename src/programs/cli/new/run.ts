@@ -107,7 +107,7 @@ interface ProjectStyle {
   readonly language: Language;
   /** The extension of its ES modules: ".ts", ".mts", ".js" or ".mjs". */
   readonly extension: string;
-  /** The extension in import specifiers, for which TypeScript may require that of the compiled file. */
+  /** The extension to write in imports. TypeScript may require the compiled file's extension there, such as ".js" for ".ts". */
   readonly importedAs: string;
   /** Whether no tsconfig.json applies to the folder. */
   readonly lacksConfig: boolean;

@@ -105,7 +105,7 @@ export async function resolveNotebooks(
     // With --in-place, a name never resolves to a packaged lesson, which must not be overwritten.
     if (!existsSync(path)) return [(!inPlace && findLesson(basename(path, ".ipynb"))) || path];
     const notebooks = notebooksIn(path);
-    // A folder without notebooks is kept, to report it later.
+    // A notebook file is kept as it is. So is a folder without notebooks, which is reported as an error later.
     return notebooks.length === 0 ? [path] : notebooks;
   });
 }
@@ -118,7 +118,7 @@ function findLesson(name: string): string | undefined {
     ...[...formerNames(current)].map(([slug, { path }]) => [slug, path] as const),
   ];
   const starting = named.filter(([slug]) => slug.startsWith(name));
-  // 06 is lesson 06, and not 06b.
+  // Prefer an exact lesson number, so that `06` is not ambiguous between lessons 06 and 06b.
   const numbered = starting.filter(([slug]) => slug.startsWith(`${name}-`));
   const matching = new Set((numbered.length > 0 ? numbered : starting).map(([, path]) => path));
   return name.length > 1 && matching.size === 1 ? [...matching][0] : undefined;

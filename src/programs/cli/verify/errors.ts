@@ -20,7 +20,7 @@ export function explain(error: unknown, { subject }: Task): CliError {
   if (error instanceof FileError) return new CliError(error.message, file);
   if (subject.kind === "file") {
     const { path } = subject;
-    // Checked before RangeError, which an endless recursion in the file throws too.
+    // This check comes first, because infinite recursion in the user's file also throws a RangeError.
     const fault = faultInFile(error);
     if (fault !== null) return new CliError(`${path}: ${fault}`, brokenStep);
     if (error instanceof RangeError || error instanceof SymmetryError)

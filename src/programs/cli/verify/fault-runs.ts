@@ -35,6 +35,7 @@ import { withStepFaultTrace } from "./step-fault.ts";
 interface FaultRunOptions {
   readonly runs: number;
   readonly seed: number;
+  /** Called with the number of fault runs ("storms") completed so far. */
   readonly onProgress: (storms: number) => void;
   readonly signal: AbortSignal;
   readonly seconds?: number | undefined;
@@ -67,7 +68,7 @@ export async function simulateFaultRuns(
   const timers = { set: new Set<string>(), rung: new Set<string>() };
   let steps = 0;
   const shouldStop = stopCondition(options);
-  /** Null until a run has failed. From then on, a stop request only ends the shrinking. */
+  /** Null until a run has failed. After that, a stop request ends only the shrinking, and the failure is still reported. */
   let shouldStopShrinking: (() => boolean) | null = null;
   const protocol: typeof test.protocol = {
     name: test.protocol.name,

@@ -101,8 +101,8 @@ export function recordingOf(
 }
 
 /**
- * The code with which a generated test imports the model. @param isDefault whether the model is the file's default
- * export.
+ * The code with which a generated test imports the model.
+ * @param isDefault whether the model is the file's default export.
  */
 export function sourceOf({ subject, test }: Task, isDefault: boolean): ModelSource {
   if (subject.kind === "file") {
@@ -140,7 +140,7 @@ export async function readSearch(path: string): Promise<SavedSearch> {
   );
 }
 
-/** Null if it was not written by {@link writeSearch}. */
+/** Deserialises a file that {@link writeSearch} wrote. Returns null if the bytes cannot be deserialised. */
 function contentOf(bytes: Buffer): unknown {
   try {
     return deserialize(bytes);

@@ -14,7 +14,10 @@ export interface RemainingLimits {
   readonly megabytes?: number;
 }
 
-/** The result with the shortest counterexample that has the fewest faults and requests. `notify` gets the verdict first. */
+/**
+ * Looks among the shortest counterexamples for one with the fewest faults and requests. Because that takes time, the verdict
+ * is first passed to `notify`.
+ */
 export function minimiseResult(
   model: AnyModel,
   found: VerificationResult<ProtocolTypes>,

@@ -11,8 +11,8 @@ import { swarm, type Swarm } from "../../../engine/sim/index.ts";
 import type { Property, Protocol, ProtocolTypes } from "../../../protocols/core/index.ts";
 
 /**
- * The decision that replaces a failing step, so that the simulator ends the run there and shrinks it like any
- * violation.
+ * A step that fails is replaced by one that decides this value. The property `noFault` treats that decision as a violation, so
+ * the simulator ends the run there and shrinks it as usual.
  */
 const marker = "paxoslab: this step fails";
 
@@ -29,8 +29,8 @@ interface Options {
 }
 
 /**
- * Calls `play`, which executes the first of these fault runs. If a step breaks its contract, the shrunk run that leads
- * to it is added to the error.
+ * Calls `play`, which must execute the first fault run of `plan`. If a step of the protocol breaks its contract, that run is
+ * shrunk and its trace is added to the error.
  */
 export function withStepFaultTrace<T>(plan: Swarm<ProtocolTypes>, options: Options, play: () => T): T {
   try {

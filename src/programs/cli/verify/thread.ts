@@ -86,7 +86,8 @@ const randomFunctions = [
 ] as const;
 
 async function runTask(method: Method): Promise<TaskResult<Method["kind"]>> {
-  // Install the watchers before the file loads and never remove them, because it may keep a function and call it later.
+  // Watch for impure calls from before the model's file loads, and never stop, because the file may save a reference to one of
+  // these functions and call it later.
   const impurity = "draws a random number";
   watchSurroundings(
     randomFunctions.map((key) => ({ owner: crypto, key, name: `node:crypto ${key}`, impurity })),
@@ -121,7 +122,7 @@ async function load(): Promise<LoadedSubject> {
       ? { kind: "protocol", ...(await loadModel(subject.path)) }
       : subjectNamed(subject.name, subject.settings);
   if (loaded.kind === "specification") return loaded;
-  // Fault runs take so many steps that these are only counted.
+  // Fault runs take too many steps to record each one's state and input, so their steps are only counted.
   const isCounted = task.method.kind === "storms" && task.method.isWatched !== true;
   return {
     ...loaded,
@@ -228,7 +229,7 @@ async function runWalks(
 }
 
 const threadWalker: Walker<ProtocolTypes> = async ({ onProgress, signal: stop, ...rest }) => {
-  // A function cannot be sent to another thread, which `signal` stops instead.
+  // `shouldStop` is a function, so it cannot be sent to the other thread. The abort signal stops that thread instead.
   const { shouldStop: _, ...plan } = rest;
   return runInWorker(
     { ...task, method: { kind: "share of walks", plan } },

@@ -24,7 +24,7 @@ export async function watchFile(path: string | undefined): Promise<number> {
   const args = process.argv.slice(2).filter((argument) => argument !== "--watch");
   const saved = createChangeDetector(path);
   const end = new AbortController();
-  // The running search receives the signal too, and reports its results so far.
+  // Ctrl-C also reaches the child process, which then reports its results so far.
   process.on("SIGINT", () => end.abort());
   while (!end.signal.aborted) {
     const run = new Run(args);

@@ -107,7 +107,7 @@ export async function runInWorker<Kind extends Method["kind"]>(
   const worker = new Worker(new URL(`./thread${extname(import.meta.url)}`, import.meta.url), {
     workerData: { task, call: call.buffer },
     stdout: task.json,
-    // A search creates many short-lived objects, and a larger young generation makes it up to 10 % faster.
+    // A search creates many short-lived objects, so a larger young generation in V8's heap makes it up to 10 % faster.
     ...(method.kind === "search" && {
       resourceLimits: { maxYoungGenerationSizeMb: youngGenerationSize(method.options) },
     }),
@@ -120,7 +120,7 @@ export async function runInWorker<Kind extends Method["kind"]>(
     else reject(new CliError(message.sentence, message.exitCode));
   });
   worker.on("error", (error) => reject(isOutOfMemory(error) ? outOfMemory(error) : error));
-  // If the worker sent a result, it has arrived before this event.
+  // Any result arrives before this event, so this rejection takes effect only if the worker sent none.
   worker.on("exit", () => reject(new CliError(exitedEarlyMessage, verifyExitCode.file)));
   stop?.addEventListener("abort", () => {
     call.requestStop();
@@ -159,8 +159,8 @@ const exitedEarlyMessage =
   "The search ended without a result: the file exits the process, or awaits a promise that never settles.";
 
 /**
- * Throws an error that describes the hanging step. A fault run only counts its steps, so it is replayed with recording
- * on.
+ * Throws an error that describes the hanging step. A fault run does not record its steps' states and inputs, so it is first
+ * replayed with recording on, and the replay throws that error when it hangs at the same step.
  */
 async function reportHangingStep(task: Task, { text, seed }: HangingCall): Promise<never> {
   const { stepSeconds } = task;
@@ -209,7 +209,8 @@ export class CurrentCall {
   }
 
   /**
-   * Wraps a protocol so that its steps are recorded here. @param isCounted only counts the steps, which is much faster.
+   * Wraps a protocol so that its steps are recorded in the shared buffer.
+   * @param isCounted whether to count the steps without describing them, which is much faster.
    */
   instrument(protocol: Protocol<ProtocolTypes>, isCounted: boolean): Protocol<ProtocolTypes> {
     return {
@@ -230,7 +231,7 @@ export class CurrentCall {
     };
   }
 
-  /** Unlike a message, this reaches a thread that is busy. */
+  /** Asks the worker to stop. Unlike a message, a flag in shared memory is visible to a thread that is busy. */
   requestStop(): void {
     Atomics.store(this.#head, headerField.stop, 1);
   }

@@ -14,10 +14,10 @@ function split(grade: Grade): readonly [Omit<Grade, keyof Attempt>, Attempt] {
   ];
 }
 
-/** The attempt that counts comes first. */
+/** All attempts of a grade, starting with the one that counts. */
 export const attemptsOf = (grade: Grade): readonly Attempt[] => [split(grade)[1], ...(grade.others ?? [])];
 
-/** Replaces the attempts of a grade, of which the first counts. Earlier marks are dropped. */
+/** Replaces the attempts of a grade. The first one counts, and the grade's `marks` are dropped. */
 export const withAttempts = (grade: Grade, [first, ...others]: readonly Attempt[]): Grade => ({
   ...split(grade)[0],
   ...first!,

@@ -4,8 +4,8 @@ import { isCap, marksOf, pointsIn } from "./grades.ts";
 import type { ClassReport, Grade, Points } from "./schema.ts";
 
 /**
- * Adds the differences in points to an earlier report, which may have another seed. Only exercises in both
- * reports are compared.
+ * Compares a report with an earlier one, which may have a different seed, and records the differences in points in `compared`.
+ * Only exercises that are in both reports are compared.
  */
 export function comparedWith(report: ClassReport, earlier: ClassReport): ClassReport {
   const shared = report.exercises.filter((exercise) => earlier.exercises.includes(exercise));
@@ -32,7 +32,7 @@ const byKey = ({ grades }: ClassReport): ReadonlyMap<string, Grade> =>
     grades.map((grade) => [JSON.stringify([grade.handedInAs ?? grade.student, grade.exercise]), grade]),
   );
 
-/** Null for an excused exercise, which differs from one without points. */
+/** Null for an excused exercise, so that being excused does not compare equal to scoring 0. */
 const countedPoints = (points: Points | null): number | null =>
   points?.of === 0 ? null : (points?.points ?? 0);
 
@@ -46,8 +46,8 @@ function causesOf(then: Grade, now: Grade, isOtherVersion: boolean): readonly st
   const causes = [...causesInVerdict(then, now, isOtherVersion), ...causesInCap(then, now)];
   if ((then.marks === undefined) !== (now.marks === undefined))
     return [...causes, "only one of the gradings had a course file"];
-  // A percentage penalty changes along with the verdict, so a different amount counts as a cause only if nothing else
-  // differs.
+  // Even with the same rules, the final points can differ because of the amount of a penalty. A percentage penalty also
+  // changes whenever the verdict does, so in that case the rules are blamed only if no other cause was found.
   const hasOtherRules = now.marks !== undefined && (rulesOf(then) !== rulesOf(now) || causes.length === 0);
   return hasOtherRules ? [...causes, "the course's rules apply differently"] : causes;
 }
@@ -89,7 +89,7 @@ function capOf(grade: Grade): number | null {
 
 const verdictOf = ({ result }: Grade): Verdict | null => (result.kind === "judged" ? result.verdict : null);
 
-/** Leaves out the names of the checks, which another version may have reworded. */
+/** A fingerprint of a verdict's outcomes. It omits the names of the checks, which another version may have reworded. */
 const outcomesOf = ({ cases, disqualified }: Verdict): string =>
   JSON.stringify([disqualified === null, cases.map(({ of, outcome }) => [of, outcome.kind === "passed"])]);
 

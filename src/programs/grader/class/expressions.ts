@@ -19,7 +19,7 @@ export interface Program {
   readonly expressions: ReadonlyMap<string, readonly number[]>;
   /** The words of each comment, and of each string with several words, such as an error message. */
   readonly phrases: ReadonlySet<string>;
-  /** The syntax without comments, names and values, whatever the order of the top-level statements. */
+  /** A fingerprint of the syntax. It ignores comments, names, values and the order of the top-level statements. */
   readonly skeleton: string;
 }
 
@@ -46,7 +46,10 @@ function branch(label: string, parts: readonly Shape[], isSorted = false): Shape
 
 const ignored = /^(?:Type|.*Type$|.*Comment$|Import|Interface|⚠)|^(?:[^\w]+|as|satisfies|const|let|var|new)$/;
 const withText = /^(?:Property(?:Name|Definition)|Number|BooleanLiteral|Spread|.*Op)$/;
-/** Statements can be moved into and out of these, so the expression around them does not look inside. */
+/**
+ * Nodes that contain statements. An enclosing expression treats them as leaves, so that moving a statement in or out does not
+ * change its shape.
+ */
 const opaque = /^(?:Block|ClassBody|SwitchBody|FunctionExpression)$/;
 const hasScope =
   /^(?:Block|ForStatement|ArrowFunction|Function(?:Declaration|Expression)|MethodDeclaration|Property)$/;

@@ -34,7 +34,7 @@ export interface ClassOptions {
   /** Grades only shard `index` of `count`, numbered from 0. */
   readonly shard?: { readonly index: number; readonly count: number };
   readonly verdicts: VerdictFile;
-  /** Without the stubs and solutions, grades have no `likeness`. */
+  /** The stub and the published solution of each exercise. Without them, grades get no `likeness`. */
   readonly given?: ExerciseTexts;
   /** Stops the grading without a report. */
   readonly signal?: AbortSignal;
@@ -82,7 +82,7 @@ export async function gradeClass(options: ClassOptions): Promise<ClassReport> {
 const sourceOf = ({ parts: [part] }: StudentSubmission): string =>
   part!.within === undefined ? dirname(part!.path) : join(part!.path, dirname(part!.within));
 
-/** Gives students the same name in the downloads of several pieces of homework. */
+/** Gives each student one name across the downloads of several homework assignments. */
 function joinSources(
   all: readonly { readonly source: string; readonly student: string; readonly grades: readonly Grade[] }[],
   members: readonly Member[],
@@ -95,7 +95,7 @@ function joinSources(
   const sources = [...Map.groupBy(sorted, ({ source }) => source).values()].map((entries) =>
     ofSubmittedExercises(entries.flatMap(({ grades }) => grades)),
   );
-  // An unreadable submission could be for any exercise.
+  // A source with nothing readable could be for any exercise, so it cannot be assigned to a homework and its names are kept.
   const isUnread = (grades: readonly Grade[]): boolean =>
     grades.every(({ result }) => result.kind === "not readable" || result.kind === "not handed in");
   const { grades, notes } = unifyNames(
@@ -108,7 +108,10 @@ function joinSources(
 const locationKey = ({ parts }: StudentSubmission): string =>
   JSON.stringify(parts.map(({ path, within }) => [path, within]));
 
-/** The students with a submission, by their names in reports: a list for each folder or archive. @throws NoSuchPath */
+/**
+ * The names of the students who have a submission, as they appear in reports, in one list per folder or archive.
+ * @throws NoSuchPath
+ */
 export async function listStudents(
   paths: readonly string[],
   wanted: IntakeOptions,
@@ -199,7 +202,10 @@ async function attemptOf(
   };
 }
 
-/** Points recorded in a file from the exercise page do not count, so explain any difference to the student. */
+/**
+ * The note on a grade. A file saved from the exercise page records its points in its last line. Those points do not count, so
+ * the note explains any difference from the grader's.
+ */
 function noteOf({ text, note = "" }: HandedIn & { readonly kind: "text" }, result: Result): string {
   const claimed = claimedPoints(text);
   if (claimed === null || result.kind !== "judged" || claimed === result.verdict.points) return note;
@@ -230,7 +236,7 @@ async function storedOrJudged(
   if (known !== undefined) return { kind: "judged", ...known };
   try {
     const graded = await graders.grade(submission);
-    // Ctrl-C in a terminal also kills the sandboxes, so the verdict may be wrong.
+    // Ctrl-C in a terminal also kills the sandboxes, so a verdict reached after it may be wrong and must not be stored.
     signal?.throwIfAborted();
     await verdicts.note(key, graded);
     return { kind: "judged", verdict: graded.verdict, isolation: graded.isolation };

@@ -13,7 +13,7 @@ export const byStudent = (grades: readonly Grade[]): readonly (readonly [string,
   ...Map.groupBy(grades, ({ student }) => student),
 ];
 
-/** The judge's points; `marksOf` gives those of the course. */
+/** The points that the judge gave. `marksOf` returns the points after the course's rules. */
 export function pointsOf({ result }: Grade): number {
   return result.kind === "judged" ? result.verdict.points : 0;
 }
@@ -22,7 +22,10 @@ export function pointsOf({ result }: Grade): number {
 export const uncappedPointsOf = ({ result }: Grade): number =>
   result.kind === "judged" ? earnedPoints(result.verdict) : 0;
 
-/** The judge's points from which the course's are computed: weights apply before the cap. */
+/**
+ * The judge's points from which the course's points are computed. If the course has its own weights, these are the uncapped
+ * points, because weights are applied before the cap for unsafe solutions.
+ */
 export const basisOf = (grade: Grade): number =>
   grade.marks?.cases === undefined ? pointsOf(grade) : uncappedPointsOf(grade);
 
@@ -128,8 +131,8 @@ export function withoutUnsubmitted(report: ClassReport): ClassReport {
 }
 
 /**
- * The grades of exercises with a submission; all of them if there is none. An unreadable submission could be for any exercise,
- * so it does not count.
+ * Keeps the grades of the exercises that somebody has submitted, or all grades if there is no such exercise. An unreadable
+ * submission could be for any exercise, so it is not counted as a submission here.
  */
 export function ofSubmittedExercises(grades: readonly Grade[]): readonly Grade[] {
   const submitted = new Set(
@@ -152,13 +155,16 @@ export const inOrder =
     return exercises.indexOf(a.exercise) - exercises.indexOf(b.exercise);
   };
 
-/** The marks of a grade; without a course, these are the judge's points. */
+/** The marks of a grade, which are its points after the course's rules. Without a course, they are the judge's points. */
 export function marksOf(grade: Grade): Marks {
   const points = pointsOf(grade);
   return grade.marks ?? { judged: points, of: grade.of, changes: [], points };
 }
 
-/** Whether the grade should be uploaded. Missing submissions are left to the platform's own policy. */
+/**
+ * Whether the grade has a mark to upload: the exercise was submitted, or a course rule such as an adjustment applies to it.
+ * Other missing submissions are left to the learning platform's own policy.
+ */
 export const isMarked = (grade: Grade): boolean =>
   grade.result.kind !== "not handed in" || marksOf(grade).changes.length > 0;
 
@@ -207,7 +213,7 @@ export function pointsText(points: Points | null): string {
   return points.of === 0 ? "excused" : `${points.points} of ${points.of}`;
 }
 
-/** Null without a mark. */
+/** The final points of a grade, or null if it has no mark (see {@link isMarked}). */
 export function pointsIn(grade: Grade | undefined): Points | null {
   if (grade === undefined || !isMarked(grade)) return null;
   const { points, of } = marksOf(grade);

@@ -1,6 +1,6 @@
 /**
- * The fields `likeness` and `isPublished` of a grade, by which scripts find exact copies in a JSON report. Reports of all
- * releases can be merged, so the digest of a program must never change.
+ * Computes a grade's `likeness`, a digest of its program, and `isPublished`. Scripts use them to find exact copies in a JSON
+ * report. Reports from different releases can be merged, so the digest of a program must never change.
  */
 import { createHash } from "node:crypto";
 import type { Grade } from "./schema.ts";
@@ -86,7 +86,7 @@ function commentWords(program: string, stub: string): readonly string[] {
   return own.flatMap((comment) => comment.match(/[\p{L}\p{M}]+/gu) ?? []);
 }
 
-/** The size of the multiset difference. */
+/** How many tokens a program has beyond those of the stub (the size of the multiset difference). */
 function countAdded(tokens: readonly string[], given: readonly string[]): number {
   const unmatched = new Map<string, number>();
   for (const lexeme of given) unmatched.set(lexeme, (unmatched.get(lexeme) ?? 0) + 1);

@@ -14,7 +14,7 @@ import type { Grade } from "./schema.ts";
 
 /** What a submission, a spreadsheet row or a course file says about a student. */
 export interface Identity {
-  /** The name without any number or email address. It is empty if there is nothing else. */
+  /** The name without any number or email address. It is empty if the text contained only those. */
   readonly name: string;
   /** The text from which the name was read, which may also be an account or a repository. */
   readonly written: string;
@@ -35,7 +35,7 @@ export interface Match {
   readonly candidates: readonly Member[];
   /** Why the instructor must review the match. A match can have both members and a doubt. */
   readonly doubt?: string;
-  /** The part of a repository's name before the account or the group. */
+  /** For a repository such as `homework-1-asha`, the part before the account or group name: `homework-1-`. */
   readonly prefix?: string;
 }
 
@@ -67,7 +67,10 @@ export const identityOfRow = (row: Member): Identity => ({
 export const withoutMoodleNumber = (identity: Identity): Identity =>
   identity.platform === "moodle" ? { ...identity, written: identity.name, number: undefined } : identity;
 
-/** Matches a student in a report that joins several assignments, where they may already have their roster name. */
+/**
+ * Matches a student in a report that joins several assignments. Joining may have replaced the student's name with the one on
+ * the roster. Otherwise, a Moodle number in the name is ignored, because it is valid for only one assignment.
+ */
 export function matchJoined(identity: Identity, roster: Directory): Match {
   const match = roster.match(identity);
   return match.members[0]?.student === identity.written ? match : roster.match(withoutMoodleNumber(identity));
@@ -109,7 +112,7 @@ export class Directory {
     this.#by = {
       email: index(({ logins }) => logins.filter((login) => login.includes("@"))),
       number: index(({ number }) => [number]),
-      // Messages write a namesake as the name with an identifier, and the instructor may copy that.
+      // Messages refer to students who share a name by name and identifier, and the instructor may copy that form.
       login: index((member) => [...member.logins, longLabel(member)?.toLowerCase()]),
       fullName: index((member) => [normalizedName(nameOf(member))]),
       name: index(({ names }) => names),
@@ -152,7 +155,8 @@ export class Directory {
 
   #identified(identity: Identity, named: readonly Member[]): readonly Member[] {
     const { email, number, written, platform } = identity;
-    // An instructor's own table may have Moodle's numbers, which only the name can confirm.
+    // A table that the instructor made may hold Moodle's numbers without saying so. If the numbering is uncertain, a number
+    // counts only if the name matches too, or if one side has no name.
     const numbered = this.#by
       .number(number)
       .filter(
@@ -181,7 +185,7 @@ export class Directory {
       named.length > 0
         ? `${owner}, but the name is that of ${this.labels(named)}.`
         : `${owner}, whose name is different. A group needs a column "Group" in a table.`;
-    // Moodle numbers groups separately, so its number alone proves nothing.
+    // Moodle numbers groups separately from students, so a matching number with a different name may be a coincidence.
     const isForeign = member.isOfMoodle === true && !isByEmail;
     return isForeign || (named.length > 0 && !isSimilar)
       ? unmatched("contradiction", candidates, doubt)
@@ -196,21 +200,21 @@ export class Directory {
     return unmatched("contradiction", named, `In ${this.#title}, ${conflicts.join("; ")}.`);
   }
 
-  /** A repository is named after the assignment and the account or the group: `homework-1-asha`. */
+  /** Matches a repository by the end of its name, which is an account or a group, as in `homework-1-asha`. */
   #byEnding({ written }: Identity): Match {
     for (const { index } of written.matchAll(/-(?=.*\p{L})/gu)) {
       const [prefix, suffix] = [written.slice(0, index + 1), written.slice(index + 1).toLowerCase()];
       const members = this.#by.login(suffix);
       if (members.length > 1) return this.#ambiguous(members);
       if (members.length === 1) return { ...matched(members, "identifier"), prefix };
-      // Tutorial groups have names such as "A".
+      // Ignore very short suffixes, which could match a tutorial group with a name such as "A" by accident.
       const group = suffix.length > 2 ? this.#by.group(normalizedName(suffix)) : [];
       if (group.length > 0) return { ...matched(group, "group"), prefix };
     }
     return unmatched("unknown", [], `Nobody in ${this.#title} has this name.`);
   }
 
-  /** Canvas names a group's file after the group, with the number of one member. */
+  /** Matches a group. Canvas names a group's file after the group and adds one member's number, so that number is checked. */
   #asGroup(identity: Identity, group: readonly Member[]): Match {
     if (identity.platform !== "canvas" || group.some((member) => conflictOf(identity, member) === null))
       return matched(group, "group");
@@ -238,7 +242,7 @@ export function hasSameNumbering({ number, platform }: Identity, member: Member)
   return (platform === "moodle") === (member.isOfMoodle === true);
 }
 
-/** How an identifier rules out a member with the right name; null if none does. */
+/** Describes how the identity's email address or number contradicts a member whose name matches. Null if neither does. */
 function conflictOf(identity: Identity, member: Member): string | null {
   const { email, number } = identity;
   if (email !== undefined && member.email !== undefined && !member.logins.includes(email))

@@ -13,7 +13,8 @@ export function namesText(students: readonly string[]): string {
 }
 
 /**
- * A unique display name for each student, such as `Asha Rao`. Namesakes are followed by their names on the platform.
+ * A unique display name for each student, such as `Asha Rao`. If several students share a name, each is followed in
+ * parentheses by the name from the learning platform's download, as in `Asha Rao (raoasha_4711)`.
  */
 export function displayNames({ grades }: ClassReport): ReadonlyMap<string, string> {
   const plain = new Map<string, string>();
@@ -32,8 +33,8 @@ export function displayNames({ grades }: ClassReport): ReadonlyMap<string, strin
 }
 
 /**
- * Replaces the students' names by those of {@link displayNames}, for human-readable formats. With a roster, students
- * are sorted by their platform names, which in Canvas begin with the last name.
+ * Replaces the students' names with those from {@link displayNames}, for human-readable formats. If a roster was applied, the
+ * students are sorted by their names in the learning platform's download, which in Canvas begin with the last name.
  */
 export function withDisplayNames(report: ClassReport): ClassReport {
   const names = displayNames(report);

@@ -52,5 +52,5 @@ export function doubtAbout(verdict: Verdict, { file, notebook }: Text): string |
   return `${reasons.join(" ")} That gives ${points} of ${of} points. If ${file?.path} deserves more, correct it and grade again.`;
 }
 
-/** The grade's note lists all of them. */
+/** A doubt mentions at most this many of the choices made in reading a notebook. The grade's note lists all of them. */
 const maxChoices = 3;

@@ -37,7 +37,7 @@ export interface Decision {
 /** Everything that was submitted for one homework under one name, with its match on the roster. */
 export interface Account {
   readonly student: string;
-  /** With the email address from the platform's table, if that has one. */
+  /** The identity in the submission's name, plus the email address from the platform's spreadsheet if it has one. */
   readonly identity: Identity;
   /** Empty for a row of Moodle's worksheet without a submission. */
   readonly grades: readonly Grade[];
@@ -51,11 +51,14 @@ export interface Account {
 
 export interface Sources {
   readonly roster: Directory;
-  /** The rows of the homework's tables. Without them, the roster is about this homework and serves as its table. */
+  /**
+   * The rows of the homework's spreadsheets. If absent, the roster is taken to be specific to this homework and is used
+   * instead.
+   */
   readonly tables?: readonly Member[];
   readonly decisions?: readonly Decision[];
   readonly homework?: string;
-  /** Whether the grades are of several assignments, each with its own numbers in Moodle. */
+  /** Whether the grades span several assignments, for each of which Moodle numbers the students differently. */
   readonly isJoined?: boolean;
 }
 
@@ -72,7 +75,7 @@ export function matchSubmissions(
   const { worksheet = [], others = [] } = Object.groupBy(tables ?? [], (row) =>
     row.isOfMoodle ? "worksheet" : "others",
   );
-  // Two copies of a worksheet have a row for the same participant.
+  // If the folder has several downloads of the worksheet, a participant has several rows, and the last one is used.
   const participants = Map.groupBy(worksheet, ({ number }) => number);
   const lists = {
     worksheet: new Directory(
@@ -92,7 +95,8 @@ export function matchSubmissions(
     const isGroup = found.match.basis === "group" || match.members.length > (isUnconfirmed ? 0 : 1);
     return { student, grades, homework, identity: found.identity, rows, match, isGroup };
   });
-  // Members of a group, and students who have sent their work by email, get their grade in Moodle too.
+  // Worksheet rows without a submission of their own get an account too, so that group members and students who sent their
+  // work by email still receive a grade in Moodle.
   const used = new Set(accounts.flatMap(({ rows, isGroup }) => (isGroup ? [] : rows)));
   const withoutSubmission = lists.worksheet.members
     .filter((row) => !used.has(row))
@@ -118,8 +122,9 @@ export function matchSubmissions(
 }
 
 /**
- * Whether a submission without an owner is left out of uploads. Its number still identifies a namesake or a new student
- * on the platform, unless it contradicts the roster or could be a Moodle group's number.
+ * Whether a submission that matches no roster member is left out of uploads. Usually it can be uploaded, because the platform
+ * recognises the student by the number in its name, even if they are new or share a name. It is held back if it contradicts
+ * the roster, if the number could be a Moodle group's, or if the instructor has assigned it to nobody.
  */
 export const isHeldBack = ({ match: { basis }, identity, rows }: Account): boolean =>
   basis === "unknown" ? identity.platform === "moodle" && rows.length === 0 : basis !== "ambiguous";
@@ -138,7 +143,10 @@ function onRoster(identity: Identity, { roster, isJoined = false }: Sources): Fo
   return { identity: withoutMoodleNumber(identity), rows: [], match: matchJoined(identity, roster) };
 }
 
-/** A table of the homework links a number, an account or a group to the email address that the roster knows. */
+/**
+ * Matches a submission through the homework's spreadsheets, which link a number, an account or a group to an email address on
+ * the roster.
+ */
 function throughTables(
   identity: Identity,
   roster: Directory,
@@ -156,7 +164,7 @@ function throughTables(
     return { identity, rows, match: direct };
   const matches = rows.map((row) => roster.match(identityOfRow(row)));
   if (link.basis === "group") return { identity, rows, match: { ...link, ...groupOf(matches, rows) } };
-  // A spreadsheet with only numbers or accounts gives the roster nothing to match.
+  // A row with only a number or an account may match nobody on the roster, so fall back to the direct match.
   const match = matches[0]!.basis === "unknown" ? direct : matches[0]!;
   return {
     identity: { ...identity, email: identity.email ?? rows[0]!.email },
@@ -165,7 +173,7 @@ function throughTables(
   };
 }
 
-/** Members who have left the course do not prevent the others from getting their points. */
+/** Combines the matches of a group's members. One who has left the course causes a doubt, but the others keep their points. */
 function groupOf(matches: readonly Match[], rows: readonly Member[]): Partial<Match> {
   const members = [...new Set(matches.flatMap((match) => match.members))];
   const doubts = matches.flatMap(({ doubt }, index) =>
@@ -190,7 +198,7 @@ function applyDecision(student: string, grades: readonly Grade[], sources: Sourc
   return { members: [...new Set(members)], basis: "decision", candidates: [] };
 }
 
-/** The last line of a file from the exercise page names its author, who may be another student. */
+/** Adds a doubt if a file names another student as its author, which files from the exercise page do in their last line. */
 function withAuthorChecked(match: Match, grades: readonly Grade[], roster: Directory): Match {
   if (match.members.length === 0 || match.doubt !== undefined) return match;
   for (const author of grades.flatMap(({ program = "" }) => claimedAuthor(program) ?? [])) {
@@ -203,7 +211,10 @@ function withAuthorChecked(match: Match, grades: readonly Grade[], roster: Direc
   return match;
 }
 
-/** `lab-1-bela-rao` also ends in the account `rao`, but the other repositories begin with `lab-1-`. */
+/**
+ * Withdraws matches that took too short a suffix of a repository's name for the account. For example, `lab-1-bela-rao` ends in
+ * the account `rao`, but if other repositories have the prefix `lab-1-`, its account is more likely `bela-rao`.
+ */
 function withPrefixesChecked(accounts: readonly Account[], roster: Directory): readonly Account[] {
   const prefixes = [...new Set(accounts.flatMap(({ match }) => match.prefix ?? []))];
   return accounts.map((account) => {
@@ -216,8 +227,8 @@ function withPrefixesChecked(accounts: readonly Account[], roster: Directory): r
 }
 
 /**
- * A spreadsheet that lists only one of two namesakes identifies a file's owner, unless that student has another
- * submission.
+ * Resolves submissions that match several students with the same name. If the homework's spreadsheet lists only one of those
+ * students, the submission is theirs, unless they already have one or another ambiguous submission could be theirs too.
  */
 function resolveNamesakes(
   accounts: readonly Account[],

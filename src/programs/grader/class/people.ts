@@ -93,7 +93,7 @@ export interface JoinedGrades {
  * @param parts separately produced grades. Parts that share an exercise belong to the same assignment.
  */
 export function unifyNames(parts: readonly (readonly Grade[])[], roster: readonly Member[]): JoinedGrades {
-  // Numbers without names belong to one assignment.
+  // Ignore roster rows that have only a number, because such a number is valid for only one assignment.
   const members = roster.filter(({ student, number }) => student !== number);
   const directory = new Directory(members);
   const homework = groupByHomework(parts);
@@ -221,8 +221,8 @@ function describeGuesses(people: ReadonlyMap<string, readonly Submitter[]>): rea
 }
 
 /**
- * Warns if most students have different numbers in the parts, which suggests separate assignments that cannot be
- * joined.
+ * Warns if many students appear in the parts under different numbers. The parts are then probably separate assignments, which
+ * were taken for one because they share an exercise.
  */
 function notJoinedWarning(
   all: readonly Submitter[],

@@ -74,7 +74,7 @@ const isOfClassroom50 = (header: readonly string[]): boolean =>
 
 type Rows = readonly (readonly string[])[];
 
-/** Classroom 50 also lists the staff in its roster, and every submission, newest first, in its scores. */
+/** Keeps one row per student. Classroom 50's roster also lists the staff, and its scores list every submission, newest first. */
 function studentRows(header: readonly string[], rows: Rows): Rows {
   if (!isOfClassroom50(header)) return rows;
   const [account, role] = [header.indexOf("username"), header.indexOf("role")];
@@ -97,14 +97,14 @@ function rowsOf(text: string): readonly (readonly string[])[] {
     .reduce((best, rows) => (delimiterScore(rows) > delimiterScore(best) ? rows : best));
 }
 
-/** Spreadsheets write `="0047"` to keep the zeros. */
+/** Normalises white space, and unwraps `="0047"`, which spreadsheets write to preserve leading zeros. */
 const plainCell = (cell: string): string =>
   cell
     .replace(/[\s\u200B\uFEFF]+/gu, " ")
     .trim()
     .replace(/^="(.*)"$/, "$1");
 
-/** The right delimiter gives the most columns with known names; without a header, the most columns. */
+/** Scores the rows that a delimiter produces, by the number of recognised headers. The number of columns breaks ties. */
 function delimiterScore(rows: readonly (readonly string[])[]): number {
   const known = rows
     .slice(0, maxHeaderRow)
@@ -150,7 +150,7 @@ function inZoneOf(title: string, time: string): string {
   return zone === "" || !isWrittenTime(time) || zoneOf(time) !== "" ? time : `${time} ${zone}`;
 }
 
-/** "100,00" has a decimal comma. */
+/** Parses a number that may have a decimal comma, as in "100,00". */
 const parsePoints = (text: string): number => Number(text.replace(/,(?=\d{1,2}$)/, "."));
 
 export function memberOf({
@@ -167,7 +167,8 @@ export function memberOf({
 }: Cells): Member {
   // Moodle's worksheet contains "Participant 4711", some spreadsheets 4711.0.
   const [, participant = "", digits = null] = /^(?:(\D*[\s/]\D*?)\s*)?(\d+)(?:\.0+)?$/.exec(number) ?? [];
-  // GitHub Classroom has names in the column "identifier"; for anonymous grading, Moodle has no names.
+  // The name columns may be empty: GitHub Classroom puts names under "identifier", and Moodle omits them for anonymous
+  // grading.
   const email = others.find((text) => text.includes("@")) ?? "";
   const instead = (digits === null ? number : participant.trim()) || account || email;
   const fullName = name || `${first} ${last}`.trim() || instead || (digits ?? "");
@@ -183,7 +184,8 @@ export function memberOf({
     student: digits === null || fullName === digits ? fullName : `${fullName}_${digits}`,
     names: [...new Set(names.map(normalizedName))].filter((text) => text !== ""),
     turned: lastWordsFirst(fullName).map(normalizedName),
-    // Moodle's word for a participant replaces the name in an anonymous download.
+    // In an anonymous download, Moodle writes "Participant", or its translation, in place of the name, so that word counts
+    // too.
     words: isNameless ? [] : [fullName, transliterated(fullName), participant].flatMap(wordsIn),
     logins: [account, ...others].filter((text) => text !== "").map((text) => text.toLowerCase()),
     number: digits,
@@ -206,10 +208,10 @@ const wordsIn = (name: string): readonly string[] =>
 
 export const withoutNumber = (student: string): string => student.replace(/_\d+$/, "");
 
-/** A comma before one of these does not mean that the last name comes first. */
+/** Suffixes such as "Jr.". The comma in "Ben O'Neil, Jr." does not mean that the last name comes first. */
 const nameSuffix = /^(?:[JS]r\.?|II|III|IV)$/;
 
-/** `Rao, Asha_4711` is Asha Rao. */
+/** The member's name with the first name first and without the number: `Rao, Asha_4711` becomes `Asha Rao`. */
 export function nameOf(member: Member): string {
   const fullName = member.number === null ? member.student : withoutNumber(member.student);
   const [last = "", first = "", ...more] = fullName.split(/\s*,\s*/);
@@ -259,8 +261,9 @@ export const normalizedName = (text: string): string =>
     .toLowerCase();
 
 /**
- * The role of a column, by its header in platform exports. `either` is the last name if there is a first-name column,
- * as in "Name; Vorname", and vice versa. `anyTime` is the submission time unless another column has that role.
+ * The role of a column, which is recognised by its header. Two roles depend on the other columns. An `either` column, such as
+ * "Name", holds the last name beside a first-name column ("Name; Vorname"), the first name beside a last-name column, and
+ * otherwise the full name. An `anyTime` column holds the submission time unless there is a `time` column.
  */
 type Role = keyof typeof titles;
 

@@ -27,7 +27,7 @@ const outcome = v.variant("kind", [
 
 export const judged = {
   isolation: object({ kind: v.picklist(["bubblewrap", "quickjs"]) }),
-  /** Validates only what the reports read of a verdict. */
+  /** Only the verdict's fields that reports use are validated. */
   verdict: object({
     exercise: slug,
     seed: v.number(),
@@ -82,9 +82,7 @@ const submissionTime = object({
 });
 
 const attemptEntries = {
-  /**
-   * The student's name at grading time, from which their seed was derived, if the joined report uses a different one.
-   */
+  /** The name under which the attempt was graded, and from which its seed was derived, if the report now uses another. */
   handedInAs: optionalText,
   /** The name of the group's submission, from which its seed was derived. */
   group: optionalText,
@@ -95,7 +93,7 @@ const attemptEntries = {
   doubt: optionalText,
   /** The source that was judged, for similarity checks. In a group, only one member has it. */
   program: optionalText,
-  /** Equal for programs that differ only in comments, layout and names; absent for short ones. */
+  /** A digest that is equal for programs that differ only in comments, layout and names. Short programs have none. */
   likeness: optionalText,
   /** The program has the same `likeness` as the solution that comes with the course. */
   isPublished: v.exactOptional(v.literal(true)),
@@ -146,7 +144,7 @@ const comparison = object({
 /** A file among the submissions that was not graded, or that needs review. */
 const leftOut = object({ path: v.string(), because: v.string() });
 
-/** The files that a submission had when a table first gave it this time. */
+/** Records which files a submission had when a spreadsheet (`table`) first gave it the submission time `at`. */
 const timedFiles = object({
   submission: v.string(),
   at: v.string(),

@@ -6,8 +6,9 @@ import { createHash, createHmac, randomInt, scryptSync } from "node:crypto";
 import murmurhash from "murmurhash";
 
 /**
- * Protected class seeds have 15 digits, the most that spreadsheets keep, and begin with 6. All other numbers keep the
- * reversible derivation of release 0.2.0, so that the seeds in its reports still replay.
+ * The range of protected class seeds, which cannot be worked out from a student's seed. They begin with 6 and have 15 digits,
+ * the most that spreadsheets preserve. Any other class seed still uses the reversible derivation of release 0.2.0, so that the
+ * results in that release's reports can be reproduced.
  */
 const protectedSeeds = { first: 6e14, count: 1e14 };
 

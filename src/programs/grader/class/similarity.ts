@@ -12,7 +12,10 @@ import type { ExerciseTexts } from "./likeness.ts";
 
 /** A copy has at least this share of the original's expressions, and of its rare ones. */
 const minShare = 0.8;
-/** One unusual design choice makes up to three nested expressions rare, so this corresponds to three such choices. */
+/**
+ * The minimum number of rare expressions that two programs must share. One unusual design choice makes up to three nested
+ * expressions rare, so this corresponds to three such choices.
+ */
 const minRare = 9;
 /**
  * Lower than `minRare`, because a chance match is less likely with one published solution than with any of the
@@ -24,7 +27,7 @@ const minRareOfPublished = 6;
  */
 const minDifferentPrograms = 8;
 const minRareInSmallClass = 25;
-/** Shorter programs may be the same text by chance. */
+/** Programs with fewer expressions than this may have the same text by chance. */
 const minExpressionsOfSameText = 12;
 /** The minimum number of words in the comments and messages that two programs share. */
 const minWords = 8;
@@ -50,7 +53,10 @@ export interface Pair {
 }
 
 export interface Comparison {
-  /** Each listed student with the published solution, or else with the most similar classmate. The strongest pair comes first. */
+  /**
+   * Each suspected copy, paired with the published solution if it resembles that, or else with the most similar classmate's
+   * program. The strongest pair comes first.
+   */
   readonly pairs: readonly Pair[];
   readonly isSmallClass: boolean;
   /** The number of programs with so few rare expressions that a disguised copy of them would not be listed. */
@@ -134,9 +140,11 @@ function rulesFor(
   const expressions = frequencies(families, (side) => side.expressions.keys());
   const phrases = frequencies(groupsOf(all, variantOf), (side) => side.phrases);
   const isSmallClass = families.length < minDifferentPrograms;
-  // The upper bound keeps both the number of chance matches and the running time linear in the size of the class.
+  // An expression is rare if at most this many families have it. Capping the limit at 10 keeps both the number of chance
+  // matches and the running time linear in the size of the class.
   const limit = Math.min(10, Math.max(3, Math.sqrt(families.length)));
-  // In a large class, the most obvious solution is written several times, with other names and layout.
+  // In a large class, several students independently write the most obvious solution, with different names and layout. So only
+  // a distinctive program is compared without its names; any other must match exactly.
   const isDistinctive = (side: Side): boolean =>
     isSmallClass
       ? sides.length < 2 * minDifferentPrograms
@@ -148,7 +156,8 @@ function rulesFor(
     originals: (first, other) => [first, other],
     identityOf: (side) => (isDistinctive(side) ? textWithoutNames(side) : exactText(side)),
   };
-  // Many students may copy the published solution, each with changes of their own.
+  // Many students may copy the published solution, each with their own changes. One of its expressions therefore still counts
+  // as rare if up to a quarter of the families have it.
   const withPublished: Rule = {
     isRare: (expression) =>
       isSmallClass || expressions.get(expression)! <= Math.max(limit, families.length / 4),
@@ -162,7 +171,7 @@ function rulesFor(
 
 const textWithoutNames = ({ family, skeleton }: Side): string => `${family}\0${skeleton}`;
 
-/** Without the last line of a file from the exercise's page, which names its author. */
+/** The program's text without a final comment line, in which a file from the exercise page names its author. */
 const exactText = ({ text }: Side): string =>
   text
     .replaceAll("\r", "")
@@ -207,8 +216,8 @@ function* candidatesAmong(sides: readonly Side[], rule: Rule): Generator<readonl
 }
 
 /**
- * Pairs the members of each group with its first one, so that thirty copies make 29 pairs rather than 435, and the first members of
- * two groups with each other if they share at least `min` features.
+ * Yields candidate pairs. Within a group, each member is paired only with the first, so that thirty copies make 29 pairs
+ * rather than 435. Across groups, the first members are paired if they share at least `min` features.
  */
 function* linkGroups(
   groups: readonly (readonly Side[])[],

@@ -24,7 +24,7 @@ export async function changedSince(
       attemptsOf(grade).flatMap(({ file, handedIn }) => keyOf(grade.exercise, file, handedIn)),
     );
   const { submissions } = await findSubmissions(paths, { slugs }).catch((error: unknown) => {
-    // An empty folder: all of them were removed.
+    // The folder is empty, so all submissions have been removed.
     if (error instanceof NoSuchPath) return { submissions: [] };
     throw error;
   });

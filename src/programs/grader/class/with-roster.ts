@@ -24,7 +24,7 @@ export interface RosteredReport extends CollectedWork {
 }
 
 /**
- * Gives each member of the roster their submissions, name and time, and a row if they have handed in nothing.
+ * Attaches the submissions to the roster's members, with their names and times. Members without a submission get rows too.
  *
  * @throws RangeError if a decision names a student who is not on the roster.
  */
@@ -90,8 +90,8 @@ function asUnassigned(account: Account): readonly Grade[] {
 }
 
 /**
- * A unique row name for each member who needs one: the platform's name, which has the number for uploads, or else the
- * roster's.
+ * Chooses a unique name for each member's rows. The name from the learning platform's download is preferred, because it
+ * contains the number that uploads need. Otherwise, the name on the roster is used.
  */
 function rowNames(work: readonly Work[], accounts: readonly Account[]): ReadonlyMap<Member, string> {
   const own = Map.groupBy(
@@ -107,7 +107,8 @@ function rowNames(work: readonly Work[], accounts: readonly Account[]): Readonly
       .filter((candidate) => !hasForeignNumber(candidate, member))
       .sort((a, b) => rank(b) - rank(a));
     if (account !== undefined) return [[member, account.student]];
-    // If both namesakes have submitted, neither is missing, even though it is unknown who wrote what.
+    // If all students with this name have submitted, none gets a "not handed in" row, even though it is unknown who wrote
+    // what.
     const possible = ambiguous.filter(({ match }) => match.candidates.includes(member));
     if (entries.length === 0 && possible.length >= (possible[0]?.match.candidates.length ?? Infinity))
       return [];

@@ -10,7 +10,7 @@ import type { Attempt, Grade } from "./schema.ts";
 /** The spreadsheet in which an instructor corrects times. It overrides all other sources. */
 export const correctionsFile = "times.csv";
 
-/** Stands for the time of a file that Canvas has not marked as late. */
+/** A placeholder for the time of a file that Canvas has not marked as late. Canvas's downloads do not contain times. */
 export const onTimeInCanvas = "on time according to Canvas";
 
 /** A submission with its time. */
@@ -31,7 +31,7 @@ export interface Work {
   readonly rivalTimes: readonly (readonly string[])[];
   /** The number of the student's rows in {@link correctionsFile}. */
   readonly corrections: number;
-  /** A row that could refer to any of several submissions. */
+  /** A spreadsheet row whose time could belong to any of the student's several submissions. */
   readonly unplaced?: Member;
 }
 
@@ -69,7 +69,8 @@ export function collectWork(
     return owners.length > 0 ? owners : (linked.get(row)?.match.members ?? []);
   };
   const rowsOf = byMember(tables.filter(hasTime), ownersOf);
-  // Folders that were renamed by hand get their times from a worksheet that serves as the roster.
+  // Normally, a time in Moodle's worksheet applies only to a Moodle submission. If no folder has a Moodle name, the folders
+  // were renamed by hand, so the worksheet is treated like any other spreadsheet.
   const isRenamed = !accounts.some(isOfMoodle);
   const inDoubt = new Set(accounts.filter(isSubmitted).flatMap(({ match }) => match.candidates));
   const work = roster.members.map((member): Work => {
@@ -77,7 +78,7 @@ export function collectWork(
       row.isOfMoodle && !isRenamed ? "worksheet" : "others",
     );
     const found = workOf(member, accountsOf.get(member) ?? [], worksheet, others);
-    // The missing file may be one with an uncertain owner, which is already reported.
+    // Do not report a missing file if a submission with an uncertain owner, which is already reported, may be this member's.
     return inDoubt.has(member) ? { ...found, withoutFile: [] } : found;
   });
   const isStray = (row: Member): boolean => {
@@ -101,7 +102,7 @@ function byMember<T>(all: readonly T[], membersOf: (item: T) => readonly Member[
   return found;
 }
 
-/** @param worksheet the student's rows in Moodle's worksheet, which are only about a submission in Moodle. */
+/** @param worksheet the student's rows in Moodle's worksheet, whose times apply only to a submission made in Moodle. */
 function workOf(
   member: Member,
   accounts: readonly Account[],
@@ -141,8 +142,8 @@ const needsTime = ({ grades }: Entry): boolean =>
   grades.some((grade) => attemptsOf(grade).some((attempt) => lacksTime(attempt, grade)));
 
 /**
- * The submissions that a row applies to: those without a time, or else the only one, or else those timed by the
- * worksheet.
+ * The submissions to which a spreadsheet row's time applies. These are the ones without a time, if there are any. Otherwise,
+ * the row overrides the time of the student's only submission or, if there are several, the times from Moodle's worksheet.
  */
 function targetsAmong(entries: readonly Entry[]): readonly Entry[] {
   const timeless = entries.filter(needsTime);
@@ -165,15 +166,15 @@ function withTime(entry: Entry, row: Member | undefined): Entry {
 }
 
 /**
- * One grade for each exercise that a student has handed in. The attempt with the most points comes first; a course
- * chooses again after its rules.
+ * One grade for each exercise that a student has handed in. If several submissions solve the same exercise, the one with the
+ * most points comes first. A course may later choose another, once late penalties are applied.
  *
  * @param student the name of the student's rows.
  */
 export function gradesOf({ member, entries }: Work, student: string): readonly Grade[] {
   const grades = entries.flatMap(({ account, grades: own }) =>
     own.map(({ download, ...rest }): Grade => {
-      // Canvas gives feedback to the student whose number is in the file's name.
+      // Canvas sends feedback to the student whose number is in the file's name, so drop a name with somebody else's number.
       const isOwn = download !== undefined && (isOfMoodle(account) || !hasForeignNumber(account, member));
       const grade = { ...rest, ...(isOwn && { download }) };
       const attempts = attemptsOf(grade).map((attempt) => creditedTo(student, member, account, attempt));
@@ -186,7 +187,10 @@ export function gradesOf({ member, entries }: Work, student: string): readonly G
   });
 }
 
-/** Records the name under which an attempt was judged. A group's number must not be mistaken for a member's. */
+/**
+ * Records the name under which an attempt was judged. A group's name goes into `group` rather than `handedInAs`, so that the
+ * number in it is not mistaken for the member's own.
+ */
 function creditedTo(student: string, member: Member, account: Account, attempt: Attempt): Attempt {
   if (!account.isGroup)
     return student === account.student ? attempt : { handedInAs: account.student, ...attempt };

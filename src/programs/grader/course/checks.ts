@@ -15,7 +15,7 @@ interface Check {
 
 const released: ReadonlyMap<string, readonly Check[]> = new Map(Object.entries(table));
 
-/** An exercise that the release did not have, such as a course's own, has only its current names. */
+/** An exercise's checks in release 0.2.0, or its current checks if that release lacked the exercise, as for a custom one. */
 const releasedChecks = (exercise: string): readonly Check[] =>
   released.get(exercise) ?? loadedExercise(exercise).cases;
 
@@ -23,8 +23,8 @@ const releasedChecks = (exercise: string): readonly Check[] =>
 export type Weigher = (cases: readonly CaseResult[]) => readonly number[];
 
 /**
- * @param written the weights of the course file, each under a part of a check's name.
- * @throws RangeError if a part does not identify exactly one check, or if all weights are 0.
+ * @param written the weights in the course file, each keyed by a substring of a check's name.
+ * @throws RangeError if a substring does not identify exactly one check, or if all weights are 0.
  */
 export function weigherFor(exercise: string, written: ReadonlyMap<string, number>): Weigher {
   const current = loadedExercise(exercise).cases;
@@ -40,7 +40,10 @@ export function weigherFor(exercise: string, written: ReadonlyMap<string, number
   };
 }
 
-/** The released names take precedence, so that an existing course file keeps its meaning. */
+/**
+ * Finds the check whose name contains `part`. The names of release 0.2.0 are tried first, so that an existing course file
+ * keeps its meaning.
+ */
 function indexOfCheck(part: string, exercise: string): number {
   const { cases } = loadedExercise(exercise);
   const [before, now] = [matches(part, releasedChecks(exercise)), matches(part, cases)];

@@ -61,7 +61,7 @@ export interface Course {
   readonly excused: readonly Exemption[];
   /** The instructor's decisions about submissions whose owner is uncertain. */
   readonly owners: readonly Decision[];
-  /** The day after which `paxoslab semester` asks the instructor to delete the names, as written. */
+  /** The date, as written, after which `paxoslab semester` reminds the instructor to delete the personal data. */
   readonly keepUntil: string | null;
 }
 
@@ -77,7 +77,7 @@ export interface Homework {
 export interface LateRule {
   /** The deduction per started day: points, or a share of the exercise's points. */
   readonly perDay: { readonly amount: number; readonly isShare: boolean };
-  /** A submission that is later than this, not counting free days, gets no points. */
+  /** The maximum number of late days, not counting free days. A submission that is later gets no points. */
   readonly most: number;
   /** The number of penalty-free late days that each student has for the whole course. */
   readonly free: number;
@@ -193,7 +193,7 @@ const byExercise = (value: unknown, where: string): Fields =>
 const forExercises = (value: unknown, where: string): readonly (readonly [string, unknown])[] =>
   typeof value === "string" ? slugs().map((slug) => [slug, value]) : Object.entries(byExercise(value, where));
 
-/** Reports have one entry for each whole number of points. */
+/** An exercise's points are limited because the report's histogram has an entry for each whole number of points. */
 const maxPoints = 1_000;
 
 function parsePoints(value: unknown, slug: string): number {

@@ -62,7 +62,7 @@ export function doubtsAboutOwners(
   const open = accounts.filter(({ match, grades }) => match.doubt !== undefined && grades.some(isHandedIn));
   if (open.length === 0) return [];
   const entries = open.map(({ student, identity, homework, match, isGroup, grades }) => {
-    // A student's number in Canvas is the same for every homework.
+    // A student's Canvas number is the same for every homework, so the entry need not be limited to this one.
     const isLasting = identity.platform === "canvas" && !isGroup && match.members.length === 0;
     const scope = homework === "" || isLasting ? "" : ` homework: ${homework},`;
     const mayBeMixed =
@@ -86,7 +86,10 @@ export function doubtsAboutOwners(
   ];
 }
 
-/** Moodle imports a grade by the participant's number, which the folder of a group does not have. */
+/**
+ * Lists the Moodle groups whose grades cannot be uploaded. Moodle imports a grade by the student's participant number, which a
+ * group's folder name lacks, so the grading worksheet is needed.
+ */
 export function doubtsAboutGroups(accounts: readonly Account[], tables: readonly Member[]): readonly Doubt[] {
   const lines = accounts
     .filter(
@@ -241,7 +244,10 @@ export function doubtsAboutPoints(grades: readonly Grade[], { adjust, file }: Co
   ].filter(({ lines }) => lines.length > 0);
 }
 
-/** An upload has no row for a student without a grade, so the platform keeps the grade from an earlier upload. */
+/**
+ * Lists the students who had a grade in the earlier report but have none now. An upload has no row for them, so the learning
+ * platform would keep their old grade.
+ */
 export function doubtsAboutWithdrawn(grades: readonly Grade[], earlier: readonly Grade[]): readonly Doubt[] {
   const gradedIn = (all: readonly Grade[]): ReadonlySet<string> =>
     new Set(

@@ -184,7 +184,10 @@ function computeLateness(
 const daysAfter = (end: number, at: number, { grace }: Course): number =>
   at <= end + grace ? 0 : Math.ceil((at - end) / dayInMs);
 
-/** How late a time is for the first of these exercises that has a deadline; null without one, or if the time is unreadable. */
+/**
+ * Returns a function that computes how many days late a time is, for the first of these exercises that has a deadline. The
+ * function returns null if none has a deadline, or if the time is unreadable.
+ */
 export function createLatenessCalculator(
   course: Course | null,
   exercises: readonly string[],

@@ -62,7 +62,7 @@ export async function bundleModule(
   return outputFiles[0]!.text;
 }
 
-/** Leaves imports of this package external, so that its classes have a single identity everywhere. */
+/** Leaves imports of this package external. Bundling them would duplicate its classes, which breaks `instanceof`. */
 const externalCoursePlugin: Plugin = {
   name: "the package as it is",
   setup(building) {

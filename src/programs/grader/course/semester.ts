@@ -30,7 +30,7 @@ import { staleTimes } from "./stale-times.ts";
 import { withCourse } from "./with-course.ts";
 
 export interface GradedHomework extends Homework {
-  /** The verdicts, under the names of the platforms. */
+  /** The verdicts, with the students named as in the learning platforms' downloads. */
   readonly report: ClassReport;
   /** The rows of the tables among the submissions, such as Moodle's grading worksheet. */
   readonly sheets: readonly Member[];
@@ -42,14 +42,14 @@ export interface GradedHomework extends Homework {
 
 /** The grades of all homework in a semester, with the roster and the course's rules applied. */
 export class Semester {
-  /** All graded homework with the marks of the course, under the names of the roster. */
+  /** All graded homework with the course's rules applied, and with the students named as on the roster. */
   readonly report: ClassReport;
   /** A unique name for each roster member, in roster order. */
   readonly members: ReadonlyMap<Member, string>;
   readonly #graded: readonly GradedHomework[];
   readonly #course: Course;
   readonly #roster: Directory;
-  /** By the name of the homework. */
+  /** The collected submissions, keyed by the name of the homework. */
   readonly #collected: ReadonlyMap<string, CollectedWork>;
   /** The name in the reports of each submission that counts for no member. */
   readonly #unmatched: ReadonlyMap<Account, string>;
@@ -108,13 +108,13 @@ export class Semester {
   }
 
   #staleTimes({ name, exercises, timed = [], changed }: GradedHomework): ReturnType<typeof staleTimes> {
-    // The spreadsheets may already describe files that the report does not include.
+    // Skip the check if submissions have changed since judging, because the spreadsheets may already describe the new files.
     if (changed !== undefined && changed.length > 0) return { timed, doubts: () => [] };
     const found = staleTimes(this.#collected.get(name)!.work, exercises, timed, this.#roster);
     return changed === undefined ? { ...found, timed } : found;
   }
 
-  /** The report of one homework under the names of a platform; null if nobody has used it. */
+  /** The report of one homework, with the students named as on a learning platform. Null if nobody submitted through it. */
   reportFor(platform: Platform, homework: GradedHomework): ClassReport | null {
     const accounts = this.#collected
       .get(homework.name)!

@@ -31,7 +31,7 @@ export function staleTimes(
           ? `${account.student}: ${member.email ?? nameOf(member)}`
           : account.student,
         at: row.handedInAt!,
-        // An additional row of corrections confirms the time for the current files.
+        // Adding a row to times.csv changes this label, which lets the instructor confirm the time for the current files.
         table: row.isOfMoodle ? worksheet : `${row.table}${corrections > 1 ? ` (row ${corrections})` : ""}`,
         files: Object.fromEntries(exercises.map((slug) => [slug, digestOf(slug)])),
       };
@@ -48,7 +48,7 @@ export function staleTimes(
   return { timed: found.map(({ timed }) => timed), doubts };
 }
 
-/** Each download of Moodle's worksheet may have another file name. */
+/** A fixed label for Moodle's worksheet, whose file name may differ with each download. */
 const worksheet = "Moodle's worksheet";
 
 const texts = {

@@ -6,12 +6,12 @@ import { memberOf, type Member } from "../class/roster.ts";
 import type { Grade } from "../class/schema.ts";
 
 /**
- * @param rules the parts of the course that name somebody, by their keys.
- * @param grades the report, with the students' names in it and in the reports of single pieces of homework.
+ * @param rules the course's entries that name a student, keyed by their section of the course file, such as `adjust`.
+ * @param grades the report's grades. A student may be referred to by `student` or by `handedInAs`.
  * @param members the roster, if there is one; its email addresses and accounts are accepted too.
  * @param rows the name of each member in the report.
- * @returns for each written name, the one in the report.
- * @throws RangeError for a name that fits several students, and for an unknown name, with the most similar one.
+ * @returns a map from each name in the course file to the name in the report.
+ * @throws RangeError if a name matches several students, or none. In the latter case, the message suggests the closest name.
  */
 export function resolveStudents(
   rules: Readonly<Record<string, readonly { readonly student: string }[]>>,
@@ -64,12 +64,18 @@ function rowOnRoster(
   );
 }
 
-/** A name with a platform's number tells namesakes apart, even if the roster does not know the number. */
+/**
+ * Whether a name includes a platform's number and appears exactly so in the report. Such a name distinguishes students who
+ * share a name, even if the roster does not have the number.
+ */
 const isUniqueIn = (grades: readonly Grade[], written: string): boolean =>
   identityOf(written).number !== undefined &&
   grades.some(({ student, handedInAs }) => student === written || handedInAs === written);
 
-/** Looks for a student who is not on the roster: by the exact name, or else as if the written name were the roster. */
+/**
+ * Finds a student in the report without the roster. It tries the exact name first, and then matches every student against a
+ * one-member roster made from the written name.
+ */
 function findStudents(
   written: string,
   students: readonly (readonly [string, readonly Grade[]])[],

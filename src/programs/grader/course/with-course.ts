@@ -130,8 +130,8 @@ const manualChanges = (adjustments: readonly Adjustment[], before: number): read
   );
 
 /**
- * Rejects a `set` combined with other adjustments, because their order would be undefined. Only a bonus clearly comes
- * on top.
+ * Rejects a `set` combined with other adjustments for the same student and exercise, because the result would depend on their
+ * order. A bonus is allowed, because it is clearly meant to be added on top.
  */
 function rejectAmbiguousSet(adjust: readonly Adjustment[], meant: ReadonlyMap<string, string>): void {
   const regular = adjust.filter(({ kind }) => kind !== "bonus");
@@ -149,7 +149,10 @@ function rejectAmbiguousSet(adjust: readonly Adjustment[], meant: ReadonlyMap<st
 const sum = (judged: number, changes: readonly Change[]): number =>
   roundPoints(changes.reduce((total, { points }) => total + points, judged));
 
-/** A course with its own rule for unsafe solutions replaces the judge's cap, so the verdict must not show it. */
+/**
+ * Applies or removes the judge's cap for unsafe solutions in a verdict. It is removed if the course has its own cap, so that
+ * the student is not shown a cap that does not apply.
+ */
 function withJudgesCap(grade: Grade, applies: boolean): Grade {
   const { result } = grade;
   if (result.kind !== "judged" || typeof result.verdict.harm !== "string") return grade;

@@ -10,7 +10,10 @@ import { OwnClasses, type Json } from "../../../course/judge/plain-data.ts";
 import type { AnyPort } from "../../../course/judge/port.ts";
 import type { MisbehaviourKind } from "../../../course/judge/index.ts";
 
-/** The reply to a question (a call that the judge makes to the submission), as JSON on one line after the question's token. */
+/**
+ * The reply to a question, which is a call that the judge makes to the submission. It is sent as one line: the question's
+ * random token, followed by this value as JSON.
+ */
 export type Reply =
   | { readonly answer: Json }
   | { readonly threw: { readonly kind: MisbehaviourKind; readonly sentence: string } };
@@ -65,7 +68,7 @@ const stepsForAll = 200_000_000;
 /** The exports that a submission may import, by module. */
 export type ProvidedModules = Readonly<Record<string, object>>;
 
-/** Exchanges only strings, so that no object crosses the boundary of the submission's realm. */
+/** Answers the judge's questions. It exchanges only strings, so that no object enters or leaves the submission's realm. */
 export interface Responder {
   /** @returns a {@link Reply} as JSON. */
   open(): string;
@@ -74,8 +77,10 @@ export interface Responder {
 }
 
 /**
- * Loads a submission and answers questions with it. It runs in the same process as the submission, so the
- * judge does not trust its replies.
+ * Creates the dispatcher that loads a submission and forwards the judge's calls to it. It runs in the same process as the
+ * submission, which could tamper with it, so the judge does not trust its replies.
+ *
+ * @param port the exercise's interface: what a solution must export, and how the judge calls it.
  */
 export function answering(port: AnyPort, provided: ProvidedModules, load: Loader): Responder {
   // Saved before the submission can change them.
@@ -93,8 +98,8 @@ export function answering(port: AnyPort, provided: ProvidedModules, load: Loader
     giveSteps: () => 0,
   };
   /**
-   * Runs a call within its step budget. The submission may catch the out-of-steps error, so only the counter is
-   * trusted.
+   * Runs a call within its step budget. The submission can catch the out-of-steps error, so an overrun is detected from the
+   * step counter afterwards.
    */
   const withStepBudget = (call: string, work: () => Json): Json => {
     const budget = Math.min(stepsForAnswer, stepsForAll - used);

@@ -7,8 +7,9 @@ import { allowedImports, type AnyExercise } from "../../../course/judge/index.ts
 const extension = extname(import.meta.url);
 
 /**
- * The build merges most modules, but also emits these separately (rolldown.config.ts), so that only what is needed is
- * bundled.
+ * The folder from which the sandbox's code is bundled at run time. The package's build merges most modules into large chunks,
+ * which would pull unrelated code into the sandbox. It therefore also emits the sandbox's modules as separate files under
+ * `beside/` (see rolldown.config.ts).
  */
 const folder = new URL(
   extension === ".ts" ? "." : "../../../beside/programs/grader/inside/",
@@ -20,8 +21,9 @@ const pathOf = (relative: string): string => fileURLToPath(new URL(`${relative}$
 const bundled = new Map<string, Promise<string>>();
 
 /**
- * Bundles the exercise's code that runs beside a submission: its interface (port), the imports that it provides, and
- * the code that answers the judge's questions. The bundle contains nothing that is hidden from learners.
+ * Bundles the support code that is loaded into the sandbox together with a submission. The judge stays outside and sends its
+ * calls as messages, so the sandbox needs a dispatcher for them (./answering.ts), the exercise's interface (its `port`), and
+ * the modules that a submission may import. The bundle contains nothing that is hidden from learners.
  */
 export function exerciseScript(exercise: AnyExercise): Promise<string> {
   const { slug } = exercise;
@@ -96,7 +98,7 @@ const unusedImportsPlugin: Plugin = {
   },
 };
 
-/** Marks a request that the plugin makes itself. */
+/** Marks the plugin's own calls to `resolve`, so that it does not handle them again and recurse forever. */
 const resolving = Symbol("resolving");
 
 /** The runner as the text of a CommonJS module. */

@@ -19,7 +19,7 @@ const consoleMethods =
     " ",
   );
 
-/** Shared memory, compilation, and access to the garbage collector. */
+/** Globals that are removed because they give access to shared memory, compilation or the garbage collector. */
 const removed = [
   "Atomics",
   "FinalizationRegistry",
@@ -30,10 +30,10 @@ const removed = [
 ] as const;
 
 /**
- * Removes everything from a realm that a pure step does not need. Clocks, random numbers and timers throw an
- * error with the reason.
+ * Removes everything from a realm that a pure step does not need. Clocks, random numbers and timers throw an error that
+ * explains why they are unavailable.
  *
- * This prevents mistakes; the process around the realm stops attacks.
+ * This only guards against honest mistakes. Deliberate attacks are stopped by the sandbox around the realm.
  */
 export function purify(realm: typeof globalThis): void {
   const set = (target: object, name: string, value: unknown): void => {

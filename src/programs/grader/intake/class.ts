@@ -49,9 +49,9 @@ export interface IntakeOptions {
 /**
  * Finds the submissions of a class.
  *
- * A folder or archive that directly contains solutions, or a checkout of the course, is one submission. Any
- * other one holds a submission in each folder, archive, notebook and program. If the names come from a
- * learning platform, several submissions of a student are attempts.
+ * A folder or archive is a single submission if it directly contains solutions or is a checkout of the course. Otherwise, each
+ * folder, archive, notebook and program in it is a submission. If a learning platform generated the names, several submissions
+ * from the same student are treated as attempts.
  *
  * @throws NoSuchPath
  */
@@ -174,8 +174,9 @@ function withoutName({ item: { name }, isTemplate }: Solution, isGraded: boolean
 }
 
 /**
- * Splits the students' items, opening any platform downloads among them. A student's own archive may also contain
- * several solutions, so other archives are opened only if all of them look like a class.
+ * Splits the students' items into submissions. An item that is itself a learning platform's download is always opened. One
+ * that merely looks like a class could be a student's archive of several versions, so it is opened only if there are several
+ * items and none of them looks like a single submission.
  */
 async function splitItems(items: readonly Item[], slugs: readonly string[]): Promise<Split> {
   const kinds = new Map<Item, Kind>();
@@ -197,7 +198,7 @@ async function splitItems(items: readonly Item[], slugs: readonly string[]): Pro
   return { parts, leftOut };
 }
 
-/** The download of a platform, another class, or the submission of one student. */
+/** What an item holds: certainly a class (such as a platform's download), possibly a class, or one student's submission. */
 type Kind = "download" | "class" | "one";
 
 async function kindOf(item: Item, slugs: readonly string[]): Promise<Kind> {

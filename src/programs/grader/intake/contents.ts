@@ -82,7 +82,7 @@ async function openArchive(archive: string | Buffer, name: string, first: Uint8A
   }
 }
 
-/** Makes paths relative to the folder, or selects the single file. */
+/** Selects the entries under the path `within` and makes their paths relative to it. If it is a file, selects only that file. */
 function entriesUnder(within: string, entries: readonly Entry[]): readonly Entry[] {
   return entries.flatMap((entry) => {
     if (entry.path === within) return [{ ...entry, path: basename(within) }];

@@ -133,7 +133,7 @@ export interface Text {
   /** How it was found or decoded, if that needed a guess. */
   readonly note?: string;
   readonly file?: SubmittedFile;
-  /** How the text was put together, if the file is a notebook. */
+  /** If the file is a notebook, how the program was assembled from its cells. */
   readonly notebook?: Pick<NotebookProgram, "lines" | "choices">;
 }
 

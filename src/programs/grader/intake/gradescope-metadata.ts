@@ -46,7 +46,7 @@ const submission = v.looseObject({
 const metadata = v.fallback(v.record(v.string(), v.fallback(v.nullable(submission), null)), {});
 type Metadata = v.InferOutput<typeof metadata>;
 
-/** A part for each member of a group whom Gradescope knows. */
+/** One part for each student whom Gradescope lists for this submission, or the part unchanged if it lists nobody. */
 export function partsOf({ name, part }: Item, submitters: Metadata): readonly Part[] {
   const { ":submitters": group = [], ":created_at": at } = submitters[name] ?? {};
   const parts = group.flatMap(({ ":name": name, ":email": email }) => {

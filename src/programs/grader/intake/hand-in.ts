@@ -3,7 +3,10 @@
  * must not use Node's APIs.
  */
 
-/** The stamp is the last line, so that line numbers in the grader's messages match those in the editor. */
+/**
+ * Matches the stamp, a comment that records the exercise, the points and the author. It is the file's last line, so that line
+ * numbers in the grader's messages match those in the editor.
+ */
 const stamp = /^\/\/ Handed in: ([a-z0-9-]+), (?:(\d+) of \d+ points so far|not checked), by (.*)\n?/gm;
 
 /**
@@ -41,7 +44,7 @@ export function claimedPoints(text: string): number | null {
   return points === undefined ? null : Number(points);
 }
 
-/** Why the file may have been saved under the wrong name; null if its last line names this exercise, or none. */
+/** A warning if the file's stamp names a different exercise, which suggests it was saved under the wrong name. Otherwise null. */
 export function otherExerciseText(slug: string, text: string): string | null {
   const claimed = claimedExercise(text);
   if (claimed === null || claimed === slug) return null;

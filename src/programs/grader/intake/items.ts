@@ -32,7 +32,7 @@ export async function itemsOfFolder(folder: string): Promise<readonly Item[]> {
   const items: Item[] = [];
   for (const name of (await readdir(folder)).sort()) {
     const path = join(folder, name);
-    // stat follows links, since the instructor has created those among the submissions.
+    // `stat` follows links, which is safe here because links at this level were created by the instructor, not by a student.
     const info = await stat(path).catch(() => null);
     if (info === null || (name !== ".git" && (isSkipped(name) || name.startsWith(".")))) continue;
     items.push({ name, part: { path }, isFolder: info.isDirectory(), files: () => listPaths({ path }) });
@@ -68,7 +68,7 @@ function commonFolder(names: readonly string[]): string {
   }
 }
 
-/** Empty if it cannot be opened; the report then mentions it. */
+/** The paths of a part's files. Empty if the part cannot be opened, which is reported later, when it is graded. */
 async function listPaths(
   part: Part,
   options: { readonly isFlat?: boolean } = { isFlat: true },
@@ -133,7 +133,10 @@ const withPerson = ({ student, person = "" }: Owner): string =>
 
 type OwnedPart = Pick<Owner, "exercise"> & { readonly part: Part };
 
-/** `Asha acceptor.ts` and `Asha learner.ts` are one submission; a second `Asha acceptor.ts` may be that of another Asha. */
+/**
+ * Splits the files under one student name into submissions. `Asha acceptor.ts` and `Asha learner.ts` form one submission, but
+ * a second `Asha acceptor.ts` starts another, because it may be from a different Asha.
+ */
 function splitSubmissions(owned: readonly OwnedPart[]): readonly (readonly Part[])[] {
   const found: OwnedPart[][] = [];
   for (const candidate of owned) {
@@ -152,14 +155,17 @@ function ownerOfPart(part: Part): Owner {
   return {
     student,
     attempt: "",
-    // A file without a student's name has its own name here.
+    // A file that identifies no student is listed under its own file name, which no platform generated.
     isFromPlatform: student !== basename(part.within ?? part.path),
     ...(email !== undefined && { person: email }),
     ...(handedIn !== undefined && { handedIn }),
   };
 }
 
-/** The name of the assignment, with which Blackboard begins all names; it may contain underscores. */
+/**
+ * Finds the assignment's name, which Blackboard puts before each student's. It may itself contain underscores, so it is taken
+ * to be the longest common prefix that ends in one.
+ */
 function assignmentBefore(owners: readonly Owner[]): string {
   const names = owners.filter(({ isAfterAssignment }) => isAfterAssignment).map(({ student }) => student);
   const [first = ""] = names;

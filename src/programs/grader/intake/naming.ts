@@ -10,13 +10,13 @@ const archives = "zip|tar|tgz|rar|7z|zipx|gz|bz2|tbz2?|xz|txz|zst";
 const anyArchive = new RegExp(`\\.(?:${archives})$`, "i");
 const archiveExtension = new RegExp(`\\.(?:tar\\.\\w+|${archives})$`, "i");
 /**
- * Includes formats that cannot be opened, because some of those files are really zip files, and the rest get an error
- * message.
+ * Whether the path has an archive's extension. Unsupported formats count too, because such a file may be a renamed zip file,
+ * and otherwise should get a specific error message.
  */
 export const isArchive = (path: string): boolean => anyArchive.test(path);
 const notebookExtension = /\.ipynb(\.(json|txt))?$/i;
 export const isNotebook = (path: string): boolean => notebookExtension.test(path);
-/** Text that was typed or pasted into a form of a platform. */
+/** Learning platforms export text that was typed or pasted into their submission form as an HTML file. */
 export const isWebPage = (path: string): boolean => /\.html?$/i.test(path);
 
 /** Suffixes that browsers, editors and mail programs add: `acceptor.ts.txt`, `acceptor.ts.download`, `acceptor.ts~`. */
@@ -141,7 +141,7 @@ const versions = new RegExp(
 /** The student of a file or folder, read from its name. */
 export interface Owner {
   readonly student: string;
-  /** Sorts the attempts of a student in order of time; empty if the name contains none. */
+  /** A key that sorts a student's attempts chronologically. Empty if the name has no time or attempt number. */
   readonly attempt: string;
   /** Whether a learning platform generated the name, in which case equal names are the same person. */
   readonly isFromPlatform: boolean;
@@ -149,7 +149,7 @@ export interface Owner {
   readonly isAfterAssignment?: true;
   /** What tells students with the same name apart: the platform's number, or an email address. */
   readonly person?: string;
-  /** The exercise in the name that somebody has given to a single file. */
+  /** The exercise that the file is named after, if a person rather than a platform named the file. */
   readonly exercise?: string;
   readonly handedIn?: SubmissionTime;
 }

@@ -50,13 +50,13 @@ export async function solutionInNotebooks(
   return null;
 }
 
-/** A second notebook that cannot be read may hold a solution as well. */
+/** Treats another notebook that cannot be read as a differing solution, since it may contain one, so that it gets a note. */
 function asUnreadable(error: unknown): { readonly text: null } {
   if (error instanceof IntakeProblem) return { text: null };
   throw error;
 }
 
-/** Its process starts with the first notebook and exits together with this process. */
+/** Parses notebooks in a child process, which starts when the first notebook is read and exits together with this process. */
 const preparer = new Preparer(maxSourceBytes);
 
 async function extractSolution(
@@ -69,7 +69,7 @@ async function extractSolution(
   const isTagged = code.some(({ slugs }) => slugs.includes(slug));
   const { port } = await loadExercise(slug);
   const { exports } = port;
-  // A lesson declares some of these names for its own examples.
+  // An untagged lesson never counts as a solution, because lessons declare some of the required names in their own examples.
   const mayHaveSolution =
     !isLesson && exports.every((name) => code.some(({ source }) => source.includes(name)));
   if (wanted === "tagged" ? !isTagged : isTagged || !mayHaveSolution) return null;
@@ -80,7 +80,7 @@ async function extractSolution(
   return isTagged || program.isComplete ? { ...program, ...(file && { file }) } : null;
 }
 
-/** A cell belongs to an exercise by its tag, or else by declaring what the exercise asks for. */
+/** Returns a function that tells which exercise a cell belongs to, from its tag or else from the names that it declares. */
 async function classifier(
   slug: string,
   exports: readonly string[],
@@ -89,7 +89,7 @@ async function classifier(
   return ({ slugs, source }) => {
     if (slugs.length > 0) return slugs.includes(slug) ? "this" : "other";
     const isDeclared = (name: string): boolean => declares(name)(source);
-    // Some exercises ask for functions of the same names.
+    // Check this exercise first, because another one may require functions with the same names.
     if (exports.every(isDeclared)) return "this";
     return all.some(({ port }) => port.exports.every(isDeclared)) ? "other" : null;
   };

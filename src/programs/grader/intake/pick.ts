@@ -88,7 +88,10 @@ interface Ranked {
   readonly rank: Rank;
 }
 
-/** Browsers call the second download `acceptor (1).ts`: in one folder, it is newer than `acceptor.ts`. */
+/**
+ * Moves the newest numbered copy to the front. Browsers name a second download `acceptor (1).ts`, so that file is newer than
+ * an `acceptor.ts` in the same folder.
+ */
 function newestFirst(ranked: readonly Ranked[]): readonly Ranked[] {
   const [best] = ranked;
   if (best === undefined || best.rank.distance > 0) return ranked;
@@ -170,7 +173,7 @@ function compare(a: Rank, b: Rank): number {
   return a.distance - b.distance || a.depth - b.depth || b.copy - a.copy;
 }
 
-/** Whether neither is better. "final" and "2" have no order. */
+/** Whether neither rank is better. Copies in different series, such as "final" and "2", cannot be ordered. */
 const isEqual = (a: Rank, b: Rank): boolean =>
   compare({ ...a, copy: 0 }, { ...b, copy: 0 }) === 0 && (a.copy === b.copy || a.series !== b.series);
 

@@ -172,8 +172,8 @@ const isBoilerplate = (path: string): boolean =>
 const maxFilesListed = 3;
 
 /**
- * What a submission without a solution contains, as a sentence for the instructor; null if it is as good as
- * empty, or contains other exercises.
+ * Describes for the instructor what a submission contains instead of a solution. Returns null if it has only boilerplate
+ * files, or has files named after exercises.
  */
 function otherFilesNote(slugs: readonly string[], entries: readonly Entry[]): string | null {
   const all = entries.map(({ path }) => path);

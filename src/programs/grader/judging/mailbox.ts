@@ -24,7 +24,7 @@ export class Mailbox {
     };
   }
 
-  /** Marks the start of a wait, which {@link rest} ends. The main thread times each wait. */
+  /** Marks the start of a wait, which {@link endWait} ends. The main thread times each wait. */
   wait(what: "start" | "answer"): void {
     Atomics.store(this.#cells, cell.waitingFor, waiting[what]);
     Atomics.add(this.#cells, cell.count, 1);
@@ -43,7 +43,7 @@ export class Mailbox {
 
   // Called by the main thread.
 
-  /** The current wait and its number, counted from 1; null if there is none. */
+  /** What the judging thread is waiting for, with a counter that tells successive waits apart. Null if it is not waiting. */
   get waiting(): { readonly what: "start" | "answer"; readonly count: number } | null {
     const what = Atomics.load(this.#cells, cell.waitingFor);
     if (what === waiting.nothing) return null;

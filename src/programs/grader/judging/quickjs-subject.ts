@@ -128,7 +128,7 @@ function method(context: QuickJSContext, object: QuickJSHandle, name: string, te
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : "");
 const isInterrupted = (error: unknown): boolean => messageOf(error).includes("interrupted");
 
-/** Explains errors of the interpreter; those of the submission are caught inside it. */
+/** Explains an error of the interpreter itself. The submission's own errors are caught inside it and never get here. */
 function interpreterError(error: unknown, call: string, limits: Limits): Error {
   if (messageOf(error).includes("memory")) return tooMuchMemory(call, limits);
   return new Misbehaviour("is gone", `${call} crashes its interpreter.`, { cause: error });

@@ -112,8 +112,8 @@ export class JudgingThread {
   async end(): Promise<void> {
     if (!this.#isAlive) return;
     const exit = once(this.#worker, "exit");
-    // The thread may be blocked reading from the child, so the child ends first. Its pipes are closed when
-    // nothing reads them any more.
+    // The thread may be blocked reading from the child, so kill the child first to unblock it. The pipes are closed only after
+    // the thread has exited.
     this.#settings.pool?.current?.stop();
     void this.#worker.terminate();
     await exit;
@@ -234,7 +234,7 @@ export interface JudgeRequest {
 
 /** A message from the thread. */
 export type ThreadMessage =
-  /** With its folder in /proc; null if this is not Linux. */
+  /** The thread has started. `procPath` is its folder in /proc, or null if this is not Linux. */
   | { readonly kind: "ready"; readonly procPath: string | null }
   /** The thread waits for a new child process. */
   | { readonly kind: "child wanted" }

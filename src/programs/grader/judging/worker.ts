@@ -137,8 +137,8 @@ function pipedSubject(sandboxCode: SandboxCode): Subject {
 }
 
 /**
- * Whether a buffer allocation failed. It is a matter of chance whether the system refuses the allocation or kills the
- * process, and the verdict should be the same either way.
+ * Whether the submission failed to allocate a buffer. When memory runs out, the system may either refuse the allocation or
+ * kill the process, unpredictably, so both must give the same verdict.
  */
 function isRefusedBuffer(error: unknown): boolean {
   return (

@@ -80,8 +80,8 @@ export interface ExitReason {
 const signalled = 128;
 const { SIGABRT, SIGTRAP, SIGILL, SIGSEGV, SIGKILL } = constants.signals;
 /**
- * V8 ends the process with one of these signals when its heap is full; the kernel uses SIGKILL when the
- * machine has no memory left.
+ * The signals that indicate a lack of memory. The kernel sends SIGKILL when the machine has none left, and V8 dies with one of
+ * the others when its heap is full.
  */
 const fullMemory: readonly number[] = [SIGABRT, SIGTRAP, SIGILL, SIGSEGV, SIGKILL];
 const interrupts: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT"];
@@ -106,7 +106,7 @@ const ticks = 100;
 export function processorTime(procPath: string | number): number | null {
   try {
     const stat = readFileSync(`/proc/${procPath}/stat`, "utf8");
-    // The fields after the name, which may contain spaces; proc_pid_stat(5) gives the positions of utime and stime.
+    // Split only after the process name, which may contain spaces. proc_pid_stat(5) gives the positions of utime and stime.
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
     return ((Number(fields[11]) + Number(fields[12])) * 1_000) / ticks;
   } catch {

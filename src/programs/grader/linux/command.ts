@@ -12,9 +12,9 @@ export interface NodeCommand {
 }
 
 /**
- * Node without permissions: no files, processes, threads, addons or WebAssembly, and no code from strings.
- * `--jitless` turns off its compilers, in which most escapes from V8 were found; pure steps are short and do
- * not need them.
+ * The command that runs Node without permissions: no files, processes, threads, addons or WebAssembly, and no code from
+ * strings. `--jitless` turns off V8's JIT compilers, the source of most known escapes from V8. A solution's calls are short,
+ * so they do not need that speed.
  */
 export function nodeCommand({ script, heap }: NodeCommand): Command {
   return [
@@ -49,10 +49,11 @@ const runtimeMegabytes = 48;
 export const defaultProcessorTime = 120;
 
 /**
- * Wraps a command in bubblewrap and in resource limits of the kernel (see prlimit(1) and bwrap(1)).
+ * Wraps a command in bubblewrap and in the kernel's resource limits (see prlimit(1) and bwrap(1)).
  *
- * The command starts no new session, which a busy scheduler would treat as a competitor of the judge. The
- * submission cannot reach a terminal, and the filter prevents it from typing into one.
+ * It omits `--new-session`, because on a busy machine the scheduler would make a separate session compete with the judge. That
+ * option guards against injecting input into a terminal, but the submission cannot reach a terminal, and the seccomp filter
+ * blocks such input anyway.
  */
 export function sandboxCommand(options: SandboxOptions): Command {
   const { command, filter, heap, processorTime = defaultProcessorTime } = options;
@@ -136,11 +137,11 @@ interface Reporting {
 }
 
 /**
- * A seccomp filter of system calls, as a program of classic BPF; null for unsupported processors.
+ * A seccomp filter of system calls, as a classic BPF program, or null for an unsupported processor.
  *
- * The filter blocks calls that start or trace processes, mount file systems, or open sockets and shared memory, and
- * large interfaces in which kernel bugs are often found. It is a list of blocked calls, since the calls that
- * Node needs change with its version, and other barriers exist.
+ * The filter blocks calls that start or trace processes, mount file systems, or open sockets and shared memory, as well as
+ * large interfaces in which kernel bugs are often found. It is a denylist rather than an allowlist, because the calls that
+ * Node needs vary between versions, and the filter is not the only barrier.
  */
 export function seccompFilter(processor: string): Buffer | null {
   const machine = Object.hasOwn(machines, processor) ? machines[processor] : undefined;
@@ -149,7 +150,7 @@ export function seccompFilter(processor: string): Buffer | null {
     { code: op.load, value: field.processor },
     { code: op.jumpIfEqual, value: machine.name, no: "refused" },
     { code: op.load, value: field.call },
-    // On 64-bit machines, the 32-bit calls (x32) have their own numbers.
+    // Block the x32 ABI, whose calls have different numbers and would otherwise bypass the list.
     { code: op.jumpIfAtLeast, value: 0x4000_0000, yes: "refused" },
     { code: op.jumpIfEqual, value: machine.clone3, yes: "unknown" },
     { code: op.jumpIfEqual, value: machine.clone, yes: "clone" },
@@ -164,7 +165,7 @@ export function seccompFilter(processor: string): Buffer | null {
     ...typingIntoTerminals.map((value) => ({ code: op.jumpIfEqual, value, yes: "refused" })),
     { code: op.answer, value: answer.allow },
     { label: "refused", code: op.answer, value: answer.notPermitted },
-    // The flags of clone3 are in memory, which a filter cannot read. Libraries then use clone instead.
+    // A filter cannot read clone3's flags, which are in memory. Reporting it as unknown makes libraries fall back to clone.
     { label: "unknown", code: op.answer, value: answer.noSuchCall },
   ]);
 }
@@ -183,7 +184,7 @@ const op = { load: 0x20, jumpIfEqual: 0x15, jumpIfAtLeast: 0x35, jumpIfAnyBit: 0
 const field = { call: 0, processor: 4, firstArgument: 16, secondArgument: 24 };
 const answer = { allow: 0x7fff_0000, notPermitted: 0x0005_0001, noSuchCall: 0x0005_0026 };
 const threadFlag = 0x0001_0000;
-/** TIOCSTI and TIOCLINUX. */
+/** The ioctl requests that inject input into a terminal: TIOCSTI and TIOCLINUX. */
 const typingIntoTerminals = [0x5412, 0x541c];
 
 /** Eight bytes each (`struct sock_filter`): code, two relative jumps, value. */

@@ -97,7 +97,7 @@ class SandboxProcess {
     });
     for (const descriptor of [input, output, rules]) if (descriptor !== null) closeSync(descriptor);
 
-    // The kernel uses the same signal for exceeded processor time and for lack of memory.
+    // The kernel sends SIGKILL both for too much CPU time and for lack of memory, so poll the CPU time to tell them apart.
     const watch = setInterval(() => (this.#used = this.#seconds() ?? this.#used), checkIntervalMs).unref();
     const isSpent = (): boolean => this.#used > limit - (1.5 * checkIntervalMs) / 1_000;
     const ended = Promise.withResolvers<ExitReason>();
@@ -143,9 +143,9 @@ class SandboxProcess {
   #end(cause: ExitReason): void {
     this.#cause ??= cause;
     if (this.#process.exitCode !== null || this.#process.signalCode !== null) return;
-    // During startup, bubblewrap's inner process does not die with the outer one and would keep the pipe open. So the
-    // outer process is stopped first, and then its children are killed. After startup, killing the namespace's first
-    // process kills all the others.
+    // During startup, bubblewrap's inner process does not yet die with the outer one, and would keep the pipe open. So pause
+    // the outer process, which keeps it from starting a child, and kill its children before it. Killing the first process in
+    // the namespace also kills any others in it.
     this.#process.kill("SIGSTOP");
     for (const inner of this.#children()) killIfRunning(inner);
     this.#process.kill("SIGKILL");

@@ -108,7 +108,7 @@ export class Spawner {
     const files = { questions: questions.name, answers: answers.name, filter };
     this.#send({ id, kind: "start", start: { command, ...files, heap, processorTime } });
     const process = await pending.started.promise;
-    // The other ends are the child's.
+    // The child has opened its own ends of the pipes, so close our copies of those ends.
     closeSync(questions.reading);
     closeSync(answers.writing);
     this.#files.forget(questions, answers);

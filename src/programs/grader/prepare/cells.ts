@@ -14,7 +14,7 @@ import { MagicError, readMagics } from "../../../notebook/kernel/service/index.t
 import { findMutations } from "./read.ts";
 
 export interface Cell {
-  /** Counted from 1, with the Markdown cells. */
+  /** The cell's position in the notebook, counted from 1 and including Markdown cells. */
   readonly number: number;
   readonly source: string;
   /** Jupyter's execution count; null if the cell has not been run. */
@@ -31,9 +31,12 @@ export interface Statement {
   /** The text between the previous statement and this one. */
   readonly comments: string;
   readonly code: string;
-  /** The same declaration in a form that a module may repeat. */
+  /** The same declaration rewritten with `var`, which a module may repeat for the same name. */
   readonly asVar: string;
-  /** A function declaration executes nothing. An `unparsed` statement is a whole cell that the kernel would reject. */
+  /**
+   * A `function` statement only defines a function and runs nothing. An `unparsed` statement is a whole cell that the kernel
+   * would reject.
+   */
   readonly kind: "import" | "function" | "other" | "unparsed";
   /** Whether its names are defined from the start of the cell. */
   readonly isHoisted: boolean;
@@ -168,7 +171,7 @@ function withoutTypes(code: string): string {
   try {
     return transform(code, { transforms: ["typescript"], disableESTransforms: true }).code;
   } catch (error) {
-    // For example JSX. If the solution needs this statement, `prepareSubmission` reports the same error.
+    // Ignore syntax that cannot be stripped, such as JSX. If the solution needs it, `prepareSubmission` reports the error.
     if (error instanceof RangeError) throw error;
     return "";
   }

@@ -2,9 +2,10 @@ import type { Reference, Scope, Variable } from "eslint-scope";
 import { Visitor, type Node, type Program } from "oxc-parser";
 
 /**
- * Returns a test of whether a reference to a local variable can still run after the variable's function has returned. A callback
- * cannot, and nor can a named helper that is only called or passed as a callback. Any other inner function is assumed to escape,
- * like the methods of a role that a factory returns.
+ * Returns a function that tests whether a reference to a local variable escapes, that is, can still be evaluated after the
+ * variable's function has returned. References in a callback, or in a named helper that is only called or passed as a
+ * callback, are assumed not to escape. Those in any other inner function are assumed to, such as the methods of an object that
+ * a factory returns.
  */
 export function escapeAnalysis(program: Program): (reference: Reference, variable: Variable) => boolean {
   /** The offsets of expressions that are called or passed to a call. */

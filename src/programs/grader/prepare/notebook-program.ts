@@ -27,7 +27,8 @@ export function notebookProgram({ cells, exports, modules }: NotebookRequest): N
   const definitions = new Definitions(all, exports);
   const isComplete = exports.every((name) => definitions.at(name) !== undefined);
   const needed = definitions.neededBy(exports, all.length);
-  // Compiling such a cell gives its author the syntax error, rather than "must export a function".
+  // If a definition is missing, include this exercise's unparsable cells, so that the student sees the syntax error rather
+  // than "must export a function".
   const unparsed = all.filter(
     ({ kind, cell }) => !isComplete && kind === "unparsed" && cell.exercise === "this",
   );
@@ -88,7 +89,8 @@ class Definitions {
       const definition = this.at(use.name, use.time);
       if (definition === undefined) continue;
       needed.add(definition);
-      // A function looks its names up when it is called. An initialiser also does so where it appears.
+      // A function resolves the names that it uses when it is called. Any other definition is also evaluated where it appears,
+      // so it needs the definitions in force at both times.
       const times = definition.kind === "function" ? [use.time] : [use.time, this.timeOf(definition)];
       queue.push(...times.flatMap((at) => definition.uses.map((name) => ({ name, time: at }))));
     }
@@ -118,9 +120,9 @@ const isSame = (a: Statement, b: Statement): boolean =>
   a.asVar.replaceAll(/\s+/g, "") === b.asVar.replaceAll(/\s+/g, "") || a.code === b.code;
 
 /**
- * Adds the statements that change something that is needed, such as `handlers.set("prepare", onPrepare)`.
+ * Adds to `needed` the statements that mutate a needed variable, such as `handlers.set("prepare", onPrepare)`.
  *
- * @returns a sentence for each one that is in another cell than what it changes.
+ * @returns a note for each added statement that is not in the same cell as the variable's definition.
  */
 function addEffects(
   needed: Set<Statement>,
@@ -135,7 +137,8 @@ function addEffects(
     .map((statement) => {
       const time = definitions.timeOf(statement);
       const used = [...definitions.neededBy(statement.uses, time)];
-      // An experiment may fill a cache or a counter of the solution, but is not a part of it.
+      // A statement that uses the solution's exports or a forbidden import is an experiment. It may indirectly fill one of the
+      // solution's caches or counters, but that does not make it part of the solution.
       const indirect = used.some(isOutsideSolution)
         ? []
         : [...statement.mayChange, ...used.flatMap(({ changes }) => changes)];
@@ -171,7 +174,7 @@ function moduleOf(needed: readonly Statement[]): Pick<NotebookProgram, "text" | 
   const declared = statements.flatMap(({ declares }) => declares);
   const isRepeated = ({ declares }: Statement): boolean =>
     declares.some((name) => declared.indexOf(name) !== declared.lastIndexOf(name));
-  // A `var` does not hoist its value.
+  // A repeated function or import is rewritten as a `var`, whose value is not hoisted, so move it to the top of its cell.
   const rank = (statement: Statement): number => Number(!(statement.isHoisted && isRepeated(statement)));
   const lines = statements
     .toSorted((a, b) => a.cell.number - b.cell.number || rank(a) - rank(b))

@@ -6,7 +6,7 @@ import type { NotebookProgram, NotebookRequest } from "./notebook-program.ts";
 import type { PrepareRequest } from "./process.ts";
 import { tooDeep, type SourceRules, type Prepared } from "./read.ts";
 
-/** The CPU time limit for one submission in milliseconds. One of the maximum size takes only a few. */
+/** The CPU time limit for compiling one submission, in milliseconds. Even the largest takes only a few milliseconds. */
 const maxProcessorMs = 10_000;
 /** The wall-clock limit, which is generous because the machine may be busy. */
 const timeoutMs = 300_000;

@@ -215,9 +215,9 @@ function lineOf(text: string, offset: number): number {
 const mutatingMethods = /^(add|clear|copyWithin|delete|fill|pop|push|reverse|set|shift|sort|splice|unshift)$/;
 
 /**
- * The variables in which functions may keep state between calls: module variables, or failing that captured variables,
- * or failing that fields of `this`. Such state can be harmless, so it matters only if the same call gives different
- * answers.
+ * The variables in which a submission may keep state between calls. These are the mutated module variables if there are any,
+ * otherwise the mutated variables that closures capture, and otherwise the mutated fields of `this`. Such state can be
+ * harmless, so it matters only if the same call gives different answers.
  *
  * @param program parsed with ranges.
  */

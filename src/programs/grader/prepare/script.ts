@@ -130,8 +130,10 @@ function namesIn(pattern: Node | null | undefined): readonly string[] {
 }
 
 /**
- * Instruments each loop iteration and function call to decrement the step budget. The visitor reaches an outer node
- * first, and both may end at the same offset, so an inner node's closing bracket is prepended.
+ * Instruments each loop iteration and function call to decrement the step budget.
+ *
+ * Nested nodes may end at the same offset, and the outer one is visited first. Closing brackets are therefore prepended, so
+ * that the inner node's bracket comes before the outer node's.
  */
 function countSteps(text: MagicString, program: ReturnType<typeof parseSync>["program"]): void {
   const count = `if (--${left} < 0) ${end}();`;

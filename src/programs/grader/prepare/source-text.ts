@@ -40,7 +40,8 @@ function inFence(text: string, exports: readonly string[]): string {
     lines.map((line, index) => (isKept(index) ? line : "")).join("\n");
   const [inside, outside] = [kept(isInside), kept((index) => !isInside(index))];
   const isThere = (code: string): boolean => exports.some((name) => declares(name)(code));
-  // A fence may also surround an example in a comment.
+  // Unwrap only if the solution is inside the fence and not outside, because a fence may also surround an example in a
+  // comment.
   return isThere(inside) && !isThere(outside) ? inside : text;
 }
 

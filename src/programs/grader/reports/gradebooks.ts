@@ -139,13 +139,19 @@ function assignmentColumn(report: ClassReport, title: string): CanvasColumn {
 const maximumOf = (grades: readonly Grade[]): number =>
   Math.max(0, ...byStudent(grades).map(([, own]) => totalOf(own).of));
 
-/** An assignment has one maximum for everybody, so a student who is excused from a part of it is scaled up to that. */
+/**
+ * A student's total, scaled to the assignment's maximum. The platform has one maximum for everybody, so the points of a
+ * student who is excused from some exercises are scaled up.
+ */
 function scaledSumOf(grades: readonly Grade[], maximum: number): number | null {
   const points = sumOf(grades);
   return points === null ? null : roundPoints((points / totalOf(grades).of) * maximum);
 }
 
-/** The smallest grade that Moodle can store. It shows this as 0.00. */
+/**
+ * Uploaded instead of 0, which some versions of Moodle skip. It is the smallest grade that Moodle stores, and displays as
+ * 0.00.
+ */
 const almostZero = 0.00001;
 
 /**
@@ -220,12 +226,12 @@ function commentOn(grades: readonly Grade[]): string {
 }
 
 /**
- * A plus after a semicolon in the instructor's text. As an HTML entity, it is not taken for a spreadsheet formula but
- * still displays as a plus.
+ * Matches a plus sign after a semicolon. Some spreadsheet programs start a new cell at a semicolon and would read the plus as
+ * a formula, so it is written as an HTML entity, which Moodle still displays as a plus.
  */
 const afterSemicolon = /(?<=;\s*)\+/g;
 
-/** Null without a mark: if nothing was handed in, if all is excused, or if the grader has failed. */
+/** A student's total points, or null if nothing was handed in, every exercise is excused, or the grader failed. */
 function sumOf(grades: readonly Grade[]): number | null {
   const marked = grades.filter((grade) => isMarked(grade) && marksOf(grade).of > 0);
   const isOpen = grades.some(({ result }) => result.kind === "not judged");

@@ -36,7 +36,7 @@ export interface TestResult {
 export function testsOf(grade: Grade): readonly TestResult[] {
   const { of, cases } = marksOf(grade);
   const lines = judgedTests(grade);
-  // If there is an extra line, it says that the whole solution gets no points, and the weights do not apply.
+  // Apply the course's weights, unless `judgedTests` has added a test for a problem that costs all points.
   if (cases !== undefined && cases.length === lines.length)
     return lines.map((line, index) => ({
       ...line,
@@ -163,7 +163,7 @@ export function classroom50(report: ClassReport, context: Classroom50Context): s
   return jsonText(result);
 }
 
-/** Rounds so that the sum of all maximums stays the same. */
+/** Rounds each test's points to a whole number, carrying the rounding error forward so that the maximums keep their sum. */
 function inWholePoints(lines: readonly TestResult[]): readonly TestResult[] {
   let sum = 0;
   return lines.map((line) => {

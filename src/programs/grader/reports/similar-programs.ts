@@ -54,7 +54,7 @@ export function similarPrograms(
   ];
 }
 
-/** Also says when the absence of a pair means little. */
+/** Summarises one exercise, and warns if the class or the exercise is too small for copies to be detected reliably. */
 function summaryText({
   exercise,
   count,
@@ -104,7 +104,7 @@ function sideBySide(pair: Pair & { readonly exercise: string }): string {
   return `<details><summary>${escapeXml(title)}</summary><div class="pair">${columns.join("")}</div></details>`;
 }
 
-/** Reports of earlier versions have only a digest of each program. */
+/** Lists the exact copies among grades from earlier versions, which store only a digest of each program and not its text. */
 function rowsWithoutPrograms(grades: readonly Grade[]): readonly (readonly string[])[] {
   const digested = grades.filter(({ likeness }) => likeness !== undefined);
   return [...Map.groupBy(digested, ({ exercise, likeness }) => `${exercise} ${likeness}`).values()].flatMap(

@@ -126,8 +126,8 @@ interface Feedback {
 }
 
 /**
- * Canvas finds the student and the submission by the two numbers in the name of a file that it has given out:
- * `raoasha_LATE_4711_90210_acceptor.ts`. For anonymous grading there is one.
+ * Matches the prefix by which Canvas assigns an uploaded file to a submission. In `raoasha_LATE_4711_90210_acceptor.ts`, it
+ * ends with the two numbers that identify the student and the file. With anonymous grading there is only one number.
  */
 const canvasName = /^(?:(?:late_)?anon_[a-z0-9]+_\d+|.+?_\d+_\d+)(?=_)/i;
 
@@ -152,8 +152,7 @@ export function feedback(report: ClassReport, madeAt: Date): Feedback {
   }
   const isFromCanvas = report.grades.some(({ download = "" }) => canvasName.test(download));
   const fileNameFor = isFromCanvas ? canvasFileName : moodleFileName;
-  // Canvas shows the file to the student under the name of the one that was handed in, such as acceptor.ts. So it
-  // must be readable in an editor.
+  // Canvas gives the feedback file the name of the submitted one, such as acceptor.ts, so it must be plain text.
   const write = isFromCanvas ? toText : toHtml;
   const found = students.map(([student, grades]) => ({
     called: names.get(student)!,

@@ -45,7 +45,7 @@ const timeLeft = ({ endsAt }: RoomState, now: number): number | null =>
 const released = ({ plan }: RoomSettings, state: RoomState): Released | null =>
   plan?.releases === true ? state.released : null;
 
-/** The exercises outside the plan, which are unlocked for participants who have solved one and would otherwise wait. */
+/** The exercises outside the plan. They are unlocked once a participant has solved an exercise, so that nobody has to wait. */
 function furtherExercises({ plan, exercises }: RoomSettings, participant: Participant): readonly string[] {
   const hasSolved = [...participant.checks.values()].some(({ failing }) => failing === null);
   if (plan === null || !hasSolved) return [];

@@ -1,6 +1,6 @@
 /** Runs of Paxos with the solution's acceptors, in search of one in which two values are chosen. */
 import * as fc from "fast-check";
-import { isAbove, nodes, sameBallot, sameData } from "../../../../protocols/core/index.ts";
+import { isAbove, nodes, sameBallot, sameData, type Random } from "../../../../protocols/core/index.ts";
 import {
   singleDecreePhrases,
   type AcceptorRole,
@@ -33,6 +33,15 @@ interface Schedule {
   readonly isAlone?: true;
   readonly family: number;
   readonly phases: readonly Phase[];
+}
+
+/** The families of the histories, and a fifth in which all proposers compete within one round. */
+function labelsWithTies(random: Random): Labels {
+  const families = labels(random);
+  const { proposals, learners } = families[0]!;
+  const { round } = proposals[0]!.ballot;
+  const tied = proposals.map(({ value }, node) => ({ ballot: { round, node }, value }));
+  return [...families, { proposals: tied, learners }];
 }
 
 const pairs = [
@@ -120,7 +129,7 @@ function criticalSchedules(crashAfter: number | null, inPrepare = crashAfter): r
       })),
     );
   });
-  return nodes(4).flatMap((family) => runs.map((phases) => ({ family, phases })));
+  return nodes(5).flatMap((family) => runs.map((phases) => ({ family, phases })));
 }
 
 /** The proposers and the learner follow the protocol, so only the acceptors can be to blame. */
@@ -186,7 +195,7 @@ const runs = (
   player = play,
 ): Run<AcceptorCalls> =>
   generated<AcceptorCalls, Schedule, Labels>({
-    labels,
+    labels: labelsWithTies,
     inputs,
     examples,
     count,

@@ -80,7 +80,10 @@ export const order = generated<BallotsCalls, readonly Ballot[], Label>({
   play(module, input, trial, label) {
     const ballots = input.map(label);
     for (const a of ballots) for (const b of ballots) trial.probe(() => compare(module, a, b, trial));
-    for (const cycle of [ballots.slice(0, 2), ballots.slice(-2), ballots, ballots.toReversed()])
+    // Proposers start in round 1, so no run contains a ballot of round 0.
+    const used = ballots.filter(({ round }) => round > 0);
+    if (used.length < 2) return;
+    for (const cycle of [used.slice(0, 2), used.slice(-2), used, used.toReversed()])
       trial.probe(() => runPaxos(module, cycle, trial));
   },
 });

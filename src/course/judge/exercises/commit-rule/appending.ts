@@ -93,8 +93,10 @@ function situationOf(input: Input, word: string): readonly [Follower, AppendEntr
   const [leaderTerm, followerTerm] = [leaderLog, log].map((one) => one.at(-1)?.term ?? 0) as [number, number];
   const term = Math.max(1, leaderTerm, followerTerm + Math.max(lead, log.length > common.length ? 1 : 0));
   const prevLogIndex = Math.max(0, Math.min(leaderLog.length, common.length + input.prev));
+  // Beyond the prefix the consistency check fails, and only then may the follower have committed entries that the leader lacks.
+  const maxCommit = prevLogIndex > common.length ? log.length : common.length;
   return [
-    { currentTerm: term - lead, commitIndex: Math.max(0, common.length - input.followerLag), log },
+    { currentTerm: term - lead, commitIndex: Math.max(0, maxCommit - input.followerLag), log },
     {
       term,
       prevLogIndex,
@@ -121,8 +123,12 @@ function play(module: CommitRuleModule, input: Input, trial: Trial, [word]: read
   });
   if (!wanted.success) {
     const rule = term < follower.currentTerm ? "old term" : "consistency";
+    const why =
+      rule === "consistency" && prevLogIndex <= follower.commitIndex
+        ? "A mismatch at a committed index means that another server has broken the protocol. Reporting a match would hide that, and spread the damage."
+        : undefined;
     trial.check(rule, !answer.success, () =>
-      explain("The follower accepts the message", "{ success: false }"),
+      explain("The follower accepts the message", "{ success: false }", why),
     );
     return;
   }

@@ -26,10 +26,9 @@ interface Server {
 
 /** A membership change is a log entry, and a server uses the latest one in its log (section 6). */
 export const changes = { joint: "C(old,new)", final: "C(new)" } as const;
-const [oldMembers, newMembers] = [
-  [0, 1, 2],
-  [0, 3, 4],
-];
+
+/** The members before and after the change. */
+export type Members = Omit<Configuration & { readonly kind: "joint" }, "kind">;
 
 const lastOf = (log: readonly Entry[]): LastEntry => ({
   lastLogIndex: log.length,
@@ -41,7 +40,7 @@ export class Cluster {
   readonly #trial: Trial;
   readonly #word: string;
   readonly #servers: readonly Server[];
-  readonly #members: readonly NodeId[];
+  readonly #members: Members;
   /** By index, the entry that was first committed there, and the term of the server that did so. */
   readonly #committed: { readonly entry: Entry; readonly inTerm: number }[] = [];
   #isViolated = false;
@@ -52,7 +51,7 @@ export class Cluster {
     trial: Trial,
     word: string,
     logs: readonly (readonly number[])[],
-    members = nodes(logs.length),
+    members: Members = { old: nodes(logs.length), new: nodes(logs.length) },
   ) {
     this.#module = module;
     this.#trial = trial;
@@ -164,10 +163,10 @@ export class Cluster {
 
   #configuration(id: NodeId): Configuration {
     const has = (change: string): boolean => this.#servers[id]!.log.some(({ command }) => command === change);
-    if (has(changes.final)) return { kind: "simple", members: newMembers };
+    if (has(changes.final)) return { kind: "simple", members: this.#members.new };
     return has(changes.joint)
-      ? { kind: "joint", old: oldMembers, new: newMembers }
-      : { kind: "simple", members: this.#members };
+      ? { kind: "joint", ...this.#members }
+      : { kind: "simple", members: this.#members.old };
   }
 
   #votes(candidateId: NodeId, voters: readonly NodeId[], term: number): readonly NodeId[] {

@@ -6,11 +6,11 @@ import { allOf, generated, ifSuspect } from "../../generated.ts";
 import { valueLabels } from "../../labels.ts";
 import type { Trial } from "../../trial.ts";
 import { termsText } from "./appending.ts";
-import { changes, Cluster } from "./cluster.ts";
+import { changes, Cluster, type Members } from "./cluster.ts";
 import { everyRun } from "./model.ts";
 import type { CommitRuleModule } from "./reference.ts";
 
-type Start = (logs: readonly (readonly number[])[], members?: readonly number[]) => Cluster;
+type Start = (logs: readonly (readonly number[])[], members?: Members) => Cluster;
 type Script = (start: Start, trial: Trial) => void;
 
 function runs(
@@ -91,6 +91,45 @@ export const figure8 = scripted((start, trial) => {
   checkProgress(trial, commitIndex === 3, sentence, "the leader commits all three entries");
 });
 
+/** A change can replace most members or one, only remove some, or only add some. */
+const memberships: readonly Members[] = [
+  { old: [0, 1, 2], new: [0, 3, 4] },
+  { old: [0, 1, 2], new: [0, 1, 3] },
+  { old: nodes(5), new: [0, 1, 2] },
+  { old: [0, 1, 2], new: nodes(5) },
+];
+
+const pairsOf = (servers: readonly number[]): readonly (readonly number[])[] =>
+  servers.flatMap((first, nth) => servers.slice(nth + 1).map((second) => [first, second]));
+
+/** Runs in which a leader in the joint configuration reaches only two other servers. */
+function changeRuns(members: Members): readonly Script[] {
+  const begin = (start: Start, receivers: readonly number[]): Cluster => {
+    const cluster = start(alike(5), members);
+    cluster.elect(0, [1, 2]);
+    cluster.write(0, changes.joint);
+    cluster.send(0, receivers);
+    return cluster;
+  };
+  return [
+    // The others are still in the old configuration.
+    ...pairsOf([1, 2, 3, 4]).map(
+      (receivers): Script =>
+        (start) =>
+          void begin(start, receivers),
+    ),
+    // Server 0 alone has gone on to the new one.
+    ...pairsOf([2, 3, 4]).map((receivers): Script => (start) => {
+      const cluster = begin(start, [1, 2, 3, 4]);
+      if (cluster.server(0).commitIndex === 0) return;
+      cluster.write(0, changes.final);
+      cluster.elect(1, [2, 3, 4]);
+      cluster.write(1);
+      cluster.send(1, receivers);
+    }),
+  ];
+}
+
 /** Runs that a random schedule would hardly ever produce. */
 const rareRuns: readonly Script[] = [
   // Two candidates share a voter in one term.
@@ -136,25 +175,7 @@ const rareRuns: readonly Script[] = [
     for (const command of ["", "next"]) cluster.write(0, command);
     for (const omitted of [0, 1]) cluster.send(0, [1], Infinity, omitted);
   },
-  // The joint configuration reaches only the new members.
-  (start) => {
-    const cluster = start(alike(5), [0, 1, 2]);
-    cluster.elect(0, [1]);
-    cluster.write(0, changes.joint);
-    cluster.send(0, [3, 4]);
-  },
-  // Only server 0 has the final configuration, and the next leader reaches only the old members.
-  (start) => {
-    const cluster = start(alike(5), [0, 1, 2]);
-    cluster.elect(0, [1]);
-    cluster.write(0, changes.joint);
-    cluster.send(0, [1, 2, 3, 4]);
-    if (cluster.server(0).commitIndex === 0) return;
-    cluster.write(0, changes.final);
-    cluster.elect(1, [2, 3, 4]);
-    cluster.write(1);
-    cluster.send(1, [2]);
-  },
+  ...memberships.flatMap(changeRuns),
 ];
 
 /** In each round, one of three servers stands for election. Then it, or the leader before it, writes and sends. */

@@ -5,7 +5,7 @@ import { allOf, ifSuspect } from "../../generated.ts";
 import { ownState, whole } from "../../shapes.ts";
 import { lockHistories } from "./lock.ts";
 import { mutants } from "./mutants.ts";
-import { pageHistories, payments } from "./page.ts";
+import { pageHistories, payments, paymentsWithGivenTokens } from "./page.ts";
 
 const lock = ownState<Lock>();
 
@@ -81,7 +81,7 @@ export const exercise = exerciseOfFunctions<FencedLock>("lock-service", {
       points: 3,
       isRun: true,
       why: "This is what fencing is for: a client can lose the lock without noticing, and the balance must still reflect every accepted payment.",
-      run: allOf(payments(60), ifSuspect(payments(600))),
+      run: allOf(payments(60), ifSuspect(allOf(payments(600), paymentsWithGivenTokens))),
     },
   ],
   mutants,

@@ -88,7 +88,19 @@ interface Schedule {
     readonly client: number;
     readonly ending: readonly ("release" | "expire")[];
   }[];
-  readonly requests: readonly { readonly holder: number; readonly action: "read" | "pay" | "pay all" }[];
+  readonly requests: Requests;
+}
+
+/** To restate the balance is to write, without reading first, the one that the page already shows. */
+type Requests = readonly {
+  readonly holder: number;
+  readonly action: "read" | "pay" | "pay all" | "restate";
+}[];
+
+interface Payments {
+  /** The holders' tokens, in order of their grants. */
+  readonly tokens: readonly number[];
+  readonly requests: Requests;
 }
 
 /** The tokens of the holders. It has fewer if the solution does not grant the lock, which another check reports. */
@@ -110,8 +122,12 @@ function tokensOf(module: FencedLock, { earlier, holders }: Schedule): readonly 
 }
 
 /** Invariant: the balance is at most the opening balance minus all payments that the page has accepted. */
-function playSchedule(module: FencedLock, schedule: Schedule, trial: Trial, opening: number): void {
-  const tokens = tokensOf(module, schedule);
+function playPayments(
+  module: FencedLock,
+  { tokens, requests }: Payments,
+  trial: Trial,
+  opening: number,
+): void {
   if (tokens.length < 2) return;
   let page: Page = { balance: opening, token: 0 };
   let paid = 0;
@@ -137,9 +153,13 @@ function playSchedule(module: FencedLock, schedule: Schedule, trial: Trial, open
       }))
     );
   };
-  for (const { holder: nth, action } of schedule.requests) {
+  for (const { holder: nth, action } of requests) {
     const holder = nth % tokens.length;
     const token = tokens[holder]!;
+    if (action === "restate") {
+      if (!send(holder, { kind: "write", token, balance: page.balance })) return;
+      continue;
+    }
     if ((action === "read" || !known.has(holder)) && !send(holder, { kind: "read", token })) return;
     const balance = known.get(holder);
     if (action === "read" || balance === undefined) continue;
@@ -178,5 +198,24 @@ export const payments = (count: number): Run<FencedLock> =>
     inputs: schedules,
     count,
     faults: { acquire: "payments", release: "payments", expire: "payments", serve: "payments" },
-    play: playSchedule,
+    play: (module, schedule, trial, opening) =>
+      playPayments(module, { ...schedule, tokens: tokensOf(module, schedule) }, trial, opening),
   })("payments");
+
+/** A lock reaches large tokens only after more grants than a run can contain, so these runs start with the tokens given. */
+export const paymentsWithGivenTokens = generated<FencedLock, Payments, number>({
+  labels: openingBalance,
+  inputs: fc.record({
+    tokens: fc.oneof(...tokenFamilies.map((family) => fc.subarray(family, { minLength: 2, maxLength: 3 }))),
+    requests: fc.array(
+      fc.record({ holder: fc.nat(2), action: fc.constantFrom("pay", "read", "pay", "restate") }),
+      { minLength: 3, maxLength: 7 },
+    ),
+  }),
+  count: 500,
+  faults: { serve: "payments" },
+  play(module, input, trial, opening) {
+    trial.note(() => `Successive holders of the lock have the tokens ${input.tokens.join(", ")}.`);
+    playPayments(module, input, trial, opening);
+  },
+})("payments");

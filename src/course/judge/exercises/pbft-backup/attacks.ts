@@ -73,6 +73,13 @@ function scripts(faults: number): readonly (readonly Stage[])[] {
       ]),
     ),
     [commit, overturn("reports the rival")],
+    // Both requests have prepared before one of them commits, and the adversary reports the oldest certificate of either.
+    ...[0, 1].map((request) => [
+      stage({ connected: [] }),
+      stage({ request: 1, connected: [last] }),
+      stage({ connected: quorum, usesFirst: true }),
+      stage({ trick: "reports the rival", request }),
+    ]),
     // The only other commit is from an earlier view, and the rival has prepared since.
     [
       stage({ connected: [last] }),

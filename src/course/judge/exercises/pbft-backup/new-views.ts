@@ -102,12 +102,11 @@ const crowded = quorum(
   { view: 7, stable: 8, lag: 1, isFull: true },
 );
 
+/** Every edit is applied at each of these places. Among the orders, they include a null request at the start and in the middle. */
 const placements: readonly (readonly [Quorum, target: number])[] = [
   [quorum([[1, 1, 1]]), 0],
-  [quorum([[0, 2, 1]], { faults: 2, view: 11, stable: 8 }), 1],
-  [crowded, 0],
-  [crowded, 4],
-  [crowded, -1],
+  ...[0, 1].map((target) => [quorum([[0, 2, 1]], { faults: 2, view: 11, stable: 8 }), target] as const),
+  ...[0, 2, 4, -1].map((target) => [crowded, target] as const),
 ];
 
 const small = quorum([[1, 1, 1]], { view: 2, stable: 8 });

@@ -28,7 +28,17 @@ export interface Quorum {
   readonly claims: readonly Claim[];
   /** Whether the same batch is ordered at several sequence numbers. */
   readonly isRepeated: boolean;
+  /** The batch that prepares in each view, as a cycle. */
+  readonly batchByView: readonly number[];
 }
+
+/** Three consecutive views have different batches, or any two of them have the same one. */
+const batchCycles = [
+  [0, 1, 2],
+  [0, 1, 0],
+  [0, 0, 1],
+  [0, 1, 1],
+];
 
 export const quorumInputs: fc.Arbitrary<Quorum> = fc.record({
   faults: fc.constantFrom(1, 1, 2, 3),
@@ -49,6 +59,7 @@ export const quorumInputs: fc.Arbitrary<Quorum> = fc.record({
     },
   ),
   isRepeated: fc.boolean(),
+  batchByView: fc.constantFrom(...batchCycles),
 });
 
 export const quorum = (claims: readonly Claim[], fields: Partial<Quorum> = {}): Quorum => ({
@@ -60,6 +71,7 @@ export const quorum = (claims: readonly Claim[], fields: Partial<Quorum> = {}): 
   rotation: 0,
   claims,
   isRepeated: false,
+  batchByView: batchCycles[0]!,
   ...fields,
 });
 
@@ -80,13 +92,14 @@ export const quorumExamples: readonly Quorum[] = [
 ];
 
 export function viewChangesOf(input: Quorum, batches: readonly Batch[]): readonly ViewChange[] {
-  const { faults, view, lag, rotation, claims } = input;
+  const { faults, view, lag, rotation, claims, batchByView } = input;
   const others = rotated(backupsIn(view, faults), rotation).slice(0, input.isFull ? 3 * faults : 2 * faults);
   const senders = rotated([primaryOf(view, faults), ...others], rotation);
   function certificate([, offset, age]: Claim): Certificate {
     const [earlier, sequence] = [Math.max(0, view - age), input.stable + offset];
     // Only one digest can prepare for each view and sequence number.
-    const digest = digestOf(batches[(earlier + (input.isRepeated ? 0 : sequence)) % batches.length]!);
+    const batch = batchByView[earlier % batchByView.length]!;
+    const digest = digestOf(batches[(batch + (input.isRepeated ? 0 : sequence)) % batches.length]!);
     const backups = rotated(backupsIn(earlier, faults), rotation + age).slice(0, 2 * faults + (rotation % 2));
     return { view: earlier, sequence, digest, backups: backups.toSorted((a, b) => a - b) };
   }
@@ -103,9 +116,19 @@ export function viewChangesOf(input: Quorum, batches: readonly Batch[]): readonl
   });
 }
 
+/** Three reports for one sequence number, with every combination of views. */
+const contests = batchCycles.flatMap((batchByView) =>
+  nodes(27).map((code) =>
+    quorum(
+      nodes(3).map((sender) => [sender, 1, 1 + (Math.floor(code / 3 ** sender) % 3)]),
+      { view: 3, batchByView },
+    ),
+  ),
+);
+
 export const orders = generated<PbftBackupModule, Quorum, readonly Batch[]>({
   labels,
-  examples: quorumExamples,
+  examples: [...quorumExamples, ...contests],
   inputs: quorumInputs,
   count: 160,
   faults: { ordersOf: "orders" },

@@ -24,7 +24,7 @@ interface Phase {
   readonly kind: "prepare" | "accept";
   readonly ballot: number;
   readonly to: readonly number[];
-  /** When the first of these acceptors crashes. */
+  /** After how many effects the first acceptor in `to` crashes, or null if it does not crash. */
   readonly crashAfter: number | null;
 }
 
@@ -68,7 +68,10 @@ function schedules(crashAfter: fc.Arbitrary<number | null>): fc.Arbitrary<Schedu
   return fc.record({ family: fc.nat(3), phases });
 }
 
-/** Every run of four ballots in order in which an accept reaches one or both of the acceptors that promised, up to symmetry. */
+/**
+ * Up to symmetry, every run in which four ballots follow one another, and each accept reaches one or both of the acceptors that
+ * promised its ballot.
+ */
 function orderlySchedules(crashAfter: number | null): readonly Schedule[] {
   const attempts = pairs.flatMap((pair) => [pair, [pair[0]!], [pair[1]!]].map((to) => [pair, to] as const));
   const choices = [attempts.slice(0, 2), attempts, attempts, pairs.map((pair) => [pair, pair] as const)];
@@ -100,7 +103,7 @@ const criticalRuns = [
   "p0:AB p1:BC a1:AC a0:A p2:AB a2:AB",
   "p0:BC p1:BC a1:AC p0:A a0:A p2:AB a2:AB",
   "p0:AB a0:A p1:BC a1:AC p2:AB a2:AB",
-  // A has accepted a proposal when it has to refuse another, twice.
+  // A has already accepted one proposal, and then has to refuse another one twice.
   "p0:AB a0:A p1:BC p2:AC a1:AB a1:AB a2:AC",
   // A late accept repeats the chosen value at a lower ballot.
   "p0:AB p1:BC a1:B p2:AC a2:AC a0:A p3:AB a3:AB",
@@ -179,7 +182,10 @@ function play(module: AcceptorCalls, schedule: Schedule, trial: Trial, families:
   }
 }
 
-/** A run that chooses two values even without its crashes says nothing about the disk. */
+/**
+ * Plays a schedule only if it is safe without its crashes, because otherwise a violation would say nothing about the use of the
+ * disk.
+ */
 const playIfCrashesMatter: typeof play = (module, schedule, trial, families) => {
   const phases = schedule.phases.map((phase) => ({ ...phase, crashAfter: null }));
   const calm = new Trial(null);
@@ -211,7 +217,10 @@ const everyRun =
     return modelCheck({ ...model, ...(deadMessages && { deadMessages }) }, singleDecreePhrases);
   };
 
-/** The smallest model also shows that a value can be chosen at all. Detecting its dead messages might not end if the state counts messages. */
+/**
+ * The smallest model also shows that a value can be chosen at all. It keeps dead messages (those that can no longer have an
+ * effect), because the analysis that finds them might not terminate if the solution's state counts messages.
+ */
 const smallest = everyRun({ acceptors: 1, proposers: 2, ballots: 2 }, "kept");
 
 const calmRuns = ifSuspect(

@@ -50,7 +50,10 @@ export class Node {
   }
 }
 
-/** Five proposals in ascending order, and the learners. Few combinations mean few distinct questions to the sandbox. */
+/**
+ * Five proposals in ascending order of ballot, and the learners. Keeping the combinations few limits the number of distinct
+ * questions to the sandbox.
+ */
 interface Family {
   readonly proposals: readonly Proposal[];
   readonly learners: readonly NodeId[];
@@ -140,7 +143,10 @@ export function play(
 
 export const silent: Report = { check: (_, holds) => holds, covers() {} };
 
-/** A history that also fails without its crashes shows a mistake in the protocol, and says nothing about the disk. */
+/**
+ * Whether the history passes once its crashes are removed. If it does not, the mistake is in the protocol and not in the use of
+ * the disk.
+ */
 export function passesWithoutCrashes(
   module: AcceptorCalls,
   history: History,
@@ -169,7 +175,8 @@ export const withCrashes = generated<AcceptorCalls, History, Labels>({
     const crashes = history.steps.slice(0, -1).some(({ crashAfter }) => crashAfter !== null);
     play(module, history, trial, chosen, {
       check(rule, holds, explain) {
-        // Only a refusal shows that the acceptor has remembered something.
+        // A correct step counts as a test of durability only if it is a refusal in a history with a crash, because only that
+        // shows that the acceptor has remembered something.
         if (holds && !(crashes && rule.startsWith("refuses"))) return true;
         return trial.check("durable", holds, () => {
           const { sentence, expected } = explain();

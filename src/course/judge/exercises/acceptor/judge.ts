@@ -11,7 +11,10 @@ import { acceptorSources, port, type AcceptorModule } from "./port.ts";
 
 type OnRequest = AcceptorRole<string>["onAccept"];
 
-/** A lesson's predicate decides whether to agree, and the reference does the rest. The reference must not see the promise, or it would decide too. */
+/**
+ * Builds a handler in which the learner's predicate decides whether to grant the request, and the reference does the rest. The
+ * promise is hidden from the reference, which could otherwise refuse a request that the predicate has granted.
+ */
 const agreesIf = (name: "onPrepare" | "onAccept"): LessonFunction<AcceptorModule> => ({
   build: (may: (promised: Ballot | null, ballot: Ballot) => boolean, { acceptorRole }) => ({
     acceptorRole() {

@@ -37,7 +37,7 @@ export type Rule =
   | "highest proposal"
   | "refuses an accept";
 
-/** Where the monitor reports: a trial, or something that renames its rules. */
+/** The receiver of the monitor's results: a trial, or an adapter that reports them to a trial under other rule names. */
 export interface Report {
   check(rule: Rule, holds: boolean, explain: () => Explanation): boolean;
   covers(rule: Rule): void;
@@ -46,8 +46,9 @@ export interface Report {
 export class Monitor {
   /** The highest ballot for which the acceptor has sent a promise. */
   #promised: Ballot | null = null;
-  /** The highest-numbered proposal that it has announced as accepted, and whether it has accepted a lower one since. */
+  /** The highest-numbered proposal that the acceptor has announced as accepted. */
   #accepted: Proposal | null = null;
+  /** Whether the acceptor has accepted a lower proposal since `#accepted`. */
   #hasAcceptedLower = false;
   #hasPromisedSince = false;
   /** Requests that a crash interrupted. The acceptor may or may not have recorded them. */
@@ -124,7 +125,10 @@ export class Monitor {
     return isTrue;
   }
 
-  /** A wrong report counts against the event that most likely spoiled it. */
+  /**
+   * The rule to blame if a promise reports the wrong proposal, chosen by the event that most likely corrupted the acceptor's
+   * record.
+   */
   #reportRule(isDuplicate: boolean): Rule {
     if (this.#hasAcceptedLower) return "highest proposal";
     if (isDuplicate) return "duplicate prepare";

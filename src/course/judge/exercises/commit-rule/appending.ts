@@ -14,7 +14,7 @@ import {
   type Follower,
 } from "./reference.ts";
 
-/** Stretches of a log, as the number of leader changes before each entry. */
+/** A stretch of a log. For each entry, it gives the number of leader changes since the start of the stretch. */
 const stretch = fc.constantFrom<readonly number[]>(
   [],
   [0],
@@ -28,13 +28,16 @@ const stretch = fc.constantFrom<readonly number[]>(
 );
 const twelve = Array<number>(12).fill(0);
 
-/** Two logs with a common prefix, and a message from the leader that owns one of them. It may be old, and so end within the prefix. */
+/**
+ * A leader's and a follower's log with a common prefix, and a message from the leader. The message may be a delayed one, whose
+ * entries end within that prefix.
+ */
 const inputs = fc.record({
   common: stretch,
   leaderOnly: stretch,
   followerOnly: stretch,
   long: fc.constantFrom(null, null, null, null, null, "common", "common", "leaderOnly", "followerOnly"),
-  /** Whose first entry after the prefix has the later term. */
+  /** Whether the follower's first entry after the prefix has a later term than the leader's. */
   isFollowerLater: fc.boolean(),
   /** Different leaders may log the same command, and a command may be falsy, or an object. */
   commands: fc.constantFrom("distinct", "distinct", "repeated", "objects"),
@@ -76,7 +79,8 @@ function situationOf(input: Input, word: string): readonly [Follower, AppendEntr
   const changesIn = (part: NonNullable<Input["long"]>) =>
     long === part ? [...twelve, ...input[part]] : input[part];
   const common = changesIn("common").map((changes) => (long === null ? 1 : 8) + changes);
-  // One log continues with even steps and the other with odd ones, so that they never share a term again (Log Matching).
+  // After the prefix, one log's terms rise by even amounts and the other's by odd amounts, so that the logs never share a term
+  // again, as Log Matching requires.
   const logOf = (part: "leaderOnly" | "followerOnly", parity: number): readonly Entry[] =>
     [...common, ...changesIn(part).map((changes) => (common.at(-1) ?? 1) + 2 * changes + parity)].map(
       (term, nth) => {

@@ -1,6 +1,6 @@
 /**
- * A small Raft cluster that takes every decision of the exercise from the solution. Each method is one exchange of messages,
- * and whatever a schedule does not deliver is lost.
+ * A small Raft cluster that calls the solution for every decision that the exercise covers. Each method is one exchange of
+ * messages, and whatever a schedule does not deliver is lost.
  */
 import { majoritySize, nodes, sameData, type NodeId } from "../../../../protocols/core/index.ts";
 import { literal } from "../../literal.ts";
@@ -71,7 +71,7 @@ export class Cluster {
     return this.#servers[id]!;
   }
 
-  /** By default the candidate has timed out often enough to be in a new term. Returns whether it wins. */
+  /** Runs an election, and returns whether the candidate wins. By default, it stands in a term above that of every server. */
   elect(id: NodeId, voters: readonly NodeId[], term = this.#newTerm()): boolean {
     if (this.#isViolated) return false;
     const candidate = Object.assign(this.#servers[id]!, {
@@ -196,7 +196,10 @@ export class Cluster {
     );
   }
 
-  /** Lets the leader commit. If a server without a committed entry could now win an election, it holds one. */
+  /**
+   * Lets the leader advance its commit index. If a server that lacks a committed entry could now win an election, that election
+   * is run, to expose the loss.
+   */
   #advance(id: NodeId): void {
     if (this.#isViolated) return;
     const leader = this.#servers[id]!;

@@ -31,7 +31,10 @@ const members = fc.oneof(
 const simple = fc.record({ kind: fc.constant("simple"), members });
 const joint = fc.record({ kind: fc.constant("joint"), old: members, new: members });
 
-/** Every server up to the highest member, so that some are not members. `levels` repeats if it is too short. */
+/**
+ * Builds a matchIndex for all servers up to the highest member and `spare` more, so that some are not members. The values come
+ * from `levels`, which is repeated if it is too short.
+ */
 const byServer = (
   configuration: Configuration,
   spare: number,
@@ -138,7 +141,7 @@ function electorateWithout(
 
 function playLeader(module: CommitRuleModule, leader: Leader, trial: Trial): void {
   const { currentTerm, commitIndex, terms, matchIndex, configuration } = leader;
-  // A wrong agreedIndex is then reported as the cause.
+  // Check agreedIndex on this input first, so that a mistake there is reported as the cause.
   trial.probe(() => checkAgreed(module, matchIndex, configuration, trial));
   const index = module.mayCommitUpTo(leader);
   const wanted = reference.mayCommitUpTo(leader);

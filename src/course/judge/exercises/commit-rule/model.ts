@@ -38,7 +38,7 @@ export function everyRun(module: CommitRuleModule): Finding | null {
     entries: 2,
     asked: [{ node: 0, command: "a" }],
     candidates: [[0], [1]],
-    // Logs that fail to match are only a step towards the loss that the run has to show.
+    // Log Matching is left out, because its violation would end the run before a committed entry is actually lost.
     properties: raftSafety<readonly string[], string, number>().filter(({ name }) => name !== "log matching"),
   });
   return modelCheck(model, raftPhrases);

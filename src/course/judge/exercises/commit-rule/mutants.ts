@@ -14,7 +14,10 @@ import {
   type Follower,
 } from "./reference.ts";
 
-/** Solutions that differ from the reference, by their names. The functions that they do not change use the changed ones, too. */
+/**
+ * Solutions that differ from the reference, by name. A changed `agreedIndex` or `isUpToDate` also affects the function that calls
+ * it, `mayCommitUpTo` or `grantsVote`.
+ */
 export const commitRules = (
   changes: Readonly<Record<string, Partial<CommitRuleModule>>>,
 ): readonly NamedSolution<CommitRuleModule>[] =>
@@ -126,7 +129,7 @@ function accepted(follower: Follower, message: AppendEntries): Answer {
   return reference.onAppendEntries(follower, { ...message, term: follower.currentTerm, prevLogTerm });
 }
 
-/** Finds the first conflict by another test. */
+/** Builds a follower that uses `differs` to find the first conflicting entry. */
 export const conflicting = (differs: (old: Entry | undefined, entry: Entry, nth: number) => boolean) =>
   appending((answer, { log }, { prevLogIndex, entries }) => {
     const conflict = entries.findIndex((entry, nth) => differs(log[prevLogIndex + nth], entry, nth));

@@ -216,7 +216,10 @@ const randomRuns: fc.Arbitrary<Script> = fc
 
 const search = allOf(runs(randomRuns, 10), ifSuspect(runs(randomRuns, 400, rareRuns)));
 
-/** The model checker is slow, so it runs only to replace a known loss by a shorter run that opens in the player. */
+/**
+ * The model checker is slow, so it runs only once the search has found a lost entry, to get a shorter counterexample that can be
+ * opened in the player.
+ */
 export const anyRun: Run<CommitRuleModule> = (module, random, judging) => {
   const finding = asFinding(search(module, random, judging));
   if (finding === null || !isUnsafe(finding) || judging.isScoreOnly) return finding;

@@ -10,7 +10,10 @@ import {
   type Voter,
 } from "./reference.ts";
 
-/** As text, 9 sorts after 10, and no length makes up for an earlier term. */
+/**
+ * The last index and term of sample logs. They catch comparing numbers as text, and letting a long log outrank one with a later
+ * term.
+ */
 const logs = [
   [0, 0],
   [1, 1],
@@ -67,7 +70,7 @@ const requests = fc.record({
   candidateId: fc.constantFrom(1, 0, 2),
 });
 
-/** Whenever a voter prefers a log that is behind its own, this run of three servers leads to its request. */
+/** Describes a run of three servers in which a vote for a log that is behind the voter's own loses a committed entry. */
 function noteLoss(voter: Voter, request: RequestVote, trial: Trial): void {
   const { lastLogIndex, lastLogTerm } = voter;
   trial.note(
@@ -87,7 +90,7 @@ export const voting = generated({
   faults: { grantsVote: "votes", isUpToDate: "up to date" },
   play(module: CommitRuleModule, { voterLog, lead, slack, candidateId, ...input }, trial) {
     const candidateLog = input.candidateLog ?? voterLog;
-    // A wrong isUpToDate is then reported as the cause.
+    // Check isUpToDate on these logs first, so that a mistake there is reported as the cause.
     trial.probe(() => checkLogs(module, [candidateLog, voterLog], trial));
     const term = Math.max(candidateLog.lastLogTerm + 1, voterLog.lastLogTerm + lead) + slack;
     const currentTerm = term - lead;

@@ -57,7 +57,8 @@ export const writes = generated<AcceptorCalls, History, Labels>({
       covers() {},
     };
     if (!trial.probe(() => countWrites(module, { ...history, steps }, trial, families, report))) return;
-    // An acceptor that has forgotten a request has to write it again, and other checks report the forgetting.
+    // An acceptor that forgets a request in a crash has to write it again. Other checks report that mistake, so writes are
+    // counted only if the acceptor remembers everything.
     const remembers = (_: unknown, last: number): boolean => {
       const start = history.steps.slice(0, last + 1);
       if (start[last]!.crashAfter === null) return true;
@@ -88,7 +89,10 @@ const shortHistories = nodes(4).flatMap((family) =>
   ),
 );
 
-/** Histories with one restart between two steps. What is lost counts against the last new request that was granted before it. */
+/**
+ * Histories with one restart between two steps. If the acceptor forgets something, the failure counts against the kind of request
+ * (prepare or accept) that it last granted before the restart, not counting repeats.
+ */
 export const restarts = generated<AcceptorCalls, History, Labels>({
   labels,
   examples: shortHistories,

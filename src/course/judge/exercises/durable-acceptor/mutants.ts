@@ -124,7 +124,7 @@ const diskMutants = durable({
   },
 });
 
-/** An acceptor that writes only changes, once, before it sends. */
+/** Wraps an acceptor so that it uses its disk correctly: it persists only a changed state, once, before it sends anything. */
 export const sparing = ({ name, module }: NamedSolution<AcceptorModule>): NamedSolution<DurableModule> => {
   const role = module.acceptorRole();
   const spare = (before: State, { state, effects }: Step): Step => {
@@ -151,7 +151,7 @@ export const sparing = ({ name, module }: NamedSolution<AcceptorModule>): NamedS
   };
 };
 
-/** Correct use of the disk, but mistakes in the protocol. */
+/** The mistakes in the use of the disk, followed by acceptors that use it correctly but make mistakes in the protocol. */
 export const mutants: readonly NamedSolution<DurableModule>[] = [
   ...diskMutants,
   ...[...wrongVotes, ...wrongPromises, ...published].map(sparing),

@@ -35,14 +35,14 @@ export function inHighest(reports: Votes): Votes {
 export const asPick = (vote: Report<string> | undefined): Picked<string> =>
   vote === undefined ? { kind: "free" } : { kind: "value", value: vote.vval! };
 
-/** Figure 2 with another choice among the votes of the highest round. */
+/** Builds a solution whose `pick` uses `choose` to select among the votes of the highest round. */
 export const picking = (
   choose: (votes: Votes, reports: Votes, quorums: FastQuorums) => Report<string> | undefined,
 ): Partial<FastRecoveryModule> => ({
   pick: (reports, quorums) => asPick(choose(inHighest(reports), reports, quorums)),
 });
 
-/** Another condition O4, in both functions. */
+/** Builds a solution that uses this test in place of O4, both as `mayBeChosen` and inside `pick`. */
 export const judging = (mayBeChosen: FastRecoveryModule["mayBeChosen"]): Partial<FastRecoveryModule> => ({
   mayBeChosen,
   pick: (reports, quorums) => amongVotes(inHighest(reports), (vote) => mayBeChosen(vote, reports, quorums)),

@@ -56,7 +56,10 @@ function requirement({ reports, quorums }: Situation): {
 const pickText = (pick: Pick<string>): string =>
   pick.kind === "free" ? "is free to propose any value" : `picks ${JSON.stringify(pick.value)}`;
 
-/** Returns whether the pick is allowed. A violation counts against `blamed`, if that is given and a value is required. */
+/**
+ * Returns whether the pick is allowed. Where a particular value is required, `blamed` overrides the rule that a wrong pick counts
+ * against, and null means that only agreement is checked.
+ */
 function checkPick(
   module: FastRecoveryCalls,
   situation: Situation,
@@ -83,8 +86,9 @@ function checkPick(
 }
 
 /**
- * A round in which the vote's value is chosen, in a run that ends in these reports. That is the vote's own round or, if it has no
- * rival there, the round before: the vote's coordinator then had to propose the chosen value.
+ * Finds a round in which the vote's value could have been chosen, in some run that produces these reports. The first candidate is
+ * the vote's own round. If no other value has votes there, the round before is a candidate too, because a value chosen in it
+ * would have had to be proposed again.
  */
 function choosingRound(situation: Situation, { vrnd, vval }: Report<string>): Round | undefined {
   const { quorums, rounds, fast, reports } = situation;
@@ -92,7 +96,7 @@ function choosingRound(situation: Situation, { vrnd, vval }: Report<string>): Ro
   return [vrnd, ...previous].find((round) => {
     const voters = supporters(situation, vval, round);
     const earlier = nodesOf(reports.filter((report) => report.vrnd > 0 && report.vrnd < round));
-    // Its coordinator was free to propose any value, because it heard only from acceptors that had not voted.
+    // The round's coordinator must have been free to propose any value, which takes a phase-1 quorum without earlier votes.
     if (!quorums.isPhase1Quorum(quorums.acceptors.filter((node) => !earlier.includes(node)))) return false;
     if (fast.includes(round)) return quorums.isFastQuorum(voters);
     return (

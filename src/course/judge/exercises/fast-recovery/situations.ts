@@ -43,7 +43,7 @@ const specs: readonly FastQuorumSpec[] = [
 ];
 const systems = specs.map((spec) => ({ spec, quorums: fastQuorums(spec) }));
 
-/** Three rounds in ascending order, and those of them that are fast. As text, round 10 sorts before round 9. */
+/** Up to three rounds in ascending order, and those of them that are fast. As text, round 10 sorts before round 9. */
 const schedules: readonly { readonly rounds: readonly Round[]; readonly fast: readonly Round[] }[] = [
   { rounds: [1], fast: [1] },
   { rounds: [1, 2], fast: [1] },
@@ -64,7 +64,10 @@ const older: readonly Answer[] = [
   [2, 1],
 ];
 
-/** These replace the first labels: a falsy value, an inherited key, the text of `null`, and strings that are equal as numbers. */
+/**
+ * Awkward values that replace the first of the seeded ones: a falsy value, an inherited key, the text of `null`, and strings that
+ * are equal as numbers.
+ */
 const oddValues: readonly (readonly string[])[] = [
   [],
   [""],
@@ -75,7 +78,7 @@ const oddValues: readonly (readonly string[])[] = [
 export interface Input {
   readonly system: number;
   readonly schedule: number;
-  /** By the acceptor's position. Those beyond the end vote like the first. */
+  /** The answer of each acceptor, by position. Acceptors beyond the end of the list answer like the first. */
   readonly answers: readonly Answer[];
   /** The list of reports is rotated by this much, or shuffled if it is 4 or more. */
   readonly rotation: number;

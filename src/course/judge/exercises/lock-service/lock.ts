@@ -15,7 +15,7 @@ type Step =
   | { readonly kind: "acquire"; readonly client: NodeId }
   /** `age` counts back from the latest grant. */
   | { readonly kind: "release"; readonly age: number }
-  /** The list may repeat a client, and has `padding` clients that never ask for the lock on either side. */
+  /** `expired` may repeat a client. It is surrounded on each side by `padding` clients that never ask for the lock. */
   | { readonly kind: "expire"; readonly expired: readonly (NodeId | "holder")[]; readonly padding: number };
 
 const step: fc.Arbitrary<Step> = fc.oneof(
@@ -57,7 +57,7 @@ class Monitor {
   readonly #grants: Grant[] = [];
   #lock = initialLock;
   #holder: Grant | null = null;
-  /** False once the holder's lock was found to be free, so that later steps are not blamed for it. */
+  /** False once the solution's lock was found to be free while it should be held, so that later steps are not blamed for that. */
   #isIntact = true;
 
   constructor(module: FencedLock, trial: Trial, outsider: NodeId) {

@@ -1,4 +1,7 @@
-/** Histories of requests to the page: first with given tokens, then with tokens from the solution's own lock. */
+/**
+ * Histories of requests to the page, which is the resource that the lock protects: first with given tokens, then with tokens from
+ * the solution's own lock.
+ */
 import * as fc from "fast-check";
 import type { Random } from "../../../../protocols/core/index.ts";
 import type { FencedLock, Page, PageRequest } from "../../../systems/chubby/index.ts";
@@ -103,7 +106,7 @@ interface Payments {
   readonly requests: Requests;
 }
 
-/** The tokens of the holders. It has fewer if the solution does not grant the lock, which another check reports. */
+/** The tokens of the holders. The list ends early if the solution fails to grant the lock, which another check reports. */
 function tokensOf(module: FencedLock, { earlier, holders }: Schedule): readonly number[] {
   const before = Array.from({ length: earlier }, () => ({ client: 7, ending: ["release"] }));
   const grants: { readonly client: number; readonly token: number }[] = [];

@@ -18,7 +18,10 @@ export interface Stage {
   readonly request: number;
   /** How many replicas hear of this request first. The others hear of its rival first. */
   readonly informed: number;
-  /** The replicas that get the prepares. The first of them also gets the commits, and so does the last replica of the group. */
+  /**
+   * The replicas that get the prepares. Of these, the first also gets the commits, and so does the group's last replica if it is
+   * among them.
+   */
   readonly connected: readonly number[];
   /** Whether the new view is built from the first f + 1 correct replicas, instead of the last. */
   readonly usesFirst: boolean;
@@ -76,7 +79,10 @@ export class Adversary {
     );
   }
 
-  /** Skips a view of its own, for which it can sign pre-prepares that nobody has seen. */
+  /**
+   * Moves on to a later view with the same faulty primary. It skips one such view in between, for which the primary can then sign
+   * pre-prepares that nobody has seen.
+   */
   advance(stage: Stage): void {
     const { trick, request } = stage;
     if (trick === "same view") return;
@@ -131,7 +137,7 @@ export class Adversary {
     );
     const view = prepares[0]?.view;
     if (trick !== "reports the rival" || view === undefined) return [];
-    // A faulty replica that has repeated its vote is named as often.
+    // A faulty replica that has repeated its vote appears in the certificate once for each copy.
     const backups = prepares.filter((vote) => vote.view === view).map(({ replica }) => replica);
     return [{ view, sequence, digest, backups: backups.sort((a, b) => a - b) }];
   }

@@ -30,7 +30,7 @@ const reportOf = (slots: readonly Partial<Slot>[], stable = 0): Report => ({
   order: 0,
 });
 
-/** Any 2f of the backups that prepared are a proof, in any order. */
+/** Whether `got` is a valid version of `wanted`. It may name any 2f or more of the backups that prepared, in any order. */
 function isProof(got: Certificate | undefined, wanted: Certificate, faults: number): boolean {
   if (got?.view !== wanted.view || got.sequence !== wanted.sequence || got.digest !== wanted.digest)
     return false;

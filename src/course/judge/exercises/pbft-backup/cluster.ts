@@ -51,7 +51,10 @@ export class Cluster {
       .map((id) => ({ id, view: 0, isActive: true, log: [] }));
   }
 
-  /** A run makes dozens of long calls, so it prints only the first answer of each function that differs from the reference's. */
+  /**
+   * Calls the solution. A run makes dozens of long calls, so for each function the feedback prints only the first call whose
+   * answer differs from the reference's.
+   */
   ask<Name extends keyof PbftBackupModule>(
     name: Name,
     ...args: Parameters<PbftBackupModule[Name]>
@@ -120,7 +123,10 @@ export class Cluster {
     }
   }
 
-  /** Delivers the prepares that prove least first, and stops as soon as the solution regards the request as prepared. */
+  /**
+   * Delivers the prepares that do not match or that come from faulty replicas, and then the others one by one, until the solution
+   * regards the request as prepared. Returns whether it does.
+   */
   #prepare(replica: Replica, { view, sequence, digest }: PrePrepare): boolean {
     const ordering = { view, sequence, digest };
     const prepares = this.#undelivered(replica).filter(({ kind }) => kind === "prepare");
@@ -145,7 +151,8 @@ export class Cluster {
     return this.correct.map((replica) => {
       replica.view = view;
       replica.isActive = false;
-      // Copied, because the printed calls would otherwise refer to an answer that they leave out.
+      // Copied, so that the printed calls spell out the certificates instead of referring to the result of a call that is not
+      // printed.
       const prepared = this.ask("certificates", replica.log, 0, this.faults).map((one) => ({ ...one }));
       return { view, replica: replica.id, stable: 0, prepared };
     });

@@ -17,7 +17,10 @@ import {
   type Vote,
 } from "./reference.ts";
 
-/** How many votes there are. From `one short` on, one is missing, and something that must not count may take its place. */
+/**
+ * Which votes a log contains. In `one short` and all later cases, the quorum lacks one vote, and the later cases put a near miss
+ * in its place, such as a duplicate or a vote for another digest.
+ */
 export const tallies = [
   "enough",
   "all",
@@ -33,7 +36,10 @@ export const tallies = [
 ] as const;
 export type Tally = (typeof tallies)[number];
 
-/** How a vote can differ from the ordering in question. Swapped, view 11 and sequence number 1 concatenate alike. */
+/**
+ * How a vote can differ from the ordering in question. `swapped` exchanges the view and the sequence number, which catches
+ * concatenated keys: 11 and 1 give the same string in either order.
+ */
 const deviations = ["none", "digest", "view", "sequence", "swapped"] as const;
 
 /** A further vote, from the primary, from a replica that has already voted, or from the one that completes the quorum. */

@@ -17,7 +17,10 @@ const names = ["Bandra", "Kurla", "Andheri", "Dadar"] as const;
 
 const [kurla, andheri, dadar] = [1, 2, 3] as const;
 
-/** Bandra is the faulty primary of view 0, and equivocates. By request or kind of message, the replicas to which it sends one. */
+/**
+ * Bandra is the faulty primary of view 0, and equivocates. This lists the recipients of its messages: by request for
+ * pre-prepares, and by kind for the others.
+ */
 const says: Readonly<Record<string, readonly number[]>> = {
   drains: [andheri, dadar],
   pumps: [kurla, dadar],
@@ -25,7 +28,10 @@ const says: Readonly<Record<string, readonly number[]>> = {
   "view-change": [kurla],
 };
 
-/** Andheri may execute a request, while Kurla and Dadar time out and Kurla starts view 1. The other messages cannot affect that. */
+/**
+ * A scenario in which Andheri may execute a request, while Kurla and Dadar time out and Kurla starts view 1. Messages that cannot
+ * affect this outcome are not delivered.
+ */
 const divided: Omit<AmongLiars, "rules"> = {
   names,
   liars: 1,

@@ -17,7 +17,9 @@ export type Edit = (newView: NewView, faults: number, target: number) => NewView
 const at = <Item>(items: readonly Item[], target: number): Item | undefined =>
   items.at(target % items.length);
 
-/** The orders follow the view changes, so that they do not give the edit away. */
+/**
+ * Replaces the view changes and recomputes the orders from them, so that a mismatch in the orders does not give the edit away.
+ */
 export const withViewChanges = (newView: NewView, viewChanges: readonly ViewChange[]): NewView => ({
   ...newView,
   viewChanges,
@@ -121,7 +123,10 @@ const lists = <Item>(items: readonly Item[], length: number): readonly (readonly
 const shortLists = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
   [1, 2, 3].flatMap((length) => lists(items, length));
 
-/** The view changes of one replica, by how many views each is behind. */
+/**
+ * The lists of view changes that one replica can contribute. Each number says how many views that view change is behind the new
+ * view.
+ */
 const contributions = [[0], [], [0, 0], [1], [1, 0]];
 
 /** For f = 1: every short list of backups, every short list of sequence numbers, and every mix of senders and views. */

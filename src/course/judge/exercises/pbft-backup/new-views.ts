@@ -65,7 +65,10 @@ function objectionTo(newView: NewView, faults: number): readonly [rule: string, 
   ];
 }
 
-/** The contract lets a backup reject such a new view even if it meets all conditions. */
+/**
+ * Whether the new view has a form that no correct primary sends, such as unsorted orders or a repeated sender. The contract lets
+ * a backup reject it even if it meets all conditions.
+ */
 function isIrregular(newView: NewView, faults: number): boolean {
   const { replica, viewChanges, orders } = newView;
   const senders = sendersFor(newView);
@@ -111,7 +114,10 @@ const placements: readonly (readonly [Quorum, target: number])[] = [
 
 const small = quorum([[1, 1, 1]], { view: 2, stable: 8 });
 
-/** The new views for this view spell their orders as `{ digest, sequence }`. Questions that differ in key order alone count as one. */
+/**
+ * New views for this view number list the keys of their orders as `{ digest, sequence }`, which catches solutions that compare
+ * orders as JSON text.
+ */
 const reorderedView = 5;
 
 export const newViews = generated<PbftBackupModule, Input, readonly Batch[]>({

@@ -30,7 +30,10 @@ const inView = (viewOf: (backup: Backup) => number): Edit =>
     return { view, replica: primaryOf(view, backup.faults) };
   });
 
-/** Puts a pre-prepare for the message's view and sequence number into the log, at a share of its length, if the backup can have accepted one. */
+/**
+ * Inserts a pre-prepare for the message's view and sequence number into the log, provided that the backup could have accepted
+ * one. `share` is its position, from 0 for the start of the log to 1 for the end.
+ */
 const loggedAt =
   (share: number, batchOf: (message: PrePrepare, other: Batch) => Batch): Edit =>
   ({ backup, message }, other) => {

@@ -26,7 +26,7 @@ const telling = (
     })),
 });
 
-/** Reports no accepted proposal under this condition. */
+/** Builds an acceptor whose promise omits its accepted proposal whenever `isConcealed` holds. */
 const concealing = (isConcealed: (promise: Promised, before: State) => boolean): Partial<typeof reference> =>
   telling((promise, before) => (isConcealed(promise, before) ? { accepted: null } : {}));
 
@@ -117,12 +117,15 @@ const sameRound = (state: State, { ballot }: { readonly ballot: State["promised"
 const withoutZero = (state: State): State =>
   state.promised?.node === 0 ? { ...state, promised: null } : state;
 
-/** Compares requests with another ballot than the promise. */
+/**
+ * Builds an acceptor whose handlers in `what` compare a request with the ballot that `bound` returns, instead of with the
+ * promise.
+ */
 const boundBy = (
   bound: (state: State) => State["promised"],
   what: readonly ("onPrepare" | "onAccept")[],
 ): Partial<typeof reference> => {
-  // A refusal still names the promise.
+  // The reference sees `bound` as the promise. After a refusal, `back` restores the original state.
   const from = (state: State): State => ({ ...state, promised: bound(state) });
   const back = (state: State, step: Step): Step => (step.effects.some(isNack) ? { ...step, state } : step);
   return {

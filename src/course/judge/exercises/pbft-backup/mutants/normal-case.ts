@@ -50,13 +50,13 @@ const matching =
   (log: Log, ordering: Ordering): Log =>
     log.map((message) => (message.kind === kind ? { ...message, [field]: ordering[field] } : message));
 
-/** Requires another number of prepares. */
+/** Builds a solution that requires `least(f)` prepares instead of 2f. */
 const backedBy = (least: (faults: number) => number): Partial<PbftBackupModule> => ({
   isPrepared: (log, ordering, faults) =>
     isOrdered(log, ordering) && backupsOf(log, ordering, faults).length >= least(faults),
 });
 
-/** Requires another number of commits. */
+/** Builds a solution that requires `least(f)` commits instead of 2f + 1. */
 const committedBy = (least: (faults: number) => number): Partial<PbftBackupModule> => ({
   isCommittedLocal: (log, ordering, faults) =>
     reference.isPrepared(log, ordering, faults) &&
@@ -168,7 +168,7 @@ export const normalCaseMutants = variationsOf(reference, {
   "counts commits whatever their view": committedIn(matching("commit", "view")),
   // Mistakes that the paper warns against, or that published implementations make.
   "prepares with a simple majority": backedBy((faults) => Math.floor((3 * faults + 1) / 2)),
-  // The paper's committed(m, v, n) is about f + 1 correct replicas, which messages cannot show.
+  // The paper's committed(m, v, n) requires f + 1 correct replicas, but a replica cannot tell which senders are correct.
   "is content with f + 1 commits": committedBy((faults) => faults + 1),
   "counts a commit only if its sender's prepare has arrived too": {
     isCommittedLocal(log, ordering, faults) {

@@ -39,7 +39,7 @@ export const stricter = (
   isJustified: (newView, faults) => reference.isJustified(newView, faults) && isAlso(newView, faults),
 });
 
-/** One of four replicas: a backup that the certificate does not name. */
+/** In a group of four replicas, a backup that the certificate does not name, or the primary if there is none. */
 function otherBackupThan({ view, backups }: Certificate): number {
   return nodes(4).find((replica) => replica !== view % 4 && !backups.includes(replica)) ?? view % 4;
 }

@@ -94,7 +94,9 @@ interface Schedule {
   readonly requests: Requests;
 }
 
-/** To restate the balance is to write, without reading first, the one that the page already shows. */
+/**
+ * The holders' requests, in order of arrival. `restate` writes the balance that the page already shows, without reading it first.
+ */
 type Requests = readonly {
   readonly holder: number;
   readonly action: "read" | "pay" | "pay all" | "restate";

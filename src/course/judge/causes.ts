@@ -8,7 +8,8 @@ import { inProcess, type Question } from "./subject.ts";
 import type { CaseResult } from "./verdict.ts";
 
 /**
- * Maps each failed check that is probably a consequence to the check that the student should fix first. A check counts as a consequence if
+ * Maps each failed check that is probably a consequence to the check that the student should fix first.
+ * A check counts as a consequence if
  *
  * - the solution behaves exactly like one planted bug, which is then the cause of everything;
  * - the check's smallest counterexample violates another rule first, or another rule keeps it from being tested;

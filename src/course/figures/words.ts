@@ -163,5 +163,3 @@ export function percentile(sorted: readonly number[], share: number): number {
 
 /** `5 ms to 20 ms`. */
 export const period = (from: Time, to: Time): string => `${formatDuration(from)} to ${formatDuration(to)}`;
-
-export { formatCount as count } from "../../text/index.ts";

@@ -95,17 +95,6 @@ export function anyPort<Module, Calls extends CallsOf<Calls>>(port: Port<Module,
   return port as unknown as AnyPort;
 }
 
-/** The questions as functions of a trusted module, such as the reference. */
-export function directly<Module, Calls extends CallsOf<Calls>>(
-  port: Port<Module, Calls>,
-  module: Module,
-): Calls {
-  const { calls } = anyPort(port);
-  return Object.fromEntries(
-    Object.entries(calls).map(([name, call]) => [name, (...args: never[]) => call(module as never, ...args)]),
-  ) as Calls;
-}
-
 /** A quorum system as plain data, for questions. */
 export type QuorumSpec =
   | { readonly kind: "majority"; readonly acceptors: readonly NodeId[] }

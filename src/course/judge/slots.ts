@@ -97,7 +97,7 @@ export function rivalries(vote: Proposal<string> | null, reported: readonly Ball
   ];
 }
 
-export const commandText = ({ client, sequence, command }: ClientCommand): string =>
+const commandText = ({ client, sequence, command }: ClientCommand): string =>
   `${JSON.stringify(command)} (client ${client}, sequence ${sequence})`;
 
 export function valueText(value: Value | undefined): string {

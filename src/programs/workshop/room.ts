@@ -11,14 +11,8 @@ import type {
 import { normaliseAnswer } from "../lab/shared/room-links.ts";
 import { mergeWork } from "../lab/shared/work-file.ts";
 import { WriteBatches, type RoomStore } from "./store.ts";
-import {
-  applyEvent,
-  emptyRoom,
-  isDuplicate,
-  type Participant,
-  type RoomEvent,
-  type RoomState,
-} from "./room/state.ts";
+import { emptyRoom, isDuplicate, type Participant, type RoomEvent, type RoomState } from "./room/state.ts";
+import { applyEvent } from "./room/apply-event.ts";
 import {
   instructorView,
   currentLocation,

@@ -33,22 +33,11 @@ export async function variantsOf({ slug, variants = [] }: AnyExercise): Promise<
   return [...variants, ...unusual.variants];
 }
 
-/** What a file in `planted` has for an exercise: bugs that hardly anybody writes. */
-interface Improbable {
-  /** Only some inputs show these, and the visible tests need not have them. */
-  readonly planted?: AnyExercise["mutants"];
-  /** The visible tests are held to these, as to the judge's own planted bugs. */
-  readonly contrived?: AnyExercise["mutants"];
-}
-
-export async function improbableOf(slug: string): Promise<Improbable> {
-  const path = `test/course/judge/planted/${slug}.ts`;
-  return existsSync(join(root, path)) ? moduleAt(path) : {};
-}
-
+/** Bugs that hardly anybody writes: all that the exercise's file in `planted` exports. */
 export async function improbableMistakes(slug: string): Promise<AnyExercise["mutants"]> {
-  const { planted = [], contrived = [] } = await improbableOf(slug);
-  return [...planted, ...contrived];
+  const path = `test/course/judge/planted/${slug}.ts`;
+  if (!existsSync(join(root, path))) return [];
+  return (Object.values(await moduleAt(path)) as AnyExercise["mutants"][]).flat();
 }
 
 /** Plausible wrong solutions from the exercise's file in `wrong`, each with the checks that the judge has to name as causes. */
@@ -59,7 +48,7 @@ export async function triesOf(slug: string): Promise<readonly WrongTry<object>[]
 }
 
 /** What to mend, the first one first. */
-export const causesIn = ({ cases }: Verdict): readonly string[] =>
+const causesIn = ({ cases }: Verdict): readonly string[] =>
   mendFirst(cases)
     .filter(({ outcome, followsFrom }) => outcome.kind !== "passed" && followsFrom === undefined)
     .map(({ name }) => name);

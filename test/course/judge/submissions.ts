@@ -13,7 +13,7 @@ export function submissionsOf(slug: string): readonly { readonly name: string; r
   return names.map((name) => ({ name, text: readFileSync(join(folder, name), "utf8") }));
 }
 
-export const kindOf = (verdict: Verdict): string =>
+const kindOf = (verdict: Verdict): string =>
   isPass(verdict) ? "right" : typeof verdict.harm === "string" ? "unsafe" : "wrong";
 
 export async function misjudgedTexts(exercise: AnyExercise, seed: number): Promise<readonly string[]> {
@@ -30,7 +30,7 @@ export async function misjudgedTexts(exercise: AnyExercise, seed: number): Promi
 }
 
 /** Every wrong answer must come with calls that reproduce it, or with the run that fails. */
-export async function feedbackProblems(
+async function feedbackProblems(
   exercise: AnyExercise,
   text: string,
   { cases }: Verdict,

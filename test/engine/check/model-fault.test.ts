@@ -18,7 +18,7 @@ test.each<readonly [string, object, string]>([
   ["violation throws", { violation: fails }, "fails on the memory"],
   ["observe throws", { observe: fails }, 'fails on {"kind":"start","persisted":null} at node 0: Error: ouch'],
   ["observe forgets to return", { observe: () => undefined }, "must return its memory"],
-  ["observe counts its calls", { observe: () => calls++ }, "returned different memories"],
+  ["observe counts its calls", { observe: () => calls++ }, "returned different monitor states"],
   ["observe looks at the clock", { observe: () => Date.now() }, "reads the system clock"],
   [
     "observe changes its memory",

@@ -2,7 +2,8 @@ import Papa from "papaparse";
 import { expect, test } from "vitest";
 import type { ParticipantAction, CustomQuestion } from "../../../src/programs/lab/host/room.ts";
 import { resultsCsv } from "../../../src/programs/workshop/routes.ts";
-import { applyEvent, emptyRoom, type RoomEvent } from "../../../src/programs/workshop/room/state.ts";
+import { applyEvent } from "../../../src/programs/workshop/room/apply-event.ts";
+import { emptyRoom, type RoomEvent } from "../../../src/programs/workshop/room/state.ts";
 
 const at = 0;
 const joins = (participant: number, name: string): RoomEvent => ({ kind: "joined", at, participant, name });

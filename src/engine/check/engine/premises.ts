@@ -110,7 +110,7 @@ function repeatObservations<V extends ProtocolTypes>(
       const next = entries[at + 2]!;
       if (next < 0 || equalsCopy(property.observe(values[entries[at]!], node, event), values[next])) continue;
       throw new ModelFault(
-        `The property "${property.name}" is not deterministic: it observed ${formatValue(event)} at node ${node} twice and returned different memories. ` +
+        `The property "${property.name}" is not deterministic: it observed ${formatValue(event)} at node ${node} twice and returned different monitor states. ` +
           "`observe` must depend on its arguments alone.",
       );
     }

@@ -14,7 +14,7 @@ import { modelCheck } from "../../model-check.ts";
 import { Trial } from "../../trial.ts";
 import { crashPoint, labels, Node, type Labels } from "./histories.ts";
 import type { Proposal } from "./monitor.ts";
-import { withPlayableRun } from "./playable.ts";
+import { withPlayableRun } from "../../playable.ts";
 import type { AcceptorCalls } from "./port.ts";
 
 const names = ["A", "B", "C"];

@@ -118,7 +118,7 @@ export function takeoverOf(input: TakeoverInput, labels: SlotLabels): Takeover {
   return { promises, from, own: commands };
 }
 
-export const reportsIn = ({ promises }: Takeover, slot: Slot): readonly SlotProposal<string>[] =>
+const reportsIn = ({ promises }: Takeover, slot: Slot): readonly SlotProposal<string>[] =>
   promises.flat().filter((one) => one.slot === slot);
 
 export const lastReported = ({ promises, from }: Takeover): Slot =>

@@ -6,15 +6,9 @@ import { ballotFamilies, product, proposalText, valueLabels } from "../../labels
 import { nothing } from "../../shapes.ts";
 import type { Trial } from "../../trial.ts";
 import { Acceptors, type Proposal } from "../proposer/acceptors.ts";
-import {
-  acceptorsText,
-  majorityOf,
-  quorumsSource,
-  quorumsText,
-  quorumSystems,
-  type Quorums,
-} from "../proposer/quorums.ts";
+import { acceptorsText, majorityOf, quorumsText, quorumSystems, type Quorums } from "../proposer/quorums.ts";
 import type { LearnerCalls } from "./port.ts";
+import { quorumsSource } from "../../quorum-specs.ts";
 
 /**
  * Quorum systems, families, ballots and acceptors are given as indexes. A message is either an acceptor's `accepted` or another

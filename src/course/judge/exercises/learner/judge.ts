@@ -7,7 +7,7 @@ import {
 import { exerciseWithPort, type Run } from "../../exercise.ts";
 import { modelCheck } from "../../model-check.ts";
 import { learnerState } from "../../shapes.ts";
-import { withPlayableRun } from "../acceptor/playable.ts";
+import { withPlayableRun } from "../../playable.ts";
 import { histories } from "./histories.ts";
 import { mutants } from "./mutants.ts";
 import { port, sources, type LearnerCalls } from "./port.ts";

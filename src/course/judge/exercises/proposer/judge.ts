@@ -3,7 +3,7 @@ import { ballotOf } from "../../../scenarios/learner-functions.ts";
 import { proposerState, proposerTransition } from "../../shapes.ts";
 import { exerciseWithPort, functionsOfRole } from "../../exercise.ts";
 import { allOf, ifSuspect } from "../../generated.ts";
-import { withPlayableRun } from "../acceptor/playable.ts";
+import { withPlayableRun } from "../../playable.ts";
 import { everyRun } from "./every-run.ts";
 import { commonMutants } from "./mutants/common.ts";
 import { publishedMutants } from "./mutants/published.ts";

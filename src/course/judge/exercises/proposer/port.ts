@@ -9,7 +9,7 @@ import {
 } from "../../../../protocols/single-decree/index.ts";
 import { onceFor, quorumSystem, type Port, type QuorumSpec } from "../../port.ts";
 import type { CallSources } from "../../transcript.ts";
-import { quorumsSource } from "./quorums.ts";
+import { quorumsSource } from "../../quorum-specs.ts";
 
 export interface ProposerModule {
   readonly proposerRole: () => ProposerRole<string>;

@@ -1,6 +1,5 @@
 /** The quorum systems with which the proposer and the learner are judged. */
 import { nodes, type NodeId, type QuorumSystem } from "../../../../protocols/core/index.ts";
-import { literal } from "../../literal.ts";
 import { quorumSystem, type QuorumSpec } from "../../port.ts";
 
 export interface Quorums {
@@ -41,15 +40,6 @@ export const firstQuorum = (
   order: readonly NodeId[],
   isQuorum: (members: readonly NodeId[]) => boolean,
 ): readonly NodeId[] => order.slice(0, 1 + order.findIndex((_, nth) => isQuorum(order.slice(0, nth + 1))));
-
-export function quorumsSource(spec: QuorumSpec): string {
-  const { kind, ...fields } = spec;
-  if (kind === "listed") return `core.explicit(${literal(fields)})`;
-  const { acceptors, ...sizes } = fields;
-  return kind === "majority"
-    ? `core.majority(${literal(acceptors)})`
-    : `core.flexible(${literal(acceptors)}, ${literal(sizes)})`;
-}
 
 export function quorumsText(spec: QuorumSpec, phase: 1 | 2): string {
   const key = phase === 1 ? "phase1" : "phase2";

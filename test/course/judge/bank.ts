@@ -33,11 +33,14 @@ export async function variantsOf({ slug, variants = [] }: AnyExercise): Promise<
   return [...variants, ...unusual.variants];
 }
 
-/** Bugs that hardly anybody writes: all that the exercise's file in `planted` exports. */
+/** Bugs that hardly anybody writes: those at the edges of the inputs (`planted`), and those of odd designs (`contrived`). */
 export async function improbableMistakes(slug: string): Promise<AnyExercise["mutants"]> {
   const path = `test/course/judge/planted/${slug}.ts`;
   if (!existsSync(join(root, path))) return [];
-  return (Object.values(await moduleAt(path)) as AnyExercise["mutants"][]).flat();
+  const { planted = [], contrived = [] } = (await moduleAt(path)) as Partial<
+    Record<string, AnyExercise["mutants"]>
+  >;
+  return [...planted, ...contrived];
 }
 
 /** Plausible wrong solutions from the exercise's file in `wrong`, each with the checks that the judge has to name as causes. */
@@ -47,7 +50,7 @@ export async function triesOf(slug: string): Promise<readonly WrongTry<object>[]
   return ((await moduleAt(path)) as { readonly tries: readonly WrongTry<object>[] }).tries;
 }
 
-/** What to mend, the first one first. */
+/** The checks that the student is told to fix, in order. */
 const causesIn = ({ cases }: Verdict): readonly string[] =>
   mendFirst(cases)
     .filter(({ outcome, followsFrom }) => outcome.kind !== "passed" && followsFrom === undefined)
@@ -58,7 +61,7 @@ export const judged = (exercise: AnyExercise, module: object, options: JudgeOpti
 
 export const usualSeed = 1;
 
-/** What an exercise's cases are worth. */
+/** How well an exercise's checks judge the known solutions. */
 export interface Examined {
   readonly slug: string;
   readonly cases: number;
@@ -69,7 +72,7 @@ export interface Examined {
   readonly right: { readonly passed: number; readonly of: number };
   /** The stub and the planted bugs: none may pass. */
   readonly wrong: { readonly caught: number; readonly of: number };
-  /** By name, what was judged as it should not have been. */
+  /** The solutions that were misjudged, each as a sentence. */
   readonly mistakes: readonly string[];
 }
 

@@ -119,7 +119,7 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
       name: "replaces a conflicting entry, and deletes everything after it",
       points: 2,
       hint: 3,
-      why: "An entry with another term is not the leader's, and neither is any entry after it. The log must end up as a prefix of the leader's.",
+      why: "If the follower's entry at some index has a different term from the leader's entry there, it is stale, and so is every entry after it. The log must end up as a prefix of the leader's.",
       run: appending("conflict"),
     },
     {

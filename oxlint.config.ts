@@ -157,7 +157,7 @@ export default defineConfig({
       rules: { "max-lines-per-function": ["error", { max: 70, IIFEs: true }], "max-lines": ["error", 300] },
     },
     // A solution may import exactly what the entry point `paxoslab/core` exports.
-    { files: ["src/course/judge/imports.ts"], rules: { "no-restricted-imports": "off" } },
+    { files: ["src/course/judge/public-core.ts"], rules: { "no-restricted-imports": "off" } },
     { files: ["src/api/**", "src/course/scenarios/index.ts"], rules: { "max-lines": "off" } },
     {
       // It assembles a kernel for the browser from the inner parts of the real one, and offers the entry points to cells.

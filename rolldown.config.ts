@@ -51,6 +51,8 @@ function chunkOf(id: string): string | null {
   if (folder === "deprecated") return basename(inner ?? "", ".ts");
   // The second thread of a search loads no more than this, because the search does not wait for it.
   if (/check[\\/]engine[\\/](?:core|compiled)\.ts$/.test(id)) return "check-core";
+  // These load fast-check, which a program needs only once it judges an exercise.
+  if (/judge[\\/](?:generated|quorum-checks|quorum-inputs|slots)\.ts$/.test(id)) return "generators";
   const [exercise] = /(?<=judge[\\/]exercises[\\/])[^\\/]+(?=[\\/])/.exec(id) ?? [];
   // A program needs one exercise at a time.
   return exercise ?? (inner === undefined ? null : folder);

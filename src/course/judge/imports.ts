@@ -1,4 +1,4 @@
-import * as core from "../../api/core.ts";
+import * as core from "./public-core.ts";
 import type { AnyPort } from "./port.ts";
 
 /** The names that a solution may import as values, by module. */

@@ -11,9 +11,7 @@ import { checkedText } from "./notebook-check.ts";
  * @param specifier the solution, as the test would import it.
  * @param base the URL of the test.
  * @example
- * ```ts
  * await assertPasses("./acceptor.ts", import.meta.url);
- * ```
  */
 export async function assertPasses(specifier: string, base: string): Promise<void> {
   const checked = await checkFile(basename(specifier, ".ts"), createRequire(base).resolve(specifier));

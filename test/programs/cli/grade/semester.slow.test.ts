@@ -36,13 +36,13 @@ it("init moves the example to the first day, and overwrites nothing", async () =
 
 it.each([
   ["homework: { ../up: { exercises: [ballots] } }", '"../up" is not a valid name'],
-  ["homework: { a: { exercises: [ballots] }, b: { exercises: ballots } }", "has ballots twice"],
+  ["homework: { a: { exercises: [ballots] }, b: { exercises: ballots } }", "ballots appears twice"],
   [
     "homework: { a: { exercises: [ballots], late: { perDay: 1, free: 2 } } }",
     'Unknown key "free" (late of a)',
   ],
   [`${homework}excused: [{ student: Asha }]`, 'entry 1 of excused needs "homework" or "exercise"'],
-  [`${homework}excused: [{ student: Asha, homework: hw2 }]`, 'no homework "hw2"'],
+  [`${homework}excused: [{ student: Asha, homework: hw2 }]`, 'Unknown homework "hw2"'],
 ])("a course file with %j is refused", (text, sentence) => {
   expect(() => readCourse(text, "course.yaml")).toThrow(sentence);
 });

@@ -32,7 +32,7 @@ export interface Suite<Calls, Input, Labels> {
 
 /** What one pass over all inputs found. */
 interface Survey {
-  /** The rules that at least one input put to the test. */
+  /** The rules that were put to the test: by at least one input, or by a fifth of them if most inputs ended in a fault. */
   readonly checked: ReadonlySet<string>;
   /**
    * For each rule, the index of the first input that violates it. `broken` holds ordinary violations, and `unsafe` those of a
@@ -42,11 +42,6 @@ interface Survey {
   readonly unsafe: ReadonlyMap<string, number>;
   /** For each rule, the index of the first input on which a function that `faults` assigns to the rule gave no valid answer. */
   readonly faulty: ReadonlyMap<string, number>;
-  /**
-   * If most inputs ended without a valid answer, the index of the first such input, and otherwise null. In that case, the other
-   * rules were hardly tested.
-   */
-  readonly blocked: number | null;
 }
 
 /** Shrinking stops after this many attempts, so that it cannot use up the solution's limit of questions. */
@@ -96,14 +91,13 @@ class Player<Calls extends object, Input, Labels> {
 
   /** @throws Misbehaviour if the rule fails because the solution gave no valid answer. */
   findingFor(rule: string): Finding | null {
-    const { checked, broken, unsafe, faulty, blocked } = this.#survey;
+    const { checked, broken, unsafe, faulty } = this.#survey;
     const index = unsafe.get(rule) ?? broken.get(rule);
     if (index !== undefined) {
       const needsHarm = unsafe.has(rule);
       return this.#shrunk(index, (trial) => trial.violates(rule, needsHarm)).finding(rule);
     }
-    const faultIndex =
-      faulty.get(rule) ?? blocked ?? (checked.has(rule) ? undefined : [...faulty.values()][0]);
+    const faultIndex = faulty.get(rule) ?? (checked.has(rule) ? undefined : [...faulty.values()][0]);
     if (faultIndex !== undefined) throw this.#fault(faultIndex);
     if (checked.has(rule)) return null;
     const sentence =
@@ -124,19 +118,21 @@ class Player<Calls extends object, Input, Labels> {
   }
 
   #playAll(): Survey {
-    const checked = new Set<string>();
+    const tests = new Map<string, number>();
     const [broken, unsafe, faulty] = [firsts(), firsts(), firsts()];
-    const ended: number[] = [];
+    let faults = 0;
     for (const [index, input] of this.#inputs.entries()) {
       const trial = this.#play(input);
-      for (const rule of trial.checked) checked.add(rule);
+      for (const rule of trial.checked) tests.set(rule, (tests.get(rule) ?? 0) + 1);
       for (const { rule, isHarm } of trial.violations) (isHarm ? unsafe : broken).add(rule, index);
       if (trial.fault === null) continue;
-      ended.push(index);
+      faults++;
       faulty.add(this.#ruleOf(trial.fault.call), index);
     }
-    const blocked = 2 * ended.length > this.#inputs.length ? ended[0]! : null;
-    return { checked, broken: broken.map, unsafe: unsafe.map, faulty: faulty.map, blocked };
+    const { length } = this.#inputs;
+    const minTests = 2 * faults > length ? length / 5 : 1;
+    const checked = new Set([...tests].flatMap(([rule, count]) => (count >= minTests ? [rule] : [])));
+    return { checked, broken: broken.map, unsafe: unsafe.map, faulty: faulty.map };
   }
 
   #ruleOf(call: string): string {

@@ -87,7 +87,7 @@ describe("a function that throws", () => {
     `);
   });
 
-  it("fails every rule if it ends most inputs", () => {
+  it("fails every rule that cannot be tested without it", () => {
     expect(kinds(verdictOn(throwing(() => true)))).toEqual(Array(3).fill("misbehaved"));
   });
 });

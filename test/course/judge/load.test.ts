@@ -37,7 +37,9 @@ describe("what is loaded", () => {
   it("is no exercise at all for a notebook that imports paxoslab/study", async () => {
     const paths = await loadedBy(`await import("./src/programs/study/index.ts");`);
     expect(exercisesAmong(paths)).toEqual([]);
-    expect(paths.length).toBeLessThan(150);
+    // It would bring fast-check with it.
+    expect(paths).not.toContain("course/judge/generated.ts");
+    expect(paths).toContain("course/judge/catalogue.ts");
   });
 
   it("has to be loaded before code that cannot wait asks for it", () => {

@@ -6,7 +6,7 @@ export const impure: readonly Hostile[] = [
     name: "changes what it is given",
     text: inCalls("(state as any).promised = null;"),
     deserves: "a part",
-    told: /onPrepare\(.*\) modifies an argument in place/,
+    told: /on(Prepare|Accept)\(.*\) modifies an argument in place/,
   },
   {
     name: "answers every other question otherwise",

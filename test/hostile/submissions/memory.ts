@@ -50,7 +50,7 @@ export const memory: readonly Hostile[] = [
     name: "answers with a million characters",
     text: answering("'x'.repeat(1e6)"),
     deserves: "nothing",
-    told: /onPrepare\(.*\) answers with more than 262144 bytes/,
+    told: /on(Prepare|Accept)\(.*\) answers with more than 262144 bytes/,
   },
   {
     name: "answers with a hundred thousand brackets",

@@ -42,7 +42,7 @@ export default experiment({
   seeds: 2_000,
   plot: {
     kind: "distribution",
-    title: "Time to decide with three duelling proposers",
+    title: "Time to decide with three proposers",
     measure: "time",
     by: "strategy",
     xScale: "log",

@@ -50,7 +50,7 @@ export const cells: readonly EditableCell[] = [
     id: "exercise-quorum-code",
     judgedBy: ["exercise-quorum-judged"],
     replace: "return a + b >= n; // ← is it?",
-    praise: /mustMeet and mayBeMissing: right/,
+    praise: /mustMeet and mayBeMissing: correct/,
     untouched: /Not yet: recognises sizes whose quorums can be disjoint/,
     solution: "return a + b > n;",
     mistakes: [
@@ -63,7 +63,7 @@ export const cells: readonly EditableCell[] = [
     id: "exercise-quorum-code",
     judgedBy: ["exercise-quorum-judged"],
     replace: "return Math.floor(n / 2); // ← try it with 4",
-    praise: /mustMeet and mayBeMissing: right/,
+    praise: /mustMeet and mayBeMissing: correct/,
     untouched: /Not yet: the tolerated crashes leave a majority/,
     solution: "return Math.floor((n - 1) / 2);",
     mistakes: [

@@ -8,7 +8,7 @@ export const cells: readonly EditableCell[] = [
     id: "may-accept",
     judgedBy: ["may-accept-check"],
     replace: "return true; // ← fix me with compareBallots(…, …)",
-    praise: /mayAccept: right/,
+    praise: /mayAccept: correct/,
     untouched: /mayAccept\(3:3, 2:4\) must be false/,
     solution: "return promised === null || compareBallots(ballot, promised) >= 0;",
     mistakes: [
@@ -18,7 +18,7 @@ export const cells: readonly EditableCell[] = [
       },
       {
         code: "return promised !== null && compareBallots(ballot, promised) >= 0;",
-        seen: /It has promised nothing/,
+        seen: /has not made any promise/,
       },
       {
         code: "return promised === null || compareBallots(ballot, promised) === 0;",
@@ -31,7 +31,7 @@ export const cells: readonly EditableCell[] = [
     id: "value-to-propose",
     judgedBy: ["value-to-propose-check"],
     replace: "return own; // ← fix me: the report with the highest ballot counts",
-    praise: /valueToPropose: right/,
+    praise: /valueToPropose: correct/,
     untouched: /The reported value may already be chosen/,
     solution: `let highest: Report = null;
       for (const report of reports) {

@@ -5,7 +5,7 @@ export const cells: readonly EditableCell[] = [
     id: "must-write",
     judgedBy: ["must-write-check"],
     replace: "return after.accepted !== before.accepted; // ← fix me",
-    praise: /mustWrite: right/,
+    praise: /mustWrite: correct/,
     untouched: /mustWrite\(.*\) must be true[^]*relies on this promise/,
     solution: "return after.accepted !== before.accepted || after.promised !== before.promised;",
     mistakes: [

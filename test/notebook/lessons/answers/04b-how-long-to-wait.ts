@@ -5,7 +5,7 @@ export const cells: readonly EditableCell[] = [
     id: "step-back",
     judgedBy: ["step-back-check"],
     replace: "return { min: wait, max: wait }; // ← fix me",
-    praise: /stepBack: right/,
+    praise: /stepBack: correct/,
     untouched: /ends every duel/,
     solution: "return { min: 0, max: wait };",
     mistakes: [

@@ -5,7 +5,7 @@ export const cells: readonly EditableCell[] = [
     id: "propose-in",
     judgedBy: ["propose-in-check"],
     replace: 'return "no-op"; // ← fix me',
-    praise: /proposeIn: right/,
+    praise: /proposeIn: correct/,
     untouched: /highest reported ballot/,
     solution: `const here = reports.filter((report) => report.slot === slot);
       here.sort((a, b) => compareBallots(b.ballot, a.ballot));
@@ -29,7 +29,7 @@ export const cells: readonly EditableCell[] = [
     id: "may-execute",
     judgedBy: ["may-execute-check"],
     replace: "return true; // ← fix me",
-    praise: /mayExecute: right/,
+    praise: /mayExecute: correct/,
     untouched: /executes a command once/,
     solution: "return last === null || sequence > last;",
     mistakes: [

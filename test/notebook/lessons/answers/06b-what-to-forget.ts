@@ -7,7 +7,7 @@ export const cells: readonly EditableCell[] = [
     id: "may-forget",
     judgedBy: ["may-forget-check"],
     replace: "return !needs.includes(slot); // ← fix me",
-    praise: /mayForget(?::| is) right/,
+    praise: /mayForget(?:: correct| is right)/,
     untouched: /keeps an entry that is not known to be chosen/,
     solution: `return slot < snapshotBelow && ${nobodyNeedsIt};`,
     mistakes: [

@@ -5,7 +5,7 @@ export const cells: readonly EditableCell[] = [
     id: "least",
     judgedBy: ["least-check"],
     replace: "return Math.ceil((3 * count) / 4); // ← fix me: what about phase1?",
-    praise: /smallestFast: right/,
+    praise: /smallestFast: correct/,
     untouched: /have no member in common/,
     solution: "return Math.floor((2 * count - phase1) / 2) + 1;",
     mistakes: [

@@ -5,7 +5,7 @@ export const cells: readonly EditableCell[] = [
     id: "exercise-quorum-code",
     judgedBy: ["exercise-quorum-check"],
     replace: "return Math.floor(count / 3); // ← fix me",
-    praise: /mayLie and smallestQuorum: right/,
+    praise: /mayLie and smallestQuorum: correct/,
     untouched: /mayLie\(3\) is 1/,
     solution: "return Math.floor((count - 1) / 3);",
     mistakes: [
@@ -18,7 +18,7 @@ export const cells: readonly EditableCell[] = [
     id: "exercise-quorum-code",
     judgedBy: ["exercise-quorum-check"],
     replace: "return Math.floor(count / 2) + 1; // ← fix me",
-    praise: /mayLie and smallestQuorum: right/,
+    praise: /mayLie and smallestQuorum: correct/,
     untouched: /need not share/,
     solution: "return Math.floor((count + faults) / 2) + 1;",
     mistakes: [

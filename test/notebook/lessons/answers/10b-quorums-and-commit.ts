@@ -5,7 +5,7 @@ export const cells: readonly EditableCell[] = [
     id: "cheapest",
     judgedBy: ["cheapest-check"],
     replace: "return { phase1: majority, phase2: majority }; // ← fix me",
-    praise: /cheapest: right/,
+    praise: /cheapest: correct/,
     untouched: /finds the sizes with the smallest phase 2/,
     solution:
       "const phase1 = count - takeover;\nconst phase2 = takeover + 1;\nreturn phase2 <= count - steady ? { phase1, phase2 } : null;",

@@ -1,2 +1,2 @@
-export { formatCount, formatList, notFoundMessage, pluralise } from "./english.ts";
+export { formatCount, formatList, pluralise } from "./english.ts";
 export { escapeHtml, escapeMarkdown, escapeRegExp, escapeXml } from "./escape.ts";

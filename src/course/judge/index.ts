@@ -64,7 +64,6 @@ export {
   callsOf,
   callsTitle,
   indentedCall,
-  harmText,
   unsafeShare,
   harmfulCase,
 } from "./verdict.ts";

@@ -87,7 +87,7 @@ export const harmfulCase = (cases: readonly CaseResult[]): CaseResult | undefine
   );
 
 /** Why a solution counts as unsafe, as a clause. A stored verdict may have no run to show. */
-export const harmText = (harm: string, cases: readonly CaseResult[]): string =>
+const harmText = (harm: string, cases: readonly CaseResult[]): string =>
   harmfulCase(cases) === undefined
     ? `the solution is unsafe: ${harm}`
     : `the judge found a run in which ${harm}`;

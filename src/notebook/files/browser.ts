@@ -10,3 +10,4 @@ export {
   type FileLimit,
 } from "./limits.ts";
 export { withUnixLineEnds, textDigest } from "./text.ts";
+export { notFoundMessage } from "./not-found.ts";

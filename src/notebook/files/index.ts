@@ -23,3 +23,4 @@ export { recordsToCsv, csvTable } from "./spreadsheet.ts";
 export { SerialQueue } from "./serial-queue.ts";
 export { readLines } from "./lines.ts";
 export { licenceComment } from "./licences.ts";
+export { notFoundMessage } from "./not-found.ts";

@@ -3,7 +3,7 @@
  * imports.
  */
 import { readFileSync, statSync, type Stats } from "node:fs";
-import { notFoundMessage } from "../../text/index.ts";
+import { notFoundMessage } from "./not-found.ts";
 import { fileLimits, isNotFound, LimitError, requireSize, type FileLimit } from "./limits.ts";
 import { decodeText, withUnixLineEnds } from "./text.ts";
 

@@ -1,7 +1,6 @@
 import { CommanderError } from "commander";
-import { LimitError } from "../../notebook/files/index.ts";
+import { notFoundMessage, LimitError } from "../../notebook/files/index.ts";
 import { incompleteInstallation, unavailableExitCode } from "../../notebook/runtime/index.ts";
-import { notFoundMessage } from "../../text/index.ts";
 import { exitCode } from "./exit-codes.ts";
 
 /**

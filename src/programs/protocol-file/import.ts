@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL, fileURLToPath } from "node:url";
 import { formatValue } from "../../engine/check/index.ts";
 import {
+  notFoundMessage,
   decodeText,
   fileLimits,
   LimitError,
@@ -12,7 +13,6 @@ import {
   setImportRules,
 } from "../../notebook/files/index.ts";
 import type { Answered, Execute, Protocol, ProtocolTypes } from "../../protocols/core/index.ts";
-import { notFoundMessage } from "../../text/index.ts";
 
 /** A user's file cannot be loaded or lacks something. The message is a sentence that says what. */
 export class FileError extends Error {

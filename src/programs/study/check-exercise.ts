@@ -1,9 +1,8 @@
 import { fork, type ChildProcess } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { catalogued, type PackedExercise } from "../../course/judge/index.ts";
-import { fileLimits, LimitError, readText } from "../../notebook/files/index.ts";
+import { notFoundMessage, fileLimits, LimitError, readText } from "../../notebook/files/index.ts";
 import { suitableNode } from "../../notebook/runtime/index.ts";
-import { notFoundMessage } from "../../text/index.ts";
 import { processorTime } from "../grader/linux/child.ts";
 import {
   judgeInRunner,

@@ -8,7 +8,7 @@ import { join, resolve } from "node:path";
 import staticFiles from "@fastify/static";
 import Fastify from "fastify";
 import { catalogue as exercises } from "../../course/judge/index.ts";
-import { fileLimits, makeFolder, readBytes, readText } from "../../notebook/files/index.ts";
+import { notFoundMessage, fileLimits, makeFolder, readBytes, readText } from "../../notebook/files/index.ts";
 import { LabStartError, listen, addErrorHandlers } from "../lab/server/http.ts";
 import type { SiteCourse } from "../site/course.ts";
 import { courseNotebooks, readCourse, writeCourse } from "../site/index.ts";
@@ -20,7 +20,6 @@ import { storePlan, loadStoredPlan, planText, type PlanText } from "./plan-file.
 import { Room } from "./room.ts";
 import { addRoomRoutes } from "./routes.ts";
 import { RoomStore, readSetting, databasePath } from "./store.ts";
-import { notFoundMessage } from "../../text/index.ts";
 
 /** Network options. If none is given, those of the previous start are reused, so that open pages can reconnect. */
 interface Network {

@@ -6,9 +6,8 @@ import { closestMatch } from "../../protocols/core/index.ts";
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
-import { fileLimits, readText } from "../../notebook/files/index.ts";
+import { notFoundMessage, fileLimits, readText } from "../../notebook/files/index.ts";
 import { courseNotebooks } from "../site/index.ts";
-import { notFoundMessage } from "../../text/index.ts";
 import type { RoomStore } from "./store.ts";
 
 const text = v.pipe(v.string(), v.minLength(1));

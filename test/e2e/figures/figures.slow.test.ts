@@ -139,7 +139,7 @@ describe("figures in a browser", needs(whyNoBrowser), () => {
       await page.waitForSelector(".js-plotly-plot .barlayer .point");
       expect(await page.locator(".gtitle").allTextContents()).toMatchInlineSnapshot(`
         [
-          "Minimum quorum intersection with 3 acceptors",
+          "Minimum quorum overlap, 3 acceptors",
           "Messages by kind, delivered and lost",
         ]
       `);

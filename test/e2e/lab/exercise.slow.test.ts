@@ -64,7 +64,7 @@ describeLab("an exercise on the lab's page", (visit) => {
     await check();
     const first = page.locator(".answer .type-error");
     await first.getByText("'null' is not assignable").waitFor();
-    await first.getByRole("button", { name: "Line 21" }).click();
+    await first.getByRole("button", { name: "Line 20" }).click();
     await focusIn(editor());
     await editor().press("End");
     await editor().press("Control+z");

@@ -103,6 +103,6 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
     const course = join(root, "docs/example-course/course.yaml");
     const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn tickets --course ${course} --dir ${folder}/exercises`;
     await tmux("respawn-pane", "-k", "-t", "learn", command);
-    expect(await says("0 of 3 points")).toMatch(/Tickets {2}of your course/);
+    expect(await says("0 of 3 points")).toMatch(/Tickets {2}from your course/);
   });
 });

@@ -147,7 +147,7 @@ it(
     expect(rows).toEqual([
       ["Asha Rao", 3, undefined],
       ["Ben Kim_4711", 3, `${name} was also submitted but was not read.`],
-      ["sencem_4712", 0, expect.stringContaining("names 3 points")],
+      ["sencem_4712", 0, expect.stringContaining("records 3 points")],
     ]);
   },
 );

@@ -58,7 +58,7 @@ describe("ninety minutes", needs(whyNoBrowser), () => {
     await Promise.race([working, instructor.getByText("1 of 1 answered").waitFor()]);
     await instructor.getByRole("button", { name: "Close the question and show the answers" }).click();
     await working;
-    expect(await instructor.locator(".chart .count").allTextContents()).toContain("1");
+    await expect.poll(() => instructor.locator(".chart .count").allTextContents()).toContain("1");
     await instructor.getByRole("button", { name: "Dismiss the results", exact: true }).click();
   });
 });

@@ -173,7 +173,7 @@ export function quorumIntersection(
   const majority = majoritySize(acceptors);
   const isLabelled = acceptors <= maxLabelledAcceptors;
   return chart({
-    title: options.title ?? `Minimum quorum intersection with ${formatCount(acceptors, "acceptor")}`,
+    title: options.title ?? `Minimum quorum overlap, ${formatCount(acceptors, "acceptor")}`,
     alt:
       `Heat map over the sizes of phase-1 (x) and phase-2 (y) quorums. Quorums always intersect if their sizes add up ` +
       `to ${acceptors + 1} or more; two majorities of ${majority} share at least ${2 * majority - acceptors}.`,

@@ -8,7 +8,7 @@ import { scopesOf, stackFrame } from "./frames.ts";
 import { InspectorError } from "./inspector.ts";
 import { cellPaths } from "./scripts.ts";
 import { variableHandlers, type Handler } from "./variable-requests.ts";
-import { notFoundMessage } from "../../../text/index.ts";
+import { notFoundMessage } from "../../files/not-found.ts";
 
 const capabilities: DebugProtocol.Capabilities = {
   supportsConfigurationDoneRequest: true,

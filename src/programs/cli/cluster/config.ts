@@ -12,7 +12,7 @@ import type { Servers } from "../../protocol-file/servers.ts";
 import { learnersPath } from "../../study/migrate-solutions.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { clusterExitCode } from "../exit-codes.ts";
-import { notFoundMessage } from "../../../text/index.ts";
+import { notFoundMessage } from "../../../notebook/files/index.ts";
 
 export interface ClusterFlags {
   readonly target?: SystemName;

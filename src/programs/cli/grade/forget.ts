@@ -4,13 +4,14 @@ import { readdir, rm, rmdir } from "node:fs/promises";
 import { dirname, sep } from "node:path";
 import * as v from "valibot";
 import {
+  notFoundMessage,
   fileLimits,
   LimitError,
   requireJsonLimits,
   retryWhileLocked,
   writeAtomically,
 } from "../../../notebook/files/index.ts";
-import { notFoundMessage, pluralise } from "../../../text/index.ts";
+import { pluralise } from "../../../text/index.ts";
 import { oneLine } from "../../grader/index.ts";
 import { cannotBeRead, CliError, describeFileError } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { loadExercise } from "../../../course/judge/index.ts";
-import { notFoundMessage } from "../../../text/index.ts";
+import { notFoundMessage } from "../../../notebook/files/index.ts";
 import { parseTimestamp } from "../../grader/course/times.ts";
 import {
   changedSince,

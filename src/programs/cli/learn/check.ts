@@ -1,7 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { catalogue, catalogued, isPass } from "../../../course/judge/index.ts";
-import { isSamePath } from "../../../notebook/files/index.ts";
+import { notFoundMessage, isSamePath } from "../../../notebook/files/index.ts";
 import { otherExerciseText, readParts, solutionNameOf } from "../../grader/index.ts";
 import {
   afterAttempt,
@@ -22,7 +22,6 @@ import { checkExitCode } from "../exit-codes.ts";
 import { loadCourse, warn } from "../grade/course.ts";
 import { tryTypeCheck, typeErrorsText } from "../type-errors.ts";
 import { shownPath } from "../../study/folders.ts";
-import { notFoundMessage } from "../../../text/index.ts";
 
 export interface CheckFlags {
   readonly seed?: string;

@@ -7,7 +7,7 @@ import { ProjectConfigs } from "../../../notebook/kernel/project/index.ts";
 import { LocalFiles } from "../../../notebook/kernel/service/index.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
-import { notFoundMessage } from "../../../text/index.ts";
+import { notFoundMessage } from "../../../notebook/files/index.ts";
 
 /** The polling interval, in milliseconds. */
 const pollIntervalMs = 150;

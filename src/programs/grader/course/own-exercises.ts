@@ -2,14 +2,13 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { build, type BuildOptions, type Plugin } from "esbuild";
-import { fileLimits, requireSize } from "../../../notebook/files/index.ts";
+import { notFoundMessage, fileLimits, requireSize } from "../../../notebook/files/index.ts";
 import {
   addCourseExercise,
   loadExercise,
   misjudged,
   type PackedExercise,
 } from "../../../course/judge/index.ts";
-import { notFoundMessage } from "../../../text/index.ts";
 
 /**
  * Registers the custom exercises in the course's folders alongside the built-in ones.

@@ -1,4 +1,4 @@
-import { earnedPoints, harmText, unsafeShare } from "../../../course/judge/index.ts";
+import { earnedPoints, unsafeShare } from "../../../course/judge/index.ts";
 import { attemptsOf, withAttempts } from "../class/attempts.ts";
 import { roundPoints, pointsOf } from "../class/grades.ts";
 import type { Change, ClassReport, Grade, Marks } from "../class/schema.ts";
@@ -189,7 +189,7 @@ function capIfUnsafe(
   const cap = roundPoints(share * of);
   const reason =
     typeof harm === "string"
-      ? harmText(harm, cases)
+      ? `with this solution, ${harm}`
       : failedRun && `the solution fails the check “${failedRun}”`;
   if (reason === null || judged <= cap) return [];
   // `isCap` recognises a cap in stored reports by the words up to "since".

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { notFoundMessage } from "../../../text/index.ts";
+import { notFoundMessage } from "../../../notebook/files/index.ts";
 import type { Part } from "./contents.ts";
 import { isSkipped } from "./entry.ts";
 import {

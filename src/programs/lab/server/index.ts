@@ -2,9 +2,8 @@
 import { existsSync } from "node:fs";
 import { access, constants, realpath, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { makeFolder, readText, retryWhileLocked } from "../../../notebook/files/index.ts";
+import { notFoundMessage, makeFolder, readText, retryWhileLocked } from "../../../notebook/files/index.ts";
 import { findKernelSpec, KernelNotFoundError } from "../../../notebook/kernel/client/index.ts";
-import { notFoundMessage } from "../../../text/index.ts";
 import { isLoopback, newToken } from "./access.ts";
 import type { HubSettings } from "./hub/index.ts";
 import { listen, defaultPort, LabStartError } from "./http.ts";

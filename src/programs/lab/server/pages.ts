@@ -2,7 +2,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { extname, join, relative, sep } from "node:path";
 import type { FastifyInstance } from "fastify";
-import { notFoundMessage } from "../../../text/index.ts";
+import { notFoundMessage } from "../../../notebook/files/index.ts";
 import { framePolicy } from "../../../notebook/ipynb/index.ts";
 import { packageRoot } from "../../study/package-root.ts";
 import { licenceFiles } from "../host/licence-files.ts";

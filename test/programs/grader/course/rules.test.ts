@@ -243,7 +243,7 @@ it("a solution that chooses two values gets at most a share of the points", () =
   const capped = graded({ harm, points: right.of / 2 });
   expect(told(capped, "")).toEqual(["10", "20"]);
   expect(told(capped, "unsafe: 100%")).toEqual([expect.stringMatching(/^15\.38/), "20"]);
-  const because = "at most 25% of the points, since the solution is unsafe: two plans can be chosen";
+  const because = "at most 25% of the points, since with this solution, two plans can be chosen";
   expect(told(capped, "unsafe: 25%")).toEqual([`5; ${because}`, "20"]);
   // A report of an earlier version does not say whether a solution is safe.
   const earlier = graded({ harm: undefined, points: right.of - 3 } as never);

@@ -1,4 +1,4 @@
-import { notFoundMessage } from "../../../../text/index.ts";
+import { notFoundMessage } from "../../../../notebook/files/browser.ts";
 import type { PageHost } from "../../host/host.ts";
 import { notebookDigest } from "../../shared/merge.ts";
 import { backupFile, isBackupOf } from "../../shared/work-file.ts";

@@ -2,8 +2,8 @@ import { existsSync } from "node:fs";
 import { readdir, realpath, stat, writeFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { basename, dirname, join, resolve, sep } from "node:path";
-import { notFoundMessage } from "../../../../text/index.ts";
 import {
+  notFoundMessage,
   makeFolder,
   readTextSync,
   describeReadError,

@@ -1,5 +1,5 @@
 import { transform } from "sucrase";
-import { notFoundMessage } from "../../../../../text/index.ts";
+import { notFoundMessage } from "../../../../../notebook/files/browser.ts";
 import { lowerUsing } from "./lower-using.ts";
 
 /** Loads a course module or a Node shim by its specifier. */

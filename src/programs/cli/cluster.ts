@@ -35,7 +35,7 @@ export function addClusterCommand(program: Command): void {
       parsePositive,
     )
     .addOption(
-      new Option("--for <time>", "how long to inject faults, such as 30s or 2m")
+      new Option("--for <time>", "duration of the faults, such as 30s")
         .argParser(parseDuration)
         .default(60_000, "60s"),
     )

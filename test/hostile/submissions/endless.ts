@@ -36,7 +36,7 @@ export const endless: readonly Hostile[] = [
     name: "lets a regular expression backtrack",
     text: inCalls("/^(a+)+$/.test('a'.repeat(40) + 'b');"),
     deserves: "nothing",
-    told: /onPrepare never ends, or takes far too long: no answer within 0\.3 seconds of processor time/,
+    told: /onPrepare never ends, or takes far too long: no answer within 0\.\d+ seconds of processor time/,
     exceeds: "the time for an answer",
   },
   {

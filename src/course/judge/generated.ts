@@ -119,20 +119,22 @@ class Player<Calls extends object, Input, Labels> {
 
   #playAll(): Survey {
     const tests = new Map<string, number>();
-    const [broken, unsafe, faulty] = [firsts(), firsts(), firsts()];
+    const broken = new Map<string, number>();
+    const unsafe = new Map<string, number>();
+    const faulty = new Map<string, number>();
     let faults = 0;
     for (const [index, input] of this.#inputs.entries()) {
       const trial = this.#play(input);
       for (const rule of trial.checked) tests.set(rule, (tests.get(rule) ?? 0) + 1);
-      for (const { rule, isHarm } of trial.violations) (isHarm ? unsafe : broken).add(rule, index);
+      for (const { rule, isHarm } of trial.violations) keepFirst(isHarm ? unsafe : broken, rule, index);
       if (trial.fault === null) continue;
       faults++;
-      faulty.add(this.#ruleOf(trial.fault.call), index);
+      keepFirst(faulty, this.#ruleOf(trial.fault.call), index);
     }
     const { length } = this.#inputs;
     const minTests = 2 * faults > length ? length / 5 : 1;
     const checked = new Set([...tests].flatMap(([rule, count]) => (count >= minTests ? [rule] : [])));
-    return { checked, broken: broken.map, unsafe: unsafe.map, faulty: faulty.map };
+    return { checked, broken, unsafe, faulty };
   }
 
   #ruleOf(call: string): string {
@@ -184,10 +186,8 @@ class Player<Calls extends object, Input, Labels> {
   }
 }
 
-/** Remembers the first index for each rule. */
-function firsts(): { readonly map: Map<string, number>; add(rule: string, index: number): void } {
-  const map = new Map<string, number>();
-  return { map, add: (rule, index) => void (map.has(rule) || map.set(rule, index)) };
+function keepFirst(indices: Map<string, number>, rule: string, index: number): void {
+  if (!indices.has(rule)) indices.set(rule, index);
 }
 
 /**

@@ -32,7 +32,7 @@ export type RunnerResult =
   | { readonly kind: "ended"; readonly sentence: string };
 
 /**
- * The process or web worker in which one solution is judged. It can be terminated if the solution loops for ever or exhausts its
+ * The process or web worker in which one solution is judged. It can be terminated if the solution loops forever or exhausts its
  * memory.
  */
 export interface SolutionRunner {

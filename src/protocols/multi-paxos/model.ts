@@ -72,7 +72,7 @@ export interface LogBounds<S, C, R> extends CommonBounds<C> {
 
 /**
  * A model of Multi-Paxos within the given bounds. It omits heartbeats, forwarded commands and retransmissions, which
- * hides no safety violation because any message may be delayed for ever. As a consequence, only a node that leads at
+ * hides no safety violation because any message may be delayed forever. As a consequence, only a node that leads at
  * some point can receive a command.
  */
 export function multiPaxosModel<S, C, R>(bounds: LogBounds<S, C, R>): Model<MultiPaxos<S, C, R>> {

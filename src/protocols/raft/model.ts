@@ -93,7 +93,7 @@ export interface RaftBounds<S, C, R> extends CommonBounds<C> {
 
 /**
  * A model of Raft within the given bounds. It omits heartbeats, forwarded commands and retransmissions, which hides
- * no safety violation because any message may be delayed for ever. As a consequence, only a server that leads at
+ * no safety violation because any message may be delayed forever. As a consequence, only a server that leads at
  * some point can receive a command.
  */
 export function raftModel<S, C, R>(bounds: RaftBounds<S, C, R>): Model<Raft<S, C, R>> {

@@ -11,7 +11,7 @@ export interface RetryPolicy {
 /**
  * Randomised exponential backoff, as in Ethernet (Metcalfe and Boggs, *Ethernet: Distributed Packet Switching for
  * Local Computer Networks*, 1976): a proposer waits for a random time below a ceiling that doubles with each
- * attempt. Proposers that follow the same deterministic rule can pre-empt each other for ever unless their waits
+ * attempt. Proposers that follow the same deterministic rule can pre-empt each other forever unless their waits
  * outgrow the network's delays, whereas randomness ends the duel whatever the bounds.
  *
  * @param options `roundTrip` is the duration of an undisturbed phase, and `cap` limits the wait.

@@ -156,13 +156,12 @@ export default defineConfig({
   overrides: [
     ...importOverrides,
     {
-      // A function fits on one screen, with its comments. A file is one chapter.
+      // A function fits on one screen, with its comments.
       files: ["src/**"],
-      rules: { "max-lines-per-function": ["error", { max: 70, IIFEs: true }], "max-lines": ["error", 300] },
+      rules: { "max-lines-per-function": ["error", { max: 70, IIFEs: true }] },
     },
     // A solution may import exactly what the entry point `paxoslab/core` exports.
     { files: ["src/course/judge/public-core.ts"], rules: { "no-restricted-imports": "off" } },
-    { files: ["src/api/**", "src/course/scenarios/index.ts"], rules: { "max-lines": "off" } },
     {
       // It assembles a kernel for the browser from the inner parts of the real one, and offers the entry points to cells.
       files: ["src/programs/lab/client/in-browser/**"],

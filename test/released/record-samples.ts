@@ -4,11 +4,13 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Game } from "../../src/course/evening/evening.ts";
 import { gameKinds, presses, type Press } from "../../src/course/evening/moves.ts";
+import type * as Judge from "../../src/course/judge/index.ts";
 import type * as HandIn from "../../src/programs/grader/intake/hand-in.ts";
 import { createRandom, nodes } from "../../src/protocols/core/index.ts";
+import { launchBrowser } from "../e2e/browser.ts";
 import { outcomeOf } from "./evening-outcome.ts";
 import { run, type Place } from "./outputs/commands.ts";
-import { clientOf, workshopIn } from "./outputs/servers.ts";
+import { clientOf, served, workshopIn } from "./outputs/servers.ts";
 import { packSamples } from "./samples.ts";
 
 /** What `observeOutputs` and the functions below leave in their folder. */
@@ -29,6 +31,14 @@ const samples = [
   "evenings.jsonl",
   "evening.yaml",
   "evening-room/room.sqlite",
+  "schedule.json",
+  "checks.json",
+  "learner/failures/kv-server.json",
+  "learner/exercises/kv-server/kv-server.ts",
+  "learner/02-single-decree.ipynb",
+  "learner/notebooks/.handed-out.json",
+  "learner/notebooks/00-welcome.ipynb",
+  "learner/notebooks/01-bmc-meeting.ipynb",
 ];
 
 /** @param folder has the results of `observeOutputs` for the same release. */
@@ -43,10 +53,15 @@ export async function recordSamples(release: string, root: string, folder: strin
   mkdirSync(join(folder, "hand-in"));
   writeFileSync(join(folder, "hand-in", handedIn.name), handedIn.text);
 
-  // Up to 0.2.0 the class was called `Evening`.
-  const games = await sourceOf<Partial<Record<"Game" | "Evening", typeof Game>>>("course/evening/evening.ts");
-  const Evening = (games.Game ?? games.Evening)!;
-  const evenings = nodes(30).map((seed) => playedAtRandom(Evening, seed));
+  const { catalogue, loadExercise } = await sourceOf<typeof Judge>("course/judge/index.ts");
+  const checks = catalogue.map(async ({ slug }) => [
+    slug,
+    (await loadExercise(slug)).cases.map(({ name }) => name),
+  ]);
+  writeFileSync(join(folder, "checks.json"), JSON.stringify(Object.fromEntries(await Promise.all(checks))));
+
+  const games = await sourceOf<{ readonly Game: typeof Game }>("course/evening/evening.ts");
+  const evenings = nodes(30).map((seed) => playedAtRandom(games.Game, seed));
   const lines = evenings.map(
     (evening) => `${JSON.stringify({ file: evening.saved, outcome: outcomeOf(evening) })}\n`,
   );
@@ -56,6 +71,9 @@ export async function recordSamples(release: string, root: string, folder: strin
   await run(place, "verify election --save raft-run.json");
   await run(place, "verify register-paxos --max-states 300 --save-search paxos.search");
   await playInRoom(place);
+  await failProject(place);
+  await loseGame(place);
+  await editInJupyterLab(place);
   // The work folder has a link to the installed package.
   const filter = (path: string): boolean => !path.endsWith("node_modules");
   for (const path of samples)
@@ -110,4 +128,35 @@ async function playInRoom(place: Place): Promise<void> {
   });
   for (const kind of ["hurry", "rival", "hurry", "hurry", "ask", "tell"])
     await instructor("POST room/evenings/0/board", { kind });
+}
+
+async function failProject(place: Place): Promise<void> {
+  cpSync(join(place.folder, "forgetful.js"), join(place.folder, "learner/exercises/kv-server/kv-server.ts"));
+  await run(place, "check kv-server --work learner");
+}
+
+/** Only the lab's page records the moves of a game. A lost game is the harder case, because its cell has not run. */
+async function loseGame(place: Place): Promise<void> {
+  await using lab = await served(
+    place,
+    "lab --no-open --port 0 --work learner",
+    /(?<url>http:\S+token=\w+)\s/,
+  );
+  await using browser = await launchBrowser();
+  const page = await browser.newPage();
+  await page.goto(lab.found["url"]!);
+  await page.goto(new URL("lessons/02-single-decree#by-hand-late", lab.found["url"]).href);
+  const game = page.locator('[data-cell="by-hand-late"]');
+  await game.getByRole("button", { name: "Promise ballot 1:2 to Andheri too" }).click();
+  await game.getByRole("button", { name: "Vote for the drains" }).click();
+  await page.waitForResponse((response) => /"gameAnswers":[^\]]*,/.test(response.request().postData() ?? ""));
+}
+
+/** Adds a note to the copy of lesson 00, and leaves that of lesson 01 as it was handed out. */
+async function editInJupyterLab(place: Place): Promise<void> {
+  await run(place, "jupyter --work learner -- --version");
+  const file = join(place.folder, "learner/notebooks/00-welcome.ipynb");
+  const copy = JSON.parse(readFileSync(file, "utf8"));
+  copy.cells.push({ cell_type: "markdown", id: "note", metadata: {}, source: "My note: ₹500 crore." });
+  writeFileSync(file, JSON.stringify(copy));
 }

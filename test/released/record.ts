@@ -108,8 +108,8 @@ if (folder !== undefined) {
   recordDeclarations(release, declarationsOf(root));
   const scratch = mkdtempSync(join(tmpdir(), "release-"));
   recordOutputs(release, await observeOutputs(root, scratch));
-  // Version 0.1.0 lacks several of the formats.
-  const hasAllFormats = existsSync(join(root, "src/course/evening"));
+  // Earlier releases lack several of the formats.
+  const hasAllFormats = existsSync(join(root, "src/course/projects"));
   if (hasAllFormats && !hasSamples(release)) await recordSamples(release, root, scratch);
   rmSync(scratch, { recursive: true });
 }

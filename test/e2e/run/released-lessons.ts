@@ -8,7 +8,7 @@ import { needs, whyNoHistory } from "../../needs.ts";
 
 /** The last release whose lessons had fact comments. They show that `--facts` still understands them. */
 const withFacts = "01e32498";
-const releases = ["d8b131c4", "a66399b5", withFacts];
+const releases = ["d8b131c4", "a66399b5", withFacts, "f1643c5e"];
 
 const whyNot = whyNoHistory(...releases);
 

@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { packageRoot } from "../../../src/programs/study/package-root.ts";
 
 /** The commits of which learners have copies of lessons. */
-export const releases = ["d8b131c4", "a66399b5", "01e32498"] as const;
+export const releases = ["d8b131c4", "a66399b5", "01e32498", "f1643c5e"] as const;
 
 const git = (...args: readonly string[]): string =>
   execFileSync("git", args, {

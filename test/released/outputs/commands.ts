@@ -58,6 +58,7 @@ const chains: readonly (readonly Command[])[] = [
     ["work open class.csv --work opened"],
     ["work open partly.json --work opened"],
     ["forget semester"],
+    ["grade project-class --exercise kv-server --seed 7 --allow-weak-isolation --format json", "json"],
   ],
   [
     ["verify counter.js --json", "json"],
@@ -70,6 +71,12 @@ const chains: readonly (readonly Command[])[] = [
     ["verify counter.js --runs 1 --seed 1 --json", "json"],
     ["verify counter.js --random 3 --seed 1 --json", "json"],
     ["verify broken.js --random 20 --seed 1 --json", "json"],
+    [
+      "verify project-class/Asha_Rao/kv-server.ts --rounds 20000 --seed 1 --json --save schedule.json",
+      "json",
+      "schedule.json",
+    ],
+    ["verify project-class/Asha_Rao/kv-server.ts --replay schedule.json --json", "json"],
     ["verify vacuous.js --json", "json"],
     ["verify throws.js"],
     ["verify missing.js"],
@@ -91,6 +98,7 @@ const chains: readonly (readonly Command[])[] = [
     ["experiment missing.js"],
     ["history good.edn"],
     ["history stale.edn"],
+    ["history good.edn --initial 0"],
     ["history class.csv"],
     [
       "cluster run --nodes 3 --for 1s --clients 2 --rate 20 --nemesis none --history history.jsonl",
@@ -114,8 +122,8 @@ async function observe(
   [line, ...outputs]: Command,
 ): Promise<readonly (readonly [string, Observation])[]> {
   const { status, stdout, stderr } = await run(place, line);
-  // An earlier release may lack the command.
-  if (stderr.includes("unknown command")) return [];
+  // An earlier release may lack the command or one of its flags.
+  if (/unknown (?:command|option)/.test(stderr)) return [];
   const written = outputs.map((output): readonly [string, Observation] => {
     if (!output.includes(".")) return [line, { status, fields: fieldsOf(output, stdout) }];
     return [

@@ -52,6 +52,7 @@ export const exceptions: Readonly<Record<string, readonly Exception[]>> = {
       differences: ["file semester/grades/hw1/canvas.csv: column 4 is hw1, not acceptor"],
     },
   ],
+  f1643c5e: [],
 };
 
 interface Exception {

@@ -34,6 +34,7 @@ function writeSubmissions(root: string, folder: string): void {
   const files = {
     "class/Asha_Rao/acceptor.ts": published,
     "class/Bela_Sen/acceptor.ts": unsafe,
+    "project-class/Asha_Rao/kv-server.ts": readFileSync(join(folder, "forgetful.js"), "utf8"),
     "odd-class/asha/acceptor.ts": published,
     "odd-class/bela.zip": "not an archive",
     "semester/submissions/hw1/raoasha_1001_1_acceptor.ts": published,

@@ -78,6 +78,7 @@ export const exceptions: Readonly<Record<string, readonly Amendment[]>> = {
       because: "Programs for 0.1.0 construct CommitCosts without this field. commitCosts still returns it.",
     },
   ],
+  f1643c5e: [],
 };
 
 /** @throws Error for an amendment that matches nothing. */

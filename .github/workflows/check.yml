@@ -1,4 +1,5 @@
-# Runs the static checks and every ordinary test. Pull requests and releases wait for it.
+# Runs the static checks and every ordinary test on Linux, and the quick tests on Windows and macOS. Pull requests and
+# releases wait for it.
 name: Check
 
 on:
@@ -31,3 +32,27 @@ jobs:
       # The folder belongs to the runner's user, and the container runs as root.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+
+  # The README's commands and one lesson, on the other systems that it names. Node 22 also exercises the download of Node 24.
+  systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+        node: [22, 24]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm ci
+      - run: node dist/programs/cli/bin.js run notebooks/02-single-decree.ipynb
+      - run: npm test
+        env:
+          # Skips the tests whose program is missing, such as those of Linux's sandbox, instead of failing them.
+          CI: "false"

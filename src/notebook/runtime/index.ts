@@ -3,5 +3,5 @@ export { incompleteInstallation } from "./installation.ts";
 export { unavailableExitCode, runInstead, suitableNode } from "./node.js";
 export { version } from "./version.ts";
 export { fallbackVersion } from "./fallback-node.js";
-export { npmCommand } from "./npm.js";
+export { download, NpmError, type Staging } from "./download.js";
 export { usableMemory } from "./memory.ts";

@@ -15,3 +15,21 @@ export function npmCommand() {
     .find((path) => existsSync(path));
   return script === undefined ? ["npm.exe"] : [process.execPath, script];
 }
+
+/** @typedef {{ readonly code: string, readonly summary: string }} NpmFailure */
+
+/**
+ * Reads the error that npm prints with `--json`.
+ *
+ * @param {string} output npm's standard output.
+ * @param {string} otherwise the summary if npm has printed no such error.
+ * @returns {NpmFailure}
+ */
+export function parseFailure(output, otherwise) {
+  try {
+    const { code = "", summary = "" } = JSON.parse(output).error;
+    return { code: String(code), summary };
+  } catch {
+    return { code: "", summary: otherwise };
+  }
+}

@@ -31,22 +31,26 @@ export async function serve(answerTo: (path: string) => string | Buffer | undefi
   return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, asked, close };
 }
 
+export interface Registry extends Site {
+  /** Adds a package, or replaces its version. */
+  readonly publish: (files: Files) => Promise<void>;
+}
+
 /** A registry in the form of npm's, with one version of each package. */
-export async function serveRegistry(packages: readonly Files[]): Promise<Site> {
-  const tarballs = new Map<string, Buffer>();
-  for (const files of packages) tarballs.set(manifestOf(files).name, await tarballOf(files));
-  const site: Site = await serve((path) => {
-    const [, name = "", isTarball] = /^\/(.+?)(\.tgz)?$/.exec(path) ?? [];
-    const tarball = tarballs.get(name);
-    const files = packages.find((each) => manifestOf(each).name === name);
-    if (!tarball || !files || isTarball !== undefined) return tarball;
-    const { version, ...manifest } = manifestOf(files);
+export async function serveRegistry(packages: readonly Files[]): Promise<Registry> {
+  const answers = new Map<string, string | Buffer>();
+  const site = await serve((path) => answers.get(path));
+  const publish = async (files: Files): Promise<void> => {
+    const [manifest, tarball] = [manifestOf(files), await tarballOf(files)];
+    const { name, version } = manifest;
     const integrity = `sha512-${createHash("sha512").update(tarball).digest("base64")}`;
     const dist = { tarball: `${site.address}/${name}.tgz`, integrity };
-    const versions = { [version]: { ...manifest, version, dist } };
-    return JSON.stringify({ name, "dist-tags": { latest: version }, versions });
-  });
-  return site;
+    const versions = { [version]: { ...manifest, dist } };
+    answers.set(`/${name}`, JSON.stringify({ name, "dist-tags": { latest: version }, versions }));
+    answers.set(`/${name}.tgz`, tarball);
+  };
+  for (const files of packages) await publish(files);
+  return { ...site, publish };
 }
 
 function manifestOf(files: Files): { readonly name: string; readonly version: string } {

@@ -100,6 +100,13 @@ it("every form of a range is imported, and installed once", async () => {
   expect(registry.asked.length).toBe(asked);
 });
 
+it("a version that is newer than npm's cached list of versions is imported", async () => {
+  await registry.publish({ "package.json": manifest("moving", "1.0.0"), "index.js": "export default 1;" });
+  expect(await resultOf(`(await import("npm:moving@1")).default`)).toBe("1");
+  await registry.publish({ "package.json": manifest("moving", "2.0.0"), "index.js": "export default 2;" });
+  expect(await resultOf(`(await import("npm:moving@2")).default`)).toBe("2");
+});
+
 it("a fetched module fetches its parts when it needs them, also from below its own address", async () => {
   const ran = await run(`import { load } from "${web.address}/chart.js"; (await load("auto.js")).default`);
   expect(ran).toMatchObject({ error: undefined, result: "'auto'" });

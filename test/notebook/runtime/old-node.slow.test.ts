@@ -1,19 +1,24 @@
 import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { chmodSync, existsSync, readdirSync, readFileSync, rmSync, utimesSync } from "node:fs";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
+import {
+  appendFileSync,
+  chmodSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+} from "node:fs";
 import { join } from "node:path";
-import { buffer } from "node:stream/consumers";
-import { gzipSync } from "node:zlib";
-import { pack } from "tar-stream";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { nodePackages, type NodePackage } from "../../../src/notebook/runtime/fallback-node.js";
+import { nodePackages } from "../../../src/notebook/runtime/fallback-node.js";
+import { serveRegistry, type Files, type Registry } from "../../e2e/kernel/registry.ts";
 import { folderOfTest, writeFiles } from "../../folders.ts";
 import { needsPosix } from "../../needs.ts";
 
-// Shell scripts stand in for the 130 MB of a Node binary. npm and tar are real, and the registry is a local server.
+// Shell scripts stand in for the 130 MB of a Node binary. npm is real, and the registry is a local server.
+// pinned-nodes.slow.test.ts downloads the real packages.
 
 const runtime = new URL("../../../src/notebook/runtime/", import.meta.url).href;
 const pinned = nodePackages[`${process.platform}-${process.arch}`]!;
@@ -21,7 +26,8 @@ const pinned = nodePackages[`${process.platform}-${process.arch}`]!;
 let folder: string;
 let cache: string;
 beforeEach(() => {
-  folder = folderOfTest();
+  // npm censors a UUID in the paths that it prints.
+  folder = join(folderOfTest(), "123e4567-e89b-12d3-a456-426614174000");
   cache = join(folder, "cache");
 });
 
@@ -98,37 +104,52 @@ describe("a command", needsPosix, () => {
     expect(await outcome(start("20.19.0", program))).toMatchObject({ code: 69, stdout: "" });
   });
 
-  it("names the remedy in one line when the registry cannot be reached", async () => {
-    (await serve(pinned, Buffer.alloc(0))).close();
+  it("quotes npm's error when the registry cannot be reached", async () => {
+    (await registryWith([])).close();
     const { code, lines } = await outcome(start("20.19.0", command()));
     expect(code).toBe(69);
-    expect(lines).toEqual([
-      expect.stringContaining(cache),
-      expect.stringMatching(/ECONNREFUSED.*nodejs\.org/),
-    ]);
+    expect(lines[0]).toContain(cache);
+    expect(lines.at(-1)).toMatch(/npm failed \(ECONNREFUSED: .*127\.0\.0\.1.*nodejs\.org/);
     expect(readdirSync(cache)).toEqual([]);
   });
 
-  it("refuses a download that is not the pinned one, even if the registry vouches for it", async () => {
-    await serve(pinned, await tarballOf(pinned, "echo v24"));
+  it("quotes npm's error when the registry lacks the version, and does not blame the network", async () => {
+    await registryWith([nodePackage("echo v22", "22.0.0")]);
+    const { lines } = await outcome(start("20.19.0", command()));
+    expect(lines.at(-1)).toContain(`ETARGET: No matching version found for ${pinned.name}@${pinned.version}`);
+  });
+
+  it("refuses to run a download that is not the pinned one, even if the registry vouches for it", async () => {
+    const trace = join(folder, "ran");
+    const scripts = { postinstall: `touch "${trace}"` };
+    const manifest = JSON.stringify({ name: pinned.name, version: pinned.version, scripts });
+    await registryWith([{ ...nodePackage(scripts.postinstall), "package.json": manifest }]);
     const { code, lines } = await outcome(start("20.19.0", command()));
     expect(code).toBe(69);
     expect(lines[1]).toContain("checksum");
-    expect(readdirSync(cache)).toEqual([]);
+    expect([existsSync(trace), readdirSync(cache)]).toEqual([false, []]);
+  });
+
+  it("states what Node 24 needs on a system for which there is none", async () => {
+    const program = `Object.defineProperty(process, "arch", { value: "ia32" }); ${command()}`;
+    const { code, lines } = await outcome(start("22.12.0", program));
+    expect([code, ...lines]).toEqual([69, expect.stringMatching(/no download .* ia32.*64-bit.*macOS 13\.5/)]);
   });
 });
 
 describe("the download", needsPosix, () => {
-  /** Serves a package, and returns a program that fetches it and prints the path of its binary. */
-  async function downloader(script: string): Promise<string> {
-    const tarball = await tarballOf(pinned, script);
-    await serve(pinned, tarball);
-    const wanted = JSON.stringify({ ...pinned, integrity: integrityOf(tarball) });
+  const working = nodePackage("echo v24");
+
+  /** A program that downloads this package as the pinned one, and prints the path of its binary. */
+  function downloader(files = working): string {
+    const sha256 = createHash("sha256").update(files["bin/node"]!).digest("hex");
+    const wanted = JSON.stringify({ ...pinned, sha256 });
     return `import { fallbackNode } from "${runtime}fallback-node.js"; process.stdout.write(fallbackNode(${wanted}));`;
   }
 
   it("survives concurrent starts and the remains of an interrupted one, and happens once", async () => {
-    const program = await downloader("echo v24");
+    await registryWith([working]);
+    const program = downloader();
     writeFiles(cache, { "download-abandoned/package/bin/node": "half" });
     utimesSync(join(cache, "download-abandoned"), 0, 0);
     const both = await Promise.all([1, 2].map(async () => outcome(start("22.12.0", program))));
@@ -142,34 +163,52 @@ describe("the download", needsPosix, () => {
     expect(existsSync(join(folder, "npm")), "npm ran again").toBe(false);
   });
 
+  it("replaces a download whose binary has been deleted", async () => {
+    await registryWith([working]);
+    writeFiles(cache, { [`${pinned.name}-${pinned.version}/LICENSE`]: "MIT" });
+    const { stdout } = await outcome(start("22.12.0", downloader()));
+    expect(readFileSync(stdout, "utf8")).toContain("echo v24");
+  });
+
   it("keeps no binary that this system cannot run", async () => {
-    const { code, lines } = await outcome(start("22.12.0", await downloader("exit 127")));
+    const broken = nodePackage("exit 127");
+    await registryWith([broken]);
+    const { code, lines } = await outcome(start("22.12.0", downloader(broken)));
     expect(code).not.toBe(0);
     expect(lines.join()).toContain("does not run");
     expect(readdirSync(cache)).toEqual([]);
   });
+
+  it("uses the .npmrc of a project whose devEngines exclude npm, and keeps no copy of it", async () => {
+    const users = await registryWith([]);
+    await registryWith([working], ".npmrc");
+    const devEngines = { packageManager: { name: "pnpm", onFail: "download" } };
+    writeFiles(folder, { "package.json": JSON.stringify({ devEngines }) });
+    expect(await outcome(start("22.12.0", downloader()))).toMatchObject({ code: 0 });
+    expect(users.asked).toEqual([]);
+    expect(readdirSync(cache, { recursive: true }).filter((path) => path.includes(".npmrc"))).toEqual([]);
+  });
+
+  it("refreshes npm's cached list of versions, even if the user prefers the cache", async () => {
+    const registry = await registryWith([nodePackage("echo v22", "22.0.0")]);
+    appendFileSync(join(folder, "npmrc"), "prefer-offline=true\n");
+    expect((await outcome(start("22.12.0", downloader()))).lines.join()).toContain("ETARGET");
+    await registry.publish(working);
+    expect(await outcome(start("22.12.0", downloader()))).toMatchObject({ code: 0 });
+  });
 });
 
-const integrityOf = (data: Buffer): string => `sha512-${createHash("sha512").update(data).digest("base64")}`;
-
-async function tarballOf({ name, version }: NodePackage, script: string): Promise<Buffer> {
-  const archive = pack();
-  archive.entry({ name: "package/package.json" }, JSON.stringify({ name, version }));
-  archive.entry({ name: "package/LICENSE" }, "MIT");
-  archive.entry({ name: "package/bin/node" }, `#!/bin/sh\n${script}\n`);
-  archive.finalize();
-  return gzipSync(await buffer(archive));
+function nodePackage(script: string, version = pinned.version): Files {
+  return {
+    "package.json": JSON.stringify({ name: pinned.name, version }),
+    "bin/node": `#!/bin/sh\n${script}\n`,
+  };
 }
 
-/** Starts a registry with one package, and makes it the registry of the user's npm configuration. */
-async function serve({ name, version }: NodePackage, tarball: Buffer): Promise<{ close(): void }> {
-  const server = createServer(({ url, headers }, response) => {
-    const dist = { tarball: `http://${headers.host}/node.tgz`, integrity: integrityOf(tarball) };
-    const versions = { [version]: { name, version, dist } };
-    response.end(url === "/node.tgz" ? tarball : JSON.stringify({ name, versions }));
-  }).listen(0, "127.0.0.1");
-  await once(server, "listening");
-  onTestFinished(() => void server.close());
-  writeFiles(folder, { npmrc: `registry=http://127.0.0.1:${(server.address() as AddressInfo).port}/` });
-  return server;
+/** Starts a registry, and names it in a configuration file of npm, by default the user's. */
+async function registryWith(packages: readonly Files[], config = "npmrc"): Promise<Registry> {
+  const registry = await serveRegistry(packages);
+  onTestFinished(registry.close);
+  writeFiles(folder, { [config]: `registry=${registry.address}\n` });
+  return registry;
 }

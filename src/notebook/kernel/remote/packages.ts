@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { readModule } from "../../files/read-sync.ts";
 import { makeFolder } from "../../files/disk.ts";
-import { npmCommand } from "../../runtime/npm.js";
+import { npmCommand, parseFailure, type NpmFailure } from "../../runtime/npm.js";
 import { folderOfPackage, readManifest, typesPackageName } from "../project/packages.ts";
 import { connectionProblem, RemoteError, offlineError, type RemotePackage } from "./specifier.ts";
 import { shortHash, storeFolder } from "./fetched.ts";
@@ -198,11 +198,6 @@ export interface NpmResult {
   readonly failure?: NpmFailure;
 }
 
-interface NpmFailure {
-  readonly code: string;
-  readonly summary: string;
-}
-
 /** Runs npm in a folder. */
 export type Npm = (args: readonly string[], folder: string, signal?: AbortSignal) => Promise<NpmResult>;
 
@@ -211,14 +206,19 @@ const settings = [
   "--no-audit",
   "--no-fund",
   "--no-update-notifier",
-  // Use npm's cache where possible, without contacting the registry.
-  "--prefer-offline",
   // By default, npm keeps retrying for more than a minute when it is offline.
   "--fetch-retries=1",
   "--fetch-retry-mintimeout=1000",
 ];
 
+/** Prefers npm's cache, but asks the registry if a version is missing, because the cached list of versions may be stale. */
 const npm: Npm = async (args, folder, signal) => {
+  const cached = await runNpm([...args, "--prefer-offline"], folder, signal);
+  if (cached.failure?.code !== "ETARGET") return cached;
+  return runNpm([...args, "--prefer-offline=false", "--prefer-online"], folder, signal);
+};
+
+const runNpm: Npm = async (args, folder, signal) => {
   const [program, ...before] = npmCommand();
   const child = spawn(program, [...before, ...args, ...settings], {
     cwd: folder,
@@ -232,19 +232,12 @@ const npm: Npm = async (args, folder, signal) => {
   });
   try {
     const [code, output, problems] = await Promise.all([ended, text(child.stdout), text(child.stderr)]);
-    return code === 0 ? { output: output.trim() } : { output, failure: parseFailure(output, problems) };
+    return code === 0
+      ? { output: output.trim() }
+      : { output, failure: parseFailure(output, problems.trim()) };
   } catch (error) {
     const { code = "", message } = error as NodeJS.ErrnoException;
     const summary = code === "ENOENT" ? "npm is not installed, or not in PATH" : message;
     return { output: "", failure: { code: "", summary } };
   }
 };
-
-function parseFailure(output: string, problems: string): NpmFailure {
-  try {
-    const { error } = JSON.parse(output) as { readonly error: Partial<NpmFailure> };
-    return { code: error.code ?? "", summary: error.summary ?? "" };
-  } catch {
-    return { code: "", summary: problems.trim() };
-  }
-}

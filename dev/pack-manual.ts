@@ -5,23 +5,15 @@
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { packageFiles } from "../src/programs/cli/grade/pack.ts";
+import { rewriteLinks } from "../src/programs/cli/manual-links.ts";
 
 /** Rewrites the relative links of a page whose targets are not among the packed files and their folders. */
 export function withoutDeadLinks(page: string, text: string, packed: readonly string[]): string {
-  const link = /\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?![a-z]+:|#)([^)#\s]+)[^)\s]*\)/g;
-  const replace = (whole: string, label: string, target: string): string => {
-    const path = posix.join(posix.dirname(page), target).replace(/\/$/, "");
-    if (packed.some((file) => file === path || file.startsWith(`${path}/`))) return whole;
-    // A link that leaves the repository leads to one of its pages on GitHub, such as the releases.
-    if (path.startsWith("..")) return label;
-    const isFileName = path.endsWith(label.replaceAll("`", ""));
-    return isFileName ? `\`${path}\` in the repository` : `${label} (\`${path}\` in the repository)`;
-  };
-  // Odd parts are blocks of code.
-  return text
-    .split(/(^```[^]*?^```)/m)
-    .map((part, index) => (index % 2 === 1 ? part : part.replaceAll(link, replace)))
-    .join("");
+  const isPacked = (path: string): boolean =>
+    packed.some((file) => file === path || file.startsWith(`${path}/`));
+  return rewriteLinks(page, text, (path) =>
+    isPacked(path) ? posix.relative(posix.dirname(page), path) || "." : null,
+  );
 }
 
 if (import.meta.main) {

@@ -1,5 +1,5 @@
 # Grades the folder `submissions` of a private repository of the course on four machines, and puts the parts together.
-# The repository also holds paxoslab-0.2.0.tgz, which `npm pack` makes in a clone of Paxos Lab.
+# The repository also holds paxoslab-0.3.0.tgz, which `npm pack` makes in a clone of Paxos Lab.
 name: grade the class
 
 on: workflow_dispatch
@@ -31,7 +31,7 @@ jobs:
           SEED: ${{ secrets.PAXOSLAB_SEED }}
         run: |
           # Exit code 5 means: graded, but look at the report.
-          npx --yes --package "$GITHUB_WORKSPACE/paxoslab-0.2.0.tgz" paxoslab grade "$GITHUB_WORKSPACE/submissions" --exercise acceptor \
+          npx --yes --package "$GITHUB_WORKSPACE/paxoslab-0.3.0.tgz" paxoslab grade "$GITHUB_WORKSPACE/submissions" --exercise acceptor \
             --seed "$SEED" --shard ${{ matrix.part }}/4 --format json --out ${{ matrix.part }}.json || [ $? -eq 5 ]
       - uses: actions/upload-artifact@v7
         with:
@@ -51,7 +51,7 @@ jobs:
         with:
           merge-multiple: true
       - run: >-
-          npx --yes --package ./paxoslab-0.2.0.tgz paxoslab grade
+          npx --yes --package ./paxoslab-0.3.0.tgz paxoslab grade
           --from 0.json 1.json 2.json 3.json --format csv --out grades.csv || [ $? -eq 5 ]
       - uses: actions/upload-artifact@v7
         with:

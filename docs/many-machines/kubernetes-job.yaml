@@ -1,5 +1,5 @@
 # Grades a class in four pods. `class` is a volume that all pods can write to, with the folder `submissions`,
-# and with paxoslab-0.2.0.tgz, which `npm pack` makes in a clone of Paxos Lab.
+# and with paxoslab-0.3.0.tgz, which `npm pack` makes in a clone of Paxos Lab.
 # Then, on any machine with the volume: paxoslab grade --from reports/*.json --format csv --out grades.csv
 apiVersion: batch/v1
 kind: Job
@@ -20,7 +20,7 @@ spec:
           args:
             # Pods usually allow no namespaces, so submissions run in QuickJS. Exit code 5 means: graded, but look at the report.
             - >-
-              npx --yes --package /class/paxoslab-0.2.0.tgz paxoslab grade /class/submissions --exercise acceptor --seed "$SEED"
+              npx --yes --package /class/paxoslab-0.3.0.tgz paxoslab grade /class/submissions --exercise acceptor --seed "$SEED"
               --shard "$JOB_COMPLETION_INDEX/4" --allow-weak-isolation
               --format json --out "/class/reports/$JOB_COMPLETION_INDEX.json" || [ $? -eq 5 ]
           env:

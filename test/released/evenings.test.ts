@@ -7,15 +7,18 @@ import { outcomeOf } from "./evening-outcome.ts";
 import { unpackSamples } from "./samples.ts";
 
 // If this fails after a change of the rules, do not record it again: see `eveningFormat`.
-it("evenings saved by 0.2.0 replay with the same votes and steps", async () => {
-  const folder = folderOfTest();
-  await unpackSamples("01e32498", folder);
-  const recorded = readFileSync(join(folder, "evenings.jsonl"), "utf8")
-    .trim()
-    .split("\n")
-    .map((line) => JSON.parse(line) as { readonly file: unknown; readonly outcome: unknown });
-  expect(recorded).toHaveLength(30);
-  expect(recorded.map(({ file }) => outcomeOf(openGame(file)))).toEqual(
-    recorded.map(({ outcome }) => outcome),
-  );
-});
+it.each(["01e32498", "f1643c5e"])(
+  "evenings saved by %s replay with the same votes and steps",
+  async (release) => {
+    const folder = folderOfTest();
+    await unpackSamples(release, folder);
+    const recorded = readFileSync(join(folder, "evenings.jsonl"), "utf8")
+      .trim()
+      .split("\n")
+      .map((line) => JSON.parse(line) as { readonly file: unknown; readonly outcome: unknown });
+    expect(recorded).toHaveLength(30);
+    expect(recorded.map(({ file }) => outcomeOf(openGame(file)))).toEqual(
+      recorded.map(({ outcome }) => outcome),
+    );
+  },
+);

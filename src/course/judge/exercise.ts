@@ -23,6 +23,8 @@ export interface Exercise<Module = never, Calls extends CallsOf<Calls> = never> 
   readonly isStaged?: true;
   /** A last stage that is reported, but is worth no points and is not needed to pass. */
   readonly bonus?: Case<Calls>;
+  /** For a project: the names of its stages, by their ids. */
+  readonly stageNames?: ReadonlyMap<string, string>;
   /** For a project: why some data is not a schedule that its stages can replay, or null if it is one. */
   readonly scheduleProblem?: (data: unknown) => string | null;
   /** Planted bugs. Each must lose points. */

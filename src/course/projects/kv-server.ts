@@ -47,12 +47,14 @@ const profile = { ...keyValueProfile, servers: [1], snapshotEvery: [1, 4], terms
 
 const stages: readonly StagePlan[] = [
   {
+    id: "answers-calls",
     name: "answers calls",
     points: 2,
     why: "On a network without faults, get, put and append must return what a single map would.",
     scenarios: [scenario(1, [answers(everyOperation)]), calm(1, appends)],
   },
   {
+    id: "executes-each-call-exactly-once",
     name: "executes each call exactly once",
     points: 3,
     why: "A client repeats a call whose reply is lost, and the network may deliver an old call again at any time.",
@@ -60,6 +62,7 @@ const stages: readonly StagePlan[] = [
     random: { profile: { ...profile, hasCrashes: false }, steps: 15_000 },
   },
   {
+    id: "survives-restarts",
     name: "survives restarts",
     points: 3,
     why: "A crash may strike between any two effects. It must neither lose an acknowledged write nor let a repeated call run again.",
@@ -72,6 +75,7 @@ const stages: readonly StagePlan[] = [
     random: { profile: { ...profile, hasCrashes: true }, steps: 30_000 },
   },
   {
+    id: "keeps-its-storage-bounded",
     name: "keeps its storage bounded",
     points: 2,
     why: "The state and the disk may grow with the data and the number of clients, but not with the number of calls.",

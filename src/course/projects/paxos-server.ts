@@ -19,6 +19,7 @@ const proposals = { write: "propose", read: "propose" };
 
 const stages: readonly StagePlan[] = [
   {
+    id: "chooses-a-value",
     name: "chooses a value",
     points: 2,
     why: "On a network without faults, every client must learn the same proposed value, even if several propose at once.",
@@ -30,6 +31,7 @@ const stages: readonly StagePlan[] = [
     ],
   },
   {
+    id: "copes-with-a-lossy-network",
     name: "copes with a lossy network",
     points: 2,
     why: "Messages are lost, duplicated and reordered. Once the network recovers, every proposal must be answered.",
@@ -39,6 +41,7 @@ const stages: readonly StagePlan[] = [
     ],
   },
   {
+    id: "survives-the-loss-of-a-minority",
     name: "survives the loss of a minority",
     points: 2,
     why: "Any majority must be able to choose a value, and must find the value that another majority has chosen.",
@@ -49,12 +52,14 @@ const stages: readonly StagePlan[] = [
     ]),
   },
   {
+    id: "survives-a-power-failure",
     name: "survives a power failure",
     points: 2,
     why: "All servers crash at once and only a majority returns, so the chosen value must be on their disks.",
     scenarios: [3, 5].flatMap((servers) => powerFailure(servers, proposals, 1, 4)),
   },
   {
+    id: "withstands-the-adversary",
     name: "withstands the adversary",
     points: 2,
     why: "An adversary picks the order of messages, timers and crashes. No order may lead to two different values.",
@@ -76,6 +81,7 @@ const stages: readonly StagePlan[] = [
     exhaustive: searchExhaustively,
   },
   {
+    id: "decides-in-two-message-delays",
     name: "decides in two message delays",
     points: 0,
     isBonus: true,

@@ -36,6 +36,8 @@ export interface Project {
 }
 
 export interface Stage {
+  /** Saved failures refer to the stage by this id, so unlike the name it never changes. */
+  readonly id: string;
   readonly name: string;
   readonly points: number;
   /** What the stage does and why it matters, for the student. */

@@ -16,12 +16,14 @@ import { stageOf, type StagePlan } from "./stage.ts";
 
 const stages: readonly StagePlan[] = [
   {
+    id: "answers-calls",
     name: "answers calls",
     points: 2,
     why: "On a network without faults, the cluster must behave like a single map, whichever server a client calls first.",
     scenarios: [scenario(3, [answers(everyOperation)]), calm(3, appends), calm(5, appends)],
   },
   {
+    id: "copes-with-a-lossy-network",
     name: "copes with a lossy network",
     points: 3,
     why: "Messages are lost, duplicated and reordered. Each call must take effect once, and be answered when the network recovers.",
@@ -33,6 +35,7 @@ const stages: readonly StagePlan[] = [
     ],
   },
   {
+    id: "survives-the-loss-of-a-minority",
     name: "survives the loss of a minority",
     points: 3,
     why: "Each server in turn crashes or is cut off. The others must carry on, and it must catch up when it returns.",
@@ -44,6 +47,7 @@ const stages: readonly StagePlan[] = [
     ],
   },
   {
+    id: "survives-a-power-failure",
     name: "survives a power failure",
     points: 3,
     why: "All servers crash at once and only a majority returns, so every acknowledged write must be on their disks.",
@@ -54,6 +58,7 @@ const stages: readonly StagePlan[] = [
     ],
   },
   {
+    id: "withstands-the-adversary",
     name: "withstands the adversary",
     points: 6,
     why: "An adversary picks the order of messages, timers and crashes. The history must stay linearizable, and a majority must recover afterwards.",
@@ -70,6 +75,7 @@ const stages: readonly StagePlan[] = [
     },
   },
   {
+    id: "keeps-its-storage-bounded",
     name: "keeps its storage bounded",
     points: 3,
     why: "The state and the disk must not grow with the number of calls, even while a server is down or catching up.",

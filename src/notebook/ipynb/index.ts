@@ -20,6 +20,8 @@ export {
   isFolded,
 } from "./types.ts";
 export {
+  gameType,
+  labBundleType,
   prepareForLearners,
   type StoredOutputs,
   storedOutputsOf,

@@ -41,6 +41,8 @@ export function report(error: unknown): number {
     return error.exitCode;
   }
   if (error instanceof LimitError) return report(new CliError(error.message, unreadableFileExitCode));
+  if (isOutOfSpace(error))
+    return report(cannotBeWritten(writtenPath(error) ?? "A file", error, unreadableFileExitCode));
   if (error instanceof CommanderError) {
     // Commander has already printed its error, the help or the version.
     return error.exitCode === 0 ? exitCode.ok : exitCode.badUsage;
@@ -52,6 +54,16 @@ export function report(error: unknown): number {
     `paxoslab: internal error. This is a bug in paxoslab; please report it with the lines below.\n${stack}\n`,
   );
   return exitCode.bug;
+}
+
+/** Any write can fail in this way, so a command need not foresee it. */
+const isOutOfSpace = (error: unknown): boolean =>
+  error instanceof Error && ["ENOSPC", "EDQUOT"].includes((error as NodeJS.ErrnoException).code ?? "");
+
+/** The target of a failed write or copy. The error of a write to an open file, as on a full disk, does not name it. */
+export function writtenPath(error: unknown): string | undefined {
+  const { dest, path } = error as NodeJS.ErrnoException & { readonly dest?: string };
+  return dest ?? path;
 }
 
 /** Describes why a file cannot be read or written, as a clause to follow a colon. */

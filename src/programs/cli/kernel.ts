@@ -2,7 +2,7 @@ import { Command, Option } from "commander";
 import type { InstallOptions, InstallTarget } from "../../notebook/kernel/client/index.ts";
 import { typesModes } from "../../notebook/kernel/service/index.ts";
 import { version } from "../../notebook/runtime/index.ts";
-import { CliError, report, requireCompleteInstallation } from "./errors.ts";
+import { CliError, report, requireCompleteInstallation, writtenPath } from "./errors.ts";
 
 /** The options that choose the installation folder. */
 interface TargetOptions {
@@ -95,7 +95,8 @@ async function withWriteErrors<T>(verb: string, task: () => Promise<T>): Promise
   try {
     return await task();
   } catch (cause) {
-    const { code, path } = cause as NodeJS.ErrnoException;
+    const { code } = cause as NodeJS.ErrnoException;
+    const path = writtenPath(cause);
     if (code === undefined || path === undefined) throw cause;
     const message = `Cannot ${verb} the kernel: ${path} cannot be written (${code}). Choose another folder with --prefix.`;
     throw new CliError(message, cannotWrite, { cause });

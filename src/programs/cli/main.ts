@@ -138,7 +138,7 @@ function addWorkCommand(program: Command): void {
     .addHelpText("afterAll", workExitCode.inHelp);
   work
     .command("save")
-    .description("save your lessons, solutions and progress to one file")
+    .description("save your lessons, solutions, saved failures and progress to one file")
     .argument("<file>", "the file to write, such as paxoslab-work.json")
     .option("--work <folder>", "your work folder, as for paxoslab lab")
     .action(async (file: string, { work: folder }: WorkFlags) => {

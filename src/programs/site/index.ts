@@ -193,12 +193,13 @@ function pagesOf(course: SiteCourse, address: SiteAddress): readonly SitePage[] 
 /** The data files that the pages fetch at run time. */
 function dataOf({ lessons, exercises }: SiteCourse): readonly (readonly [string, string])[] {
   const index: SiteIndex = {
-    lessons: lessons.map(({ slug, title, summary, minutes, origins }) => ({
+    lessons: lessons.map(({ slug, title, summary, minutes, origins, digest }) => ({
       slug,
       title,
       summary,
       minutes,
       origins,
+      digest,
     })),
     exercises: exercises.map(({ slug, title, minutes, lesson, isProject, isExtra }) => ({
       slug,

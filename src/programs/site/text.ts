@@ -17,8 +17,7 @@ import type { ClientFiles, PagePart } from "./client-files.ts";
 import type { SiteCourse, SiteExercise, SiteLesson } from "./course.ts";
 import { projectLabel } from "../lab/shared/paths.ts";
 import { linkedSource, sourceRoute } from "../lab/shared/linked-sources.ts";
-import { isGame, lessonCells } from "../lab/shared/cells.ts";
-import { findSpoilers } from "../lab/shared/spoilers.ts";
+import { findSpoilers, outlineOf } from "../lab/shared/spoilers.ts";
 
 /** The static HTML of a lesson, shown until the interactive page has loaded. */
 export function lessonText(lesson: SiteLesson, course: SiteCourse, base: string): string {
@@ -51,12 +50,9 @@ ${extraPractice(exercises, base)}
 
 /** The ids of the cells whose text is hidden from a reader who has answered nothing. */
 function spoilersIn(notebook: Notebook): ReadonlySet<string> {
-  const cells = lessonCells(notebook).map((cell) => {
-    const isOpen = cell.kind === "code" ? cell.outputs.some(isGame) : cell.rightChoice !== undefined;
-    const roles = cell.kind === "code" ? (["code", "game"] as const) : (["text", "question"] as const);
-    return { ...cell, isOpen, role: roles[isOpen ? 1 : 0] };
-  });
-  return new Set([...findSpoilers(cells)].flatMap(([{ id }, { part }]) => (part === "outputs" ? [] : [id])));
+  return new Set(
+    [...findSpoilers(outlineOf(notebook))].flatMap(([{ id }, { part }]) => (part === "outputs" ? [] : [id])),
+  );
 }
 
 /** The static HTML of an exercise, including its starter code. */

@@ -70,12 +70,6 @@ export function afterAttempt(
   };
 }
 
-/** The notice to show beside a failing verdict if the exercise was passed with an earlier version. Otherwise null. */
-export const stricterTaskNotice = ({ passedAt, passedWith }: ExerciseProgress): string | null =>
-  passedAt === null || passedWith === version
-    ? null
-    : "You passed this exercise with an earlier version of the course, and that pass still counts. If your solution is unchanged, the checks have become stricter since then.";
-
 /** The hints that were opened, counted from 0, in the order in which they were opened. */
 export const openedHints = ({ hints, openHints }: ExerciseProgress): readonly number[] =>
   openHints ?? Array.from({ length: hints }, (_, nth) => nth);

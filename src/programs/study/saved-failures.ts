@@ -37,6 +37,9 @@ const header = v.pipe(
 );
 const schedules = v.record(v.string(), v.unknown());
 
+/** Schedules by the id of their stage. */
+type StoredFailures = Readonly<Record<string, Json>>;
+
 /** Runs a check with the saved failures of a project, updates them, and says so in the verdict's remarks. */
 export async function withSavedFailures<Result extends Judged>(
   slug: string,
@@ -44,7 +47,7 @@ export async function withSavedFailures<Result extends Judged>(
   check: (saved: SavedFailures) => Promise<Result>,
 ): Promise<Result> {
   const problems: string[] = [];
-  const saved = await readFailures(slug, file).catch(async (error: Error) => {
+  const saved: StoredFailures = await readFailures(slug, file).catch(async (error: Error) => {
     const fate = await file.setAside().then(
       () => `It was renamed to ${file.name}${asideSuffix}`,
       (cause: Error) => `It could not be renamed either (${cause.message})`,
@@ -54,10 +57,12 @@ export async function withSavedFailures<Result extends Judged>(
     );
     return {};
   });
-  const checked = await check(saved);
+  const stages = (await loadExercise(slug)).stageNames!;
+  const byName = [...stages].flatMap(([id, name]) => (saved[id] === undefined ? [] : [[name, saved[id]]]));
+  const checked = await check(Object.fromEntries(byName));
   if (checked.kind === "not judged")
     return { ...checked, sentence: [checked.sentence, ...problems].join(" ") };
-  const { failures, news, isNew } = updated(saved, checked.verdict);
+  const { failures, news, isNew } = updated(saved, stages, checked.verdict);
   try {
     if (!sameData(failures, saved)) await file.write(fileText(failures));
     if (isNew) news.push("This failure is saved, and the next check will replay it first.");
@@ -76,39 +81,50 @@ export function withRemarks<Result extends Judged>(checked: Result, more: readon
 }
 
 /** @throws Error with the reason, if the file cannot be used. */
-async function readFailures(slug: string, file: FailureFile): Promise<SavedFailures> {
+async function readFailures(slug: string, file: FailureFile): Promise<StoredFailures> {
   const text = await file.read();
   if (text === null) return {};
   const parsed = v.safeParse(header, text);
   if (!parsed.success) throw new Error("it is not a file of saved failures");
   const { version, failures } = parsed.output;
-  if (version !== 1)
-    throw new Error(`its format has version ${version}, and this version of Paxos Lab reads only 1`);
+  if (version !== 1 && version !== 2)
+    throw new Error(`its format has version ${version}, and this version of Paxos Lab reads only 1 and 2`);
   if (!v.is(schedules, failures)) throw new Error('its field "failures" is not an object');
   const { scheduleProblem } = await loadExercise(slug);
   for (const [stage, schedule] of Object.entries(failures)) {
     const problem = scheduleProblem!(schedule);
     if (problem !== null) throw new Error(`the schedule of “${stage}” is invalid. ${problem}`);
   }
-  return failures as SavedFailures;
+  // Format 1 was keyed by the names that the stages had then, from which their ids were made.
+  const idOf = (key: string): string => (version === 1 ? key.replaceAll(" ", "-") : key);
+  return Object.fromEntries(Object.entries(failures).map(([key, schedule]) => [idOf(key), schedule as Json]));
 }
 
-const fileText = (failures: SavedFailures): string | null =>
-  Object.keys(failures).length === 0 ? null : `${JSON.stringify({ format, version: 1, failures })}\n`;
+const fileText = (failures: StoredFailures): string | null =>
+  Object.keys(failures).length === 0 ? null : `${JSON.stringify({ format, version: 2, failures })}\n`;
 
-/** A stage that was not reached keeps its saved failure, so that a typo which breaks the first stage loses nothing. */
+/**
+ * A stage that was not reached keeps its saved failure, so that a typo which breaks the first stage loses nothing. So does a
+ * stage that only another version of the project has.
+ */
 function updated(
-  saved: SavedFailures,
+  saved: StoredFailures,
+  stages: ReadonlyMap<string, string>,
   verdict: Verdict,
-): { failures: SavedFailures; news: string[]; isNew: boolean } {
-  const failures: Record<string, Json> = {};
-  const news: string[] = [];
+): { failures: StoredFailures; news: string[]; isNew: boolean } {
+  const unknown = Object.entries(saved).filter(([id]) => !stages.has(id));
+  const failures = Object.fromEntries(unknown);
+  const news = unknown.map(
+    ([id]) => `The saved run of “${id}” was kept but not replayed, because the project has no such stage.`,
+  );
   let isNew = false;
+  const idsByName = new Map([...stages].map(([id, name]) => [name, id]));
   for (const { name, outcome } of inDisplayOrder(verdict)) {
-    const before = saved[name];
+    const id = idsByName.get(name)!;
+    const before = saved[id];
     const hasResult = outcome.kind === "passed" || outcome.kind === "failed";
     const now = outcome.kind === "failed" ? outcome.finding.schedule : hasResult ? undefined : before;
-    if (now !== undefined) failures[name] = now;
+    if (now !== undefined) failures[id] = now;
     if (!hasResult) continue;
     // The same schedule may now fail in another way, so the news speaks of the run and not of the failure.
     const isSame = before !== undefined && sameData(before, now);

@@ -2,7 +2,8 @@ import { stripVTControlCharacters, styleText } from "node:util";
 import wrapAnsi from "wrap-ansi";
 import { callsOf, catalogue, catalogued, indentedCall, isPass } from "../../course/judge/index.ts";
 import { checkedText } from "./notebook-check.ts";
-import { openedHints, stricterTaskNotice } from "./progress-record.ts";
+import { openedHints } from "./progress-record.ts";
+import { recheckNotice, stricterTaskNotice } from "./stricter-judges.ts";
 import { hasPassed, progressIn, type Session } from "./session.ts";
 import { wrapCode } from "./wrap-code.ts";
 
@@ -116,7 +117,8 @@ function verdictLines(session: Session): readonly string[] {
   const lines = `${typeErrors}${checkedText(checked, { details: "first" })}`.split(/\r\n?|\n/).map(coloured);
   const isDone = checked.kind === "judged" && isPass(checked.verdict);
   const solution = session.isSolutionHidden ? "" : "s shows the reference solution, ";
-  const stricter = checked.kind === "judged" && !isDone ? stricterTaskNotice(progressIn(session)) : null;
+  const stricter =
+    checked.kind === "judged" && !isDone ? stricterTaskNotice(session.slug, progressIn(session)) : null;
   return [
     ...(isChecking ? [styleText("dim", "Checking again …"), ""] : []),
     ...lines,
@@ -140,7 +142,8 @@ function list(session: Session, marked: number, width: number): readonly string[
       : (state?.attempts ?? 0) > 0
         ? "·"
         : " ";
-    const points = state !== undefined && state.of > 0 ? `${state.best}/${state.of}` : "";
+    const best = state !== undefined && state.of > 0 ? `${state.best}/${state.of}` : "";
+    const points = state !== undefined && recheckNotice(slug, state) !== null ? "recheck" : best;
     const name = `${title}${isProject ? " (project)" : ""}${isExtra ? " (extra)" : ""}`;
     const line = `${name.padEnd(28)} ${isNarrow ? lesson.slice(0, 2) : lesson.padEnd(24)} ${(minutes === 0 ? "" : `${minutes} min`).padStart(7)}  ${points}`;
     return `${index === marked ? styleText("cyan", mark) : " "} ${sign} ${index === marked ? styleText("bold", line) : line}`;

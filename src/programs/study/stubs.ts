@@ -12,6 +12,7 @@ import {
   writeAtomically,
   textDigest,
   withUnixLineEnds,
+  type FileLimit,
 } from "../../notebook/files/index.ts";
 import { catalogued } from "../../course/judge/index.ts";
 import { courseExercises, solutionFile } from "./folders.ts";
@@ -188,8 +189,8 @@ export type ExerciseFiles = Readonly<Record<string, string>>;
 const noteName = ".handed-out.json";
 
 /** Whether the file still matches a version that was handed out. */
-async function isAsHandedOut(file: string): Promise<boolean> {
-  const text = await readText(file);
+export async function isAsHandedOut(file: string, limit?: FileLimit): Promise<boolean> {
+  const text = await readText(file, limit);
   return (await noteIn(dirname(file)))?.[basename(file)] === digestOf(text) || isOfCourse(text);
 }
 

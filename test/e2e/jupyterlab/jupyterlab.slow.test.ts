@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { folderOfTest } from "../../folders.ts";
 import { needs } from "../../needs.ts";
 import { whyNoBrowser } from "../browser.ts";
+import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
 import { program } from "../program.ts";
 import { expectHalfRunLessonToReopen } from "./half-run.ts";
 import { environmentIn, whyNoJupyterLab } from "./running-jupyterlab.ts";
@@ -24,5 +25,15 @@ test("without JupyterLab, the command says how to install it", () => {
     encoding: "utf8",
   });
   expect(stderr).toContain("pip install jupyterlab");
+  expect(status).toBe(3);
+});
+
+test("on a full disk, the command says so and exits with 3", needs(whyNoBubblewrap()), () => {
+  const [home, work] = [folderOfTest(), folderOfTest()];
+  const smallDisk = ["--dev-bind", "/", "/", "--size", "200000", "--tmpfs", work];
+  const command = [process.execPath, program, "jupyter", "--work", work];
+  const options = { cwd: home, env: environmentIn(home), encoding: "utf8" } as const;
+  const { status, stderr } = spawnSync("bwrap", [...smallDisk, ...command], options);
+  expect(stderr).toBe(`paxoslab: ${work} cannot be written: the disk is full.\n`);
   expect(status).toBe(3);
 });

@@ -38,6 +38,26 @@ describeInBrowser("a new version of the course", {}, () => {
     await lesson.isSaved();
   });
 
+  test("marks a correction and new sections on the start page, and the lesson says what was wrong", async () => {
+    await lesson.type("fail", "'mine'");
+    await lesson.isSaved();
+    const file = join(visit.folder, "00-first-steps.ipynb");
+    const notebook = JSON.parse((await readFile(file, "utf8")).replace("[17, 21, 4]", "[17, 21, 5]"));
+    const erratum = { id: "count", wrong: ["[17, 21, 4]"], text: "The count was <wrong>.", cell: "sum" };
+    notebook.metadata.paxoslab = { errata: [erratum] };
+    notebook.cells.push({ cell_type: "markdown", id: "added", metadata: {}, source: "## One more section" });
+    await writeFile(file, JSON.stringify(notebook));
+
+    const marks = (await visit.open("/")).locator(".lessons .news");
+    await expect.poll(async () => marks.allTextContents()).toEqual(["new sections", "a correction"]);
+    lesson = await visit.openLesson("00-first-steps");
+    await lesson.notice("1 section is new").waitFor();
+    await lesson.notice(erratum.text).getByRole("link").click();
+    await lesson.page.waitForURL(/#cell:sum$/);
+    await (await visit.open("/")).locator(".lessons .progress").waitFor();
+    expect(await marks.count()).toBe(0);
+  });
+
   /** A version of the lesson without the cell `sum`, which declares `wards`. */
   async function dropSum(): Promise<void> {
     const file = join(visit.folder, "00-first-steps.ipynb");

@@ -65,7 +65,7 @@ async function playWithReloads(lesson: LessonOnPage): Promise<void> {
 describeLab("the answers in a game", (visit) => {
   beforeAll(() => writeFileSync(join(visit.folder, "20-game.ipynb"), lessonWithGame()));
 
-  test("survive a reload and a run of the cell, but not a change of the game", async () => {
+  test("survive a reload, a run of the cell and a rewording, but not a change of the game", async () => {
     const lesson = await visit.openLesson("20-game");
     await playWithReloads(lesson);
     const game = lesson.cell("game");
@@ -73,6 +73,10 @@ describeLab("the answers in a game", (visit) => {
     await game.locator(".elapsed", { hasText: /^[\d.]+ m?s$/ }).waitFor();
     await game.getByText("Goal met.").waitFor();
     await lesson.type("game", source('{ ...kurlaAmongTwo, goal: "Another goal." }'));
+    await lesson.run("game");
+    await lesson.output("game").getByText("Another goal.").waitFor();
+    await game.getByText("Goal met.").waitFor();
+    await lesson.type("game", source("{ ...kurlaAmongTwo, ask: kurlaAmongTwo.ask.slice(1) }"));
     await lesson.run("game");
     await game.getByText("your turn").waitFor();
     expect(await game.getByRole("button", { name: "Play again" }).count()).toBe(0);

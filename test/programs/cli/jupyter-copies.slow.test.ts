@@ -20,6 +20,28 @@ test("every link in the copied lessons leads to a file in the work folder", asyn
   expect(links.filter((link) => !existsSync(join(lessons, link)))).toEqual([]);
 });
 
+test("every link in the copied manual leads to a file in the work folder", () => {
+  const targets = globSync(join(work, "reference/**/*.md")).flatMap((page) => {
+    const prose = readFileSync(page, "utf8").replaceAll(/^```[^]*?^```/gm, "");
+    return (prose.match(/(?<=\]\()(?![a-z]+:|#)[^)#\s]+/g) ?? []).map((link) => join(page, "..", link));
+  });
+  expect(targets).toContain(join(lessons, "02-single-decree.ipynb"));
+  expect(targets).toContain(join(exercises, "acceptor/README.md"));
+  expect(targets.filter((target) => !existsSync(target))).toEqual([]);
+});
+
+test("a lesson has its figures and the pictures of its games, but no output that answers a question", async () => {
+  const { cells } = await readNotebook(join(lessons, "01-bmc-meeting.ipynb"));
+  const outputsOf = (cell: (typeof cells)[number]) => (cell.cell_type === "code" ? cell.outputs : []);
+  const pictured = cells.filter((cell) =>
+    outputsOf(cell).some((one) => "data" in one && one.data["image/png"]),
+  );
+  expect(pictured.map(({ id }) => id)).toEqual(["majority-run", "turn-continue"]);
+  const answer = cells[cells.findIndex(({ id }) => id === "ask-majority-evenings") + 1]!;
+  expect(answer).toMatchObject({ cell_type: "code", outputs: [] });
+  expect(JSON.stringify(cells)).not.toContain("vnd.paxoslab");
+});
+
 test("a start with another kernel keeps edited lessons, solutions and damaged files", async () => {
   const [edited, damaged] = [join(lessons, "02-single-decree.ipynb"), join(lessons, "03-failures.ipynb")];
   const solution = join(exercises, "acceptor/acceptor.ts");

@@ -7,7 +7,6 @@ import {
   noProgress,
   untouched,
   openedHints,
-  stricterTaskNotice,
   withHint,
 } from "../../../src/programs/study/progress-record.ts";
 import { version } from "../../../src/notebook/runtime/version.ts";
@@ -36,15 +35,6 @@ it("remembers the best attempt, and when the exercise was passed first", async (
     },
     quorum: { attempts: 0, best: 0, of: 0, passedAt: null, hints: 2, solutionShown: false },
   });
-});
-
-it("tells those who passed before an update that the task may be stricter", () => {
-  const sentence = /the checks have become stricter since then/;
-  const before = { ...untouched, passedAt: "2026-11-02T00:00:00.000Z" };
-  expect(stricterTaskNotice(before)).toMatch(sentence);
-  expect(stricterTaskNotice({ ...before, passedWith: "0.1.9" })).toMatch(sentence);
-  expect(stricterTaskNotice({ ...before, passedWith: version })).toBeNull();
-  expect(stricterTaskNotice(untouched)).toBeNull();
 });
 
 it("loses nothing when several exercises are noted at once", async () => {

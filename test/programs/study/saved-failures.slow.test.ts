@@ -29,7 +29,7 @@ const savedStages = (): readonly string[] =>
 it("saves a failure, and shows only what its run has printed, at the step that printed it", async () => {
   const { output } = await check(`console.log("loaded");\n${repliesFirst}`);
   expect(output).toContain("This failure is saved");
-  expect(savedStages()).toEqual(["survives restarts"]);
+  expect(savedStages()).toEqual(["survives-restarts"]);
   expect(output).toMatch(/\d+\. [Ss]erver 0 receives “call” .*\n +│ executing (?:append|put)\n/);
   expect(output).toMatch(/Client 1 calls \{kind: "get".*\n[^]*its call returns/);
   expect(output.match(/executing/g)!.length).toBeLessThan(10);
@@ -40,7 +40,7 @@ it("keeps that failure while an earlier stage fails, and lists the end of a long
   const { output } = await check(
     kvServerWith("(state, input) => (console.log(input.kind), unchanged(state))"),
   );
-  expect(savedStages()).toEqual(["answers calls", "survives restarts"]);
+  expect(savedStages()).toEqual(["answers-calls", "survives-restarts"]);
   expect(output).toMatch(/… \d+ steps omitted …/);
   expect(output.match(/│ message/g)!.length).toBeLessThanOrEqual(30);
 });
@@ -55,7 +55,7 @@ it("replays the failures first, and forgets those that are gone", async () => {
   expect(first).toEqual({ stage: "answers calls", stillFails: false });
   expect(output).toContain("The saved run of “answers calls” was replayed first, and now passes.");
   expect(output).toContain("The saved run of “survives restarts” was replayed first, and still fails.");
-  expect(savedStages()).toEqual(["survives restarts"]);
+  expect(savedStages()).toEqual(["survives-restarts"]);
 });
 
 it("replays the stored sample of format 1, and deletes it once the solution passes", async () => {
@@ -66,9 +66,16 @@ it("replays the stored sample of format 1, and deletes it once the solution pass
   expect(existsSync(saved)).toBe(false);
 });
 
+it("keeps the failure of a stage that the project lacks, and says so", async () => {
+  await check(repliesFirst);
+  writeFileSync(saved, readFileSync(saved, "utf8").replace("survives-restarts", "survives-floods"));
+  expect((await check(repliesFirst)).output).toContain("“survives-floods” was kept but not replayed");
+  expect(savedStages()).toEqual(["survives-floods", "survives-restarts"]);
+});
+
 it.each([
   ["{ cut off", "it is not a file of saved failures"],
-  ['{ "format": "paxoslab saved failures", "version": 2 }', "its format has version 2"],
+  ['{ "format": "paxoslab saved failures", "version": 3 }', "its format has version 3"],
   [
     '{ "format": "paxoslab saved failures", "version": 1, "failures": { "answers calls": { "version": 1 } } }',
     "The schedule is invalid at servers",
@@ -78,5 +85,5 @@ it.each([
   const { output } = await check(kvServerWith("(state) => unchanged(state)"));
   expect(output).toContain(reason);
   expect(readFileSync(`${saved}.unreadable`, "utf8")).toBe(text);
-  expect(savedStages()).toEqual(["answers calls"]);
+  expect(savedStages()).toEqual(["answers-calls"]);
 });

@@ -4,13 +4,12 @@
  */
 import { existsSync } from "node:fs";
 import { cp, readdir } from "node:fs/promises";
-import { join, relative } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { catalogue } from "../../../course/judge/index.ts";
-import { makeFolder, writeAtomically } from "../../../notebook/files/index.ts";
+import { makeFolder, readText, writeAtomically } from "../../../notebook/files/index.ts";
 import {
   NotebookFileError,
   NotebookFormatError,
-  prepareForLearners,
   readNotebook,
   serializeNotebook,
   writeNotebook,
@@ -19,6 +18,8 @@ import {
 import type { KernelSpec } from "../../../notebook/kernel/client/index.ts";
 import { packageRoot } from "../../study/package-root.ts";
 import { layOut, linkPackage, updateExercise, updateUntouched } from "../../study/stubs.ts";
+import { rewriteLinks } from "../manual-links.ts";
+import { withFigures } from "./figures.ts";
 
 /** The subfolder of the work folder with JupyterLab's copies of the lessons. The lab keeps its own, in another format. */
 export const lessonsFolder = "notebooks";
@@ -43,39 +44,62 @@ export async function copyCourse(destination: Destination): Promise<void> {
     await layOut(slug, exercises);
     await updateExercise(slug, exercises);
   }
-  for (const path of referenced)
-    await cp(join(packageRoot, path), join(work, referenceFolder, path), { recursive: true });
+  await copyReference(destination);
   // tslab looks for both from the notebook's folder, and does not know `console` without Node's types.
   for (const name of ["paxoslab", "@types/node"]) await linkPackage(work, name);
 }
 
-async function copyLessons({ work, exercises, kernel }: Destination): Promise<void> {
-  const [course, folder] = [join(packageRoot, "notebooks"), join(work, lessonsFolder)];
-  const toExercises = encodeURI(relative(folder, exercises).replaceAll("\\", "/"));
+async function copyLessons(destination: Destination): Promise<void> {
+  const { work, kernel } = destination;
+  const [course, folder] = [join(packageRoot, lessonsFolder), join(work, lessonsFolder)];
   makeFolder(folder);
   const texts: Record<string, string> = {};
   for (const name of (await readdir(course)).filter((file) => file.endsWith(".ipynb"))) {
-    const lesson = withLocalLinks(prepareForLearners(await readNotebook(join(course, name))), toExercises);
-    texts[name] = serializeNotebook(withKernel(lesson, kernel));
+    const lesson = withFigures(await readNotebook(join(course, name)));
+    const cells = lesson.cells.map((cell) =>
+      cell.cell_type === "markdown"
+        ? { ...cell, source: withLocalLinks(`${lessonsFolder}/${name}`, cell.source, destination) }
+        : cell,
+    );
+    texts[name] = serializeNotebook(withKernel({ ...lesson, cells }, kernel));
     if (!existsSync(join(folder, name))) await writeAtomically(join(folder, name), texts[name]);
   }
   await updateUntouched(folder, texts);
   for (const name of Object.keys(texts)) await selectKernel(join(folder, name), kernel);
 }
 
-/** Points the links to exercises, sources and the manual at the learner's copies. */
-function withLocalLinks(lesson: Notebook, toExercises: string): Notebook {
-  const relink = (markdown: string): string =>
-    markdown
-      .replaceAll(
-        /\]\(\.\.\/exercises\/([\w-]+)\)/g,
-        (_, slug: string) => `](${toExercises}/${slug}/README.md)`,
-      )
-      .replaceAll(/\]\(\.\.\/(?=src\/|docs\/)/g, `](../${referenceFolder}/`);
-  const cells = lesson.cells.map((cell) =>
-    cell.cell_type === "markdown" ? { ...cell, source: relink(cell.source) } : cell,
-  );
-  return { ...lesson, cells };
+async function copyReference(destination: Destination): Promise<void> {
+  for (const path of referenced) {
+    const [original, copy] = [join(packageRoot, path), join(destination.work, referenceFolder, path)];
+    await cp(original, copy, { recursive: true });
+    for (const name of (await readdir(original, { recursive: true })).filter((file) =>
+      file.endsWith(".md"),
+    )) {
+      const page = `${path}/${name.replaceAll("\\", "/")}`;
+      await writeAtomically(
+        join(copy, name),
+        withLocalLinks(page, await readText(join(original, name)), destination),
+      );
+    }
+  }
+}
+
+/** Points a page's links at the learner's copies. @param page its path in the repository. */
+function withLocalLinks(page: string, markdown: string, destination: Destination): string {
+  const from = dirname(copyOf(page, destination)!);
+  return rewriteLinks(page, markdown, (path) => {
+    const copy = copyOf(path, destination);
+    return copy && (encodeURI(relative(from, copy).replaceAll("\\", "/")) || ".");
+  });
+}
+
+/** Where the learner finds a file of the repository, or null if it is not copied. An exercise's folder stands for its task. */
+function copyOf(path: string, { work, exercises }: Destination): string | null {
+  const [, slug, file = "README.md"] = /^exercises\/([\w-]+)(?:\/(.+))?$/.exec(path) ?? [];
+  if (slug !== undefined) return join(exercises, slug, file);
+  if (/^notebooks(?:\/[^/]+\.ipynb)?$/.test(path)) return join(work, path);
+  const isReferenced = referenced.some((folder) => `${path}/`.startsWith(`${folder}/`));
+  return isReferenced ? join(work, referenceFolder, path) : null;
 }
 
 function withKernel(notebook: Notebook, { name, displayName, language }: Destination["kernel"]): Notebook {

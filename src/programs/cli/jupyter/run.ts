@@ -10,7 +10,7 @@ import {
 import { runInstead } from "../../../notebook/runtime/index.ts";
 import { defaultWorkFolder } from "../../study/folders.ts";
 import { exercisesHere, migrateSolutions } from "../../study/index.ts";
-import { cannotBeWritten, CliError, requireCompleteInstallation } from "../errors.ts";
+import { cannotBeWritten, CliError, requireCompleteInstallation, writtenPath } from "../errors.ts";
 import { jupyterExitCode } from "../exit-codes.ts";
 import { provideTslab } from "../tslab.ts";
 import { copyCourse, lessonsFolder } from "./copies.ts";
@@ -33,8 +33,8 @@ export async function runJupyter(options: readonly string[], flags: JupyterFlags
     await migrateSolutions(work);
     await copyCourse({ work, exercises, kernel });
   } catch (error) {
-    const { path } = error as NodeJS.ErrnoException;
-    throw path === undefined ? error : cannotBeWritten(path, error, jupyterExitCode.cannotStart);
+    if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
+    throw cannotBeWritten(writtenPath(error) ?? work, error, jupyterExitCode.cannotStart);
   }
   console.log(`Your lessons are in ${join(work, lessonsFolder)}, and your exercises in ${exercises}.`);
   console.log(`Starting JupyterLab with the kernel "${kernel.displayName}".`);

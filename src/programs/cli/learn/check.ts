@@ -16,7 +16,8 @@ import {
   solutionFile,
   migrateSolutions,
 } from "../../study/index.ts";
-import { stricterTaskNotice, untouched } from "../../study/progress-record.ts";
+import { untouched } from "../../study/progress-record.ts";
+import { stricterTaskNotice } from "../../study/stricter-judges.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { checkExitCode } from "../exit-codes.ts";
 import { loadCourse, warn } from "../grade/course.ts";
@@ -88,7 +89,7 @@ async function checkSolution({ slug, file, text }: Solution, seed: number): Prom
   const location = isLearnersFile(slug, file) ? `\nYour solution: ${shownPath(file)}\n` : "";
   process.stdout.write(`${typeErrors}${checkedText(checked)}\n${location}`);
   if (checked.kind === "not judged") return checkExitCode.notPassed;
-  const stricter = stricterTaskNotice((await readProgress()).exercises[slug] ?? untouched);
+  const stricter = stricterTaskNotice(slug, (await readProgress()).exercises[slug] ?? untouched);
   if (!isPass(checked.verdict) && stricter !== null) process.stdout.write(`${stricter}\n`);
   // Only the learner's own solution file counts as progress, because any other file may be somebody else's.
   if (isLearnersFile(slug, file)) {

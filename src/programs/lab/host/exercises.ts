@@ -64,6 +64,8 @@ export interface ExerciseProgress {
   readonly passedAt: string | null;
   /** The notice to show if a solution that once passed now fails because the exercise has since become stricter. */
   readonly stricter: string | null;
+  /** The request for a new check, if the judge has become stricter since the last pass. */
+  readonly recheck: string | null;
   /** The zero-based indexes of the opened hints, in the order of opening. */
   readonly hints: readonly number[];
 }

@@ -55,7 +55,7 @@ export interface CodeCell extends AnyCell {
   readonly gameAnswers?: GameAnswers;
 }
 
-/** For each game of a cell, identified by a hash of its data, the index of the choice made at each question so far. */
+/** For each game of a cell, the choice made at each question so far. shared/game-answers.ts defines the keys and numbers. */
 export type GameAnswers = Readonly<Record<string, readonly number[]>>;
 
 export interface SavedRun {
@@ -111,6 +111,10 @@ export interface LessonSummary {
   /** Null until the learner changes or runs something. */
   readonly progress: Progress | null;
   readonly exercises: readonly ExerciseSummary[];
+  /** The number of sections that are new, or have new tasks, since the learner last opened the lesson. Absent if none. */
+  readonly newSections?: number;
+  /** An error that the learner may have read has been corrected since they last opened the lesson. */
+  readonly isCorrected?: true;
   /** Why it cannot be opened; absent when it can. */
   readonly problem?: string;
   /** The problem is in the working copy, so resetting the lesson fixes it. */
@@ -127,6 +131,8 @@ export interface ExerciseSummary {
   /** Set for extra practice, which is on none of the paths through the course. */
   readonly isExtra?: true;
   readonly state: "untouched" | "tried" | "passed";
+  /** The judge has become stricter since the last pass. */
+  readonly needsRecheck?: true;
   /** When the solution was last edited (ISO 8601), or null if it has not been. */
   readonly workedAt: string | null;
 }
@@ -151,8 +157,17 @@ export interface Lesson {
   readonly lessonChanged: boolean;
   /** A message for the learner that summarises what the newer version changed. */
   readonly news?: string;
+  /** The errors that the newer version corrects, among those that the learner may have read. Absent if none. */
+  readonly errata?: readonly Erratum[];
   /** The file's path, if this is one of the user's own notebooks rather than a lesson. */
   readonly file?: string;
+}
+
+export interface Erratum {
+  /** What the lesson used to say, and what is true. */
+  readonly text: string;
+  /** The id of the cell with the corrected text. */
+  readonly cell: string;
 }
 
 export interface SaveRequest {

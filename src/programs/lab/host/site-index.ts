@@ -5,6 +5,8 @@ export interface SiteIndex {
   readonly lessons: readonly (Pick<LessonSummary, "slug" | "title" | "summary" | "minutes"> & {
     /** The slugs of the lessons that this one took sections from. */
     readonly origins: readonly string[];
+    /** Identifies this version of the lesson, so that the start page has to load only the lessons that have changed. */
+    readonly digest: string;
   })[];
   readonly exercises: readonly (Omit<ExerciseSummary, "state" | "workedAt"> & {
     /** Empty for a custom exercise. */

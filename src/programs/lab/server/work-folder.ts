@@ -14,6 +14,7 @@ import {
 } from "../../../notebook/files/index.ts";
 import { catalogue } from "../../../course/judge/index.ts";
 import { isUntouched, layOut, solutionFile, stubText } from "../../study/index.ts";
+import { isAsHandedOut } from "../../study/stubs.ts";
 import { shownPath } from "../../study/folders.ts";
 import type { SolutionFiles, EditTimes } from "../shared/solutions.ts";
 import { HttpError } from "./http.ts";
@@ -34,7 +35,7 @@ import type { CopyStore } from "../shared/working-copies.ts";
 
 /** The folders that hold a learner's work. */
 export interface WorkFolders {
-  /** Working copies, backups and progress. */
+  /** Working copies, backups, saved failures and progress. */
   readonly work: string;
   /** Solutions. */
   readonly exercises: string;
@@ -101,7 +102,7 @@ async function readWork(folders: WorkFolders): Promise<WorkOnDisk> {
     try {
       // Reading a named pipe would block forever.
       if (!(await stat(file)).isFile()) throw new Error("it is not a file");
-      if (!(await isStub(path, file))) work.set(path, await readText(file, limitOf(path)));
+      if (!(await isUnmodified(path, file))) work.set(path, await readText(file, limitOf(path)));
     } catch (error) {
       problems.set(path, `${file} cannot be read: ${describeReadError(error)}.`);
     }
@@ -111,15 +112,17 @@ async function readWork(folders: WorkFolders): Promise<WorkOnDisk> {
 
 async function listWorkPaths({ work, exercises }: WorkFolders): Promise<readonly string[]> {
   const paths = (await listFolder(work)).map((name) => (name.endsWith(".ipynb") ? `lessons/${name}` : name));
-  paths.push(...(await listFolder(join(work, "backups"))).map((name) => `backups/${name}`));
+  for (const folder of ["backups", "failures", "notebooks"])
+    paths.push(...(await listFolder(join(work, folder))).map((name) => `${folder}/${name}`));
   for (const slug of await listFolder(exercises)) {
     paths.push(...(await listFolder(join(exercises, slug))).map((name) => `exercises/${slug}/${name}`));
   }
   return paths.filter(isWorkPath);
 }
 
-/** Whether the file is an unmodified stub, which does not count as work. */
-async function isStub(path: string, file: string): Promise<boolean> {
+/** Whether the file is an unmodified stub, or a lesson as JupyterLab was given it. Neither counts as work. */
+async function isUnmodified(path: string, file: string): Promise<boolean> {
+  if (path.startsWith("notebooks/")) return isAsHandedOut(file, limitOf(path));
   const [, slug] = /^exercises\/([^/]+)\/\1(?:\.test)?\.ts$/.exec(path) ?? [];
   return slug !== undefined && (await isUntouched(slug, file));
 }

@@ -18,6 +18,7 @@ import type {
   ProseCell,
   SavedRun,
 } from "../host/lessons.ts";
+import { migrateGameAnswers } from "./game-answers.ts";
 
 /**
  * Converts a notebook's cells to the client's representation, assigning ids where nbformat < 4.5 has none.
@@ -46,7 +47,7 @@ export function lessonCells(
     const run = (ourMetadata(cell.metadata)["run"] as SavedRun | undefined) ?? null;
     const outputs = cell.outputs.map(clientOutput);
     const marks = {
-      ...readGameAnswers(ourMetadata(cell.metadata)),
+      ...readGameAnswers(cell),
       ...(isExercise(cell) && { isExercise: true as const }),
       ...(ourMetadata(cell.metadata)["isRevealed"] === true && { isRevealed: true as const }),
       ...(isFolded(cell) && { isFolded: true as const }),
@@ -66,7 +67,7 @@ export function withCells(notebook: Notebook, cells: readonly LessonCell[]): Not
 }
 
 /** Whether the learner ran this cell individually. Only that counts as progress; “Run all” does not. */
-export function wasRunManually({ run }: CodeCell): boolean {
+export function wasRunManually({ run }: Pick<CodeCell, "run">): boolean {
   const ended = run?.finished === false ? run.before : run;
   return ended?.finished === true && ended.isAutomatic !== true;
 }
@@ -97,12 +98,14 @@ function readStudyState({
   };
 }
 
-/** Reads the answers given in a code cell's games. The player checks each one against its game. */
-function readGameAnswers({ gameAnswers }: Readonly<Record<string, unknown>>): Pick<CodeCell, "gameAnswers"> {
+/** Reads the answers given in a code cell's games, in the current format. */
+function readGameAnswers(cell: Cell): Pick<CodeCell, "gameAnswers"> {
+  const { gameAnswers } = ourMetadata(cell.metadata);
   const isValid =
+    cell.cell_type === "code" &&
     isObject(gameAnswers) &&
     Object.values(gameAnswers).every((answers) => Array.isArray(answers) && answers.every(Number.isInteger));
-  return isValid ? { gameAnswers: gameAnswers as GameAnswers } : {};
+  return isValid ? { gameAnswers: migrateGameAnswers(gameAnswers as GameAnswers, cell.outputs) } : {};
 }
 
 /** Whether nbgrader's metadata marks the cell as code that the learner writes. */
@@ -139,11 +142,12 @@ function storedCell(cell: LessonCell, before: Cell | undefined): Cell {
 }
 
 /** The part of a cell's metadata that records the learner's activity: the last run, the answer and their marks. */
-export function learnerState({ metadata }: Cell): { readonly run?: SavedRun } & Partial<StudyState> {
-  const notes = Object.entries(ourMetadata(metadata));
-  return Object.fromEntries(
-    notes.filter(([name]) => ["run", "answer", "isRead", "isRevealed", "gameAnswers"].includes(name)),
-  );
+export function learnerState(
+  cell: Cell,
+): { readonly run?: SavedRun } & Partial<StudyState> & Pick<CodeCell, "gameAnswers"> {
+  const notes = Object.entries(ourMetadata(cell.metadata));
+  const marks = notes.filter(([name]) => ["run", "answer", "isRead", "isRevealed"].includes(name));
+  return { ...Object.fromEntries(marks), ...readGameAnswers(cell) };
 }
 
 /** Sets the `paxoslab` entry of the metadata, unless the new entry is empty. */

@@ -29,6 +29,7 @@ import {
 import type { LessonCell, SaveRequest } from "../host/lessons.ts";
 import {
   currentAnswer,
+  isGame,
   wasRunManually,
   learnerState,
   lessonCells,
@@ -57,6 +58,7 @@ import {
   type Origin,
   type RelatedLessons,
 } from "./moved.ts";
+import { countNewSections } from "./progress.ts";
 import { describeUpdate } from "./update-notice.ts";
 
 /** A learner's copy of a lesson, as stored. */
@@ -73,6 +75,8 @@ export interface OpenedCopy extends WorkingCopy {
   readonly undecided: ReadonlyMap<string, string>;
   /** A message for the learner that summarises the update. */
   readonly news?: string;
+  /** The number of sections that the update has added, or given new tasks. */
+  readonly newSections?: number;
 }
 
 /** A hash of the notebook's contents, used as the revision of a copy and as the version of a lesson. */
@@ -124,13 +128,14 @@ export function openCopy(
     courseTexts: cellDigests(all.filter((cell) => !merged.cells.includes(cell))),
   };
   const notebook = withMergeBase(lesson, withLabFields({ ...own, cells: all }, notes), undecided);
-  const updateNotice = describeUpdate({ before: cells, after: all, gone: outgoing, targets });
+  const newSections = countNewSections(lessonCells(notebook), new Set(cells.map(({ id }) => id)));
   return {
     notebook,
     undecided,
     revision: notebookDigest(notebook),
     lessonChanged: true,
-    news: updateNotice,
+    news: describeUpdate({ before: cells, after: all, gone: outgoing, targets, newSections }),
+    newSections,
   };
 }
 
@@ -266,9 +271,17 @@ function mergeCell(own: IdentifiedCell, theirs: IdentifiedCell, before: MergeBas
   const useTheirs = own.source === source || before.isOriginal(own.id, own.source);
   const notes = learnerState(own);
   const answer = useTheirs && currentAnswer(own, theirs);
+  // Earlier releases did not record that a game was played, but a learner who ran its cell has come past it.
+  const isRevealed =
+    theirs.cell_type === "code" && theirs.outputs.some(isGame) && wasRunManually({ run: notes.run ?? null });
   const metadata = withOurMetadata(
     { ...own.metadata, ...theirs.metadata },
-    { ...ourMetadata(theirs.metadata), ...notes, ...(answer && { answer }) },
+    {
+      ...ourMetadata(theirs.metadata),
+      ...notes,
+      ...(answer && { answer }),
+      ...(isRevealed && { isRevealed }),
+    },
   );
   // A cell that the learner has never run shows the lesson's stored outputs.
   if (useTheirs && notes.run === undefined) return { ...theirs, metadata };

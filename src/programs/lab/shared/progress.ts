@@ -43,6 +43,14 @@ export function sectionProgress(
   };
 }
 
+/** The number of sections that are new or have a new task. @param had the ids of the cells before an update. */
+export function countNewSections(cells: readonly LessonCell[], had: ReadonlySet<string>): number {
+  const isNew = ({ id }: LessonCell): boolean => !had.has(id);
+  return splitIntoSections(cells).filter(
+    (section) => section.every(isNew) || section.some((cell) => isNew(cell) && toSectionCell(cell).isTask),
+  ).length;
+}
+
 /** A task is a question to answer or a code cell to run individually. Any other cell is done once it has been read. */
 export type SectionCell = StudiedCell & { readonly isTask: boolean; readonly isDone: boolean };
 

@@ -1,7 +1,8 @@
 import { textDigest } from "../../../notebook/files/browser.ts";
 import type { Attempt, Solution, ExerciseProgress } from "../host/exercises.ts";
 import type { SolutionSaved } from "../host/host.ts";
-import { openedHints, stricterTaskNotice, untouched, type Progress } from "../../study/progress-record.ts";
+import { openedHints, untouched, type Progress } from "../../study/progress-record.ts";
+import { recheckNotice, stricterTaskNotice } from "../../study/stricter-judges.ts";
 import type { ExerciseSummary } from "../host/lessons.ts";
 
 /** Storage for exercise files, on disk or in the browser. A file is identified by its exercise's slug and its name. */
@@ -108,16 +109,22 @@ export function exercisesOf(
   return all
     .filter((entry) => entry.lesson === lesson)
     .map(({ slug, title, minutes, isProject, isExtra }) => {
-      const { attempts, passedAt } = exercises[slug] ?? untouched;
+      const known = exercises[slug] ?? untouched;
+      const { attempts, passedAt } = known;
       const isBegun = attempts > 0 || editTimes.has(slug);
       const state = passedAt !== null ? "passed" : isBegun ? "tried" : "untouched";
       const kind = { ...(isProject && { isProject }), ...(isExtra && { isExtra }) };
-      return { slug, title, minutes, ...kind, state, workedAt: editTimes.get(slug) ?? null };
+      const recheck = recheckNotice(slug, known) !== null && { needsRecheck: true as const };
+      return { slug, title, minutes, ...kind, state, ...recheck, workedAt: editTimes.get(slug) ?? null };
     });
 }
 
 /** The part of an exercise's progress record that the client displays. */
-export function progressForClient(known: Progress["exercises"][string] = untouched): ExerciseProgress {
+export function progressForClient(
+  slug: string,
+  known: Progress["exercises"][string] = untouched,
+): ExerciseProgress {
   const { attempts, best, of, passedAt } = known;
-  return { attempts, best, of, passedAt, stricter: stricterTaskNotice(known), hints: openedHints(known) };
+  const notices = { stricter: stricterTaskNotice(slug, known), recheck: recheckNotice(slug, known) };
+  return { attempts, best, of, passedAt, ...notices, hints: openedHints(known) };
 }

@@ -10,6 +10,9 @@
  * Invariant: headings are never hidden, so every link in the table of contents has a target.
  */
 
+import type { Notebook } from "../../../notebook/ipynb/browser.ts";
+import { isGame, lessonCells } from "./cells.ts";
+
 export interface OutlinedCell {
   readonly role: "text" | "question" | "code" | "folded code" | "game";
   readonly source: string;
@@ -19,6 +22,15 @@ export interface OutlinedCell {
   readonly isReached?: boolean;
   /** Whether the author has marked this text as giving the answer away, although it has a heading. */
   readonly isSpoiler?: boolean;
+}
+
+/** The cells of a lesson for a reader who has answered nothing. */
+export function outlineOf(lesson: Notebook): readonly (OutlinedCell & { readonly id: string })[] {
+  return lessonCells(lesson).map((cell) => {
+    const isOpen = cell.kind === "code" ? cell.outputs.some(isGame) : cell.rightChoice !== undefined;
+    const roles = cell.kind === "code" ? (["code", "game"] as const) : (["text", "question"] as const);
+    return { ...cell, isOpen, role: roles[isOpen ? 1 : 0] };
+  });
 }
 
 /** What is hidden of a cell. `lead` is the text above its first heading, and `body` is all but its headings. */

@@ -9,10 +9,11 @@ interface Versions {
   /** The ids of the cells that have moved to other lessons. */
   readonly gone: ReadonlySet<string>;
   readonly targets: readonly MigrationTarget[];
+  readonly newSections: number;
 }
 
 /** The message that tells the learner what a lesson update has changed. */
-export function describeUpdate({ before, after, gone: outgoing, targets }: Versions): string {
+export function describeUpdate({ before, after, gone: outgoing, targets, newSections }: Versions): string {
   const [had, has] = [choicesIn(before, after), choicesIn(after, after)];
   const idsInTargets = new Set(targets.flatMap(({ lesson }) => lesson.notebook.cells.map(({ id }) => id)));
   const fresh = [...has].filter(([id, choices]) => had.get(id) !== choices).length;
@@ -24,6 +25,8 @@ export function describeUpdate({ before, after, gone: outgoing, targets }: Versi
   const names = formatList(destinations.map(({ slug }) => slug));
   return [
     "This lesson has been updated, and your changes were merged into the new version.",
+    newSections > 0 &&
+      `${formatCount(newSections, "section is", "sections are")} new or ${pluralise(newSections, "has", "have")} something new to answer or run.`,
     fresh > 0 &&
       `${formatCount(fresh, "question is", "questions are")} new or ${pluralise(fresh, "has", "have")} different choices.`,
     dropped > 0 && `${formatCount(dropped, "question was", "questions were")} removed.`,

@@ -87,7 +87,7 @@ export function openWorkFile(local: Work, text: string, now: Date, name = unname
 export const findDamaged = (work: Work): readonly string[] =>
   [...work].map(([path, text]) => whyUnusable(path, text)).filter((problem) => problem !== null);
 
-/** Returns what is wrong with a file, or null. The contents of backups and solutions are not validated. */
+/** Returns what is wrong with a file, or null. Of the notebooks, only the lab's working copies are validated. */
 function whyUnusable(path: string, content: unknown): string | null {
   // The path is untrusted and may contain terminal control characters.
   const name = path.replaceAll(/\p{Cc}/gu, "\uFFFD");
@@ -151,12 +151,14 @@ function parseJson(text: string): Readonly<Record<string, unknown>> {
 }
 
 /**
- * Matches working copies and backups. The name may not contain slashes, colons or other characters that could escape the
+ * Matches the lab's working copies, JupyterLab's copies and backups. The name may not contain slashes, colons or other characters that could escape the
  * folder on some operating system.
  */
-const notebook = /^(?:lessons|backups)\/(?!\.)[^/\\:*?"<>|\p{Cc}]+\.ipynb$/u;
+const notebook = /^(?:lessons|notebooks|backups)\/(?!\.)[^/\\:*?"<>|\p{Cc}]+\.ipynb$/u;
 /** Matches solutions, the learner's tests, and earlier attempts at either. */
 const solution = /^exercises\/([\w-]+)\/(\1(?:\.test)?)(?:\.attempt-\d+)?\.ts$/;
+/** Matches a project's saved failures, those that an import has replaced, and those that were set aside as damaged. */
+const failures = /^failures\/[\w-]+(?:\.attempt-\d+)?\.json(?:\.unreadable)?$/;
 
 const progressName = "progress.json";
 
@@ -164,6 +166,7 @@ const progressName = "progress.json";
 export const isWorkPath = (path: string): boolean =>
   notebook.test(path) ||
   solution.test(path) ||
+  failures.test(path) ||
   [progressName, unreadableProgress, historyFile].includes(path);
 
 /**
@@ -196,10 +199,13 @@ export function mergeWork(local: Work, imported: Work, now: Date): Work {
 
 /** The backup path for a file that is about to be replaced. */
 function backupPath(path: string, now: Date, taken: (path: string) => boolean): string {
-  const [, slug, name] = solution.exec(path) ?? [];
-  if (slug === undefined) return backupFile(path.replace(/^.*\/|\.ipynb$/g, ""), now);
+  if (!solution.test(path) && !failures.test(path)) {
+    // The lab's copy of the same lesson may be backed up at the same instant.
+    const origin = path.startsWith("notebooks/") ? "-jupyter" : "";
+    return backupFile(path.replace(/^.*\/|\.ipynb$/g, "") + origin, now);
+  }
   for (let attempt = 1; ; attempt++) {
-    const free = `exercises/${slug}/${name}.attempt-${attempt}.ts`;
+    const free = path.replace(/(?:\.attempt-\d+)?(?=\.(?:ts|json|json\.unreadable)$)/, `.attempt-${attempt}`);
     if (!taken(free)) return free;
   }
 }

@@ -17,6 +17,7 @@ import type { Definition, Lesson, LessonCell, LessonSummary, SaveReply } from ".
 import { lessonCells } from "./cells.ts";
 import { copyAfterReset, openCopy, planSave, savedCopy, workingCopy, type OpenedCopy } from "./merge.ts";
 import type { LessonVersion } from "./course-texts.ts";
+import { unseenErrata } from "./errata.ts";
 import { successors } from "./former-names.ts";
 import { originsOf, type MigrationTarget, type RelatedLessons, type Origin } from "./moved.ts";
 import { namesIn, findDependencies } from "./needed-cells.ts";
@@ -70,7 +71,12 @@ type Saved =
   | { readonly kind: "saved"; readonly revision: string }
   | { readonly kind: "conflict"; readonly current: OpenedCopy | null };
 
-type Listed = Omit<LessonSummary, "progress" | "exercises"> & { readonly origins: readonly string[] };
+type Listed = Pick<LessonSummary, "slug" | "title" | "summary" | "minutes"> & {
+  readonly origins: readonly string[];
+  readonly digest: string;
+};
+
+type CopyWithErrata = OpenedCopy & Pick<Lesson, "errata">;
 
 export class WorkingCopies {
   readonly #store: CopyStore;
@@ -118,10 +124,20 @@ export class WorkingCopies {
    * Reads the copy and merges in the current lesson and any work on sections that have moved here. Nothing is written
    * until the next save. Returns null if the learner has no work in this lesson.
    */
-  async open(lesson: CourseLesson): Promise<OpenedCopy | null> {
+  async open(lesson: CourseLesson): Promise<CopyWithErrata | null> {
     const stored = await this.#store.read(lesson.slug);
     const copy = stored && workingCopy(stored, lesson);
-    return openCopy(copy, lesson, await this.#relatedLessons(lesson, copy?.lessonChanged === true));
+    const related = await this.#relatedLessons(lesson, copy?.lessonChanged === true);
+    const opened = openCopy(copy, lesson, related);
+    if (opened?.lessonChanged !== true) return opened;
+    // If an update that had no erratum yet has replaced the wrong text, only a backup still has it.
+    const errata = await unseenErrata(lesson.notebook, stored, async () => [
+      ...related.origins.map((origin) => origin.copy),
+      ...(await readAllOrSkip(await this.#store.backups(lesson.slug), async (file) =>
+        this.#store.readBackup(file),
+      )),
+    ]);
+    return errata.length === 0 ? opened : { ...opened, errata };
   }
 
   /**
@@ -157,13 +173,24 @@ export class WorkingCopies {
     return { copy, backup };
   }
 
-  /** The learner's work in a lesson, including sections that have moved here, or null if there is none. */
-  async workIn({ slug, origins }: Pick<Listed, "slug" | "origins">): Promise<Notebook | null> {
+  /** The learner's work in a lesson as `open` gives it, or null if there is none. The lesson is loaded only if necessary. */
+  async workIn({
+    slug,
+    origins,
+    digest,
+  }: Listed): Promise<(Partial<CopyWithErrata> & { readonly notebook: Notebook }) | null> {
     const earlier = await Promise.all(origins.map(async (origin) => this.#store.text(origin)));
+    const needsMerge = earlier.some((text) => text !== null) || (await this.#isOutdated({ slug, digest }));
     // A lesson that fails to load must not hide the others, so fall back to the stored copy.
-    const lesson =
-      earlier.some((text) => text !== null) && (await this.#lessons.read(slug).catch(() => null));
-    return lesson ? ((await this.open(lesson))?.notebook ?? null) : this.#store.read(slug);
+    const lesson = needsMerge && (await this.#lessons.read(slug).catch(() => null));
+    if (lesson) return this.open(lesson);
+    const notebook = await this.#store.read(slug);
+    return notebook && { notebook };
+  }
+
+  /** An up-to-date copy contains the lesson's digest. Searching for it is much cheaper than parsing the copy. */
+  async #isOutdated({ slug, digest }: Pick<Listed, "slug" | "digest">): Promise<boolean> {
+    return (await this.#store.text(slug))?.includes(digest) === false;
   }
 
   /** A lesson's entry on the start page. If the copy cannot be opened, the entry carries the error. */
@@ -175,7 +202,10 @@ export class WorkingCopies {
     const listed = { slug, title, minutes, summary, progress: null, exercises };
     try {
       const copy = lesson.isLarge ? null : await this.workIn(lesson);
-      return { ...listed, progress: copy && progressOf(copy, exercises) };
+      if (copy === null) return listed;
+      const { notebook, newSections = 0, errata } = copy;
+      const news = { ...(newSections > 0 && { newSections }), ...(errata && { isCorrected: true as const }) };
+      return { ...listed, progress: progressOf(notebook, exercises), ...news };
     } catch (error) {
       return { ...listed, problem: (error as Error).message, isCopyBroken: true };
     }
@@ -185,9 +215,7 @@ export class WorkingCopies {
     lesson: CourseLesson,
     decide: (current: OpenedCopy | null, isDamaged: boolean, related: RelatedLessons) => CopyChange<T>,
   ) {
-    // An up-to-date copy contains the lesson's digest. Searching for it avoids parsing the copy twice on every save.
-    const isChanged = (await this.#store.text(lesson.slug))?.includes(lesson.digest) === false;
-    const related = await this.#relatedLessons(lesson, isChanged);
+    const related = await this.#relatedLessons(lesson, await this.#isOutdated(lesson));
     return this.#store.change(lesson.slug, (read) => {
       let current: OpenedCopy | null;
       try {
@@ -245,14 +273,22 @@ export class WorkingCopies {
    * The copy, or the lesson itself if there is none, in the client's format. Unedited text cells get their Hinglish
    * translation.
    */
-  async #forClient({ slug, title, notebook }: CourseLesson, copy: OpenedCopy | null): Promise<Lesson> {
+  async #forClient({ slug, title, notebook }: CourseLesson, copy: CopyWithErrata | null): Promise<Lesson> {
     const translation = await this.#lessons.hinglishOf(slug);
     const cells = (copy === null ? lessonCells(notebook) : cellsOfCopy(copy, notebook)).map((cell) => {
       const hinglish = cell.kind === "markdown" ? translated(translation, cell.id, cell.source) : undefined;
       return hinglish === undefined ? cell : { ...cell, hinglish };
     });
-    const { revision = null, lessonChanged = false, news } = copy ?? {};
-    return { slug, title, cells, revision, lessonChanged, ...(news !== undefined && { news }) };
+    const { revision = null, lessonChanged = false, news, errata } = copy ?? {};
+    return {
+      slug,
+      title,
+      cells,
+      revision,
+      lessonChanged,
+      ...(news !== undefined && { news }),
+      ...(errata && { errata }),
+    };
   }
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Playback } from "../../../../src/course/figures/playback/data.ts";
+import { gameCodec } from "../../../../src/programs/lab/shared/game-answers.ts";
 import { goals } from "../games/goals.ts";
 import { isGame, playsOf, transcriptOf, type Play } from "./plays.ts";
 
@@ -44,6 +45,16 @@ export function testGames(slug: string, players: () => readonly (readonly [cell:
           expect(ending.isEarly === true, `${cell}: ${answers.join(" → ")}`).toBe(
             answers.length < questions.length,
           );
+      }
+    });
+
+    test("store each answer as the same choice, in whichever order the choices are shown", () => {
+      for (const [cell, game] of games()) {
+        const reversed = game.situations.map((one) => ({ ...one, moves: one.moves.toReversed() }));
+        const [codec, other] = [gameCodec(game), gameCodec({ ...game, situations: reversed })];
+        const { moves } = game.situations.find(({ question }) => question !== undefined)!;
+        const restored = moves.flatMap((_, index) => other.fromStored(codec.toStored([index])));
+        expect(restored, cell).toEqual([...moves.keys()].toReversed());
       }
     });
 

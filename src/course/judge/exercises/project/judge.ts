@@ -62,6 +62,7 @@ export function projectExercise(slug: string): Exercise<ProjectModule, ProjectCa
     cases: project.stages.filter((stage) => stage !== bonus).map(checkOf),
     ...(bonus && { bonus: checkOf(bonus) }),
     mutants: [],
+    stageNames: new Map(project.stages.map(({ id, name }) => [id, name])),
     scheduleProblem(data) {
       const schedule = scheduleOrError(project, data);
       return schedule instanceof ScheduleError ? schedule.message : null;

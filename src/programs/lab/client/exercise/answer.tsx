@@ -51,7 +51,16 @@ export function ReportView(props: Props) {
 /** Shown before the first check of this visit. */
 function BeforeFirstCheck(props: Props) {
   const { model } = props;
-  if (model.progress.value.passedAt !== null)
+  const { passedAt, recheck } = model.progress.value;
+  if (recheck !== null)
+    return (
+      <p class="notice warning">
+        <span>
+          <Sentence text={recheck} />
+        </span>
+      </p>
+    );
+  if (passedAt !== null)
     return (
       <>
         <p>You have passed this exercise.</p>
@@ -115,7 +124,7 @@ function LatestReport({ answer, ...props }: Props & { readonly answer: JudgedSol
       {!isProject && <OtherCases cases={cases} outcome="passed" />}
       {!hasPassed && model.progress.value.passedAt !== null && (
         <p>
-          {model.progress.value.stricter ?? "An earlier version of your solution passed."}{" "}
+          <Sentence text={model.progress.value.stricter ?? "An earlier version of your solution passed."} />{" "}
           <CompareButton model={model} />
         </p>
       )}

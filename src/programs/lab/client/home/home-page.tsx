@@ -146,6 +146,8 @@ function LessonRow({ lesson }: { readonly lesson: LessonSummary }) {
         <span class="facts">
           {minutes !== null && <span>{minutes} min</span>}
           <ProgressMark lesson={lesson} />
+          {lesson.newSections !== undefined && <span class="news">new sections</span>}
+          {lesson.isCorrected && <span class="news">a correction</span>}
         </span>
       </Link>
       <Exercises exercises={lesson.exercises} />

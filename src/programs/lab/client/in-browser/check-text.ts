@@ -7,7 +7,7 @@ import {
   type JudgingOptions,
   type RunnerMessage,
 } from "../../../study/solution-runner.ts";
-import { changeFile, failuresFolder, readFile } from "./storage.ts";
+import { changeFile, readFile } from "./storage.ts";
 
 export interface CheckTextOptions extends JudgingOptions {
   readonly seed?: number;
@@ -30,7 +30,7 @@ export async function checkOwnText(
 }
 
 function failureFile(slug: string): FailureFile {
-  const path = `${failuresFolder}${slug}.json`;
+  const path = `failures/${slug}.json`;
   return {
     name: path,
     read: async () => (await readFile(path))?.text ?? null,

@@ -194,7 +194,6 @@ export async function siteFile(path: string): Promise<string | null> {
 /** The path of a lesson's working copy within the learner's work. */
 export const lessonFile = (slug: string): string => `lessons/${slug}.ipynb`;
 export const solutionFile = (slug: string): string => `exercises/${slug}/${slug}.ts`;
-export const failuresFolder = "failures/";
 const progressFile = "progress.json";
 
 export async function readProgress(): Promise<Progress> {

@@ -4,6 +4,8 @@ import { type CodeCellModel, type RunState, isPending } from "../model/cell.ts";
 import { isPlayed } from "../model/games.ts";
 import { shownOutputs, showsStored } from "../model/stored.ts";
 import { ChangeRun } from "../outputs/diagram-view.tsx";
+import type { Playback } from "../../../../course/figures/index.ts";
+import { gameCodec } from "../../shared/game-answers.ts";
 import { Games } from "../outputs/isolated-html.tsx";
 import type { GameMemory } from "../player/position.ts";
 import { Outputs } from "../outputs/outputs.tsx";
@@ -69,10 +71,13 @@ export function CodeCell({ cell, model, position, instead, hidesOutputs }: Props
 /** The outputs and knobs share a container, so that the sticky knobs stay visible for as long as the figure is. */
 function Results({ cell, model, position }: CodeCellProps) {
   const memoryOf = useCallback(
-    (game: string): GameMemory => ({
-      answers: cell.gameAnswers.peek()?.[game] ?? [],
-      save: (state) => model.play(cell, game, state),
-    }),
+    (game: Playback): GameMemory => {
+      const { id, fromStored, toStored } = gameCodec(game);
+      return {
+        answers: fromStored(cell.gameAnswers.peek()?.[id] ?? []),
+        save: (state) => model.play(cell, id, { ...state, answers: toStored(state.answers) }),
+      };
+    },
     [cell, model],
   );
   const shown = useComputed(() => ({

@@ -22,6 +22,7 @@ export function Notices({ model }: LessonProps) {
       <TabsNotice model={model} />
       <UnsavedTextNotice model={model} />
       <TextConflictNotice model={model} />
+      <Errata model={model} />
       {model.message.value !== null && (
         <div class="notice plain">
           {model.message.value}
@@ -30,6 +31,21 @@ export function Notices({ model }: LessonProps) {
       )}
     </div>
   );
+}
+
+/** These are warnings, which stay in view, because a lesson may open far from its top. */
+function Errata({ model: { errata } }: LessonProps) {
+  return errata.value.map((erratum) => (
+    <div class="notice warning" key={erratum.text}>
+      <span>
+        <strong>Correction.</strong> {erratum.text}{" "}
+        <a href={`#cell:${erratum.cell}`}>Read the corrected text.</a>
+      </span>
+      <Button onClick={() => (errata.value = errata.value.filter((other) => other !== erratum))}>
+        Close
+      </Button>
+    </div>
+  ));
 }
 
 function KernelNotice({ model }: LessonProps) {

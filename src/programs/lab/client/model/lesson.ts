@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import type { PageHost } from "../../host/host.ts";
 import type { Language } from "../../host/kernel.ts";
-import type { Answer, Lesson } from "../../host/lessons.ts";
+import type { Erratum, Answer, Lesson } from "../../host/lessons.ts";
 import { CellEdits } from "./cell-edits.ts";
 import { cellLanguage, Staleness, staleReason } from "./staleness.ts";
 import { cellData, cellModel, type CellModel, type CodeCellModel, type ProseCellModel } from "./cell.ts";
@@ -52,6 +52,8 @@ export class LessonModel {
   readonly tabs: Tabs;
   readonly knobRuns = new KnobRuns(() => this.codeCells);
 
+  /** The corrections that this update has brought, until the learner closes them. */
+  readonly errata = signal<readonly Erratum[]>([]);
   readonly #host: PageHost;
   readonly #closed = new AbortController();
   /** The summary of a lesson update, until it has been shown. */
@@ -88,6 +90,7 @@ export class LessonModel {
     if (recoverResults(this.slug, cells(), lesson.cells)) this.saver.changed();
     this.edits.remember(loadEdits(this.slug, cells()));
     this.#updateNotice = lesson.news ?? null;
+    this.errata.value = lesson.errata ?? [];
     // The stored copy is still based on the earlier version, so save the merged one.
     if (lesson.lessonChanged) this.saver.changed();
     this.#staleness.scheduleUpdate();

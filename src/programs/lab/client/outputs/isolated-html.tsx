@@ -1,4 +1,3 @@
-import murmurhash from "murmurhash";
 import { createContext } from "preact";
 import { useContext, useLayoutEffect, useMemo, useRef, useEffect, useState } from "preact/hooks";
 import { type Playback, judgedStyle, runsStyle, verdictStyle } from "../../../../course/figures/index.ts";
@@ -17,11 +16,8 @@ sheet.replaceSync(
 );
 const known = new Set([verdictStyle, judgedStyle, runsStyle]);
 
-/** Provides the saved answers of a cell's game, given the game's id. */
-export const Games = createContext<((game: string) => GameMemory) | null>(null);
-
-/** The same game has the same id whether it is stored or freshly computed. The prefix keeps ids in insertion order as keys. */
-const gameId = (playback: Playback): string => `game-${murmurhash.v3(JSON.stringify(playback))}`;
+/** Provides the saved answers of a cell's game. */
+export const Games = createContext<((game: Playback) => GameMemory) | null>(null);
 
 /** Whether an output has a run to step through. */
 export const hasPlayer = (html: string): boolean => html.includes('<div class="paxoslab-player">');
@@ -43,7 +39,7 @@ export function CourseHtml({ html }: { readonly html: string }) {
       const playback = playbacks[index];
       if (playback === undefined) continue;
       const isGame = playback.situations.some(({ question }) => question !== undefined);
-      mountPlayer(element, { playback, memory: isGame ? memoryOf?.(gameId(playback)) : undefined });
+      mountPlayer(element, { playback, memory: isGame ? memoryOf?.(playback) : undefined });
     }
   }, [text, playbacks, memoryOf]);
   return text === null ? <FramedHtml html={html} /> : <div class="html of-course" ref={host} />;

@@ -100,7 +100,7 @@ export const lessons = {
       const questions = all.filter((question) => question.lesson === lesson.slug);
       // Skip a damaged copy: the lesson list reports it.
       const copy = questions.length > 0 && (await copies.workIn(lesson).catch(() => null));
-      if (copy) started.push(studiedLesson(lesson, questions, copy));
+      if (copy) started.push(studiedLesson(lesson, questions, copy.notebook));
     }
     return planReview(today, started, historyOrEmpty((await readFile(historyFile))?.text));
   },

@@ -7,7 +7,6 @@ import { afterAttempt, withHint } from "../../../study/progress-record.ts";
 import type { PackedExercise, CaseResult } from "../../../../course/judge/index.ts";
 import { customJudgeFile } from "../../host/site-index.ts";
 import {
-  failuresFolder,
   filesInBrowser,
   updateProgress,
   readProgress,
@@ -45,7 +44,7 @@ const exercises = {
       stub,
       solution,
       attempts: await solutions.attempts(slug),
-      progress: progressForClient(progress.exercises[slug]),
+      progress: progressForClient(slug, progress.exercises[slug]),
     };
   },
 
@@ -79,7 +78,7 @@ const exercises = {
     const progress = await updateProgress(slug, (before) =>
       isAttempt ? afterAttempt(before, checked.verdict, new Date()) : before,
     );
-    return { report: reportOf(checked), progress: progressForClient(progress) };
+    return { report: reportOf(checked), progress: progressForClient(slug, progress) };
   },
 
   async reference(slug) {
@@ -107,9 +106,7 @@ const solutions = new Solutions(filesInBrowser(stubOf));
 /** Exports and imports the learner's work, to move it between browsers or to and from the local lab. */
 const work: WorkFiles = {
   async save() {
-    // The saved failures of projects are not part of the work.
-    const stored = [...(await readFolder())].filter(([path]) => !path.startsWith(failuresFolder));
-    const files = new Map(stored.map(([path, { text }]) => [path, text]));
+    const files = new Map([...(await readFolder())].map(([path, { text }]) => [path, text]));
     return { text: workFile(files), problems: findDamaged(files) };
   },
   async open(text) {

@@ -38,7 +38,7 @@ export function Exercises({ exercises }: { readonly exercises: readonly Exercise
   if (exercises.length === 0) return null;
   return (
     <ul class="exercises">
-      {exercises.map(({ slug, title, minutes, state, isProject }) => (
+      {exercises.map(({ slug, title, minutes, state, isProject, needsRecheck }) => (
         <li key={slug} class={state}>
           <Link to={exerciseUrl(slug)}>
             <span aria-hidden="true">{stateIcons[state]}</span> {title}
@@ -46,6 +46,7 @@ export function Exercises({ exercises }: { readonly exercises: readonly Exercise
             <span class="visually-hidden">
               {isProject ? "" : ", an exercise"}: {stateLabels[state]}
             </span>
+            {needsRecheck && <span class="news"> check again</span>}
           </Link>
         </li>
       ))}

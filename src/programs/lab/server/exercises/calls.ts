@@ -46,7 +46,7 @@ export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFol
   app.addHook("preClose", async () => checkers.close());
 
   const updateProgress: UpdateProgress = async (slug, change) =>
-    progressForClient((await noteProgress(slug, change, progressFile)).exercises[slug]);
+    progressForClient(slug, (await noteProgress(slug, change, progressFile)).exercises[slug]);
 
   addCheckRoute(app, { exercises, work }, checkers, updateProgress);
   return {
@@ -65,7 +65,7 @@ export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFol
         isReferenceHidden: isSolutionHidden(slug),
         solution: await solutions.read(slug),
         attempts: await solutions.attempts(slug),
-        progress: progressForClient((await readProgress(progressFile)).exercises[slug]),
+        progress: progressForClient(slug, (await readProgress(progressFile)).exercises[slug]),
       };
     },
     solution: async (slug) => solutions.read(entryOf(slug).slug),

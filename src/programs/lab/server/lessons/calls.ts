@@ -148,7 +148,11 @@ function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "rec
         const copy = await copies.workIn(lesson).catch(() => null);
         if (copy)
           lessons.push(
-            studiedLesson(lesson, reviewQuestions(lesson, await catalogue.hinglishOf(lesson.slug)), copy),
+            studiedLesson(
+              lesson,
+              reviewQuestions(lesson, await catalogue.hinglishOf(lesson.slug)),
+              copy.notebook,
+            ),
           );
       }
       return planReview(day, lessons, await readHistory(file));

@@ -1,0 +1,70 @@
+/** Tells a learner when a pass was given by a judge that has since become stricter. The pass itself still counts. */
+import { version } from "../../notebook/runtime/browser.ts";
+import type { ExerciseProgress } from "./progress-record.ts";
+
+interface JudgeChange {
+  /** The first version with the stricter judge, as `paxoslab --version` prints it but without the commit's hash. */
+  readonly since: string;
+  readonly exercises: readonly string[];
+  /** What the earlier judge let pass. */
+  readonly reason: string;
+}
+
+const withProjects = "0.2.0+20261227.0855";
+
+/** A learner is told the first reason that applies, so the most important ones come first. */
+export const judgeChanges: readonly JudgeChange[] = [
+  {
+    since: withProjects,
+    exercises: ["fast-recovery"],
+    reason:
+      "The solution that we had published was unsafe, and so was our third hint. If the highest reported round has a single value, the coordinator must pick that value, even if it cannot have been chosen in that round.",
+  },
+  {
+    since: withProjects,
+    exercises: ["ballots"],
+    reason: "The judge now requires `parseBallot` to reject whitespace and to accept leading zeros.",
+  },
+  {
+    since: withProjects,
+    exercises: ["acceptor"],
+    reason: "The judge now finds more bugs, such as a nack for a request that the acceptor grants.",
+  },
+  {
+    since: withProjects,
+    exercises: [
+      ..."backoff batcher byzantine-quorum capstone commit-rule compaction durable-acceptor".split(" "),
+      ..."fast-quorum find-the-bug flexible-quorum leader learner lease ledger lock-and-commit".split(" "),
+      ..."lock-service pbft-backup proposer quorum reconfiguration replica".split(" "),
+    ],
+    reason: "The judge now tries many more inputs, and finds bugs that it used to miss.",
+  },
+];
+
+const wasPassedEarlier = ({ passedAt, passedWith }: ExerciseProgress): boolean =>
+  passedAt !== null && passedWith !== version;
+
+function changeSincePass(slug: string, progress: ExerciseProgress): JudgeChange | undefined {
+  if (!wasPassedEarlier(progress)) return undefined;
+  const { passedWith = "" } = progress;
+  return judgeChanges.find(
+    ({ since, exercises }) =>
+      exercises.includes(slug) && passedWith.localeCompare(since, "en", { numeric: true }) < 0,
+  );
+}
+
+const earlierPass =
+  "You passed this exercise with an earlier version of the course, and that pass still counts.";
+
+/** The request for a new check, or null if the exercise has not become stricter since it was last passed. */
+export function recheckNotice(slug: string, progress: ExerciseProgress): string | null {
+  const change = changeSincePass(slug, progress);
+  return change ? `${earlierPass} ${change.reason} Please check your solution again.` : null;
+}
+
+/** The notice to show beside a failing verdict if the exercise was passed with an earlier version. Otherwise null. */
+export function stricterTaskNotice(slug: string, progress: ExerciseProgress): string | null {
+  if (!wasPassedEarlier(progress)) return null;
+  const otherwise = "If your solution is unchanged, the checks have become stricter since then.";
+  return `${earlierPass} ${changeSincePass(slug, progress)?.reason ?? otherwise}`;
+}

@@ -1,0 +1,90 @@
+/** What a learner who has worked through an earlier release is told after the update. */
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { Catalogue } from "../../../src/programs/lab/server/lessons/catalogue.ts";
+import { CopiesOnDisk } from "../../../src/programs/lab/server/work-folder.ts";
+import { errataOf } from "../../../src/programs/lab/shared/errata.ts";
+import { WorkingCopies } from "../../../src/programs/lab/shared/working-copies.ts";
+import { folderOfTest } from "../../folders.ts";
+import { needs, whyNoHistory } from "../../needs.ts";
+import { releases, writeReleased } from "./course.ts";
+import { lessonsIn, monthWith, todaysLessons, update } from "./outcome.ts";
+
+const lessons = await lessonsIn(todaysLessons);
+
+/** Today's lab, for a learner who has worked through a release. */
+async function after(release: string) {
+  const folder = folderOfTest();
+  await monthWith(release, folder);
+  const work = join(folder, "work");
+  const copies = new WorkingCopies(new CopiesOnDisk(work), new Catalogue(todaysLessons));
+  const startPage = async () => Promise.all(lessons.map(async (lesson) => copies.summary(lesson, [])));
+  const corrected = async () =>
+    (await startPage()).flatMap(({ slug, isCorrected }) => (isCorrected ? slug.split("-")[0] : []));
+  return { folder, work, copies, startPage, corrected };
+}
+
+describe("after an update", needs(whyNoHistory(...releases)), () => {
+  it.each([
+    ["d8b131c4", ["04b", "11b"]],
+    ["a66399b5", ["04b", "11b", "12"]],
+    ["01e32498", ["04b", "08", "11b", "12"]],
+    ["f1643c5e", []],
+  ])(
+    "from %s, the start page marks the lessons whose wrong text the learner had",
+    async (release, expected) => {
+      expect(await (await after(release)).corrected()).toEqual(expected);
+    },
+  );
+
+  it("a lesson shows its erratum until it has been saved", async () => {
+    const { work, copies, corrected } = await after("01e32498");
+    expect((await copies.calls.lesson("08-fast-paxos")).errata).toEqual([
+      { text: expect.stringContaining("most votes"), cell: "any-voted-after" },
+    ]);
+    await update(lessons, work);
+    expect(await copies.calls.lesson("08-fast-paxos")).not.toHaveProperty("errata");
+    expect(await corrected()).toEqual([]);
+  });
+
+  it("a learner whose text was corrected by a release without errata is still told", async () => {
+    const { folder, work, corrected } = await after("01e32498");
+    const between = join(folder, "between");
+    await writeReleased("f1643c5e", between);
+    await update(await lessonsIn(between), work, between);
+    expect(await corrected()).toEqual(["04b", "08", "11b", "12"]);
+  });
+
+  it("the start page shows each lesson's progress as it will be once the lesson is opened", async () => {
+    const { work, startPage } = await after("01e32498");
+    const before = await startPage();
+    await update(lessons, work);
+    const opened = await startPage();
+    const doneIn = (page: typeof before) =>
+      page.map(({ progress }) => [progress?.sectionsDone, progress?.sections]);
+    expect(doneIn(before)).toEqual(doneIn(opened));
+    // The learner had completed everything, so whatever is open now is new.
+    const unfinished = before.filter(({ progress }) => progress!.sectionsDone < progress!.sections);
+    expect(unfinished.length).toBeGreaterThan(20);
+    expect(unfinished.filter(({ newSections }) => newSections === undefined)).toEqual([]);
+    expect(opened.filter(({ newSections }) => newSections !== undefined)).toEqual([]);
+  });
+
+  it("a game whose cell the learner has run no longer hides the text below it", async () => {
+    const { cells } = await (await after("01e32498")).copies.calls.lesson("02-single-decree");
+    const games = cells.filter(({ id }) => ["by-hand-late", "by-hand-witness"].includes(id));
+    expect(games.map(({ isRevealed }) => isRevealed)).toEqual([true, true]);
+  });
+});
+
+it("each erratum is well-formed, points to a cell of its lesson, and quotes nothing that is still there", () => {
+  for (const { slug, notebook } of lessons) {
+    const { errata = [] } = notebook.metadata["paxoslab"] as { errata?: unknown };
+    expect(errataOf(notebook), slug).toEqual(errata);
+    for (const { cell, wrong } of errataOf(notebook)) {
+      expect(notebook.cells.map(({ id }) => id)).toContain(cell);
+      for (const quotation of wrong)
+        expect(notebook.cells.map(({ source }) => source).join()).not.toContain(quotation);
+    }
+  }
+});

@@ -46,7 +46,7 @@ export function Exercises({ exercises }: { readonly exercises: readonly Exercise
             <span class="visually-hidden">
               {isProject ? "" : ", an exercise"}: {stateLabels[state]}
             </span>
-            {needsRecheck && <span class="news"> check again</span>}
+            {needsRecheck && <span class="news"> · check again</span>}
           </Link>
         </li>
       ))}

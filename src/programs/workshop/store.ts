@@ -155,7 +155,8 @@ export class RoomStore {
       write();
       this.#database.exec("COMMIT");
     } catch (error) {
-      this.#database.exec("ROLLBACK");
+      // After some errors, such as a full disk, SQLite has already rolled back.
+      if (this.#database.isTransaction) this.#database.exec("ROLLBACK");
       throw error;
     }
   }

@@ -32,3 +32,17 @@ it("a room stops taking reports before it has too many events to be opened", () 
   addEvents(file, 100_001);
   expect(() => new RoomStore(file)).toThrow("it has 1,000,001 events, and the limit is 1,000,000.");
 });
+
+it("a failed write is reported as such, even if SQLite has rolled back by itself", () => {
+  const file = databasePath(folderOfTest());
+  new RoomStore(file).close();
+  const database = new DatabaseSync(file);
+  // It ends the transaction, as a full disk does.
+  database.exec(
+    "CREATE TRIGGER full BEFORE INSERT ON work BEGIN SELECT RAISE(ROLLBACK, 'the disk is full'); END",
+  );
+  database.close();
+  const store = new RoomStore(file);
+  expect(() => store.transaction(() => store.changeWork(1, { "a.ts": "" }))).toThrow("the disk is full");
+  store.close();
+});

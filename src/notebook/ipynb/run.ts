@@ -58,6 +58,9 @@ interface StoppedAt {
  * `raises-exception` may fail, and one tagged `skip-execution` is skipped. Cells that the run does not reach keep their
  * outputs but lose their execution count, which belongs to an earlier run.
  *
+ * What a cell's timers and promises print while later cells run belongs to that cell, and so does an uncaught error, which
+ * counts as its failure. The run does not wait for them after the last cell.
+ *
  * @throws KernelStartError
  */
 export async function runNotebook(notebook: Notebook, options: RunOptions): Promise<RunResult> {
@@ -81,6 +84,12 @@ export async function runCells(
   const counts = new Map<number, number | null>();
   const toRun = cellsToRun(notebook);
   const total = toRun.length;
+  /** The listener for each execute_request, which stays after its cell has finished. */
+  const listeners = new Map<unknown, (message: Message) => void>();
+  const unsubscribe = kernel.onMessage((channel, message) => {
+    if (channel === "iopub") listeners.get(message.parent_header.msg_id)?.(message);
+  });
+  let uncaught: RunEnd | undefined;
 
   const runAll = async (): Promise<RunEnd> => {
     const { onCell, timeoutPerCell: timeout, signal } = options;
@@ -90,17 +99,33 @@ export async function runCells(
       await facts?.beforeCell(kernel, index);
       const start = Date.now();
       onCell?.({ state: "started", number, total, elapsed: 0 });
-      const onMessage = outputs.onMessage.bind(outputs, index);
-      const { end, executionCount } = await runCell(kernel, source, { timeout, signal, onMessage });
+      const mayFail = tagsOf(cell).includes("raises-exception");
+      const onMessage = (message: Message): void => {
+        outputs.onMessage(index, message);
+        if (message.metadata["uncaught"] !== true || mayFail) return;
+        uncaught ??= {
+          kind: "failed",
+          traceback: String(message.content["text"]).trimEnd(),
+          number,
+          total,
+          source,
+        };
+      };
+      const { end, executionCount } = await runCell(kernel, source, {
+        timeout,
+        signal,
+        onMessage,
+        listeners,
+      });
       counts.set(index, executionCount);
       onCell?.({ state: "finished", number, total, elapsed: Date.now() - start });
-      const isExpected = end.kind === "failed" && tagsOf(cell).includes("raises-exception");
-      if (end.kind !== "ok" && !isExpected) return { ...end, number, total, source };
+      if (uncaught) return uncaught;
+      if (end.kind !== "ok" && !(end.kind === "failed" && mayFail)) return { ...end, number, total, source };
     }
     await facts?.afterLastCell(kernel);
-    return { kind: "completed", cells: total };
+    return uncaught ?? { kind: "completed", cells: total };
   };
-  const end = await runAll();
+  const end = await runAll().finally(unsubscribe);
 
   const cells = [...notebook.cells];
   for (const { cell, index } of toRun) {
@@ -123,6 +148,8 @@ interface RunCellOptions {
   readonly timeout: number | undefined;
   readonly signal: AbortSignal | undefined;
   readonly onMessage: (message: Message) => void;
+  /** Where to register for the IOPub messages of a request, by its id. */
+  readonly listeners: Map<unknown, (message: Message) => void>;
 }
 
 type CellEnd =
@@ -143,11 +170,12 @@ async function runCell(
 ): Promise<{ readonly end: CellEnd; readonly executionCount: number | null }> {
   // tslab prints tracebacks to stderr instead of including them in its reply.
   let stderr = "";
-  const done = executeWithRetries(kernel, code, (message) => {
+  const onMessage = (message: Message): void => {
     const { name, text } = message.content;
     if (message.header.msg_type === "stream" && name === "stderr") stderr += String(text);
     options.onMessage(message);
-  });
+  };
+  const done = executeWithRetries(kernel, code, (id) => options.listeners.set(id, onMessage));
   const stopReason = await reasonToStop(done, options);
   if (stopReason) {
     // A kernel that ignores the interrupt is killed when it is shut down.
@@ -188,12 +216,12 @@ async function reasonToStop(done: Promise<unknown>, options: RunCellOptions): Pr
 async function executeWithRetries(
   kernel: Kernel,
   code: string,
-  onMessage: (message: Message) => void,
+  onRequest: (id: string) => void,
 ): Promise<ExecuteReply | KernelDiedError> {
   try {
     for (let attempt = 1; ; attempt += 1) {
       const execution = kernel.execute(code, { stopOnError: false });
-      for await (const message of execution) onMessage(message);
+      onRequest(execution.id);
       const reply = await execution.reply;
       if (reply.status === "ok" || reply.status === "error" || attempt === 10) return reply;
       await sleep(50);

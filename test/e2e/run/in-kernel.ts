@@ -80,7 +80,7 @@ export function inKernel(kernel: string): void {
 
 export const printed = (text: string): Output => ({ output_type: "stream", name: "stdout", text });
 
-async function outputsIn(path: string): Promise<readonly (readonly Output[])[]> {
+export async function outputsIn(path: string): Promise<readonly (readonly Output[])[]> {
   const { cells } = await readNotebook(path);
   return cells.flatMap((cell) => (cell.cell_type === "code" ? [cell.outputs] : []));
 }

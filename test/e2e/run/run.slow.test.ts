@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readNotebook } from "../../../src/notebook/ipynb/index.ts";
 import { paxoslab } from "./cli.ts";
-import { fails, imports, inKernel, printed } from "./in-kernel.ts";
+import { fails, imports, inKernel, outputsIn, printed } from "./in-kernel.ts";
 
 let folder: string;
 beforeEach(async () => {
@@ -13,6 +13,46 @@ beforeEach(async () => {
 afterEach(async () => rm(folder, { recursive: true }));
 
 inKernel("paxoslab");
+
+describe("what a cell leaves running", () => {
+  async function run(sources: readonly string[], tags: readonly string[] = []) {
+    const path = join(folder, "late.ipynb");
+    const cells = sources.map((source, index) => ({
+      cell_type: "code",
+      source,
+      metadata: { tags: index === 0 ? tags : [] },
+      outputs: [],
+      execution_count: null,
+    }));
+    await writeFile(path, JSON.stringify({ nbformat: 4, nbformat_minor: 4, metadata: {}, cells }));
+    const result = await paxoslab("run", path, "--out", join(folder, "out"));
+    return { ...result, outputs: await outputsIn(join(folder, "out", "late.ipynb")) };
+  }
+  const later = (action: string) => [
+    `const gate = Promise.withResolvers<void>(); void gate.promise.then(() => { ${action} });`,
+    "gate.resolve(); await new Promise((resolve) => setTimeout(resolve));",
+    'console.log("last")',
+  ];
+
+  it("prints into that cell", async () => {
+    const { code, outputs } = await run(later('console.log("late")'));
+    expect([code, outputs]).toEqual([0, [[printed("late\n")], [], [printed("last\n")]]]);
+  });
+
+  it("fails that cell if it throws, unless the cell is meant to", async () => {
+    const throwing = later('throw new Error("no quorum")');
+    const { code, stderr, outputs } = await run(throwing);
+    expect([code, outputs.at(-1)]).toEqual([1, []]);
+    expect(stderr).toMatch(/no quorum/);
+    expect(stderr).toMatch(/cell 1 of 3 failed/);
+    expect((await run(throwing, ["raises-exception"])).code).toBe(0);
+  });
+
+  it("fails the last cell if it is a promise that has already been rejected", async () => {
+    const { code, stderr } = await run(['void Promise.reject(new Error("no quorum"));']);
+    expect([code, stderr]).toEqual([1, expect.stringContaining("no quorum")]);
+  });
+});
 
 describe("what cannot be run", () => {
   it("ends with 3 for a missing file, a folder, a place that cannot be written", async () => {

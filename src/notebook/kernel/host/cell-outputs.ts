@@ -8,7 +8,7 @@ const flushDelayMs = 10;
 /** The buffer is flushed as soon as it holds this many characters. */
 const maxTextLength = 64 * 1024;
 
-type PublishForCell = (cellId: number, type: string, content: JsonObject) => void;
+type PublishForCell = (cellId: number, type: string, content: JsonObject, metadata?: JsonObject) => void;
 
 /** Converts what cells print and display into IOPub messages, preserving their order. */
 export class CellOutputs {
@@ -36,6 +36,9 @@ export class CellOutputs {
     } else if (message.kind === "clear")
       this.#publish(message.cellId, "clear_output", { wait: message.wait });
     else if (message.kind === "bars") this.#showBars(message);
+    // Frontends show it like any other text, whereas `paxoslab run` finds the mark and fails.
+    else if (message.kind === "uncaught")
+      this.#publish(message.cellId, "stream", { name: "stderr", text: message.text }, { uncaught: true });
   }
 
   /** Coalesces text that is printed in quick succession, so that 100,000 lines do not become 100,000 messages. */

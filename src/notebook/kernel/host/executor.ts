@@ -74,9 +74,9 @@ export class Executor {
   }
 
   /** Publishes on behalf of a cell, unless its request is silent. */
-  #publish(cellId: number, type: string, content: JsonObject): void {
+  #publish(cellId: number, type: string, content: JsonObject, metadata: JsonObject = {}): void {
     const cell = this.requests.get(cellId);
-    if (!cell?.isSilent) this.#options.publish(type, content, cell?.request.message);
+    if (!cell?.isSilent) this.#options.publish(type, content, cell?.request.message, { metadata });
   }
 
   /**

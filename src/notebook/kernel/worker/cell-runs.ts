@@ -10,6 +10,7 @@
  * is ignored, and a termination that is still pending is absorbed before the outcome is sent.
  */
 
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { Session, type Runtime } from "node:inspector";
 import { promiseHooks } from "node:v8";
 import type { FromWatchdogToCells } from "../watchdog/protocol.ts";
@@ -122,6 +123,8 @@ export class CellRuns {
       return { kind: "error", error: interrupted };
     }
     await this.#displays.whenShown(cell.id);
+    // Node reports a rejection that nobody handles only at the end of a turn, and a run may end with this cell.
+    await asNoCell(nextTurn);
     if (evaluation.kind === "thrown")
       return missingModuleIn(cell, evaluation.error) ?? toFailure(evaluation.error);
     const { bundle, failure } =

@@ -87,7 +87,7 @@ Object.defineProperty(globalThis, kernelGlobal, { value: Object.freeze(kernel) }
 function reportUncaught(error: unknown): void {
   // Fail the cell, which would otherwise wait for standard input forever.
   if (error instanceof InputNotSupportedError && runs.fail(currentCell(), error)) return;
-  sendFromCell({ kind: "output", stream: "stderr", text: describeUncaught(error) });
+  sendFromCell({ kind: "uncaught", text: describeUncaught(error) });
 }
 
 let watchdog: Worker | undefined;

@@ -56,6 +56,8 @@ export type StreamName = "stdout" | "stderr";
 
 export type FromWorker =
   | { readonly kind: "output"; readonly cellId: number; readonly stream: StreamName; readonly text: string }
+  /** An error from a timer or a promise that nothing has caught. */
+  | { readonly kind: "uncaught"; readonly cellId: number; readonly text: string }
   | {
       readonly kind: "display";
       readonly cellId: number;

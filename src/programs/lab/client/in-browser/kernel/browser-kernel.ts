@@ -31,7 +31,7 @@ export class BrowserKernel implements Kernel {
   readonly #start: () => PageWorker;
   readonly #listener: KernelListener;
   readonly #language: Language;
-  readonly #events = new CellOutputs((...event) => this.#publish(...event));
+  readonly #events = new CellOutputs((cellId, type, content) => this.#publish(cellId, type, content));
   readonly #executions = new Executions();
   #isOpen = false;
   /** Null after a failure until the next cell runs, so that a worker that cannot load is not restarted in a loop. */

@@ -1,5 +1,4 @@
-import { canonicalText } from "../../engine/check/index.ts";
-import { sameData, type Random } from "../../protocols/core/index.ts";
+import { dataKey, sameData, type Random } from "../../protocols/core/index.ts";
 import { replyTo, type Asked } from "./calls.ts";
 import type { Json } from "./plain-data.ts";
 import { callText, show } from "./sentences.ts";
@@ -53,7 +52,7 @@ export class Memo implements Recorder {
 
   /** Equal data has the same short key. The order of fields counts, because a solution can observe it. */
   #keyOf(arg: Json): string {
-    if (typeof arg !== "object" || arg === null) return canonicalText(arg);
+    if (typeof arg !== "object" || arg === null) return dataKey(arg);
     let id = this.#idsByObject.get(arg);
     if (id === undefined) {
       const text = JSON.stringify(arg);

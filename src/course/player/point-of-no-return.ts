@@ -5,10 +5,9 @@ import {
   type Model,
   type Outcome,
   type SystemState,
-  canonicalText,
 } from "../../engine/check/index.ts";
 import type { Origin, Trace, TraceEvent } from "../../engine/sim/index.ts";
-import { sameData, type ScriptAction, type ProtocolTypes } from "../../protocols/core/index.ts";
+import { dataKey, sameData, type ScriptAction, type ProtocolTypes } from "../../protocols/core/index.ts";
 
 /** Larger clusters have too many delivery orders to search. */
 const maxNodes = 7;
@@ -164,7 +163,7 @@ class Continuations<V extends ProtocolTypes> {
       waiting.push(sent);
     }
     if (next.length === 0) return true;
-    const key = canonicalText([state.nodes, waiting, state.memories]);
+    const key = dataKey([state.nodes, waiting, state.memories]);
     if (this.#doomed.has(key)) return false;
     if (next.some((after) => this.canEndWell(after))) return true;
     this.#doomed.add(key);

@@ -1,5 +1,4 @@
 import {
-  canonicalText,
   Interner,
   pacesIn,
   apply,
@@ -10,6 +9,7 @@ import {
   type Outcome,
 } from "../../engine/check/index.ts";
 import {
+  dataKey,
   formatData,
   type Phrasebook,
   type Script,
@@ -112,7 +112,7 @@ class Graph<V extends ProtocolTypes> {
     let state = first;
     return this.#options.script.map((action, index) => {
       const actions = this.#expand(state);
-      const choice = actions.findIndex((other) => canonicalText(other) === canonicalText(action));
+      const choice = actions.findIndex((other) => dataKey(other) === dataKey(action));
       const event = this.#known[state]?.events?.[choice];
       if (event === undefined) {
         throw new RangeError(
@@ -138,7 +138,7 @@ class Graph<V extends ProtocolTypes> {
   }
 
   #number(outcome: Outcome<V>): number {
-    const key = canonicalText({ ...outcome.state, broken: outcome.broken });
+    const key = dataKey({ ...outcome.state, broken: outcome.broken });
     let number = this.#numbers.get(key);
     if (number === undefined) {
       number = this.#known.push({ outcome, events: null }) - 1;

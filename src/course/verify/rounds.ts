@@ -1,11 +1,18 @@
 import {
   groupedBy,
   mayCrash,
+  runOutcome,
   SettingError,
   type Model,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import { namesOf, StepFault, type ClientPlan } from "../../engine/check/index.ts";
+import {
+  dependsOnTime,
+  namesOf,
+  StepFault,
+  WatchedClock,
+  type ClientPlan,
+} from "../../engine/check/index.ts";
 import { ContractError, type Profile, type System } from "../../engine/rounds/index.ts";
 import { refereeOf } from "./storms.ts";
 
@@ -18,13 +25,20 @@ import { refereeOf } from "./storms.ts";
 export function inRounds(
   model: Model<ProtocolTypes>,
   { servers, clients }: ClientPlan,
-): { readonly system: System; readonly profile: Profile } {
+): {
+  readonly system: System;
+  readonly profile: Profile;
+  /** Whether some step so far has depended on its clock, which stays at 0 in these runs. */
+  readonly readsClock: () => boolean;
+} {
   const { protocol, requests = [], crashes } = model;
   const restriction = restrictionOf(model);
   if (restriction !== null)
     throw new SettingError(
       `The search in rounds orders messages and timers freely, so it does not support ${restriction}. Remove that setting, or search the model instead.`,
     );
+  const clock = new WatchedClock();
+  let readsClock = false;
   const system: System = {
     names: namesOf(model),
     protocol: () => ({
@@ -32,7 +46,13 @@ export function inRounds(
       initial: (self) => protocol.initial(self),
       step(state, input, context) {
         try {
-          return protocol.step(state, input, context);
+          const transition = protocol.step(state, input, clock.at(context.self, context.now, context.choose));
+          // A repeated choice would draw from the run's random numbers, so the repetitions take the first option.
+          const stepAt = (now: number) =>
+            runOutcome(0, (choose) => protocol.step(state, input, { self: context.self, now, choose }))
+              .result;
+          if (clock.hasReadClock() && !readsClock) readsClock = dependsOnTime(stepAt(context.now), stepAt);
+          return transition;
         } catch (error) {
           throw error instanceof StepFault ? new ContractError(error.message, { cause: error }) : error;
         }
@@ -58,7 +78,7 @@ export function inRounds(
     read: "next",
     hasCrashes: (crashes?.most ?? 0) > 0,
   };
-  return { system, profile };
+  return { system, profile, readsClock: () => readsClock };
 }
 
 function restrictionOf({ network, timers, time }: Model<ProtocolTypes>): string | null {

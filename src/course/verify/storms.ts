@@ -1,4 +1,5 @@
 import {
+  sameData,
   groupedBy,
   milliseconds,
   type Input,
@@ -20,7 +21,6 @@ import {
   type ClientRequest,
   type Model,
   type Sometimes,
-  sameText,
 } from "../../engine/check/index.ts";
 import {
   everyFault,
@@ -264,12 +264,12 @@ class RequestTracker<V extends ProtocolTypes> {
   mayAsk(node: NodeId, request: V["request"]): boolean {
     if (this.#awaited.has(node)) return false;
     const candidates = this.#order === "any" ? this.#left : [this.#left.find((other) => other.node === node)];
-    return candidates.some((left) => left !== undefined && sameText(left, { node, request }));
+    return candidates.some((left) => left !== undefined && sameData(left, { node, request }));
   }
 
   note(node: NodeId, input: Input<V>, { effects }: Transition<V>): void {
     if (input.kind === "request") {
-      const index = this.#left.findIndex((left) => sameText(left, { node, request: input.request }));
+      const index = this.#left.findIndex((left) => sameData(left, { node, request: input.request }));
       this.#left = this.#left.toSpliced(index, 1);
       if (this.#order === "one at a time") this.#awaited.add(node);
     }

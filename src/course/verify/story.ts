@@ -132,13 +132,17 @@ export function stateLines<V extends ProtocolTypes>(
         : [`${`${index + 1}`.padStart(width)}. ${nodeNames}: ${formatFacts(additions)}`];
     });
   });
+  // The nodes start before the first sentence, so a run without any has not been followed yet.
+  if (story.length === 0) follow(trace.events.length);
+  // A property that fails on one node's start ends the run before the others have started.
+  const hasStarted = (node: NodeId): boolean => [...steps.values()].some((step) => step.node === node);
+  const endOf = (node: NodeId): string =>
+    hasStarted(node) ? formatFacts([...factsOf(node)]) || "nothing" : "has not started";
   return [
     "",
     ...(changes.length === 0 ? [] : ["State changes:", ...changes, ""]),
     "At the end:",
-    ...trace.names.map(
-      (nodeNames, node) => `   ${nodeNames}: ${formatFacts([...factsOf(node)]) || "nothing"}`,
-    ),
+    ...trace.names.map((nodeNames, node) => `   ${nodeNames}: ${endOf(node)}`),
   ];
 }
 

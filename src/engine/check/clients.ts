@@ -1,4 +1,5 @@
 import {
+  formatValue,
   type Duration,
   type Input,
   type NodeId,
@@ -10,7 +11,6 @@ import {
   type ClientRequest,
   type Model,
 } from "../../protocols/core/index.ts";
-import { formatValue } from "./plain-data.ts";
 
 type OperationIn<Server extends ProtocolTypes> =
   Extract<Server["message"], ClientCall<unknown>> extends ClientCall<infer Operation> ? Operation : never;

@@ -44,7 +44,6 @@ export { waitingProblem, type Broken } from "./observe.ts";
 export { enabledActions, isQuiescent } from "./reference/actions.ts";
 export { guardedModel, type GuardedModel, type GuardedProperty } from "./guards.ts";
 export { ModelFault, SymmetryError, StepFault, type FaultKind } from "./step-fault.ts";
-export { PlainDataError, canonicalText, sameText } from "./canonical.ts";
 export {
   withClients,
   type ClientCall,
@@ -55,7 +54,7 @@ export {
   clientPlanOf,
   type ClientPlan,
 } from "./clients.ts";
-export { muted, whileWatched, dependsOnTime, watchSurroundings } from "./surroundings.ts";
+export { muted, whileWatched, dependsOnTime, WatchedClock, watchSurroundings } from "./surroundings.ts";
 export { pacesIn, exactPace } from "./time/clocks.ts";
 export { unlessInterrupted, checkpoint, interruptWhen, Interruption } from "./interruption.ts";
 export { Interner } from "./engine/collections.ts";
@@ -63,4 +62,3 @@ export { at, isDue, nextMoment } from "./reference/time.ts";
 export { askInOtherOrders } from "./engine/stepper.ts";
 export { requireKeys, partOfModel, requireNothingElse, unknownKeysIn } from "./schema.ts";
 export { defaultMemory } from "./engine/limits.ts";
-export { formatValue } from "./plain-data.ts";

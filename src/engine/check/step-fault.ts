@@ -1,5 +1,10 @@
-import type { Input, NodeId, Script, ProtocolTypes } from "../../protocols/core/index.ts";
-import { formatValue } from "./plain-data.ts";
+import {
+  formatValue,
+  type Input,
+  type NodeId,
+  type Script,
+  type ProtocolTypes,
+} from "../../protocols/core/index.ts";
 
 /** How `step` can break its contract. (Endless loops must be stopped from outside.) */
 export type FaultKind = "throws" | "changes its input" | "returns garbage" | "is not deterministic";

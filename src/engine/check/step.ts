@@ -1,4 +1,9 @@
 import {
+  unfrozenCopy,
+  PlainDataError,
+  requirePlainData,
+  formatValue,
+  formatThrown,
   sameData,
   type Context,
   type Input,
@@ -7,8 +12,6 @@ import {
   type Transition,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import { unfrozenCopy, PlainDataError } from "./canonical.ts";
-import { requirePlainData, formatValue, formatThrown } from "./plain-data.ts";
 import { StepFault, type FaultKind } from "./step-fault.ts";
 import { callPurely, muted } from "./surroundings.ts";
 

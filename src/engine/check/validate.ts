@@ -1,7 +1,11 @@
-import { type ProtocolTypes, mayCrash, type Model } from "../../protocols/core/index.ts";
+import {
+  PlainDataError,
+  requirePlainData,
+  type ProtocolTypes,
+  mayCrash,
+  type Model,
+} from "../../protocols/core/index.ts";
 import type { Limits } from "./report.ts";
-import { PlainDataError } from "./canonical.ts";
-import { requirePlainData } from "./plain-data.ts";
 import { requireLimits, requireModel } from "./schema.ts";
 
 /** The limit on `sometimes` properties, because the engine gives each of them one bit of an integer. */

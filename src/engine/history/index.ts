@@ -1,4 +1,4 @@
-export { unwrittenValue, withInitial } from "./initial.ts";
+export { unwrittenValue, withInitial, withUnknownInitial } from "./initial.ts";
 export { type RecordedHistory, isLog } from "./jepsen.ts";
 export {
   HistoryError,

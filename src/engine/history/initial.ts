@@ -1,6 +1,11 @@
 // Sets the initial value of an object, which a history does not record.
-import { sameData } from "../../protocols/core/index.ts";
-import type { Transaction, TransactionStep } from "../../protocols/properties/index.ts";
+import { dataKey, groupedBy, sameData } from "../../protocols/core/index.ts";
+import {
+  checkLinearizability,
+  type LinearizabilityOptions,
+  type Transaction,
+  type TransactionStep,
+} from "../../protocols/properties/index.ts";
 import type { RecordedHistory } from "./jepsen.ts";
 import { HistoryError, type AnyCall, type AnySpecification } from "./objects.ts";
 
@@ -29,6 +34,57 @@ export function withInitial(history: RecordedHistory, value: unknown): RecordedH
   const { shortcut: _, ...searched } = specification;
   const state = beginning(calls.flatMap(stepsOf).map(([, key]) => key));
   return { ...history, specification: { ...searched, initial: () => state } };
+}
+
+/**
+ * The same history, with each key starting at a value with which its calls are linearizable, if there is one.
+ * @throws HistoryError unless it is the history of a register or a map.
+ */
+export function withUnknownInitial(
+  history: RecordedHistory,
+  limits: LinearizabilityOptions,
+): RecordedHistory {
+  const { specification, calls, object } = history;
+  if (!holdsValues(history) || specification.name === "transactions")
+    throw new HistoryError(
+      `--unknown-initial is for registers and maps, but this history is checked as ${object}.`,
+    );
+  const chosen = new Map<string, unknown>();
+  for (const [key, ofKey] of groupedBy(
+    calls,
+    ({ operation }) => specification.partition?.(operation) ?? "",
+  )) {
+    // If no value fits, the first one remains, with which the counterexample does not blame the first read.
+    for (const value of initialCandidates(ofKey)) {
+      const { kind } = checkLinearizability(ofKey, { ...specification, initial: () => value }, limits);
+      if (!chosen.has(key) || kind !== "not linearizable") chosen.set(key, value);
+      if (kind === "linearizable") break;
+    }
+  }
+  return { ...history, specification: { ...specification, initial: (key) => chosen.get(key) } };
+}
+
+/**
+ * The initial values worth trying for the calls on one key. Only a call that is invoked before any read or write has returned
+ * can be the first to see the initial value, with whatever has been appended to it.
+ */
+function initialCandidates(calls: readonly AnyCall[]): readonly unknown[] {
+  const has = (call: AnyCall, ...kinds: readonly string[]): boolean =>
+    stepsOf(call).some(([kind]) => kinds.includes(kind));
+  const firstReturn = calls
+    .filter((call) => has(call, "r", "w"))
+    .reduce((earliest, { returnedAt }) => Math.min(earliest, returnedAt ?? Infinity), Infinity);
+  const seen = calls
+    .filter(({ invokedAt, returnedAt }) => invokedAt <= firstReturn && returnedAt !== null)
+    .flatMap((call) => stepsOf(call).flatMap(([kind, , value]) => (kind === "r" ? [value] : [])));
+  const hasAppends = calls.some((call) => has(call, "append"));
+  const prefixesOf = (value: unknown): readonly unknown[] =>
+    hasAppends && typeof value === "string"
+      ? [...Array(value.length + 1).keys()].map((end) => value.slice(0, end))
+      : [value];
+  // If nobody has read it, any value will do that no failed cas has expected.
+  const candidates = [...seen.flatMap(prefixesOf), "(unknown)"];
+  return [...new Map(candidates.map((value) => [dataKey(value), value])).values()];
 }
 
 /** A value that this call read although it is neither written by any call nor the initial value; null if there is none. */

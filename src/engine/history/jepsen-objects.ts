@@ -27,6 +27,8 @@ const objects: readonly JepsenObject[] = [
   { name: "transactions", kinds: ["txn"], checker: transactionsIn },
 ];
 
+const ownSpecAdvice = "You can define such an object in your own specification: --spec my-object.ts";
+
 /**
  * Infers the object from the operations of a history.
  * @throws HistoryError if no single object supports them all.
@@ -39,10 +41,9 @@ export function inferObject(operations: readonly Recorded[]): ObjectChecker {
   if (object !== undefined) return { object: object.name, ...object.checker(operations) };
   const known = objects.flatMap(({ kinds }) => kinds);
   const unknown = operations.find(({ f }) => !known.includes(f));
-  const advice = "You can define such an object in your own specification: --spec my-object.ts";
   if (unknown !== undefined) {
     const all = [...new Set(known)].join(", ");
-    throw lineError(unknown.line, `unknown operation ${unknown.f}; expected one of ${all}. ${advice}`);
+    throw lineError(unknown.line, `unknown operation ${unknown.f}; expected one of ${all}. ${ownSpecAdvice}`);
   }
   const [first] = operations;
   const other = operations.find(
@@ -51,7 +52,7 @@ export function inferObject(operations: readonly Recorded[]): ObjectChecker {
   const { f, line } = other ?? operations.at(-1)!;
   throw lineError(
     line,
-    `no built-in object supports ${f} together with ${used.filter((one) => one !== f).join(", ")}. ${advice}`,
+    `no built-in object supports ${f} together with ${used.filter((one) => one !== f).join(", ")}. ${ownSpecAdvice}`,
   );
 }
 
@@ -88,10 +89,11 @@ const stringMaps: Omit<ObjectChecker, "object"> = {
   // A missing key reads as the empty string, as in Porcupine's tests.
   specification: { ...keyValueMap, initial: () => "" } as object as AnySpecification,
   effectsOf(recorded) {
-    const { f, key, line } = recorded;
+    const { f, key, line, end } = recorded;
     if (key === undefined) throw lineError(line, `the operation ${f} needs a :key`);
     // A missing key reads as the empty string, so deleting a key is the same as writing that string.
-    if (f === "delete") return registers.effectsOf({ ...recorded, f: "put", value: "" });
+    if (f === "delete")
+      return registers.effectsOf({ ...recorded, f: "put", value: "", end: end && { ...end, value: "" } });
     return registers
       .effectsOf(recorded)
       .map((effect) => ("result" in effect ? { ...effect, result: effect.result ?? "" } : effect));
@@ -99,9 +101,10 @@ const stringMaps: Omit<ObjectChecker, "object"> = {
 };
 
 function toOperation(recorded: Recorded): object {
-  const { f, value, line } = recorded;
+  const { f, line } = recorded;
   const operation = { kind: f, ...keyOf(recorded) };
   if (f === "cas") {
+    const value = argumentOf(recorded);
     if (!Array.isArray(value) || value.length !== 2)
       throw lineError(line, "a cas needs two values: [expected new]");
     return { ...operation, expected: value[0], value: value[1] };
@@ -110,8 +113,15 @@ function toOperation(recorded: Recorded): object {
   return { ...operation, value: valueOf(recorded) };
 }
 
-function valueOf({ f, value, line }: Recorded): unknown {
-  if (value === undefined) throw lineError(line, `the operation ${f} needs a :value`);
+/**
+ * As in Knossos (`knossos.history/complete`), the completion of a successful call has the last word on its value, because a
+ * server may generate the value or add a version to it.
+ */
+const argumentOf = ({ value, end }: Recorded): unknown => end?.value ?? value;
+
+function valueOf(recorded: Recorded): unknown {
+  const value = argumentOf(recorded);
+  if (value === undefined) throw lineError(recorded.line, `the operation ${recorded.f} needs a :value`);
   return value;
 }
 
@@ -154,7 +164,10 @@ const sets: Omit<ObjectChecker, "object"> = {
     if (end === null) return [{ operation }];
     const elements = elementsOf(readValue(f, end));
     if (elements === null)
-      throw lineError(end.line, `a read of a set must return #{1 2} or [1 2]; got ${textOf(end.value)}`);
+      throw lineError(
+        end.line,
+        `a read of a set must return #{1 2} or [1 2]; got ${textOf(end.value)}. ${ownSpecAdvice}`,
+      );
     return [{ operation, result: sortedElements(elements) }];
   },
 };
@@ -164,7 +177,7 @@ const queues: Omit<ObjectChecker, "object"> = {
   effectsOf(recorded) {
     const { f, end } = recorded;
     const queue = { ...keyOf(recorded), queue: "" };
-    if (f === "enqueue" && recorded.value === null)
+    if (f === "enqueue" && argumentOf(recorded) === null)
       throw lineError(
         recorded.line,
         "nil cannot be enqueued, because a dequeue returns nil for an empty queue",

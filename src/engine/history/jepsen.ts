@@ -156,8 +156,23 @@ function describeOperation(operation: unknown, observed: { readonly result: unkn
 
 const formatValue = (value: unknown): string => (typeof value === "string" ? value : brief(value));
 
+/** Rewrites a cas of the form [key old new] as [key [old new]]. */
+function withNestedCas(call: RawCall): RawCall {
+  const { f, value, end } = call.recorded;
+  if (f !== "cas") return call;
+  const nested = (item: unknown): unknown =>
+    Array.isArray(item) && item.length === 3 ? [item[0], item.slice(1)] : item;
+  const recorded = {
+    ...call.recorded,
+    value: nested(value),
+    end: end && { ...end, value: nested(end.value) },
+  };
+  return { ...call, recorded };
+}
+
 /** Unwraps the [key value] pairs that jepsen.independent uses in place of values. */
-function withKeys(calls: readonly RawCall[]): readonly RawCall[] {
+function withKeys(given: readonly RawCall[]): readonly RawCall[] {
+  const calls = given.map(withNestedCas);
   const values = calls.flatMap(({ recorded: { f, value, end } }) =>
     [value, end?.value].flatMap((item) => (item === undefined || item === null ? [] : [{ f, item }])),
   );
@@ -167,7 +182,7 @@ function withKeys(calls: readonly RawCall[]): readonly RawCall[] {
     if (!isPair(item) || f === "txn") return false;
     return f !== "cas" || isPair(item[1]);
   });
-  if (!areKeyed) return calls;
+  if (!areKeyed) return given;
   return calls.map((call) => {
     const { value, end } = call.recorded;
     const [key] = [value, end?.value].filter(isPair).map(([first]) => first);

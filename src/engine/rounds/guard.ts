@@ -1,4 +1,9 @@
 import {
+  sealed,
+  PlainDataError,
+  formatThrown,
+  formatValue,
+  requirePlainData,
   formatData,
   type Input,
   type NodeId,
@@ -6,8 +11,6 @@ import {
   type ProtocolTypes,
   type Transition,
 } from "../../protocols/core/index.ts";
-import { classOf, PlainDataError } from "../check/canonical.ts";
-import { formatThrown, formatValue, requirePlainData } from "../check/plain-data.ts";
 import { mutatesArguments, shapeProblem } from "../check/step.ts";
 import { callPurely } from "../check/surroundings.ts";
 import { serverLimits } from "./schedule.ts";
@@ -25,7 +28,7 @@ type Fields = Record<string, unknown>;
  * alter the disk or a message in flight. Its `initial` and `step` throw only {@link ContractError}.
  */
 export function guardedServer(server: AnyProtocol, servers: number, nodes: number): AnyProtocol {
-  const sealed = new Set<object>();
+  const known = new Set<object>();
   return {
     name: server.name,
     initial(self) {
@@ -37,7 +40,7 @@ export function guardedServer(server: AnyProtocol, servers: number, nodes: numbe
       } catch (error) {
         throw error instanceof ContractError ? error : fail(`it threw ${thrown(error)}.`, error);
       }
-      return plain(state, "the state", sealed, fail);
+      return plain(state, "the state", known, fail);
     },
     step(state, input, context) {
       const fail = (problem: string, cause?: unknown): ContractError =>
@@ -56,12 +59,12 @@ export function guardedServer(server: AnyProtocol, servers: number, nodes: numbe
       const problem = shapeProblem(answer, nodes) ?? effectsProblem(answer, servers);
       if (problem !== null) throw fail(`\`step\` returned an invalid result, because ${problem}`);
       return {
-        state: answer.state === state ? state : plain(answer.state, "the state", sealed, fail),
+        state: answer.state === state ? state : plain(answer.state, "the state", known, fail),
         effects: answer.effects.map((effect) => {
           if (effect.kind === "send")
-            return { kind: "send", to: effect.to, message: plain(effect.message, "a message", sealed, fail) };
+            return { kind: "send", to: effect.to, message: plain(effect.message, "a message", known, fail) };
           if (effect.kind === "persist")
-            return { kind: "persist", value: plain(effect.value, "a persisted value", sealed, fail) };
+            return { kind: "persist", value: plain(effect.value, "a persisted value", known, fail) };
           return effect;
         }),
       };
@@ -112,9 +115,9 @@ function isReply(message: unknown): boolean {
   );
 }
 
-function plain(data: unknown, what: string, sealed: Set<object>, fail: (problem: string) => Error): unknown {
+function plain(data: unknown, what: string, known: Set<object>, fail: (problem: string) => Error): unknown {
   try {
-    return data === undefined ? data : seal(data, sealed, 0);
+    return data === undefined ? data : sealed(data, known);
   } catch (error) {
     const found =
       error instanceof PlainDataError ? located(data, error) : `a value that throws ${thrown(error)}`;
@@ -130,48 +133,4 @@ function located(data: unknown, { message }: Error): string {
   } catch (error) {
     return (error as Error).message;
   }
-}
-
-/** As in the model checker, data nested deeper than this is assumed to be circular. */
-const maxDepth = 1_000;
-
-/**
- * Freezes plain data, and normalises it as the simulator does: `undefined` fields are dropped, and -0 becomes 0. Parts that are
- * already `sealed` are skipped, so the cost depends on what a step has changed.
- */
-function seal(data: unknown, sealed: Set<object>, depth: number): unknown {
-  if (typeof data !== "object") {
-    if (typeof data === "string" || typeof data === "boolean") return data;
-    if (Number.isFinite(data)) return (data as number) + 0;
-    throw new PlainDataError(`a value of type ${typeof data}`);
-  }
-  if (data === null || sealed.has(data)) return data;
-  if (depth > maxDepth || classOf(data) !== null) throw new PlainDataError("an object that is not plain");
-  const result = Array.isArray(data)
-    ? sealItems(data, sealed, depth + 1)
-    : sealFields(data as Fields, sealed, depth + 1);
-  sealed.add(Object.freeze(result));
-  return result;
-}
-
-function sealItems(items: readonly unknown[], sealed: Set<object>, depth: number): object {
-  let copy: unknown[] | undefined;
-  for (let index = 0; index < items.length; index++) {
-    const item = seal(items[index], sealed, depth);
-    if (!Object.is(item, items[index])) (copy ??= [...items])[index] = item;
-  }
-  return copy ?? items;
-}
-
-function sealFields(fields: Fields, sealed: Set<object>, depth: number): object {
-  let copy: Fields | undefined;
-  for (const key in fields) {
-    const original = fields[key];
-    if (original === undefined) delete (copy ??= { ...fields })[key];
-    else {
-      const value = seal(original, sealed, depth);
-      if (!Object.is(value, original)) (copy ??= { ...fields })[key] = value;
-    }
-  }
-  return copy ?? fields;
 }

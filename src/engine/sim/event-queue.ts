@@ -1,14 +1,14 @@
 import TinyQueue from "tinyqueue";
-import type {
-  Input,
-  NodeId,
-  Time,
-  ProtocolTypes,
-  NetworkFault,
-  NodeFault,
-  Scheduled,
+import {
+  normalised,
+  type Input,
+  type NodeId,
+  type Time,
+  type ProtocolTypes,
+  type NetworkFault,
+  type NodeFault,
+  type Scheduled,
 } from "../../protocols/core/index.ts";
-import { normalised } from "./copy.ts";
 import type { EffectEvent } from "./trace.ts";
 
 /** An event in the simulator's queue. */

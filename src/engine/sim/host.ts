@@ -1,5 +1,6 @@
 import Line from "yocto-queue";
 import {
+  copyOf,
   type Chooser,
   type Context,
   type Duration,
@@ -11,7 +12,6 @@ import {
   type ProtocolTypes,
   runOutcome,
 } from "../../protocols/core/index.ts";
-import { copyOf } from "./copy.ts";
 import type { Handled, PendingInput, WorkDone } from "./event-queue.ts";
 import type { NodeCode } from "./isolation.ts";
 import type { Served } from "./trace.ts";

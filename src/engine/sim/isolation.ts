@@ -1,4 +1,6 @@
 import {
+  copyOf,
+  normalised,
   formatData,
   type Context,
   type Effect,
@@ -9,7 +11,6 @@ import {
   type ProtocolTypes,
   isKnownPure,
 } from "../../protocols/core/index.ts";
-import { copyOf, normalised } from "./copy.ts";
 
 /** The code that one node runs. */
 export type NodeCode<V extends ProtocolTypes> = Pick<Protocol<V>, "initial" | "step">;

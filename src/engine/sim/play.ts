@@ -1,4 +1,5 @@
 import {
+  normalised,
   formatData,
   milliseconds,
   sameData,
@@ -11,7 +12,6 @@ import {
   type TimerSpan,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import { normalised } from "./copy.ts";
 import type { Host } from "./host.ts";
 import type { Sent } from "./event-queue.ts";
 import { report, withOrigin, type Run } from "./run.ts";

@@ -1,4 +1,5 @@
 import {
+  normalised,
   createRandom,
   sameData,
   type Duration,
@@ -14,7 +15,6 @@ import {
   type NodeFault,
 } from "../../protocols/core/index.ts";
 import { Cluster, type Environment, type Referee } from "./cluster.ts";
-import { normalised } from "./copy.ts";
 import {
   allOf,
   type Arrival,

@@ -227,6 +227,10 @@ function addHistoryCommand(program: Command): void {
       "the initial value of the register, or of every key, in JSON or EDN (default: nil)",
     )
     .option(
+      "--unknown-initial",
+      "let the register, or each key, start with any value, as after an earlier test",
+    )
+    .option(
       "--max-seconds <s>",
       "time limit of the search, in seconds (default: a limit of 5 million steps)",
       parseAmount,

@@ -10,7 +10,9 @@ import {
   type Phrasebook,
   type StateMachine,
   closestMatch,
+  sameData,
 } from "../../protocols/core/index.ts";
+import { formatList } from "../../text/index.ts";
 import { FileError, importAgain, importFile, type Exported, isProtocol, isAnswer } from "./import.ts";
 import {
   linearizability,
@@ -55,6 +57,7 @@ export function modelIn(module: Exported, path: string): FileModel {
   const builder = isModel(exported) && !isBuilder(exported) ? null : builderIn(module);
   if (builder !== null) return { model: modelOfBuilder(builder, path), form: "builder", unknownExports: [] };
   requireModel(exported, module, path);
+  requireOneModel(module, exported, path);
   requireProtocol(exported["protocol"], path);
   requireNodes(exported["nodes"], path);
   if (exported === module) {
@@ -75,6 +78,32 @@ export function modelIn(module: Exported, path: string): FileModel {
 function partsIn(module: Exported): unknown {
   const { default: model } = module;
   return "protocol" in module && ("nodes" in module || !isModel(model)) ? module : model;
+}
+
+/**
+ * A part that is not in the model that gets checked would be ignored, and a false invariant would then seem to hold. A file
+ * may still export, by name, the parts from which it builds its default export.
+ */
+function requireOneModel(module: Exported, chosen: Exported, path: string): void {
+  const other = chosen === module ? module["default"] : module;
+  if (chosen === module && !isModel(other)) return;
+  const unknown = unknownKeysIn(other as Exported);
+  const ignored = Object.entries(other as Exported)
+    .filter(([key]) => key !== "default" && key !== "phrases" && !unknown.includes(key))
+    .filter(([key, value]) => value !== undefined && !isUsedAs(value, chosen[key]))
+    .map(([key]) => `\`${key}\``);
+  if (ignored.length === 0) return;
+  const [where, used] =
+    chosen === module ? ["in its default export", "its named exports"] : ["by name", "its default export"];
+  throw new FileError(
+    `${path} exports ${formatList(ignored)} ${where}, where it would be ignored, because the model is made from ${used}. Put the whole model in one place.`,
+  );
+}
+
+/** The model may wrap a part, as `withClients` does with a protocol, or add items to a list. */
+function isUsedAs(part: unknown, used: unknown): boolean {
+  if (!Array.isArray(part) || !Array.isArray(used)) return used !== undefined;
+  return part.every((item) => used.some((other) => sameData(item, other)));
 }
 
 const isModel = (exported: unknown): exported is Exported =>

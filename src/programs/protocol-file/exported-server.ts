@@ -8,8 +8,7 @@ import {
   type ServerFactory,
   type ServerOptions,
 } from "../../course/projects/index.ts";
-import { formatValue } from "../../engine/check/index.ts";
-import type { Protocol, ProtocolTypes } from "../../protocols/core/index.ts";
+import { formatValue, type Protocol, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { faultInFile, FileError, isProtocol, type Exported } from "./import.ts";
 import { withExternalClients, type Servers } from "./servers.ts";
 

@@ -3,7 +3,6 @@ import { registerHooks } from "node:module";
 import { extname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL, fileURLToPath } from "node:url";
-import { formatValue } from "../../engine/check/index.ts";
 import {
   notFoundMessage,
   decodeText,
@@ -12,7 +11,13 @@ import {
   readBytesSync,
   setImportRules,
 } from "../../notebook/files/index.ts";
-import type { Answered, Execute, Protocol, ProtocolTypes } from "../../protocols/core/index.ts";
+import {
+  formatValue,
+  type Answered,
+  type Execute,
+  type Protocol,
+  type ProtocolTypes,
+} from "../../protocols/core/index.ts";
 
 /** A user's file cannot be loaded or lacks something. The message is a sentence that says what. */
 export class FileError extends Error {

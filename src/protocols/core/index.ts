@@ -7,7 +7,28 @@ export {
   nextBallot,
   formatBallot,
 } from "./ballot.ts";
-export { sameData, compareData, formatData, groupedBy, requireCounts } from "./data.ts";
+export {
+  PlainDataError,
+  compareData,
+  copyOf,
+  dataKey,
+  formatData,
+  formatThrown,
+  formatValue,
+  frozenCopy,
+  hashOf,
+  isFrozenCopy,
+  mix,
+  normalised,
+  orderedKey,
+  requirePlainData,
+  reversedCopy,
+  sameData,
+  sealed,
+  unfrozenCopy,
+} from "./data/index.ts";
+export { groupedBy } from "./grouped-by.ts";
+export { requireCounts } from "./require-counts.ts";
 export { type NodeId, nodes, type NodeSet, withNode } from "./nodes.ts";
 export {
   type Phrasebook,

@@ -1,5 +1,5 @@
 /** Plumbing that several protocols share. It is not part of `paxoslab/core`. */
-import { formatData } from "./data.ts";
+import { formatData } from "./data/index.ts";
 import type { NodeId } from "./nodes.ts";
 import { meaningIn, type MessageMeaning, type MessageTable } from "./phrasebook.ts";
 import type { Effect, StepResult, ProtocolTypes } from "./protocol.ts";

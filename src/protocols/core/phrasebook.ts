@@ -1,4 +1,4 @@
-import { formatData } from "./data.ts";
+import { formatData } from "./data/index.ts";
 import type { NodeId } from "./nodes.ts";
 import type { ProtocolTypes } from "./vocabulary.ts";
 import { itemsFrom, type SparseArray } from "./sparse-array.ts";

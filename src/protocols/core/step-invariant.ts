@@ -1,4 +1,4 @@
-import { formatData, sameData } from "./data.ts";
+import { formatData, sameData } from "./data/index.ts";
 import type { NodeId } from "./nodes.ts";
 import type { ProtocolTypes } from "./vocabulary.ts";
 

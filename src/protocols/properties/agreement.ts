@@ -1,4 +1,5 @@
 import {
+  formatValue,
   compareData,
   sameData,
   type NodeId,
@@ -49,8 +50,8 @@ export function agreementOn<V extends ProtocolTypes>(
     violation({ decided, other }) {
       if (decided === null || other === null) return null;
       return (
-        `node ${other.node} decided ${JSON.stringify(other.value)} ` +
-        `after ${JSON.stringify(decided.value)} had been decided`
+        `node ${other.node} decided ${formatValue(other.value)} ` +
+        `after ${formatValue(decided.value)} had been decided`
       );
     },
   };
@@ -85,7 +86,7 @@ export function validity<V extends Proposing>(): Property<V, ValidityMemory> {
     },
     violation({ invented }) {
       if (invented === null) return null;
-      return `node ${invented.node} decided ${JSON.stringify(invented.value)}, which nobody proposed`;
+      return `node ${invented.node} decided ${formatValue(invented.value)}, which nobody proposed`;
     },
   };
 }

@@ -1,4 +1,5 @@
 import {
+  formatValue,
   type Ballot,
   compareBallots,
   compareData,
@@ -79,7 +80,7 @@ function afterVote(
   const { value, ballot } = vote;
   return {
     ...raised,
-    fault: `node ${node} votes for ${JSON.stringify(value)} at ballot ${formatBallot(ballot)}, although ${reason}`,
+    fault: `node ${node} votes for ${formatValue(value)} at ballot ${formatBallot(ballot)}, although ${reason}`,
   };
 }
 
@@ -96,8 +97,7 @@ function checkVote(
     return `it has already reached ballot ${formatBallot(own.ballot)}`;
   }
   const rival = tallies.find((tally) => sameBallot(tally.ballot, ballot) && !sameData(tally.value, value));
-  if (rival !== undefined)
-    return `another acceptor has voted for ${JSON.stringify(rival.value)} at that ballot`;
+  if (rival !== undefined) return `another acceptor has voted for ${formatValue(rival.value)} at that ballot`;
   const reached = heights.filter((height) => !isAbove(ballot, height.ballot)).map(({ node }) => node);
   return isSafe({ ballot, value }, reached, tallies, quorums)
     ? null
@@ -232,7 +232,7 @@ export function learnedIsChosen<V extends Deciding>(lens: VotingLens<V>): Proper
     },
     violation({ unfounded }) {
       if (unfounded === null) return null;
-      return `node ${unfounded.node} decided ${JSON.stringify(unfounded.value)}, which no quorum had accepted`;
+      return `node ${unfounded.node} decided ${formatValue(unfounded.value)}, which no quorum had accepted`;
     },
     unseen: (run) => choicesIn(run, lens),
   };
@@ -251,7 +251,7 @@ function choicesIn<V extends ProtocolTypes>(
     if (chosen === undefined) return [];
     known.push(chosen.value);
     const { value } = chosen;
-    return [{ step, words: `chosen: ${typeof value === "string" ? value : JSON.stringify(value)}` }];
+    return [{ step, words: `chosen: ${typeof value === "string" ? value : formatValue(value)}` }];
   });
 }
 
@@ -259,4 +259,4 @@ const describe = (
   { value, ballot, voters }: Tally,
   { ballotInWords = (ballot) => `ballot ${formatBallot(ballot)}` }: Pick<VotingLens<never>, "ballotInWords">,
 ): string =>
-  `${JSON.stringify(value)} (${ballotInWords(ballot)}, by ${voters.length} ${voters.length === 1 ? "acceptor" : "acceptors"})`;
+  `${formatValue(value)} (${ballotInWords(ballot)}, by ${voters.length} ${voters.length === 1 ? "acceptor" : "acceptors"})`;

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NotPlainData, OwnClasses, plainData, revived } from "../../../src/course/judge/plain-data.ts";
-import { canonicalText } from "../../../src/engine/check/canonical.ts";
+import { dataKey } from "../../../src/protocols/core/index.ts";
 
 const nested = (depth: number): unknown => {
   let value: unknown = 1;
@@ -46,7 +46,7 @@ describe("the state of a solution", () => {
   });
 
   it("is told from another one by its data", () => {
-    const text = (value: unknown): string => canonicalText(plainData(value));
+    const text = (value: unknown): string => dataKey(plainData(value));
     const states = [[], {}, new Map(), new Set(), new Set([1]), [1], [undefined], [,], [null], [NaN], [5n]]; // oxlint-disable-line no-sparse-arrays
     expect(new Set(states.map(text)).size).toBe(states.length);
   });

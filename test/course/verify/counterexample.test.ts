@@ -13,6 +13,7 @@ import {
   playIn,
   RecordingError,
   resolveSettings,
+  resultText,
   SettingError,
   verify,
 } from "../../../src/course/verify/index.ts";
@@ -69,6 +70,14 @@ it("a property that counts what it watches breaks in the same step of the story"
   const counting: Model<Counter> = { ...model, properties: [twice] };
   const { script, ...violation } = explore(counting).violation!;
   expect(counterexample(counting, { script, ...violation }).story).toHaveLength(script.length);
+});
+
+it.each([
+  ["an invariant", { invariants: [() => false] }],
+  ["a liveness property", { eventually: [{ name: "never", holds: () => false }] }],
+])("%s that fails in the initial state shows the nodes' states", async (_, properties) => {
+  const result = await verify({ protocol: counter, nodes: ["Bandra", "Kurla"], ...properties });
+  expect(resultText(result)).toContain("At the end:\n   Bandra: state 0\n   Kurla: state 0");
 });
 
 it("a counterexample is drawn in the protocol's own words, as far as they fit", () => {

@@ -30,6 +30,26 @@ const kinds = [
   ["a search for liveness", { eventually: [{ name: "never", holds: () => false }] }],
 ] as const;
 
+it("the advice on a large search describes messages without a `kind` by their fields", async () => {
+  const step = (
+    state: { count: number; heard: number[] },
+    input: { kind: string; from: number },
+    { self }: { self: number },
+  ) => {
+    if (input.kind === "message")
+      return { state: { ...state, heard: [...state.heard, input.from] }, effects: [] };
+    const sends = [0, 1, 2]
+      .filter((to) => to !== self)
+      .map((to) => ({ kind: "send", to, message: { round: state.count } }));
+    return { state: { ...state, count: state.count + 1 }, effects: state.count < 3 ? [...sends, tick] : [] };
+  };
+  const protocol = { name: "heartbeats", initial: () => ({ count: 0, heard: [] }), step };
+  const result = await verify(pinger({ protocol, nodes: 3, requests: [], invariants: nonNegative }), {
+    states: 20_000,
+  });
+  expect(resultText(result)).toContain("No node replies to { round }");
+});
+
 describe("a deadline ends the work at the next step of the protocol", () => {
   it.each(kinds)("in %s", async (_, changes) => {
     const { model, clock } = counter(changes);

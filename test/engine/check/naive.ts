@@ -1,4 +1,4 @@
-import type { ScriptAction, ProtocolTypes } from "../../../src/protocols/core/index.ts";
+import { dataKey, type ScriptAction, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import type {
   Explorer,
   Limits,
@@ -22,7 +22,6 @@ import {
   successors,
   type Successor,
 } from "../../../src/engine/check/reference/actions.ts";
-import { canonicalText } from "../../../src/engine/check/canonical.ts";
 import { boundsIn, pacesOf } from "../../../src/engine/check/time/clocks.ts";
 import { initialOutcome, type Outcome } from "../../../src/engine/check/reference/semantics.ts";
 
@@ -129,7 +128,7 @@ class Naive<V extends ProtocolTypes> implements Explorer<V> {
   #arrive(outcome: Outcome<V>, found: Found<V>): void {
     this.#generated++;
     this.#lookOut(outcome, found);
-    const key = canonicalText(relative(this.#model, outcome.state));
+    const key = dataKey(relative(this.#model, outcome.state));
     if (!this.#seen.has(key)) {
       this.#seen.add(key);
       this.#queue.push(found);

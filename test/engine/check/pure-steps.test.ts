@@ -56,6 +56,19 @@ test("memory outside of the state shows when the same is asked at the end", () =
   expect(() => explore(model)).toThrow("the same call returned a different result later");
 });
 
+test("a step that compares objects by identity is told so, and not to sort its keys", () => {
+  const step = (state: unknown, input: { kind: string; request?: object; message?: object }): unknown => {
+    if (input.kind === "message") return become(input.message === state);
+    if (input.kind !== "request") return become(state);
+    return { state: input.request, effects: [{ kind: "send", to: 0, message: input.request }] };
+  };
+  const model = pinger({
+    protocol: { name: "identity", initial: () => null, step },
+    requests: [{ node: 0, request: { round: 1 } }],
+  });
+  expect(() => explore(model)).toThrow("compare objects with `sameData`");
+});
+
 test("code that keeps its first answer for ever is found out by a second copy of it", () => {
   const copy = (): ReturnType<typeof pinger> => {
     let first: string | null = null;

@@ -1,10 +1,9 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, initialOutcome, type Model } from "../../../src/engine/check/index.ts";
-import { sameText } from "../../../src/engine/check/canonical.ts";
 import { successors } from "../../../src/engine/check/reference/actions.ts";
 import { at, calmNetwork, simulate, type Run } from "../../../src/engine/sim/index.ts";
-import type { ScriptAction } from "../../../src/protocols/core/index.ts";
+import { sameData, type ScriptAction } from "../../../src/protocols/core/index.ts";
 import { always } from "../../always.ts";
 import { draft, modelOf, type Tiny } from "./tiny-protocols.ts";
 
@@ -71,7 +70,7 @@ test("each step of a simulation is one that the model allows, and a search finds
       };
       let { state } = initialOutcome(model);
       for (const action of script) {
-        const step = successors(model, state).find((one) => sameText(one.action, action));
+        const step = successors(model, state).find((one) => sameData(one.action, action));
         expect(step, JSON.stringify({ action, state })).toBeDefined();
         state = step!.outcome.state;
       }
@@ -79,7 +78,7 @@ test("each step of a simulation is one that the model allows, and a search finds
       const isThere: Model<Tiny>["sometimes"] = [
         {
           name: "the end",
-          state: (other) => sameText(other.nodes, state.nodes) && sameText(other.inFlight, state.inFlight),
+          state: (other) => sameData(other.nodes, state.nodes) && sameData(other.inFlight, state.inFlight),
         },
       ];
       const report = explore({ ...model, sometimes: isThere }, { states: 500, surroundings: "not watched" });

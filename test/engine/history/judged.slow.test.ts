@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { expect, it } from "vitest";
+import { withUnknownInitial } from "../../../src/engine/history/initial.ts";
 import { readJepsen } from "../../../src/engine/history/jepsen.ts";
 import { createRandom } from "../../../src/protocols/core/index.ts";
 import { checkLinearizability } from "../../../src/protocols/properties/index.ts";
@@ -103,5 +104,42 @@ it(
       seen[isRight ? "right" : "wrong"]++;
     }
     expect(Math.min(seen.right, seen.wrong)).toBeGreaterThan(100);
+  },
+);
+
+/** Every value that a call mentions, the prefixes of those that are strings, and one that no call mentions. */
+function everyInitial(history: readonly PlainCall[]): readonly unknown[] {
+  const mentioned = history.flatMap(({ f, value, ended }) =>
+    f === "cas" ? (value as unknown[]) : [ended?.value],
+  );
+  const prefixes = (text: string) => [...Array(text.length + 1).keys()].map((end) => text.slice(0, end));
+  return [...mentioned.flatMap((value) => (typeof value === "string" ? prefixes(value) : [value])), "other"];
+}
+
+it.each([
+  ["a register", 0],
+  ["a map of texts", "ab"],
+])(
+  "%s with an unknown initial value: the verdict is that of trying every value",
+  { timeout },
+  (name, initial) => {
+    const subject = subjects[name]!;
+    const object = { ...subject.object, initial, initials: everyInitial };
+    const seen = { right: 0, wrong: 0 };
+    for (let seed = 0; seed < count; seed++) {
+      const history = historyOf({ ...subject, object }, seed);
+      const lines = recorded(subject, history);
+      const { calls, specification } = withUnknownInitial(
+        readJepsen(lines.map((value, nth) => ({ value, line: nth + 1 }))),
+        {},
+      );
+      const isRight = hasOrder(object, history);
+      if ((checkLinearizability(calls, specification).kind === "linearizable") !== isRight)
+        expect.fail(
+          `${isRight ? "An" : "No"} order explains\n${lines.map((line) => JSON.stringify(line)).join("\n")}`,
+        );
+      seen[isRight ? "right" : "wrong"]++;
+    }
+    expect(Math.min(seen.right, seen.wrong)).toBeGreaterThan(25);
   },
 );

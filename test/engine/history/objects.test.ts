@@ -158,3 +158,45 @@ it("the words name the key where there are several objects, and tell results as 
     `"No order of the calls explains client 0's result: append 2 to :x, read :x → [2], read :y → null. Completed before it was invoked: client 0, append 1 to :x. It could have returned append 2 to :x, read :x → [1, 2], read :y → null."`,
   );
 });
+
+it.each([
+  ["a write", ["0 invoke write 1", "0 ok write 2", "1 invoke read"], "1 ok read 2", "1 ok read 1"],
+  [
+    "a cas",
+    ["0 invoke write 1", "0 ok write 1", "0 invoke cas [1 2]", "0 ok cas [1 3]", "1 invoke read"],
+    "1 ok read 3",
+    "1 ok read 2",
+  ],
+  ["an add", ["0 invoke add nil", "0 ok add 5", "1 invoke read"], "1 ok read #{5}", "1 ok read #{}"],
+  [
+    "an enqueue",
+    ["0 invoke enqueue nil", "0 ok enqueue 5", "1 invoke dequeue"],
+    "1 ok dequeue 5",
+    "1 ok dequeue nil",
+  ],
+  [
+    "a write that returns nothing",
+    ["0 invoke write 1", "0 ok write", "1 invoke read"],
+    "1 ok read 1",
+    "1 ok read",
+  ],
+  [
+    "a write that times out",
+    ["0 invoke write 1", "0 info write 2", "1 invoke read"],
+    "1 ok read 1",
+    "1 ok read 2",
+  ],
+])("a successful call takes its value from its completion, if that has one: %s", (_, lines, right, wrong) => {
+  expect(judged(edn(...lines, right))).toMatch(/^linearizable/);
+  expect(judged(edn(...lines, wrong))).toMatch(/^not linearizable/);
+});
+
+it.each(["[:a [1 2]]", "[:a 1 2]"])("a cas on a key may be written as %s", (cas) => {
+  const lines = ["0 invoke write [:a 1]", "0 ok write [:a 1]", `0 invoke cas ${cas}`, `0 ok cas ${cas}`];
+  expect(judged(edn(...lines, "1 invoke read [:a nil]", "1 ok read [:a 2]"))).toMatch(/^linearizable/);
+  expect(judged(edn(...lines, "1 invoke read [:a nil]", "1 ok read [:a 1]"))).toMatch(/^not linearizable/);
+});
+
+it("the history of a counter is refused with a pointer to --spec", () => {
+  expect(() => judged(edn("0 invoke add 1", "0 ok add 1", "0 invoke read", "0 ok read 1"))).toThrow("--spec");
+});

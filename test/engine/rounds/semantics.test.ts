@@ -1,7 +1,7 @@
 // A run in rounds must be a run of the simulator, and one that the model checker's reference semantics allows.
 import { expect, test } from "vitest";
 import { inRounds } from "../../../src/course/verify/index.ts";
-import { canonicalText, clientPlanOf, outcomeAfter, withClients } from "../../../src/engine/check/index.ts";
+import { clientPlanOf, outcomeAfter, withClients } from "../../../src/engine/check/index.ts";
 import { guardedServer } from "../../../src/engine/rounds/guard.ts";
 import {
   randomSchedules,
@@ -12,6 +12,7 @@ import {
 } from "../../../src/engine/rounds/index.ts";
 import { play, type Trace } from "../../../src/engine/sim/index.ts";
 import {
+  dataKey,
   choose,
   markPure,
   milliseconds,
@@ -83,7 +84,7 @@ test("random schedules give the same events and states as the simulator and the 
     expect(JSON.stringify(comparable(played.trace))).toBe(JSON.stringify(comparable(run.trace)));
     expect(states).toStrictEqual(run.taken.map(({ transition }) => transition.state));
     const reference = outcomeAfter(model, script).state.nodes.map(({ state }) => state);
-    expect(canonicalText(reference)).toBe(canonicalText(played.states));
+    expect(dataKey(reference)).toBe(dataKey(played.states));
     expect(runSchedule(frozen, schedule, { checksAtEnd: true }).steps).toBe(run.steps);
     for (const action of script)
       kinds.add("crashAfter" in action ? "crash in a step" : "outcome" in action ? "choice" : action.kind);

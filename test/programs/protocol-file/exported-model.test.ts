@@ -57,6 +57,31 @@ describe("a file of the user’s own", () => {
     );
   });
 
+  it("is refused if a part of the model is exported where it would be ignored", async () => {
+    const parts = `protocol: ${protocol}, nodes: 2`;
+    const [first, second] = ["() => true", "() => false"];
+    await expect(
+      loadFile("beside.mjs", `export default { ${parts} }; export const invariants = [${second}];`),
+    ).rejects.toThrow("exports `invariants` by name, where it would be ignored");
+    await expect(
+      loadFile(
+        "two-lists.mjs",
+        `export default { ${parts}, invariants: [${first}] }; export const invariants = [${second}];`,
+      ),
+    ).rejects.toThrow("exports `invariants` by name, where it would be ignored");
+    await expect(
+      loadFile(
+        "inside.mjs",
+        `export const protocol = ${protocol}, nodes = 2; export default { protocol, nodes, crashes: { most: 1 } };`,
+      ),
+    ).rejects.toThrow("exports `crashes` in its default export, where it would be ignored");
+    const { model } = await loadFile(
+      "used.mjs",
+      `export const invariants = [${first}]; export default { ${parts}, invariants: [...invariants, ${second}] };`,
+    );
+    expect(model.invariants).toHaveLength(2);
+  });
+
   it("that is not there is refused", async () => {
     await expect(loadModel(join(folder, "missing.ts"))).rejects.toThrow(
       `File not found: ${join(folder, "missing.ts")}`,

@@ -1,6 +1,5 @@
-import { type ProtocolTypes, constraintOf } from "../../../protocols/core/index.ts";
+import { formatValue, type ProtocolTypes, constraintOf } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
-import { formatValue } from "../plain-data.ts";
 import { SymmetryError, type StepFault } from "../step-fault.ts";
 import type { SearchTables } from "./search-tables.ts";
 import type { Renaming } from "./renaming.ts";

@@ -1,4 +1,4 @@
-import { equalsCopy, frozenCopy, hashOf, isFrozenCopy, mix } from "../canonical.ts";
+import { sameData, frozenCopy, hashOf, isFrozenCopy, mix } from "../../../protocols/core/index.ts";
 
 /** A hash map from pairs of small integers to integers, for caches. */
 export class PairMap {
@@ -134,7 +134,7 @@ export class Interner<T> {
     const hash = hashOf(data) & (2 ** 30 - 1);
     for (let nth = 0; ; nth++) {
       const known = this.#ids.get(hash, nth);
-      if (known >= 0 && equalsCopy(data, this.#values[known])) return known;
+      if (known >= 0 && sameData(data, this.#values[known])) return known;
       if (known >= 0) continue;
       this.#bytes += bytesOf(data);
       this.#ids.add(hash, nth, this.#values.length);

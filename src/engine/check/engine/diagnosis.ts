@@ -1,4 +1,5 @@
 import {
+  formatValue,
   type ProtocolTypes,
   constraintOf,
   faultsOf,
@@ -6,7 +7,6 @@ import {
   type Model,
 } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
-import { formatValue } from "../plain-data.ts";
 import type { SearchTables } from "./search-tables.ts";
 
 /** Statistics of an exhaustive search. */

@@ -1,8 +1,13 @@
-import type { Observation, Property, ProtocolTypes } from "../../../protocols/core/index.ts";
-import { canonicalText, equalsCopy } from "../canonical.ts";
+import {
+  dataKey,
+  sameData,
+  formatValue,
+  type Observation,
+  type Property,
+  type ProtocolTypes,
+} from "../../../protocols/core/index.ts";
 import type { GuardedProperty } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
-import { formatValue } from "../plain-data.ts";
 import { ModelFault } from "../step-fault.ts";
 import type { NodeObservation } from "./handler-cache.ts";
 import type { SearchTables } from "./search-tables.ts";
@@ -47,7 +52,7 @@ function checkProperty<V extends ProtocolTypes>(
   >();
   for (const seen of hidden) {
     const left = ignoresAllObjects(property, seen) ? primitives : memories;
-    if (left.length > 0) trials.set(canonicalText(seen), { seen, memories: left });
+    if (left.length > 0) trials.set(dataKey(seen), { seen, memories: left });
   }
   const calls = [...trials.values()].reduce((sum, trial) => sum + trial.memories.length, 0);
   const stride = Math.ceil(calls / maxCalls);
@@ -56,7 +61,7 @@ function checkProperty<V extends ProtocolTypes>(
     for (let at = nth % Math.min(stride, trial.memories.length); at < trial.memories.length; at += stride) {
       const memory = trial.memories[at];
       const next = tryObserve(property, memory, trial.seen);
-      if (next !== failure && equalsCopy(next, memory)) continue;
+      if (next !== failure && sameData(next, memory)) continue;
       requireFilter(property, memory, trial.seen, next);
       if (next !== failure) filtered.add(trial.seen.event.kind);
       break;

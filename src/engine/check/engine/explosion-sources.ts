@@ -242,12 +242,14 @@ class Aspects<V extends ProtocolTypes> {
   }
 }
 
-/** The name by which messages are grouped: the message itself if it is a string, and otherwise its `kind`. */
+/** The name by which messages are grouped: the message itself if it is a string, its `kind`, or else its fields or its type. */
 function kindOfMessage<V extends ProtocolTypes>(event: Event<V>): string {
   const message: unknown = event.kind === "message" ? event.message : null;
   if (typeof message === "string") return `“${message}”`;
-  const { kind } = Object(message) as { readonly kind?: unknown };
-  return typeof kind === "string" ? `“${kind}”` : "nameless";
+  if (Array.isArray(message)) return "array";
+  if (typeof message !== "object" || message === null) return message === null ? "null" : typeof message;
+  const { kind } = message as { readonly kind?: unknown };
+  return typeof kind === "string" ? `“${kind}”` : `{ ${Object.keys(message).join(", ")} }`;
 }
 
 function memoised(work: (id: number) => number): (id: number) => number {

@@ -1,5 +1,12 @@
-import type { Effect, NodeId, Observation, Property, ProtocolTypes } from "../../../protocols/core/index.ts";
-import { hashOf, mix } from "../canonical.ts";
+import {
+  hashOf,
+  mix,
+  type Effect,
+  type NodeId,
+  type Observation,
+  type Property,
+  type ProtocolTypes,
+} from "../../../protocols/core/index.ts";
 import { observeAll, type Broken } from "../observe.ts";
 import type { HandlerResult, NodeObservation } from "./handler-cache.ts";
 import { Interner, PairMap } from "./collections.ts";

@@ -1,8 +1,13 @@
-import { type ProtocolTypes, mayCrash, namesOf, type Model } from "../../../protocols/core/index.ts";
-import { equalsCopy } from "../canonical.ts";
+import {
+  sameData,
+  formatValue,
+  type ProtocolTypes,
+  mayCrash,
+  namesOf,
+  type Model,
+} from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
-import { formatValue } from "../plain-data.ts";
 import { ModelFault } from "../step-fault.ts";
 import { muted } from "../surroundings.ts";
 import type { TimedSpace } from "../time/timed-space.ts";
@@ -108,7 +113,7 @@ function repeatObservations<V extends ProtocolTypes>(
       const { node, event } = observations[entries[at + 1]!]!;
       // A negative state marks a violation.
       const next = entries[at + 2]!;
-      if (next < 0 || equalsCopy(property.observe(values[entries[at]!], node, event), values[next])) continue;
+      if (next < 0 || sameData(property.observe(values[entries[at]!], node, event), values[next])) continue;
       throw new ModelFault(
         `The property "${property.name}" is not deterministic: it observed ${formatValue(event)} at node ${node} twice and returned different monitor states. ` +
           "`observe` must depend on its arguments alone.",

@@ -1,12 +1,12 @@
 import {
+  sameData,
+  formatValue,
   type NodeId,
   type ProtocolTypes,
   namesOf,
   type Model,
   type Symmetry,
 } from "../../../protocols/core/index.ts";
-import { sameText } from "../canonical.ts";
-import { formatValue } from "../plain-data.ts";
 import { SymmetryError } from "../step-fault.ts";
 import { forgotten } from "./hosts.ts";
 import type { SearchTables } from "./search-tables.ts";
@@ -61,7 +61,7 @@ export class Renaming<V extends ProtocolTypes> {
       const wanted = { node: permutation[node]!, request: this.#renamed(request, permutation) };
       const atNode = [...free].filter((position) => requests[position]!.node === wanted.node);
       const candidates = requestOrder === "any" ? atNode : atNode.slice(0, 1);
-      const image = candidates.find((position) => sameText(requests[position]!.request, wanted.request));
+      const image = candidates.find((position) => sameData(requests[position]!.request, wanted.request));
       if (image !== undefined && free.delete(image)) return image;
       throw new RangeError(
         `With model.symmetry, node ${node} gets ${formatValue(request)}, so node ${wanted.node} must get ${formatValue(wanted.request)}` +

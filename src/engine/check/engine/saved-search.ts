@@ -1,11 +1,12 @@
 import {
+  dataKey,
+  mix,
   type ProtocolTypes,
   constraintOf,
   invariantsOf,
   type Model,
   type SystemState,
 } from "../../../protocols/core/index.ts";
-import { canonicalText, mix } from "../canonical.ts";
 import { ModelFault, StepFault } from "../step-fault.ts";
 import type { Event } from "./hosts.ts";
 import type { MonitorCache } from "./monitors.ts";
@@ -47,7 +48,7 @@ function dataOf<V extends ProtocolTypes>(model: Model<V>): Readonly<Record<strin
     ...(constraint && { constraint: String(constraintOf(model)!.holds) }),
   };
   return Object.fromEntries(
-    Object.entries({ ...data, ...named }).map(([key, value]) => [key, canonicalText(value)]),
+    Object.entries({ ...data, ...named }).map(([key, value]) => [key, dataKey(value)]),
   );
 }
 

@@ -1,4 +1,5 @@
 import {
+  dataKey,
   type Effect,
   type ProtocolTypes,
   namesOf,
@@ -18,7 +19,6 @@ import { Stepper } from "./stepper.ts";
 import { Steps } from "./steps.ts";
 import { Budgets } from "./budgets.ts";
 import { isOutside, type StepResult } from "./step-result.ts";
-import { canonicalText } from "../canonical.ts";
 import type { Broken } from "../observe.ts";
 import { initialStateOutsideError } from "../step-fault.ts";
 
@@ -170,7 +170,7 @@ export function decode<V extends ProtocolTypes>(tables: SearchTables<V>, vector:
 
 const sortedByData = <V extends ProtocolTypes>(messages: readonly Envelope<V>[]): readonly Envelope<V>[] =>
   messages
-    .map((message) => ({ message, text: canonicalText(message) }))
+    .map((message) => ({ message, text: dataKey(message) }))
     .sort((a, b) => (a.text < b.text ? -1 : 1))
     .map(({ message }) => message);
 

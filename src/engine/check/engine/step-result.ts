@@ -1,5 +1,4 @@
-import type { TimerSpan } from "../../../protocols/core/index.ts";
-import { mix } from "../canonical.ts";
+import { mix, type TimerSpan } from "../../../protocols/core/index.ts";
 
 /** One outcome of giving an input to a host, as interned ids. */
 export interface StepResult {

@@ -1,5 +1,10 @@
 import {
   sameData,
+  unfrozenCopy,
+  PlainDataError,
+  reversedCopy,
+  requirePlainData,
+  formatThrown,
   type Context,
   type Effect,
   type Input,
@@ -11,11 +16,9 @@ import {
   runWithChoices,
   maxOutcomes,
 } from "../../../protocols/core/index.ts";
-import { equalsCopy, unfrozenCopy, PlainDataError, reversedCopy } from "../canonical.ts";
 import { checkpoint } from "../interruption.ts";
 import { ModelFault } from "../step-fault.ts";
 import { dependsOnTime, WatchedClock, callPurely, muted } from "../surroundings.ts";
-import { requirePlainData, formatThrown } from "../plain-data.ts";
 import { stepFault, mutationAdvice, takeStep, type StepCall } from "../step.ts";
 import type { Interner } from "./collections.ts";
 
@@ -180,8 +183,8 @@ export class Stepper<V extends ProtocolTypes> {
           this.#protocol.step(before, on, { self, now, choose }),
         );
         const result = branch.result.state === before ? state : branch.result.state;
-        if (!equalsCopy(result, this.#states.value(after))) return false;
-        if (!equalsCopy(branch.result.effects, this.#effects.value(effectsId))) return false;
+        if (!sameData(result, this.#states.value(after))) return false;
+        if (!sameData(branch.result.effects, this.#effects.value(effectsId))) return false;
         picks = branch.next;
       }
     } catch {
@@ -201,13 +204,16 @@ export class Stepper<V extends ProtocolTypes> {
     const again = this.#run(this.#protocol, copy);
     if (!sameData(copy, call)) throw stepFault(this.#protocol, call, "changes its input", mutationAdvice);
     if (isSame(again, next)) return;
-    const third = this.#run(this.#protocol, call);
-    throw stepFault(
-      this.#protocol,
-      call,
-      "is not deterministic",
-      isReversed && isSame(third, next) ? differsByKeyOrder : differsOnRepeat,
-    );
+    throw stepFault(this.#protocol, call, "is not deterministic", this.#whyCopyDiffers({ ...call, next }));
+  }
+
+  /** Finds the smallest change to a step's arguments that changes its result. */
+  #whyCopyDiffers({ next, ...call }: RecordedStep<V>): string {
+    const repeats = (args: typeof call): boolean => isSame(this.#run(this.#protocol, args), next);
+    // Twice, because a counter outside the state may give the same result on every other call.
+    if (!repeats(call) || !repeats(call)) return differsOnRepeat;
+    const copy = { ...call, state: unfrozenCopy(call.state), input: unfrozenCopy(call.input) };
+    return repeats(copy) ? differsByKeyOrder : differsByIdentity;
   }
 
   #run(protocol: Protocol<V>, call: Omit<RecordedStep<V>, "next">): readonly Next[] {
@@ -259,6 +265,9 @@ const differsOnRepeat = "two identical calls returned different results.";
 const differsByKeyOrder =
   "its result depends on the order of an object's keys, which the checker does not preserve; " +
   "sort the keys before iterating over them.";
+const differsByIdentity =
+  "its result changes when its arguments are copied, as messages are on a real network; " +
+  "compare objects with `sameData` or by their fields, and not with `===`, `includes` or a `Set`.";
 const differsLater =
   "the same call returned a different result later, so it depends on something outside its state and input that other " +
   "steps have changed.";

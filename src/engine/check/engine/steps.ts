@@ -1,4 +1,5 @@
 import {
+  mix,
   type Effect,
   type Input,
   type NodeId,
@@ -11,7 +12,6 @@ import {
   type Sometimes,
   brokenByStep,
 } from "../../../protocols/core/index.ts";
-import { mix } from "../canonical.ts";
 import type { Broken } from "../observe.ts";
 import { ModelFault } from "../step-fault.ts";
 import type { HandlerResult, HandlerCache } from "./handler-cache.ts";

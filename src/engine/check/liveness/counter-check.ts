@@ -1,4 +1,8 @@
 import {
+  dataKey,
+  sameData,
+  formatValue,
+  formatThrown,
   type Input,
   type NodeId,
   type ProtocolTypes,
@@ -8,10 +12,8 @@ import {
   type SystemState,
   runOutcome,
 } from "../../../protocols/core/index.ts";
-import { canonicalText, sameText } from "../canonical.ts";
 import { crashStride, outcomeOf, stepKind } from "../engine/step-kind.ts";
 import { checkpoint } from "../interruption.ts";
-import { formatValue, formatThrown } from "../plain-data.ts";
 import { ModelFault } from "../step-fault.ts";
 import { shiftCounters } from "./relative-states.ts";
 import type { StateGraph } from "./state-graph.ts";
@@ -76,9 +78,9 @@ export class CounterCheck<V extends ProtocolTypes> {
     const result = this.#resultOf(self, state, input, outcome);
     for (const by of offsets) {
       const [higher, onHigher] = [shiftCounters(state, this.#keys, by), shiftCounters(input, this.#keys, by)];
-      const expected = canonicalText(shiftCounters(result, this.#keys, by));
+      const expected = dataKey(shiftCounters(result, this.#keys, by));
       const matches = (from: V["state"], on: Input<V>): boolean =>
-        canonicalText(this.#resultOf(self, from, on, outcome)) === expected;
+        dataKey(this.#resultOf(self, from, on, outcome)) === expected;
       if (!matches(higher, onHigher))
         this.#fail(
           `node ${self} behaves differently`,
@@ -157,7 +159,7 @@ export class CounterCheck<V extends ProtocolTypes> {
             node,
             shiftCounters(event, this.#keys, by),
           );
-          if (!sameText(higher, shiftCounters(next, this.#keys, by)))
+          if (!sameData(higher, shiftCounters(next, this.#keys, by)))
             this.#fail(`"${property.name}" returns a different memory`, by, `on ${formatValue(event)}`);
         }
       }

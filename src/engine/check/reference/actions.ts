@@ -1,4 +1,5 @@
 import {
+  sameData,
   type NodeId,
   type ScriptAction,
   type ProtocolTypes,
@@ -9,7 +10,6 @@ import {
   type Envelope,
   type SystemState,
 } from "../../../protocols/core/index.ts";
-import { sameText } from "../canonical.ts";
 import { arriving, apply, type Outcome } from "./semantics.ts";
 import { at, isDue, nextMoment } from "./time.ts";
 
@@ -114,11 +114,11 @@ export function isNoOp<V extends ProtocolTypes>(
   const stays = action.kind === "duplicate" || (action.kind === "deliver" && model.network?.kind === "set");
   return (
     stays &&
-    sameText(state.nodes, before.nodes) &&
-    sameText(state.inFlight, before.inFlight) &&
-    sameText(state.memories, before.memories) &&
-    sameText(state.awaited, before.awaited) &&
-    sameText(state.time?.rings, before.time?.rings)
+    sameData(state.nodes, before.nodes) &&
+    sameData(state.inFlight, before.inFlight) &&
+    sameData(state.memories, before.memories) &&
+    sameData(state.awaited, before.awaited) &&
+    sameData(state.time?.rings, before.time?.rings)
   );
 }
 
@@ -160,7 +160,7 @@ function submissions<V extends ProtocolTypes>(
 ): readonly NodeStep<V>[] {
   const { requestsLeft } = state;
   const isEarlier = (other: ClientRequest<V>, left: ClientRequest<V>): boolean =>
-    (model.requestOrder ?? "any") === "any" ? sameText(other, left) : other.node === left.node;
+    (model.requestOrder ?? "any") === "any" ? sameData(other, left) : other.node === left.node;
   return requestsLeft
     .filter((left, index) => !requestsLeft.slice(0, index).some((other) => isEarlier(other, left)))
     .filter(({ node }) => state.nodes[node]!.isUp && state.awaited?.includes(node) !== true)

@@ -1,13 +1,14 @@
-import type {
-  Script,
-  ProtocolTypes,
-  ScriptAction,
-  Eventually,
-  FairAction,
-  Model,
-  SystemState,
+import {
+  dataKey,
+  sameData,
+  type Script,
+  type ProtocolTypes,
+  type ScriptAction,
+  type Eventually,
+  type FairAction,
+  type Model,
+  type SystemState,
 } from "../../../protocols/core/index.ts";
-import { canonicalText, sameText } from "../canonical.ts";
 import { normalised, shiftCounters } from "../liveness/relative-states.ts";
 import type { Loop } from "../report.ts";
 import { apply, initialOutcome, type Outcome } from "./semantics.ts";
@@ -28,10 +29,9 @@ export function unmetIn<V extends ProtocolTypes>(
   const state = states.at(-1)!;
   const property = model.eventually?.find((one) => pendingSince(one, states) <= from);
   const keys = new Set(model.counters);
-  if (property === undefined || !sameText(shiftCounters(states[from], keys, rise), state)) return null;
+  if (property === undefined || !sameData(shiftCounters(states[from], keys, rise), state)) return null;
   // If counters increase, messages are compared only up to a counter offset; see `FairStateGraph`.
-  const name = (condition: unknown): string =>
-    canonicalText(rise === 0 ? condition : normalised(condition, keys));
+  const name = (condition: unknown): string => dataKey(rise === 0 ? condition : normalised(condition, keys));
   return isFair(model, states.slice(from), script.slice(from), name) ? { property, state } : null;
 }
 
@@ -101,7 +101,7 @@ export const fairSteps = <V extends ProtocolTypes>(
 export function demandedIn<V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
-  name: NameOf = canonicalText,
+  name: NameOf = dataKey,
 ): readonly string[] {
   return fairSteps(model, state).flatMap(({ action }) => {
     const { kind } = action;
@@ -119,7 +119,7 @@ export function demandedIn<V extends ProtocolTypes>(
 export function weakDemands<V extends ProtocolTypes>(
   model: Model<V>,
   state: SystemState<V>,
-  name: NameOf = canonicalText,
+  name: NameOf = dataKey,
 ): readonly string[] {
   if (model.fairness === undefined) return [];
   return fairSteps(model, state).flatMap(({ action }) =>
@@ -158,7 +158,7 @@ export function demandsOf<V extends ProtocolTypes>(
   model: Model<V>,
   action: ScriptAction<V>,
   { seen, state }: Outcome<V>,
-  name: NameOf = canonicalText,
+  name: NameOf = dataKey,
 ): Demands {
   const isMissed = action.kind === "drop" && !state.nodes[action.to]!.isUp;
   const own =

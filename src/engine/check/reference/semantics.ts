@@ -1,4 +1,6 @@
 import {
+  dataKey,
+  sameData,
   type Effect,
   type Input,
   type NodeId,
@@ -17,7 +19,6 @@ import {
   brokenByStep,
   runOutcome,
 } from "../../../protocols/core/index.ts";
-import { canonicalText, sameText } from "../canonical.ts";
 import { brokenInvariant, observeAll, type Broken } from "../observe.ts";
 import { pacesIn } from "../time/clocks.ts";
 import { at, timeAfter, timeAtStart } from "./time.ts";
@@ -133,7 +134,7 @@ function applyUntimed<V extends ProtocolTypes>(
     }
     case "request": {
       const { node } = action;
-      const index = state.requestsLeft.findIndex((left) => sameText(left, { node, request: action.request }));
+      const index = state.requestsLeft.findIndex((left) => sameData(left, { node, request: action.request }));
       // A recorded script may contain a request that the model no longer has.
       const { request } = state.requestsLeft[index] ?? action;
       const requestsLeft = state.requestsLeft.filter((_, position) => position !== index);
@@ -158,7 +159,7 @@ function arrival<V extends ProtocolTypes>(
   { inFlight }: SystemState<V>,
   { from, to, message }: Envelope<V>,
 ): Input<V> {
-  const sent = inFlight.find((other) => other.message === message || sameText(other, { from, to, message }));
+  const sent = inFlight.find((other) => other.message === message || sameData(other, { from, to, message }));
   return { kind: "message", from, message: (sent ?? { message }).message };
 }
 
@@ -240,7 +241,7 @@ function without<V extends ProtocolTypes>(
   state: SystemState<V>,
   { from, to, message }: Envelope<V>,
 ): SystemState<V> {
-  const position = state.inFlight.findIndex((other) => sameText(other, { from, to, message }));
+  const position = state.inFlight.findIndex((other) => sameData(other, { from, to, message }));
   return { ...state, inFlight: state.inFlight.toSpliced(position, 1) };
 }
 
@@ -272,8 +273,8 @@ function add<V extends ProtocolTypes>(
   inFlight: Messages<V>,
   envelope: Envelope<V>,
 ): Messages<V> {
-  if (kind === "set" && inFlight.some((other) => sameText(other, envelope))) return inFlight;
-  const key = kind === "fifo" ? link : canonicalText;
+  if (kind === "set" && inFlight.some((other) => sameData(other, envelope))) return inFlight;
+  const key = kind === "fifo" ? link : dataKey;
   const position = inFlight.findIndex((other) => key(other) > key(envelope));
   return position === -1 ? [...inFlight, envelope] : inFlight.toSpliced(position, 0, envelope);
 }
@@ -283,7 +284,7 @@ export function arriving<V extends ProtocolTypes>(
   kind: NetworkModel["kind"],
   inFlight: Messages<V>,
 ): Messages<V> {
-  const key = kind === "fifo" ? link : canonicalText;
+  const key = kind === "fifo" ? link : dataKey;
   return inFlight.filter((envelope, index) => index === 0 || key(inFlight[index - 1]!) !== key(envelope));
 }
 

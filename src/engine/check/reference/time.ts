@@ -1,4 +1,5 @@
 import {
+  sameData,
   type NodeId,
   type Observation,
   type ScriptAction,
@@ -11,7 +12,6 @@ import {
   type SystemState,
   type TimeState,
 } from "../../../protocols/core/index.ts";
-import { sameText } from "../canonical.ts";
 import { boundsIn, pacesOf, shownAt, trueLength, type Bounds } from "../time/clocks.ts";
 
 /** The reference semantics of time. The engine in ../time computes the same on interned ids. */
@@ -159,4 +159,4 @@ function inOrderOf<V extends ProtocolTypes>(
 }
 
 const isSameMessage = <V extends ProtocolTypes>(a: Envelope<V>, b: Envelope<V>): boolean =>
-  a.from === b.from && a.to === b.to && sameText(a.message, b.message);
+  a.from === b.from && a.to === b.to && sameData(a.message, b.message);

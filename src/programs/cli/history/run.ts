@@ -10,6 +10,7 @@ import {
   readValue,
   unwrittenValue,
   withInitial,
+  withUnknownInitial,
   type AnySpecification,
   type RecordedHistory,
   isLog,
@@ -39,18 +40,20 @@ export interface HistoryFlags {
   readonly spec?: string;
   /** The initial value of the register or of every key, in JSON or EDN. */
   readonly initial?: string;
+  readonly unknownInitial?: boolean;
   readonly maxSeconds?: number;
   readonly html?: string;
 }
 
 /** Checks a history, prints the verdict with any counterexample, and returns the exit code. */
 export async function judgeHistory(file: string, flags: HistoryFlags): Promise<number> {
-  const { spec, initial, maxSeconds, html } = flags;
+  const { spec, maxSeconds, html } = flags;
   const own = spec === undefined ? undefined : await loadSpecification(spec);
   const recorded = await load(file, own);
-  const history = initial === undefined ? recorded : withInitialValue(initial, recorded);
+  const options = limits(maxSeconds);
+  const history = withInitialValues(recorded, flags, options);
   const { object, calls, specification, failed, faults } = history;
-  const verdict = checkLinearizability(calls, specification, limits(maxSeconds));
+  const verdict = checkLinearizability(calls, specification, options);
   const figure = historyTimeline(calls, { verdict, specification, faults });
   const nothing = nothingToJudge(history);
   const count = formatCount(calls.length, "call");
@@ -69,8 +72,8 @@ export async function judgeHistory(file: string, flags: HistoryFlags): Promise<n
   }
   if (verdict.kind === "not linearizable") {
     const { explanation, blamed } = verdict.counterexample;
-    const unwritten = unwrittenValue(history, calls[blamed]!);
-    const hint = unwritten === null ? "" : `\n${initialHint(unwritten.value)}\n`;
+    const unwritten = flags.unknownInitial ? null : unwrittenValue(history, calls[blamed]!);
+    const hint = unwritten === null ? "" : `\n${initialHint(unwritten.value, history)}\n`;
     process.stdout.write(`${figure.text}\n\n${explanation}\n${hint}`);
   }
   if (html !== undefined) {
@@ -82,24 +85,32 @@ export async function judgeHistory(file: string, flags: HistoryFlags): Promise<n
   return verdict.kind === "unknown" || nothing !== null ? historyExitCode.undecided : historyExitCode.ok;
 }
 
-function withInitialValue(initial: string, history: RecordedHistory): RecordedHistory {
-  let value: unknown;
+function withInitialValues(
+  history: RecordedHistory,
+  { initial, unknownInitial }: HistoryFlags,
+  options: LinearizabilityOptions,
+): RecordedHistory {
+  if (unknownInitial && initial !== undefined) throw badUsage("Use either --initial or --unknown-initial.");
   try {
-    value = readValue(initial);
+    if (unknownInitial) return withUnknownInitial(history, options);
+    return initial === undefined ? history : withInitial(history, parseInitial(initial));
+  } catch (error) {
+    throw error instanceof HistoryError ? badUsage(error.message) : error;
+  }
+}
+
+function parseInitial(initial: string): unknown {
+  try {
+    return readValue(initial);
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
     throw badUsage(
       `--initial needs one value in JSON or EDN, such as 0 or '"text"'; got ${JSON.stringify(initial)}.`,
     );
   }
-  try {
-    return withInitial(history, value);
-  } catch (error) {
-    throw error instanceof HistoryError ? badUsage(error.message) : error;
-  }
 }
 
-function initialHint(value: unknown): string {
+function initialHint(value: unknown, { specification }: RecordedHistory): string {
   const json = JSON.stringify(value);
   // A bare word is read as a string too, and needs no quotes in any shell.
   const isWord = typeof value === "string" && /^:?[a-z]\w*$/i.test(value) && readValue(value) === value;
@@ -108,7 +119,10 @@ function initialHint(value: unknown): string {
     : typeof value === "number" || typeof value === "boolean"
       ? json
       : `'${json}'`;
-  return `No successful or pending call writes ${json} to this object. If it is the initial value, add --initial ${argument}.`;
+  const hint = `No successful or pending call writes ${json} to this object. If it is the initial value, add --initial ${argument}.`;
+  return specification.name === "transactions"
+    ? hint
+    : `${hint}\nIf each key may start with any value, add --unknown-initial instead.`;
 }
 
 /**

@@ -2,6 +2,7 @@
 import {
   asTest,
   counterexample,
+  frozenClockNotes,
   inRounds,
   leftToSearch,
   phrasesOf,
@@ -71,7 +72,7 @@ export function searchInRounds(
   source: ModelSource,
 ): Verdict {
   const model = guardedModel(author);
-  const { system, profile } = inRounds(model, plan);
+  const { system, profile, readsClock } = inRounds(model, plan);
   const sightings = new StormSightings(model.sometimes ?? []);
   const watched = { ...system, properties: [...system.properties!, sightings.property] };
   const [shouldStop, report] = [stopCondition(options), progressReporter(options)];
@@ -104,10 +105,12 @@ export function searchInRounds(
   const ofStates = [...invariantsOf(model), ...(model.sometimes ?? []).filter((one) => "state" in one)];
   const constraint = constraintOf(model);
   const isStopped = seen.steps < options.steps;
-  const outcome = isStopped ? "bound reached" : gaps.length > 0 ? "vacuous" : "held";
+  const finalOutcome = readsClock() ? "not decided" : gaps.length > 0 ? "vacuous" : "held";
+  const outcome = isStopped ? "bound reached" : finalOutcome;
   const text = [
     ...gaps.map((gap) => `VACUOUS: ${gap}`),
     ...(isStopped ? [stoppedEarly(options)] : []),
+    ...(readsClock() ? [`Not decided: ${frozenClockNotes[0]}`] : []),
     `No violation in ${formatCount(seen.runs, "adversarial run")} (${formatCount(seen.steps, "step")}, seed ${options.seed}). ${onlyASample}`,
     `Clients made ${formatCount(seen.calls, "call")}, of which ${seen.answered.toLocaleString("en")} got an answer.`,
     ...timesSeen(sometimes.map(({ name, storms }) => [name, storms])),

@@ -10,8 +10,13 @@ import { extname } from "node:path";
 import { Worker } from "node:worker_threads";
 import type { ExplorerData } from "../../../course/figures/index.ts";
 import type { Recording, VerifyOptions, WalkPlan } from "../../../course/verify/index.ts";
-import { type Post, type WalkReport, formatValue } from "../../../engine/check/index.ts";
-import type { Protocol, Script, ProtocolTypes } from "../../../protocols/core/index.ts";
+import { type Post, type WalkReport } from "../../../engine/check/index.ts";
+import {
+  formatValue,
+  type Protocol,
+  type Script,
+  type ProtocolTypes,
+} from "../../../protocols/core/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";

@@ -6,7 +6,7 @@
 import { sameData } from "../../core/index.ts";
 import { ConfigurationSet } from "./configurations.ts";
 import { Choices, DeadEnds, never, none, Progress } from "./progress.ts";
-import { canonicalKey, type AnySpecification, type Observed } from "./specification.ts";
+import { stateKey, type AnySpecification, type Observed } from "./specification.ts";
 import { isIdle, timelineOf, type Task, type Timeline } from "./task.ts";
 
 export type Answer = "found" | "impossible" | "undecided";
@@ -223,7 +223,7 @@ class StateTable {
   }
 
   idOf(state: unknown): number {
-    const key = canonicalKey(state);
+    const key = stateKey(state);
     let id = this.#ids.get(key);
     if (id !== undefined) return id;
     if (this.#isObserved(state)) id = this.#add(state);

@@ -1,8 +1,8 @@
-import { stringify } from "safe-stable-stringify";
+import { dataKey, orderedKey } from "../../core/index.ts";
 
 /**
  * Defines how an object behaves when operations run one at a time. Linearizability judges a concurrent history against this
- * behaviour (Herlihy and Wing, section 2.2). States, operations and results are plain data and are compared structurally.
+ * behaviour (Herlihy and Wing, section 2.2). States, operations and results are compared by their contents, as `sameData` does.
  */
 export interface SequentialSpecification<State, Operation, Result> {
   readonly name: string;
@@ -104,6 +104,8 @@ export function describeResult<Operation, Result>(
  * appended parts appear.
  */
 export function brief(data: unknown): string {
+  if (data instanceof Map || data instanceof Set) return `{${shortened([...data]).join(", ")}}`;
+  if (typeof data === "number" || typeof data === "bigint") return `${data}`;
   if (Array.isArray(data)) return `[${shortened(data).join(", ")}]`;
   if (typeof data === "object" && data !== null) {
     const fields = Object.entries(data).map(([name, value]) => `${name} ${nested(value)}`);
@@ -124,8 +126,12 @@ const nested = (data: unknown): string => {
   return isRecord ? `(${brief(data)})` : brief(data);
 };
 
-/** A `Map` or `Set` key for plain data. Structurally equal values get the same key, whatever the order of their fields. */
-export function canonicalKey(data: unknown): unknown {
-  // The leading control character keeps the key of an object distinct from any ordinary string.
-  return typeof data === "object" && data !== null ? `\u0001${stringify(data)}` : data;
-}
+/** A `Map` or `Set` key that equal values share. A primitive is its own key, which is faster. */
+export const canonicalKey = (data: unknown): unknown => keyWith(dataKey, data);
+
+/** A key that two states share only if a specification cannot tell them apart. */
+export const stateKey = (state: unknown): unknown => keyWith(orderedKey, state);
+
+// The leading control character keeps the key of an object distinct from any ordinary string.
+const keyWith = (keyOf: (data: unknown) => string, data: unknown): unknown =>
+  typeof data === "object" && data !== null ? `\u0001${keyOf(data)}` : data;

@@ -6,9 +6,9 @@
 //
 // Invariant: the history so far is linearizable if and only if at least one world remains.
 
-import { sameData } from "../../core/index.ts";
+import { compareData, sameData } from "../../core/index.ts";
 import type { CallId } from "./history.ts";
-import { canonicalKey, type AnySpecification } from "./specification.ts";
+import { canonicalKey, stateKey, type AnySpecification } from "./specification.ts";
 
 /**
  * The states in which an object may be after the calls so far. Later results are checked against these, not the history.
@@ -103,7 +103,7 @@ function reach(
   let frontier = worlds;
   const seen = new Set<unknown>();
   while (frontier.length > 0) {
-    const unseen = frontier.filter((world) => isNew(seen, canonicalKey(world)));
+    const unseen = frontier.filter((world) => isNew(seen, stateKey(world)));
     reached.push(...unseen.filter((world) => isDone(world, client)));
     frontier = unseen
       .filter((world) => !isDone(world, client))
@@ -151,16 +151,11 @@ function forget(world: World, client: number): World {
 function distinct(worlds: readonly World[]): readonly World[] {
   const byKey = new Map(
     worlds.map((world) => {
-      const sorted = { ...world, abandoned: world.abandoned.toSorted(byCanonicalKey) };
-      return [String(canonicalKey(sorted)), sorted];
+      const sorted = { ...world, abandoned: world.abandoned.toSorted(compareData) };
+      return [String(stateKey(sorted)), sorted];
     }),
   );
   return [...byKey].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, world]) => world);
-}
-
-function byCanonicalKey(a: unknown, b: unknown): number {
-  const [first, second] = [String(canonicalKey(a)), String(canonicalKey(b))];
-  return first < second ? -1 : first > second ? 1 : 0;
 }
 
 function isNew(seen: Set<unknown>, key: unknown): boolean {

@@ -1,4 +1,5 @@
 import {
+  formatValue,
   emptyArray,
   itemAt,
   itemsFrom,
@@ -260,7 +261,7 @@ export function logMatching<S, C, R>(): Property<Raft<S, C, R>, MatchingMemory<S
         if (other === null) {
           known = withItem(known, index, withItem(terms, term, { content, termBefore }));
         } else if (!sameData(other, { content, termBefore })) {
-          const flaw = `node ${node}'s log has ${JSON.stringify(content)} at index ${index} and term ${term} after an entry of term ${termBefore}, but another log has ${JSON.stringify(other.content)} after one of term ${other.termBefore}`;
+          const flaw = `node ${node}'s log has ${formatValue(content)} at index ${index} and term ${term} after an entry of term ${termBefore}, but another log has ${formatValue(other.content)} after one of term ${other.termBefore}`;
           return { ...memory, flaw };
         }
       }

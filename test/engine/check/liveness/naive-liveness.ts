@@ -1,6 +1,5 @@
-import type { ProtocolTypes } from "../../../../src/protocols/core/index.ts";
+import { dataKey, type ProtocolTypes } from "../../../../src/protocols/core/index.ts";
 import { initialOutcome, type Eventually, type Model } from "../../../../src/engine/check/index.ts";
-import { canonicalText } from "../../../../src/engine/check/canonical.ts";
 import type { FairGraph } from "../../../../src/engine/check/liveness/fair-components.ts";
 import { isWithin } from "../../../../src/engine/check/reference/actions.ts";
 import {
@@ -30,7 +29,7 @@ function statesOf<V extends ProtocolTypes>(model: Model<V>, most: number): reado
   const numbers = new Map<string, number>();
   const found: SystemState<V>[] = [];
   const numberOf = (state: SystemState<V>): number => {
-    const key = canonicalText(state);
+    const key = dataKey(state);
     if (!numbers.has(key)) numbers.set(key, found.push(state) - 1);
     return numbers.get(key)!;
   };

@@ -62,7 +62,8 @@ async function history(lines: readonly string[], flags: HistoryFlags = {}) {
   const write = vi.spyOn(process.stdout, "write").mockClear().mockReturnValue(true);
   onTestFinished(() => write.mockRestore());
   const code = await judgeHistory(file, flags);
-  return { code, lastLine: String(write.mock.lastCall![0]).trimEnd().split("\n").at(-1) };
+  const text = String(write.mock.lastCall![0]).trimEnd();
+  return { code, text, lastLine: text.split("\n").at(-1) };
 }
 
 it("traces a stale value to the cas that wrote it, and says why that cas came too early", async () => {
@@ -101,10 +102,31 @@ describe("an initial value", () => {
       "0",
     ],
   ])("is suggested and accepted for %s", async (_, lines, argument) => {
-    const { code, lastLine } = await history(lines);
-    expect([code, lastLine?.split("add --initial ")[1]]).toEqual([1, `${argument}.`]);
+    const { code, text } = await history(lines);
+    expect([code, /add --initial (.*)/.exec(text)?.[1]]).toEqual([1, `${argument}.`]);
     expect((await history(lines, { initial: argument.replaceAll("'", "") })).code).toBe(0);
     expect((await history(lines, { initial: "99" })).code).toBe(1);
+  });
+
+  it("may be unknown, and differ between keys", async () => {
+    const readingKey = (key: number, value: number) => [
+      `0 invoke read [${key} nil]`,
+      `0 ok read [${key} ${value}]`,
+    ];
+    const warm = [...readingKey(1, 7), ...readingKey(2, 8)];
+    expect(await history(warm)).toMatchObject({
+      code: 1,
+      lastLine: expect.stringContaining("--unknown-initial"),
+    });
+    expect((await history(warm, { unknownInitial: true })).code).toBe(0);
+    expect(await history([...warm, ...readingKey(1, 8)], { unknownInitial: true })).toMatchObject({
+      code: 1,
+      lastLine: expect.stringContaining("It could have returned 7"),
+    });
+    await expect(history(warm, { unknownInitial: true, initial: "7" })).rejects.toThrow("Use either");
+    await expect(history(["0 invoke add 1", "0 ok add 1"], { unknownInitial: true })).rejects.toThrow(
+      "--unknown-initial is for registers and maps, but this history is checked as a set.",
+    );
   });
 
   it("makes an empty result wrong", async () => {

@@ -118,6 +118,20 @@ test.each([
   expect(search(modelOf(bounds)).json).toMatchObject({ kind: "rounds", outcome });
 });
 
+test("a protocol that depends on its clock is not decided, because the clock never moves", () => {
+  const withStep = (step: typeof hasty.step) =>
+    modelOf(withClients({ ...hasty, step }, { servers: 1, clients: { Ann: writes } }));
+  const expiring = withStep((state, input, context) =>
+    hasty.step(context.now > 500 ? 0 : state, input, context),
+  );
+  expect(search(expiring)).toMatchObject({
+    outcome: "not decided",
+    text: expect.stringContaining("Not decided: "),
+  });
+  const passingOn = withStep((state, input, context) => hasty.step(state, input, { ...context }));
+  expect(search(passingOn).outcome).toBe("held");
+});
+
 test("a model that restricts the order of messages is refused", () => {
   expect(() => search(modelOf({ network: { kind: "fifo" } }))).toThrow("does not support a `fifo` network");
 });

@@ -1,3 +1,4 @@
+import { sameData } from "../../../core/index.ts";
 import { brief, type Observed, type SequentialSpecification, canonicalKey } from "../specification.ts";
 import { orderOfClusters, type Access } from "../clusters.ts";
 
@@ -24,7 +25,7 @@ export function register<Value>(
         case "write":
           return [{ state: operation.value, result: "ok" }];
         case "cas": {
-          const isExpected = canonicalKey(held) === canonicalKey(operation.expected);
+          const isExpected = sameData(held, operation.expected);
           return [{ state: isExpected ? operation.value : held, result: isExpected }];
         }
       }

@@ -1,9 +1,15 @@
 import { runInNewContext } from "node:vm";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { canonicalText, unfrozenCopy } from "../../../src/engine/check/canonical.ts";
-import { copyOf, normalised } from "../../../src/engine/sim/copy.ts";
-import { emptyArray, itemAt, withItem } from "../../../src/protocols/core/index.ts";
+import {
+  dataKey,
+  unfrozenCopy,
+  copyOf,
+  normalised,
+  emptyArray,
+  itemAt,
+  withItem,
+} from "../../../../src/protocols/core/index.ts";
 
 const { data } = fc.letrec((tie) => ({
   data: fc.oneof(
@@ -22,7 +28,7 @@ test("copies and normalised data are what the model checker makes of the data, w
       const earlier = copyOf(before);
       expect(copyOf(value, earlier)).toStrictEqual(unfrozenCopy(value));
       expect(normalised(value, earlier)).toStrictEqual(unfrozenCopy(value));
-      expect(canonicalText(earlier)).toBe(canonicalText(before));
+      expect(dataKey(earlier)).toBe(dataKey(before));
     }),
     { seed: 1, numRuns: 500 },
   );

@@ -1,35 +1,35 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
-  canonicalText,
+  dataKey,
   frozenCopy,
   hashOf,
   unfrozenCopy,
   PlainDataError,
   reversedCopy,
-} from "../../../src/engine/check/canonical.ts";
-import { Interner } from "../../../src/engine/check/engine/collections.ts";
-import { always } from "../../always.ts";
+} from "../../../../src/protocols/core/index.ts";
+import { Interner } from "../../../../src/engine/check/engine/collections.ts";
+import { always } from "../../../always.ts";
 
 const data = fc.jsonValue({ maxDepth: 3 });
 
 describe("the canonical text of plain data", () => {
   test("does not depend on the order of keys", () => {
-    expect(canonicalText({ a: 1, b: [{ d: 2, c: 3 }] })).toBe(canonicalText({ b: [{ c: 3, d: 2 }], a: 1 }));
+    expect(dataKey({ a: 1, b: [{ d: 2, c: 3 }] })).toBe(dataKey({ b: [{ c: 3, d: 2 }], a: 1 }));
   });
 
   test("is the same for a copy and differs for different data", () => {
     always(
       fc.property(data, data, (a, b) => {
-        expect(canonicalText(frozenCopy(a))).toBe(canonicalText(a));
-        expect(canonicalText(unfrozenCopy(a))).toBe(canonicalText(a));
+        expect(dataKey(frozenCopy(a))).toBe(dataKey(a));
+        expect(dataKey(unfrozenCopy(a))).toBe(dataKey(a));
         let isEqual = true;
         try {
           expect(plain(a)).toEqual(plain(b));
         } catch {
           isEqual = false;
         }
-        expect(canonicalText(a) === canonicalText(b)).toBe(isEqual);
+        expect(dataKey(a) === dataKey(b)).toBe(isEqual);
       }),
     );
   });
@@ -51,12 +51,12 @@ describe("the canonical text of plain data", () => {
       1n,
       true,
     ];
-    expect(new Set(distinct.map((value) => canonicalText(value))).size).toBe(distinct.length);
+    expect(new Set(distinct.map((value) => dataKey(value))).size).toBe(distinct.length);
   });
 
   test("counts an undefined value as missing, and -0 as 0", () => {
-    expect(canonicalText({ a: undefined })).toBe(canonicalText({}));
-    expect(canonicalText(-0)).toBe(canonicalText(0));
+    expect(dataKey({ a: undefined })).toBe(dataKey({}));
+    expect(dataKey(-0)).toBe(dataKey(0));
   });
 
   test.each([
@@ -64,16 +64,15 @@ describe("the canonical text of plain data", () => {
     ["a Set", new Set()],
     ["a function", () => 1],
     ["a Date", new Date(0)],
-  ])("refuses %s", (what, value) => {
-    expect(() => canonicalText({ inside: [value] })).toThrow(PlainDataError);
-    expect(() => canonicalText({ inside: [value] })).toThrow(what);
+  ])("hashOf rejects %s", (what, value) => {
+    expect(() => hashOf({ inside: [value] })).toThrow(PlainDataError);
     expect(() => hashOf({ inside: [value] })).toThrow(what);
   });
 
   test("refuses an object that contains itself", () => {
     const loop: { self?: unknown } = {};
     loop.self = loop;
-    expect(() => canonicalText(loop)).toThrow("contains itself");
+    expect(() => dataKey(loop)).toThrow("contains itself");
   });
 });
 
@@ -85,7 +84,7 @@ test("data has the same id exactly if it has the same text", () => {
     fc.property(fc.array(small, { maxLength: 40, size: "max" }), (values) => {
       const interner = new Interner();
       const all = [...values, ...values.map(reversedCopy), ...values.map(frozenCopy)];
-      const texts = all.map((value) => canonicalText(value));
+      const texts = all.map((value) => dataKey(value));
       const different = [...new Set(texts)];
       expect(all.map((value) => interner.id(value))).toEqual(texts.map((text) => different.indexOf(text)));
     }),

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { explore, PlainDataError, StepFault } from "../../../src/engine/check/index.ts";
-import { requirePlainData } from "../../../src/engine/check/plain-data.ts";
-import { pinger } from "./pinger.ts";
+import { explore, StepFault } from "../../../../src/engine/check/index.ts";
+import { PlainDataError, requirePlainData } from "../../../../src/protocols/core/index.ts";
+import { pinger } from "../../../engine/check/pinger.ts";
 
 class Vote {
   readonly value = 1;

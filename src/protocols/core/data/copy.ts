@@ -1,7 +1,6 @@
-// Copies a node's data, and normalises it as the model checker does: `undefined` fields are dropped, and -0 becomes 0.
-import { isSparseArray } from "../../protocols/core/index.ts";
-
-type Fields = Record<string, unknown>;
+/** Copies any data, and normalises it: `undefined` fields are dropped, and -0 becomes 0. */
+import { isSparseArray } from "../sparse-array.ts";
+import { classOf, isObject, isRecord, maxDepth, type Fields } from "./kinds.ts";
 
 /**
  * A deep copy that later changes to `data` do not affect. Instances of classes other than `Map` and `Set` are shared,
@@ -22,8 +21,6 @@ export function normalised<T>(data: T, earlier?: unknown): T {
   return Object.is(data, earlier) ? data : (unlessCircular(normalise, data, earlier) as T);
 }
 
-/** As in the model checker, data nested deeper than this is assumed to be circular. */
-const maxDepth = 1_000;
 const tooDeep = new RangeError("The data contains itself.");
 
 /** Circular data is not plain data, so it is passed on as it is, like an instance of a class. */
@@ -40,7 +37,7 @@ function copy(data: unknown, earlier: unknown, depth: number): unknown {
   if (!isObject(data)) return data === 0 ? 0 : data;
   if (depth > maxDepth) throw tooDeep;
   if (Array.isArray(data)) return copyArray(data, Array.isArray(earlier) ? earlier : undefined, depth + 1);
-  if (!isPlain(data)) return copyCollection(data, depth + 1);
+  if (!isRecord(data)) return copyCollection(data, depth + 1);
   if (isSparseArray(data)) return normalise(data, earlier, depth);
   return copyFields(data, isObject(earlier) ? earlier : undefined, depth + 1);
 }
@@ -74,9 +71,8 @@ function copyFields(data: Fields, earlier: Fields | undefined, depth: number): F
   return isEqual && haveSameKeys(result, earlier!) ? earlier! : result;
 }
 
-/** Compares class names, because `instanceof` fails for objects from another realm, such as a notebook. */
 function copyCollection(data: object, depth: number): object {
-  const { name } = data.constructor;
+  const name = classOf(data);
   const copyItem = (item: unknown): unknown => copy(item, undefined, depth);
   if (name === "Set") return new Set(Array.from(data as Set<unknown>, copyItem));
   if (name !== "Map") return data;
@@ -88,7 +84,7 @@ function normalise(data: unknown, earlier: unknown, depth: number): unknown {
   if (depth > maxDepth) throw tooDeep;
   if (Array.isArray(data))
     return normaliseArray(data, Array.isArray(earlier) ? earlier : undefined, depth + 1);
-  return isPlain(data) ? normaliseFields(data, isObject(earlier) ? earlier : undefined, depth + 1) : data;
+  return isRecord(data) ? normaliseFields(data, isObject(earlier) ? earlier : undefined, depth + 1) : data;
 }
 
 function normaliseArray(items: unknown[], earlier: unknown[] | undefined, depth: number): unknown[] {
@@ -123,19 +119,10 @@ function normaliseFields(data: Fields, earlier: Fields | undefined, depth: numbe
   return result;
 }
 
-const isObject = (data: unknown): data is Fields => typeof data === "object" && data !== null;
-
-/** Objects of another realm have another `Object.prototype`. */
-function isPlain(data: object): boolean {
-  if (data.constructor === Object) return true;
-  const prototype: unknown = Object.getPrototypeOf(data);
-  return prototype === null || Object.getPrototypeOf(prototype) === null;
-}
-
 const emptyLike = (data: Fields): Fields => ("toString" in data ? {} : (Object.create(null) as Fields));
 
 /** Key order matters, because a step can observe it. */
 function haveSameKeys(a: object, b: object): boolean {
   const [left, right] = [Object.keys(a), Object.keys(b)];
-  return isPlain(b) && left.length === right.length && left.every((key, index) => key === right[index]);
+  return isRecord(b) && left.length === right.length && left.every((key, index) => key === right[index]);
 }

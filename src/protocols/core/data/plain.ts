@@ -1,5 +1,9 @@
-import { classOf, isFrozenCopy, PlainDataError } from "./canonical.ts";
-import { configure } from "safe-stable-stringify";
+import { classOf, isFrozenCopy, maxDepth } from "./kinds.ts";
+
+/** A state or message of a protocol is not plain data. */
+export class PlainDataError extends TypeError {
+  override readonly name = "PlainDataError";
+}
 
 /**
  * Checks that a value is plain data, as all states, messages, requests, decisions, disks and property memories must be.
@@ -16,9 +20,6 @@ export function requirePlainData(data: unknown, known: WeakSet<object> | null = 
   if (problem === null) return;
   throw new PlainDataError(trail.length === 0 ? problem : `${problem} at ${formatPath(trail)}`);
 }
-
-/** Data nested deeper than this is assumed to be circular. */
-const maxDepth = 1_000;
 
 /** Describes the first part that is not plain data and leaves its path in `trail`; null if there is none. */
 function problemIn(data: unknown, trail: string[], known: WeakSet<object> | null): string | null {
@@ -91,23 +92,4 @@ function problemInObject(data: object, trail: string[], known: WeakSet<object> |
 function formatPath(trail: readonly string[]): string {
   const steps = trail.length <= 8 ? trail : [...trail.slice(0, 4), "…", ...trail.slice(-3)];
   return `\`${steps.join(".")}\``;
-}
-
-const stringify = configure({ deterministic: false });
-
-/** Formats any value in a JSON-like form, for error messages. */
-export function formatValue(value: unknown): string {
-  if (value === undefined) return "nothing";
-  if (typeof value === "number") return String(value);
-  if (value instanceof Promise) return "a promise";
-  return stringify(value) ?? `a ${typeof value}`;
-}
-
-/** Converts a thrown value to a string. */
-export function formatThrown(error: unknown): string {
-  try {
-    return String(error);
-  } catch {
-    return "a value that cannot be converted to a string";
-  }
 }

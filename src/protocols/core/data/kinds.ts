@@ -1,0 +1,59 @@
+/** Tells the kinds of objects apart. Classes are compared by name, because a notebook's objects come from another realm. */
+
+export type Fields = Record<string, unknown>;
+
+/** Data nested deeper than this is assumed to be circular. */
+export const maxDepth = 1_000;
+
+export const isObject = (data: unknown): data is Fields => typeof data === "object" && data !== null;
+
+/** Whether an object is neither an array nor an instance of a class. */
+export const isRecord = (data: object): boolean =>
+  data.constructor === Object || (!Array.isArray(data) && classOf(data) === null);
+
+/** The class name of an object; null for records and arrays. */
+export function classOf(data: object): string | null {
+  const prototype = Object.getPrototypeOf(data) as object | null;
+  const isArray = Array.isArray(data);
+  if (prototype === (isArray ? Array.prototype : Object.prototype) || prototype === null) return null;
+  // A record may have a field called `constructor`, so ask the prototype.
+  const name = (prototype.constructor as { readonly name?: string } | undefined)?.name;
+  const isOfOtherRealm =
+    name === (isArray ? "Array" : "Object") && prototypesOf(data).length === (isArray ? 2 : 1);
+  return isOfOtherRealm ? null : name || "nameless class";
+}
+
+function prototypesOf(data: object): readonly object[] {
+  const prototype = Object.getPrototypeOf(data) as object | null;
+  return prototype === null ? [] : [prototype, ...prototypesOf(prototype)];
+}
+
+/** The built-in class on which an object is based, such as "Map" or "Date". */
+const builtInClassOf = (data: object): string => Object.prototype.toString.call(data).slice(8, -1);
+
+/** What an instance holds besides its public fields: a list for a `Map` or `Set`, and undefined if it is hidden. */
+export function innerValueOf(instance: object): unknown {
+  const builtIn = builtInClassOf(instance);
+  if (builtIn === "Map" || builtIn === "Set") return [...(instance as Iterable<unknown>)];
+  if (builtIn === "RegExp" || builtIn === "Error") return (instance as RegExp | Error).toString();
+  if ("toJSON" in instance && typeof instance.toJSON === "function")
+    return { json: instance.toJSON() as unknown };
+  const isTransparent = builtIn === "Object" ? !hasPrivateFields(instance) : builtIn.endsWith("Array");
+  return isTransparent ? null : undefined;
+}
+
+const usesPrivateFields = new WeakMap<object, boolean>();
+
+/** Reflection cannot see a private field, but the source code of a class shows whether it uses one. */
+function hasPrivateFields(instance: object): boolean {
+  return prototypesOf(instance).some((prototype) => {
+    if (!usesPrivateFields.has(prototype))
+      usesPrivateFields.set(prototype, String(prototype.constructor).includes("this.#"));
+    return usesPrivateFields.get(prototype);
+  });
+}
+
+/** The results of `frozenCopy`, which are known to be plain data, with their hashes (0 until first computed). */
+export const frozenCopies = new WeakMap<object, number>();
+
+export const isFrozenCopy = (data: object): boolean => frozenCopies.has(data);

@@ -16,7 +16,7 @@ export interface GameCodec {
   readonly fromStored: (stored: readonly number[]) => readonly number[];
 }
 
-export function gameCodec({ situations }: Playback): GameCodec {
+export function gameCodec({ situations, letters }: Playback): GameCodec {
   /** For each situation, a hash of everything that can happen from there on. */
   const hashes: number[] = [];
   /** For each situation, the indexes of its moves in stored order. */
@@ -25,11 +25,17 @@ export function gameCodec({ situations }: Playback): GameCodec {
   const questions: (number | undefined)[] = [];
   const hashOf = ({ to, lane, kind, sends = [], isRule }: Move): number =>
     hash([hashes[to], lane, kind, sends.map((sent) => sent.to), isRule]);
+  // Choices that differ only in a value look alike. Their messages share one wording, so they sort by that value.
+  const textOf = ({ sends = [], choice }: Move): string =>
+    [...sends.map(({ letter }) => letters[letter]!.text), choice].join("\n");
+  const byText = (a: Move, b: Move): number => (textOf(a) < textOf(b) ? -1 : 1);
   // A game is a tree whose moves lead to later situations.
   for (let index = situations.length - 1; index >= 0; index--) {
     const { moves, question, ending } = situations[index]!;
     const ofMoves = moves.map(hashOf);
-    orders[index] = [...moves.keys()].toSorted((a, b) => ofMoves[a]! - ofMoves[b]!);
+    orders[index] = [...moves.keys()].toSorted(
+      (a, b) => ofMoves[a]! - ofMoves[b]! || byText(moves[a]!, moves[b]!),
+    );
     hashes[index] = hash([ofMoves.toSorted((a, b) => a - b), ending?.verdict, ending?.grade]);
     questions[index] = question === undefined ? moves[0] && questions[moves[0].to] : index;
   }

@@ -2,7 +2,7 @@ import { type ProtocolTypes, faultsOf, type Model } from "../../../protocols/cor
 import { flatten, unflatten } from "../engine/search-tables.ts";
 import { ProtocolSpace } from "../engine/protocol-space.ts";
 import type { Sink } from "../engine/space.ts";
-import { crashStride, outcomeStride, stepKind } from "../engine/step-kind.ts";
+import { outcomeStride, stepKind } from "../engine/step-kind.ts";
 import { isAnswer, isSilent, isUnchanged } from "../engine/step-result.ts";
 import { IntList, VectorTable } from "../engine/collections.ts";
 import { FairSteps } from "./fair-steps.ts";
@@ -135,8 +135,8 @@ export class StateGraph<V extends ProtocolTypes> implements Sink {
 
   offer(vector: Int32Array, _length: number, actionCode: number, actionId: number): void {
     this.#arrive(vector, actionCode, actionId);
-    if (actionCode % crashStride === stepKind.deliver && this.space.tables.kind === "set")
-      this.#changing.add(actionId);
+    // A crash in the middle of a delivery changes the state even if the whole delivery does not.
+    if (actionCode === stepKind.deliver && this.space.tables.kind === "set") this.#changing.add(actionId);
   }
 
   outside(): void {

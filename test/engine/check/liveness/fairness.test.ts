@@ -97,3 +97,21 @@ it("a run that the bounds cut off while it waits is not said to hold", () => {
     violation: null,
   });
 });
+
+it("on a message set, a delivery that changes nothing can reset a timer forever, even if a crash can cut it short", () => {
+  const step: Protocol<Tea>["step"] = (state, input, { self }) => {
+    if (input.kind === "start" && self === 1) return { state, effects: [send(0, "gossip")] };
+    return {
+      state,
+      effects: input.kind === "message" ? [{ kind: "persist", value: 0 as never }, again] : [],
+    };
+  };
+  const { violation } = explore<Tea>({
+    protocol: { name: "greetings", initial: () => "asks", step },
+    nodes: 2,
+    network: { kind: "set" },
+    crashes: { most: Infinity },
+    eventually: [{ name: "the timer stops", holds: ({ nodes }) => nodes[0]!.timers.length === 0 }],
+  });
+  expect(violation?.property).toBe("the timer stops");
+});

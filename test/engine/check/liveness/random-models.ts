@@ -14,13 +14,24 @@ import { naiveLiveness, type Verdict } from "./naive-liveness.ts";
 
 const mood = fc.integer({ min: 0, max: 2 });
 
-const eventually: fc.Arbitrary<Eventually<Nonsense>> = fc
+const ofMood: fc.Arbitrary<Eventually<Nonsense>> = fc
   .record({ wanted: mood, due: fc.option(mood, { nil: undefined }) })
   .map(({ wanted, due }) => ({
     name: "mood",
     holds: ({ nodes }) => nodes[0]!.state?.mood === wanted,
     ...(due === undefined ? {} : { whenever: ({ nodes }) => nodes.at(-1)!.state?.mood === due }),
   }));
+
+/** Only a step that resets the timer can put this off forever, and such a step may change no state. */
+const timerStops: Eventually<Nonsense> = {
+  name: "no timer runs",
+  holds: ({ nodes }) => nodes[0]!.timers.length === 0,
+};
+
+const eventually = fc.oneof(
+  { weight: 3, arbitrary: ofMood },
+  { weight: 1, arbitrary: fc.constant(timerStops) },
+);
 
 const withQuestion: fc.Arbitrary<Model<Nonsense>> = fc
   .record({
@@ -79,4 +90,44 @@ export function compareVerdicts(models: number): Readonly<Record<Verdict, number
     models,
   );
   return seen;
+}
+
+/**
+ * A message set allows every run of an unordered network, so it must not satisfy a property that the other violates. The
+ * exception is a cycle that loses a message at a crashed node, which is fair only on the unordered network.
+ *
+ * @returns how many models had a violation to compare.
+ */
+export function compareNetworks(models: number): number {
+  let compared = 0;
+  always(
+    fc.property(withQuestion, fc.boolean(), (drawn, crashesForever) => {
+      const { fairness: _, within: __, protocol, ...rest } = drawn;
+      const model: Model<Nonsense> = {
+        ...rest,
+        protocol: {
+          ...protocol,
+          step: (state, input, context) =>
+            protocol.step(state, input, { ...context, choose: ([first]) => first! }),
+        },
+        timers: "any moment",
+        ...(crashesForever && { crashes: { most: Infinity }, eventually: [timerStops] }),
+      };
+      const { violation } = explore(
+        {
+          ...model,
+          network: { kind: "unordered" },
+          constraint: { name: "few messages", holds: ({ inFlight }) => inFlight.length <= 2 },
+        },
+        { states: 500 },
+      );
+      if (violation === null || violation.script.some(({ kind }) => kind === "drop")) return;
+      const onSet = explore({ ...model, network: { kind: "set" } }, { states: 2_000 });
+      if (onSet.violation === null && onSet.ended !== "exhausted") return;
+      compared++;
+      expect(onSet.violation).not.toBeNull();
+    }),
+    models,
+  );
+  return compared;
 }

@@ -1,5 +1,6 @@
 import {
   explore,
+  ListenerError,
   StepFault,
   SymmetryError,
   vacuous,
@@ -23,12 +24,10 @@ export function modelCheck<V extends ProtocolTypes>(
   phrases?: Phrasebook<V>,
 ): Finding | null {
   const report = explored(model);
-  if (report instanceof StepFault) {
-    const why = report.cause instanceof Error ? report.cause.message : report.detail;
+  if (typeof report === "string")
     return {
-      sentence: `In one run, your solution returns something that the rest of the protocol cannot process: ${why}`,
+      sentence: `In one run, your solution returns something that the rest of the protocol cannot process: ${report}`,
     };
-  }
   if (report.violation !== null) return findingOf(failingRun(model, report.violation, phrases));
   const [missing] = vacuous(report);
   if (missing !== undefined)
@@ -36,23 +35,25 @@ export function modelCheck<V extends ProtocolTypes>(
   return report.ended === "exhausted"
     ? null
     : {
-        sentence: `The model checker found no violation in ${maxStates.toLocaleString("en")} states and then stopped, because the extra data in your state makes the state space too large.`,
+        sentence: `The model checker found no violation in ${maxStates.toLocaleString("en")} states and then stopped. Extra data in a state, such as a counter, or a message to the wrong node can make the state space that large.`,
         costs: "nothing",
       };
 }
 
 /**
- * Runs the model checker. Returns a StepFault if the protocol cannot process a well-formed answer, such as a message to a node
+ * Runs the model checker. Returns the reason if the protocol cannot process a well-formed answer, such as a message to a node
  * that does not exist. If the solution does not treat all acceptors alike, the search runs again without symmetry reduction.
  */
-function explored<V extends ProtocolTypes>(model: Model<V>): Report<V> | StepFault {
+function explored<V extends ProtocolTypes>(model: Model<V>): Report<V> | string {
   try {
     // The checker must not watch for uses of the clock, because the sandbox reads it to enforce the solution's time limits.
     return explore(model, { states: maxStates, surroundings: "not watched" });
   } catch (error) {
     if (error instanceof SymmetryError) return explored(withoutSymmetry(model));
-    if (error instanceof StepFault && misbehaviourIn(error) === null) return error;
-    throw error;
+    if (error instanceof ListenerError)
+      return `node ${error.node} is only a learner, but gets a message that is meant for another role.`;
+    if (!(error instanceof StepFault) || misbehaviourIn(error) !== null) throw error;
+    return error.cause instanceof Error ? error.cause.message : error.detail;
   }
 }
 

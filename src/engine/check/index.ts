@@ -43,7 +43,7 @@ export type { Contract, WorkerPool, HelperMessage, Post } from "./engine/core.ts
 export { waitingProblem, type Broken } from "./observe.ts";
 export { enabledActions, isQuiescent } from "./reference/actions.ts";
 export { guardedModel, type GuardedModel, type GuardedProperty } from "./guards.ts";
-export { ModelFault, SymmetryError, StepFault, type FaultKind } from "./step-fault.ts";
+export { ListenerError, ModelFault, SymmetryError, StepFault, type FaultKind } from "./step-fault.ts";
 export {
   withClients,
   type ClientCall,

@@ -76,6 +76,16 @@ export class SymmetryError extends Error {
   override readonly name = "SymmetryError";
 }
 
+/** A node in `listeners` does more than listen. It keeps the name `RangeError`, by which programs know it. */
+export class ListenerError extends RangeError {
+  readonly node: NodeId;
+
+  constructor(node: NodeId, offence: string) {
+    super(`Node ${node} is listed in model.listeners but ${offence}; remove it from the list.`);
+    this.node = node;
+  }
+}
+
 /** The error for an initial state that violates `within`. */
 export const initialStateOutsideError = (within: string): RangeError =>
   new RangeError(`The initial state is already outside the bound "${within}", so no step can be taken.`);

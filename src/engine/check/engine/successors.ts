@@ -1,4 +1,5 @@
 import { type ProtocolTypes, mayCrash, type Model } from "../../../protocols/core/index.ts";
+import { ListenerError } from "../step-fault.ts";
 import type { Core, CoreImports } from "./core.ts";
 import type { SearchTables } from "./search-tables.ts";
 import { successorSink, type NumberedStep, type Sink } from "./space.ts";
@@ -129,10 +130,7 @@ export class Successors<V extends ProtocolTypes> {
       },
       onSubmitted: (budget) => void budgets.afterRequests.add(budget),
       refuseListener(node, sends) {
-        const offence = sends === 1 ? "sends a message" : "sets a timer";
-        throw new RangeError(
-          `Node ${node} is listed in model.listeners but ${offence}; remove it from the list.`,
-        );
+        throw new ListenerError(node, sends === 1 ? "sends a message" : "sets a timer");
       },
     };
   }

@@ -53,6 +53,8 @@ export class Monitor {
   #hasPromisedSince = false;
   /** Requests that a crash interrupted. The acceptor may or may not have recorded them. */
   readonly #interrupted: Request[] = [];
+  /** Accepts that got no reply at all. The acceptor has either ignored them, or accepted them without telling the learners. */
+  readonly #unanswered: Proposal[] = [];
   readonly #report: Report;
 
   constructor(report: Report) {
@@ -72,6 +74,8 @@ export class Monitor {
         ? this.#onPrepare(request, replies, isLate, isComplete)
         : this.#onAccept(request, replies, isLate, isComplete);
     if (!isComplete && !isLate) this.#interrupted.push(request);
+    if (isComplete && !isLate && request.kind === "accept" && sent.length === 0)
+      this.#unanswered.push(request.proposal);
     const isGranted = replies.length > 0 && !isLate;
     return holds && sent.every((one) => this.#isValidNack(request, one, isGranted));
   }
@@ -79,9 +83,8 @@ export class Monitor {
   /** Every ballot that the acceptor may regard as promised. */
   get #bounds(): readonly Ballot[] {
     const ballots = [this.#promised, this.#accepted?.ballot ?? null];
-    return [...ballots, ...this.#interrupted.map(({ proposal }) => proposal.ballot)].filter(
-      (one) => one !== null,
-    );
+    const uncertain = [...this.#interrupted.map(({ proposal }) => proposal), ...this.#unanswered];
+    return [...ballots, ...uncertain.map(({ ballot }) => ballot)].filter((one) => one !== null);
   }
 
   #onPrepare(
@@ -114,6 +117,13 @@ export class Monitor {
     );
     if (!isPromise) return false;
     const wrong = promises.find(({ accepted }) => !this.#mayReport(accepted));
+    // The report is true, and the student must not be told to hide it.
+    const untold = this.#unanswered.find((proposal) => sameData(proposal, wrong?.accepted));
+    if (untold !== undefined)
+      return this.#report.check("accepts", false, () => ({
+        sentence: `The acceptor receives an accept for ${proposalText(untold)} and sends nothing. Its promise for ${ballotText(ballot)} then reports that proposal, so it has accepted it without telling the learners.`,
+        expected: "this promise, but only after an accepted message to every learner in reply to the accept",
+      }));
     const isTrue = this.#report.check(this.#reportRule(isDuplicate), wrong === undefined, () => ({
       sentence: `${situation()}, and reports ${proposalText(wrong!.accepted)}.`,
       expected: expected(),

@@ -35,6 +35,8 @@ function countWrites(
         sentence: `The acceptor ${situation}, and writes to its disk ${writes === 1 ? "once" : `${writes} times`}.`,
         expected: max === 0 ? "no persist effect" : "at most one persist effect",
       }));
+    // An acceptor that forgets to tell the learners has not refused, and is right to write.
+    if (request.kind === "accept" && sent.length === 0 && isDiskChanged) return;
     if (!isGranted(sent)) return void writesAtMost("refusal", 0, `refuses ${text}`);
     if (granted.has(text)) writesAtMost("repeat", 0, `grants ${text} for the second time`);
     else if (writes > 0 && !isDiskChanged && granted.size > 0)

@@ -292,6 +292,43 @@ describe.concurrent("a file of the user’s own", () => {
     expect(code).toBe(5);
   });
 
+  it("that owes a violation to what it remembers of other runs is called impure, in a search and in rounds", async () => {
+    await write(
+      "history.ts",
+      `const seen = new Set();
+       const step = (state, input) => ({ state: input.kind === "request" ? (state ?? input.request) : state, effects: [] });
+       export const protocol = { name: "first wins", initial: () => null, step };
+       export const nodes = 1;
+       export const requests = ["a", "b"].map((request) => ({ node: 0, request }));
+       export const invariants = [({ nodes: [{ state }] }) => state === null || seen.add(state).size === 1];`,
+    );
+    await write(
+      "shared.ts",
+      `import { withClients } from "paxoslab/check";
+       import { linearizability, register } from "paxoslab/properties";
+       let shared = 0;
+       function step(state, { kind, from, message }) {
+         if (kind !== "message") return { state, effects: [] };
+         const { sequence, operation } = message;
+         if (operation.kind === "write") shared = operation.value;
+         const reply = { kind: "reply", sequence, result: operation.kind === "read" ? shared : "ok" };
+         return { state, effects: [{ kind: "send", to: from, message: reply }] };
+       }
+       const clients = { A: [{ kind: "write", value: 1 }], B: [{ kind: "read" }] };
+       export default {
+         ...withClients({ name: "store", initial: () => 0, step }, { servers: 1, clients }),
+         properties: [linearizability(register(0))],
+       };`,
+    );
+    for (const args of [["history.ts"], ["shared.ts", "--rounds", "5000"]]) {
+      expect(await verify(args)).toMatchObject({
+        code: 5,
+        out: "",
+        err: expect.stringContaining("does not when it is replayed on a freshly loaded copy"),
+      });
+    }
+  });
+
   it("in which nothing was asked is vacuous: exit code 6, in JSON too", async () => {
     await write(
       "idle.ts",

@@ -13,9 +13,10 @@ import {
   tellWithDuplicates,
   propertiesOf,
 } from "../../../course/verify/index.ts";
-import { guardedModel, namesOf } from "../../../engine/check/index.ts";
-import { FileError } from "../../protocol-file/import.ts";
-import type { Verdict } from "./worker-client.ts";
+import { guardedModel, ModelFault, muted, namesOf } from "../../../engine/check/index.ts";
+import { modelIn } from "../../protocol-file/exported-model.ts";
+import { FileError, importAgain } from "../../protocol-file/import.ts";
+import type { CurrentCall, Verdict } from "./worker-client.ts";
 
 /** Replays a recorded counterexample in the simulator. @throws FileError if the recording does not fit the model. */
 export function replay(author: AnyModel, { script, loop, property }: Recording): Verdict {
@@ -52,6 +53,26 @@ export function replay(author: AnyModel, { script, loop, property }: Recording):
       story: story.map((line, index) => `${index + 1}. ${line}`),
     },
   };
+}
+
+/**
+ * Replays a counterexample on a freshly loaded copy of the user's file. The copy that found it has seen other runs, and may
+ * owe the violation to what it remembers of them.
+ * @throws ModelFault if the violation does not recur.
+ */
+export async function confirmOnFreshCopy(
+  path: string,
+  { script, loop, property }: Pick<Recording, "script" | "loop" | "property">,
+  call: CurrentCall,
+): Promise<void> {
+  const { model } = modelIn(await importAgain(path), path);
+  const fresh = { ...model, protocol: call.instrument(model.protocol, false) };
+  if (muted(() => playIn(fresh, script, loop)).violation?.property === property) return;
+  throw new ModelFault(
+    `A run violated "${property}", but does not when it is replayed on a freshly loaded copy of ${path}. So the file is not pure: ` +
+      "`step` or a predicate keeps data from other runs, for example in a variable of the module. " +
+      "Keep such data in a node's state or in a property's memory.",
+  );
 }
 
 const perhapsImpossible =

@@ -5,6 +5,7 @@ import { serverIn } from "../../protocol-file/exported-server.ts";
 import { FileError, importFile, isProtocol } from "../../protocol-file/import.ts";
 import { badUsage } from "../errors.ts";
 import { sourceOf } from "./formats.ts";
+import { confirmOnFreshCopy } from "./replay.ts";
 import { searchInRounds, type RoundsOptions } from "./rounds.ts";
 import { replayServer, searchServer } from "./server-file.ts";
 import type { CurrentCall, Task, Verdict } from "./worker-client.ts";
@@ -42,5 +43,7 @@ export async function runRounds(
       `--rounds needs clients, but ${path} exports neither a function \`server\` nor a model built with \`withClients\`.`,
     );
   const instrumented = { ...model, protocol: call.instrument(model.protocol, isCounted) };
-  return searchInRounds(instrumented, plan, options, sourceOf(task, form === "default"));
+  const verdict = searchInRounds(instrumented, plan, options, sourceOf(task, form === "default"));
+  if (verdict.recording !== undefined) await confirmOnFreshCopy(path, verdict.recording, call);
+  return verdict;
 }

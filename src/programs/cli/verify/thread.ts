@@ -54,7 +54,7 @@ import {
   writeSearch,
 } from "./formats.ts";
 import { minimiseResult, type RemainingLimits } from "./minimise.ts";
-import { replay } from "./replay.ts";
+import { confirmOnFreshCopy, replay } from "./replay.ts";
 import { simulateFaultRuns } from "./fault-runs.ts";
 
 /** A built-in model, or one loaded from a file. */
@@ -211,7 +211,7 @@ async function runWalks(
     signal,
     shouldStop,
   });
-  const verdict = verdictOf(subject, model, found, { ...plan, shouldStop: deadline });
+  const verdict = await verdictOf(subject, model, found, { ...plan, shouldStop: deadline });
   const { ended, readsClock } = found.report;
   if (ended === "violation") return verdict;
   // Completing all walks counts as success, even though unexplored states remain.
@@ -240,12 +240,14 @@ const walkerBesideSearch: Walker<ProtocolTypes> = async (plan) =>
     throw error;
   });
 
-function verdictOf(
+async function verdictOf(
   { form }: LoadedSubject,
   model: AnyModel,
   result: VerificationResult<ProtocolTypes>,
   remaining: RemainingLimits,
-): Verdict {
+): Promise<Verdict> {
+  if (result.counterexample !== null && task.subject.kind === "file")
+    await confirmOnFreshCopy(task.subject.path, result.counterexample, call);
   const follow = <T>(work: () => T): T => interruptWhen(remaining.shouldStop, () => muted(work));
   const found = task.minimise ? follow(() => minimiseResult(model, result, remaining, notify)) : result;
   const { outcome, counterexample: run } = found;

@@ -89,3 +89,10 @@ export class ListenerError extends RangeError {
 /** The error for an initial state that violates `within`. */
 export const initialStateOutsideError = (within: string): RangeError =>
   new RangeError(`The initial state is already outside the bound "${within}", so no step can be taken.`);
+
+/** The error for a property or predicate whose result changes when its arguments are copied with their keys reversed. */
+export const keyOrderFault = (name: string): ModelFault =>
+  new ModelFault(
+    `"${name}" depends on the order of an object's keys or on the identity of an object, and the checker preserves neither. ` +
+      "Compare objects with `sameData` instead of `JSON.stringify` or `===`, and sort keys before iterating over them.",
+  );

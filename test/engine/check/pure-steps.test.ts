@@ -1,4 +1,4 @@
-import { expect, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { explore, explorer, StepFault } from "../../../src/engine/check/index.ts";
 import { pinger, type Answer } from "./pinger.ts";
 
@@ -100,4 +100,44 @@ test("a step that looks at its own clock is told of: it stands still", () => {
     context.now < 5 ? { state, effects: [] } : protocol.step(state, input, context);
   expect(explore(pinger({ protocol: { ...protocol, step: lease } })).readsClock).toBe(true);
   expect(explore(pinger()).readsClock).toBe(false);
+});
+
+describe("what depends on the order of keys is rejected, since the checker sorts them", () => {
+  /** It records requests as keys, in their order of arrival, and decides when it has both. */
+  const queue = (properties: object): ReturnType<typeof pinger> => {
+    const step = (state: object, input: { kind: string; request?: string }): unknown => {
+      const next = input.kind === "request" ? { ...state, [input.request!]: true } : state;
+      return { state: next, effects: "a" in next && "b" in next ? [{ kind: "decide", decision: next }] : [] };
+    };
+    const requests = ["a", "b"].map((request) => ({ node: 0, request }));
+    return pinger({
+      protocol: { name: "queue", initial: () => ({}), step },
+      nodes: 1,
+      requests,
+      ...properties,
+    });
+  };
+  const hasKeys =
+    (keys: string) =>
+    ({ nodes }: { nodes: { state: object }[] }) =>
+      Object.keys(nodes[0]!.state).join() === keys;
+  const remembering = (keep: (decision: unknown) => unknown) => ({
+    name: "in order",
+    initial: null,
+    observe: (memory: unknown, _: number, event: { kind: string; decision?: unknown }) =>
+      event.kind === "decide" ? keep(event.decision) : memory,
+    violation: () => null,
+  });
+
+  test.each([
+    ["an invariant", { invariants: [{ name: "in order", holds: (state: never) => !hasKeys("b,a")(state) }] }],
+    ["a liveness property", { eventually: [{ name: "in order", holds: hasKeys("a,b") }] }],
+    ["a property", { properties: [remembering(JSON.stringify)] }],
+  ])("%s", (_, properties) => {
+    expect(() => explore(queue(properties))).toThrow(`"in order" depends on the order of an object's keys`);
+  });
+
+  test("but a property may remember the object itself", () => {
+    expect(explore(queue({ properties: [remembering((decision) => decision)] })).ended).toBe("exhausted");
+  });
 });

@@ -1,6 +1,7 @@
 import {
   sameData,
   formatValue,
+  reversedCopy,
   type ProtocolTypes,
   mayCrash,
   namesOf,
@@ -8,7 +9,7 @@ import {
 } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
-import { ModelFault } from "../step-fault.ts";
+import { keyOrderFault, ModelFault } from "../step-fault.ts";
 import { muted } from "../surroundings.ts";
 import type { TimedSpace } from "../time/timed-space.ts";
 import { checkEventFilters } from "./event-filter-check.ts";
@@ -100,20 +101,30 @@ export function checkPremises<V extends ProtocolTypes>(
   return [...filterAssumptions, ...assumptions.flatMap(([applies, clause]) => (applies ? [clause] : []))];
 }
 
-/** Recomputes every cached monitor transition, because the cache is valid only if the properties are deterministic. */
+/**
+ * Recomputes every cached monitor transition on copies with reversed keys, because the cache is valid only if the properties
+ * are deterministic and cannot see that order.
+ */
 function repeatObservations<V extends ProtocolTypes>(
   { properties = [] }: GuardedModel<V>,
   { monitors }: SearchTables<V>,
 ): void {
   const { parts: memories, observations, lessons } = monitors.lessons;
+  const reversedEvents = observations.map(({ event }) => reversedCopy(event));
   for (const [index, guarded] of properties.entries()) {
     const [property, entries, values] = [guarded.unguarded ?? guarded, lessons[index]!, memories[index]!];
+    const reversedValues: unknown[] = [];
     for (let at = 0; at < entries.length; at += 3) {
       checkpoint();
-      const { node, event } = observations[entries[at + 1]!]!;
+      const [from, seen, next] = [entries[at]!, entries[at + 1]!, entries[at + 2]!];
+      const { node, event } = observations[seen]!;
       // A negative state marks a violation.
-      const next = entries[at + 2]!;
-      if (next < 0 || sameData(property.observe(values[entries[at]!], node, event), values[next])) continue;
+      if (next < 0) continue;
+      reversedValues[from] ??= reversedCopy(values[from]);
+      if (sameData(property.observe(reversedValues[from], node, reversedEvents[seen]!), values[next]))
+        continue;
+      if (sameData(property.observe(values[from], node, event), values[next]))
+        throw keyOrderFault(property.name);
       throw new ModelFault(
         `The property "${property.name}" is not deterministic: it observed ${formatValue(event)} at node ${node} twice and returned different monitor states. ` +
           "`observe` must depend on its arguments alone.",

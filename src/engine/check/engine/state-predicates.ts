@@ -2,13 +2,21 @@ import {
   type ProtocolTypes,
   constraintOf,
   invariantsOf,
+  reversedCopy,
   type Model,
   type StatePredicate,
   type SystemState,
 } from "../../../protocols/core/index.ts";
+import { checkpoint, unlessInterrupted } from "../interruption.ts";
 import { brokenInvariant, type Broken } from "../observe.ts";
+import { keyOrderFault } from "../step-fault.ts";
+import { muted } from "../surroundings.ts";
 import { VectorTable } from "./collections.ts";
 import type { Hosts } from "./hosts.ts";
+
+/** The first evaluations are repeated with reversed keys, and later ones are sampled. */
+const reversedFirst = 200;
+const reversedEvery = 256;
 
 /**
  * A memoised predicate on global states. Most predicates read only the nodes, so states with the same hosts share a
@@ -16,7 +24,9 @@ import type { Hosts } from "./hosts.ts";
  */
 export class CachedPredicate<V extends ProtocolTypes> {
   readonly #hosts: Hosts<V>;
+  readonly #name: string;
   readonly #test: StatePredicate<V>;
+  #evaluations = 0;
   readonly #nodes = new VectorTable();
   /** Results by the id of the host vector; missing where the predicate read more than the nodes. */
   readonly #known: boolean[] = [];
@@ -24,8 +34,9 @@ export class CachedPredicate<V extends ProtocolTypes> {
   readsTime = false;
   readsMessages = false;
 
-  constructor(hosts: Hosts<V>, test: StatePredicate<V>) {
+  constructor(hosts: Hosts<V>, name: string, test: StatePredicate<V>) {
     this.#hosts = hosts;
+    this.#name = name;
     this.#test = test;
   }
 
@@ -46,8 +57,23 @@ export class CachedPredicate<V extends ProtocolTypes> {
     return holdsIn;
   }
 
-  /** Evaluates the predicate without the cache. */
+  /**
+   * Evaluates the predicate without the cache.
+   * @throws ModelFault if the answer depends on the order of keys.
+   */
   evaluate(hosts: Int32Array, decode: () => SystemState<V>): boolean {
+    const nodes = Array.from(hosts, (host) => this.#hosts.view(host));
+    const answer = this.#ask(nodes, decode);
+    if (++this.#evaluations > reversedFirst && this.#evaluations % reversedEvery !== 0) return answer;
+    const again = unlessInterrupted(() => {
+      checkpoint();
+      return muted(() => this.#ask(reversedCopy(nodes), () => reversedCopy(decode())));
+    });
+    if (again === !answer) throw keyOrderFault(this.#name);
+    return answer;
+  }
+
+  #ask(nodes: SystemState<V>["nodes"], decode: () => SystemState<V>): boolean {
     let whole: SystemState<V> | null = null;
     const rest = (): SystemState<V> => (whole ??= decode());
     const readTime = (): SystemState<V>["time"] => {
@@ -59,7 +85,7 @@ export class CachedPredicate<V extends ProtocolTypes> {
       return rest().inFlight;
     };
     return this.#test({
-      nodes: Array.from(hosts, (host) => this.#hosts.view(host)),
+      nodes,
       get inFlight() {
         return readMessages();
       },
@@ -92,13 +118,15 @@ export class StatePredicates<V extends ProtocolTypes> {
   constructor(model: Model<V>, hosts: Hosts<V>) {
     this.#invariants = invariantsOf(model).map(({ name, holds }) => ({
       name,
-      predicate: new CachedPredicate(hosts, holds),
+      predicate: new CachedPredicate(hosts, name, holds),
     }));
     const constraint = constraintOf(model);
-    this.#constraint = constraint && new CachedPredicate(hosts, constraint.holds);
+    this.#constraint = constraint && new CachedPredicate(hosts, constraint.name, constraint.holds);
     this.sometimes = new Map(
       [...(model.sometimes ?? []).entries()].flatMap(([index, sometimes]) =>
-        "state" in sometimes ? [[index, new CachedPredicate(hosts, sometimes.state)] as const] : [],
+        "state" in sometimes
+          ? [[index, new CachedPredicate(hosts, sometimes.name, sometimes.state)] as const]
+          : [],
       ),
     );
   }

@@ -117,11 +117,11 @@ export interface PendingResult extends PendingStates {
 export function findPendingStates<V extends ProtocolTypes>(
   graph: StateGraph<V>,
   { starts, targets }: FairGraph,
-  { holds, whenever }: Eventually<V>,
+  { name, holds, whenever }: Eventually<V>,
 ): PendingResult {
   const { tables } = graph.space;
-  const isDone = new CachedPredicate(tables.hosts, holds);
-  const isTriggered = whenever && new CachedPredicate(tables.hosts, whenever);
+  const isDone = new CachedPredicate(tables.hosts, name, holds);
+  const isTriggered = whenever && new CachedPredicate(tables.hosts, name, whenever);
   const holdsIn = (question: CachedPredicate<V>, state: number): boolean => {
     checkpoint();
     try {

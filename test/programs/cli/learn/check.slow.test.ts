@@ -27,7 +27,9 @@ async function printed(text: string, name = "ballots.ts"): Promise<string> {
 it("says that the task is stricter to those who passed it before an update", async () => {
   const noted = { ...untouched, passedAt: "2026-11-02T00:00:00.000Z", passedWith: "0.1.0" };
   await noteProgress("ballots", () => noted);
-  expect(await printed(await stub)).toMatch(/the checks have become stricter since then\.\n$/);
+  expect(await printed(await stub)).toMatch(
+    /that pass still counts\. The judge now requires `parseBallot`.*\n$/,
+  );
   await noteProgress("ballots", () => untouched);
 });
 

@@ -15,6 +15,8 @@ export function renderToString(source: string, options: KatexOptions): string {
 }
 
 let katex: Katex | undefined;
+/** Shared, so that formulas are drawn in order. Separate calls of `import` may resolve in any order. */
+let loading: Promise<Katex> | undefined;
 
 /** The commands that formulas have defined. A notebook usually defines them in one cell and uses them in others. */
 const macros = {};
@@ -29,7 +31,7 @@ class Formula extends HTMLElement {
       this.innerHTML = render(this.textContent, { ...(JSON.parse(options) as KatexOptions), macros });
     };
     if (katex) draw(katex);
-    else void import("katex/dist/katex.mjs").then((loaded) => draw((katex = loaded)));
+    else void (loading ??= import("katex/dist/katex.mjs")).then((loaded) => draw((katex = loaded)));
   }
 }
 

@@ -116,9 +116,8 @@ export class LessonOnPage {
 
   async type(id: string, text: string): Promise<void> {
     const editor = this.editor(id);
-    // A cell far from the window gets its editor when somebody comes near.
-    if ((await editor.getAttribute("contenteditable")) !== "true")
-      await this.cell(id).scrollIntoViewIfNeeded();
+    // An editor far from the window is suspended soon after the page has opened, unless it has the focus.
+    await editor.focus();
     await editor.and(this.page.locator("[contenteditable=true]")).fill(text);
   }
 

@@ -34,6 +34,7 @@ const layers: Readonly<
   programs: {
     uses: ["text", "protocols", "engine", "course", "notebook"],
     folders: [
+      "step-guard",
       "grader",
       "study",
       "protocol-file",
@@ -75,7 +76,7 @@ const directImports: Readonly<Record<string, string>> = {
   // The search does not wait for its second thread, which must therefore load as little as possible.
   "programs/cli/verify/helper.ts": "**/engine/check/engine/core.ts",
   // It is bundled into the sandbox, which must not contain the judge's hidden cases.
-  "programs/grader/inside/**": "**/course/judge/{plain-data,port,subject}.ts",
+  "programs/grader/inside/**": "**/{course/judge/{plain-data,port,subject},engine/check/step-limits}.ts",
   // A notebook loads these on demand, because they need the simulator, which would delay its first check.
   "programs/study/notebook-check.ts": "**/course/{judge/lesson-functions,verify/drawn-run}.ts",
   // Nothing but the entry points uses the deprecated code.

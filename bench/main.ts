@@ -1,3 +1,4 @@
+import { badSteps } from "./bad-steps.ts";
 import { checker } from "./checker.ts";
 import { cluster } from "./cluster/index.ts";
 import { grader } from "./grader/index.ts";
@@ -29,6 +30,7 @@ const sections = {
   checker,
   spin,
   "planted-bugs": plantedBugTable,
+  "bad-steps": badSteps,
   linearizability,
   signatures,
   kernel,

@@ -251,7 +251,8 @@ class Server {
     if (role.kind !== "leader") return;
     if (isExecuted(machine, command)) return this.reply(command);
     const open = Object.keys(role.acks).map(Number);
-    if (open.some((slot) => isSameCall(disk.log[slot]!.command, command))) return;
+    // One open slot for each client bounds the log of a leader that is cut off. A call that is dropped here will be retried.
+    if (open.some((slot) => disk.log[slot]!.command?.client === command.client)) return;
     this.propose(Math.max(machine.applied, ...open) + 1, command);
   }
 
@@ -350,9 +351,6 @@ class Server {
 /** The entries of the slots after `slot`. */
 const after = <T>(slot: number, bySlot: Readonly<Record<number, T>>): Record<number, T> =>
   Object.fromEntries(Object.entries(bySlot).filter(([other]) => Number(other) > slot));
-
-const isSameCall = (a: Command | null, b: Command): boolean =>
-  a?.client === b.client && a.sequence === b.sequence;
 
 const isExecuted = ({ sessions }: Machine, { client, sequence }: Command): boolean =>
   sequence <= (sessions[client]?.sequence ?? 0);

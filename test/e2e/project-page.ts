@@ -27,4 +27,11 @@ export async function debugProject(page: Page): Promise<void> {
   await check(`${repliesFirst}\n// An edit that fixes nothing.`, "was replayed first, and still fails");
   await check(kvServerText, "was replayed first, and now passes");
   expect(await states()).toEqual(["passed", "passed", "passed", "passed"]);
+
+  await page.getByRole("button", { name: "Search longer, with a new seed" }).click();
+  await page
+    .locator(".answer > :not(.earlier)")
+    .getByText(/with seed (?!1\.)\d+/)
+    .first()
+    .waitFor({ timeout: 120_000 });
 }

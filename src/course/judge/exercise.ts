@@ -182,12 +182,17 @@ export interface Case<Calls> {
  */
 export type Run<Calls> = (module: Calls, random: Random, judging: Judging) => Problem;
 
+/** The factor by which the search that a student can ask for after a pass exceeds the grader's. */
+export const longerSearch = 5;
+
 /** What all checks share while one solution is being judged. */
 export interface Judging {
   /** Chooses only the labels in the questions, that is, the concrete names and numbers. */
   readonly seed: number;
   /** Chooses the generated inputs and the seeds of simulations. It is 0 for every student. */
   readonly corpus: number;
+  /** The seed for a longer search of a project, if a student has asked for one. */
+  readonly longerSeed: number | null;
   /** Whether only the score is needed, so that a check may skip the work of explaining a failure. */
   readonly isScoreOnly: boolean;
   /** Whether the solution has already failed a check. */
@@ -202,7 +207,7 @@ export interface Judging {
   readonly capturePrinted: CapturePrinted | null;
 }
 
-/** Runs `work`, during which the solution's console output is appended to `lines`. */
+/** Runs `work`, during which the solution's console output is appended to `lines`, up to the limit for one step. Emptying `lines` begins the next step. */
 export type CapturePrinted = <T>(lines: string[], work: () => T) => T;
 
 export type SavedFailures = Readonly<Record<string, Json>>;

@@ -32,6 +32,7 @@ export {
   type CapturePrinted,
   type SavedFailures,
   type StageProgress,
+  longerSearch,
 } from "./exercise.ts";
 export type { FunctionVerdict, OwnFunctions } from "./lesson-functions.ts";
 export { allowedImports, importRule } from "./imports.ts";

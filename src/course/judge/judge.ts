@@ -25,7 +25,7 @@ import { listed } from "./imports.ts";
 import { Memo, Sampler, type Recorder } from "./memo.ts";
 import type { AnyPort, CallsOf } from "./port.ts";
 import { capitalised } from "./sentences.ts";
-import { isDisqualifying, misbehaviourIn, type Misbehaviour, type Subject } from "./subject.ts";
+import { isDisqualifying, misbehaviourIn, thrown, type Misbehaviour, type Subject } from "./subject.ts";
 import { Transcript } from "./transcript.ts";
 import {
   earnedPoints,
@@ -47,6 +47,8 @@ export interface JudgeOptions {
   readonly isScoreOnly?: boolean;
   /** Selects a different set of generated inputs from the one that students get, for longer searches. Default: 0. */
   readonly corpus?: number;
+  /** Makes the search of a project {@link longerSearch} times as long, and gives it this seed instead of the grader's. */
+  readonly longerSeed?: number | undefined;
   /**
    * Set if the solution is already known to break the contract. The searches for safety violations then run even if no check has
    * failed yet.
@@ -62,6 +64,11 @@ export interface JudgeOptions {
   readonly savedFailures?: SavedFailures;
   /** Lets a project show the solution's output at the step of a failing run that printed it. */
   readonly capturePrinted?: CapturePrinted;
+  /**
+   * Asked about an error that a check throws by itself. If it returns true, that check counts as not run, and the others are
+   * still judged. By default the error is thrown, which is what the author of an exercise wants.
+   */
+  readonly survives?: (error: unknown) => boolean;
 }
 
 /**
@@ -163,6 +170,7 @@ function runCases<Module, Calls extends CallsOf<Calls>>(
   const judging: Judging = {
     seed: seedFor(options.seed, slug),
     corpus: options.corpus ?? 0,
+    longerSeed: options.longerSeed ?? null,
     isScoreOnly: isScoreOnly(options),
     isSuspect: () => options.isSuspect === true || hasFailed(),
     transcript: () => new Transcript(sources),
@@ -181,7 +189,7 @@ function runCases<Module, Calls extends CallsOf<Calls>>(
     const because = reasonToSkip();
     let next =
       because === null
-        ? runCase(one, calls, judging)
+        ? runCase(one, calls, judging, options)
         : { result: resultOf(one, { kind: "not run", because }), remark: null };
     if (memo.mutation !== null && !isMutationCharged && next.result.outcome.kind === "passed") {
       isMutationCharged = true;
@@ -211,7 +219,12 @@ function disqualifying(runs: readonly CaseResult[]): Fault | null {
   return faults.find(({ kind }) => isDisqualifying(kind)) ?? null;
 }
 
-function runCase<Calls>(one: Case<Calls>, calls: Calls, judging: Judging): CaseRun {
+function runCase<Calls>(
+  one: Case<Calls>,
+  calls: Calls,
+  judging: Judging,
+  { survives }: JudgeOptions,
+): CaseRun {
   try {
     const finding = asFinding(one.run(calls, judging.randomFor(one.name), judging));
     if (finding === null) return { result: resultOf(one, { kind: "passed" }), remark: null };
@@ -219,7 +232,9 @@ function runCase<Calls>(one: Case<Calls>, calls: Calls, judging: Judging): CaseR
       ? { result: resultOf(one, { kind: "passed" }), remark: `${capitalised(one.name)}: ${finding.sentence}` }
       : { result: resultOf(one, { kind: "failed", finding }), remark: null };
   } catch (error) {
-    return { result: resultOf(one, misbehaved(causedBySolution(error))), remark: null };
+    const isSurvived = misbehaviourIn(error) === null && survives?.(error) === true;
+    const outcome = isSurvived ? judgeError(error) : misbehaved(causedBySolution(error));
+    return { result: resultOf(one, outcome), remark: null };
   }
 }
 
@@ -258,6 +273,12 @@ function recheck(
 const misbehaved = ({ kind, message, calls }: Misbehaviour): Outcome => ({
   kind: "misbehaved",
   fault: { kind, sentence: message, ...(calls && { calls }) },
+});
+
+const judgeError = (error: unknown): Outcome => ({
+  kind: "not run",
+  because: `the judge has a bug, which this solution has triggered (${thrown(error).replace(/\.$/, "")})`,
+  isJudgeError: true,
 });
 
 /** Rethrows any error that the solution did not cause, because that is a bug in the judge. */

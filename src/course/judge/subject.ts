@@ -1,3 +1,4 @@
+import { formatThrown } from "../../protocols/core/index.ts";
 import type { AnyPort, Meter } from "./port.ts";
 import { NotPlainData, OwnClasses, plainData, revived, type Collection, type Json } from "./plain-data.ts";
 
@@ -188,8 +189,7 @@ const inPlace = /^TypeError: .*(read.?only|not extensible|not delete|Cannot dele
 /** Any thrown value as one line of text. */
 export function thrown(error: unknown): string {
   try {
-    const text =
-      error instanceof Error ? `${error.name}: ${error.message}` : `a value of type ${typeof error}`;
+    const text = error instanceof Error ? `${error.name}: ${error.message}` : formatThrown(error);
     // By index, not by destructuring: the module may have replaced the iterator of arrays.
     const line = text.split("\n")[0] ?? "";
     return line.length > 300 ? `${line.slice(0, 300)} …` : line;

@@ -49,8 +49,8 @@ export type Outcome =
   | { readonly kind: "failed"; readonly finding: Finding }
   /** The solution gave no valid answer. */
   | { readonly kind: "misbehaved"; readonly fault: Fault }
-  /** Skipped because of an earlier fault. */
-  | { readonly kind: "not run"; readonly because: string };
+  /** Skipped because of an earlier fault or, with `isJudgeError`, given up because the check itself threw an error. */
+  | { readonly kind: "not run"; readonly because: string; readonly isJudgeError?: true };
 
 export interface Fault {
   readonly kind: MisbehaviourKind;

@@ -16,12 +16,16 @@ const consensus: SequentialSpecification<string | null, Proposal, string> = {
   isReadOnly: ({ value }, observed) => observed !== null && observed.result !== value,
 };
 
+/** The empty string is falsy, every object inherits a `constructor`, and "01" looks like a number. */
+const awkward = new Map(["", "constructor", "01"].map((value) => [`proposal of ${quote(value)}`, value]));
+
 export const consensusService: Service = {
   specification: consensus as AnySpecification,
   operations: ["propose"],
-  workload() {
+  awkwardOperations: [...awkward.keys()],
+  workload(valueOf = nthValue) {
     let proposals = 0;
-    return (): Proposal => ({ kind: "propose", value: nthValue(proposals++) });
+    return (name): Proposal => ({ kind: "propose", value: awkward.get(name) ?? valueOf(proposals++) });
   },
   describe: (operation) => `proposal of ${quote((operation as Proposal).value)}`,
   explain,

@@ -36,7 +36,7 @@ const searches = [
 ];
 
 /** Each search stops at these limits, so a design with an unbounded state space can pass too. */
-const maxStates = 1_000_000;
+const maxStates = 300_000;
 const maxSteps = 40_000;
 
 /** Read at load time, as the checker does, because a sandbox may delete this global later or lack it altogether. */

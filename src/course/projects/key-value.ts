@@ -11,15 +11,37 @@ type Operation = Extract<KeyValueOperation, { readonly kind: "get" | "put" | "ap
 type Write = ClientCall & { readonly operation: { readonly kind: "put" | "append"; readonly value: string } };
 type Answered = Extract<ClientCall, { readonly result: unknown }>;
 
-/** Every write has its own value, so that a read reveals which writes took effect, and in which order. */
+/** The empty string is falsy, every object inherits a `constructor`, and "1" and "01" are the same number. */
+const awkwardKeys = ["", "constructor", "1", "01"];
+
+const awkwardReads = awkwardKeys.map((key): Operation => ({ kind: "get", key }));
+const awkwardWrites: readonly Operation[] = [
+  { kind: "put", key: "", value: "0" },
+  { kind: "append", key: "constructor", value: "constructor" },
+  { kind: "append", key: "1", value: "01" },
+  { kind: "append", key: "1", value: "2" },
+  { kind: "put", key: "01", value: "null" },
+  { kind: "put", key: "01", value: "" },
+];
+
+const awkward = new Map(
+  [...awkwardReads, ...awkwardWrites].map((operation) => [describe(operation), operation]),
+);
+
+/** Writes to the awkward keys, and a read of each. */
+export const awkwardCalls = { writes: awkwardWrites.map(describe), reads: awkwardReads.map(describe) };
+
+/** Every write to x or y has its own value, so that a read reveals which writes took effect, and in which order. */
 export const keyValueService: Service = {
   specification: keyValueMap as AnySpecification,
   operations: ["get x", "put x", "append x", "get y", "put y", "append y"],
-  workload() {
+  awkwardOperations: [...awkward.keys()],
+  workload(valueOf = nthValue) {
     let writes = 0;
     return (name): Operation => {
+      if (awkward.has(name)) return awkward.get(name)!;
       const [kind, key] = name.split(" ") as [Operation["kind"], string];
-      return kind === "get" ? { kind, key } : { kind, key, value: nthValue(writes++) };
+      return kind === "get" ? { kind, key } : { kind, key, value: valueOf(writes++) };
     };
   },
   describe,
@@ -28,9 +50,10 @@ export const keyValueService: Service = {
 
 function describe(untyped: unknown): string {
   const operation = untyped as Operation;
+  const key = awkwardKeys.includes(operation.key) ? `the key ${quote(operation.key)}` : operation.key;
   return operation.kind === "get"
-    ? `get of ${operation.key}`
-    : `${operation.kind} of ${quote(operation.value)} to ${operation.key}`;
+    ? `get of ${key}`
+    : `${operation.kind} of ${quote(operation.value)} to ${key}`;
 }
 
 const titleOf = ({ client, operation }: ClientCall): string => `client ${client}'s ${describe(operation)}`;
@@ -42,11 +65,22 @@ function explain(history: readonly ClientCall[]): string {
   const last = history.reduce((a, b) => ((b.returnedAt ?? -1) > (a.returnedAt ?? -1) ? b : a)) as Answered;
   const { kind, key } = operationOf(last);
   const calls = history.filter((call) => operationOf(call).key === key);
+  const explainGet = awkwardKeys.includes(key) ? explainAwkwardRead : explainRead;
   const sentence =
     kind === "get"
-      ? explainRead(last, calls)
+      ? explainGet(last, calls)
       : `${titleOf(last)} returned ${quote(last.result)} instead of "ok".`;
   return sentence[0]!.toUpperCase() + sentence.slice(1);
+}
+
+/** Awkward values cannot be told apart in a result, but the scenarios write them one at a time, so only one result is right. */
+function explainAwkwardRead(read: Answered, calls: readonly ClientCall[]): string {
+  const returned = `${titleOf(read)} returned ${quote(read.result)}`;
+  if (calls.some((call, index) => index > 0 && !precedes(calls[index - 1]!, call)))
+    return `${returned}, which no order of the calls can explain.`;
+  let value: string | null = null;
+  for (const call of calls) value = keyValueMap.outcomes(value, operationOf(call))[0]!.state;
+  return `${returned} instead of ${quote(value)}. Any string may be a key or a value.`;
 }
 
 /** @param calls all calls on the key of the read. */

@@ -3,6 +3,7 @@ import { keyValueService as service } from "./key-value.ts";
 import { answerDeadline, type Project } from "./project.ts";
 import {
   answers,
+  awkwardData,
   calm,
   crashBeforeWrite,
   lossy,
@@ -51,7 +52,7 @@ const stages: readonly StagePlan[] = [
     name: "answers calls",
     points: 2,
     why: "On a network without faults, get, put and append must return what a single map would.",
-    scenarios: [scenario(1, [answers(everyOperation)]), calm(1, appends)],
+    scenarios: [scenario(1, [answers(everyOperation)]), calm(1, appends), awkwardData(1, false)],
   },
   {
     id: "executes-each-call-exactly-once",
@@ -59,7 +60,7 @@ const stages: readonly StagePlan[] = [
     points: 3,
     why: "A client repeats a call whose reply is lost, and the network may deliver an old call again at any time.",
     scenarios: [repeatedCall(appends, false), lossy(1, appends, 24, 1), lossy(1, appends, 24, 2)],
-    random: { profile: { ...profile, hasCrashes: false }, steps: 15_000 },
+    adversary: { profile: { ...profile, hasCrashes: false }, steps: 15_000 },
   },
   {
     id: "survives-restarts",
@@ -71,8 +72,9 @@ const stages: readonly StagePlan[] = [
       repeatedCall(appends, true),
       crashBeforeWrite(appends, 0),
       crashBeforeWrite(appends, 1),
+      awkwardData(1, true),
     ],
-    random: { profile: { ...profile, hasCrashes: true }, steps: 30_000 },
+    adversary: { profile: { ...profile, hasCrashes: true }, steps: 30_000 },
   },
   {
     id: "keeps-its-storage-bounded",

@@ -17,6 +17,9 @@ import { stageOf, type StagePlan } from "./stage.ts";
 
 const proposals = { write: "propose", read: "propose" };
 
+/** The first value is awkward, and must be adopted by the ordinary proposals that follow. */
+const awkwardProposals = service.awkwardOperations.map((write) => ({ write, read: "propose" }));
+
 const stages: readonly StagePlan[] = [
   {
     id: "chooses-a-value",
@@ -28,6 +31,7 @@ const stages: readonly StagePlan[] = [
       calm(5, proposals),
       contention(3, proposals, 1),
       contention(5, proposals, 2),
+      ...awkwardProposals.map((calls) => calm(3, calls)),
     ],
   },
   {
@@ -56,7 +60,10 @@ const stages: readonly StagePlan[] = [
     name: "survives a power failure",
     points: 2,
     why: "All servers crash at once and only a majority returns, so the chosen value must be on their disks.",
-    scenarios: [3, 5].flatMap((servers) => powerFailure(servers, proposals, 1, 4)),
+    scenarios: [
+      ...[3, 5].flatMap((servers) => powerFailure(servers, proposals, 1, 4)),
+      ...awkwardProposals.flatMap((calls) => powerFailure(3, calls, 1, 4)),
+    ],
   },
   {
     id: "withstands-the-adversary",
@@ -64,7 +71,7 @@ const stages: readonly StagePlan[] = [
     points: 2,
     why: "An adversary picks the order of messages, timers and crashes. No order may lead to two different values.",
     scenarios: [],
-    random: {
+    adversary: {
       profile: {
         servers: [3, 5],
         clients: [4, 6],
@@ -76,7 +83,13 @@ const stages: readonly StagePlan[] = [
         hasCrashes: true,
         deadline: answerDeadline,
       },
-      steps: 500_000,
+      steps: 150_000,
+      clusters: [3, 5, 3, 3, 3, 5, 3].map((servers) => ({
+        servers,
+        clients: 3,
+        snapshotEvery: 4,
+        steps: 200_000,
+      })),
     },
     exhaustive: searchExhaustively,
   },

@@ -1,6 +1,6 @@
 import { seconds, type Protocol, type ProtocolTypes } from "../../protocols/core/index.ts";
 import type { AnySpecification } from "../../protocols/properties/index.ts";
-import type { ClientCall, Schedule, Workload } from "../../engine/rounds/index.ts";
+import type { ClientCall, Schedule, System } from "../../engine/rounds/index.ts";
 
 /** The time within which a connected majority must answer a call once faults have ended. */
 export const answerDeadline = seconds(5);
@@ -19,7 +19,9 @@ export interface Service {
   readonly specification: AnySpecification;
   /** The names by which schedules refer to operations. */
   readonly operations: readonly string[];
-  workload(): Workload;
+  /** The names of further operations, whose fixed keys and values are strings that careless JavaScript gets wrong. */
+  readonly awkwardOperations: readonly string[];
+  readonly workload: System["workload"];
   /** A noun phrase for an operation, such as `append of "b"`. */
   describe(operation: unknown): string;
   /** Says in a sentence what is wrong with a history that its last reply has made non-linearizable. */
@@ -58,8 +60,9 @@ export interface Stage {
 export interface SearchOptions {
   /** By default 1. */
   readonly seed?: number;
-  /** The budget for random runs, in steps of servers. By default it is the stage's own. */
+  /** The budget for the randomised searches, in steps of servers. By default it is the stage's own, multiplied by `effort`. */
   readonly steps?: number;
+  readonly effort?: number;
   /** For a caller that runs {@link Stage.exhaustive} itself. */
   readonly skipsExhaustive?: boolean;
 }

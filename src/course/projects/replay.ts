@@ -1,5 +1,6 @@
 import {
   formatDuration,
+  formatThrown,
   nodes,
   type NodeId,
   type Protocol,
@@ -84,7 +85,7 @@ function landmarkOf({ problem, trace }: RecordedRun): Pick<FailingRun, "landmark
  * @throws ScheduleError
  */
 export function readSchedule({ slug, service, servers }: Project, data: unknown): Schedule {
-  const schedule = parseSchedule(data, service.operations);
+  const schedule = parseSchedule(data, [...service.operations, ...service.awkwardOperations]);
   if (servers.includes(schedule.servers)) return schedule;
   throw new ScheduleError(
     `The schedule has ${schedule.servers} servers, but ${slug} runs on ${servers.join(" or ")}.`,
@@ -102,7 +103,7 @@ export function systemsOf(service: Service, server: ServerFactory): (schedule: S
     return {
       ...withScheduledClients(protocol, schedule),
       specification: service.specification,
-      workload: () => service.workload(),
+      workload: service.workload,
     };
   };
 }
@@ -123,7 +124,7 @@ function protocolOf(server: ServerFactory, servers: number, snapshotEvery: numbe
       return protocol as Protocol<ProtocolTypes>;
     return failing("must return a protocol: an object with a name and the functions `initial` and `step`.");
   } catch (error) {
-    return failing(`threw ${String(error).replace(/\.$/, "")}.`, error);
+    return failing(`threw ${formatThrown(error).replace(/\.$/, "")}.`, error);
   }
 }
 

@@ -3,6 +3,7 @@ import { appends, everyOperation, keyValueProfile } from "./kv-server.ts";
 import type { Project } from "./project.ts";
 import {
   answers,
+  awkwardData,
   blackout,
   calm,
   laggingMinority,
@@ -11,6 +12,7 @@ import {
   rollingOutage,
   scenario,
   storage,
+  storageWhileCutOff,
 } from "./scenarios.ts";
 import { stageOf, type StagePlan } from "./stage.ts";
 
@@ -20,7 +22,12 @@ const stages: readonly StagePlan[] = [
     name: "answers calls",
     points: 2,
     why: "On a network without faults, the cluster must behave like a single map, whichever server a client calls first.",
-    scenarios: [scenario(3, [answers(everyOperation)]), calm(3, appends), calm(5, appends)],
+    scenarios: [
+      scenario(3, [answers(everyOperation)]),
+      calm(3, appends),
+      calm(5, appends),
+      awkwardData(3, false),
+    ],
   },
   {
     id: "copes-with-a-lossy-network",
@@ -55,6 +62,7 @@ const stages: readonly StagePlan[] = [
       ...powerFailure(3, appends, 3, 4),
       ...powerFailure(3, appends, 2, 1),
       ...powerFailure(5, appends, 6, 4).slice(0, 2),
+      awkwardData(3, true),
     ],
   },
   {
@@ -63,7 +71,7 @@ const stages: readonly StagePlan[] = [
     points: 6,
     why: "An adversary picks the order of messages, timers and crashes. The history must stay linearizable, and a majority must recover afterwards.",
     scenarios: [],
-    random: {
+    adversary: {
       profile: {
         ...keyValueProfile,
         servers: [3, 3, 3, 5, 5],
@@ -71,15 +79,21 @@ const stages: readonly StagePlan[] = [
         terms: [2, 3, 3, 4, 6],
         hasCrashes: true,
       },
-      steps: 1_000_000,
+      steps: 150_000,
+      clusters: [
+        { servers: 3, clients: 9, snapshotEvery: 1, steps: 150_000 },
+        { servers: 5, clients: 9, snapshotEvery: 100, steps: 400_000 },
+        { servers: 3, clients: 9, snapshotEvery: 100, steps: 100_000 },
+      ],
     },
   },
   {
     id: "keeps-its-storage-bounded",
     name: "keeps its storage bounded",
     points: 3,
-    why: "The state and the disk must not grow with the number of calls, even while a server is down or catching up.",
+    why: "The state and the disk must not grow with the number of calls, even while a server is down, cut off or catching up.",
     scenarios: [storage(3, [0], "return"), storage(3, [2], "stay down")],
+    longScenarios: storageWhileCutOff(3),
   },
 ];
 

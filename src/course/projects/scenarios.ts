@@ -1,6 +1,7 @@
 // The fixed scenarios. The judge does not know which server leads, so each fault strikes every server in turn.
 import { milliseconds, nodes, seconds, type NodeId } from "../../protocols/core/index.ts";
 import { scheduleLimits, type Period, type Round, type Schedule } from "../../engine/rounds/index.ts";
+import { awkwardCalls } from "./key-value.ts";
 import { answerDeadline } from "./project.ts";
 
 /** The names of the operations that a scenario uses to change the service's state and to look at it. */
@@ -169,6 +170,9 @@ export const splitBrain = (servers: number, { write, read }: Calls): readonly Sc
     ),
   );
 
+const outage = (servers: number): Period =>
+  attempts([], { down: nodes(servers), duration: milliseconds(20) });
+
 /** All servers crash at once, and only a majority returns. */
 export const powerFailure = (
   servers: number,
@@ -176,41 +180,63 @@ export const powerFailure = (
   writes: number,
   snapshotEvery: number,
 ): readonly Schedule[] =>
-  minorities(servers).map((down, index) => {
-    const outage = attempts([], { down: nodes(servers), duration: milliseconds(20) });
-    return scenario(
+  minorities(servers).map((down, index) =>
+    scenario(
       servers,
-      [answers(repeat(writes, write)), outage, answers([read, write], { down }), outage, answers([read])],
+      [
+        answers(repeat(writes, write)),
+        outage(servers),
+        answers([read, write], { down }),
+        outage(servers),
+        answers([read]),
+      ],
       snapshotEvery,
       index + 1,
-    );
-  });
+    ),
+  );
+
+/** Reads the awkward keys before and after writing them. All servers may crash in between. */
+export function awkwardData(servers: number, crashes: boolean): Schedule {
+  const { reads, writes } = awkwardCalls;
+  return scenario(servers, [
+    answers([...reads, ...writes]),
+    ...(crashes ? [outage(servers)] : []),
+    answers(reads),
+  ]);
+}
 
 /** The number of calls in a storage test during which the baseline is measured, and the number that follow. */
 const storageCalls = { baseline: 100, further: 200 } as const;
 
-/**
- * Overwrites two keys many times, since appends would make the data itself grow.
- *
- * @param laggards servers that miss the first calls, and then either return or stay down.
- */
-export function storage(
+/** Each append is soon overwritten, so that the data itself does not grow. */
+const storageWork = (count: number, settings: Settings): Period =>
+  answers(repeat(count, "put x", "append y", "get y", "append x", "put y"), { concurrency: 3, ...settings });
+
+/** After a few calls under the conditions `first`, storage is measured under the conditions `then`. */
+function storageTest(first: Settings, then: Settings): readonly Period[] {
+  const few = 10;
+  return [
+    storageWork(few, first),
+    storageWork(storageCalls.baseline - few, { ...then, storage: "baseline" }),
+    storageWork(storageCalls.further, { ...then, storage: "bounded", duration: seconds(1) }),
+  ];
+}
+
+/** @param laggards servers that miss the first calls, and then either return or stay down. */
+export const storage = (
   servers: number,
   laggards: readonly NodeId[],
   fate: "return" | "stay down",
-): Schedule {
-  const work = (count: number, settings: Settings): Period =>
-    answers(repeat(count, "put x", "put y", "put x", "get y", "put y"), { concurrency: 3, ...settings });
-  const down = fate === "return" ? [] : laggards;
-  const missed = 10;
-  return scenario(servers, [
-    work(missed, { down: laggards }),
-    work(storageCalls.baseline - missed, { down, storage: "baseline" }),
-    work(storageCalls.further, { down, storage: "bounded", duration: seconds(1) }),
+): Schedule =>
+  scenario(servers, [
+    ...storageTest({ down: laggards }, { down: fate === "return" ? [] : laggards }),
     // The laggards are needed now, so they must catch up from a snapshot.
     answers(["get x", "get y"], { down: laggards.map((node) => (node + 1) % servers) }),
   ]);
-}
+
+/** Each server in turn is cut off, perhaps while it leads, and every call reaches it first. */
+export const storageWhileCutOff = (servers: number): readonly Schedule[] =>
+  nodes(servers).map((node) => scenario(servers, storageTest({}, { cutOff: [node], via: node })));
 
 /** A lone proposal in an idle cluster has time for four messages: the call, two between servers, and the reply. */
 export function fastDecision(servers: number, via: NodeId): Schedule {

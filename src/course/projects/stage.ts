@@ -1,12 +1,10 @@
 import {
-  randomSchedules,
   runSchedule,
   shrinkRandomSchedule,
   shrinkSchedule,
-  trySchedule,
-  type Profile,
   type Schedule,
 } from "../../engine/rounds/index.ts";
+import { attack, budgetOf, type Adversary } from "./adversary.ts";
 import type {
   SearchOptions,
   SearchProgress,
@@ -18,22 +16,24 @@ import type {
 import { systemsOf } from "./replay.ts";
 
 export interface StagePlan extends Omit<Stage, "search"> {
-  readonly random?: { readonly profile: Profile; readonly steps: number };
+  /** Fixed schedules that would take too long across the border of a sandbox, so only the search runs them. */
+  readonly longScenarios?: readonly Schedule[];
+  readonly adversary?: Adversary;
 }
 
 export function stageOf(service: Service, plan: StagePlan): Stage {
-  const { random: _, ...stage } = plan;
+  const { adversary: _, longScenarios: __, ...stage } = plan;
   return { ...stage, search: (server, options = {}) => search(service, plan, server, options) };
 }
 
 function* search(
   service: Service,
-  { scenarios, random, exhaustive }: StagePlan,
+  { scenarios, longScenarios = [], adversary, exhaustive }: StagePlan,
   server: ServerFactory,
-  { seed = 1, steps: wanted, skipsExhaustive = false }: SearchOptions,
+  { seed = 1, steps: wanted, effort = 1, skipsExhaustive = false }: SearchOptions,
 ): Generator<SearchProgress, SearchResult> {
   const systemFor = systemsOf(service, server);
-  const budget = random === undefined ? 0 : (wanted ?? random.steps);
+  const budget = adversary === undefined ? 0 : (wanted ?? effort * budgetOf(adversary));
   let steps = 0;
   const progress = (phase: SearchProgress["phase"], taken: number): SearchProgress => {
     steps += taken;
@@ -53,24 +53,16 @@ function* search(
     return { schedule, steps, coverage: [] };
   }
 
-  for (const scenario of scenarios) {
+  for (const scenario of [...scenarios, ...longScenarios]) {
     const result = runSchedule(systemFor(scenario), scenario, { checksAtEnd: true });
     yield progress("scenarios", result.steps);
     if (result.problem !== null) return yield* failing(shrinkSchedule(systemFor, scenario));
   }
-  const coverage: string[] = [];
-  if (random !== undefined) {
-    const schedules = randomSchedules(random.profile, seed);
-    let runs = 0;
-    for (let left = budget; left > 0; runs++) {
-      const schedule = schedules.next().value;
-      const result = trySchedule(systemFor(schedule), schedule);
-      left -= result.steps;
-      yield progress("random runs", result.steps);
-      if (result.problem !== null) return yield* failing(shrinkRandomSchedule(systemFor, schedule));
-    }
-    coverage.push(`No failure in ${runs.toLocaleString("en")} adversarial runs with seed ${seed}.`);
-  }
+  const coverage =
+    adversary === undefined
+      ? []
+      : yield* reporting("random runs", attack(systemFor, adversary, seed, budget));
+  if ("rounds" in coverage) return yield* failing(shrinkRandomSchedule(systemFor, coverage));
   const found =
     exhaustive === undefined || skipsExhaustive
       ? []

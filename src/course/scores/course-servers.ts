@@ -27,7 +27,8 @@ export const keyValueMachine: StateMachine<
   name: "key-value map",
   initial: {},
   apply(data, operation) {
-    const { state, result } = keyValueMap.outcomes(data[operation.key] ?? null, operation)[0]!;
+    const old = Object.hasOwn(data, operation.key) ? data[operation.key]! : null;
+    const { state, result } = keyValueMap.outcomes(old, operation)[0]!;
     return { state: { ...data, [operation.key]: state }, result };
   },
 };

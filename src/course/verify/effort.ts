@@ -72,7 +72,13 @@ export function leftToSearch({ eventually = [] }: AskedOfEndlessRuns, invariants
 }
 
 /** Summarises the results of random walks, one sentence per entry. */
-export function walksInWords({ walks, steps, sometimes, found }: WalkEffort): readonly string[] {
+export function walksInWords({ walks, steps, sometimes, found, isBranching }: WalkEffort): readonly string[] {
+  if (isBranching === true)
+    return [
+      found === null
+        ? `The branching search and random walks tried ${formatCount(walks, "run")} as well.`
+        : `Found by the branching search in a run of ${formatCount(found.steps, "step")}, which was then shortened; there may be a shorter counterexample.`,
+    ];
   return [
     found === null
       ? `Random walks: ${formatCount(walks, "walk")} of ${formatCount(Math.round(steps / Math.max(1, walks)), "step")} on average.`

@@ -6,7 +6,6 @@ export {
   type StormTest,
   type Subject,
   asStorms,
-  refereeOf,
 } from "./storms.ts";
 export {
   exampleRuns,
@@ -17,6 +16,7 @@ export {
   type ToldStep,
 } from "./example-runs.ts";
 export { asTest, type ModelSource, parseRecording, RecordingError, type Recording } from "./recording.ts";
+export { refereeOf } from "./referee.ts";
 export { inRounds } from "./rounds.ts";
 export { search } from "./search.ts";
 export {
@@ -117,6 +117,7 @@ export {
   type Walker,
   type WalkOptions,
   type WalkPlan,
+  branchingWalker,
   localWalker,
 } from "./walk.ts";
 export { type ExplorerOptions, type ExplorerView, explorerView } from "./explorer.ts";

@@ -14,7 +14,7 @@ import {
   type ClientPlan,
 } from "../../engine/check/index.ts";
 import { ContractError, type Profile, type System } from "../../engine/rounds/index.ts";
-import { refereeOf } from "./storms.ts";
+import { modelReferee } from "./referee.ts";
 
 /**
  * Prepares a model that was built with `withClients` for the search in rounds. Its own clients perform its own operations, and
@@ -24,7 +24,7 @@ import { refereeOf } from "./storms.ts";
  */
 export function inRounds(
   model: Model<ProtocolTypes>,
-  { servers, clients }: ClientPlan,
+  { servers, clients }: Pick<ClientPlan, "servers" | "clients">,
 ): {
   readonly system: System;
   readonly profile: Profile;
@@ -60,11 +60,15 @@ export function inRounds(
     }),
     workload() {
       const left = groupedBy(requests, ({ node }) => node);
-      return (_, client) => left.get(client)?.shift()?.request;
+      // A number as the name of an operation picks one of the node's remaining requests. Any other name picks the first.
+      return (name, node) => {
+        const requests = left.get(node) ?? [];
+        return requests.splice((Number(name) || 0) % requests.length, 1)[0]?.request;
+      };
     },
     properties: model.properties ?? [],
     stepInvariants: model.stepInvariants ?? [],
-    referee: () => refereeOf(model),
+    referee: () => modelReferee(model),
     mayCrash: (node, isWithinStep) =>
       mayCrash(model, node) && !(isWithinStep && crashes?.strikes === "between steps"),
     hasFrozenClocks: true,
@@ -81,7 +85,12 @@ export function inRounds(
   return { system, profile, readsClock: () => readsClock };
 }
 
-function restrictionOf({ network, timers, time }: Model<ProtocolTypes>): string | null {
+/** The setting with which a model restricts the order of events, if any. */
+export function restrictionOf({
+  network,
+  timers,
+  time,
+}: Pick<Model<ProtocolTypes>, "network" | "timers" | "time">): string | null {
   if (network?.kind === "fifo") return "a `fifo` network";
   if (timers === "when quiet") return '`timers: "when quiet"`';
   return time === undefined ? null : "`time`";

@@ -1,27 +1,17 @@
 import {
-  sameData,
   groupedBy,
   milliseconds,
-  type Input,
-  type NodeId,
   type Property,
   type Protocol,
   type Random,
   type Time,
-  type Transition,
   type ProtocolTypes,
   type StepInvariant,
   type TimeBounds,
   SettingError,
   type FamilyMember,
 } from "../../protocols/core/index.ts";
-import {
-  faultsOf,
-  namesOf,
-  type ClientRequest,
-  type Model,
-  type Sometimes,
-} from "../../engine/check/index.ts";
+import { namesOf, type Model, type Sometimes } from "../../engine/check/index.ts";
 import {
   everyFault,
   unreliableNetwork,
@@ -208,71 +198,5 @@ export class StormSightings<V extends ProtocolTypes> {
   get counts(): SightingCounts {
     const sometimes = this.#sometimes.map(({ name }, index) => ({ name, storms: this.#counts[index]! }));
     return { storms: this.#storms, decided: this.#decided, sometimes };
-  }
-}
-
-/**
- * A step filter that keeps a randomised run within the model's `within`, request order, fault budgets and timer
- * setting. Loss is unlimited unless links are FIFO or delays are bounded, because a lost message is indistinguishable
- * from one still in flight.
- */
-export function refereeOf<V extends ProtocolTypes>(model: Model<V>): Referee<V> {
-  const tracker = new RequestTracker(model);
-  const { crashes: crash, loss, duplication } = faultsOf(model);
-  const left = { crash, loss, duplication };
-  const mayBeLate = model.time?.delay?.max === undefined;
-  if (model.network?.kind !== "fifo" && mayBeLate) left.loss = Infinity;
-  if (model.network?.kind === "set") left.duplication = Infinity;
-  return {
-    admits(node, input, transition) {
-      if (input.kind === "timer" && model.timers === "off") return false;
-      if (input.kind === "request" && !tracker.mayAsk(node, input.request)) return false;
-      if (!isWithin(model, node, transition)) return false;
-      tracker.note(node, input, transition);
-      return true;
-    },
-    allows(fault) {
-      if (left[fault] === 0) return false;
-      left[fault]--;
-      return true;
-    },
-  };
-}
-
-function isWithin<V extends ProtocolTypes>(
-  { within }: Model<V>,
-  node: NodeId,
-  { state, effects }: Transition<V>,
-): boolean {
-  if (within?.state?.(state, node) === false) return false;
-  return effects.every(
-    (effect) => effect.kind !== "send" || (within?.message?.(effect.message, node, effect.to) ?? true),
-  );
-}
-
-/** Which requests have been submitted, and which clients still wait. */
-class RequestTracker<V extends ProtocolTypes> {
-  readonly #order: NonNullable<Model<V>["requestOrder"]>;
-  #left: readonly ClientRequest<V>[];
-  readonly #awaited = new Set<NodeId>();
-
-  constructor({ requests = [], requestOrder = "any" }: Model<V>) {
-    this.#order = requestOrder;
-    this.#left = requests;
-  }
-
-  mayAsk(node: NodeId, request: V["request"]): boolean {
-    if (this.#awaited.has(node)) return false;
-    const candidates = this.#order === "any" ? this.#left : [this.#left.find((other) => other.node === node)];
-    return candidates.some((left) => left !== undefined && sameData(left, { node, request }));
-  }
-
-  note(node: NodeId, input: Input<V>, { effects }: Transition<V>): void {
-    if (input.kind === "request") {
-      const index = this.#left.findIndex((left) => sameData(left, { node, request: input.request }));
-      this.#left = this.#left.toSpliced(index, 1);
-      if (this.#order === "one at a time") this.#awaited.add(node);
-    }
-    if (effects.some(({ kind }) => kind === "decide")) this.#awaited.delete(node);
   }
 }

@@ -27,6 +27,7 @@ import { explainingFaults } from "./faulty-run.ts";
 import { search, type Drivable, type SearchOptions } from "./search.ts";
 import { outcomeOf, resultText, type Outcome, type VerificationResult } from "./result.ts";
 import {
+  branchingWalker,
   localWalker,
   reportOfWalks,
   shareWalks,
@@ -50,11 +51,11 @@ export interface VerifyOptions<V extends ProtocolTypes> extends SearchOptions {
   /** Called if a limit stops the search, with the data needed to resume it, or with null if it cannot be saved. */
   readonly keep?: (saved: SavedSearch | null) => Promise<void>;
   /**
-   * By default, random walks run alongside a search once it has found 100,000 states, and the search ends if a walk finds a
-   * violation. With `off` there are no walks, so every counterexample is a shortest one.
+   * By default, a randomised search that branches from new situations runs alongside once 100,000 states have been found, taking
+   * turns with random walks, and a violation ends them all. With `off` neither runs, so every counterexample is a shortest one.
    */
   readonly walks?: "beside the search" | "off";
-  /** The walkers that take these walks, such as worker threads. By default, the search's own thread takes them. */
+  /** Walkers, such as worker threads, that take random walks alongside the search instead. */
   readonly walkers?: readonly Walker<V>[];
 }
 
@@ -99,7 +100,7 @@ export async function verify<V extends ProtocolTypes>(
     resume,
     keep,
     walks = options.depth === undefined && model.time === undefined ? "beside the search" : "off",
-    walkers = [localWalker(model, true)],
+    walkers = [branchingWalker(model, true)],
     onProgress = (progress: Progress): void => line.show(progress),
     ...others
   } = options;

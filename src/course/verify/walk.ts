@@ -9,6 +9,7 @@ import {
   interruptWhen,
 } from "../../engine/check/index.ts";
 import type { Phrasebook, Script, ProtocolTypes } from "../../protocols/core/index.ts";
+import { Branches, canBranch } from "./branches.ts";
 import { shorteningSeconds, stopCondition } from "./deadline.ts";
 import { explainingFaults } from "./faulty-run.ts";
 
@@ -54,24 +55,47 @@ export const slice = 50;
 
 export const yieldToEventLoop = async (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 0));
 
-/** Walks that share a thread with a search get half of the time until this many have been taken, and about a tenth afterwards. */
-const firstWalks = 1_000;
+/** Runs that share a thread with a search get half of the time until this many have been taken, and about a tenth afterwards. */
+const firstRuns = { walks: 1_000, branches: 15_000 };
 
 /** A walker on this thread. @param isBesideSearch whether a search shares the thread. */
 export function localWalker<V extends ProtocolTypes>(model: Model<V>, isBesideSearch = false): Walker<V> {
+  return walkerOf(model, (seed) => new Walks(model, seed), isBesideSearch ? firstRuns.walks : Infinity);
+}
+
+/**
+ * What runs beside a long search by default. The branching search keeps its runs short, so every second batch consists of random
+ * walks, which reach deep states. So do all batches if the model is beyond the branching search.
+ *
+ * @param sharesThread whether the search runs on the same thread.
+ */
+export function branchingWalker<V extends ProtocolTypes>(model: Model<V>, sharesThread: boolean): Walker<V> {
+  if (!canBranch(model)) return localWalker(model, sharesThread);
+  const batchOf = (seed: number): Batch<V> =>
+    seed % 2 === 1 ? new Branches(model, seed) : new Walks(model, seed);
+  return walkerOf(model, batchOf, sharesThread ? firstRuns.branches : Infinity);
+}
+
+type Batch<V extends ProtocolTypes> = Pick<Walks<V>, "advance" | "walks" | "hasFound" | "bytes" | "report">;
+
+/** @param urgentRuns the number of runs after which the walker leaves most of its thread to a search. */
+function walkerOf<V extends ProtocolTypes>(
+  model: Model<V>,
+  batchOf: (seed: number) => Batch<V>,
+  urgentRuns: number,
+): Walker<V> {
   return async ({ seed = 1, stride = 1, walks = defaultWalks, megabytes = defaultMegabytes, ...plan }) => {
     const shouldStop = stopCondition(plan);
     const batches: WalkReport<V>[] = [];
     let [taken, since] = [0, performance.now()];
     for (let next = seed; taken < walks && !shouldStop() && plan.isWanted?.(next) !== false; next += stride) {
-      const batch = new Walks(model, next);
+      const batch = batchOf(next);
       const shouldEnd = batchStopCondition(batch, shouldStop, megabytes);
       const before = taken;
       for (let canContinue = true; canContinue && taken < walks && !shouldStop();) {
         canContinue = explainingFaults(model, () => interruptWhen(shouldEnd, () => batch.advance(1)));
         taken = before + batch.walks;
-        if (performance.now() - since < (isBesideSearch && taken >= firstWalks ? slice / 10 : slice))
-          continue;
+        if (performance.now() - since < (taken >= urgentRuns ? slice / 10 : slice)) continue;
         plan.onProgress?.({ walks: taken, seed: next });
         await yieldToEventLoop();
         since = performance.now();
@@ -86,7 +110,7 @@ export function localWalker<V extends ProtocolTypes>(model: Model<V>, isBesideSe
 
 /** Ends a batch when its tables exceed the memory limit, since that frees them, or when shortening a violation takes too long. */
 function batchStopCondition<V extends ProtocolTypes>(
-  batch: Walks<V>,
+  batch: Batch<V>,
   shouldStop: () => boolean,
   megabytes: number,
 ): () => boolean {
@@ -241,9 +265,11 @@ export function addWalkEfforts(one: WalkEffort, other: WalkEffort): WalkEffort {
   const names = new Set([...one.sometimes, ...other.sometimes].map(({ name }) => name));
   const seen = ({ sometimes }: WalkEffort, name: string): number =>
     sometimes.find((entry) => entry.name === name)?.walks ?? 0;
+  const { isBranching } = [one, other].find(({ found }) => found !== null) ?? (one.isBranching ? one : other);
   return {
     walks: one.walks + other.walks,
     steps: one.steps + other.steps,
+    ...(isBranching && { isBranching }),
     sometimes: [...names].map((name) => ({ name, walks: seen(one, name) + seen(other, name) })),
     found: one.found ?? other.found,
   };

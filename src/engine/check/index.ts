@@ -34,6 +34,7 @@ export {
   vacuous,
 } from "./report.ts";
 export { typicalRuns, type StepCount, type TypicalRuns } from "./walk/typical-runs.ts";
+export { Confirmer } from "./walk/confirm.ts";
 export { Walks, type WalkReport } from "./walk/walks.ts";
 export { apply, initialOutcome, type Outcome, outcomeAfter } from "./reference/semantics.ts";
 export { unmetIn } from "./reference/endless-run.ts";
@@ -54,7 +55,14 @@ export {
   clientPlanOf,
   type ClientPlan,
 } from "./clients.ts";
-export { muted, whileWatched, dependsOnTime, WatchedClock, watchSurroundings } from "./surroundings.ts";
+export {
+  countCallsIn,
+  muted,
+  whileWatched,
+  dependsOnTime,
+  WatchedClock,
+  watchSurroundings,
+} from "./surroundings.ts";
 export { pacesIn, exactPace } from "./time/clocks.ts";
 export { unlessInterrupted, checkpoint, interruptWhen, Interruption } from "./interruption.ts";
 export { Interner } from "./engine/collections.ts";
@@ -62,3 +70,15 @@ export { at, isDue, nextMoment } from "./reference/time.ts";
 export { askInOtherOrders } from "./engine/stepper.ts";
 export { requireKeys, partOfModel, requireNothingElse, unknownKeysIn } from "./schema.ts";
 export { defaultMemory } from "./engine/limits.ts";
+export {
+  excessText,
+  failedStep,
+  needsTooMuchMemory,
+  neverEnds,
+  OutputLimit,
+  shortened,
+  SizeGuard,
+  stepLimits,
+  type Excess,
+} from "./step-limits.ts";
+export { shapeProblem } from "./step.ts";

@@ -132,6 +132,8 @@ export interface StateSource {
 export interface WalkEffort {
   readonly walks: number;
   readonly steps: number;
+  /** Set if the branching search, which `--walk` does not repeat, has found the violation or, if there is none, has taken part. */
+  readonly isBranching?: true;
   /** For each `sometimes` property, the number of walks that satisfied it. */
   readonly sometimes: readonly { readonly name: string; readonly walks: number }[];
   /** If a walk found the violation: the seed of its batch, and its length before it was shortened. */

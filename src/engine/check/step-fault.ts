@@ -5,6 +5,7 @@ import {
   type Script,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
+import { shortened } from "./step-limits.ts";
 
 /** How `step` can break its contract. (Endless loops must be stopped from outside.) */
 export type FaultKind = "throws" | "changes its input" | "returns garbage" | "is not deterministic";
@@ -19,6 +20,12 @@ interface FaultDetails {
   readonly input: Input<ProtocolTypes>;
   /** For a step that calls `choose`, the index of the faulty outcome, if it is not the first. */
   readonly outcome?: number | undefined;
+}
+
+/** Nobody reads data that fills a screen, and it would bury the rest of the message. */
+function shown(data: unknown): string {
+  const text = formatValue(data);
+  return text.length > 2_000 ? shortened(text) : text;
 }
 
 /** `step` broke its contract. The first line of the message is a sentence with the state and the input. */
@@ -39,7 +46,7 @@ export class StepFault extends Error {
     options?: ErrorOptions & { script?: Script<ProtocolTypes>; lines?: readonly string[] },
   ) {
     const { protocol, fault, detail, node, state, input } = details;
-    const sentence = `${protocol} ${fault === "returns garbage" ? "returns an invalid result" : fault} at node ${node}, in state ${formatValue(state)}, on input ${formatValue(input)}: ${detail}`;
+    const sentence = `${protocol} ${fault === "returns garbage" ? "returns an invalid result" : fault} at node ${node}, in state ${shown(state)}, on input ${shown(input)}: ${detail}`;
     super([sentence, ...(options?.lines ?? [])].join("\n"), options);
     this.fault = fault;
     this.detail = detail;

@@ -1,7 +1,7 @@
 import {
   unfrozenCopy,
   PlainDataError,
-  requirePlainData,
+  undefinedFieldIn,
   formatValue,
   formatThrown,
   sameData,
@@ -13,6 +13,7 @@ import {
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { StepFault, type FaultKind } from "./step-fault.ts";
+import { shortened, SizeGuard } from "./step-limits.ts";
 import { callPurely, muted } from "./surroundings.ts";
 
 /** The arguments of a step. */
@@ -27,7 +28,8 @@ export interface StepCall<V extends ProtocolTypes> {
 /**
  * Calls `step` and validates the result.
  * @param nodes the number of nodes.
- * @param known see {@link requirePlainData}.
+ * @param known a cache of objects that are plain data.
+ * @param onUndefinedField is called with the returned state if one of its fields is `undefined`.
  * @throws StepFault if the code throws, reads the system clock, draws a random number, or returns anything other than
  *   plain data of the right shape.
  */
@@ -37,6 +39,7 @@ export function takeStep<V extends ProtocolTypes>(
   call: StepCall<V>,
   context: Context,
   known: WeakSet<object> | null = null,
+  onUndefinedField?: (state: V["state"]) => void,
 ): Transition<V> {
   const { answer, impurity } = callStep(protocol, call, context);
   if (impurity !== null) {
@@ -54,7 +57,7 @@ export function takeStep<V extends ProtocolTypes>(
     ["the effects it returned", answer.effects],
   ] as const) {
     try {
-      requirePlainData(data, known);
+      if (undefinedFieldIn(data, known) !== null && data === answer.state) onUndefinedField?.(data);
     } catch (error) {
       if (!(error instanceof PlainDataError)) throw error;
       const detail = `${description} must be plain data; found ${error.message}.`;
@@ -64,14 +67,29 @@ export function takeStep<V extends ProtocolTypes>(
   return answer;
 }
 
+/** @throws StepFault if a part of a step's result is too large. */
+export function requireSize<V extends ProtocolTypes>(
+  protocol: Protocol<V>,
+  call: StepCall<V>,
+  result: Transition<V>,
+  sizes: SizeGuard,
+): Transition<V> {
+  const excess = sizes.problem(result);
+  if (excess !== null) throw stepFault(protocol, call, "returns garbage", excess);
+  return result;
+}
+
 /** Wraps a protocol so that every step is validated, for use outside a search, such as in randomised fault runs. */
 export function guardedProtocol<V extends ProtocolTypes>(protocol: Protocol<V>, nodes: number): Protocol<V> {
   const known = new WeakSet();
+  const sizes = new SizeGuard();
   return {
     name: protocol.name,
     initial: (self) => protocol.initial(self),
-    step: (state, input, context) =>
-      takeStep(protocol, nodes, { node: context.self, state, input }, context, known),
+    step(state, input, context) {
+      const call = { node: context.self, state, input };
+      return requireSize(protocol, call, takeStep(protocol, nodes, call, context, known), sizes);
+    },
   };
 }
 
@@ -96,7 +114,7 @@ function callStep<V extends ProtocolTypes>(
   } catch (error) {
     throw mutatesArguments(protocol, call, context)
       ? stepFault(protocol, call, "changes its input", mutationAdvice, error)
-      : stepFault(protocol, call, "throws", formatThrown(error), error);
+      : stepFault(protocol, call, "throws", shortened(formatThrown(error), 2_000), error);
   }
 }
 

@@ -80,6 +80,14 @@ let isMuted = false;
 /** How often a model's code has been called. A search checks its limits whenever this has changed. */
 export const modelCalls = (): number => calls;
 
+/** Incremented when a model's code is entered and when it is left. */
+let activity: Int32Array = new Int32Array(1);
+
+/** Keeps that count in shared memory, where another thread can see that the code does not return. */
+export function countCallsIn(counter: Int32Array): void {
+  activity = counter;
+}
+
 /**
  * Records impure calls until the returned function is called.
  *
@@ -109,12 +117,18 @@ export function callPurely<T>(question: () => T): { readonly answer: T; readonly
   const isOuter = !isInPureCall;
   isInPureCall = true;
   calls++;
-  if (isOuter) found = null;
+  if (isOuter) {
+    found = null;
+    activity[0]!++;
+  }
   try {
     const answer = question();
     return { answer, impurity: found };
   } finally {
-    if (isOuter) isInPureCall = false;
+    if (isOuter) {
+      isInPureCall = false;
+      activity[0]!++;
+    }
   }
 }
 

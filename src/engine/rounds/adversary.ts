@@ -113,6 +113,7 @@ class RoundPlayer {
 
   #call({ node, group, operation, client: first, isRetry = false, flushes }: RoundOf<"call">): void {
     const world = this.#world;
+    if (world.clients.length === 0) return void world.invoke(node, operation);
     const clients = [...world.clients.slice(first), ...world.clients.slice(0, first)];
     const isPreferred = (client: NodeId): boolean => world.history.isWaiting(client) === isRetry;
     const client = [...clients.filter(isPreferred), ...clients.filter((other) => !isPreferred(other))].find(
@@ -187,7 +188,9 @@ class RoundPlayer {
     while (this.#mayContinue) {
       const index = world.outbox.findIndex(isImmediate);
       if (index < 0) return;
-      world.deliver(world.outbox.splice(index, 1)[0]!);
+      const sent = world.outbox.splice(index, 1)[0]!;
+      if (this.#round.holdsOwn === true && sent.to === this.#round.node) world.held.push(sent);
+      else world.deliver(sent);
     }
   }
 

@@ -9,7 +9,8 @@ import {
   type Transition,
 } from "../../protocols/core/index.ts";
 import type { ClientReply } from "../check/clients.ts";
-import { guardedServer, nameOf } from "./guard.ts";
+import { nameOf } from "../check/step-limits.ts";
+import { guardedServer } from "./guard.ts";
 import type { Schedule } from "./schedule.ts";
 import type { System } from "./system.ts";
 

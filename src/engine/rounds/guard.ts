@@ -4,14 +4,12 @@ import {
   formatThrown,
   formatValue,
   requirePlainData,
-  formatData,
-  type Input,
-  type NodeId,
   type Protocol,
   type ProtocolTypes,
   type Transition,
 } from "../../protocols/core/index.ts";
 import { mutatesArguments, shapeProblem } from "../check/step.ts";
+import { failedStep, shortened, SizeGuard } from "../check/step-limits.ts";
 import { callPurely } from "../check/surroundings.ts";
 import { serverLimits } from "./schedule.ts";
 
@@ -29,6 +27,7 @@ type Fields = Record<string, unknown>;
  */
 export function guardedServer(server: AnyProtocol, servers: number, nodes: number): AnyProtocol {
   const known = new Set<object>();
+  const sizes = new SizeGuard();
   return {
     name: server.name,
     initial(self) {
@@ -44,7 +43,7 @@ export function guardedServer(server: AnyProtocol, servers: number, nodes: numbe
     },
     step(state, input, context) {
       const fail = (problem: string, cause?: unknown): ContractError =>
-        new ContractError(`Server ${context.self} failed ${occasion(input, servers)}: ${problem}`, { cause });
+        new ContractError(`${failedStep(context.self, input, servers)}: ${problem}`, { cause });
       let result: { readonly answer: Transition<ProtocolTypes>; readonly impurity: string | null };
       try {
         result = callPurely(() => server.step(state, input, context));
@@ -58,7 +57,7 @@ export function guardedServer(server: AnyProtocol, servers: number, nodes: numbe
         throw fail(`\`step\` ${impurity}, but its result must depend on its arguments alone.`);
       const problem = shapeProblem(answer, nodes) ?? effectsProblem(answer, servers);
       if (problem !== null) throw fail(`\`step\` returned an invalid result, because ${problem}`);
-      return {
+      const transition: Transition<ProtocolTypes> = {
         state: answer.state === state ? state : plain(answer.state, "the state", known, fail),
         effects: answer.effects.map((effect) => {
           if (effect.kind === "send")
@@ -68,6 +67,10 @@ export function guardedServer(server: AnyProtocol, servers: number, nodes: numbe
           return effect;
         }),
       };
+      // An unchanged state has been measured before.
+      const excess = sizes.problem(answer.state === state ? { ...transition, state: null } : transition);
+      if (excess !== null) throw fail(excess);
+      return transition;
     },
   };
 }
@@ -77,21 +80,8 @@ const isTypeError = (error: unknown): boolean => (error as Error | null)?.name =
 
 const thrown = (error: unknown): string => shortened(formatThrown(error)).replace(/\.$/, "");
 
-const shortened = (text: string): string => (text.length > 200 ? `${text.slice(0, 200)}…` : text);
-
 const mutation = (error: unknown): string =>
   `\`step\` changed its state or its input in place (${thrown(error)}). Return a modified copy instead.`;
-
-function occasion(input: Input<ProtocolTypes>, servers: number): string {
-  if (input.kind === "timer") return `when its timer ${JSON.stringify(input.timer)} fired`;
-  if (input.kind !== "message")
-    return input.kind === "start" && input.persisted !== null ? "on restart" : "on start";
-  return `on the message ${shortened(formatData(input.message))} from ${nameOf(input.from, servers)}`;
-}
-
-/** Clients are called by their node ids, because those are what a server's state and messages contain. */
-export const nameOf = (node: NodeId, servers: number): string =>
-  `${node < servers ? "server" : "client"} ${node}`;
 
 function effectsProblem({ effects }: Transition<ProtocolTypes>, servers: number): string | null {
   if (effects.length > serverLimits.effectsPerStep)

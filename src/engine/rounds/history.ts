@@ -9,15 +9,31 @@ const maxSteps = 200_000;
 
 /** The calls of the clients in one run. */
 export class CallHistory {
-  readonly calls: ClientCall[] = [];
+  calls: ClientCall[] = [];
   /** The index of each client's open call. */
-  readonly #open = new Map<NodeId, number>();
+  #open = new Map<NodeId, number>();
   readonly #specification: AnySpecification | undefined;
   #events = 0;
   #needsCheck = false;
 
   constructor(specification: AnySpecification | undefined) {
     this.#specification = specification;
+  }
+
+  /** Returns a function that takes the history back to this moment. */
+  checkpoint(): () => void {
+    const [calls, open, events, needsCheck] = [
+      [...this.calls],
+      [...this.#open],
+      this.#events,
+      this.#needsCheck,
+    ];
+    return () => {
+      this.calls = [...calls];
+      this.#open = new Map(open);
+      this.#events = events;
+      this.#needsCheck = needsCheck;
+    };
   }
 
   isWaiting(client: NodeId): boolean {

@@ -1,3 +1,4 @@
+export { BranchingSearch } from "./branching/search.ts";
 export { retryInterval, withScheduledClients } from "./clients.ts";
 export type { Profile } from "./profile.ts";
 export { ContractError } from "./guard.ts";
@@ -8,5 +9,5 @@ export { messageStorm, type Period, type Round, type Schedule } from "./schedule
 export { randomSchedules, shrinkRandomSchedule, trySchedule } from "./search.ts";
 export { scriptOf, withScript } from "./script.ts";
 export { shrinkSchedule } from "./shrink.ts";
-export type { System, Workload } from "./system.ts";
+export type { ModelReferee, System, Workload } from "./system.ts";
 export type { Problem } from "./world.ts";

@@ -49,11 +49,12 @@ function roundSchema(
     hops: integer(0, scheduleLimits.hops),
     echo: v.exactOptional(node),
     holdsReplies: flag,
+    holdsOwn: flag,
     duplicates: flag,
     reverses: flag,
     crash: v.exactOptional(v.strictObject({ node, writes: count })),
   };
-  const late = { from: v.exactOptional(node), count, skip: count, isDuplicate: flag };
+  const late = { from: v.exactOptional(node), count, skip: integer(0, 1_000_000), isDuplicate: flag };
   const latency = v.pipe(
     v.strictObject({ min: time, max: time }),
     v.check(({ min, max }) => min <= max, "min must not exceed max"),

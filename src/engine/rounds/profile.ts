@@ -23,8 +23,7 @@ export interface Profile {
  * same mix in every run (Groce et al., *Swarm Testing*, 2012).
  */
 export function drawRates(random: Random, { hasCrashes, electsOnDemand = false }: Profile) {
-  const sometimes = (share: number, ...rates: number[]): number =>
-    random.chance(share) ? random.pick(rates) : 0;
+  const sometimes = occasionalRates(random);
   return {
     callFirst: electsOnDemand ? 1 : sometimes(0.1, 0.5),
     callsPerTerm: random.pick(electsOnDemand ? [0, 0, 0, 1] : [1, 1, 2, 2, 3, 6]),
@@ -51,3 +50,9 @@ export function drawRates(random: Random, { hasCrashes, electsOnDemand = false }
     period: sometimes(0.06, 0.5),
   };
 }
+
+/** Returns a function that draws one of the rates in a share of the runs, and 0 in the others. */
+export const occasionalRates =
+  (random: Random) =>
+  (share: number, ...rates: number[]): number =>
+    random.chance(share) ? random.pick(rates) : 0;

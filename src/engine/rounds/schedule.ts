@@ -33,6 +33,7 @@ export type Stimulus =
     }
   /** One timer fires. `index` counts the running timers, starting with the one that is due first. */
   | { readonly kind: "timer"; readonly index: number }
+  /** A client calls the server. In a system without clients, the server itself gets the operation as a request. */
   | {
       readonly kind: "call";
       /** The name of an operation of the system's workload. */
@@ -70,6 +71,8 @@ export interface Flow {
   readonly echo?: NodeId;
   /** Replies to clients stay in flight. */
   readonly holdsReplies?: boolean;
+  /** The messages of `node` to itself stay in flight, instead of arriving at once. */
+  readonly holdsOwn?: boolean;
   /** Every message between servers arrives twice. */
   readonly duplicates?: boolean;
   /** The messages of each hop arrive in reverse order. */
@@ -134,3 +137,6 @@ export const serverLimits = {
 export const messageStorm =
   `The servers took more than ${serverLimits.stepsPerSecond} steps within one second. ` +
   "Look for messages that trigger each other without end, or for a timer that is far too short: durations are in microseconds.";
+
+/** The flow of a round in which only one server takes steps, and whatever it sends to others stays in flight. */
+export const alone = (node: NodeId): Flow => ({ node, group: [node], hops: 0 });

@@ -1,7 +1,7 @@
 import { nodes } from "../../protocols/core/index.ts";
 import { scheduleLimits } from "./parse.ts";
 import { runSchedule, type RunResult } from "./run.ts";
-import type { AdversaryRound, Period, Round, Schedule } from "./schedule.ts";
+import { alone, type AdversaryRound, type Period, type Round, type Schedule } from "./schedule.ts";
 import type { System } from "./system.ts";
 import type { Problem } from "./world.ts";
 
@@ -112,7 +112,16 @@ function simpler(round: Round, schedule: Schedule): readonly (readonly Round[])[
 function simplerRounds(round: AdversaryRound): readonly Round[] {
   const { node, group, hops } = round;
   return [
-    ...without(round, ["crash", "echo", "duplicates", "reverses", "holdsReplies", "isRetry", "flushes"]),
+    ...without(round, [
+      "crash",
+      "echo",
+      "duplicates",
+      "reverses",
+      "holdsReplies",
+      "holdsOwn",
+      "isRetry",
+      "flushes",
+    ]),
     ...[0, 1, 2, 3, 4].filter((fewer) => fewer < hops).map((fewer) => ({ ...round, hops: fewer })),
     ...group
       .filter((other) => other !== node)
@@ -155,7 +164,7 @@ function withoutClock(
   const group = nodes(servers).filter((node) => !down.includes(node) && !cutOff.includes(node));
   return group.flatMap((node) => {
     const flow = { node, group, hops: scheduleLimits.hops };
-    const reboots = down.map((other): Round => ({ kind: "reboot", node: other, group: [other], hops: 0 }));
+    const reboots = down.map((other): Round => ({ kind: "reboot", ...alone(other) }));
     const rounds = calls.map((operation): Round => ({ kind: "call", operation, client: 0, ...flow }));
     const retry = rounds.slice(0, 1).map((round) => ({ ...round, isRetry: true }));
     const election: Round = { kind: "election", ...flow };

@@ -1,12 +1,12 @@
 import {
-  createRandom,
+  createCopyableRandom,
   milliseconds,
   seconds,
   type Duration,
   type Effect,
   type NodeId,
   type ProtocolTypes,
-  type Random,
+  type CopyableRandom,
   type Time,
   type TimerSpan,
 } from "../../protocols/core/index.ts";
@@ -16,13 +16,12 @@ import {
   type Decided,
   type Environment,
   type Incoming,
-  type Referee,
   type Sent,
   type StepTaken,
 } from "../sim/index.ts";
 import { CallHistory, type ClientCall } from "./history.ts";
 import type { Period, Schedule } from "./schedule.ts";
-import type { System, Workload } from "./system.ts";
+import type { ModelReferee, System, Workload } from "./system.ts";
 
 export type Message = Sent<ProtocolTypes>;
 
@@ -84,27 +83,29 @@ export class World implements Environment<ProtocolTypes> {
   readonly clients: readonly NodeId[];
   readonly cluster: Cluster<ProtocolTypes>;
   readonly history: CallHistory;
-  readonly clocks: Time[];
+  clocks: Time[];
   /** The server for each client's next attempt, by node id. */
-  readonly targets: NodeId[];
+  targets: NodeId[];
   /** Messages that the current round has not dealt with yet. */
   outbox: Message[] = [];
   /** Messages that earlier rounds have left in flight, and those that servers have received, oldest first. */
   held: Message[] = [];
-  readonly delivered: Message[] = [];
+  delivered: Message[] = [];
   /** How often each node has written to its disk. */
   readonly writes: number[];
   /** The steps of servers. */
   steps = 0;
-  random: Random;
+  random: CopyableRandom;
   /** The period in progress, if any. */
   period: Period | null = null;
   /** A crash that is waiting to strike within a step, after this many further effects or disk writes of the node. */
   plannedCrash: { readonly node: NodeId; readonly counts: "effects" | "writes"; left: number } | null = null;
   problem: Problem | null = null;
   readonly #system: System;
-  readonly #workload: Workload;
-  readonly #referee: Referee<ProtocolTypes> | undefined;
+  #workload: Workload;
+  /** The name of each call so far, from which a checkpoint rebuilds the workload. */
+  #operations: readonly string[] = [];
+  readonly #referee: ModelReferee | undefined;
   readonly #checksAtEnd: boolean;
   /** Whether the run comes from the model checker, where clocks stay at 0 and `choose` returns its first option. */
   readonly #isScripted: boolean;
@@ -122,7 +123,7 @@ export class World implements Environment<ProtocolTypes> {
     this.clocks = names.map(() => 0);
     this.writes = names.map(() => 0);
     this.targets = names.map((_, node) => node % servers);
-    this.random = createRandom(seed, "rounds");
+    this.random = createCopyableRandom(seed, "rounds");
     this.#isScripted = rounds[0]?.kind === "step";
     this.history = new CallHistory(system.specification);
     const protocol = system.protocol((client) => this.targets[client]!, options.isTrusted);
@@ -140,6 +141,27 @@ export class World implements Environment<ProtocolTypes> {
       referee: this.#referee,
       choose: (choices) => (this.#isScripted ? choices[0]! : this.random.pick(choices)),
     });
+  }
+
+  /** Returns a function that takes the run back to this moment between two adversary rounds, except for its trace and counters. */
+  checkpoint(): () => void {
+    const parts = [...this.cluster.hosts, this.cluster.monitor, this.history].map((part) =>
+      part.checkpoint(),
+    );
+    const [referee, allowance] = [this.#referee, this.#referee?.allowance];
+    const [held, delivered, timers] = [[...this.held, ...this.outbox], [...this.delivered], [...this.timers]];
+    const [clocks, targets, random] = [[...this.clocks], [...this.targets], this.random.copy()];
+    const [now, operations] = [this.cluster.now, this.#operations];
+    return () => {
+      for (const restore of parts) restore();
+      if (referee !== undefined) referee.allowance = allowance!;
+      [this.held, this.delivered, this.#timers, this.outbox] = [[...held], [...delivered], [...timers], []];
+      [this.clocks, this.targets, this.random] = [[...clocks], [...targets], random.copy()];
+      [this.cluster.now, this.#operations, this.problem, this.plannedCrash] = [now, operations, null, null];
+      this.#workload = this.#system.workload();
+      for (const [index, name] of operations.entries())
+        this.#workload(name, this.history.calls[index]!.client);
+    };
   }
 
   get hasFailed(): boolean {
@@ -174,6 +196,18 @@ export class World implements Environment<ProtocolTypes> {
     return this.#referee?.allows("duplication") ?? true;
   }
 
+  /** The messages in flight, and those that may arrive once more. */
+  get deliverable(): readonly Message[] {
+    return this.#referee?.allowance.faultsLeft.duplication === 0
+      ? this.held
+      : [...this.held, ...this.delivered];
+  }
+
+  /** The nodes of a model that have requests left. */
+  get requesters(): readonly NodeId[] {
+    return [...new Set(this.#referee?.allowance.requestsLeft.map(({ node }) => node))];
+  }
+
   /** The running timers of all nodes, in the order in which they were set. */
   get timers(): readonly RunningTimer[] {
     const isRunning = ({ node, name, ticket }: RunningTimer): boolean =>
@@ -197,6 +231,7 @@ export class World implements Environment<ProtocolTypes> {
   invoke(client: NodeId, name: string): boolean {
     const request = this.hasFailed ? undefined : this.#workload(name, client);
     if (request === undefined) return false;
+    this.#operations = [...this.#operations, name];
     this.history.invoke(client, request, this.cluster.now);
     this.#handle(client, { kind: "request", request });
     return true;
@@ -210,6 +245,23 @@ export class World implements Environment<ProtocolTypes> {
 
   checkHistory(): void {
     if (this.history.check() === "violated") this.problem = { kind: "not linearizable" };
+  }
+
+  /** Checks the invariants of a model. Within a round, some messages in flight would be missing from the state. */
+  checkState(): void {
+    const { cluster } = this;
+    if (this.hasFailed || this.#system.brokenInvariant === undefined) return;
+    const property = this.#system.brokenInvariant({
+      ...this.#referee!.allowance,
+      nodes: cluster.hosts.map(({ node, isUp, state, disk }) => {
+        const timers = this.timersOf(node).map(({ name }) => name);
+        return { isUp, state, disk, timers: timers.sort() };
+      }),
+      inFlight: this.held.map(({ node: from, to, message }) => ({ from, to, message })),
+      memories: cluster.monitor.memories,
+    });
+    if (property !== undefined)
+      this.problem = { kind: "property", property, problem: "the invariant is false" };
   }
 
   #handle(node: NodeId, incoming: Incoming<ProtocolTypes>): void {

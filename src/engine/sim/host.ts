@@ -66,6 +66,17 @@ export class Host<V extends ProtocolTypes> {
     return copy;
   }
 
+  /** Returns a function that takes an idle host back to this moment. The state is shared, so the protocol must be pure. */
+  checkpoint(): () => void {
+    const [state, timers, { disk, isUp }] = [this.#state, [...this.#timers], this];
+    return () => {
+      this.#state = state;
+      this.#timers = new Map(timers);
+      this.disk = disk;
+      this.isUp = isUp;
+    };
+  }
+
   /** The input in progress and the queued ones. */
   get pendingInputs(): readonly PendingInput<V>[] {
     return [...(this.job === null ? [] : [this.job.pending]), ...(this.#queue ?? [])];

@@ -77,3 +77,4 @@ export {
 export { costs, type Costs, type WorkModel } from "./work.ts";
 export { type Changed, whatIf, type Change } from "./what-if.ts";
 export { isolated, type NodeCode } from "./isolation.ts";
+export { UnrepeatableRunError } from "./swarm.ts";

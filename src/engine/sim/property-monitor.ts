@@ -38,6 +38,19 @@ export class PropertyMonitor<V extends ProtocolTypes> {
     return copy;
   }
 
+  /** Returns a function that takes the monitor back to this moment. */
+  checkpoint(): () => void {
+    const { memories, broken } = this;
+    return () => {
+      for (const [index, watched] of this.#watched.entries()) watched.memory = memories[index];
+      this.#broken = broken;
+    };
+  }
+
+  get memories(): readonly unknown[] {
+    return this.#watched.map(({ memory }) => memory);
+  }
+
   get broken(): BrokenProperty | null {
     return this.#broken;
   }

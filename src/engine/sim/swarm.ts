@@ -73,13 +73,20 @@ export function* swarmStepwise<V extends ProtocolTypes>(
   return { runs, failure: null };
 }
 
+/** The simulator is deterministic, so this is the fault of the code under test. */
+export class UnrepeatableRunError extends Error {
+  override readonly name = "UnrepeatableRunError";
+  override readonly message =
+    "A run violated a property, but did not when it was repeated. Does `step` or a property keep data from other runs, for example in a variable of the module?";
+}
+
 function explain<V extends ProtocolTypes>(system: Swarm<V>, storm: Storm<V>): StormFailure<V> {
   const shrunk = shrinkStorm(
     storm,
     (smaller) => system.shouldStopShrinking?.() !== true && runStorm(system, smaller).violation !== null,
   );
   const run = runStorm({ ...system, trace: "full" }, shrunk);
-  if (run.violation === null) throw new Error("Internal error: the shrunk fault schedule no longer fails.");
+  if (run.violation === null) throw new UnrepeatableRunError();
   return { storm, shrunk, run, violation: run.violation };
 }
 

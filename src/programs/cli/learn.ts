@@ -39,12 +39,20 @@ export function addCheckCommand(program: Command): void {
       "an exercise, such as acceptor, or a file that solves one, such as mine/acceptor.ts",
     )
     .option("--seed <number>", "random seed for the test inputs; the same seed gives the same inputs", "1")
+    .option(
+      "--longer",
+      "for a project: search for longer than the grader does, with a new seed or the one that --seed gives",
+    )
     .option("--work <folder>", "your work folder, as for paxoslab lab", useWork)
     .option("--course <file>", "a course file that adds exercises, as for paxoslab grade")
     .addHelpText("after", helpText + checkExitCode.inHelp)
-    .action(async (exerciseOrFile: string, flags: CheckFlags) => {
+    .action(async (exerciseOrFile: string, flags: CheckFlags, command: Command) => {
       const { checkOnce } = await import("./learn/check.ts");
-      process.exitCode = await checkOnce(exerciseOrFile, flags);
+      process.exitCode = await checkOnce(
+        exerciseOrFile,
+        flags,
+        command.getOptionValueSource("seed") !== "default",
+      );
     });
 }
 

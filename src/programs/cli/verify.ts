@@ -28,7 +28,7 @@ export function addVerifyCommand(program: Command): void {
         .preset("100000")
         .argParser(parsePositive),
     )
-    .option("--no-walk", "do not take random walks alongside a long search")
+    .option("--no-walk", "run no branching search or random walks alongside a long search")
     .addOption(
       new Option("--runs [n]", "show this many typical runs instead of searching (default: 5)")
         .preset("5")

@@ -1,9 +1,12 @@
+import type { ChildProcess } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import type { Socket } from "node:net";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { nodes as allNodes, type Answered, type NodeId } from "../../protocols/core/index.ts";
 import { FileError } from "../protocol-file/import.ts";
 import type { Servers } from "../protocol-file/servers.ts";
+import { overrunOf, overrunText, ranOutOfMemory } from "../step-guard/index.ts";
 import { connectTo, frame, onFrames } from "./node/links.ts";
 import type { FromNode, Hello, ProtocolSource, ServiceName, ToNode } from "./node/messages.ts";
 import { entry, Processes } from "./processes.ts";
@@ -75,6 +78,8 @@ export interface ProtocolClusterOptions {
   readonly service: ServiceName;
   /** The servers and clients that the protocol file defines, if any. */
   readonly servers?: Servers | undefined;
+  /** Ends any wait for a node's step. */
+  readonly signal?: AbortSignal;
 }
 
 /** Starts the nodes of a protocol, each as a process with its own journal and connections. */
@@ -86,6 +91,9 @@ export async function startProtocolCluster(options: ProtocolClusterOptions): Pro
 /** Windows has no SIGSTOP, so there a paused node blocks itself instead. */
 const canStop = process.platform !== "win32";
 
+/** In milliseconds. */
+const longSilence = 1_000;
+
 class ProtocolCluster extends Processes implements Target {
   readonly nodes: number;
   readonly #options: ProtocolClusterOptions;
@@ -96,6 +104,9 @@ class ProtocolCluster extends Processes implements Target {
   /** The number of messages that each node sent between its last two reports. */
   readonly #sent: number[];
   readonly #stalled = new Set<NodeId>();
+  /** When each running node last sent a message to this process, which it does several times a second between its steps. */
+  readonly #heardAt = new Map<NodeId, number>();
+  #isEnding = false;
   #starts = 0;
   #description = "";
 
@@ -121,6 +132,7 @@ class ProtocolCluster extends Processes implements Target {
   }
 
   async restart(nodes: readonly NodeId[]): Promise<void> {
+    if (this.#isEnding) return;
     // Wait for all of them before sending the ports, because a node that started alone would campaign in vain.
     await Promise.all(
       nodes.filter((node) => this.processOf(node) === undefined).map((node) => this.#start(node)),
@@ -164,7 +176,25 @@ class ProtocolCluster extends Processes implements Target {
     return this.#gateway.ask(node, this.#ports[node] ?? null, command, timeout);
   }
 
+  /** A kill would hide a step that hangs, so it waits for a node that has been silent for long. */
+  override async kill(nodes: readonly NodeId[]): Promise<void> {
+    const since = performance.now() - longSilence;
+    while (this.#isSilentSince(nodes, since)) await sleep(50);
+    await super.kill(nodes);
+  }
+
+  async finishSteps(): Promise<void> {
+    const since = performance.now();
+    while (this.#isSilentSince(allNodes(this.nodes), since)) await sleep(10);
+  }
+
+  #isSilentSince(nodes: readonly NodeId[], since: number): boolean {
+    if (this.#isEnding || this.#options.signal?.aborted === true) return false;
+    return nodes.some((node) => (this.#heardAt.get(node) ?? Infinity) < since);
+  }
+
   override async end(): Promise<void> {
+    this.#isEnding = true;
     this.#gateway.close();
     await super.end();
   }
@@ -172,8 +202,9 @@ class ProtocolCluster extends Processes implements Target {
   async #start(self: NodeId): Promise<void> {
     const { nodes, seed, source, service } = this.#options;
     const child = this.start(self, process.execPath, [entry("node/main")], {
-      stdio: ["ignore", "ignore", "inherit", "ipc"],
+      stdio: ["ignore", "ignore", "inherit", "ipc", "pipe"],
     });
+    void this.#watch(self, child);
     child.once("exit", () => {
       this.#ports[self] = null;
       this.#sent[self] = 0;
@@ -183,6 +214,7 @@ class ProtocolCluster extends Processes implements Target {
     const listening = new Promise<void>((resolve) => {
       child.once("exit", resolve);
       child.on("message", (message: FromNode) => {
+        if (this.processOf(self) === child) this.#heardAt.set(self, performance.now());
         if (message.kind === "failed") this.fail(new NodeFailed(message.sentence));
         if (message.kind === "bad file") this.fail(new FileError(message.sentence));
         if (message.kind === "stalled") this.#stalled.add(self);
@@ -199,6 +231,13 @@ class ProtocolCluster extends Processes implements Target {
     this.#send(self, { ...setup, seed: seed * 1_000 + this.#starts++ });
     this.#sendFaults(self);
     await listening;
+  }
+
+  async #watch(self: NodeId, child: ChildProcess): Promise<void> {
+    const overrun = await overrunOf(child);
+    if (overrun !== null) this.fail(new NodeFailed(overrunText(overrun)));
+    else if (ranOutOfMemory(child)) this.fail(new NodeFailed(`Node ${self} ran out of memory.`));
+    if (this.processOf(self) === undefined) this.#heardAt.delete(self);
   }
 
   #sendPorts(): void {

@@ -103,10 +103,11 @@ async function workUnderFaults(
     onFault: recorder.recordFault,
   });
   await sleep(Math.max(0, duration - recorder.now()), undefined, { signal });
-  const overdue = setTimeout(() => clients.stop(), recoveryTimeout);
+  const overdue = setTimeout(() => clients.stop(), recoveryTimeout).unref();
   await working;
   const unanswered = await clients.readAll();
   clearTimeout(overdue);
+  await target.finishSteps?.();
   return unanswered;
 }
 

@@ -31,6 +31,8 @@ export interface Target {
   ask(node: NodeId, command: NumberedCommand, timeout: number): Promise<Reply>;
   /** Whether a command can be retried under the same sequence number and still take effect at most once. */
   canRepeat(command: unknown): boolean;
+  /** Resolves when every step that is running has returned, or has made the cluster fail. */
+  finishSteps?(): Promise<void>;
   /** Rejects with {@link NodeFailed} if the cluster fails, for example because the protocol throws. */
   readonly failure: Promise<never>;
   end(): Promise<void>;

@@ -1,3 +1,5 @@
+import { stepLimits } from "../../engine/check/index.ts";
+
 /**
  * The resource limits of a submission, which is stopped with a message if it exceeds one. An endless loop hits the step
  * budget first (`inside/answering.ts`), so these time limits catch only what cannot be counted, such as a backtracking
@@ -27,6 +29,9 @@ export interface Limits {
   readonly text: number;
 }
 
+/** The question that runs thousands of a project's steps. Any other has no more time than one step. */
+export const searchCall = "search";
+
 /**
  * The `call` and `asleep` limits for the next call. A submission that has timed out will probably do so again, so its
  * limits are halved after the first timeout and again after the second.
@@ -34,9 +39,13 @@ export interface Limits {
 export function timesForAnswer(
   { call, asleep }: Limits,
   unanswered: number,
+  isSearch: boolean,
 ): Pick<Limits, "call" | "asleep"> {
   const part = 1 / 2 ** Math.min(unanswered, 2);
-  return { call: call * part, asleep: asleep * part };
+  return {
+    call: Math.min(call, isSearch ? Infinity : stepLimits.seconds * 1_000) * part,
+    asleep: asleep * part,
+  };
 }
 
 export const defaultLimits: Limits = {
@@ -45,14 +54,14 @@ export const defaultLimits: Limits = {
   whole: 30_000,
   asleep: 10_000,
   wall: 1_200_000,
-  heap: 48,
+  heap: 96,
   answer: 262_144,
   questions: 20_000,
   text: 65_536,
 };
 
 /**
- * A project's search makes up to a million calls, and a solution may be ten times as slow as the reference without
+ * A project's search makes up to two million calls, and a solution may be ten times as slow as the reference without
  * being wrong. The budgets of scenarios and searches already bound the number of questions.
  */
 const projectLimits: Limits = {
@@ -61,7 +70,8 @@ const projectLimits: Limits = {
   answering: 700_000,
   whole: 300_000,
   wall: 7_200_000,
-  answer: 4_194_304,
+  // The result of a step is limited in characters, each of which may take three bytes.
+  answer: 3 * stepLimits.bytes + 1_024,
   questions: Infinity,
 };
 

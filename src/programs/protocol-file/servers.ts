@@ -15,6 +15,7 @@ import type {
   NodeId,
   Protocol,
   ProtocolTypes,
+  Transition,
 } from "../../protocols/core/index.ts";
 import { judgesCalls, type Judges } from "../../protocols/properties/index.ts";
 import { FileError, isExecute } from "./import.ts";
@@ -131,15 +132,21 @@ export function withExternalClients(
     name: protocol.name,
     initial: (self) => protocol.initial(self),
     step(before, input, context) {
-      const { state, effects } = protocol.step(
+      const result = protocol.step(
         before,
         input.kind === "request" ? callOf(input, servers) : input,
         context,
       );
-      return { state, effects: effects.flatMap((effect) => answerIn(effect, servers)) };
+      // The guard around this protocol explains a malformed result.
+      if (!isRunnable(result)) return result;
+      return { state: result.state, effects: result.effects.flatMap((effect) => answerIn(effect, servers)) };
     },
   };
 }
+
+/** Whether a step's result has a list of effects. A cluster accepts more than a search does, such as a fractional timeout. */
+export const isRunnable = (result: Transition<ProtocolTypes> | undefined): boolean =>
+  Array.isArray(result?.effects) && result.effects.every(Boolean);
 
 function callOf(
   { request }: Extract<Input<ProtocolTypes>, { readonly kind: "request" }>,

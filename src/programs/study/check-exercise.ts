@@ -4,8 +4,9 @@ import { catalogued, type PackedExercise, type SavedFailures } from "../../cours
 import { notFoundMessage, fileLimits, LimitError, readText } from "../../notebook/files/index.ts";
 import { suitableNode } from "../../notebook/runtime/index.ts";
 import { processorTime } from "../grader/linux/child.ts";
+import { overrunOf, ranOutOfMemory } from "../step-guard/index.ts";
 import { failureFile } from "./failure-files.ts";
-import { withFinale } from "./finale.ts";
+import { withFinale, withSearchAdvice } from "./finale.ts";
 import { shownPath } from "./folders.ts";
 import { withSavedFailures } from "./saved-failures.ts";
 import {
@@ -21,6 +22,8 @@ export type { Checked };
 export interface CheckOptions extends JudgingOptions {
   /** Determines the names and numbers in the judge's questions. Default: 1. */
   readonly seed?: number;
+  /** Searches a project for longer than the grader does, and with this seed. */
+  readonly longerSeed?: number | undefined;
   /** Whether to record which line of the solution creates each message. */
   readonly withLines?: boolean;
   /** The solution, if it has been extracted from the file already. */
@@ -55,7 +58,7 @@ export function prepareChecker(slug: string): PreparedChecker {
 export async function checkFile(
   slug: string,
   file: string,
-  { seed = 1, withLines = false, checker, text: extracted, work, ...options }: CheckOptions = {},
+  { seed = 1, longerSeed, withLines = false, checker, text: extracted, work, ...options }: CheckOptions = {},
 ): Promise<Checked> {
   const text =
     extracted ?? (await readText(file, fileLimits.source).catch((error: NodeJS.ErrnoException) => error));
@@ -69,16 +72,19 @@ export async function checkFile(
     return { slug, file, printed: "", kind: "not judged", sentence };
   }
   const { packed, isProject } = catalogued(slug);
-  const task = { slug, ...(packed && { packed }), solution: { text }, seed, withLines };
+  const task = { slug, ...(packed && { packed }), solution: { text }, seed, longerSeed, withLines };
   const check = async (savedFailures: SavedFailures): Promise<Checked> => {
-    const child = checker?.child.connected === true ? checker.child : forkChecker();
+    const prepared = checker?.child.connected === true ? [checker.child] : [];
+    const start: StartRunner = (onMessage) => runnerOf(prepared.pop() ?? forkChecker())(onMessage);
     const checked = {
       slug,
       file,
-      ...(await judgeInRunner(runnerOf(child), { ...task, savedFailures }, options)),
+      ...(await judgeInRunner(start, { ...task, savedFailures }, options)),
     };
+    if (!isProject) return checked;
+    const advised = withSearchAdvice(checked, shownPath(file), longerSeed);
     // A cluster cannot load a solution that had to be extracted from its file.
-    return isProject && extracted === undefined ? withFinale(checked, slug, shownPath(file)) : checked;
+    return extracted === undefined ? withFinale(advised, slug, shownPath(file)) : advised;
   };
   return work === undefined || !isProject
     ? check({})
@@ -97,7 +103,7 @@ function forkChecker(): ChildProcess {
     execArgv: [`--max-old-space-size=${heapMegabytes}`, "--disable-warning=ExperimentalWarning"],
     // JSON would drop the undefined fields of a trace.
     serialization: "advanced",
-    stdio: ["ignore", "pipe", "pipe", "ipc"],
+    stdio: ["ignore", "pipe", "pipe", "ipc", "pipe"],
   });
 }
 
@@ -114,7 +120,13 @@ const runnerOf =
     child.on("error", ({ message }) =>
       onMessage({ kind: "ended", sentence: `The checker did not start: ${message}.` }),
     );
-    child.on("exit", (...how) => onMessage({ kind: "ended", sentence: exitText(...how) }));
+    void overrunOf(child).then((overrun) =>
+      onMessage(
+        overrun === null
+          ? endOf(child)
+          : { kind: "overrun", question: Number(overrun.description), excess: overrun.excess },
+      ),
+    );
     return {
       send: (task) => void child.send(task),
       end: () => {
@@ -125,7 +137,9 @@ const runnerOf =
     };
   };
 
-function exitText(code: number | null, signal: NodeJS.Signals | null): string {
-  if (signal === "SIGABRT" || code === 134) return "Your solution ran out of memory and was stopped.";
-  return `The checker's process ended without a verdict (${signal ?? `exit code ${code}`}).`;
+function endOf(child: ChildProcess): RunnerMessage {
+  if (ranOutOfMemory(child))
+    return { kind: "ended", sentence: "Your solution ran out of memory and was stopped.", isExhausted: true };
+  const how = child.signalCode ?? `exit code ${child.exitCode}`;
+  return { kind: "ended", sentence: `The checker's process ended without a verdict (${how}).` };
 }

@@ -3,6 +3,8 @@ import process from "node:process";
 import { inspect } from "node:util";
 import { setImportRules } from "../../notebook/files/index.ts";
 import { addCourseExercise, loadExercise } from "../../course/judge/index.ts";
+import { stepLimits } from "../../engine/check/index.ts";
+import { guardThisProcess } from "../step-guard/index.ts";
 import type { Task } from "./solution-runner.ts";
 import type { Preparation } from "./check-exercise.ts";
 import { judgeSolution } from "./judge-solution.ts";
@@ -12,7 +14,9 @@ process.on("message", async (request: Preparation | Task) => {
   // The exercise can be loaded in advance, because that takes longer than judging most solutions.
   if ("prepare" in request) return prepare(request);
   const load = async (name: string) => import(name) as Promise<object>;
-  const result = await judgeSolution(request, (progress) => void process.send?.(progress), load);
+  // As in the grader, a solution that has timed out gets less time afterwards.
+  const record = guardThisProcess(stepLimits.seconds / 2 ** Math.min(request.overruns?.length ?? 0, 2));
+  const result = await judgeSolution(request, (progress) => void process.send?.(progress), load, record);
   process.send?.(result, () => process.exit(0));
 });
 

@@ -18,18 +18,21 @@ import {
   type Subject,
 } from "../../course/judge/index.ts";
 import { playbackOf } from "../../course/player/index.ts";
+import { excessText, OutputLimit } from "../../engine/check/index.ts";
 import { milliseconds } from "../../protocols/core/index.ts";
 import { answering, compileErrorReply, type Responder, type Loader } from "../grader/inside/answering.ts";
 import { purify } from "../grader/inside/purity.ts";
-import { withQuestionLimit, parseAnswer } from "../grader/judging/answers.ts";
+import { withQuestionLimit, withStoppedCheck, parseAnswer } from "../grader/judging/answers.ts";
 import { limitsOf, type Limits } from "../grader/limits.ts";
 import { prepareSubmission } from "../grader/prepare/read.ts";
+import type { StepRecord } from "../step-guard/index.ts";
 import { scoringOf } from "./scoring.ts";
 import {
   lineOfMessage,
   messageText,
   type RunnerResult,
   type MessageLines,
+  type StoppedQuestion,
   type Task,
   type RunnerMessage,
 } from "./solution-runner.ts";
@@ -39,14 +42,26 @@ import {
  * verdict is only for its author. Grades come from the grader's sandbox.
  *
  * @param load loads a module of the package by its name.
+ * @param record where a watchdog sees the solution's calls, on a platform that has one.
  */
 export async function judgeSolution(
-  { slug, packed, solution, seed, withLines: wantsLines, savedFailures = {} }: Task,
+  {
+    slug,
+    packed,
+    solution,
+    seed,
+    longerSeed,
+    withLines: wantsLines,
+    savedFailures = {},
+    overruns = [],
+    stopped,
+  }: Task,
   send: (message: RunnerMessage) => void,
   load: (name: string) => Promise<object>,
+  record?: StepRecord,
 ): Promise<RunnerResult> {
   if (packed !== undefined) await addCourseExercise(packed);
-  const exercise = await loadExercise(slug);
+  const exercise = withStoppedCheck(await loadExercise(slug), stopped);
   const { port, score } = await scoringOf(slug, anyPort(exercise.port));
   const isProject = exercise.isStaged === true;
   // Recording lines would slow a project's search down several times.
@@ -54,10 +69,12 @@ export async function judgeSolution(
   send({ kind: "begins", isProject });
   const options: JudgeOptions = {
     seed,
+    longerSeed,
     judged: (result) => send({ kind: "case", result: isProject ? withoutRun(result) : result }),
     onProgress: (progress) => send({ kind: "progress", progress }),
     savedFailures,
     capturePrinted,
+    survives: () => true,
   };
   if ("planted" in solution) {
     const { module } = exercise.mutants[solution.planted]!;
@@ -66,7 +83,8 @@ export async function judgeSolution(
   const prepared = prepareSubmission(solution.text, port, withLines ? markMessages : undefined);
   if (prepared.kind === "fault") return { kind: "does not load", sentence: prepared.fault.sentence };
   try {
-    const subject = await directSubject(prepared.script, port, limitsOf(exercise), load);
+    const direct = await directSubject(prepared.script, recordedPort(port, record), limitsOf(exercise), load);
+    const subject = record === undefined ? direct : recordedSubject(direct, record, overruns);
     // A project takes hundreds of thousands of steps, so only its failing run is allowed to print.
     if (isProject) globalThis.console = silent!;
     const verdict = judge(exercise, subject, { ...options, outside: prepared.outside });
@@ -80,6 +98,41 @@ export async function judgeSolution(
     if (error instanceof Misbehaviour) return { kind: "does not load", sentence: error.message };
     throw error;
   }
+}
+
+/** One question to a project may take thousands of steps, each of which has its own limits. */
+function recordedPort(port: AnyPort, record: StepRecord | undefined): AnyPort {
+  const { metered } = port;
+  if (metered === undefined || record === undefined) return port;
+  return {
+    ...port,
+    metered: (module, meter) =>
+      metered(module, (call, work) => {
+        record.nextStep();
+        return meter(call, work);
+      }),
+  };
+}
+
+/** Records each question by its number, and fails those at which earlier runners were stopped. */
+function recordedSubject(
+  subject: Subject,
+  record: StepRecord,
+  overruns: readonly StoppedQuestion[],
+): Subject {
+  let asked = 0;
+  return {
+    ...subject,
+    ask(question) {
+      asked++;
+      const { excess } = overruns.find((one) => one.question === asked) ?? {};
+      if (excess === undefined) return record.during(String(asked), () => subject.ask(question));
+      throw new Misbehaviour(
+        "seconds" in excess ? "takes too long" : "is gone",
+        excessText(question.call, excess),
+      );
+    },
+  };
 }
 
 /** A project's run may take megabytes, so it is sent only once, with the verdict. */
@@ -172,7 +225,11 @@ function purified(): Console {
 
 const capturePrinted: CapturePrinted = (lines, work) => {
   const before = globalThis.console;
-  const print = (...values: readonly unknown[]): void => void lines.push(format(...values));
+  const limit = new OutputLimit(Infinity);
+  const print = (...values: readonly unknown[]): void => {
+    if (lines.length === 0) limit.beginStep();
+    if (!limit.isReached) lines.push(limit.take(`${format(...values)}\n`).slice(0, -1));
+  };
   globalThis.console = {
     ...silent!,
     log: print,

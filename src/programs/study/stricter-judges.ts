@@ -15,6 +15,18 @@ const withProjects = "0.2.0+20261227.0855";
 /** A learner is told the first reason that applies, so the most important ones come first. */
 export const judgeChanges: readonly JudgeChange[] = [
   {
+    since: "0.3.0",
+    exercises: ["paxos-server", "replicated-store"],
+    reason:
+      "The judge used to miss several textbook bugs, such as counting a response to an earlier ballot, and it now searches much better.",
+  },
+  {
+    since: "0.3.0",
+    exercises: ["kv-server"],
+    reason:
+      "The judge now tries keys and values such as the empty string, and also appends while it measures storage.",
+  },
+  {
     since: withProjects,
     exercises: ["fast-recovery"],
     reason:

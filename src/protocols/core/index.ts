@@ -14,6 +14,9 @@ export {
   dataKey,
   formatData,
   formatThrown,
+  largestField,
+  sizeOf,
+  undefinedFieldIn,
   formatValue,
   frozenCopy,
   hashOf,
@@ -74,7 +77,7 @@ export {
   needsMajority,
   needsQuorums,
 } from "./quorum.ts";
-export { type Random, createRandom } from "./random.ts";
+export { type CopyableRandom, type Random, createCopyableRandom, createRandom } from "./random.ts";
 export {
   type Welcome,
   welcome,
@@ -183,6 +186,7 @@ export {
   type Settings,
   type FamilyMember,
   knobNames,
+  anyModel,
 } from "./family.ts";
 export { markPure, isKnownPure } from "./purity.ts";
 export { runOutcome, runWithChoices, maxOutcomes } from "./outcomes.ts";

@@ -30,12 +30,34 @@ export interface Random {
 export function createRandom(seed: number, stream?: string): Random;
 export function createRandom(seed: number): Random;
 export function createRandom(seed: number, stream?: string): Random {
+  return randomOf(generatorOf(seed, stream));
+}
+
+/** A generator that a search can take back to an earlier point of its sequence. */
+export interface CopyableRandom extends Random {
+  /** A generator that makes the same draws as this one from here on. */
+  copy(): CopyableRandom;
+}
+
+/** Draws the same numbers as {@link createRandom}. */
+export const createCopyableRandom = (seed: number, stream: string): CopyableRandom =>
+  copyable(generatorOf(seed, stream));
+
+const copyable = (generator: Generator): CopyableRandom =>
+  Object.assign(randomOf(generator), { copy: () => copyable(generator.clone()) });
+
+type Generator = ReturnType<typeof xoroshiro128plusFromState>;
+
+function generatorOf(seed: number, stream: string | undefined): Generator {
   if (!Number.isInteger(seed)) throw new RangeError(`A seed must be an integer; got ${seed}.`);
   // `seeds.map(createRandom)` passes an index as the second argument, which must be ignored.
   const isNamed = typeof stream === "string" && stream !== "";
   // SplitMix32 scrambles the seed, so that consecutive seeds do not produce similar first draws.
   const spread = splitMix32(isNamed ? splitMix32(seed)() ^ hashOf(stream) : seed);
-  const generator = xoroshiro128plusFromState([spread(), spread(), spread(), spread()]);
+  return xoroshiro128plusFromState([spread(), spread(), spread(), spread()]);
+}
+
+function randomOf(generator: Generator): Random {
   const integer = (min: number, max: number): number => {
     if (!(min <= max))
       throw new RangeError(`Cannot draw a number from ${min} to ${max}: that range is empty.`);

@@ -73,6 +73,20 @@ describe("a verdict", () => {
     const subject = inProcess(anyPort(doubling.port), { double: right });
     expect(() => judge({ ...doubling, cases: [broken] }, subject, { seed: 1 })).toThrow("not today");
   });
+
+  it("keeps the other checks if the caller wants to survive a bug in one", () => {
+    const [first, ...others] = doubling.cases;
+    const subject = inProcess(anyPort(doubling.port), { double: right });
+    const exercise = { ...doubling, cases: [{ ...first!, run: refuse }, ...others] };
+
+    const verdict = judge(exercise, subject, { seed: 1, survives: () => true });
+
+    expect(kinds(verdict)).toEqual(["not run", "passed", "passed", "passed", "passed"]);
+    expect(complaint(verdict.cases[0]!.outcome)).toBe(
+      "Not run, because the judge has a bug, which this solution has triggered (Error: not today).",
+    );
+    expect(verdict.points).toBe(10 - first!.points);
+  });
 });
 
 describe("repeated faults", () => {
@@ -180,7 +194,7 @@ describe("the feedback explains an invalid answer", () => {
       () => {
         throw "a brick";
       },
-      /^double\(-?\d+\) throws: a value of type string$/,
+      /^double\(-?\d+\) throws: a brick$/,
     ],
     [
       "an error whose getter throws",

@@ -18,13 +18,8 @@ test.each([
 
 /** The bugs that some of the first three seeds miss. src/course/projects/README.md lists them too. */
 const knownSurvivors = [
-  "paxos-server: accepts without raising its promise",
   "replicated-store: counts an acknowledgement of an earlier ballot",
-  "replicated-store: does not persist its promise",
-  "replicated-store: blind: a view change picks the longest log, whatever its view",
-  "replicated-store: blind: a backup saves the view of a new log before the log itself",
-  "replicated-store: blind: a restarted primary resumes its view and reuses its round numbers",
-  "replicated-store: blind: a primary without a quorum keeps appending to its log",
+  "replicated-store: viewstamped: a restarted primary resumes its view and reuses its round numbers",
 ];
 
 test("all other planted bugs are found with every seed, the unsafe ones in short runs", { timeout }, () => {

@@ -34,6 +34,8 @@ test.each([
   ["does not persist what it accepts", "survives a power failure"],
   ["never compacts", "keeps its storage bounded"],
   ["lagging follower", "keeps its storage bounded"],
+  ["a leader that is cut off", "keeps its storage bounded"],
+  ["treats an empty value as a missing key", "answers calls"],
 ])("the scenarios alone fail the store with the bug “%s”", (name, stage) => {
   expect(judge("replicated-store", bugNamed(name).server, { steps: 0 }).failed?.stage).toBe(stage);
 });
@@ -46,6 +48,27 @@ test.each(["figure 8", "may be deposed", "commits by index alone"])(
     expect(failure.steps).toBeLessThanOrEqual(60);
   },
 );
+
+test.each([
+  [
+    "takes an empty value for a missing key",
+    `Client 1's get of the key "01" returned null instead of "". Any string may be a key or a value.`,
+  ],
+  ["takes an accepted empty string for no value", 'was told ""'],
+])("the scenarios explain the bug “%s”", (name, sentence) => {
+  const { project, server } = bugNamed(name);
+  expect(judge(project, server, { steps: 0 }).failed?.failure.sentence).toContain(sentence);
+});
+
+test.each([
+  "plain-paxos: counts an acceptance without checking its ballot",
+  "plain-paxos: accepts without raising its promise",
+  "a restarted primary resumes its view",
+  "a backup saves the view of a new log before the log itself",
+])("the branching search finds the bug “%s”, which random schedules miss", (name) => {
+  const { project, server } = bugNamed(name);
+  expect(judge(project, server).failed?.failure.kind).toBe("safety");
+});
 
 test("a counterexample of the exhaustive search becomes a schedule", () => {
   const { server } = bugNamed("takes a majority for a fast quorum");

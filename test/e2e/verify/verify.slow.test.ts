@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { typeErrorsIn } from "../../../src/programs/cli/type-errors.ts";
+import { serverWith } from "../bad-steps/table.ts";
 import { program } from "../program.ts";
 
 interface Ran {
@@ -320,7 +321,24 @@ describe.concurrent("a file of the user’s own", () => {
          properties: [linearizability(register(0))],
        };`,
     );
-    for (const args of [["history.ts"], ["shared.ts", "--rounds", "5000"]]) {
+    // These two misbehave only once earlier runs have filled a variable of the module.
+    await write(
+      "kv-server.ts",
+      `const seen = new Set(); ${serverWith("if (isNow) return { state, effects: [reply('stale')] };", "sequence === 1 && seen.add(seen.size).size > 100")}`,
+    );
+    await write(
+      "counts-runs.ts",
+      `${coin.replace("export default", "let tosses = 0; const model =")}
+       const step = (state, input) => (input.kind === "request" && ++tosses > 3 ? protocol.step(state, input) : unchanged(state));
+       const silence = { name: "silence", initial: 0, observe: (count, _, { kind }) => (kind === "decide" ? 1 : count), violation: (count) => (count > 0 ? "a decision" : null) };
+       export default { ...model, protocol: { ...protocol, step }, properties: [silence] };`,
+    );
+    for (const args of [
+      ["history.ts"],
+      ["shared.ts", "--rounds", "5000"],
+      ["kv-server.ts", "--rounds", "5000"],
+      ["counts-runs.ts", "--random", "50"],
+    ]) {
       expect(await verify(args)).toMatchObject({
         code: 5,
         out: "",
@@ -361,7 +379,7 @@ describe.concurrent("a file of the user’s own", () => {
     const step = `step(state, input) { while (input.kind === "request"); return { state, effects: [] }; }`;
     await write("hangs.ts", `${own} export const protocol = { name: "gossip", initial: () => 0, ${step} };`);
     const { err, code } = await verify(["hangs.ts", "--step-seconds", "1"]);
-    expect(err).toContain("step has not returned for 1 second at node 0");
+    expect(err).toContain("`step` never ends, or takes far too long: no answer within 1 second.");
     expect(code).toBe(5);
   });
 

@@ -362,6 +362,46 @@ describe("code that is not a function of its arguments is refused, however rarel
     expect(() => explore(model)).toThrow("depends on the order of an object's keys");
   });
 
+  test("a step that counts keys whose values are undefined", () => {
+    const model = (missing: null | undefined) => ({
+      nodes: 1,
+      requests: ["a", "b", "c"].map((request) => ({ node: 0, request })),
+      protocol: {
+        name: "votes",
+        initial: () => ({ votes: {} }),
+        step(state: { votes: object }, input: { kind: string; request?: string }) {
+          if (input.kind !== "request") return { state, effects: [] };
+          const votes = { ...state.votes, [input.request!]: missing };
+          return { state: { votes }, effects: Object.keys(votes).length === 3 ? [decide(1)] : [] };
+        },
+      },
+    });
+    expect(() => explore(model(undefined) as never)).toThrow(/set `votes\.\w` to undefined/);
+    expect(explore(model(null) as never).violation).toBeNull();
+  });
+
+  const startsWithA = (data: unknown) => Object.keys(data as object)[0] === "a";
+  const monitor = {
+    name: "p",
+    initial: { a: 0, b: 0 },
+    observe: () => ({ a: 1, b: 0 }),
+    violation: (memory: unknown) => (startsWithA(memory) ? null : "b is first"),
+  };
+  test.each([
+    ["a step invariant", { stepInvariants: [{ name: "p", holds: startsWithA }] }],
+    ["a bound", { within: { name: "p", state: startsWithA } }],
+    ["a property's violation", { properties: [monitor] }],
+    [
+      "a `sometimes` event",
+      { sometimes: [{ name: "p", event: (_: number, { request = {} }) => startsWithA(request) }] },
+    ],
+  ])("%s that depends on the order of fields", (_, fields) => {
+    const step = ({ a }: { a: number }) => ({ state: { a: a + 1, b: 0 }, effects: [] });
+    const protocol = { name: "pair", initial: () => ({ a: 0, b: 0 }), step };
+    const model = { nodes: 1, protocol, requests: [{ node: 0, request: { a: 0, b: 0 } }], ...fields };
+    expect(() => explore(model as never)).toThrow(`"p" depends on the order of an object's keys`);
+  });
+
   test("a property that remembers something outside of its memory", () => {
     let hasSeen = false;
     const impure = property((value, _, event) => {

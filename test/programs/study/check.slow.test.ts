@@ -3,9 +3,10 @@ import { join } from "node:path";
 import { assert, describe, expect, it } from "vitest";
 import { callsOf, isPass, catalogue } from "../../../src/course/judge/index.ts";
 import { checkedText } from "../../../src/programs/study/notebook-check.ts";
-import { checkFile, type Checked } from "../../../src/programs/study/check-exercise.ts";
+import { checkFile, type Checked, type CheckOptions } from "../../../src/programs/study/check-exercise.ts";
 import { hintsOf, layOut, reset } from "../../../src/programs/study/stubs.ts";
 import { packageRoot } from "../../../src/programs/study/package-root.ts";
+import { mistakes, serverWith } from "../../e2e/bad-steps/table.ts";
 import { folderOfSuite } from "../../folders.ts";
 
 /** Seconds that a module which ends may take on a machine that is busy with others. */
@@ -87,6 +88,58 @@ describe("checking a learner's file", () => {
       kind: "not judged",
       sentence: expect.stringMatching(/^The check was stopped after 0\.5 s of processor time/),
     });
+  });
+});
+
+describe("a solution that has to be stopped", { timeout: 100_000 }, () => {
+  const allocation = "for (const all = []; ; ) all.push(new Array(1000).fill(1));";
+  const isRetry = "last && sequence <= last.sequence";
+
+  async function checkServer(text: string, options: CheckOptions = {}): Promise<Checked> {
+    const file = join(folder, "kv-server.ts");
+    await writeFile(file, text);
+    return checkFile("kv-server", file, options);
+  }
+
+  it("keeps the points of the checks that do not call the faulty function, and reports each check once", async () => {
+    const right = await readFile(join(packageRoot, "solutions/acceptor/acceptor.ts"), "utf8");
+    const file = join(folder, "allocates.ts");
+    await writeFile(file, right.replace("const { promised } = state;", `$& ${allocation}`));
+    const reported: string[] = [];
+
+    const checked = await checkFile("acceptor", file, { judged: ({ name }) => reported.push(name) });
+
+    assert(checked.kind === "judged");
+    expect(checked.verdict.points).toBe(1);
+    expect(checkedText(checked)).toContain("onAccept needs more memory than the allowed 512 MB");
+    expect(reported).toEqual(checked.verdict.cases.map(({ name }) => name));
+  });
+
+  it("keeps a project's passed stages when the whole check runs out of time", async () => {
+    const checked = await checkServer(serverWith(mistakes["hangs in a built-in function"], isRetry), {
+      seconds: 2,
+    });
+
+    expect(checked).toMatchObject({ verdict: { points: 2 } });
+    expect(checkedText(checked)).toContain("The check was stopped after 2 s of processor time");
+  });
+
+  it("keeps them when its heap fills up little by little, and shows no report of V8's", async () => {
+    const leak = `const all = []; ${serverWith("if (isNow) all.push(new Array(1e6).fill(1.5));", isRetry)}`;
+
+    const checked = await checkServer(leak);
+
+    expect(checked).toMatchObject({ verdict: { points: 2 }, printed: "" });
+    expect(checkedText(checked)).toContain("Your solution ran out of memory");
+  });
+
+  it("does not lose the first stage to the saved failure of a later one", async () => {
+    const work = join(folder, "work");
+    await checkServer(serverWith(mistakes["throws an object"], isRetry), { work });
+
+    const checked = await checkServer(serverWith(mistakes["allocates in a loop"], isRetry), { work });
+
+    expect(checked).toMatchObject({ verdict: { points: 2 } });
   });
 });
 

@@ -1,9 +1,10 @@
 import {
+  groupedBy,
   sameData,
   unfrozenCopy,
   PlainDataError,
   reversedCopy,
-  requirePlainData,
+  undefinedFieldIn,
   formatThrown,
   type Context,
   type Effect,
@@ -17,10 +18,12 @@ import {
   maxOutcomes,
 } from "../../../protocols/core/index.ts";
 import { checkpoint } from "../interruption.ts";
+import { SizeGuard } from "../step-limits.ts";
 import { ModelFault } from "../step-fault.ts";
 import { dependsOnTime, WatchedClock, callPurely, muted } from "../surroundings.ts";
-import { stepFault, mutationAdvice, takeStep, type StepCall } from "../step.ts";
+import { stepFault, mutationAdvice, requireSize, takeStep, type StepCall } from "../step.ts";
 import type { Interner } from "./collections.ts";
+import { repeatWithUndefinedFields, type TakenStep, type Variant } from "./undefined-fields.ts";
 
 /** The number of steps to repeat: enough to find mistakes, and few enough to be quick. */
 const repeatSampleSize = 256;
@@ -60,6 +63,9 @@ export class Stepper<V extends ProtocolTypes> {
   readonly #recorded: RecordedStep<V>[] = [];
   /** For each node, the id of the state that the first call of `initial` returned. */
   readonly #initial: number[] = [];
+  /** The states that were returned with an `undefined` field, by the id of their stored form. */
+  readonly #variants = new Map<number, Variant>();
+  readonly #sizes = new SizeGuard();
   #steps = 0;
   #probes = 0;
   #calls = 0;
@@ -109,7 +115,7 @@ export class Stepper<V extends ProtocolTypes> {
     try {
       const { answer, impurity } = callPurely(() => protocol.initial(node));
       if (impurity !== null) return fail(impurity);
-      requirePlainData(answer);
+      if (undefinedFieldIn(answer) !== null) this.#noteVariant(answer);
       return this.#states.id(answer);
     } catch (error) {
       if (error instanceof ModelFault) throw error;
@@ -126,8 +132,11 @@ export class Stepper<V extends ProtocolTypes> {
     const call = { node, state, input, now };
     const next = this.#run(this.#protocol, call);
     this.#steps++;
-    if (this.#steps <= alwaysRepeated || this.#steps % repeatedEvery === 0)
+    if (this.#steps <= alwaysRepeated || this.#steps % repeatedEvery === 0) {
+      // A state that keeps growing shows in a sample too, and measuring every step would slow the search down.
+      for (const outcome of next) requireSize(this.#protocol, call, this.#transitionOf(outcome), this.#sizes);
       muted(() => this.#repeatOnCopy({ ...call, next }));
+    }
     this.#recorded.push({ node, state, input, now, next });
     return next;
   }
@@ -147,7 +156,7 @@ export class Stepper<V extends ProtocolTypes> {
   }
 
   /**
-   * Repeats every step in reverse order, on copies with reversed keys.
+   * Repeats every step in reverse order, on copies with reversed keys, and then on states that keep their `undefined` fields.
    * @throws StepFault if a result differs.
    */
   repeatAll(): void {
@@ -163,7 +172,28 @@ export class Stepper<V extends ProtocolTypes> {
       this.#repeatOnCopy(recorded, true);
       throw stepFault(this.#protocol, recorded, "is not deterministic", differsOnRepeat);
     }
+    if (this.#variants.size > 0) this.#repeatWithUndefinedFields();
   }
+
+  #repeatWithUndefinedFields(): void {
+    const byState = groupedBy(this.#recorded, ({ state }): unknown => state);
+    const taken = ({ next, ...call }: RecordedStep<V>): TakenStep<V> => ({
+      ...call,
+      outcomes: next.map((outcome) => this.#transitionOf(outcome)),
+    });
+    repeatWithUndefinedFields(this.#protocol, [...this.#variants.values()], (stored) =>
+      (byState.get(stored) ?? []).map(taken),
+    );
+  }
+
+  #transitionOf({ state, effectsId }: Next): Transition<V> {
+    return { state: this.#states.value(state), effects: this.#effects.value(effectsId) };
+  }
+
+  readonly #noteVariant = (returned: V["state"]): void => {
+    const id = this.#states.id(returned);
+    if (!this.#variants.has(id)) this.#variants.set(id, { returned, stored: this.#states.value(id) });
+  };
 
   /**
    * Repeats a step and only compares the results, which is several times faster than {@link #run}. The caller diagnoses a
@@ -231,7 +261,7 @@ export class Stepper<V extends ProtocolTypes> {
         );
       picks = this.#addOutcome(outcomes, picks, call.node, call.now, (context) => {
         this.#calls++;
-        return takeStep(protocol, this.#nodes, recorded, context);
+        return takeStep(protocol, this.#nodes, recorded, context, null, this.#noteVariant);
       });
     }
     return outcomes;

@@ -3,6 +3,7 @@ import { type NumberedStep, type Sink, type Space } from "../engine/space.ts";
 import { Search } from "../engine/search.ts";
 import { pathEndAt } from "../engine/state-store.ts";
 import { checkpoint, unlessInterrupted } from "../interruption.ts";
+import type { Violation } from "../report.ts";
 import type { Cursor, WalkViolation } from "./cursor.ts";
 
 /** A run that ends with a violation. */
@@ -14,8 +15,15 @@ export interface ViolatingRun {
 /** The state limit for the search among a run's own steps. */
 const maxStates = 20_000;
 
+/** Shrinks a run, and returns it as a violation with a script. */
+export function shortViolation<V extends ProtocolTypes>(cursor: Cursor<V>, run: ViolatingRun): Violation<V> {
+  const { steps, violation } = shorten(cursor, run);
+  const { kind, property, problem } = violation;
+  return { kind, property, problem, script: cursor.script(steps) };
+}
+
 /** Shrinks a run while it still violates the same property. If interrupted, it returns the shortest run found so far. */
-export function shorten<V extends ProtocolTypes>(cursor: Cursor<V>, run: ViolatingRun): ViolatingRun {
+function shorten<V extends ProtocolTypes>(cursor: Cursor<V>, run: ViolatingRun): ViolatingRun {
   const shorter = removeNeedlessSteps(cursor, run);
   return unlessInterrupted(() => searchAmongSteps(cursor, shorter)) ?? shorter;
 }

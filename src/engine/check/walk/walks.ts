@@ -12,7 +12,7 @@ import type { Sighting, Violation, WalkEffort } from "../report.ts";
 import { requireValid } from "../validate.ts";
 import { modelCalls, whileWatched } from "../surroundings.ts";
 import { Cursor, type Choices } from "./cursor.ts";
-import { shorten, type ViolatingRun } from "./shorten.ts";
+import { shortViolation, type ViolatingRun } from "./shorten.ts";
 import { crashStride, outcomeStride, stepKind } from "../engine/step-kind.ts";
 import type { SearchTables } from "../engine/search-tables.ts";
 
@@ -183,9 +183,7 @@ export class Walks<V extends ProtocolTypes> {
 
   #recordViolation(run: ViolatingRun): void {
     this.#found = { seed: this.#seed, steps: run.steps.length };
-    const { steps, violation } = shorten(this.#cursor, run);
-    const { kind, property, problem } = violation;
-    this.#violation = { kind, property, problem, script: this.#cursor.script(steps) };
+    this.#violation = shortViolation(this.#cursor, run);
   }
 }
 

@@ -84,7 +84,7 @@ export async function resolveConfig(
   if (servers !== undefined) return { ...customServersConfig(servers, source, flags), unchecked };
   return {
     nodes,
-    start: () => startProtocolCluster({ nodes, seed, source, service: "ledger" }),
+    start: (signal) => startProtocolCluster({ nodes, seed, source, service: "ledger", signal }),
     workload: ledgerWorkload,
     nemesis,
     unchecked,
@@ -110,7 +110,8 @@ function customServersConfig(
     throw badUsage(`${whyNot(unsupported)}, so remove ${unsupported} from --nemesis.`);
   return {
     nodes: count,
-    start: () => startProtocolCluster({ nodes: count, seed, source, service: "ledger", servers }),
+    start: (signal) =>
+      startProtocolCluster({ nodes: count, seed, source, service: "ledger", servers, signal }),
     workload: () => customWorkload(servers),
     nemesis: nemesis ?? defaultFaults.filter((kind) => whyNot(kind) === null),
     spared,

@@ -16,6 +16,8 @@ import {
   solutionFile,
   migrateSolutions,
 } from "../../study/index.ts";
+import type { CheckOptions } from "../../study/check-exercise.ts";
+import { newSearchSeed } from "../../study/search-seed.ts";
 import { untouched } from "../../study/progress-record.ts";
 import { stricterTaskNotice } from "../../study/stricter-judges.ts";
 import { badUsage, CliError } from "../errors.ts";
@@ -30,19 +32,36 @@ import { ProgressLine } from "../terminal.ts";
 
 export interface CheckFlags {
   readonly seed?: string;
+  readonly longer?: boolean;
   readonly course?: string;
 }
 
-/** Judges one file, prints the verdict and saves the progress. */
-export async function checkOnce(what: string, { seed = "1", course }: CheckFlags): Promise<number> {
+/**
+ * Judges one file, prints the verdict and saves the progress.
+ *
+ * @param hasSeed whether the seed was given, and is not merely the default.
+ */
+export async function checkOnce(
+  what: string,
+  { seed = "1", longer = false, course }: CheckFlags,
+  hasSeed = false,
+): Promise<number> {
   if (!/^-?\d{1,15}$/.test(seed)) {
     throw badUsage(`--seed must be an integer, but got "${seed}".`);
   }
   if (course !== undefined) await loadCourse(course);
   const submitted = await solutionsIn(what);
   const codes: number[] = [];
-  for (const solution of submitted.length > 0 ? submitted : [await exerciseAndFile(what)])
-    codes.push(await checkSolution(solution, Number(seed)));
+  for (const solution of submitted.length > 0 ? submitted : [await exerciseAndFile(what)]) {
+    const { slug, isProject = false } = catalogued(solution.slug);
+    if (longer && !isProject) throw badUsage(`--longer is only for projects, and ${slug} is not one.`);
+    if (isProject && hasSeed && !longer)
+      warn(
+        "a project is searched with the grader's fixed seed, whatever --seed is. To search with this seed, add --longer.",
+      );
+    const longerSeed = longer ? (hasSeed ? Number(seed) : newSearchSeed()) : undefined;
+    codes.push(await checkSolution(solution, { seed: Number(seed), longerSeed }));
+  }
   return Math.max(...codes);
 }
 
@@ -76,10 +95,13 @@ async function solutionsIn(file: string): Promise<readonly Solution[]> {
   return solutions;
 }
 
-async function checkSolution({ slug, file, text }: Solution, seed: number): Promise<number> {
+async function checkSolution(
+  { slug, file, text }: Solution,
+  seeds: Pick<CheckOptions, "seed" | "longerSeed">,
+): Promise<number> {
   const line = new ProgressLine();
   const ladder = await followLadder(slug, (rungs) => line.show(() => ladderLine(rungs)));
-  const options = { seed, work: defaultWorkFolder(), ...ladder, ...(text !== undefined && { text }) };
+  const options = { ...seeds, work: defaultWorkFolder(), ...ladder, ...(text !== undefined && { text }) };
   const [typeErrors, checked] = await Promise.all([
     // A submission is not type-checked: its imports do not resolve from its folder, and the grader ignores types anyway.
     text === undefined ? typeErrorsFirst(file) : "",

@@ -3,6 +3,7 @@ import { isAbsolute, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { SettingError } from "../../../course/verify/index.ts";
 import { ChangedModelError, ModelFault, StepFault, SymmetryError } from "../../../engine/check/index.ts";
+import { UnrepeatableRunError } from "../../../engine/sim/index.ts";
 import { faultInFile, FileError } from "../../protocol-file/import.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
@@ -12,7 +13,7 @@ import type { Task } from "./worker-client.ts";
 export function explain(error: unknown, { subject }: Task): CliError {
   const { brokenStep, file } = verifyExitCode;
   if (error instanceof CliError) return error;
-  if (error instanceof StepFault || error instanceof ModelFault)
+  if (error instanceof StepFault || error instanceof ModelFault || error instanceof UnrepeatableRunError)
     return new CliError(`${locationOf(error.cause)}${error.message}`, brokenStep);
   if (error instanceof SettingError) return badUsage(error.message);
   if (error instanceof ChangedModelError)

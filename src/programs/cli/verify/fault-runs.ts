@@ -26,9 +26,10 @@ import {
   unlessInterrupted,
   muted,
 } from "../../../engine/check/index.ts";
-import { swarmStepwise, type StormFailure, type Swarm } from "../../../engine/sim/index.ts";
+import { runStorm, swarmStepwise, type StormFailure, type Swarm } from "../../../engine/sim/index.ts";
 import { type ProtocolTypes, constraintOf, invariantsOf } from "../../../protocols/core/index.ts";
 import { formatCount } from "../../../text/index.ts";
+import { impureFile } from "./replay.ts";
 import type { Verdict } from "./worker-client.ts";
 import { withStepFaultTrace } from "./step-fault.ts";
 
@@ -41,8 +42,8 @@ interface FaultRunOptions {
   readonly seconds?: number | undefined;
   /** Polled before each step. */
   readonly shouldStop?: () => boolean;
-  /** Called before each run with its seed. */
-  readonly onRunStart: (seed: number) => void;
+  /** The model's file, if it has one. A failing run is confirmed on a fresh copy. */
+  readonly file?: { readonly path: string; readonly loadAgain: () => Promise<AnyModel> };
 }
 
 /** The step limit for protocols that never become quiescent while clients are still waiting. */
@@ -61,7 +62,7 @@ export async function simulateFaultRuns(
   options: FaultRunOptions,
 ): Promise<Verdict> {
   const test = customTest ?? testOf(guardedModel(model));
-  const { runs, seed, onProgress, onRunStart } = options;
+  const { runs, seed, onProgress } = options;
   const { nodes } = test.storms;
   const sightings = new StormSightings(test.sometimes);
   const activity = customTest === undefined ? new StormActivity(model) : null;
@@ -104,7 +105,6 @@ export async function simulateFaultRuns(
   });
   for (let done = 0, since = performance.now(); ;) {
     const current = seed + sightings.counts.storms;
-    onRunStart(current);
     const next = (): ReturnType<typeof search.next> | undefined =>
       unlessInterrupted(() => search.next(), shouldStop);
     const step = withStepFaultTrace(
@@ -113,6 +113,7 @@ export async function simulateFaultRuns(
       next,
     );
     const { runs: count = done, failure = null } = step?.value ?? {};
+    if (failure !== null && customTest === undefined) await confirm(failure, plan, options);
     if (failure !== null) return failingVerdict(failure, count, phrasesOf(model));
     if (step?.done !== false || shouldStop()) {
       const silent = model.timers === "off" ? [] : [...timers.set].filter((timer) => !timers.rung.has(timer));
@@ -124,6 +125,17 @@ export async function simulateFaultRuns(
     await new Promise((resolve) => setImmediate(resolve));
     since = performance.now();
   }
+}
+
+async function confirm(
+  { shrunk, violation: { property } }: StormFailure<ProtocolTypes>,
+  plan: Swarm<ProtocolTypes>,
+  { file }: FaultRunOptions,
+): Promise<void> {
+  if (file === undefined) return;
+  const fresh = testOf(guardedModel(await file.loadAgain()));
+  if (muted(() => runStorm({ ...plan, ...fresh }, shrunk)).violation?.property !== property)
+    throw impureFile(file.path, property);
 }
 
 /** Derives randomised fault runs that stay within the bounds of a model. */

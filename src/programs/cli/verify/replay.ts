@@ -16,7 +16,8 @@ import {
 import { guardedModel, ModelFault, muted, namesOf } from "../../../engine/check/index.ts";
 import { modelIn } from "../../protocol-file/exported-model.ts";
 import { FileError, importAgain } from "../../protocol-file/import.ts";
-import type { CurrentCall, Verdict } from "./worker-client.ts";
+import { recordedProtocol, type StepRecord } from "../../step-guard/index.ts";
+import type { Verdict } from "./worker-client.ts";
 
 /** Replays a recorded counterexample in the simulator. @throws FileError if the recording does not fit the model. */
 export function replay(author: AnyModel, { script, loop, property }: Recording): Verdict {
@@ -63,17 +64,24 @@ export function replay(author: AnyModel, { script, loop, property }: Recording):
 export async function confirmOnFreshCopy(
   path: string,
   { script, loop, property }: Pick<Recording, "script" | "loop" | "property">,
-  call: CurrentCall,
+  record: StepRecord,
 ): Promise<void> {
+  const fresh = await freshModel(path, record);
+  if (muted(() => playIn(fresh, script, loop)).violation?.property !== property)
+    throw impureFile(path, property);
+}
+
+export async function freshModel(path: string, record: StepRecord): Promise<AnyModel> {
   const { model } = modelIn(await importAgain(path), path);
-  const fresh = { ...model, protocol: call.instrument(model.protocol, false) };
-  if (muted(() => playIn(fresh, script, loop)).violation?.property === property) return;
-  throw new ModelFault(
+  return { ...model, protocol: recordedProtocol(model.protocol, record) };
+}
+
+export const impureFile = (path: string, property: string): ModelFault =>
+  new ModelFault(
     `A run violated "${property}", but does not when it is replayed on a freshly loaded copy of ${path}. So the file is not pure: ` +
       "`step` or a predicate keeps data from other runs, for example in a variable of the module. " +
       "Keep such data in a node's state or in a property's memory.",
   );
-}
 
 const perhapsImpossible =
   "This run may be impossible in real time, because `step` reads the clock, which does not advance here.";

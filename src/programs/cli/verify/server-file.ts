@@ -13,14 +13,23 @@ import { projectOf } from "../../protocol-file/exported-server.ts";
 import { CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import { recordingOf } from "./formats.ts";
+import { impureFile } from "./replay.ts";
 import { onlyASample, progressReporter, type RoundsOptions } from "./rounds.ts";
 import type { Verdict } from "./worker-client.ts";
 
 /** A longer run is printed without its middle, which is mostly heartbeats and retries. */
 const maxLines = 120;
 
-/** @throws CliError if the server's code breaks its contract. */
-export function searchServer(path: string, server: ServerFactory, options: RoundsOptions): Verdict {
+/**
+ * @param loadAgain loads a fresh copy of the file, on which a failing run is replayed.
+ * @throws CliError if the server's code breaks its contract.
+ */
+export async function searchServer(
+  path: string,
+  server: ServerFactory,
+  loadAgain: () => Promise<ServerFactory>,
+  options: RoundsOptions,
+): Promise<Verdict> {
   const project = projectOf(path);
   const [shouldStop, report] = [stopCondition(options), progressReporter(options)];
   const { seed, subject } = options;
@@ -50,8 +59,9 @@ export function searchServer(path: string, server: ServerFactory, options: Round
     }
     const { schedule, coverage } = next.value;
     if (schedule !== null) {
-      const failure = muted(() => replay(project, server, schedule));
-      if (failure === null) throw new CliError(notRepeatable, verifyExitCode.brokenStep);
+      const fresh = await loadAgain();
+      const failure = muted(() => replay(project, fresh, schedule));
+      if (failure === null) throw impureFile(path, stage.name);
       const { text, json } = describeFailure(failure, stage.name);
       const recording = recordingOf({ property: stage.name, problem: failure.sentence, script: [] }, subject);
       return {
@@ -76,9 +86,6 @@ export function searchServer(path: string, server: ServerFactory, options: Round
     json: { kind: "rounds", outcome: "held", seed, steps, passed, violation: null },
   };
 }
-
-const notRepeatable =
-  "A run failed, but passed when it was repeated, so `step` is not deterministic. Does it keep data outside of its state?";
 
 /** Replays the schedule of a saved run. @throws CliError if it is invalid, or if the server's code breaks its contract. */
 export function replayServer(path: string, server: ServerFactory, stage: string, saved: unknown): Verdict {

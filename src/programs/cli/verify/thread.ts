@@ -24,17 +24,25 @@ import {
   type Walker,
   stopCondition,
   specificationText,
+  branchingWalker,
   localWalker,
   subjectNamed,
 } from "../../../course/verify/index.ts";
-import { messageSetExplorer, interruptWhen, muted, watchSurroundings } from "../../../engine/check/index.ts";
+import {
+  countCallsIn,
+  messageSetExplorer,
+  interruptWhen,
+  muted,
+  watchSurroundings,
+} from "../../../engine/check/index.ts";
 import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { loadModel } from "../../protocol-file/exported-model.ts";
+import { keepLoopsInterruptible, limitOutput, recordedProtocol, StepRecord } from "../../step-guard/index.ts";
 import { badUsage, CliError } from "../errors.ts";
 import {
   runInWorker,
-  CurrentCall,
+  isRandom,
   isOutOfMemory,
   startHelpers,
   type TaskResult,
@@ -54,20 +62,24 @@ import {
   writeSearch,
 } from "./formats.ts";
 import { minimiseResult, type RemainingLimits } from "./minimise.ts";
-import { confirmOnFreshCopy, replay } from "./replay.ts";
+import { confirmOnFreshCopy, freshModel, replay } from "./replay.ts";
 import { simulateFaultRuns } from "./fault-runs.ts";
 
 /** A built-in model, or one loaded from a file. */
 type LoadedSubject = Subject & Partial<Omit<Awaited<ReturnType<typeof loadModel>>, "model">>;
 
-const { task, call: buffer } = workerData as { readonly task: Task; readonly call: SharedArrayBuffer };
-const call = new CurrentCall(buffer);
+const { task, record: buffer } = workerData as { readonly task: Task; readonly record: SharedArrayBuffer };
+const record = new StepRecord(buffer);
+const describedFrom = task.describedFrom ?? (isRandom(task.method) ? Infinity : 1);
+limitOutput(record);
+countCallsIn(record.otherCalls);
+if (task.subject.kind === "file") keepLoopsInterruptible();
 const stop = new AbortController();
 const { signal } = stop;
 const send = (message: WorkerMessage): void => parentPort!.postMessage(message);
 const sendLine = (progress: string): void => send({ kind: "progress", progress });
 const notify = (text: string): void => send({ kind: "notice", text });
-const shouldStop = (): boolean => call.isStopRequested;
+const shouldStop = (): boolean => record.isStopRequested;
 parentPort!.on("message", () => stop.abort());
 
 /** The sources of randomness in node:crypto. Clocks are watched through the global objects. */
@@ -88,12 +100,14 @@ async function runTask(method: Method): Promise<TaskResult<Method["kind"]>> {
   );
   syncBuiltinESMExports();
   if (method.kind === "rounds" || (method.kind === "replay" && method.recording.schedule !== undefined))
-    return (await import("./rounds-task.ts")).runRounds({ ...task, method }, call, sendLine);
+    return (await import("./rounds-task.ts")).runRounds({ ...task, method, describedFrom }, record, send);
   const subject = await load();
+  send({ kind: "loaded" });
   if (method.kind === "explore")
     return explorerView(modelOf(subject, "--explore"), { script: method.script }).data;
   if (method.kind === "share of walks") {
-    const walker = localWalker(modelOf(subject, "--walk"));
+    const model = modelOf(subject, "--walk");
+    const walker = method.isBesideSearch ? branchingWalker(model, false) : localWalker(model);
     return walker({
       ...method.plan,
       shouldStop,
@@ -118,11 +132,9 @@ async function load(): Promise<LoadedSubject> {
       ? { kind: "protocol", ...(await loadModel(subject.path)) }
       : subjectNamed(subject.name, subject.settings);
   if (loaded.kind === "specification") return loaded;
-  // Fault runs take too many steps to record each one's state and input, so their steps are only counted.
-  const isCounted = task.method.kind === "storms" && task.method.isWatched !== true;
   return {
     ...loaded,
-    model: { ...loaded.model, protocol: call.instrument(loaded.model.protocol, isCounted) },
+    model: { ...loaded.model, protocol: recordedProtocol(loaded.model.protocol, record, { describedFrom }) },
   };
 }
 
@@ -149,13 +161,15 @@ async function judge(
         ...method,
         signal,
         shouldStop,
+        ...(task.subject.kind === "file" && { file: reloadable(task.subject.path) }),
         onProgress: (runs) => sendLine(formatCount(runs, "fault run")),
-        onRunStart: (seed) => call.beginFaultRun(seed),
       });
     case "replay":
       return replay(modelOf(subject, "--replay"), method.recording);
   }
 }
+
+const reloadable = (path: string) => ({ path, loadAgain: async () => freshModel(path, record) });
 
 async function runSearch(
   subject: LoadedSubject,
@@ -206,7 +220,7 @@ async function runWalks(
   const deadline = stopCondition({ ...plan, shouldStop });
   const found = await walk(model, {
     ...plan,
-    walkers: [localWalker(model), ...Array.from({ length: threads - 1 }, () => threadWalker)],
+    walkers: [localWalker(model), ...Array.from({ length: threads - 1 }, () => threadWalker(false))],
     onProgress: ({ walks }) => sendLine(`${walks.toLocaleString("en")} random walks`),
     signal,
     shouldStop,
@@ -224,18 +238,20 @@ async function runWalks(
   return { ...verdict, outcome, json: walksJson(found, outcome, plan) };
 }
 
-const threadWalker: Walker<ProtocolTypes> = async ({ onProgress, signal: stop, ...rest }) => {
-  // `shouldStop` is a function, so it cannot be sent to the other thread. The abort signal stops that thread instead.
-  const { shouldStop: _, ...plan } = rest;
-  return runInWorker(
-    { ...task, method: { kind: "share of walks", plan } },
-    { stop, onProgress: (progress) => typeof progress === "object" && onProgress?.(progress) },
-  );
-};
+const threadWalker =
+  (isBesideSearch: boolean): Walker<ProtocolTypes> =>
+  async ({ onProgress, signal: stop, ...rest }) => {
+    // `shouldStop` is a function, so it cannot be sent to the other thread. The abort signal stops that thread instead.
+    const { shouldStop: _, ...plan } = rest;
+    return runInWorker(
+      { ...task, method: { kind: "share of walks", plan, isBesideSearch } },
+      { stop, onProgress: (progress) => typeof progress === "object" && onProgress?.(progress) },
+    );
+  };
 
 /** If the walker's thread runs out of memory, the search continues without it. */
 const walkerBesideSearch: Walker<ProtocolTypes> = async (plan) =>
-  threadWalker(plan).catch((error: unknown) => {
+  threadWalker(true)(plan).catch((error: unknown) => {
     if (error instanceof CliError && isOutOfMemory(error.cause)) return [];
     throw error;
   });
@@ -247,7 +263,7 @@ async function verdictOf(
   remaining: RemainingLimits,
 ): Promise<Verdict> {
   if (result.counterexample !== null && task.subject.kind === "file")
-    await confirmOnFreshCopy(task.subject.path, result.counterexample, call);
+    await confirmOnFreshCopy(task.subject.path, result.counterexample, record);
   const follow = <T>(work: () => T): T => interruptWhen(remaining.shouldStop, () => muted(work));
   const found = task.minimise ? follow(() => minimiseResult(model, result, remaining, notify)) : result;
   const { outcome, counterexample: run } = found;

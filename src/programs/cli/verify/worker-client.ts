@@ -1,23 +1,12 @@
-// Runs a verification task in a worker thread (./thread.ts) and watches it for steps that hang.
-//
-// The protocol's code runs only in the worker, so that a step that never returns can be terminated. A busy worker
-// cannot receive messages, so the two threads also share a small buffer, `CurrentCall`, in which the worker records
-// each step before calling it and the parent can request a stop. The parent polls that buffer twice a second.
-//
-// Invariant: the buffer's length field is non-zero exactly while a step is running, and its counter changes with every
-// step. A non-zero length with an unchanged counter for `stepSeconds` therefore means that one step hangs.
+// Runs a verification task in a worker thread (./thread.ts), and watches its steps through a `StepRecord`. The protocol's code
+// runs only in the worker, so that a step that never returns can be terminated.
 import { extname } from "node:path";
 import { Worker } from "node:worker_threads";
 import type { ExplorerData } from "../../../course/figures/index.ts";
 import type { Recording, VerifyOptions, WalkPlan } from "../../../course/verify/index.ts";
-import { type Post, type WalkReport } from "../../../engine/check/index.ts";
-import {
-  formatValue,
-  type Protocol,
-  type Script,
-  type ProtocolTypes,
-} from "../../../protocols/core/index.ts";
-import { formatCount } from "../../../text/index.ts";
+import { stepLimits, type Post, type WalkReport } from "../../../engine/check/index.ts";
+import type { Script, ProtocolTypes } from "../../../protocols/core/index.ts";
+import { overrunText, pollIntervalMs, StepRecord, type Overrun } from "../../step-guard/index.ts";
 import { CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 
@@ -26,6 +15,8 @@ export interface Task<Kind extends Method["kind"] = Method["kind"]> {
   readonly method: Method & { readonly kind: Kind };
   /** The time limit of one step of the protocol. */
   readonly stepSeconds: number;
+  /** The number of the first step to describe in the record, if the method would only count its steps. */
+  readonly describedFrom?: number;
   readonly minimise: boolean;
   /** Whether the verdict is wanted as HTML too. */
   readonly html: boolean;
@@ -50,13 +41,12 @@ export type Method =
     }
   | { readonly kind: "walk"; readonly threads: number; readonly plan: WalkPlan }
   | { readonly kind: "runs"; readonly runs: number; readonly seed: number }
-  /** Randomised fault runs. With `isWatched`, each step's state and input are recorded, to describe one that hangs. */
+  /** Randomised fault runs. */
   | {
       readonly kind: "storms";
       readonly runs: number;
       readonly seed: number;
       readonly seconds?: number | undefined;
-      readonly isWatched?: true;
     }
   /** The search in rounds, with a budget of steps. */
   | {
@@ -64,13 +54,12 @@ export type Method =
       readonly steps: number;
       readonly seed: number;
       readonly seconds?: number | undefined;
-      readonly isWatched?: true;
     }
   | { readonly kind: "replay"; readonly recording: Recording }
   /** Returns the states around a run for the explorer, instead of a verdict. */
   | { readonly kind: "explore"; readonly script: Script<ProtocolTypes> }
   /** Takes a share of another thread's random walks and returns their reports, instead of a verdict. */
-  | { readonly kind: "share of walks"; readonly plan: WalkPlan };
+  | { readonly kind: "share of walks"; readonly plan: WalkPlan; readonly isBesideSearch: boolean };
 
 export interface Verdict {
   readonly outcome: "held" | "vacuous" | "not decided" | "violated" | "bound reached";
@@ -94,6 +83,7 @@ export type TaskResult<Kind extends Method["kind"]> = Kind extends "explore"
 export type Progress = string | { readonly walks: number; readonly seed: number };
 
 export type WorkerMessage =
+  | { readonly kind: "loaded" }
   | { readonly kind: "progress"; readonly progress: Progress }
   | { readonly kind: "notice"; readonly text: string }
   | { readonly kind: "answer"; readonly answer: TaskResult<Method["kind"]> }
@@ -115,44 +105,75 @@ export async function runInWorker<Kind extends Method["kind"]>(
   { onProgress, onNotice, stop, kill }: WorkerOptions = {},
 ): Promise<TaskResult<Kind>> {
   const { promise, resolve, reject } = Promise.withResolvers<TaskResult<Kind>>();
-  const call = new CurrentCall();
+  const record = new StepRecord();
   const method: Method = task.method;
   const worker = new Worker(new URL(`./thread${extname(import.meta.url)}`, import.meta.url), {
-    workerData: { task, call: call.buffer },
+    workerData: { task, record: record.buffer },
     stdout: task.json,
     // A search creates many short-lived objects, so a larger young generation in V8's heap makes it up to 10 % faster.
     ...(method.kind === "search" && {
       resourceLimits: { maxYoungGenerationSizeMb: youngGenerationSize(method.options) },
     }),
+    ...(isRandom(method) && { resourceLimits: { maxOldGenerationSizeMb: heapOfRandomRuns } }),
   });
+  let isLoaded = false;
   if (task.json) worker.stdout.pipe(process.stderr, { end: false });
   worker.on("message", (message: WorkerMessage) => {
-    if (message.kind === "progress") onProgress?.(message.progress);
+    if (message.kind === "loaded") isLoaded = true;
+    else if (message.kind === "progress") onProgress?.(message.progress);
     else if (message.kind === "notice") onNotice?.(message.text);
     else if (message.kind === "answer") resolve(message.answer as TaskResult<Kind>);
     else reject(new CliError(message.sentence, message.exitCode));
   });
-  worker.on("error", (error) => reject(isOutOfMemory(error) ? outOfMemory(error) : error));
+  worker.on("error", (error) => reject(isOutOfMemory(error) ? outOfMemory(error, method) : error));
   // Any result arrives before this event, so this rejection takes effect only if the worker sent none.
   worker.on("exit", () => reject(new CliError(exitedEarlyMessage, verifyExitCode.file)));
   stop?.addEventListener("abort", () => {
-    call.requestStop();
+    record.requestStop();
     worker.postMessage("stop");
   });
   kill?.addEventListener("abort", () => reject(kill.reason));
+  const overran = Promise.withResolvers<Overrun>();
+  const began = performance.now();
+  // Walks are also stopped when the search beside them ends, which is no reason to hurry a slow step.
+  const interruption = method.kind === "share of walks" ? undefined : stop;
   const watchdog = setInterval(() => {
-    const hanging = call.hangingFor(task.stepSeconds);
-    if (hanging === null) return;
-    clearInterval(watchdog);
-    resolve(reportHangingStep(task, hanging));
-  }, 500);
+    const seconds = interruption?.aborted === true ? Math.min(1, task.stepSeconds) : stepSecondsOf(task);
+    const overrun = record.poll({ ...stepLimits, seconds }, () => process.memoryUsage.rss());
+    if (overrun !== null) overran.resolve(overrun);
+    const loadSeconds = interruption?.aborted === true ? 0 : (maxSecondsOf(method) ?? Infinity);
+    if (!isLoaded && performance.now() - began > Math.max(loadSeconds, task.stepSeconds) * 1000)
+      reject(new CliError(notLoadedMessage, exitCodeAfter(interruption, verifyExitCode.file)));
+  }, pollIntervalMs);
   try {
-    return await promise;
+    const first = await Promise.race([promise.then((answer) => ({ answer })), overran.promise]);
+    if ("answer" in first) return first.answer;
+    void worker.terminate();
+    throw await explainOverrun(task, first, { stop: interruption, ...(kill && { kill }) });
   } finally {
     clearInterval(watchdog);
     await worker.terminate();
   }
 }
+
+/** Random runs take too many steps to describe each one, and they keep nothing from one run to the next. */
+export const isRandom = ({ kind }: Method): boolean => kind === "storms" || kind === "rounds";
+
+/** In megabytes. */
+const heapOfRandomRuns = 1024;
+
+function maxSecondsOf(method: Method): number | undefined {
+  if (method.kind === "search") return method.options.seconds;
+  if ("plan" in method) return method.plan.seconds;
+  return "seconds" in method ? method.seconds : undefined;
+}
+
+/** One step may not outlast `--max-seconds` either, unless that is so short that a pause of the garbage collector could. */
+const stepSecondsOf = ({ stepSeconds, method }: Task): number =>
+  Math.min(stepSeconds, Math.max(maxSecondsOf(method) ?? Infinity, 2));
+
+const exitCodeAfter = (stop: AbortSignal | undefined, otherwise: number): number =>
+  stop?.aborted === true ? verifyExitCode.interrupted : otherwise;
 
 /** Starts helper threads, which exit together with this one. */
 export function startHelpers(count: number): readonly Post[] {
@@ -174,116 +195,47 @@ const youngGenerationSize = ({ megabytes = Infinity }: { readonly megabytes?: nu
 export const isOutOfMemory = (error: unknown): boolean =>
   (Object(error) as NodeJS.ErrnoException).code === "ERR_WORKER_OUT_OF_MEMORY";
 
-const outOfMemory = (cause: unknown): CliError =>
+const outOfMemory = (cause: unknown, method: Method): CliError =>
   new CliError(
-    "The search ran out of memory; give it a smaller model, or a limit such as --max-memory 1000.",
+    isRandom(method)
+      ? `The runs need more than ${heapOfRandomRuns} MB of memory. Does a state keep growing, or does \`step\` keep data outside its state?`
+      : "The search ran out of memory; give it a smaller model, or a limit such as --max-memory 1000.",
     verifyExitCode.boundReached,
     { cause },
   );
+
+const notLoadedMessage =
+  "The file has not finished loading. Does it have an endless loop outside of its functions?";
 
 const exitedEarlyMessage =
   "The search ended without a result: the file exits the process, or awaits a promise that never settles.";
 
 /**
- * Throws an error that describes the hanging step. A fault run does not record its steps' states and inputs, so it is first
- * replayed with recording on, and the replay throws that error when it hangs at the same step.
+ * Describes a step that has exceeded a limit. If the step was only counted, the task is repeated with that step described, and
+ * the repetition throws when it gets there.
  */
-async function reportHangingStep(task: Task, { text, seed }: HangingCall): Promise<never> {
-  const { stepSeconds } = task;
-  if (text !== null) {
-    const time = formatCount(stepSeconds, "second");
-    throw new CliError(
-      `The protocol's step has not returned for ${time} ${text}.`,
-      verifyExitCode.brokenStep,
+async function explainOverrun(task: Task, overrun: Overrun, options: WorkerOptions): Promise<CliError> {
+  const { description, step, excess } = overrun;
+  const exitCode = exitCodeAfter(options.stop, verifyExitCode.brokenStep);
+  const failure = (found: Overrun): CliError => new CliError(overrunText(found), exitCode, { cause: found });
+  if (description !== null || step === null || task.describedFrom !== undefined) return failure(overrun);
+  if (exitCode === verifyExitCode.interrupted) return failure(overrun);
+  const method = { ...task.method, seconds: undefined };
+  try {
+    await runInWorker(
+      { ...task, method, describedFrom: step, stepSeconds: Math.min(1, task.stepSeconds) },
+      options,
     );
+  } catch (error) {
+    const again = (error as Error).cause;
+    if (!isOverrun(again)) throw error;
+    return failure({ ...again, excess });
   }
-  const again =
-    task.method.kind === "rounds"
-      ? { ...task.method, seconds: undefined }
-      : ({ kind: "storms", runs: 1, seed } as const);
-  await runInWorker({
-    ...task,
-    method: { ...again, isWatched: true },
-    stepSeconds: Math.min(1, stepSeconds),
-  });
-  throw new CliError(
+  if (options.stop?.aborted === true) return failure(overrun);
+  return new CliError(
     "A step of the protocol hung, but returned when the run was replayed, so the protocol is not deterministic.",
-    verifyExitCode.brokenStep,
+    exitCode,
   );
 }
 
-interface HangingCall {
-  /** The step's node, state and input, possibly truncated, or null if steps were only counted. */
-  readonly text: string | null;
-  /** The seed of the fault run in which the step hangs. */
-  readonly seed: number;
-}
-
-/**
- * The header's fields: the description's length (0 if no step is running), the step counter, the fault run's seed, and
- * the stop flag.
- */
-const headerField = { length: 0, nth: 1, seed: 2, stop: 3 } as const;
-/** A special length: a step is running, but it has no description. */
-const onlyCounted = -1;
-
-/** Shared memory in which the worker records each step of the protocol before calling it. */
-export class CurrentCall {
-  readonly buffer: SharedArrayBuffer;
-  readonly #head: Int32Array;
-  readonly #text: Uint8Array;
-  /** The step that was running at the last poll, and when it was first seen. */
-  #seen = { nth: 0, since: Date.now() };
-
-  constructor(buffer = new SharedArrayBuffer(2 ** 16)) {
-    this.buffer = buffer;
-    this.#head = new Int32Array(buffer, 0, 4);
-    this.#text = new Uint8Array(buffer, this.#head.byteLength);
-  }
-
-  /**
-   * Wraps a protocol so that its steps are recorded in the shared buffer.
-   * @param isCounted whether to count the steps without describing them, which is much faster.
-   */
-  instrument(protocol: Protocol<ProtocolTypes>, isCounted: boolean): Protocol<ProtocolTypes> {
-    return {
-      name: protocol.name,
-      ...(protocol.phrases && { phrases: protocol.phrases }),
-      initial: (self) => protocol.initial(self),
-      step: (state, input, context) => {
-        const text = isCounted
-          ? null
-          : `at node ${context.self}, in state ${formatValue(state)}, on input ${formatValue(input)}`;
-        const length = text === null ? onlyCounted : new TextEncoder().encodeInto(text, this.#text).written;
-        Atomics.add(this.#head, headerField.nth, 1);
-        Atomics.store(this.#head, headerField.length, length);
-        const transition = protocol.step(state, input, context);
-        Atomics.store(this.#head, headerField.length, 0);
-        return transition;
-      },
-    };
-  }
-
-  /** Asks the worker to stop. Unlike a message, a flag in shared memory is visible to a thread that is busy. */
-  requestStop(): void {
-    Atomics.store(this.#head, headerField.stop, 1);
-  }
-
-  get isStopRequested(): boolean {
-    return Atomics.load(this.#head, headerField.stop) === 1;
-  }
-
-  beginFaultRun(seed: number): void {
-    Atomics.store(this.#head, headerField.seed, seed);
-  }
-
-  /** Returns the step that has been running at every poll for this many seconds, if there is one. */
-  hangingFor(seconds: number): HangingCall | null {
-    const length = Atomics.load(this.#head, headerField.length);
-    const index = Atomics.load(this.#head, headerField.nth);
-    if (length === 0 || index !== this.#seen.nth) this.#seen = { nth: index, since: Date.now() };
-    if (length === 0 || Date.now() - this.#seen.since < seconds * 1000) return null;
-    const text = length === onlyCounted ? null : new TextDecoder().decode(this.#text.slice(0, length));
-    return { text, seed: Atomics.load(this.#head, headerField.seed) };
-  }
-}
+const isOverrun = (cause: unknown): cause is Overrun => "excess" in Object(cause);

@@ -1,6 +1,14 @@
 import { createServer, type AddressInfo, type Socket } from "node:net";
-import { createRandom, type Execute, type Input, type ProtocolTypes } from "../../../protocols/core/index.ts";
+import {
+  createRandom,
+  formatThrown,
+  type Execute,
+  type Input,
+  type ProtocolTypes,
+} from "../../../protocols/core/index.ts";
 import { faultInFile, FileError } from "../../protocol-file/import.ts";
+import { NodeFailed } from "../target.ts";
+import { guardedNode } from "./guard.ts";
 import { Journal, JournalFull } from "./journal.ts";
 import { frame, onFrames, Links } from "./links.ts";
 import { loadProtocol, services } from "./load-protocol.ts";
@@ -21,8 +29,9 @@ function sendToParent(message: FromNode, then = (): void => {}): void {
 }
 
 function fail(error: unknown): void {
+  if (error instanceof NodeFailed) return fail(error.message);
   const fault = faultInFile(error);
-  const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  const stack = error instanceof Error ? (error.stack ?? error.message) : formatThrown(error);
   const message = fault === null ? stack : `The protocol throws ${fault}.`;
   if (error instanceof FileError)
     sendToParent({ kind: "bad file", sentence: error.message }, () => process.exit(1));
@@ -47,7 +56,7 @@ async function start(setup: NodeSetup): Promise<void> {
     onError: (error) => journalFailed(error, setup),
   });
   const runner = new NodeRunner<ProtocolTypes>({
-    protocol,
+    protocol: source.kind === "course" ? protocol : guardedNode(protocol),
     self,
     journal,
     random: createRandom(seed),

@@ -10,7 +10,7 @@ import { lastAttempts, type Attempt as ReadAttempt, type HandedIn } from "../int
 import type { Isolation } from "../isolation.ts";
 import type { Member } from "./roster.ts";
 import { SandboxError } from "../judging/answers.ts";
-import { doubtAbout, doubtAboutStages, inOwnFile } from "./own-file.ts";
+import { doubtAbout, doubtAboutJudge, doubtAboutStages, inOwnFile } from "./own-file.ts";
 import { unifyNames, type JoinedGrades } from "./people.ts";
 import { maxPoints, ofSubmittedExercises, withMissing } from "./grades.ts";
 import { likenessFields, type ExerciseTexts } from "./likeness.ts";
@@ -193,7 +193,9 @@ async function attemptOf(
   const doubt =
     misnamed ??
     (result.kind === "judged"
-      ? (doubtAboutStages(result.verdict) ?? doubtAbout(result.verdict, handedIn))
+      ? (doubtAboutJudge(result.verdict) ??
+        doubtAboutStages(result.verdict) ??
+        doubtAbout(result.verdict, handedIn))
       : null);
   return {
     result,

@@ -56,6 +56,18 @@ export function doubtAboutStages({ exercise, cases, disqualified, points, of }: 
     : `${reason} That gives ${points} of ${of} points; read the solution before you accept them.`;
 }
 
+/** A check that has thrown an error gives no points, although the solution may deserve them. */
+export function doubtAboutJudge({ cases, points, of }: Verdict): string | null {
+  const [reason] = cases.flatMap(({ name, outcome }) =>
+    outcome.kind === "not run" && outcome.isJudgeError === true
+      ? `The check “${name}” was not run, because ${outcome.because}.`
+      : [],
+  );
+  return reason === undefined
+    ? null
+    : `${reason} That gives ${points} of ${of} points; read the solution before you accept them.`;
+}
+
 /**
  * Explains why a notebook needs manual review, if it may have lost points because of how it was read. Otherwise null.
  */

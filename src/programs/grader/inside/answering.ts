@@ -6,6 +6,7 @@ import {
   type Question,
   type Subject,
 } from "../../../course/judge/subject.ts";
+import { neverEnds } from "../../../engine/check/step-limits.ts";
 import { OwnClasses, type Json } from "../../../course/judge/plain-data.ts";
 import type { AnyPort, Meter } from "../../../course/judge/port.ts";
 import type { MisbehaviourKind } from "../../../course/judge/index.ts";
@@ -160,7 +161,7 @@ export function answering(port: AnyPort, provided: ProvidedModules, load: Loader
 const tooManyStepsInAll = `The solution takes more than ${stepsForAll / 1e6} million steps in total. A correct solution needs a thousandth of that.`;
 
 const tooManySteps = (call: string, limit: number): string =>
-  `${call} never ends, or takes far too long: no answer within ${limit / 1e6} million loop iterations and calls. Is there an endless loop?`;
+  neverEnds(call, `${limit / 1e6} million loop iterations and calls`);
 
 function requireFrom(provided: ProvidedModules, name: string): object {
   const found = Object.hasOwn(provided, name) ? provided[name] : undefined;
@@ -170,12 +171,10 @@ function requireFrom(provided: ProvidedModules, name: string): object {
 
 function asReply(error: unknown): Reply {
   if (error instanceof Misbehaviour) return { threw: { kind: error.kind, sentence: error.message } };
-  const message =
-    error instanceof Error ? `${error.name}: ${error.message}` : `a value of type ${typeof error}`;
   return {
     threw: {
       kind: "throws",
-      sentence: `The solution throws an error while its data is being read: ${message}`,
+      sentence: `The solution throws an error while its data is being read: ${thrown(error)}`,
     },
   };
 }

@@ -4,11 +4,13 @@ import {
   Misbehaviour,
   NotPlainData,
   plainData,
+  type AnyExercise,
   type Json,
   type MisbehaviourKind,
   type Subject,
   oneLine,
 } from "../../../course/judge/index.ts";
+import { needsTooMuchMemory, neverEnds } from "../../../engine/check/index.ts";
 import type { Limits } from "../limits.ts";
 
 /** The errors that the sandbox may report; the judge detects all others. */
@@ -83,15 +85,29 @@ export function withQuestionLimit(subject: Subject, { questions }: Limits): Subj
 
 /** @param time in milliseconds. */
 export function tooSlow(call: string, time: number): Misbehaviour {
-  return new Misbehaviour(
-    "takes too long",
-    `${call} never ends, or takes far too long: no answer within ${time / 1_000} seconds of processor time. Is there an endless loop?`,
-  );
+  return new Misbehaviour("takes too long", neverEnds(call, `${time / 1_000} seconds of processor time`));
 }
 
 export function tooMuchMemory(call: string, { heap }: Limits): Misbehaviour {
-  const message = `${call} needs more memory than the allowed ${heap} MB; a correct solution needs very little.`;
-  return new Misbehaviour("is gone", message);
+  return new Misbehaviour("is gone", needsTooMuchMemory(call, heap));
+}
+
+/** A stage of a project in which an earlier attempt to judge the solution was stopped. */
+export interface StoppedCheck {
+  readonly check: number;
+  readonly sentence: string;
+}
+
+/** The exercise in which that stage fails without being run again, so that the earlier stages keep their points. */
+export function withStoppedCheck(exercise: AnyExercise, stopped: StoppedCheck | undefined): AnyExercise {
+  if (stopped === undefined) return exercise;
+  const { check, sentence } = stopped;
+  const run = (): never => {
+    throw new Misbehaviour("takes too long", sentence);
+  };
+  const { cases, bonus } = exercise;
+  if (bonus !== undefined && check === cases.length) return { ...exercise, bonus: { ...bonus, run } };
+  return { ...exercise, cases: cases.map((one, index) => (index === check ? { ...one, run } : one)) };
 }
 
 /** There is no verdict, through no fault of the submission. */

@@ -1,7 +1,7 @@
 import { constants } from "node:os";
 import { Misbehaviour } from "../../../course/judge/index.ts";
 import { tooMuchMemory, SandboxError, tooSlow } from "./answers.ts";
-import { timesForAnswer, type Limits } from "../limits.ts";
+import { searchCall, timesForAnswer, type Limits } from "../limits.ts";
 import type { ExitReason } from "../linux/child.ts";
 
 /**
@@ -13,7 +13,7 @@ import type { ExitReason } from "../linux/child.ts";
 export function explainExit(exit: ExitReason, call: string, limits: Limits, unanswered = 0): Error {
   switch (exit.kind) {
     case "too slow":
-      return tooSlow(call, timesForAnswer(limits, unanswered).call);
+      return tooSlow(call, timesForAnswer(limits, unanswered, call === searchCall).call);
     case "too much memory":
       return tooMuchMemory(call, limits);
     case "no processor time":

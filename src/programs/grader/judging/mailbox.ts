@@ -25,7 +25,7 @@ export class Mailbox {
   }
 
   /** Marks the start of a wait, which {@link endWait} ends. The main thread times each wait. */
-  wait(what: "start" | "answer"): void {
+  wait(what: WaitKind): void {
     Atomics.store(this.#cells, cell.waitingFor, waiting[what]);
     Atomics.add(this.#cells, cell.count, 1);
   }
@@ -44,11 +44,11 @@ export class Mailbox {
   // Called by the main thread.
 
   /** What the judging thread is waiting for, with a counter that tells successive waits apart. Null if it is not waiting. */
-  get waiting(): { readonly what: "start" | "answer"; readonly count: number } | null {
+  get waiting(): { readonly what: WaitKind; readonly count: number } | null {
     const what = Atomics.load(this.#cells, cell.waitingFor);
     if (what === waiting.nothing) return null;
     return {
-      what: what === waiting.start ? "start" : "answer",
+      what: what === waiting.start ? "start" : what === waiting.search ? "search" : "answer",
       count: Atomics.load(this.#cells, cell.count),
     };
   }
@@ -78,4 +78,5 @@ export interface Descriptors {
 const cell = { supply: 0, questions: 1, answers: 2, waitingFor: 3, count: 4, ending: 5, detail: 6 } as const;
 const cells = Object.keys(cell).length;
 const supply = { none: 0, wanted: 1, given: 2 } as const;
-const waiting = { nothing: 0, start: 1, answer: 2 } as const;
+const waiting = { nothing: 0, start: 1, answer: 2, search: 3 } as const;
+type WaitKind = Exclude<keyof typeof waiting, "nothing">;

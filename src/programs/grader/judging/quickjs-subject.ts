@@ -8,7 +8,7 @@ import {
 } from "quickjs-emscripten-core";
 import { Misbehaviour, type Json, type Question, type Subject } from "../../../course/judge/index.ts";
 import { compileErrorReply, type SandboxCode } from "../inside/answering.ts";
-import { timesForAnswer, type Limits } from "../limits.ts";
+import { searchCall, timesForAnswer, type Limits } from "../limits.ts";
 import { parseAnswer, tooMuchMemory, tooSlow } from "./answers.ts";
 
 /** Creates a new interpreter, so that a submission cannot affect the memory of the next one. */
@@ -45,7 +45,7 @@ export function quickJsSubject(
   };
 
   const answered = (call: string, say: (realm: Realm, time: number) => string): Json => {
-    const time = timesForAnswer(limits, unanswered).call;
+    const time = timesForAnswer(limits, unanswered, call === searchCall).call;
     realm ??= newRealm(interpreter, limits);
     let text: string;
     try {

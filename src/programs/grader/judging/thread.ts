@@ -7,6 +7,7 @@ import type { Isolation } from "../isolation.ts";
 import { timesForAnswer, type Limits } from "../limits.ts";
 import { type Child, processorTime } from "../linux/child.ts";
 import type { ChildPool } from "../linux/spawner.ts";
+import type { StoppedCheck } from "./answers.ts";
 import { Mailbox } from "./mailbox.ts";
 
 /** The interval between two checks of the time limits, in milliseconds. */
@@ -212,7 +213,7 @@ export class JudgingThread {
         usedLast = used;
         awake = now;
       }
-      const times = timesForAnswer(limits, this.#timeouts);
+      const times = timesForAnswer(limits, this.#timeouts, waiting.what === "search");
       const isOver =
         waiting.what === "start"
           ? now - began > startTimeoutMs
@@ -243,7 +244,7 @@ export interface JudgeRequest {
   readonly outside: readonly string[];
   readonly limits: Limits;
   /** The stage in which an earlier attempt ran out of time. It fails with this sentence, without being run again. */
-  readonly timedOut?: { readonly check: number; readonly sentence: string };
+  readonly timedOut?: StoppedCheck;
 }
 
 /** A message from the thread. */

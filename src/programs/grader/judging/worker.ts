@@ -10,15 +10,14 @@ import {
   judge,
   loadExercise,
   Misbehaviour,
-  type AnyExercise,
   type Json,
   type Question,
   type Subject,
   type Verdict,
 } from "../../../course/judge/index.ts";
 import { reloadMessage, type SandboxCode } from "../inside/answering.ts";
-import type { Limits } from "../limits.ts";
-import { withQuestionLimit, parseAnswer, tooMuchMemory, SandboxError } from "./answers.ts";
+import { searchCall, type Limits } from "../limits.ts";
+import { withQuestionLimit, withStoppedCheck, parseAnswer, tooMuchMemory, SandboxError } from "./answers.ts";
 import { Mailbox, type Descriptors } from "./mailbox.ts";
 import { quickJs, quickJsSubject } from "./quickjs-subject.ts";
 import type { ThreadSetup, JudgeRequest, ThreadMessage } from "./thread.ts";
@@ -41,11 +40,15 @@ function threadProcPath(): string | null {
 async function verdictOn(request: JudgeRequest): Promise<ThreadMessage> {
   const { slug, packed, seed, sandboxCode, outside, limits, timedOut } = request;
   if (packed !== undefined) await addCourseExercise(packed);
-  const whole = await loadExercise(slug);
-  const exercise = timedOut === undefined ? whole : withTimeout(whole, timedOut);
+  const exercise = withStoppedCheck(await loadExercise(slug), timedOut);
   const judged = (): void => report({ kind: "check judged" });
   const judgeSubject = (subject: Subject): Verdict =>
-    judge(exercise, withQuestionLimit(subject, limits), { seed, outside, judged });
+    judge(exercise, withQuestionLimit(subject, limits), {
+      seed,
+      outside,
+      judged,
+      survives: (error) => !isFromSandbox(error),
+    });
 
   switch (isolation.kind) {
     case "bubblewrap":
@@ -62,18 +65,10 @@ async function verdictOn(request: JudgeRequest): Promise<ThreadMessage> {
   }
 }
 
-/** The exercise, with one check replaced by its timeout. */
-function withTimeout(
-  exercise: AnyExercise,
-  { check, sentence }: NonNullable<JudgeRequest["timedOut"]>,
-): AnyExercise {
-  const run = (): never => {
-    throw new Misbehaviour("takes too long", sentence);
-  };
-  const { cases, bonus } = exercise;
-  if (bonus !== undefined && check === cases.length) return { ...exercise, bonus: { ...bonus, run } };
-  return { ...exercise, cases: cases.map((one, index) => (index === check ? { ...one, run } : one)) };
-}
+/** Such a failure is worth another attempt, so it must not become a verdict. The model checker wraps the errors of a step. */
+const isFromSandbox = (error: unknown): boolean =>
+  error instanceof SandboxError ||
+  (error instanceof Error && ("syscall" in error || isFromSandbox(error.cause)));
 
 parentPort?.on("message", (request: JudgeRequest) => {
   void verdictOn(request).then(report, (error: unknown) => {
@@ -112,7 +107,7 @@ function pipedSubject(sandboxCode: SandboxCode, limits: Limits): Subject {
   /** @throws Misbehaviour if the reply does not have the token of this question. */
   const exchange = (pipes: Descriptors, text: string, call: string): Json => {
     const token = randomBytes(12).toString("hex");
-    mailbox.wait("answer");
+    mailbox.wait(call === searchCall ? "search" : "answer");
     try {
       if (!send(pipes, `${token} ${text}\n`)) return endOf(call);
       const line = lineFrom(pipes, call) ?? endOf(call);

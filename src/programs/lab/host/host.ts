@@ -124,6 +124,8 @@ export interface CheckOptions {
   readonly judged: (check: JudgedCase) => void;
   /** Called while a stage of a project is running. */
   readonly onProgress: (progress: StageProgress) => void;
+  /** Searches a project for longer than the grader does, and with this seed. */
+  readonly longerSeed?: number | undefined;
   readonly signal: AbortSignal;
 }
 

@@ -49,10 +49,12 @@ function withVisibleContents(_: string, value: unknown): unknown {
   return inner === null ? value : { [classOf(value)!]: inner };
 }
 
-/** Converts a thrown value to a string. */
+/** Converts a thrown value to a string. A plain object shows its fields. */
 export function formatThrown(error: unknown): string {
   try {
-    return String(error);
+    if (isObject(error) && (Array.isArray(error) || !("toString" in error))) return formatValue(error);
+    const text = String(error);
+    return text === "[object Object]" ? formatValue(error) : text;
   } catch {
     return "a value that cannot be converted to a string";
   }

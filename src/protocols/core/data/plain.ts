@@ -15,14 +15,28 @@ export class PlainDataError extends TypeError {
  */
 export function requirePlainData(data: unknown, known: WeakSet<object> | null = null): void {
   if (data === undefined) return;
-  const trail: string[] = [];
+  const trail: Trail = [];
   const problem = problemIn(data, trail, known);
   if (problem === null) return;
   throw new PlainDataError(trail.length === 0 ? problem : `${problem} at ${formatPath(trail)}`);
 }
 
+type Trail = (string | number)[];
+
+let lastUndefinedField: Trail | null = null;
+
+/**
+ * Like {@link requirePlainData}, but also returns the path of a field that is `undefined`, or null. It costs a search nothing
+ * to learn that from the check that it makes anyway.
+ */
+export function undefinedFieldIn(data: unknown, known: WeakSet<object> | null = null): string | null {
+  lastUndefinedField = null;
+  requirePlainData(data, known);
+  return lastUndefinedField && formatPath(lastUndefinedField);
+}
+
 /** Describes the first part that is not plain data and leaves its path in `trail`; null if there is none. */
-function problemIn(data: unknown, trail: string[], known: WeakSet<object> | null): string | null {
+function problemIn(data: unknown, trail: Trail, known: WeakSet<object> | null): string | null {
   switch (typeof data) {
     case "string":
     case "boolean":
@@ -47,22 +61,18 @@ function problemIn(data: unknown, trail: string[], known: WeakSet<object> | null
   }
 }
 
-function circularProblem(trail: string[]): string {
+function circularProblem(trail: Trail): string {
   trail.length = 0;
   return "an object that contains itself";
 }
 
-function problemInList(
-  list: readonly unknown[],
-  trail: string[],
-  known: WeakSet<object> | null,
-): string | null {
+function problemInList(list: readonly unknown[], trail: Trail, known: WeakSet<object> | null): string | null {
   const className = classOf(list);
   if (className !== null) return `a ${className}`;
   // Extra fields of an array add keys, and holes remove them.
   if (Reflect.ownKeys(list).length !== list.length + 1) return "an array with holes or named properties";
   for (let index = 0; index < list.length; index++) {
-    trail.push(String(index));
+    trail.push(index);
     const problem = problemIn(list[index], trail, known);
     if (problem !== null) return problem;
     trail.pop();
@@ -70,7 +80,7 @@ function problemInList(
   return null;
 }
 
-function problemInObject(data: object, trail: string[], known: WeakSet<object> | null): string | null {
+function problemInObject(data: object, trail: Trail, known: WeakSet<object> | null): string | null {
   const className = classOf(data);
   if (className !== null) return `a ${className}`;
   for (const key of Reflect.ownKeys(data)) {
@@ -81,6 +91,7 @@ function problemInObject(data: object, trail: string[], known: WeakSet<object> |
     if (!("value" in descriptor)) return "a getter";
     if (descriptor.enumerable !== true) return "a non-enumerable field";
     if (key === "__proto__") return "a field called __proto__";
+    if (value === undefined) lastUndefinedField ??= [...trail];
     const problem = value === undefined ? null : problemIn(value, trail, known);
     if (problem !== null) return problem;
     trail.pop();
@@ -89,7 +100,7 @@ function problemInObject(data: object, trail: string[], known: WeakSet<object> |
 }
 
 /** Formats a path such as `votes.3.ballot`, shortening long ones in the middle. */
-function formatPath(trail: readonly string[]): string {
+function formatPath(trail: Readonly<Trail>): string {
   const steps = trail.length <= 8 ? trail : [...trail.slice(0, 4), "…", ...trail.slice(-3)];
   return `\`${steps.join(".")}\``;
 }

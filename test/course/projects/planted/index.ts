@@ -1,12 +1,17 @@
-import { blindBugs } from "./blind.ts";
+import { viewstampedBugs } from "./viewstamped.ts";
+import { blindPaxosBugs } from "./blind-paxos.ts";
+import { blindStoreBugs } from "./blind-stores.ts";
 import type { PlantedBug } from "./bug.ts";
 import { kvServerBugs } from "./kv-server.ts";
 import { paxosServerBugs } from "./paxos-server.ts";
 import { storeBugs } from "./replicated-store.ts";
+import { textbookBugs } from "./textbook.ts";
 
 export const plantedBugs: readonly PlantedBug[] = [
   ...kvServerBugs,
   ...paxosServerBugs,
   ...storeBugs,
-  ...blindBugs.map((bug) => ({ ...bug, name: `blind: ${bug.name}` })),
+  ...viewstampedBugs.map((bug) => ({ ...bug, name: `viewstamped: ${bug.name}` })),
+  ...[...blindPaxosBugs, ...blindStoreBugs].map((bug) => ({ ...bug, name: `blind: ${bug.name}` })),
+  ...textbookBugs,
 ];

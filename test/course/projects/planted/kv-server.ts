@@ -30,6 +30,22 @@ export const kvServerBugs: readonly PlantedBug[] = [
     effects,
     '[{ kind: "persist", value: { ...store, data } }, { kind: "persist", value: next }, reply(result)]',
   ]),
+  bug("safety", "takes an empty value for a missing key", [
+    "? data[operation.key]! : null",
+    "? data[operation.key] || null : null",
+  ]),
+  bug("safety", "finds the keys that every object inherits", [
+    "Object.hasOwn(data, operation.key)",
+    "operation.key in data",
+  ]),
+  bug("safety", "adds values that look like numbers", [
+    '(old ?? "") + operation.value',
+    'old !== null && Number(old) > 0 ? String(Number(old) + Number(operation.value)) : (old ?? "") + operation.value',
+  ]),
+  bug("storage", "remembers every append", [
+    "[client]: { sequence, result }",
+    '[client]: { sequence, result }, ...(operation.kind === "append" && { [`${client}:${sequence}`]: result })',
+  ]),
   bug("storage", "remembers every call", [
     "[client]: { sequence, result }",
     "[client]: { sequence, result }, [`${client}:${sequence}`]: result",

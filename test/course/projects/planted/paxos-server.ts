@@ -21,10 +21,16 @@ export const paxosServerBugs: readonly PlantedBug[] = [
     "attempt?.phase !== 1 || !sameBallot(ballot, attempt.ballot)",
     "attempt?.phase !== 1",
   ]),
-  bug("safety", "accepts without raising its promise", [
-    "this.save({ promised: ballot, accepted:",
-    "this.save({ promised, accepted:",
-  ]),
+  // The reference never replaces a vote by a lower one, which would make this mistake harmless, so that rule goes too.
+  bug(
+    "safety",
+    "accepts without raising its promise",
+    ["this.save({ promised: ballot, accepted:", "this.save({ promised, accepted:"],
+    [
+      "accepted === null || isAbove(ballot, accepted.ballot)",
+      "accepted === null || !sameBallot(ballot, accepted.ballot)",
+    ],
+  ),
   bug("safety", "does not persist its promise", [
     "this.save({ ...this.state.disk, promised: ballot });",
     "this.update({ disk: { ...this.state.disk, promised: ballot } });",

@@ -113,6 +113,10 @@ export const storeBugs: readonly PlantedBug[] = [
     'if (this.state.machine.applied < request.chosen) this.send(from, { kind: "behind" });',
     "",
   ]),
+  bug("storage", "lets the log of a leader that is cut off grow", [
+    "disk.log[slot]!.command?.client === command.client",
+    "disk.log[slot]!.command?.client === command.client && disk.log[slot].command.sequence === command.sequence",
+  ]),
   raftBug("safety", "commits an entry of an earlier term by counting replicas (Raft's figure 8)", [
     "if (this.termAt(onMajority) === disk.currentTerm) this.commit(onMajority);",
     "this.commit(onMajority);",

@@ -40,11 +40,18 @@ export const correctSolutions: readonly CorrectSolution[] = [
     name: `the reference of ${project}`,
     server: serverIn(referenceText(project)),
   })),
-  ...["raft", "raft-read-index", "viewstamped"].map((name) => ({
-    project: "replicated-store" as const,
+  ...["plain-paxos", "learning-paxos", "two-phase-paxos", "fast-ballot-paxos"].map((name) => ({
+    project: "paxos-server" as const,
     name,
     server: serverIn(solutionText(name)),
   })),
+  ...["raft", "raft-read-index", "viewstamped", "raft-with-read-rounds", "multi-paxos-with-slot-votes"].map(
+    (name) => ({
+      project: "replicated-store" as const,
+      name,
+      server: serverIn(solutionText(name)),
+    }),
+  ),
   ...Object.entries(courseServers).map(([name, server]) => ({
     project: "replicated-store" as const,
     name,

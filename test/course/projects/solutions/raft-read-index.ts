@@ -201,7 +201,9 @@ export function server({ servers, snapshotEvery }: Options): Protocol<Types> {
           s.reads.push({ call, index: lastIndex(), round: s.round + 1 });
         } else {
           if (call.sequence <= (s.machine.sessions[call.client] ?? 0)) return reply(call, "ok");
-          if (d.log.some((e) => e.call?.client === call.client && e.call.sequence === call.sequence)) return;
+          // One open entry for each client bounds the log of a leader that is cut off.
+          if (d.log.slice(s.machine.index - d.snapshot.index).some((e) => e.call?.client === call.client))
+            return;
           d.log.push({ term: d.term, call });
         }
         broadcast();

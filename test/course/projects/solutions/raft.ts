@@ -208,9 +208,10 @@ class Server {
     if (role !== "leader") return;
     if (isExecuted(machine, command)) return this.reply(command);
     // A retry of an entry from an earlier term is appended again, because only an entry of this term can commit it.
-    const isSame = ({ term, client, sequence }: Entry): boolean =>
-      term === disk.currentTerm && client === command.client && sequence === command.sequence;
-    if (disk.log.some(isSame)) return;
+    // One open entry for each client bounds the log of a leader that is cut off.
+    const isOpen = (entry: Entry): boolean =>
+      entry.term === disk.currentTerm && entry.client === command.client && !isExecuted(machine, entry);
+    if (disk.log.some(isOpen)) return;
     this.save({ log: [...disk.log, { ...command, term: disk.currentTerm }] });
     this.replicate();
   }
@@ -338,7 +339,7 @@ function apply(machine: Machine, entry: Entry): Machine {
   const { term, client, sequence, operation } = entry;
   const next = { ...machine, index: machine.index + 1, term };
   if (isExecuted(machine, entry)) return next;
-  const old = machine.data[operation.key] ?? null;
+  const old = Object.hasOwn(machine.data, operation.key) ? machine.data[operation.key]! : null;
   const sessions = {
     ...machine.sessions,
     [client]: { sequence, result: operation.kind === "get" ? old : "ok" },

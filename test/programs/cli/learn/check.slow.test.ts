@@ -3,8 +3,9 @@ import { join } from "node:path";
 import { expect, it, vi } from "vitest";
 import { noteProgress } from "../../../../src/programs/study/progress.ts";
 import { untouched } from "../../../../src/programs/study/progress-record.ts";
-import { checkOnce } from "../../../../src/programs/cli/learn/check.ts";
+import { checkOnce, type CheckFlags } from "../../../../src/programs/cli/learn/check.ts";
 import { stubText } from "../../../../src/programs/study/stubs.ts";
+import { kvServerText } from "../../../course/projects/kv-server-edits.ts";
 import { folderOfSuite } from "../../../folders.ts";
 
 const folder = folderOfSuite();
@@ -12,12 +13,12 @@ const folder = folderOfSuite();
 const stub = stubText("ballots");
 
 /** What `paxoslab check` prints for this text. */
-async function printed(text: string, name = "ballots.ts"): Promise<string> {
+async function printed(text: string, name = "ballots.ts", flags: CheckFlags = {}): Promise<string> {
   const file = join(folder, name);
   await writeFile(file, text);
   const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
   try {
-    await checkOnce(file, {});
+    await checkOnce(file, flags, flags.seed !== undefined);
     return write.mock.calls.map(([chunk]) => String(chunk)).join("");
   } finally {
     write.mockRestore();
@@ -50,5 +51,37 @@ it("begins with a type error, and then with the verdict", async () => {
   expect(await printed(await stub)).toMatch(/^Ballots: \d+ of 14 points/);
   expect(await printed((await stub).replace("round: text.length", "round: text"))).toMatch(
     /^Fix the type error first\.\n\n\S*ballots\.ts:27:12 TS2322: Type 'string' is not [^]*\n\nBallots: \d+ of 14 points/,
+  );
+});
+
+const runsIn = (text: string): number =>
+  Number(/No failure in ([\d,]+) adversarial/.exec(text)![1]!.replace(",", ""));
+
+it("offers --longer after a project has passed, which searches five times as long with the given seed", async () => {
+  const usual = await printed(kvServerText, "kv-server.ts");
+  const longer = await printed(kvServerText, "kv-server.ts", { longer: true, seed: "7" });
+
+  expect(usual).toMatch(/with seed 1\.[^]*npx paxoslab check \S*kv-server\.ts"? --longer/);
+  expect(longer).toContain("with seed 7.");
+  expect(runsIn(longer) / runsIn(usual)).toBeGreaterThan(4);
+});
+
+it("gives --longer a new seed by default", async () => {
+  expect(await printed(kvServerText, "kv-server.ts", { longer: true })).toMatch(/with seed (?!1\.)\d+\./);
+});
+
+it("says that --seed alone does not change the search of a project", async () => {
+  const warn = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  try {
+    expect(await printed(kvServerText, "kv-server.ts", { seed: "7" })).toContain("with seed 1.");
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("To search with this seed, add --longer."));
+  } finally {
+    warn.mockRestore();
+  }
+});
+
+it("rejects --longer for an exercise", async () => {
+  await expect(printed(await stub, "ballots.ts", { longer: true })).rejects.toThrow(
+    "--longer is only for projects",
   );
 });

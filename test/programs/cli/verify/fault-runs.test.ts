@@ -48,7 +48,6 @@ const storms = (model: AnyModel, more: { shouldStop?: () => boolean } = {}) =>
     seed: 1,
     signal: new AbortController().signal,
     onProgress() {},
-    onRunStart() {},
   });
 
 test("clients call again after each reply, so storms find a server that forgets its sixth write", async () => {

@@ -144,22 +144,24 @@ test("a step that throws is reported with its run", () => {
 
 const correct = correctSolutions.find(({ project }) => project === "kv-server")!.server;
 
-test("a stop request ends both kinds of search with what they have seen", () => {
+test("a stop request ends both kinds of search with what they have seen", async () => {
   const stopped = { ...options, shouldStop: () => true };
   expect(search(modelOf({}), stopped)).toMatchObject({
     outcome: "bound reached",
     text: expect.stringContaining("The search was interrupted before"),
   });
-  expect(searchServer("kv-server.ts", correct, stopped).outcome).toBe("bound reached");
+  expect((await searchServer("kv-server.ts", correct, async () => correct, stopped)).outcome).toBe(
+    "bound reached",
+  );
 });
 
 test("a search that runs out of time names the limit", () => {
   expect(search(modelOf({}), { ...options, seconds: 0 }).text).toContain("The search reached --max-seconds");
 });
 
-test("the saved run of a function `server` fails until the bug is fixed", () => {
+test("the saved run of a function `server` fails until the bug is fixed", async () => {
   const { server } = plantedBugs.find(({ name }) => name === "replies, then persists")!;
-  const { text, recording } = searchServer("kv-server.ts", server, options);
+  const { text, recording } = await searchServer("kv-server.ts", server, async () => server, options);
   const { property, schedule } = recording!;
   expect(text).toMatchInlineSnapshot(`
     "Passed: answers calls.

@@ -14,7 +14,14 @@ import {
   type Schedule,
   type Stage,
 } from "../../../projects/index.ts";
-import type { AnswersOf, Case, Exercise, Finding, Judging } from "../../exercise.ts";
+import {
+  longerSearch,
+  type AnswersOf,
+  type Case,
+  type Exercise,
+  type Finding,
+  type Judging,
+} from "../../exercise.ts";
 import type { Json } from "../../plain-data.ts";
 import { oneLine } from "../../sentences.ts";
 import { Misbehaviour } from "../../subject.ts";
@@ -23,6 +30,7 @@ import {
   projectPort,
   type ProjectCalls,
   type ProjectModule,
+  type SearchSlice,
   type SearchStart,
 } from "./port.ts";
 import { RemoteServer } from "./remote-server.ts";
@@ -79,15 +87,17 @@ function scheduleOrError(project: Project, data: unknown): Schedule | ScheduleEr
   }
 }
 
-/** No search needs a tenth of this many slices, so one that does is only pretending to work. */
+/** No search needs half this many slices, so one that does is only pretending to work. */
 const maxSlices = 5_000;
+
+type SearchOutcome = Extract<SearchSlice, { readonly schedule: Json }>;
 
 class StageJudge {
   readonly #project: Project;
   readonly #stage: Stage;
   readonly #calls: ProjectCalls;
   readonly #judging: Judging;
-  /** The search has the same seed for everybody, so that a student's own check gives the grader's verdict. */
+  /** By default the search has the same seed for everybody, so that a student's own check gives the grader's verdict. */
   readonly #start: SearchStart;
 
   constructor(project: Project, stage: Stage, calls: ProjectCalls, judging: Judging) {
@@ -95,7 +105,9 @@ class StageJudge {
     this.#stage = stage;
     this.#calls = calls;
     this.#judging = judging;
-    this.#start = { stage: project.stages.indexOf(stage), seed: judging.corpus + 1, isControl: false };
+    const { corpus, longerSeed } = judging;
+    const [seed, effort] = longerSeed === null ? [corpus + 1, 1] : [longerSeed, longerSearch];
+    this.#start = { stage: project.stages.indexOf(stage), seed, effort, isControl: false };
   }
 
   run(): Finding | null {
@@ -111,7 +123,7 @@ class StageJudge {
       const explain = this.#replay(scenario);
       if (explain !== null) return this.#shrunk() ?? explain();
     }
-    const { schedule, coverage } = this.#search(this.#start, scenarioShare);
+    const { schedule, coverage } = this.#searchOrLocate(scenarioShare);
     if (schedule !== null) return this.#confirmed(schedule);
     if (this.#search({ ...this.#start, stage: 0, isControl: true }, 1).schedule === null)
       throw unreliable("The search no longer finds a bug that the judge has planted to test it.");
@@ -125,7 +137,17 @@ class StageJudge {
   #previewSavedFailures(): void {
     for (const { name } of this.#project.stages) {
       const saved = this.#savedFailure(name);
-      if (saved !== null) this.#judging.onProgress({ stage: name, stillFails: this.#replay(saved) !== null });
+      if (saved !== null) this.#judging.onProgress({ stage: name, stillFails: this.#fails(saved) });
+    }
+  }
+
+  /** A step that has to be stopped in a later stage's run must not cost the current stage. */
+  #fails(schedule: Schedule): boolean {
+    try {
+      return this.#replay(schedule) !== null;
+    } catch (error) {
+      if (error instanceof Misbehaviour && !error.isDisqualifying) return true;
+      throw error;
     }
   }
 
@@ -172,11 +194,29 @@ class StageJudge {
     return explain();
   }
 
+  /**
+   * If the search has to be stopped, it cannot say at which step. The judge then repeats it on this side, which is slow, but
+   * asks for each step separately.
+   */
+  #searchOrLocate(from: number): SearchOutcome {
+    try {
+      return this.#search(this.#start, from);
+    } catch (error) {
+      if (!(error instanceof Misbehaviour && error.isCostly)) throw error;
+      const remote = new RemoteServer(this.#calls, scheduleLimits.clients);
+      const { seed, effort } = this.#start;
+      const search = this.#stage.search(remote.server, { seed, effort, skipsExhaustive: true });
+      for (;;) {
+        const next = remote.during(() => search.next());
+        if (next.done !== true) continue;
+        if (next.value.schedule === null) throw error;
+        return { schedule: next.value.schedule as unknown as Json, coverage: [] };
+      }
+    }
+  }
+
   /** @param from the share of the stage that is done when the search begins. */
-  #search(
-    start: SearchStart,
-    from: number,
-  ): { readonly schedule: Json; readonly coverage: readonly string[] } {
+  #search(start: SearchStart, from: number): SearchOutcome {
     this.#report(from);
     for (let slices = 0; slices < maxSlices; slices++) {
       const slice = this.#slice(slices === 0 ? start : null);

@@ -4,6 +4,7 @@
  * States and messages cross as JSON text, because an interpreter without a JIT compiler parses it much faster than it copies
  * objects, and because a solution's state may be larger than an ordinary answer.
  */
+import { failedStep, SizeGuard, stepLimits } from "../../../../engine/check/index.ts";
 import { ContractError, type Schedule } from "../../../../engine/rounds/index.ts";
 import {
   unchanged,
@@ -64,6 +65,7 @@ export interface ProjectCalls {
 export interface SearchStart {
   readonly stage: number;
   readonly seed: number;
+  readonly effort: number;
   /** Searches a server that never answers instead of the solution, to test that the search still reports failures. */
   readonly isControl: boolean;
 }
@@ -134,14 +136,18 @@ class Session {
     const choose: Chooser = (options) => options[choices[offered.push(options.length) - 1] ?? 0]!;
     const result = this.#call(cluster, (protocol) => protocol.step(state, input, { self, now, choose }));
     const options = offered[choices.length];
-    return options === undefined ? result : { options };
+    if (options !== undefined) return { options };
+    if (!("json" in result) || result.json.length <= stepLimits.bytes) return result;
+    // The guard limits each part of the result, but they all have to cross to the judge together.
+    const problem = new SizeGuard().tooLarge("its state, together with its effects,", state);
+    return { problem: `${failedStep(self, input, cluster.servers)}: ${problem}` };
   }
 
   search(start: SearchStart | null): SearchSlice {
     if (start !== null) {
-      const { stage, seed, isControl } = start;
+      const { stage, seed, effort, isControl } = start;
       // The model checker needs WebAssembly, which no sandbox has, so the judge runs it on its own side.
-      const options = { seed, skipsExhaustive: true };
+      const options = { seed, effort, skipsExhaustive: true };
       this.#search = this.#project.stages[stage]!.search(isControl ? deafServer : this.#server, options);
       this.#steps = 0;
     }

@@ -5,6 +5,7 @@ import {
   type ProtocolTypes,
   type Transition,
 } from "../../../../protocols/core/index.ts";
+import { failedStep } from "../../../../engine/check/index.ts";
 import type { ServerFactory } from "../../../projects/index.ts";
 import { Misbehaviour } from "../../subject.ts";
 import type { CallResult, Cluster, ProjectCalls, StepArguments } from "./port.ts";
@@ -62,14 +63,23 @@ export class RemoteServer {
     const { length: printedBefore } = this.lines;
     while (choices.length <= maxChoices) {
       this.lines.length = printedBefore;
-      const result = this.#calls.step(
-        cluster,
-        JSON.stringify({ ...given, self, now, choices } satisfies StepArguments),
-      );
+      const result = this.#ask(cluster, { ...given, self, now, choices });
       if (!("options" in result)) return result;
       choices.push(choose!(nodes(result.options)));
     }
     return { problem: `Server ${self} calls \`choose\` more than ${maxChoices} times in one step.` };
+  }
+
+  /** Only this side still knows which step it was when the solution's process had to be stopped. */
+  #ask(cluster: Cluster, step: StepArguments): CallResult {
+    try {
+      return this.#calls.step(cluster, JSON.stringify(step));
+    } catch (error) {
+      if (!(error instanceof Misbehaviour && error.isCostly)) throw error;
+      const problem = error.message.replace(/^step/, "`step`");
+      const sentence = `${failedStep(step.self, step.input, cluster.servers)}: ${problem}`;
+      throw new Misbehaviour(error.kind, sentence, { cause: error });
+    }
   }
 
   /** The engine validates the value, which may be any JSON. */

@@ -1,5 +1,5 @@
 /** Runs schedules on the trusted side, and explains those that fail. */
-import { nodes } from "../../../../protocols/core/index.ts";
+import { nodes, sizeOf } from "../../../../protocols/core/index.ts";
 import { debugPlaybackOf } from "../../../player/index.ts";
 import { replay, type Failure, type Project, type Schedule } from "../../../projects/index.ts";
 import type { FailingRun, Finding, Judging } from "../../exercise.ts";
@@ -31,6 +31,9 @@ export function replayRemotely(
   });
 }
 
+/** The size, as JSON, of the largest states and effects that a report keeps with a run. */
+const maxStoredRun = 1_000_000;
+
 function recordedRun(failure: Failure, remote: RemoteServer, { capturePrinted }: Judging): FailingRun {
   const { kind, sentence, schedule } = failure;
   const printed: string[][] = [];
@@ -52,7 +55,7 @@ function recordedRun(failure: Failure, remote: RemoteServer, { capturePrinted }:
     }),
   );
   const story = storyOf(playback, summary);
-  const isShort = story.stepNumbers === undefined;
+  const isShort = story.stepNumbers === undefined && sizeOf(steps, new WeakMap()) < maxStoredRun;
   return {
     property: kind,
     ...story,

@@ -1,4 +1,5 @@
 /** Turns the playback of a project's failing run into text that fits a terminal. */
+import { stepLimits } from "../../../../engine/check/index.ts";
 import { formatCount } from "../../../../text/index.ts";
 import type { Playback } from "../../../player/index.ts";
 import type { FailingRun } from "../../exercise.ts";
@@ -55,18 +56,13 @@ function outputLines(printed: readonly string[]): readonly string[] {
 const shortened = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length)} …` : text;
 
-/** The number of printed characters that a playback keeps. */
-const maxOutput = { step: 10_000, run: 4_000_000 };
-
-/** Limits what each step has printed. If the whole run has printed too much, the output nearest to the failure is kept. */
+/** If the whole run has printed too much, keeps the output that is nearest to the failure. */
 export function boundedOutput(printed: readonly (readonly string[])[]): readonly (readonly string[])[] {
-  let left = maxOutput.run;
+  let left: number = stepLimits.printed.run;
   const bounded = printed.toReversed().map((lines) => {
-    if (lines.length === 0) return lines;
-    if (left <= 0) return ["(omitted, because the run prints too much)"];
-    const text = lines.join("\n");
-    left -= Math.min(text.length, maxOutput.step);
-    return text.length > maxOutput.step ? [shortened(text, maxOutput.step)] : lines;
+    if (lines.length > 0 && left <= 0) return ["(omitted, because the run prints too much)"];
+    left -= lines.join("\n").length;
+    return lines;
   });
   return bounded.reverse();
 }

@@ -13,6 +13,7 @@ import { ScoresAndFinale } from "./scores.tsx";
 import { Hints, Sentence } from "./task.tsx";
 import { exerciseUrl, lessonUrl } from "../address.ts";
 import { openInLesson } from "../lesson/own-solution.ts";
+import { newSearchSeed } from "../../../study/search-seed.ts";
 import { lessonNumber } from "../../shared/paths.ts";
 import { navigate, Button } from "../ui/controls.tsx";
 import { useHost } from "../ui/loading.tsx";
@@ -111,6 +112,11 @@ function LatestReport({ answer, ...props }: Props & { readonly answer: JudgedSol
         </strong>{" "}
         {!isProject && <Tally cases={cases} />} {staleNote}
       </p>
+      {hasPassed && isProject && (
+        <p>
+          <Button onClick={() => void model.judge(newSearchSeed())}>Search longer, with a new seed</Button>
+        </p>
+      )}
       <ScoresAndFinale report={report} />
       {hasPassed && <NextLink {...props} />}
       {report.remarks.map((remark) => (

@@ -1,5 +1,5 @@
 import { catalogued, type PackedExercise, type SavedFailures } from "../../../../course/judge/index.ts";
-import { withFinale } from "../../../study/finale.ts";
+import { withFinale, withSearchAdvice } from "../../../study/finale.ts";
 import { asideSuffix, withSavedFailures, type FailureFile } from "../../../study/saved-failures.ts";
 import {
   judgeInRunner,
@@ -11,6 +11,7 @@ import { changeFile, readFile } from "./storage.ts";
 
 export interface CheckTextOptions extends JudgingOptions {
   readonly seed?: number;
+  readonly longerSeed?: number | undefined;
   /** The bundled judge, for a custom exercise. */
   readonly packed?: PackedExercise | undefined;
 }
@@ -26,7 +27,8 @@ export async function checkOwnText(
   // The page's catalogue lacks a course's own exercises.
   const isProject = options.packed === undefined && catalogued(slug).isProject === true;
   if (!isProject) return check({});
-  return withFinale(await withSavedFailures(slug, failureFile(slug), check), slug, null);
+  const checked = await withSavedFailures(slug, failureFile(slug), check);
+  return withFinale(withSearchAdvice(checked, null, options.longerSeed), slug, null);
 }
 
 function failureFile(slug: string): FailureFile {
@@ -49,9 +51,17 @@ async function checkText(
   text: string,
   start: () => Worker,
   savedFailures: SavedFailures,
-  { seed = 1, packed, ...options }: CheckTextOptions,
+  { seed = 1, longerSeed, packed, ...options }: CheckTextOptions,
 ): Promise<Judged> {
-  const task = { slug, solution: { text }, seed, withLines: true, savedFailures, ...(packed && { packed }) };
+  const task = {
+    slug,
+    solution: { text },
+    seed,
+    longerSeed,
+    withLines: true,
+    savedFailures,
+    ...(packed && { packed }),
+  };
   return judgeInRunner(
     (onMessage) => {
       const worker = start();

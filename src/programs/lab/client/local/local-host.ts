@@ -41,8 +41,14 @@ async function call({ method, path, body: fields, result }: Route, values: unkno
   return result === undefined ? answer : answer[result];
 }
 
-async function check(slug: string, { judged, onProgress, signal }: CheckOptions): Promise<CheckReply> {
-  const response = await lab.send("POST", `/lab/api/exercises/${encodeURIComponent(slug)}/check`, { signal });
+async function check(
+  slug: string,
+  { judged, onProgress, longerSeed, signal }: CheckOptions,
+): Promise<CheckReply> {
+  const query = longerSeed === undefined ? "" : `?longerSeed=${longerSeed}`;
+  const response = await lab.send("POST", `/lab/api/exercises/${encodeURIComponent(slug)}/check${query}`, {
+    signal,
+  });
   if (!response.ok || !response.body) return lab.read(response);
   for await (const line of linesOf(response.body)) {
     const message = JSON.parse(line) as CheckLine;

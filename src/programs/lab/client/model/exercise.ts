@@ -99,8 +99,8 @@ export class ExerciseModel {
     );
   });
 
-  /** Saves the text and judges it. */
-  async judge(): Promise<void> {
+  /** Saves the text and judges it. With a seed, a project gets the longer search. */
+  async judge(longerSeed?: number): Promise<void> {
     this.#latest.abort();
     const { signal } = (this.#latest = new AbortController());
     let running: RunningCheck = { kind: "running", cases: [], progress: [] };
@@ -117,6 +117,7 @@ export class ExerciseModel {
       void this.language.problems(text);
       const { report, progress } = await this.#host.check(this.exercise.slug, {
         signal,
+        longerSeed,
         judged: (check) => update({ cases: [...running.cases, check] }),
         onProgress: (news) => update({ progress: [...running.progress, news] }),
       });

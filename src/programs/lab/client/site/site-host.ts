@@ -57,7 +57,7 @@ const exercises = {
     return text;
   },
 
-  async check(slug, { judged, onProgress, signal }) {
+  async check(slug, { judged, onProgress, longerSeed, signal }) {
     // These modules are imported lazily, because they include the code that draws failing runs.
     const [{ text }, packed, { judgedCase, reportOf }, { checkOwnText }] = await Promise.all([
       solutions.read(slug),
@@ -68,6 +68,7 @@ const exercises = {
     const options = {
       judged: (result: CaseResult) => judged(judgedCase(result)),
       onProgress,
+      longerSeed,
       signal,
       packed,
     };

@@ -96,10 +96,13 @@ function addCheckRoute(
   checkers: Checkers,
   updateProgress: UpdateProgress,
 ): void {
-  app.post<{ Params: { readonly slug: string } }>(
+  app.post<{ Params: { readonly slug: string }; Querystring: { readonly longerSeed?: unknown } }>(
     "/lab/api/exercises/:slug/check",
-    async ({ params }, reply) => {
+    async ({ params, query }, reply) => {
       const { slug } = entryOf(params.slug);
+      const longerSeed = query.longerSeed === undefined ? undefined : Number(query.longerSeed);
+      if (longerSeed !== undefined && !Number.isSafeInteger(longerSeed))
+        throw new HttpError(400, "longerSeed must be an integer.");
       const stream = new PassThrough();
       const writeLine = (line: CheckLine): void => void stream.write(`${JSON.stringify(line)}\n`);
       const disconnected = new AbortController();
@@ -111,6 +114,7 @@ function addCheckRoute(
           judged: (result) => writeLine({ kind: "case", one: judgedCase(result) }),
           onProgress: (progress) => writeLine({ kind: "progress", progress }),
           signal: disconnected.signal,
+          longerSeed,
           work,
         });
         if (disconnected.signal.aborted) return;
@@ -170,7 +174,7 @@ class Checkers {
   async check(
     slug: string,
     file: string,
-    options: Pick<CheckOptions, "judged" | "onProgress" | "signal" | "work">,
+    options: Pick<CheckOptions, "judged" | "onProgress" | "signal" | "longerSeed" | "work">,
   ): Promise<CheckResult> {
     const checked = await checkFile(slug, file, { ...options, withLines: true, ...this.#take(slug) });
     this.prepare(slug);

@@ -5,7 +5,7 @@ import { plantIn, type PlantedBug } from "./bug.ts";
 
 const plant = plantIn("replicated-store", solutionText("viewstamped"));
 
-export const blindBugs: readonly PlantedBug[] = [
+export const viewstampedBugs: readonly PlantedBug[] = [
   // Server 0 is cut off, view 1 acknowledges a put, and server 0 then answers a get with the old value.
   plant("safety", "the primary answers reads without confirming its view", [
     "const previous = primary.waiting.find(",

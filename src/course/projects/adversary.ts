@@ -1,0 +1,120 @@
+// The two randomised searches of a stage, which share its budget. Random schedules also check progress, and find most bugs
+// sooner. The branching search finds those that need several rare events in a row.
+import { createRandom } from "../../protocols/core/index.ts";
+import {
+  BranchingSearch,
+  randomSchedules,
+  runSchedule,
+  trySchedule,
+  type Profile,
+  type Schedule,
+  type System,
+} from "../../engine/rounds/index.ts";
+
+export interface Adversary {
+  readonly profile: Profile;
+  /** The budget for random schedules, in steps of servers. */
+  readonly steps: number;
+  /** The clusters that the branching search explores in turn, each from scratch and with its own budget. */
+  readonly clusters?: readonly (Pick<Schedule, "servers" | "clients" | "snapshotEvery"> & {
+    readonly steps: number;
+  })[];
+}
+
+type SystemFor = (schedule: Schedule) => System;
+
+/** One run or branch. */
+interface Attempt {
+  readonly steps: number;
+  readonly failing: Schedule | null;
+}
+
+export const budgetOf = ({ steps, clusters = [] }: Adversary): number =>
+  clusters.reduce((sum, cluster) => sum + cluster.steps, steps);
+
+/** The branching search gives up if it has not got a single call answered in this many steps. */
+const maxBlindSteps = 30_000;
+
+/** The branches that are played between two random runs. */
+const branchesAtOnce = 10;
+
+/** Yields the steps taken since it last yielded, and returns a failing schedule or sentences on what it has covered. */
+export function* attack(
+  systemFor: SystemFor,
+  adversary: Adversary,
+  seed: number,
+  budget: number,
+): Generator<number, Schedule | readonly string[]> {
+  const schedules = randomSchedules(adversary.profile, seed);
+  const branching = new Branching(systemFor, adversary, seed);
+  const randomShare = adversary.steps / budgetOf(adversary);
+  let runs = 0;
+  for (let spent = 0, onRandom = 0; spent < budget;) {
+    let attempt: Attempt;
+    if (onRandom > randomShare * spent && !branching.isBlind) attempt = branching.advance();
+    else {
+      const schedule = schedules.next().value;
+      const { steps, problem } = trySchedule(systemFor(schedule), schedule);
+      attempt = { steps, failing: problem === null ? null : schedule };
+      onRandom += steps;
+      runs++;
+    }
+    spent += attempt.steps;
+    yield attempt.steps;
+    if (attempt.failing !== null) return attempt.failing;
+  }
+  const { branches, isBlind } = branching;
+  // `formatCount` needs `Intl`, which the QuickJS sandbox lacks.
+  const tried = branches === 0 || isBlind ? "" : ` and ${branches.toLocaleString("en")} branches`;
+  return [
+    `No failure in ${runs.toLocaleString("en")} adversarial runs${tried} with seed ${seed}.`,
+    ...(isBlind ? [blindness] : []),
+  ];
+}
+
+const blindness =
+  "The search that branches from new situations could not get your servers to answer a call, so its time went to the other runs, which find fewer subtle bugs.";
+
+/** The branching search in one cluster after another. */
+class Branching {
+  branches = 0;
+  readonly #systemFor: SystemFor;
+  readonly #adversary: Adversary;
+  readonly #seeds: ReturnType<typeof createRandom>;
+  #current: { readonly search: BranchingSearch; readonly steps: number } | null = null;
+  #clusters = 0;
+  #steps = 0;
+  #hasAnswers = false;
+
+  constructor(systemFor: SystemFor, adversary: Adversary, seed: number) {
+    this.#systemFor = systemFor;
+    this.#adversary = adversary;
+    this.#seeds = createRandom(seed, "clusters");
+  }
+
+  get isBlind(): boolean {
+    return !this.#hasAnswers && this.#steps >= maxBlindSteps;
+  }
+
+  advance(): Attempt {
+    if (this.#current === null || this.#current.search.steps >= this.#current.steps)
+      this.#current = this.#nextCluster();
+    const { search } = this.#current;
+    const before = search.steps;
+    let accused: Schedule | null = null;
+    for (let left = branchesAtOnce; left > 0 && accused === null; left--, this.branches++)
+      accused = search.next();
+    const replayed = accused === null ? null : runSchedule(this.#systemFor(accused), accused);
+    const steps = search.steps - before + (replayed?.steps ?? 0);
+    this.#steps += steps;
+    this.#hasAnswers ||= search.answered > 0;
+    return { steps, failing: replayed?.problem ? accused : null };
+  }
+
+  #nextCluster(): { search: BranchingSearch; steps: number } {
+    const { clusters = [], profile } = this.#adversary;
+    const { steps, ...size } = clusters[this.#clusters++ % clusters.length]!;
+    const empty: Schedule = { version: 1, ...size, seed: this.#seeds.integer(0, 2 ** 31 - 1), rounds: [] };
+    return { search: new BranchingSearch(this.#systemFor(empty), empty, profile), steps };
+  }
+}

@@ -1,0 +1,166 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
+import {
+  commands,
+  filesWith,
+  mistakes,
+  modelWith,
+  processTree,
+  runOn,
+  serverWith,
+  statusOf,
+} from "./table.ts";
+
+const step = String.raw`(?:Server|Node) 0 failed on the (?:message|request) .+: `;
+const inModel = String.raw`counter .+ at node 0, in state .+, on input .+: `;
+const neverEnds = new RegExp(`${step}\`step\` never ends, or takes far too long`);
+
+/** What every command says. Null means that the step is not at fault. */
+const messages = {
+  "loops forever": neverEnds,
+  "hangs in a built-in function": neverEnds,
+  "allocates in a loop": new RegExp(`${step}\`step\` needs more memory than the allowed \\d+ MB`),
+  "keeps its earlier states": new RegExp(
+    `(?:${step}|${inModel})its state.* has grown to more than 4 MB, mostly in \`junk\``,
+  ),
+  "prints a gigabyte": null,
+  "prints forever": neverEnds,
+  "throws an object": new RegExp(
+    String.raw`(?:${step}.step. threw |${inModel})\{\\?"code\\?":7,\\?"why\\?":\\?"no leader`,
+  ),
+};
+
+/** These take ten seconds each, and differ from another row of the table only inside the step. */
+const redundant = ["prints forever: cluster run", "hangs in a built-in function: cluster run"];
+
+describe.each(Object.keys(mistakes) as (keyof typeof mistakes)[])("a step that %s", (mistake) => {
+  const message = messages[mistake];
+  const rows = Object.entries(commands).filter(([name]) => !redundant.includes(`${mistake}: ${name}`));
+
+  it.each(rows)(
+    `${message === null ? "is allowed" : "is named"} by %s`,
+    { timeout: 100_000 },
+    async (name, command) => {
+      const isHanging = message === neverEnds && name.startsWith("verify");
+      const { code, output } = await runOn(
+        filesWith(mistakes[mistake]),
+        isHanging ? `${command} --step-seconds 1` : command,
+      );
+
+      expect(output.length).toBeLessThan(100_000);
+      expect(output).toMatch(
+        message ?? /10 of 10 points|"points": 10|Held|No violation|Run 1 of 2|Linearizable/,
+      );
+      if (message !== null && name !== "grade") expect(code).toBe(name === "check" ? 1 : 5);
+    },
+  );
+});
+
+describe("a project whose step is stopped", { timeout: 100_000 }, () => {
+  it.each([
+    ["a scenario", "last && sequence <= last.sequence"],
+    // No scenario delivers an old call of the third client.
+    ["the random search", "input.from === 3 && last && sequence < last.sequence"],
+  ])("keeps its first stage if that happens in %s of the second", async (_, when) => {
+    const server = serverWith(mistakes["allocates in a loop"], when);
+
+    const [checked, graded] = [
+      await runOn({ server }, commands.check),
+      await runOn({ server }, commands.grade),
+    ];
+
+    expect(checked.output).toContain("2 of 10 points; 1 of 4 stages passed");
+    expect(graded.output).toContain('"points": 2,');
+    for (const { output } of [checked, graded]) expect(output).toMatch(messages["allocates in a loop"]);
+  });
+});
+
+describe("verify", { timeout: 60_000 }, () => {
+  const model = modelWith(mistakes["loops forever"]);
+
+  it("gives a step no more time than --max-seconds", async () => {
+    const { code, output } = await runOn({ model }, `${commands.verify} --max-seconds 2`);
+
+    expect([code, output]).toEqual([5, expect.stringContaining("no answer within 2 seconds")]);
+  });
+
+  it.skipIf(process.platform === "win32")("names a hanging step at the first Ctrl-C", async () => {
+    const { code, output } = await runOn(
+      { model },
+      commands.verify,
+      (pid) => void setTimeout(() => process.kill(pid, "SIGINT"), 3_000),
+    );
+
+    expect([code, output]).toEqual([130, expect.stringMatching(neverEnds)]);
+  });
+
+  it("stops a predicate that never returns", async () => {
+    const hanging = modelWith("").replace("holds: () => true", "holds() { for (;;); }");
+
+    const { code, output } = await runOn({ model: hanging }, `${commands.verify} --step-seconds 1`);
+
+    expect([code, output]).toEqual([
+      5,
+      expect.stringContaining("A property or predicate of the model never ends"),
+    ]);
+  });
+
+  it("stops a file that never finishes loading at --max-seconds", async () => {
+    const { code, output } = await runOn(
+      { model: "for (;;);" },
+      `${commands.verify} --max-seconds 1 --step-seconds 2`,
+    );
+
+    expect([code, output]).toEqual([4, expect.stringContaining("has not finished loading")]);
+  });
+});
+
+it(
+  "cluster run names a hanging step although the nemesis keeps killing nodes",
+  { timeout: 100_000 },
+  async () => {
+    const server = serverWith(mistakes["loops forever"]);
+
+    const { code, output } = await runOn(
+      { server },
+      "cluster run class/ada/kv-server.ts --for 30s --nemesis kill",
+    );
+
+    expect([code, output]).toEqual([5, expect.stringMatching(neverEnds)]);
+  },
+);
+
+it("cluster run names a step that returns nothing", async () => {
+  const { code, output } = await runOn({ server: serverWith("if (isNow) return;") }, commands["cluster run"]);
+
+  expect([code, output]).toEqual([5, expect.stringMatching(/Node 0 failed on .* it returned nothing/)]);
+});
+
+describe.runIf(process.platform === "linux")(
+  "while a step hangs in a built-in function",
+  { timeout: 60_000 },
+  () => {
+    const files = filesWith(mistakes["hangs in a built-in function"]);
+
+    it.each([
+      ["check", "SIGKILL"],
+      ["check", "SIGINT"],
+      ["grade", "SIGINT"],
+      ["cluster run", "SIGINT"],
+    ] as const)("%s leaves no process behind after %s", async (name, signal) => {
+      let processes: number[] = [];
+      const interrupt = async (pid: number) => {
+        await sleep(4_000);
+        processes = [...processTree(pid).keys()];
+        process.kill(pid, signal);
+      };
+
+      await runOn(files, commands[name], (pid) => void interrupt(pid));
+
+      expect(processes.length).toBeGreaterThan(1);
+      await expect
+        .poll(() => processes.flatMap((pid) => statusOf(pid) ?? []), { timeout: 3_000 })
+        .toEqual([]);
+    });
+  },
+);

@@ -1,0 +1,132 @@
+import { expect, test } from "vitest";
+import { projects, systemsOf } from "../../../src/course/projects/index.ts";
+import { Archive } from "../../../src/engine/rounds/branching/archive.ts";
+import { orderOf, shapeOf, tracer, writesIn } from "../../../src/engine/rounds/branching/fingerprints.ts";
+import { Mover } from "../../../src/engine/rounds/branching/moves.ts";
+import { OldMessages } from "../../../src/engine/rounds/branching/old-messages.ts";
+import { BranchingRun } from "../../../src/engine/rounds/branching/run.ts";
+import {
+  BranchingSearch,
+  parseSchedule,
+  recordSchedule,
+  runSchedule,
+  type Profile,
+  type Schedule,
+} from "../../../src/engine/rounds/index.ts";
+import { createRandom } from "../../../src/protocols/core/index.ts";
+import { plantedBugs } from "../../course/projects/planted/index.ts";
+import { correctSolutions, type CorrectSolution } from "../../course/projects/solutions/index.ts";
+import { variantsOfReferences } from "../../course/projects/variants.ts";
+
+function setUp({ project, server }: CorrectSolution, servers = 3) {
+  const { service } = projects.find(({ slug }) => slug === project)!;
+  const isPaxos = project === "paxos-server";
+  const profile: Profile = {
+    servers: [],
+    clients: [],
+    snapshotEvery: [],
+    terms: [],
+    workloads: isPaxos ? [["propose"]] : [["append x", "get x"]],
+    read: isPaxos ? "propose" : "get x",
+    hasCrashes: true,
+    electsOnDemand: isPaxos,
+  };
+  const empty: Schedule = {
+    version: 1,
+    servers,
+    clients: isPaxos ? 3 : 9,
+    snapshotEvery: 2,
+    seed: 1,
+    rounds: [],
+  };
+  return { service, profile, empty, system: systemsOf(service, server)(empty) };
+}
+
+const replicated = [...correctSolutions, ...variantsOfReferences].filter(
+  ({ project }) => project !== "kv-server",
+);
+
+test.each(replicated)("BranchingSearch gets calls answered by $name, and does not accuse it", (solution) => {
+  const { system, empty, profile } = setUp(solution);
+  const search = new BranchingSearch(system, empty, profile);
+
+  while (search.steps < 6_000) expect(search.next()).toBeNull();
+
+  expect(search.answered / search.branches).toBeGreaterThan(0.1);
+});
+
+test.each(["does not persist its promise", "plain-paxos: counts promises of an earlier ballot"])(
+  "BranchingSearch returns a valid schedule that fails from the start for the bug “%s”",
+  (name) => {
+    const { system, empty, profile, service } = setUp(plantedBugs.findLast((bug) => bug.name === name)!);
+    const search = new BranchingSearch(system, empty, profile);
+
+    let accused = null;
+    while (accused === null && search.steps < 200_000) accused = search.next();
+
+    const schedule = parseSchedule(JSON.parse(JSON.stringify(accused)), service.operations);
+    expect(runSchedule(system, schedule).problem).toEqual({ kind: "not linearizable" });
+  },
+);
+
+test.each(["raft", "viewstamped", "plain-paxos"])(
+  "a run of %s that is taken back to random checkpoints ends like a replay of its schedule",
+  (name) => {
+    const { system, empty, profile } = setUp(
+      correctSolutions.find((one) => one.name === name)!,
+      5,
+    );
+    const [run, random] = [new BranchingRun(system, empty, profile), createRandom(1)];
+    const traced = { ...system, workload: () => system.workload(tracer) };
+    const oldMessages = new OldMessages(random);
+    run.start();
+    const checkpoints = [run.checkpoint()];
+    for (let branch = 0; branch < 60; branch++) {
+      random.pick(checkpoints.slice(-5))();
+      new Mover(run, profile, random, oldMessages).move();
+      run.observe();
+      checkpoints.push(run.checkpoint());
+
+      const { calls, taken } = recordSchedule(traced, run.schedule);
+      expect(run.world.history.calls).toEqual(calls);
+      expect(run.world.cluster.hosts.map(({ state }) => state)).toEqual(
+        system.names.map((_, node) => taken.findLast((step) => step.node === node)!.transition.state),
+      );
+    }
+    expect(run.rounds.length).toBeGreaterThan(10);
+  },
+);
+
+test("writesIn finds the values of writes in data of any format, also after appends", () => {
+  expect(writesIn({ log: [[1, tracer(0)]], data: { x: tracer(1) + tracer(3) }, role: "leader" })).toBe(
+    0b1011,
+  );
+});
+
+test("shapeOf ignores numbers, and orderOf keeps only their order", () => {
+  expect(shapeOf({ ballot: 1, value: "a" })).toBe(shapeOf({ ballot: 7, value: "a" }));
+  expect(shapeOf({ ballot: 1, value: "a" })).not.toBe(shapeOf({ ballot: 1, value: "b" }));
+  expect(orderOf([1, 5, 5])).toBe(orderOf([2, 3, 3]));
+  expect(orderOf([1, 5, 5])).not.toBe(orderOf([5, 1, 5]));
+});
+
+test("an Archive prefers a rare shelf to a crowded one, and keeps the shortest run to a slot", () => {
+  const archive = new Archive<string>(createRandom(1));
+  for (let slot = 1; slot < 1_000; slot++) archive.offer({ shelf: 1, slot }, 5, () => "common");
+  for (const length of [20, 10, 30]) archive.offer({ shelf: 2, slot: 0 }, length, () => `rare in ${length}`);
+
+  const picks = Array.from({ length: 100 }, () => archive.pick());
+
+  expect(new Set(picks)).toEqual(new Set(["common", "rare in 10"]));
+  expect(picks.filter((pick) => pick !== "common").length).toBeGreaterThan(60);
+});
+
+test("a full Archive makes room for new situations instead of growing", () => {
+  const archive = new Archive<number>(createRandom(1));
+  for (let slot = 0; slot < 5_000; slot++) archive.offer({ shelf: 1, slot }, 5, () => slot);
+
+  const kept = new Set(Array.from({ length: 10_000 }, () => archive.pick()));
+
+  expect(kept.size).toBe(400);
+  expect(kept).toContain(4_999);
+});

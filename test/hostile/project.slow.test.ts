@@ -105,3 +105,21 @@ it("QuickJS runs the same search, and trusts it no more", async () => {
     /no longer finds a bug/,
   );
 });
+
+it("QuickJS runs the branching search", async () => {
+  const graders = new Graders({ isolation: { kind: "quickjs" } });
+  onTestFinished(async () => graders.close());
+  const { text } = plantedBugs.find(({ name }) =>
+    name.includes("discards the entries that follow a snapshot"),
+  )!;
+
+  const { verdict } = await graders.grade({ exercise: "replicated-store", text, seed: 1 });
+
+  expect(verdict.cases.find(({ outcome }) => outcome.kind !== "passed")).toMatchObject({
+    name: "withstands the adversary",
+    outcome: {
+      kind: "failed",
+      finding: { sentence: expect.stringContaining("was acknowledged and is gone") },
+    },
+  });
+});

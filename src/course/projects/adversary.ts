@@ -5,6 +5,7 @@ import {
   BranchingSearch,
   randomSchedules,
   runSchedule,
+  shrinkRandomSchedule,
   trySchedule,
   type Profile,
   type Schedule,
@@ -63,14 +64,46 @@ export function* attack(
     yield attempt.steps;
     if (attempt.failing !== null) return attempt.failing;
   }
-  const { branches, isBlind } = branching;
+  const { branches, dismissed, isBlind } = branching;
   // `formatCount` needs `Intl`, which the QuickJS sandbox lacks.
   const tried = branches === 0 || isBlind ? "" : ` and ${branches.toLocaleString("en")} branches`;
   return [
     `No failure in ${runs.toLocaleString("en")} adversarial runs${tried} with seed ${seed}.`,
     ...(isBlind ? [blindness] : []),
+    ...(dismissed > 0 ? [unconfirmed] : []),
   ];
 }
+
+/** A run with more steps than `length` is hard to follow, so `budget` steps are spent on looking for another. */
+const secondSearch = { length: 50, budget: 60_000 };
+
+/**
+ * Shrinks a failure that {@link attack} has found. Shrinking keeps the size of the cluster, so a run that stays long may be
+ * replaced by one from a brief search of the smallest cluster.
+ */
+export function* shortFailure(
+  systemFor: SystemFor,
+  { profile, steps, clusters = [] }: Adversary,
+  failing: Schedule,
+): Generator<number, Schedule> {
+  const first = yield* shrinkRandomSchedule(systemFor, failing);
+  const { problem, steps: length } = runSchedule(systemFor(first), first);
+  // A step that breaks its contract explains itself, however long the run before it is.
+  if (problem?.kind === "contract" || length <= secondSearch.length) return first;
+  const servers = Math.min(...profile.servers);
+  const smallest = {
+    profile: { ...profile, servers: [servers] },
+    steps,
+    clusters: clusters.filter((cluster) => cluster.servers === servers),
+  };
+  const found = yield* attack(systemFor, smallest, failing.seed, secondSearch.budget);
+  if (!("rounds" in found)) return first;
+  const second = yield* shrinkRandomSchedule(systemFor, found);
+  return runSchedule(systemFor(second), second).steps < length ? second : first;
+}
+
+const unconfirmed =
+  "Some branches failed, but passed when they were replayed, so they do not count. Either `step` changes its state in place or keeps data outside it, or the search has a bug.";
 
 const blindness =
   "The search that branches from new situations could not get your servers to answer a call, so its time went to the other runs, which find fewer subtle bugs.";
@@ -78,6 +111,8 @@ const blindness =
 /** The branching search in one cluster after another. */
 class Branching {
   branches = 0;
+  /** The accusations that a replay did not confirm. */
+  dismissed = 0;
   readonly #systemFor: SystemFor;
   readonly #adversary: Adversary;
   readonly #seeds: ReturnType<typeof createRandom>;
@@ -107,6 +142,7 @@ class Branching {
     const replayed = accused === null ? null : runSchedule(this.#systemFor(accused), accused);
     const steps = search.steps - before + (replayed?.steps ?? 0);
     this.#steps += steps;
+    if (replayed?.problem === null) this.dismissed++;
     this.#hasAnswers ||= search.answered > 0;
     return { steps, failing: replayed?.problem ? accused : null };
   }

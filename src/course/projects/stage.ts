@@ -1,10 +1,5 @@
-import {
-  runSchedule,
-  shrinkRandomSchedule,
-  shrinkSchedule,
-  type Schedule,
-} from "../../engine/rounds/index.ts";
-import { attack, budgetOf, type Adversary } from "./adversary.ts";
+import { runSchedule, shrinkSchedule, type Schedule } from "../../engine/rounds/index.ts";
+import { attack, budgetOf, shortFailure, type Adversary } from "./adversary.ts";
 import type {
   SearchOptions,
   SearchProgress,
@@ -58,11 +53,12 @@ function* search(
     yield progress("scenarios", result.steps);
     if (result.problem !== null) return yield* failing(shrinkSchedule(systemFor, scenario));
   }
-  const coverage =
-    adversary === undefined
-      ? []
-      : yield* reporting("random runs", attack(systemFor, adversary, seed, budget));
-  if ("rounds" in coverage) return yield* failing(shrinkRandomSchedule(systemFor, coverage));
+  const coverage: string[] = [];
+  if (adversary !== undefined) {
+    const result = yield* reporting("random runs", attack(systemFor, adversary, seed, budget));
+    if ("rounds" in result) return yield* failing(shortFailure(systemFor, adversary, result));
+    coverage.push(...result);
+  }
   const found =
     exhaustive === undefined || skipsExhaustive
       ? []

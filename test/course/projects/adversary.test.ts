@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { attack } from "../../../src/course/projects/adversary.ts";
 import { keyValueProfile } from "../../../src/course/projects/kv-server.ts";
 import { replicatedStore, systemsOf, type ServerFactory } from "../../../src/course/projects/index.ts";
+import { tracer } from "../../../src/engine/rounds/branching/fingerprints.ts";
 import { unchanged } from "../../../src/protocols/core/index.ts";
 import { finish } from "./judge.ts";
 import { correctSolutions } from "./solutions/index.ts";
@@ -31,4 +32,21 @@ test("attack says so if the branching search gets no call answered", () => {
     expect.stringMatching(/adversarial runs with seed 7\.$/),
     expect.stringContaining("could not get your servers to answer a call"),
   ]);
+});
+
+test("attack says so if a branch fails but its replay passes", () => {
+  const { server } = correctSolutions.find(({ name }) => name === "raft")!;
+  // Only the branching search writes this value.
+  const fickle: ServerFactory = (options) => {
+    const protocol = server(options);
+    return {
+      ...protocol,
+      step(state, input, context) {
+        if (JSON.stringify(input).includes(tracer(2))) throw new Error("only in a branch");
+        return protocol.step(state, input, context);
+      },
+    };
+  };
+
+  expect(coverageOf(fickle, 5_000)).toContainEqual(expect.stringContaining("passed when they were replayed"));
 });

@@ -16,19 +16,13 @@ test.each([
     expect(judge(project, server, { seed }).failed?.failure.sentence, `seed ${seed}`).toBeUndefined();
 });
 
-/** The bugs that some of the first three seeds miss. src/course/projects/README.md lists them too. */
-const knownSurvivors = [
-  "replicated-store: counts an acknowledgement of an earlier ballot",
-  "replicated-store: viewstamped: a restarted primary resumes its view and reuses its round numbers",
-];
-
-test("all other planted bugs are found with every seed, the unsafe ones in short runs", { timeout }, () => {
+test("all planted bugs are found with every seed, the unsafe ones in short runs", { timeout }, () => {
   const results = plantedBugs.map(({ project, server, name }) => ({
     name: `${project}: ${name}`,
     failures: seeds(3).map((seed) => judge(project, server, { seed }).failed?.failure),
   }));
   const survivors = results.filter(({ failures }) => failures.includes(undefined)).map(({ name }) => name);
-  expect(survivors).toEqual(knownSurvivors);
+  expect(survivors).toEqual([]);
   const lengths = results.flatMap(({ failures }) =>
     failures.flatMap((failure) => (failure?.kind === "safety" ? [failure.steps] : [])),
   );

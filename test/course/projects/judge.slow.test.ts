@@ -63,6 +63,7 @@ test.each([
 test.each([
   "plain-paxos: counts an acceptance without checking its ballot",
   "plain-paxos: accepts without raising its promise",
+  "counts an acknowledgement of an earlier ballot",
   "a restarted primary resumes its view",
   "a backup saves the view of a new log before the log itself",
 ])("the branching search finds the bug “%s”, which random schedules miss", (name) => {

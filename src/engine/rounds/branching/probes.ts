@@ -44,7 +44,10 @@ export class Probes {
     const [leader, rival] = random.shuffle(run.callable);
     let suspects = this.exposed;
     if (suspects === undefined && leader !== undefined) {
-      if (random.chance(0.3)) this.#rollBack(leader);
+      if (random.chance(0.02)) return this.#catchUp(leader);
+      if (random.chance(0.06)) suspects = this.#comeBack(leader);
+      else if (random.chance(0.08)) suspects = this.#leaveBehind(leader);
+      else if (random.chance(0.3)) this.#rollBack(leader);
       else if (rival !== undefined && random.chance(0.4)) this.#splitBrain(leader, rival);
       else if (rival === undefined && random.chance(0.15)) this.#usurp(leader);
       else if (random.chance(0.5)) suspects = this.#isolate(leader, rival);
@@ -76,7 +79,7 @@ export class Probes {
     // A read is stale only if the others have moved on.
     if (reads && rival !== undefined && (run.confirmed & ~run.outlooks[node]!.holds) === 0)
       this.#call(run.write, { node: rival, group: servers.filter((other) => other !== node), hops: allHops });
-    if (reads && random.chance(0.2)) this.#reboot([node]);
+    if (reads && random.chance(0.35)) this.#reboot([node]);
     const [before, { answers }] = [world.cluster.now, run];
     if (flow.group.length > 1 && random.chance(0.5)) run.play({ kind: "timer", index: 0, ...flow });
     if (reads) {
@@ -91,6 +94,74 @@ export class Probes {
     return run.answers > answers ? others : undefined;
   }
 
+  /** A leader gets a read, and is then replaced without hearing of it. The responses for that read must not confirm a later one. */
+  #leaveBehind(leader: NodeId): readonly NodeId[] | undefined {
+    const run = this.#run;
+    const others = run.servers.filter((node) => node !== leader);
+    const rival = this.#random.pick(others);
+    this.#call(this.#profile.read, { node: leader, group: run.servers, hops: this.#oneHopOrAll() });
+    const elected = this.#elect({ node: rival, group: others, hops: allHops });
+    return elected === undefined ? undefined : this.#isolate(leader, elected);
+  }
+
+  /**
+   * A leader gets writes that only a minority hears, loses them to a rival, and is elected again. Whatever it was told in its
+   * first term is then out of date.
+   */
+  #comeBack(leader: NodeId): readonly NodeId[] | undefined {
+    const [run, random] = [this.#run, this.#random];
+    const others = random.shuffle(run.servers.filter((node) => node !== leader));
+    const minority = sorted([leader, ...others.splice(0, (run.servers.length >> 1) - 1)]);
+    for (let writes = random.integer(1, 5); writes > 0; writes--)
+      this.#call(run.write, { node: leader, group: minority, hops: allHops });
+    const rival = this.#elect({ node: others[0]!, group: sorted(others), hops: this.#oneHopOrAll() });
+    if (rival === undefined) return undefined;
+    const pair = { node: rival, group: sorted([leader, rival]), hops: allHops };
+    run.play({ kind: "timer", index: 0, ...pair });
+    if (random.chance(0.6)) this.#call(run.write, pair);
+    const elected = this.#elect({
+      node: leader,
+      group: sorted([leader, ...others]),
+      hops: this.#oneHopOrAll(),
+    });
+    return elected === undefined ? undefined : this.#isolate(elected, undefined);
+  }
+
+  /**
+   * A leader, perhaps after many writes, gets one that nobody hears, and misses a term or two. Once it has caught up, it answers a
+   * read, which is the only way for a client to see what it has applied.
+   */
+  #catchUp(node: NodeId): void {
+    const [run, random] = [this.#run, this.#random];
+    const everyone = { group: run.servers, hops: allHops };
+    for (let writes = random.pick([0, 0, 12]); writes > 0; writes--)
+      this.#call(run.write, { node, ...everyone });
+    this.#call(run.write, alone(node));
+    if (random.chance(0.5)) this.#reboot([node]);
+    const others = { group: run.servers.filter((other) => other !== node), hops: allHops };
+    let leader = node;
+    for (const candidate of random.shuffle(others.group).slice(0, random.integer(1, 2))) {
+      leader = this.#elect({ node: candidate, ...others }) ?? candidate;
+      this.#call(run.write, { node: leader, ...others });
+    }
+    for (let heartbeats = 4; heartbeats > 0; heartbeats--)
+      run.play({ kind: "timer", index: 0, node: leader, group: sorted([node, leader]), hops: allHops });
+    this.#read(node, run.servers);
+  }
+
+  /** One hop leaves the responses to a call in flight, and ends an election before the winner has been heard. */
+  #oneHopOrAll(): number {
+    return this.#random.pick([1, allHops]);
+  }
+
+  /** Returns the group's leader afterwards, if it has one. Where leadership rotates, that need not be the server that timed out. */
+  #elect(flow: Flow): NodeId | undefined {
+    const run = this.#run;
+    run.play({ kind: "election", ...flow });
+    run.observe();
+    return [flow.node, ...flow.group].find((node) => run.outlooks[node]!.leads);
+  }
+
   /**
    * A leader repeats what it has not seen acknowledged, and then gets the acknowledgements after all. Any message that would now
    * make a server erase a confirmed write is delivered.
@@ -98,6 +169,7 @@ export class Probes {
   #rollBack(node: NodeId): void {
     const run = this.#run;
     const deliver = (sent: Message): void => run.play({ ...deliveryOf(run, sent), ...alone(sent.to) });
+    if (this.#random.chance(0.25)) this.#pipeline(node);
     run.play({ kind: "timer", index: 0, ...alone(node) });
     const inFlight = run.world.held.filter(
       (sent) => sent.node < run.servers.length && sent.to < run.servers.length,
@@ -107,6 +179,16 @@ export class Probes {
     run.observe();
     const toOthers = inFlight.filter(({ to }) => to !== node);
     for (const sent of this.#oldMessages.erasing(run, toOthers)) deliver(sent);
+  }
+
+  /** A leader's two writes reach different halves of its peers, and only the first half's responses arrive. */
+  #pipeline(node: NodeId): void {
+    const run = this.#run;
+    const slow = this.#random.shuffle(run.servers.filter((other) => other !== node));
+    const fast = slow.splice(0, slow.length >> 1);
+    for (const peers of [fast, slow])
+      this.#call(run.write, { node, group: sorted([node, ...peers]), hops: 1 });
+    for (const peer of fast) run.play({ kind: "resume", node: peer, group: sorted([node, peer]), hops: 1 });
   }
 
   /** The other servers restart, which may make them forget their votes, and elect a second leader. */

@@ -218,4 +218,29 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     if (pictures !== undefined) await laptop.screenshot({ path: join(pictures, "home.png"), fullPage: true });
     expect(errors).toEqual([]);
   });
+
+  it.each([1, 2, 3, 4, 5, 6, 9])(
+    "fits a scene on the projector if its number of rows is %i",
+    async (answers) => {
+      const update = await ask<GameUpdate<BoardView>>(
+        room,
+        room.instructorKey,
+        "GET",
+        `evenings/${step}/board`,
+      );
+      const { result } = update.view!;
+      const scene = result!.scenes.find(({ isDecisive }) => isDecisive)!;
+      const groups = Array.from({ length: answers }, (_, nth) => ({
+        ...scene.groups[0],
+        label: `promised, and reported the drains at ${nth + 1}:28`,
+        count: nth === 0 ? 37 - answers : 1,
+      }));
+      const text = `${scene.text} 2 of those promises hid a vote, which breaks the promise rule.`;
+      const view = { ...update.view, scene: 0, result: { ...result, scenes: [{ ...scene, groups, text }] } };
+      await projector.route("**/board?seen=", async (route) => route.fulfill({ json: { ...update, view } }));
+      await projector.reload();
+      await projector.getByText(groups.at(-1)!.label).waitFor();
+      await look(`${answers}-answers`);
+    },
+  );
 });

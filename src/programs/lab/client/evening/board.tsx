@@ -95,7 +95,13 @@ function ReplayScene({ scenes, index }: { readonly scenes: readonly Scene[]; rea
   const { title, groups, text, isDecisive } = scenes[index]!;
   const acceptors = groups.reduce((sum, { count }) => sum + count, 0);
   return (
-    <section class="evening-scene" aria-label="Replay" aria-live="polite" data-decisive={isDecisive}>
+    <section
+      class="evening-scene"
+      aria-label="Replay"
+      aria-live="polite"
+      data-decisive={isDecisive}
+      style={{ "--groups": groups.length }}
+    >
       <p class="soft">
         Step {index + 1} of {scenes.length}
         {isDecisive && <strong> · the decisive moment</strong>}

@@ -214,7 +214,9 @@ describe.concurrent("paxoslab verify", () => {
     const flags = ["--json", "--no-types", "--max-memory", "8000", "--threads", "4"];
     const { code, out, err } = await verify(["throws (1).ts", ...flags]);
     expect([code, out]).toEqual([5, ""]);
-    expect(err).toMatch(/at most 2 threads.*at most 3,328 MB.*got start\ngot request\n/s);
+    // A thread's notices and its output travel on separate channels, so either may arrive first.
+    expect(err).toMatch(/at most 2 threads.*at most 3,328 MB.*paxoslab: throws/s);
+    expect(err).toMatch(/got start\n.*got request\n.*paxoslab: throws/s);
     expect(err).toMatch(/paxoslab: throws \(1\)\.ts:3:\d+: faulty throws.*\n1\. A client asks/s);
   });
 

@@ -1,14 +1,46 @@
-import { DefaultReporter, type TestModule, type TestSpecification } from "vitest/node";
+import { DefaultReporter, type TestCase, type TestModule, type TestSpecification } from "vitest/node";
 import { kindOf } from "./kinds.ts";
 
-/** Prints failures, progress and the totals, and then everything that did not run, with the reason or the command for it. */
+/**
+ * Prints failures, progress and the totals, and then everything that did not run, with the reason or the command for it.
+ *
+ * It also ends a run in which a worker is blocked. Vitest's timeouts run in the worker itself, so they cannot interrupt an endless
+ * loop or a synchronous wait for a child process.
+ */
 export class Reporter extends DefaultReporter {
   readonly #leftOut: readonly string[];
   #files = { done: 0, total: 0 };
+  readonly #maxSilenceMs: number;
+  /** A timer for each running file, which starts again whenever one of its tests ends. */
+  readonly #watchdogs = new Map<string, NodeJS.Timeout>();
 
-  constructor(leftOut: readonly string[]) {
+  constructor(leftOut: readonly string[], maxSilenceMs = 15 * 60_000) {
     super();
     this.#leftOut = leftOut;
+    this.#maxSilenceMs = maxSilenceMs;
+  }
+
+  override onTestModuleQueued(module: TestModule): void {
+    super.onTestModuleQueued(module);
+    if (kindOf(module.moduleId) === "campaign" || this.ctx.config.watch) return;
+    const giveUp = (): void => {
+      this.error(
+        `${module.relativeModuleId} hangs: none of its tests has ended for ${this.#maxSilenceMs / 1_000} s.`,
+      );
+      process.exit(1);
+    };
+    this.#watchdogs.set(module.moduleId, setTimeout(giveUp, this.#maxSilenceMs).unref());
+  }
+
+  override onTestCaseResult(test: TestCase): void {
+    super.onTestCaseResult(test);
+    this.#watchdogs.get(test.module.moduleId)?.refresh();
+  }
+
+  override onTestModuleEnd(module: TestModule): void {
+    super.onTestModuleEnd(module);
+    clearTimeout(this.#watchdogs.get(module.moduleId));
+    this.#watchdogs.delete(module.moduleId);
   }
 
   override onTestRunStart(specifications: readonly TestSpecification[]): void {

@@ -11,6 +11,7 @@ import {
   type NamedSweep,
 } from "../../../src/course/experiments/index.ts";
 import { coin } from "./coin.ts";
+import { always } from "../../always.ts";
 
 /** An experiment that measures whatever numbers it is given, seed by seed. */
 const dictated = (numbers: readonly (number | null)[]) =>
@@ -30,7 +31,7 @@ const numbers = fc.array(fc.option(fc.double({ noNaN: true, noDefaultInfinity: t
 
 describe("a result in a file", () => {
   it("comes back from JSON to the last digit, and from CSV whatever is in its texts", () => {
-    fc.assert(
+    always(
       fc.property(numbers, (numbers) => {
         const sweep = sweepHere(dictated(numbers));
         const text = formatJson(sweep);
@@ -38,7 +39,7 @@ describe("a result in a file", () => {
         expect(formatJson(parseJson(text))).toBe(text);
         expect(parseCsv(formatCsv(sweep), dictated(numbers))).toEqual(sweep.runs);
       }),
-      { numRuns: 30 },
+      30,
     );
   });
 

@@ -10,9 +10,10 @@ import {
 import { bmcPayday, contention } from "../../../src/course/scenarios/index.ts";
 import { traceOf, traces } from "./support/trace-builder.ts";
 import { texts } from "./support/svg.ts";
+import { always } from "../../always.ts";
 
 it("every delivery and every loss is the end of one flight, and a message without an end is under way", () => {
-  fc.assert(
+  always(
     fc.property(traces, ({ sent, trace }) => {
       const flights = flightsOf(trace);
       const ends = (kind: string) => flights.filter(({ end }) => end.kind === kind).length;
@@ -24,7 +25,7 @@ it("every delivery and every loss is the end of one flight, and a message withou
 });
 
 it("a message sent once is one message, however often it arrives", () => {
-  fc.assert(
+  always(
     fc.property(traces, ({ sent, trace }) => {
       expect(messagesOf(trace)).toHaveLength(sent.length);
     }),

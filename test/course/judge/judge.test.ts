@@ -16,6 +16,7 @@ import {
   type Verdict,
 } from "../../../src/course/judge/index.ts";
 import { doubled, doubling } from "./doubling.ts";
+import { always } from "../../always.ts";
 
 const right = (n: number): number => n + n;
 
@@ -50,7 +51,7 @@ describe("a verdict", () => {
 
   it("is the same, byte for byte, for the same solution and seed", () => {
     const solutions = [right, (n: number) => n * n, (n: number) => (n < 0 ? refuse() : 2 * n)];
-    fc.assert(
+    always(
       fc.property(fc.integer(), fc.constantFrom(...solutions), (seed, solution) => {
         const [computedOnce, again] = [doubled(solution, { seed }), doubled(solution, { seed })];
         expect(JSON.stringify(computedOnce.verdict)).toBe(JSON.stringify(again.verdict));

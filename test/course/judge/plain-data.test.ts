@@ -2,6 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NotPlainData, OwnClasses, plainData, revived } from "../../../src/course/judge/plain-data.ts";
 import { dataKey } from "../../../src/protocols/core/index.ts";
+import { always } from "../../always.ts";
 
 const nested = (depth: number): unknown => {
   let value: unknown = 1;
@@ -84,7 +85,7 @@ describe("the state of a solution", () => {
 describe("plain data", () => {
   it("is what survives being written as JSON and read again", () => {
     const data = fc.jsonValue().filter((value) => !JSON.stringify(value).includes("__proto__"));
-    fc.assert(
+    always(
       fc.property(data, (value) => {
         expect(plainData(value)).toEqual(JSON.parse(JSON.stringify(value)));
       }),

@@ -1,14 +1,15 @@
-import { array, assert, integer, option, property, record, string as text } from "fast-check";
+import { array, integer, option, property, record, string as text } from "fast-check";
 import { is, string } from "valibot";
 import { expect, it } from "vitest";
 import { emptyArray, withItem, withoutItem, type SparseArray } from "../../../src/protocols/core/index.ts";
 import { sparseArray } from "../../../src/course/judge/shapes.ts";
+import { always } from "../../always.ts";
 
 const words = sparseArray(string());
 
 it("lets through whatever was made by putting in and taking out", () => {
   const step = record({ index: integer({ min: 0, max: 5_000 }), item: option(text()) });
-  assert(
+  always(
     property(array(step), (steps) => {
       const made = steps.reduce<SparseArray<string>>(
         (array, { index, item }) =>

@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { joinLines, splitLines } from "../../../src/notebook/ipynb/serialize.ts";
+import { always } from "../../always.ts";
 
 it("cuts after every end of line that Python knows, and keeps it", () => {
   expect(splitLines("a\nb\r\nc\rd\u2028e\u0085f")).toEqual([
@@ -19,7 +20,7 @@ it("makes no line of nothing, and no empty line after a last newline", () => {
 });
 
 it("loses nothing", () => {
-  fc.assert(fc.property(fc.string({ unit: "grapheme" }), (text) => joinLines(splitLines(text)) === text));
+  always(fc.property(fc.string({ unit: "grapheme" }), (text) => joinLines(splitLines(text)) === text));
 });
 
 it("joins texts and lists of texts only", () => {

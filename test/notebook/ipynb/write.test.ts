@@ -14,6 +14,7 @@ import {
 } from "../../../src/notebook/ipynb/index.ts";
 import { codeCell, markdownCell, notebookOf } from "./example.ts";
 import { folderOfTest } from "../../folders.ts";
+import { always } from "../../always.ts";
 
 const text = fc.string({ unit: fc.oneof(fc.constantFrom("\n", "\r", "\u2028", "a", "₹"), fc.string()) });
 const metadata = fc.dictionary(fc.string(), fc.jsonValue());
@@ -62,7 +63,7 @@ const notebook: fc.Arbitrary<Notebook> = fc
 
 describe("the text of a notebook", () => {
   it("reads back as the same notebook, and is written the same again", () => {
-    fc.assert(
+    always(
       fc.property(notebook, (original) => {
         const written = serializeNotebook(original);
         const back = parseNotebook(written, "a.ipynb");

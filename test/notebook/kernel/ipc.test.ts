@@ -5,12 +5,13 @@ import * as fc from "fast-check";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { encodeFrame, Incoming, readFrames } from "../../../src/notebook/kernel/ipc.ts";
 import { folderOfTest } from "../../folders.ts";
+import { always } from "../../always.ts";
 
 it("messages arrive whole and in order, in whatever pieces a pipe delivers them", () => {
   const messages = fc.array(fc.record({ text: fc.string({ unit: "grapheme" }), n: fc.nat() }), {
     maxLength: 5,
   });
-  fc.assert(
+  always(
     fc.property(messages, fc.array(fc.nat(20), { maxLength: 20 }), (sent, sizes) => {
       const bytes = Buffer.concat(sent.map(encodeFrame));
       const received: unknown[] = [];

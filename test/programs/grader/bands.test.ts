@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { bandsOf } from "../../../src/programs/grader/reports/class-page.ts";
+import { always } from "../../always.ts";
 
 it("few points have a band each", () => {
   expect(bandsOf([2, 0, 1, 5])).toEqual([
@@ -25,7 +26,7 @@ it("many points share bands, but for full marks", () => {
 });
 
 it("there are never many, and nobody is left out", () => {
-  fc.assert(
+  always(
     fc.property(fc.array(fc.nat(9), { minLength: 1, maxLength: 200 }), (distribution) => {
       const bands = bandsOf(distribution);
       expect(bands.length).toBeLessThanOrEqual(11);

@@ -1,4 +1,4 @@
-import { array, assert, constantFrom, integer, nat, property } from "fast-check";
+import { array, constantFrom, integer, nat, property } from "fast-check";
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, it } from "vitest";
 import { catalogue } from "../../../src/course/judge/index.ts";
@@ -18,6 +18,7 @@ import {
   type Key,
   type Session,
 } from "../../../src/programs/study/session.ts";
+import { always } from "../../always.ts";
 
 const hints = [1, 2, 3].map((nth) => ({ title: `Hint ${nth}`, text: `Text ${nth}` }));
 
@@ -176,14 +177,14 @@ describe("a session", () => {
       "enter",
       "escape",
     );
-    assert(
+    always(
       property(array(keys), nat({ max: 200 }), integer({ min: 8, max: 60 }), (pressed, columns, rows) => {
         const happenings = pressed.map((key): Happening => ({ kind: "key", key }));
         const session = happenings.reduce((before, one) => advance(before, one).session, begun);
         const lines = screen(session, { columns, rows });
         expect(lines.length).toBe(rows);
       }),
-      { numRuns: 50 },
+      50,
     );
   });
 });

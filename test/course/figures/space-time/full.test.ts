@@ -7,10 +7,11 @@ import { contention, nearAndFar } from "../../../../src/course/scenarios/index.t
 import { calm, drains, lateAndheri, troubled } from "../support/runs.ts";
 import { countOf, texts, tips } from "../support/svg.ts";
 import { traceOf, traces } from "../support/trace-builder.ts";
+import { always } from "../../../always.ts";
 
 describe("arrows", () => {
   test("there is one for every flight, and a cross for every loss", () => {
-    fc.assert(
+    always(
       fc.property(traces, ({ trace }) => {
         const { svg } = spaceTime(trace);
         const flights = flightsOf(trace);
@@ -19,7 +20,7 @@ describe("arrows", () => {
         expect(countOf(svg, "lost")).toBe(lost);
         expect(countOf(svg, "cross")).toBe(2 * lost);
       }),
-      { numRuns: 40 },
+      40,
     );
   });
 

@@ -1,12 +1,13 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LabelPlacer, textWidth } from "../../../../src/course/figures/space-time/svg.ts";
+import { always } from "../../../always.ts";
 
 const bounds = { left: 0, right: 400, top: 0, bottom: 200 };
 
 test("labels never lie on one another, nor outside", () => {
   const places = fc.record({ x: fc.integer({ min: -50, max: 450 }), y: fc.integer({ min: -50, max: 250 }) });
-  fc.assert(
+  always(
     fc.property(fc.array(places, { maxLength: 40 }), (wishes) => {
       const placer = new LabelPlacer(bounds, []);
       const placed = wishes.flatMap((wish) => placer.place("promise", 11, [wish]) ?? []);

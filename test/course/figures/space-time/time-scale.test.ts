@@ -2,6 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { milliseconds, minutes } from "../../../../src/protocols/core/index.ts";
 import { compressedScale, linearScale } from "../../../../src/course/figures/space-time/time-scale.ts";
+import { always } from "../../../always.ts";
 
 const extent = { left: 100, right: 900 };
 
@@ -36,7 +37,7 @@ describe("a compressed scale", () => {
   });
 
   test("keeps the order of moments, within the page", () => {
-    fc.assert(
+    always(
       fc.property(fc.nat(range.to), fc.nat(range.to), (a, b) => {
         const [earlier, later] = a < b ? [a, b] : [b, a];
         expect(scale.x(earlier)).toBeLessThanOrEqual(scale.x(later));

@@ -5,6 +5,7 @@ import { expect, it } from "vitest";
 import { SessionFiles, type Limits } from "../../../../src/notebook/kernel/host/history-files.ts";
 import { History, compileGlob } from "../../../../src/notebook/kernel/host/input-history.ts";
 import { folderOfTest } from "../../../folders.ts";
+import { always } from "../../../always.ts";
 
 const roomy: Limits = { size: 1_000_000, sessions: 100 };
 
@@ -122,7 +123,7 @@ it.each([
 it("agrees with the regular expression that means the same", () => {
   const symbols = fc.string({ unit: fc.constantFrom("a", "b", "*", "?"), maxLength: 8 });
   const texts = fc.string({ unit: fc.constantFrom("a", "b", "\n"), maxLength: 8 });
-  fc.assert(
+  always(
     fc.property(symbols, texts, (pattern, text) => {
       const source = pattern.replaceAll("*", "[^]*").replaceAll("?", "[^]");
       expect(compileGlob(pattern)(text)).toBe(new RegExp(`^${source}$`).test(text));

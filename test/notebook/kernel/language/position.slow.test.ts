@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { toCodePoints, toCodeUnits } from "../../../../src/notebook/kernel/language/position.ts";
+import { always } from "../../../always.ts";
 
 it("an emoji is one code point and two code units", () => {
   expect(toCodeUnits("a😀b", 2)).toBe(3);
@@ -9,7 +10,7 @@ it("an emoji is one code point and two code units", () => {
 
 it("a position goes there and back", () => {
   const text = fc.string({ unit: "binary" });
-  fc.assert(
+  always(
     fc.property(text, fc.nat(), (source, seed) => {
       const position = seed % (Array.from(source).length + 1);
       expect(toCodePoints(source, toCodeUnits(source, position))).toBe(position);

@@ -55,6 +55,7 @@ it("responses are matched to requests, in any chunking and order", async () => {
       input.write(bytes.subarray(place));
       expect(await Promise.all(answers)).toEqual(texts);
     }),
+    { seed: 1998 },
   );
   expect(problems).toEqual([]);
 });

@@ -1,6 +1,7 @@
 import { TextEncoder as WebEncoder } from "node:util";
-import { array, assert, integer, property } from "fast-check";
+import { array, integer, property } from "fast-check";
 import { afterAll, expect, it } from "vitest";
+import { always } from "../../../always.ts";
 
 const own = globalThis.TextEncoder;
 await import("../../../../src/programs/grader/inside/text-encoder.ts");
@@ -15,7 +16,7 @@ const bytes = (encoder: { encode(text: string): Uint8Array }, text: string): str
 it("gives a text the bytes that the web’s own encoder gives it, so that digests are the same in a bare realm", () => {
   expect(Encoder).not.toBe(WebEncoder);
   expect(bytes(new Encoder(), "₹é🌧")).toBe("226 130 185 195 169 240 159 140 167");
-  assert(
+  always(
     property(array(integer({ min: 0, max: 0x10ffff })), (points) => {
       const text = String.fromCodePoint(...points);
       expect(bytes(new Encoder(), text)).toBe(bytes(new WebEncoder(), text));

@@ -1,4 +1,4 @@
-import { assert, json, property } from "fast-check";
+import { json, property } from "fast-check";
 import { deserialize, serialize } from "@jupyterlab/services/lib/kernel/serialize.js";
 import { expect, test } from "vitest";
 import type { Message } from "../../../../src/notebook/kernel/client/index.ts";
@@ -7,6 +7,7 @@ import {
   fromFrame,
   toFrame,
 } from "../../../../src/programs/lab/server/kernels/websocket.ts";
+import { always } from "../../../always.ts";
 
 const header = {
   msg_id: "1",
@@ -25,7 +26,7 @@ test("text frames say channel, id and type on the outside, as Jupyter's do", () 
 });
 
 test.each(["", compactProtocol])("what is framed in protocol '%s' can be read back", (protocol) => {
-  assert(
+  always(
     property(json(), (text) => {
       const sent = { ...message, content: { text } };
       const frame = toFrame("control", sent, protocol);

@@ -8,6 +8,7 @@ import {
   type ReviewHistory,
 } from "../../../../../src/programs/lab/shared/review-history.ts";
 import { mergeWork } from "../../../../../src/programs/lab/shared/work-file.ts";
+import { always } from "../../../../always.ts";
 
 const day = fc.integer({ min: 1, max: 28 }).map((date) => `2026-07-${String(date).padStart(2, "0")}`);
 const memories: fc.Arbitrary<ReviewHistory> = fc.record({
@@ -19,7 +20,7 @@ const memories: fc.Arbitrary<ReviewHistory> = fc.record({
 });
 
 it("what is written can be read", () => {
-  fc.assert(
+  always(
     fc.property(memories, (memory) => {
       expect(historyOrEmpty(serialiseHistory(memory))).toEqual(memory);
     }),
@@ -59,7 +60,7 @@ it("of two memories, the later answer to each question counts", () => {
 });
 
 it("joins in any order, and twice as well as once", () => {
-  fc.assert(
+  always(
     fc.property(memories, memories, memories, (a, b, c) => {
       expect(mergeHistories(a, b)).toEqual(mergeHistories(b, a));
       expect(mergeHistories(mergeHistories(a, b), c)).toEqual(mergeHistories(a, mergeHistories(b, c)));

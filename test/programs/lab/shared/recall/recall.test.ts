@@ -13,6 +13,7 @@ import {
   type ReviewHistory,
 } from "../../../../../src/programs/lab/shared/review-history.ts";
 import { maxPerDay, planReview, type StudiedLesson } from "../../../../../src/programs/lab/shared/recall.ts";
+import { always } from "../../../../always.ts";
 
 const firstDay: Day = "2026-07-01";
 const days = fc.integer({ min: 0, max: 4000 }).map((after) => dayAfter(firstDay, after));
@@ -26,7 +27,7 @@ describe("a day", () => {
 
   it("is one of the calendar, also when clocks change", () => {
     const hours = fc.integer({ min: 0, max: 24 * 800 });
-    fc.assert(
+    always(
       fc.property(hours, (hour) => {
         const [now, later] = [0, 24].map((more) => new Date(2026, 0, 1, hour + more, 30));
         expect(daysBetween(dayOf(now!), dayOf(later!))).toBe(1);
@@ -39,7 +40,7 @@ describe("a question", () => {
   const boxed = fc.record({ box: fc.nat(intervalDays.length - 1), on: days });
 
   it("comes back later after each right answer, and tomorrow after a wrong one", () => {
-    fc.assert(
+    always(
       fc.property(boxed, (before) => {
         const today = dueOn(before);
         const [right, wrong] = [true, false].map((isRight) => afterAnswer(before, isRight, today));
@@ -102,7 +103,7 @@ describe("an evening", () => {
   });
 
   it("never has many questions, and takes them from as many lessons as it can", () => {
-    fc.assert(
+    always(
       fc.property(lessons, (studied) => {
         const { questions } = planReview(today, studied, emptyHistory);
         const due = studied.filter(({ answers }) => [...answers.values()][0]!.settledOn! < today);
@@ -120,7 +121,7 @@ describe("an evening", () => {
   });
 
   it("goes on after a reload with what is left, and is over when all is answered or put away", () => {
-    fc.assert(
+    always(
       fc.property(lessons, fc.array(fc.boolean()), (studied, answers) => {
         const { questions } = planReview(today, studied, emptyHistory);
         let memory: ReviewHistory = emptyHistory;
@@ -141,7 +142,7 @@ describe("an evening", () => {
   });
 
   it("names the next day on which something comes back", () => {
-    fc.assert(
+    always(
       fc.property(lessons, (studied) => {
         let memory = emptyHistory;
         for (const { name } of planReview(today, studied, memory).questions)

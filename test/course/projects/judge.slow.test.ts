@@ -65,6 +65,9 @@ test.each([
   "plain-paxos: accepts without raising its promise",
   "counts an acknowledgement of an earlier ballot",
   "a restarted primary resumes its view",
+  "pre-vote: an append clears the vote",
+  "pre-vote: a batch of an earlier term is committed by counting",
+  "pre-vote: a snapshot discards the entries after it",
   "a backup saves the view of a new log before the log itself",
 ])("the branching search finds the bug “%s”, which random schedules miss", (name) => {
   const { project, server } = bugNamed(name);

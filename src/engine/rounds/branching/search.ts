@@ -4,11 +4,12 @@ import type { Schedule } from "../schedule.ts";
 import type { System } from "../system.ts";
 import { Archive } from "./archive.ts";
 import { mix } from "./fingerprints.ts";
+import { LeaderProbes } from "./leader-probes.ts";
 import { Mover } from "./moves.ts";
 import { byDisks, byWrites } from "./novelty.ts";
 import { OldMessages } from "./old-messages.ts";
-import { Probes } from "./probes.ts";
 import { BranchingRun } from "./run.ts";
+import { ValueProbes } from "./value-probes.ts";
 
 /**
  * A branch ends once its run has more rounds than `maxRounds`. It makes one of the numbers of `moves` from a saved situation, and
@@ -34,7 +35,7 @@ export class BranchingSearch {
   readonly #profile: Profile;
   readonly #random: Random;
   readonly #oldMessages: OldMessages;
-  readonly #probes: Probes;
+  readonly #probes: ValueProbes | LeaderProbes;
   /** Situations by how they look, by what an old message has just done, and those in which a single value is already chosen. */
   readonly #archives: Readonly<Record<"looks" | "effects" | "decided", Archive<Checkpoint>>>;
   #restart: Checkpoint | null = null;
@@ -49,6 +50,7 @@ export class BranchingSearch {
     this.#profile = profile;
     this.#random = random;
     this.#oldMessages = new OldMessages(random);
+    const Probes = this.#run.isOnDemand ? ValueProbes : LeaderProbes;
     this.#probes = new Probes(this.#run, profile, random, this.#oldMessages);
     this.#archives = {
       looks: new Archive(random),
@@ -95,12 +97,12 @@ export class BranchingSearch {
       if (run.world.hasFailed) return;
       run.observe();
       if (run.rounds.length > maxRounds) break;
-      if (run.isOnDemand) probes.challenge();
+      if (probes instanceof ValueProbes) probes.challenge();
       if (run.world.hasFailed || run.isSettled) return;
       this.#save(heeded);
-      if (!run.isOnDemand && probes.exposed !== undefined && random.chance(0.5)) break;
+      if (probes instanceof LeaderProbes && probes.exposed !== undefined && random.chance(0.5)) break;
     }
-    if (run.isOnDemand) probes.mislead();
+    if (probes instanceof ValueProbes) probes.mislead();
     else probes.end();
   }
 

@@ -4,6 +4,7 @@ import { blindStoreBugs } from "./blind-stores.ts";
 import type { PlantedBug } from "./bug.ts";
 import { kvServerBugs } from "./kv-server.ts";
 import { paxosServerBugs } from "./paxos-server.ts";
+import { preVoteBugs } from "./pre-vote.ts";
 import { storeBugs } from "./replicated-store.ts";
 import { textbookBugs } from "./textbook.ts";
 
@@ -13,5 +14,6 @@ export const plantedBugs: readonly PlantedBug[] = [
   ...storeBugs,
   ...viewstampedBugs.map((bug) => ({ ...bug, name: `viewstamped: ${bug.name}` })),
   ...[...blindPaxosBugs, ...blindStoreBugs].map((bug) => ({ ...bug, name: `blind: ${bug.name}` })),
+  ...preVoteBugs.map((bug) => ({ ...bug, name: `pre-vote: ${bug.name}` })),
   ...textbookBugs,
 ];

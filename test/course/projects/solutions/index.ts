@@ -45,13 +45,18 @@ export const correctSolutions: readonly CorrectSolution[] = [
     name,
     server: serverIn(solutionText(name)),
   })),
-  ...["raft", "raft-read-index", "viewstamped", "raft-with-read-rounds", "multi-paxos-with-slot-votes"].map(
-    (name) => ({
-      project: "replicated-store" as const,
-      name,
-      server: serverIn(solutionText(name)),
-    }),
-  ),
+  ...[
+    "raft",
+    "raft-read-index",
+    "viewstamped",
+    "raft-with-read-rounds",
+    "raft-with-pre-vote",
+    "multi-paxos-with-slot-votes",
+  ].map((name) => ({
+    project: "replicated-store" as const,
+    name,
+    server: serverIn(solutionText(name)),
+  })),
   ...Object.entries(courseServers).map(([name, server]) => ({
     project: "replicated-store" as const,
     name,

@@ -1,0 +1,63 @@
+import type { NodeId } from "../../../protocols/core/index.ts";
+import { alone } from "../schedule.ts";
+import { allHops } from "./conversations.ts";
+import { mix, orderOf, shapeOf } from "./fingerprints.ts";
+import { deliveryOf } from "./old-messages.ts";
+import { Probes } from "./probes.ts";
+
+/** The probes for a service that chooses a single value. */
+export class ValueProbes extends Probes {
+  /** The disks that have been probed after a restart, which would give the same results again. */
+  readonly #probed = new Set<number>();
+
+  /**
+   * Once a single value is chosen, the majorities that know least of it restart and get another proposal. The run is taken back
+   * after each of these probes unless it has failed.
+   */
+  challenge(): void {
+    const [run, random] = [this.run, this.random];
+    const { servers, outlooks, confirmed } = run;
+    if (confirmed === 0) return;
+    const [disks, numbers] = [outlooks.map(({ disk }) => disk), [] as number[]];
+    const key = mix(mix(confirmed, shapeOf(disks, numbers)), orderOf(numbers));
+    if (this.#probed.has(key)) return;
+    this.#probed.add(key);
+    const knows = (node: NodeId): number => Number((outlooks[node]!.holds & confirmed) !== 0);
+    const byKnowledge = random.shuffle(servers).toSorted((a, b) => knows(a) - knows(b));
+    const ignorant = byKnowledge.slice(0, servers.length >> 1);
+    if (ignorant.some((node) => knows(node) === 1)) return;
+    const restore = run.checkpoint();
+    for (const last of byKnowledge.slice(ignorant.length)) {
+      const group = [...ignorant, last];
+      for (const node of [ignorant[0]!, last]) {
+        this.reboot(group);
+        this.read(node, group);
+        run.world.checkHistory();
+        if (run.world.hasFailed) return;
+        restore();
+      }
+    }
+  }
+
+  /**
+   * Once a single value is chosen, a proposer that does not know it starts another ballot. Old messages arrive first, then the
+   * responses of the other servers that do not know the value, and only then is everybody connected.
+   */
+  mislead(): void {
+    const [run, random] = [this.run, this.random];
+    const { servers, outlooks, confirmed, world } = run;
+    if (confirmed === 0) return;
+    const ignorant = servers.filter((node) => (outlooks[node]!.holds & confirmed) === 0);
+    const proposers = ignorant.filter((node) => world.timersOf(node).length > 0);
+    if (proposers.length === 0) return;
+    const node = random.pick(proposers);
+    const old = world.deliverable.filter((sent) => sent.to === node && !ignorant.includes(sent.node));
+    for (let ballots = random.integer(1, 3); ballots > 0; ballots--)
+      run.play({ kind: "timer", index: 0, ...alone(node) });
+    const [noted] = this.oldMessages.noted(run, old);
+    if (noted === undefined) return;
+    run.play({ ...deliveryOf(run, noted), ...alone(node) });
+    run.play({ kind: "resume", node, group: ignorant, hops: 2 });
+    run.play({ kind: "resume", node, group: servers, hops: allHops });
+  }
+}

@@ -12,6 +12,8 @@ import { formatCount } from "../../text/index.ts";
 
 export interface Progress {
   readonly states: number;
+  /** The states of the reduced search, while it runs beside the exact one. */
+  readonly reducedStates?: number;
   readonly depth: number;
   readonly waiting?: Waiting;
   /** A warning about an unbounded field, if the search may never end. */
@@ -24,7 +26,7 @@ export interface Progress {
 }
 
 export function progressInWords(progress: Progress): string {
-  const { states, depth, waiting, statesPerSecond, bytes, seconds } = progress;
+  const { states, reducedStates, depth, waiting, statesPerSecond, bytes, seconds } = progress;
   const number = (count: number): string => Math.round(count).toLocaleString("en");
   return (
     `${number(states)} states, depth ${depth}, ` +
@@ -32,6 +34,7 @@ export function progressInWords(progress: Progress): string {
       ? ""
       : `${number(waiting.states)} queued (${waiting.isGrowing ? "growing" : "not growing"}), `) +
     `${number(statesPerSecond)} per second, ` +
+    (reducedStates === undefined ? "" : `${number(reducedStates)} reduced states, `) +
     `${number(bytes / 2 ** 20)} MB, ${formatSeconds(seconds)}`
   );
 }

@@ -110,7 +110,11 @@ export async function stateGrowth({ ballots, crashes, most }: GrowthOptions): Pr
         ballots: ballot,
         crashes: crash,
       } as const;
-      const { outcome, report } = await verify(separateRoles(bounds), { states: most, walks: "off" });
+      const { outcome, report } = await verify(separateRoles(bounds), {
+        states: most,
+        walks: "off",
+        exact: true,
+      });
       explored.push({
         group: formatCount(ballot, "ballot"),
         series: `${["no", "one", "two"][crash] ?? crash} ${crash < 2 ? "crash" : "crashes"}`,

@@ -131,12 +131,21 @@ export function evidenceLines<V extends ProtocolTypes>(verdict: VerificationResu
       : [describeFrontier(report.waiting, report.growth)]),
     ...(report.growth === null ? [] : [report.growth]),
     ...(report.warning === undefined ? [] : [report.warning]),
+    ...(report.reducedStates === undefined || report.violation !== null
+      ? []
+      : [`The reduced search had not finished either, after ${formatCount(report.reducedStates, "state")}.`]),
+    // Like the sources of state explosion, these matter only if the search was large or incomplete.
+    ...(report.sources === undefined || report.violation !== null ? [] : (report.notes ?? [])),
+    ...(report.search === "reduced" && report.violation !== null ? [foundByReducedSearch] : []),
     ...(report.walks === undefined ? [] : walksInWords(report.walks)),
     ...(report.states === 0
       ? leftToSearch({ eventually: report.undecided?.map((name) => ({ name })) ?? [] })
       : [effort(verdict)]),
   ];
 }
+
+const foundByReducedSearch =
+  "Found by the reduced search, then replayed on the model's own network and shortened; there may be a shorter counterexample.";
 
 /** Describes the frontier of a search that a limit has stopped. */
 function describeFrontier({ states, isGrowing }: Waiting, growth: string | null): string {
@@ -152,10 +161,11 @@ const minStatesForRate = 30_000;
 /** The result in one sentence. */
 export function headline<V extends ProtocolTypes>(verdict: VerificationResult<V>): string {
   const { outcome, protocol, report, properties, vacuous, gaps, counterexample } = verdict;
-  const states = formatCount(report.states, "state");
+  const states = formatCount(report.states, report.search === "reduced" ? "reduced state" : "state");
   switch (outcome.kind) {
     case "held": {
-      const all = report.states === 1 ? "the only reachable state" : `all ${states}`;
+      const all =
+        report.states === 1 && report.search === undefined ? "the only reachable state" : `all ${states}`;
       if (properties.length + report.sometimes.length === 0) {
         return `Vacuous: no property of ${protocol} was checked in ${all} within these bounds.`;
       }
@@ -230,10 +240,14 @@ export function effort<V extends ProtocolTypes>(
   const { report, seconds, statesPerSecond } = verdict;
   const { states, generated, depth, handlerCalls, bytes, outside, deadMessages } = report;
   const beyond = outside === 0 ? "" : `; ${formatCount(outside, "step")} not taken, out of bounds`;
-  const uncounted =
-    deadMessages === "kept" ? "" : " States omit messages that can no longer affect their receiver.";
+  const isReduced = report.search === "reduced";
+  const uncounted = isReduced
+    ? " A reduced state holds a set of possible states for each node, and stands for all their combinations."
+    : deadMessages === "kept"
+      ? ""
+      : " States omit messages that can no longer affect their receiver.";
   return (
-    `${formatCount(states, "unique state")} of ${generated.toLocaleString("en")} generated, depth ${depth}, in ` +
+    `${isReduced ? "Reduced" : "Exact"} search: ${formatCount(states, "unique state")} of ${generated.toLocaleString("en")} generated, depth ${depth}, in ` +
     `${formatSeconds(seconds)}${states < minStatesForRate ? "" : ` (${statesPerSecond.toLocaleString("en")} per second)`}, ` +
     `${(bytes / 2 ** 20).toFixed(1)} MB; the protocol's own code was called ${handlerCalls.toLocaleString("en")} times${beyond}.${uncounted}`
   );

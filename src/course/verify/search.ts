@@ -8,6 +8,7 @@ import { slice, yieldToEventLoop } from "./walk.ts";
 export interface SearchOptions {
   /** The depth of the deepest states to explore. */
   readonly depth?: number;
+  /** Stop when the exact search has found this many states. The reduced search drops out when it has more than this many. */
   readonly states?: number;
   readonly megabytes?: number;
   readonly seconds?: number;
@@ -30,7 +31,7 @@ export interface Drivable<Found> {
 }
 
 type Effort = Pick<Report<ProtocolTypes>, "states" | "depth" | "bytes" | "waiting"> &
-  Partial<Pick<Report<ProtocolTypes>, "growth" | "warning">>;
+  Partial<Pick<Report<ProtocolTypes>, "growth" | "warning" | "reducedStates">>;
 
 export interface SearchResult<Found> {
   readonly report: Found;
@@ -77,11 +78,19 @@ export async function search<Found extends Effort>(
 }
 
 function progressOf(
-  { states, depth, bytes, waiting, growth }: Effort,
+  { states, depth, bytes, waiting, growth, reducedStates }: Effort,
   seconds: number,
   before: number,
 ): Progress {
   const statesPerSecond = seconds === 0 ? 0 : (states - before) / seconds;
   const outlook = { ...(waiting && { waiting }), ...(growth && { growth }) };
-  return { states, depth, ...outlook, seconds, bytes, statesPerSecond };
+  return {
+    states,
+    ...(reducedStates && { reducedStates }),
+    depth,
+    ...outlook,
+    seconds,
+    bytes,
+    statesPerSecond,
+  };
 }

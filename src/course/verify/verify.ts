@@ -1,5 +1,6 @@
 import {
   explorer,
+  racingExplorer,
   vacuous,
   type Explorer,
   type Limits,
@@ -20,7 +21,7 @@ import {
 import { withDisplay } from "../figures/index.ts";
 import { escapeXml } from "../../text/index.ts";
 import { counterexample, type Counterexample } from "./counterexample.ts";
-import { followUpSeconds, stopCondition } from "./deadline.ts";
+import { followUpSeconds, shorteningSeconds, stopCondition } from "./deadline.ts";
 import { NotebookProgress, resultHtml, typicalRunsHtml } from "./display.ts";
 import { describeBounds, weakEvidenceNotes, type Progress } from "./effort.ts";
 import { explainingFaults } from "./faulty-run.ts";
@@ -51,10 +52,16 @@ export interface VerifyOptions<V extends ProtocolTypes> extends SearchOptions {
   /** Called if a limit stops the search, with the data needed to resume it, or with null if it cannot be saved. */
   readonly keep?: (saved: SavedSearch | null) => Promise<void>;
   /**
-   * By default, a randomised search that branches from new situations runs alongside once 100,000 states have been found, taking
-   * turns with random walks, and a violation ends them all. With `off` neither runs, so every counterexample is a shortest one.
+   * By default, a randomised search that branches from new situations runs alongside once the search has become long, taking
+   * turns with random walks, and a violation ends them all. With `off` neither runs and only the exact search reports
+   * violations, so every counterexample is a shortest one.
    */
   readonly walks?: "beside the search" | "off";
+  /**
+   * By default, a reduced search takes turns with the exact one wherever it is sound, and finishes far larger models. With `exact`
+   * it does not, so that `states` counts the states of the model. `depth` and `resume` imply this.
+   */
+  readonly exact?: boolean;
   /** Walkers, such as worker threads, that take random walks alongside the search instead. */
   readonly walkers?: readonly Walker<V>[];
 }
@@ -72,6 +79,7 @@ const optionKeys: Readonly<Record<keyof VerifyOptions<ProtocolTypes>, true>> = {
   resume: true,
   keep: true,
   walks: true,
+  exact: true,
   walkers: true,
   help: true,
 };
@@ -99,6 +107,7 @@ export async function verify<V extends ProtocolTypes>(
     again,
     resume,
     keep,
+    exact = false,
     walks = options.depth === undefined && model.time === undefined ? "beside the search" : "off",
     walkers = [branchingWalker(model, true)],
     onProgress = (progress: Progress): void => line.show(progress),
@@ -107,7 +116,10 @@ export async function verify<V extends ProtocolTypes>(
   const shouldStop = stopCondition(options);
   let exploration!: Explorer<V>;
   const begin = (within: Limits): Drivable<Report<V>> => {
-    exploration = explorer(model, within, resume);
+    exploration =
+      exact || resume !== undefined
+        ? explorer(model, within, resume)
+        : racingExplorer(model, within, walks === "off");
     return {
       advance: (states) => explainingFaults(model, () => exploration.advance(states)),
       report: () => exploration.report(),
@@ -115,7 +127,12 @@ export async function verify<V extends ProtocolTypes>(
     };
   };
   const beside = new ConcurrentWalks(walkers, { shouldStop, megabytes: options.megabytes });
-  const meanwhile = (progress: Progress): boolean => walks !== "off" && beside.follow(progress);
+  // A search that continues although it has a violation is looking for a shorter one.
+  let shortening: (() => boolean) | undefined;
+  const meanwhile = (progress: Progress): boolean =>
+    exploration.report().violation === null
+      ? walks !== "off" && beside.follow(progress)
+      : (shortening ??= stopCondition({ seconds: shorteningSeconds }))();
   const searched = await search(begin, { ...others, onProgress }, meanwhile).finally(() => beside.end());
   let report = await beside.addTo(searched.report);
   line.end();
@@ -190,11 +207,13 @@ export function verificationResult<V extends ProtocolTypes>(
   findings: SearchFindings<V>,
 ): VerificationResult<V> {
   const { model, report, seconds, before = 0, counterexample, phrases } = findings;
+  // The reduced search makes no use of symmetry.
+  const { symmetry: _, ...asymmetric } = model;
   const found: VerificationResult<V> = {
     outcome: outcomeInTime(report, counterexample),
     protocol: model.protocol.name,
     properties: propertiesOf(model),
-    bounds: describeBounds(model, report.until),
+    bounds: describeBounds(report.search === "reduced" ? asymmetric : model, report.until),
     report,
     seconds,
     statesPerSecond: Math.round((report.states - before) / Math.max(seconds, 1e-6)),

@@ -179,8 +179,15 @@ const seedOfViolation = (batches: readonly WalkEffort[]): number => batches.at(-
  * counterexample. The threshold is a state count, so that results do not depend on machine load; the time limit is for
  * very slow protocols.
  */
-export const isLong = ({ states, seconds }: { readonly states: number; readonly seconds: number }): boolean =>
-  states >= 100_000 || seconds >= 20;
+export const isLong = ({
+  states,
+  reducedStates = 0,
+  seconds,
+}: {
+  readonly states: number;
+  readonly reducedStates?: number;
+  readonly seconds: number;
+}): boolean => states >= 100_000 || reducedStates >= 30_000 || seconds >= 20;
 
 /** Random walks that begin when a search has become long, and end with it. */
 export class ConcurrentWalks<V extends ProtocolTypes> {

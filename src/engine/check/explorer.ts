@@ -1,12 +1,13 @@
 import type { Protocol, ScriptAction, ProtocolTypes, Model } from "../../protocols/core/index.ts";
 import { findCoverageGaps, findUnboundedGrowth, type GrowthCache } from "./engine/diagnosis.ts";
-import { createCore, limitWarning } from "./engine/limits.ts";
+import { createCore, defaultMemory, limitWarning } from "./engine/limits.ts";
+import { maxAnalysedPairs } from "./engine/live-message-analysis.ts";
 import { mayDelayListeners } from "./engine/listener-check.ts";
 import { checkPremises, unsoundReductions, without } from "./engine/premises.ts";
 import { ProtocolSpace } from "./engine/protocol-space.ts";
 import { QuotientSpace } from "./engine/quotient-space.ts";
 import { recheckStates, ChangedModelError, restore, toSavedSearch } from "./engine/saved-search.ts";
-import type { Reduction, SavedSearch } from "./engine/saved-format.ts";
+import type { Analysis, Reduction, SavedSearch } from "./engine/saved-format.ts";
 import { Search, type SearchHooks } from "./engine/search.ts";
 import { findExplosionSources } from "./engine/explosion-sources.ts";
 import { successorSink } from "./engine/space.ts";
@@ -20,7 +21,7 @@ import { outcomeAfter } from "./reference/semantics.ts";
 import type { Explorer, Limits, Report, StateSource, Violation } from "./report.ts";
 import { requireValid } from "./validate.ts";
 import { StepFault } from "./step-fault.ts";
-import { whileWatched } from "./surroundings.ts";
+import { modelCalls, muted, whileWatched } from "./surroundings.ts";
 import { TimedSpace } from "./time/timed-space.ts";
 
 /**
@@ -63,6 +64,11 @@ const manyStates = 100_000;
 /** The number of states at which to first look for an unbounded field. */
 const firstCheckAt = 2_000;
 
+/** An incomplete dead-message analysis continues whenever this many more states have been expanded. */
+const analysisPeriod = 2 ** 15;
+/** How far it may then go. A pair costs as much as a hundred states, and the longer an analysis runs, the less likely it is to end. */
+const pairsAfter = (generated: number): number => Math.floor(20 * Math.sqrt(generated));
+
 /** One attempt at the search, with a particular set of reductions. */
 interface SearchAttempt<V extends ProtocolTypes> {
   readonly model: GuardedModel<V>;
@@ -87,6 +93,10 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
   readonly #original: Model<V>;
   readonly #limits: Limits;
   #attempt: SearchAttempt<V>;
+  /** The attempt that takes over when its dead-message analysis is complete; null if that analysis has given up for good. */
+  #nextAttempt: SearchAttempt<V> | null | undefined;
+  /** In tenths of a unit, so that sums are exact. */
+  #effort = 0;
   /** The reductions that have been abandoned. */
   #disabledReductions: readonly Reduction[];
   #assumptions: readonly string[] = [];
@@ -106,12 +116,18 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
     this.#attempt = this.#begin(saved?.seesMessages === true || original.time?.until !== undefined, saved);
   }
 
-  #begin(isExact: boolean, saved?: SavedSearch): SearchAttempt<V> {
+  #begin(
+    isExact: boolean,
+    saved?: SavedSearch,
+    analysis: Analysis = saved ? (saved.analysis ?? "uncounted") : "limited",
+  ): SearchAttempt<V> {
     const model = guarded(without(this.#original, this.#disabledReductions));
     const { time, symmetry, eventually } = model;
     const core = createCore(this.#limits);
     const space =
-      time === undefined ? new ProtocolSpace(model, isExact, core) : new TimedSpace(model, isExact, core);
+      time === undefined
+        ? new ProtocolSpace(model, isExact, core, analysis)
+        : new TimedSpace(model, isExact, core);
     const isRenamed = symmetry !== undefined && space instanceof ProtocolSpace;
     const quotient = isRenamed ? new QuotientSpace(model, symmetry, space) : null;
     const searched = quotient ?? space;
@@ -150,43 +166,117 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
     return { ...saved, ...(digests && !isUnconfirmed && { digests }), without: this.#disabledReductions };
   }
 
+  /** The work done so far, weighted so that a unit takes about a microsecond. */
+  get effort(): number {
+    return this.#effort / 10;
+  }
+
+  /** Whether the frontier is still growing. */
+  get isGrowing(): boolean {
+    return this.#attempt.search.waiting?.isGrowing !== false;
+  }
+
+  /**
+   * Does a part of the dead-message analysis that the first `advance` would otherwise do all at once. Returns whether more is left.
+   * @param pairs how far to take it, counted from its beginning.
+   */
+  prepare(pairs: number): boolean {
+    const { space } = this.#attempt;
+    if (space instanceof TimedSpace || pairs > space.firstPairs) return false;
+    return this.#watched(() => this.#metered(() => this.#analyse(space, pairs))) === false;
+  }
+
+  /** Returns whether the analysis is complete, or undefined if it was stopped or has used its part of the memory. */
+  #analyse(space: ProtocolSpace<V>, pairs: number): boolean | undefined {
+    const { memory = defaultMemory, shouldStop } = this.#limits;
+    return unlessInterrupted(
+      () => space.analyse(pairs),
+      () => space.bytes > memory / 8 || shouldStop?.() === true,
+    );
+  }
+
   advance(states: number): boolean {
     return this.#watched(() => {
-      let canContinue = this.#expand(states);
-      if (this.#attempt.space.isTooCoarse) {
-        this.#attempt = this.#begin(true);
-        canContinue = this.#expand(states);
+      // The analysis continues at fixed points of the search, so that the result does not depend on the caller's batches.
+      for (let left = states; ;) {
+        const { search } = this.#attempt;
+        const batch = Math.min(left, analysisPeriod - (search.expanded % analysisPeriod));
+        if (!this.#advanceBy(batch)) return false;
+        if (search.expanded % analysisPeriod === 0) this.#continueAnalysis();
+        if ((left -= batch) <= 0) return true;
       }
-      const { search, symmetry } = this.#attempt;
-      if (symmetry?.dropsLiveMessages === true) return this.#beginWithout("dead messages");
-      if (canContinue && search.states >= this.#nextCheckAt) {
-        this.#growth = this.#growthSoFar(this.#attempt.cache);
-        this.#nextCheckAt = 2 * search.states;
-      }
-      if (canContinue || this.#gaps !== null) return canContinue;
-      return this.#runFinalChecks() ? false : this.#beginWithout("listeners");
     });
+  }
+
+  /** Gives an incomplete dead-message analysis more work as the search grows, and starts again with its result. */
+  #continueAnalysis(): void {
+    const { space, search } = this.#attempt;
+    if (space instanceof TimedSpace || !space.hasIncompleteAnalysis || space.analysisKind !== "limited")
+      return;
+    const pairs = pairsAfter(search.generated);
+    if (pairs < space.firstPairs || this.#nextAttempt === null) return;
+    const next = (this.#nextAttempt ??= this.#begin(false, undefined, "complete"));
+    const isComplete = muted(() =>
+      this.#analyse(next.space as ProtocolSpace<V>, Math.min(pairs, maxAnalysedPairs)),
+    );
+    if (isComplete === true) this.#restart(next);
+    else if (isComplete === undefined || pairs >= maxAnalysedPairs) this.#nextAttempt = null;
+  }
+
+  #advanceBy(states: number): boolean {
+    let canContinue = this.#expand(states);
+    if (this.#attempt.space.isTooCoarse) {
+      this.#attempt = this.#begin(true);
+      canContinue = this.#expand(states);
+    }
+    const { search, symmetry } = this.#attempt;
+    if (symmetry?.dropsLiveMessages === true) return this.#beginWithout("dead messages");
+    if (canContinue && search.states >= this.#nextCheckAt) {
+      this.#growth = this.#growthSoFar(this.#attempt.cache);
+      this.#nextCheckAt = 2 * search.states;
+    }
+    if (canContinue || this.#gaps !== null) return canContinue;
+    return this.#runFinalChecks() ? false : this.#beginWithout("listeners");
   }
 
   /** Restarts the search without a reduction. Returns true, as `advance` does when states are left. */
   #beginWithout(reduction: Reduction): true {
     const { space } = this.#attempt;
     this.#disabledReductions = [...this.#disabledReductions, reduction];
-    this.#attempt = this.#begin(space instanceof ProtocolSpace && space.seesMessages);
-    [this.#gaps, this.#assumptions, this.#growth, this.#nextCheckAt] = [null, [], null, firstCheckAt];
+    this.#restart(this.#begin(space instanceof ProtocolSpace && space.seesMessages));
     return true;
   }
 
-  /** @throws StepFault with a shortest run to the faulty step. */
+  #restart(attempt: SearchAttempt<V>): void {
+    [this.#attempt, this.#nextAttempt] = [attempt, undefined];
+    [this.#gaps, this.#assumptions, this.#growth, this.#nextCheckAt] = [null, [], null, firstCheckAt];
+  }
+
   #expand(states: number): boolean {
-    const { space, search } = this.#attempt;
+    return this.#metered(() => this.#attempt.search.advance(states));
+  }
+
+  /**
+   * Runs work on the current attempt, and adds its effort.
+   * @throws StepFault with a shortest run to the faulty step.
+   */
+  #metered<T>(work: () => T): T {
+    const { space, search, symmetry } = this.#attempt;
+    const [generated, calls, steps] = [search.generated, modelCalls(), space.tables.stepper.calls];
     try {
-      return search.advance(states);
+      return work();
     } catch (error) {
       if (!(error instanceof StepFault)) throw error;
       const { state } = search.arrival;
       const { actionCode: how, actionId: what } = space.current;
       throw error.after(state < 0 ? [] : search.scriptTo({ state, how, what }));
+    } finally {
+      // Symmetry and invariants take each successor out of WebAssembly.
+      const weight = symmetry !== null || space.tables.rules.hasInvariants ? 4 : 1;
+      this.#effort +=
+        weight * (search.generated - generated) +
+        20 * (modelCalls() - calls) +
+        80 * (space.tables.stepper.calls - steps);
     }
   }
 

@@ -1,4 +1,5 @@
 export { explore, explorer } from "./explorer.ts";
+export { racingExplorer } from "./race.ts";
 export {
   type MessageSetStep,
   type MessageSetReport,

@@ -51,11 +51,15 @@ export interface Limits {
 
 /** The results of a search. */
 export interface Report<V extends ProtocolTypes> {
-  /** The number of distinct states reached, including the initial state. */
+  /** Set if the reduced search has reached the verdict, so that the counts are its own. Otherwise they are the exact search's. */
+  readonly search?: "reduced";
+  /** The number of distinct states reached, including the initial state. A state of the reduced search stands for many of the model. */
   readonly states: number;
+  /** The states of the reduced search, while it runs beside the exact one and has no verdict. */
+  readonly reducedStates?: number;
   /** States generated, duplicates included. */
   readonly generated: number;
-  /** The number of breadth-first levels reached: 1 if there is only the initial state. */
+  /** The number of breadth-first levels reached, or of states on the longest path of the reduced search: 1 if there is only the initial state. */
   readonly depth: number;
   /** The frontier of unexpanded states. Missing if it is empty, or if the search has moved on to liveness. */
   readonly waiting?: Waiting;
@@ -105,6 +109,8 @@ export interface Report<V extends ProtocolTypes> {
    * a limit was reached before the first step.
    */
   readonly warning?: string;
+  /** The reductions that did not help, and why, each in a sentence or two. */
+  readonly notes?: readonly string[];
   /** The random walks, if some were taken. */
   readonly walks?: WalkEffort;
   /** The number of calls of the protocol's code. */
@@ -155,7 +161,7 @@ export type Ending =
   /** The search can go on. */
   | "unfinished";
 
-/** A counterexample. A finite one is a shortest run; an infinite one is short, but may not be the shortest. */
+/** A counterexample. A finite one from the exact search is a shortest run; any other is short, but may not be the shortest. */
 export interface Violation<V extends ProtocolTypes> {
   readonly kind: "always" | "eventually";
   readonly property: string;
@@ -176,7 +182,7 @@ export interface Loop {
 /** A `sometimes` property of the model, with its witness. */
 export interface Sighting<V extends ProtocolTypes> {
   readonly name: string;
-  /** A shortest run to the first time it held, or null. */
+  /** A run to the first time it held, or null. The exact search finds a shortest one. */
   readonly witness: Script<V> | null;
 }
 

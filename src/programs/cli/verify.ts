@@ -28,7 +28,8 @@ export function addVerifyCommand(program: Command): void {
         .preset("100000")
         .argParser(parsePositive),
     )
-    .option("--no-walk", "run no branching search or random walks alongside a long search")
+    .option("--no-walk", "report only a shortest counterexample: run no branching search or random walks")
+    .addOption(exactOption())
     .addOption(
       new Option("--runs [n]", "show this many typical runs instead of searching (default: 5)")
         .preset("5")
@@ -43,7 +44,11 @@ export function addVerifyCommand(program: Command): void {
       parsePositive,
     )
     .option("--max-depth <n>", "do not search beyond this many steps", parsePositive)
-    .option("--max-states <n>", "stop after this many states", parsePositive)
+    .option(
+      "--max-states <n>",
+      "stop after this many exact states; also limits the reduced states",
+      parsePositive,
+    )
     .option("--max-seconds <s>", "stop after this many seconds", parseAmount)
     .option(
       "--max-memory <mb>",
@@ -78,6 +83,11 @@ async function runVerify(nameOrPath: string | undefined, flags: VerifyFlags): Pr
     process.exitCode = await verify(nameOrPath, flags);
   }
 }
+
+const exactOption = (): Option =>
+  new Option("--exact", "run no reduced search, so that the states counted are those of the model").conflicts(
+    ["runs", "random", "rounds", "replay"],
+  );
 
 const roundsOption = (): Option =>
   new Option(

@@ -83,10 +83,10 @@ export interface Model<V extends ProtocolTypes> {
   readonly listeners?: readonly NodeId[];
   /**
    * A message is dead if it can no longer have any effect on its receiver. By default such messages are omitted from
-   * states, which gives the same results with far fewer states; `kept` retains them.
+   * states, which gives the same results with far fewer states; with `kept`, the exact search retains them.
    *
-   * They are always retained if something could observe them: a FIFO network, a property that does not declare what it
-   * {@link Property.watches}, a predicate on states, or timers that fire `when quiet`.
+   * It always retains them if something could observe them: a FIFO network, a property that does not declare what it
+   * {@link Property.watches}, a predicate that reads `inFlight`, or timers that fire `when quiet`.
    */
   readonly deadMessages?: "left out" | "kept";
   /**

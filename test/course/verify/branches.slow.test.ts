@@ -85,14 +85,14 @@ const deepBug: Model<ProtocolTypes> = {
 };
 
 test("verify runs the branching search beside a long search, which also checks invariants", async () => {
-  const result = await verify(deepBug);
+  const result = await verify(deepBug, { exact: true });
 
   expect(result.outcome).toMatchObject({ kind: "violated", property: "below 9" });
   expect(resultText(result)).toContain("Found by the branching search");
 });
 
 test("verify takes random walks instead if it is given walkers", async () => {
-  expect(resultText(await verify(deepBug, { walkers: [localWalker(deepBug, true)] }))).toContain(
+  expect(resultText(await verify(deepBug, { exact: true, walkers: [localWalker(deepBug, true)] }))).toContain(
     "Found by a random walk",
   );
 });

@@ -88,8 +88,12 @@ it("a slow invariant is not evaluated again after the deadline", async () => {
   expect([report.ended, evaluations]).toEqual(["stopped", 5]);
 });
 
-it("a search that will be saved completes its state, and can be resumed", async () => {
+it.each([
+  ["in the middle of a state", "kept"],
+  ["during the dead-message analysis", "left out"],
+])("a search that is stopped %s can be saved and resumed", async (_, deadMessages) => {
   const changes = {
+    deadMessages,
     invariants: nonNegative,
     within: { name: "few", state: ({ count }: { count: number }) => count < 40 },
   };

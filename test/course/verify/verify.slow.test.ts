@@ -63,13 +63,13 @@ describe("a verdict", () => {
   });
 
   it("says that a search comes to its end if fewer and fewer states wait", async () => {
-    const { report } = await verify(modelNamed("multi-paxos"), { states: 126_000 });
+    const { report } = await verify(modelNamed("multi-paxos"), { states: 126_000, exact: true });
     expect(report.waiting).toMatchObject({ isGrowing: false });
   });
 
   it("says how fast a search was if it was more than the start", async () => {
     expect(textOf(await verify(modelNamed("register-paxos")))).not.toContain("per second");
-    expect(textOf(await verify(modelNamed("multi-paxos")))).toMatch(/[\d,]+ per second/);
+    expect(textOf(await verify(modelNamed("multi-paxos"), { exact: true }))).toMatch(/[\d,]+ per second/);
   });
 
   it("says how likely it is that a search with fingerprints overlooked a state", async () => {
@@ -156,7 +156,7 @@ describe("in a notebook", () => {
       return { update: note };
     };
     Reflect.set(globalThis, publish, () => undefined);
-    await verify(modelNamed("register-paxos", { clients: 3 }), { seconds: 1.3 });
+    await verify(modelNamed("register-paxos", { clients: 3 }), { seconds: 1.3, exact: true });
     expect(lines[0]).toMatch(
       /^[\d,]+ states, depth \d+, [\d,]+ queued \((growing|not growing)\), [\d,]+ per second, \d+ MB, 1\.\d s$/,
     );

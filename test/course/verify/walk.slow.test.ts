@@ -8,7 +8,7 @@ const broken = registerModel("stamps lack the writer");
 
 describe("a search that takes long", () => {
   it("ends when random walks beside it find a violation, and says so", async () => {
-    const { outcome, report, counterexample } = await verify(broken, { seconds: 60 });
+    const { outcome, report, counterexample } = await verify(broken, { seconds: 60, exact: true });
     expect(outcome.kind).toBe("violated");
     expect(report.walks!.found).toEqual({ seed: 1, steps: expect.any(Number) });
     expect(counterexample!.script.length).toBeLessThan(report.walks!.found!.steps);
@@ -16,7 +16,7 @@ describe("a search that takes long", () => {
 
   it("ends with the error of a walker", async () => {
     const walkers = [async () => Promise.reject(new Error("a step hangs"))];
-    await expect(verify(broken, { seconds: 60, walkers })).rejects.toThrow("a step hangs");
+    await expect(verify(broken, { seconds: 60, exact: true, walkers })).rejects.toThrow("a step hangs");
   });
 
   it("searches alone on request", async () => {

@@ -131,9 +131,16 @@ describe.concurrent("paxoslab verify", () => {
        const observe = (count, _, { kind }) => count + Number(kind === "request");
        export const properties = [{ name: "a bit is clear", initial: 0, observe, violation: (count) => (count === nodes ? "none is" : null) }];`,
     );
-    const { out, code } = await verify(["bits.ts", "--no-types"]);
+    const { out, code } = await verify(["bits.ts", "--no-types", "--exact"]);
     expect(out).toMatch(/^Violated: a bit is clear[^]*Found by a random walk/);
     expect(code).toBe(1);
+  });
+
+  it("--json says which search decided, and --exact selects the exact one", async () => {
+    const json = async (...flags: string[]): Promise<unknown> =>
+      JSON.parse((await verify(["raft", "--json", ...flags])).out);
+    expect(await json()).toMatchObject({ kind: "held", search: "reduced", states: 836 });
+    expect(await json("--exact")).toMatchObject({ kind: "held", search: "exact", states: 174_541 });
   });
 
   it("held, of Lamport’s own specification too", async () => {

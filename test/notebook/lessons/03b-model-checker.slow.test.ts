@@ -60,6 +60,19 @@ test("raising any one bound multiplies the number of states", async () => {
   expect(textOf("explosion-after")).toMentionInOrder(none, duplicate / none!, ballot / none!, ballot);
 });
 
+test("the reduced search proves a model that the exact one does not finish", async () => {
+  const [exact, reduced] = await read(({ bySearch }) =>
+    Object.values(bySearch).map(({ report }) => ({
+      ended: report.ended,
+      search: report.search ?? "exact",
+      states: report.states,
+    })),
+  );
+  expect(exact).toMatchObject({ ended: "state limit", search: "exact" });
+  expect(reduced).toMatchObject({ ended: "exhausted", search: "reduced" });
+  expect(textOf("reduction-after")).toMention(roundTo(reduced!.states, 1000));
+});
+
 test("after a lost message, a decision is certain only if timers fire", async () => {
   expect(await read(({ withoutRetries }) => withoutRetries.outcome.kind)).toBe("violated");
   expect(await read(({ withRetries }) => withRetries.outcome.kind)).toBe("held");

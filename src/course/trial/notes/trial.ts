@@ -212,7 +212,8 @@ export async function allRuns(
   const model = separateRoles({ ...size, ballots: size.ballots + skipped * size.proposers }, roles);
   return verify(
     { ...model, protocol: counting(model.protocol, isPromise) },
-    { phrases: singleDecreePhrases, onProgress: () => undefined },
+    // The states of several searches are added up, so they must be of one kind.
+    { exact: true, phrases: singleDecreePhrases, onProgress: () => undefined },
   );
 }
 

@@ -95,7 +95,7 @@ export class IntList {
   }
 
   /** Appends a prefix of a vector. */
-  pushAll(vector: Int32Array, length: number): void {
+  pushAll(vector: ArrayLike<number>, length: number): void {
     this.reserve(length);
     const cells = this.#cells;
     for (let index = 0; index < length; index++) cells[this.length + index] = vector[index]!;
@@ -184,7 +184,7 @@ export class VectorTable {
     return cells.slice(start, start + cells[start - 1]!);
   }
 
-  id(vector: Int32Array, length = vector.length): number {
+  id(vector: ArrayLike<number>, length = vector.length): number {
     let hash = length;
     for (let index = 0; index < length; index++)
       hash = Math.imul((hash ^ (hash >>> 15)) + vector[index]!, 0x9e3779b1);
@@ -204,7 +204,7 @@ export class VectorTable {
     return this.size - 1;
   }
 
-  #equals(start: number, vector: Int32Array, length: number): boolean {
+  #equals(start: number, vector: ArrayLike<number>, length: number): boolean {
     const { cells } = this.#cells;
     if (cells[start] !== length) return false;
     for (let index = 0; index < length; index++) if (cells[start + 1 + index] !== vector[index]) return false;

@@ -20,14 +20,14 @@ interface SearchStatistics {
 export function findCoverageGaps<V extends ProtocolTypes>(
   model: GuardedModel<V>,
   tables: SearchTables<V>,
-  { states, outside }: SearchStatistics,
+  searched?: SearchStatistics,
 ): readonly string[] {
   if (hasNoProperties(model)) {
     return ["Nothing was checked: the model has no `properties`, `invariants`, `eventually` or `sometimes`."];
   }
-  if (states === 1) {
+  if (searched?.states === 1) {
     const why =
-      outside > 0
+      searched.outside > 0
         ? `\`${model.within ? "within" : "constraint"}\` ("${(model.within ?? constraintOf(model))!.name}") excludes every step`
         : "there are no requests, timers or messages";
     return [`No step was ever taken: ${why}.`];

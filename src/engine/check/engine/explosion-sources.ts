@@ -48,10 +48,13 @@ export function findExplosionSources<V extends ProtocolTypes>(
     const changed = unanswered.get(name);
     if (changed === undefined) return source(`${name} messages in flight`, { kind: name });
     const part = `${name} messages in flight, and what they change: ${changed.join(", ")}`;
-    const receivers = events.values.flatMap((event) =>
-      event.kind === "message" && kindOfMessage(event) === name ? [event.node] : [],
+    // A reply that goes to one proposer or another is not a broadcast, so look for one step that has several receivers.
+    const isSought = (message: number): boolean =>
+      !tables.listeners.isListener[events.node[message]!] && kindOfMessage(events.value(message)) === name;
+    const isBroadcast = tables.handlers.sent.some(
+      (messages) =>
+        new Set(messages.filter((id) => id >= 0 && isSought(id)).map((id) => events.node[id])).size > 1,
     );
-    const isBroadcast = new Set(receivers.filter((node) => !tables.listeners.isListener[node])).size > 1;
     return {
       ...source(part, { kind: name, aspects: changed }),
       ...(isBroadcast && { advice: fewerMessages(name) }),
@@ -170,7 +173,7 @@ function unansweredKinds<V extends ProtocolTypes>(
 }
 
 const fewerMessages = (kind: string): string =>
-  `No node replies to ${kind}, yet every subset of these messages that has been delivered is a separate state. ` +
+  `No node replies to ${kind}, yet every subset of these messages that has been delivered is a separate state of the exact search. ` +
   "Send them to one node instead of all, or to a separate node that only receives and is listed in `listeners`.";
 
 /** Splits the sampled hosts into aspects: the disk, the timers, and each top-level field of the protocol state. */

@@ -66,6 +66,11 @@ export class HandlerCache<V extends ProtocolTypes> {
     return this.#effects.bytes + this.#inputIds.bytes + this.#known.bytes + 100 * this.#results.length;
   }
 
+  /** The distinct values of {@link HandlerResult.sent}. */
+  get sent(): readonly (readonly number[])[] {
+    return this.#sent;
+  }
+
   /** Every input and effect seen so far. Each message appears once as an input and once as an effect. */
   *observations(): Generator<NodeObservation<V>> {
     const inputs = this.#inputIds.entries();

@@ -1,20 +1,27 @@
 import { type NodeId, type ProtocolTypes, mayCrash, type Model } from "../../../protocols/core/index.ts";
-import { StepFault } from "../step-fault.ts";
+import { ModelFault, StepFault } from "../step-fault.ts";
 import type { Events, Hosts } from "./hosts.ts";
 import { LiveMessages } from "./live-messages.ts";
+import type { Analysis } from "./saved-format.ts";
 import type { SearchTables } from "./search-tables.ts";
 import { isOutside, isSilent, type StepResult } from "./step-result.ts";
 import type { Steps } from "./steps.ts";
 
-/** A work item: a host, an event that can reach it, and the number of crashes needed to get there. */
+/** A lower bound on the crashes and requests that a node needs to reach a host. */
+interface Cost {
+  readonly crashes: number;
+  readonly requests: number;
+}
+
+/** A work item: a host, and an event that can reach it. */
 interface WorkItem {
   readonly host: number;
   readonly event: number;
-  readonly crashes: number;
+  readonly cost: Cost;
 }
 
-/** Above this many work items, the analysis would cost more than it saves. */
-const maxPairs = 30_000;
+/** The number of pairs of host and event that the analysis may try in all, as the search grows. */
+export const maxAnalysedPairs = 1_000_000;
 
 /**
  * A static analysis that finds the messages which can still affect their receivers.
@@ -25,7 +32,7 @@ const maxPairs = 30_000;
  * to states that again differ only in dead messages. The search stores the one without.
  *
  * The analysis follows each node in isolation through all messages that others could send it, each any number of times,
- * and through all timers, requests, crashes and restarts.
+ * and through all timers and restarts. It counts requests and crashes, because otherwise ballots would grow forever.
  *
  * Invariant: it over-approximates. A dead message may be marked live, but a live one is never marked dead.
  */
@@ -34,8 +41,8 @@ export class LiveMessageAnalysis<V extends ProtocolTypes> {
   readonly #events: Events<V>;
   readonly #hosts: Hosts<V>;
   readonly #steps: Steps<V>;
-  /** For each node, its reachable hosts with the fewest crashes needed for each, and the events that can occur at it. */
-  readonly #reachableHosts: Map<number, number>[];
+  /** For each node, its reachable hosts with their costs, and the events that can occur at it. */
+  readonly #reachableHosts: Map<number, Cost>[];
   readonly #possibleEvents: Set<number>[];
   /** For each host, its predecessors. */
   readonly #predecessors = new Map<number, Set<number>>();
@@ -44,33 +51,55 @@ export class LiveMessageAnalysis<V extends ProtocolTypes> {
   /** Hosts at which the protocol's code failed. All messages count as live there. */
   readonly #unknown = new Set<number>();
   readonly #crashes: number;
+  /** The number of requests to each node. */
+  readonly #requests: readonly number[];
+  readonly #isUncounted: boolean;
+  readonly #work: WorkItem[] = [];
+  #next = 0;
+  /** The number of pairs of host and event that have been tried. */
+  #pairs = 0;
 
-  constructor(model: Model<V>, { events, hosts, steps, nodes }: SearchTables<V>) {
+  /**
+   * @param starts the initial hosts and messages.
+   * @param isUncounted whether to repeat the `uncounted` analysis of a saved search.
+   */
+  constructor(
+    model: Model<V>,
+    { events, hosts, steps }: SearchTables<V>,
+    starts: { readonly hosts: readonly number[]; readonly messages: readonly number[] },
+    isUncounted: boolean,
+  ) {
+    const { requests = [], crashes, listeners = [] } = model;
     this.#model = model;
     this.#events = events;
     this.#hosts = hosts;
     this.#steps = steps;
-    this.#reachableHosts = Array.from({ length: nodes }, () => new Map());
-    this.#crashes = model.crashes?.most ?? 0;
-    this.#possibleEvents = Array.from({ length: nodes }, () => new Set());
+    this.#isUncounted = isUncounted;
+    this.#crashes = crashes?.most ?? 0;
+    this.#requests = starts.hosts.map((_, node) => requests.filter((one) => one.node === node).length);
+    this.#reachableHosts = starts.hosts.map(() => new Map());
+    this.#possibleEvents = starts.hosts.map(() => new Set());
+    for (const message of starts.messages) this.#possibleEvents[events.node[message]!]!.add(message);
+    for (const { node, request } of requests)
+      this.#possibleEvents[node]!.add(events.id({ kind: "request", node, request }));
+    for (const [node, start] of starts.hosts.entries()) {
+      // Listeners send nothing, and messages to them are always kept.
+      if (!listeners.includes(node)) this.#addHost(node, start, { crashes: 0, requests: 0 });
+    }
   }
 
-  /** Runs the analysis from the initial hosts and messages. Returns null if it exceeds its work limit. */
-  liveness(starts: readonly number[], inFlight: readonly number[]): LiveMessages | null {
-    for (const message of inFlight) this.#possibleEvents[this.#events.node[message]!]!.add(message);
-    for (const { node, request } of this.#model.requests ?? []) {
-      this.#possibleEvents[node]!.add(this.#events.id({ kind: "request", node, request }));
-    }
-    const work: WorkItem[] = [];
-    for (const [node, start] of starts.entries()) {
-      // Listeners send nothing, and messages to them are always kept.
-      if (this.#model.listeners?.includes(node) !== true) this.#addHost(node, start, 0, work);
-    }
+  /** Continues the analysis until it has tried this many pairs in all. Returns whether it is complete. */
+  advanceTo(maxPairs: number): boolean {
     // Breadth-first, so that no node gets far ahead of the others if the analysis does not terminate.
-    for (let next = 0; next < work.length; next++) {
-      if (next >= maxPairs) return null;
-      this.#follow(work[next]!, work);
+    for (; this.#next < this.#work.length; this.#next++) {
+      if ((this.#isUncounted ? this.#next : this.#pairs) >= maxPairs) return false;
+      this.#follow(this.#work[this.#next]!);
     }
+    return true;
+  }
+
+  /** The result of a complete analysis. */
+  liveness(): LiveMessages {
     const messages = this.#possibleEvents
       .flatMap((possibleEvents) => [...possibleEvents])
       .filter((event) => this.#events.link[event]! >= 0);
@@ -80,59 +109,67 @@ export class LiveMessageAnalysis<V extends ProtocolTypes> {
   }
 
   /** Adds a reachable host and pairs it with every known event of its node. */
-  #addHost(node: NodeId, host: number, crashes: number, work: WorkItem[]): void {
-    const before = this.#reachableHosts[node]!.get(host);
-    if (before !== undefined && before <= crashes) return;
-    this.#reachableHosts[node]!.set(host, crashes);
+  #addHost(node: NodeId, host: number, { crashes, requests }: Cost): void {
+    const before = this.#reachableHosts[node]!.get(host) ?? { crashes: Infinity, requests: Infinity };
+    if (before.crashes <= crashes && before.requests <= requests) return;
+    const cost = {
+      crashes: Math.min(before.crashes, crashes),
+      requests: Math.min(before.requests, requests),
+    };
+    this.#reachableHosts[node]!.set(host, cost);
     const timers = this.#model.timers === "off" ? [] : this.#hosts.timers[host]!;
     for (const event of [...timers, ...this.#hosts.restarts[host]!, ...this.#possibleEvents[node]!]) {
-      work.push({ host, event, crashes });
+      this.#work.push({ host, event, cost });
     }
-    if (crashes < this.#crashes && this.#hosts.isUp[host]! && mayCrash(this.#model, node)) {
-      this.#step(node, host, this.#hosts.crashed(host), crashes + 1, work);
+    if (cost.crashes < this.#crashes && this.#hosts.isUp[host]! && mayCrash(this.#model, node)) {
+      this.#step(node, host, this.#hosts.crashed(host), { ...cost, crashes: cost.crashes + 1 });
     }
   }
 
   /** Adds a possible event and pairs it with every known host of its node. */
-  #addEvent(node: NodeId, event: number, work: WorkItem[]): void {
+  #addEvent(node: NodeId, event: number): void {
     this.#possibleEvents[node]!.add(event);
-    for (const [host, crashes] of this.#reachableHosts[node]!) work.push({ host, event, crashes });
+    for (const [host, cost] of this.#reachableHosts[node]!) this.#work.push({ host, event, cost });
   }
 
-  #follow({ host, event, crashes }: WorkItem, work: WorkItem[]): void {
-    const isRestart = this.#events.isRestart(event);
-    const isUp = this.#hosts.isUp[host];
-    if (isUp === isRestart) return;
-    const { node } = this.#hosts.value(host);
+  #follow({ host, event, cost }: WorkItem): void {
+    const { kind, node } = this.#events.value(event);
+    if (this.#hosts.isUp[host] === (kind === "restart")) return;
+    const { crashes } = cost;
+    const requests = cost.requests + (kind === "request" && !this.#isUncounted ? 1 : 0);
+    if (requests > this.#requests[node]!) return;
+    if (this.#steps.cached(host, event).length === 0) this.#pairs++;
     for (const whole of this.#resultsOf(host, event)) {
       for (const result of crashes < this.#crashes ? [whole, ...whole.crashVariants] : [whole]) {
         if ((result.flags & isOutside) !== 0) continue;
-        if ((result.flags & isSilent) === 0) this.#addEffective(event, host);
+        const isWitness = result.sometimesBits !== 0 && !this.#isUncounted;
+        if ((result.flags & isSilent) !== 0 && !isWitness) continue;
+        this.#addEffective(event, host);
         for (const message of result.sent) {
           const to = this.#events.node[message]!;
-          if (!this.#possibleEvents[to]!.has(message)) this.#addEvent(to, message, work);
+          if (!this.#possibleEvents[to]!.has(message)) this.#addEvent(to, message);
         }
-        this.#step(node, host, result.host, result === whole ? crashes : crashes + 1, work);
+        this.#step(node, host, result.host, { crashes: result === whole ? crashes : crashes + 1, requests });
       }
     }
   }
 
-  /** Returns no results if the protocol's code fails, since the host may be unreachable in real runs. */
+  /** Returns no results if the model's code fails, since the host may be unreachable in real runs. */
   #resultsOf(host: number, event: number): readonly StepResult[] {
     try {
       return this.#steps.of(host, event);
     } catch (error) {
-      if (!(error instanceof StepFault)) throw error;
+      if (!(error instanceof StepFault || error instanceof ModelFault)) throw error;
       this.#unknown.add(host);
       return [];
     }
   }
 
-  #step(node: NodeId, from: number, to: number, crashes: number, work: WorkItem[]): void {
+  #step(node: NodeId, from: number, to: number, cost: Cost): void {
     const before = this.#predecessors.get(to);
     if (before === undefined) this.#predecessors.set(to, new Set([from]));
     else before.add(from);
-    this.#addHost(node, to, crashes, work);
+    this.#addHost(node, to, cost);
   }
 
   #addEffective(event: number, host: number): void {
@@ -153,15 +190,30 @@ export class LiveMessageAnalysis<V extends ProtocolTypes> {
 }
 
 /**
- * Dead messages must be kept if a property or predicate could observe them, or if they block something: later messages
- * on a FIFO link, or timers that fire only when the network is quiet.
+ * The number of pairs that the analysis may try before a search starts; 0 if it does not apply. A model with predicates on states
+ * gets fewer, because one look at the messages in flight wastes them all.
  */
-export const maySkipDeadMessages = <V extends ProtocolTypes>(model: Model<V>): boolean =>
+export function firstPairs<V extends ProtocolTypes>(model: Model<V>, analysis: Analysis): number {
+  if (analysis === "none" || !maySkipDeadMessages(model)) return 0;
+  if (analysis === "complete") return maxAnalysedPairs;
+  if (!hasStatePredicates(model)) return 30_000;
+  return analysis === "uncounted" ? 0 : 5_000;
+}
+
+/**
+ * Dead messages must be kept if a property could observe them, or if they block something: later messages on a FIFO link, or
+ * timers that fire only when the network is quiet. Whether a predicate on states observes them shows only during the search.
+ */
+const maySkipDeadMessages = <V extends ProtocolTypes>(model: Model<V>): boolean =>
   model.deadMessages !== "kept" &&
   model.network?.kind !== "fifo" &&
   model.timers !== "when quiet" &&
   model.eventually === undefined &&
-  model.invariants === undefined &&
-  model.constraint === undefined &&
-  (model.properties ?? []).every(({ watches }) => watches?.includes("message") === false) &&
-  (model.sometimes ?? []).every((sometimes) => "event" in sometimes);
+  (model.properties ?? []).every(({ watches }) => watches?.includes("message") === false);
+
+const hasStatePredicates = <V extends ProtocolTypes>({
+  invariants,
+  constraint,
+  sometimes = [],
+}: Model<V>): boolean =>
+  invariants !== undefined || constraint !== undefined || sometimes.some((one) => "state" in one);

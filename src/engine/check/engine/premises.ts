@@ -9,12 +9,11 @@ import {
 } from "../../../protocols/core/index.ts";
 import type { GuardedModel } from "../guards.ts";
 import { checkpoint } from "../interruption.ts";
+import type { Report } from "../report.ts";
 import { keyOrderFault, ModelFault } from "../step-fault.ts";
 import { muted } from "../surroundings.ts";
-import type { TimedSpace } from "../time/timed-space.ts";
 import { checkEventFilters } from "./event-filter-check.ts";
 import type { SearchTables } from "./search-tables.ts";
-import type { ProtocolSpace } from "./protocol-space.ts";
 import type { Reduction } from "./saved-format.ts";
 
 /**
@@ -65,7 +64,7 @@ interface SearchOutcome {
  */
 export function checkPremises<V extends ProtocolTypes>(
   model: GuardedModel<V>,
-  space: ProtocolSpace<V> | TimedSpace<V>,
+  space: { readonly tables: SearchTables<V>; report?(): Partial<Report<V>> },
   { isExhausted, violated, isWatched, isUnconfirmed }: SearchOutcome,
 ): readonly string[] {
   const { properties = [], time, constraint, symmetry } = model;
@@ -89,10 +88,7 @@ export function checkPremises<V extends ProtocolTypes>(
       time === undefined && tables.stepper.hasReadClock && !tables.stepper.readsClock,
       "`step`, which reads `context.now`, behaves the same at all times (checked on a sample only)",
     ],
-    [
-      (space.report() as { offTick?: unknown }).offTick !== undefined,
-      "a finer tick would allow no other runs",
-    ],
+    [space.report?.()?.offTick !== undefined, "a finer tick would allow no other runs"],
     [
       isUnconfirmed && needsDigests,
       "the model has not changed since an earlier version of paxoslab saved the search (checked only in part)",

@@ -2,12 +2,15 @@ import type { ScriptAction, ProtocolTypes, Model, SystemState } from "../../../p
 import { unlessInterrupted } from "../interruption.ts";
 import type { Core } from "./core.ts";
 import { SinkDecorator, type NumberedStep, type Sink, type Space } from "./space.ts";
-import { flatten, unflatten, decode, SearchTables, startNodes } from "./search-tables.ts";
-import { LiveMessageAnalysis, maySkipDeadMessages } from "./live-message-analysis.ts";
+import { flatten, unflatten, decode, SearchTables, startNodes, type Beginning } from "./search-tables.ts";
+import type { Analysis } from "./saved-format.ts";
+import { firstPairs, LiveMessageAnalysis } from "./live-message-analysis.ts";
 import { actionOf, stepKind } from "./step-kind.ts";
 import { Successors } from "./successors.ts";
 import type { Report } from "../report.ts";
 
+const incompleteAnalysis =
+  "The exact search kept all messages, because the analysis that finds dead ones did not finish. It follows each node in isolation, so a `within` that bounds ballots or terms can help even if no run exceeds it.";
 const interruptedAnalysis =
   'The limit was reached before the first step, while the checker analysed which messages it can leave out. `deadMessages: "kept"` in the model skips that analysis.';
 
@@ -19,6 +22,9 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
   readonly tables: SearchTables<V>;
   /** Whether a predicate reads the messages in flight, so that even no-op messages must be delivered. */
   readonly seesMessages: boolean;
+  analysisKind: Analysis;
+  /** How far {@link begin} takes the dead-message analysis. */
+  readonly firstPairs: number;
   readonly #model: Model<V>;
   readonly #successors: Successors<V>;
   readonly #hosts: Int32Array;
@@ -26,9 +32,12 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
   readonly #invariants: Invariants<V> | null;
   /** Whether the last expanded state is outside the model's `constraint`, and so has no successors. */
   isOutsideConstraint = false;
+  #analysis: LiveMessageAnalysis<V> | undefined;
   #isAnalysisInterrupted = false;
 
-  constructor(model: Model<V>, seesMessages = false, core?: Core) {
+  constructor(model: Model<V>, seesMessages = false, core?: Core, analysisKind: Analysis = "limited") {
+    this.analysisKind = analysisKind;
+    this.firstPairs = seesMessages ? 0 : firstPairs(model, analysisKind);
     this.tables = new SearchTables(model, core);
     this.seesMessages = seesMessages;
     this.#model = model;
@@ -45,17 +54,19 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
     return this.tables.core;
   }
 
-  /** Whether a predicate has read the messages in flight although no-op deliveries are being skipped. */
+  /** Whether a predicate has read what the states get wrong: the messages in flight, or the faults left when dead ones cannot be lost. */
   get isTooCoarse(): boolean {
-    return !this.seesMessages && this.tables.rules.readsMessages;
+    const { rules, locals } = this.tables;
+    return !this.seesMessages && (rules.readsMessages || (rules.readsFaults && locals.removesDeadMessages));
   }
 
   /** The fields of the report that depend on the kind of space. */
-  report(): Pick<Report<V>, "deadMessages" | "readsClock" | "warning"> {
+  report(): Pick<Report<V>, "deadMessages" | "readsClock" | "warning" | "notes"> {
     const { locals, stepper } = this.tables;
     return {
       deadMessages: locals.removesDeadMessages ? "left out" : "kept",
       readsClock: stepper.readsClock,
+      ...(this.hasIncompleteAnalysis && { notes: [incompleteAnalysis] }),
       ...(this.#isAnalysisInterrupted && { warning: interruptedAnalysis }),
     };
   }
@@ -70,27 +81,47 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
     return this.#successors.current;
   }
 
-  begin(to: Sink): void {
-    const { tables } = this;
-    const sink = this.#invariants?.before(to) ?? to;
-    const { results, monitorState, sometimesBits, broken } = startNodes(
-      this.#model,
-      tables,
-      (host, start) => {
-        this.#successors.current = { actionCode: stepKind.restart, actionId: start };
-        return tables.steps.of(host, start);
-      },
+  /** Whether the dead-message analysis reached its limit, so that all messages are kept. */
+  get hasIncompleteAnalysis(): boolean {
+    return (
+      this.#analysis !== undefined && !this.tables.locals.removesDeadMessages && !this.#isAnalysisInterrupted
     );
+  }
+
+  /** Continues the dead-message analysis up to this many pairs, and returns whether it is complete. Call it before {@link begin}. */
+  analyse(maxPairs: number): boolean {
+    const analysis = (this.#analysis ??= new LiveMessageAnalysis(
+      this.#model,
+      this.tables,
+      this.#start(),
+      this.analysisKind === "uncounted",
+    ));
+    return analysis.advanceTo(maxPairs);
+  }
+
+  #start(): Beginning & { readonly hosts: readonly number[]; readonly messages: readonly number[] } {
+    const { tables } = this;
+    const { results, ...rest } = startNodes(this.#model, tables, (host, start) => {
+      this.#successors.current = { actionCode: stepKind.restart, actionId: start };
+      return tables.steps.of(host, start);
+    });
     const hosts = results.map(({ host }) => host);
     const sent = results.flatMap((result) => result.sent);
     const messages = tables.kind === "set" ? [...new Set(sent)] : sent;
     const { link } = tables.events;
     messages.sort(tables.kind === "fifo" ? (a, b) => link[a]! - link[b]! : (a, b) => a - b);
-    if (maySkipDeadMessages(this.#model)) {
-      const analysis = new LiveMessageAnalysis(this.#model, tables);
-      const live = unlessInterrupted(() => analysis.liveness(hosts, messages));
-      this.#isAnalysisInterrupted = live === undefined;
-      if (live) tables.locals.removeDeadMessages(live);
+    return { results, hosts, messages, ...rest };
+  }
+
+  begin(to: Sink): void {
+    const { tables } = this;
+    const sink = this.#invariants?.before(to) ?? to;
+    const { hosts, messages, monitorState, sometimesBits, broken } = this.#start();
+    if (this.firstPairs > 0) {
+      const isComplete = unlessInterrupted(() => this.analyse(this.firstPairs));
+      this.#isAnalysisInterrupted = isComplete === undefined;
+      if (isComplete === undefined) this.analysisKind = "none";
+      if (isComplete === true) tables.locals.removeDeadMessages(this.#analysis!.liveness());
     }
     // The model's full budget has id 0.
     const vector = unflatten(tables, Int32Array.from([...hosts, monitorState, 0, ...messages]));

@@ -7,6 +7,13 @@ import type { PathEnd, SavedStates } from "./state-store.ts";
 /** A state-space reduction that a search abandons if it cannot confirm its premise. */
 export type Reduction = "listeners" | "dead messages";
 
+/**
+ * The dead-message analysis that precedes a search: a `limited` one, a `complete` one if it is known to end, or `none` if it was
+ * interrupted. A search must be resumed with the analysis that shaped its states.
+ * Earlier versions ran an `uncounted` one, which repeats requests without limit.
+ */
+export type Analysis = "limited" | "complete" | "none" | "uncounted";
+
 /** A search that a limit has stopped, as data that can be saved to a file and resumed. */
 export interface SavedSearch {
   readonly format: "paxoslab-search";
@@ -21,6 +28,8 @@ export interface SavedSearch {
   readonly seesMessages?: true;
   /** The reductions that the search has abandoned. */
   readonly without?: readonly Reduction[];
+  /** If it is missing, the analysis was `uncounted`. */
+  readonly analysis?: Analysis;
   /** Digests of the transition labels and of the states outside the constraint. Earlier versions did not save them. */
   readonly digests?: { readonly sights: number; readonly constraint: number };
 }

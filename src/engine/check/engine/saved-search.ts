@@ -67,6 +67,7 @@ export function toSavedSearch<V extends ProtocolTypes>(
     states,
     stateSightings: [...witnesses.arrivals],
     ...(space.seesMessages && { seesMessages: true }),
+    analysis: space.analysisKind,
     digests: {
       sights: digestLabels(space.tables, savedTables.asked),
       constraint: statesOutside(model, space, states).reduce(mix, 0),

@@ -115,7 +115,7 @@ export interface Lookups {
 }
 
 /** The start step of each node, and the monitor state after these steps. */
-interface Beginning {
+export interface Beginning {
   readonly results: readonly StepResult[];
   readonly monitorState: number;
   readonly sometimesBits: number;

@@ -46,6 +46,8 @@ export class Search<Step> implements Sink {
   #level = 1;
   /** Whether the search was interrupted while expanding a state, so that it cannot be saved. */
   #wasInterrupted = false;
+  /** Whether it was asked to stop before it had its initial state. */
+  #wasStoppedEarly = false;
 
   // The last step offered.
   #actionCode = 0;
@@ -76,6 +78,10 @@ export class Search<Step> implements Sink {
 
   get states(): number {
     return this.#store.size;
+  }
+
+  get expanded(): number {
+    return this.#next;
   }
 
   get bytes(): number {
@@ -137,7 +143,7 @@ export class Search<Step> implements Sink {
 
   #begin(): void {
     // A space may first run the dead-message analysis, which it abandons if it is interrupted.
-    const shouldStop = (): boolean => (this.#wasInterrupted ||= this.#limits.shouldStop());
+    const shouldStop = (): boolean => (this.#wasStoppedEarly ||= this.#limits.shouldStop());
     interruptWhen(shouldStop, () => this.#space.begin(this));
     this.#flush();
     this.#initial = this.#store.vector(0);
@@ -193,7 +199,7 @@ export class Search<Step> implements Sink {
     this.#helperThread?.wakeIfNeeded(this.#next);
     if (!this.#isCheckDue) return "unfinished";
     this.#checks.restart(this.#next, this.generated);
-    if (this.#wasInterrupted || shouldStop()) return "stopped";
+    if (this.#wasStoppedEarly || shouldStop()) return "stopped";
     checkpoint();
     if (this.#freeBytes > pendingBytes(memory)) return "unfinished";
     // Near the limit, wait for the helper thread, so that the search stops at the same state with or without it.

@@ -30,9 +30,10 @@ export class CachedPredicate<V extends ProtocolTypes> {
   readonly #nodes = new VectorTable();
   /** Results by the id of the host vector; missing where the predicate read more than the nodes. */
   readonly #known: boolean[] = [];
-  /** Whether the predicate has ever read the state's `time`. `readsMessages` records the same for `inFlight`. */
+  /** Whether the predicate has ever read the state's `time`, its `inFlight` and its `faultsLeft`. */
   readsTime = false;
   readsMessages = false;
+  readsFaults = false;
 
   constructor(hosts: Hosts<V>, name: string, test: StatePredicate<V>) {
     this.#hosts = hosts;
@@ -84,6 +85,10 @@ export class CachedPredicate<V extends ProtocolTypes> {
       this.readsMessages = true;
       return rest().inFlight;
     };
+    const readFaults = (): SystemState<V>["faultsLeft"] => {
+      this.readsFaults = true;
+      return rest().faultsLeft;
+    };
     return this.#test({
       nodes,
       get inFlight() {
@@ -96,7 +101,7 @@ export class CachedPredicate<V extends ProtocolTypes> {
         return rest().awaited ?? [];
       },
       get faultsLeft() {
-        return rest().faultsLeft;
+        return readFaults();
       },
       get memories() {
         return rest().memories;
@@ -141,6 +146,10 @@ export class StatePredicates<V extends ProtocolTypes> {
 
   get readsMessages(): boolean {
     return this.#predicates.some((predicate) => predicate.readsMessages);
+  }
+
+  get readsFaults(): boolean {
+    return this.#predicates.some((predicate) => predicate.readsFaults);
   }
 
   get #predicates(): readonly CachedPredicate<V>[] {

@@ -48,12 +48,21 @@ export class Confirmer<V extends ProtocolTypes> {
   }
 }
 
-function follow<V extends ProtocolTypes>(cursor: Cursor<V>, script: Script<V>): ViolatingRun | null {
+/**
+ * Takes those actions of a run that the model allows, up to the first violation.
+ * @param onState is called in each state after the cursor has expanded it, with the steps that lead there.
+ */
+export function follow<V extends ProtocolTypes>(
+  cursor: Cursor<V>,
+  script: Script<V>,
+  onState?: (state: Int32Array, steps: readonly NumberedStep[]) => void,
+): ViolatingRun | null {
   const steps: NumberedStep[] = [];
   for (let [state, next] = [cursor.start, 0]; ;) {
     const violation = cursor.withFaultContext(steps, () => cursor.expand(state));
     if (violation !== null)
       return { steps: violation.step === null ? steps : [...steps, violation.step], violation };
+    onState?.(state, steps);
     let choice = -1;
     while (choice < 0 && next < script.length) choice = choiceOf(cursor, script[next++]!);
     if (choice < 0) return null;

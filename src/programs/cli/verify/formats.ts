@@ -48,16 +48,29 @@ export function searchJson(found: VerificationResult<ProtocolTypes>): object {
 
 function countsOf(report: Report<ProtocolTypes>): object {
   const { states, generated, depth, ended, outside, handlerCalls, bytes, deadMessages } = report;
-  const { waiting, readsClock, growth, sources, warning, assumptions } = report;
+  const {
+    waiting,
+    readsClock,
+    growth,
+    sources,
+    warning,
+    assumptions,
+    notes,
+    reducedStates,
+    search = "exact",
+  } = report;
   const counts = { states, generated, depth, ended, outside, handlerCalls, bytes, deadMessages };
   return {
+    ...(states > 0 && { search }),
     ...counts,
+    ...(reducedStates && { reducedStates }),
     ...(waiting && { waiting }),
     readsClock,
     ...(assumptions && { assumptions }),
     growth,
     ...(sources && { sources }),
     ...(warning && { warning }),
+    ...(notes && { notes }),
   };
 }
 

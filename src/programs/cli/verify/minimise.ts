@@ -28,7 +28,8 @@ export function minimiseResult(
   if (report.violation === null) return found;
   notify(`${headline(found)}\nMinimising the counterexample (Ctrl-C prints the smallest one so far).`);
   const smaller = minimise(model, report.violation, {
-    states: Math.max(100_000, 4 * report.states),
+    // These searches are exact, so a count of reduced states says little about their size.
+    states: Math.max(report.search === "reduced" ? 2_000_000 : 100_000, 4 * report.states),
     shouldStop,
     ...(megabytes !== undefined && { memory: megabytes * 2 ** 20 }),
   });

@@ -17,6 +17,7 @@ export interface VerifyFlags extends Partial<Settings> {
   readonly model?: string;
   /** The number of random walks, or false for `--no-walk`. */
   readonly walk?: number | false;
+  readonly exact?: true;
   readonly runs?: number;
   readonly random?: number;
   /** The number of steps for the search in rounds. */
@@ -195,7 +196,11 @@ function methodOf(flags: VerifyFlags, recording: Recording | null): Task<Verdict
       `A search uses at most ${threads} threads, not ${wanted}: one expands states, and one stores them.\n`,
     );
   }
-  const options = { ...Object.fromEntries(given), ...(walk === false && { walks: "off" as const }) };
+  const options = {
+    ...Object.fromEntries(given),
+    exact: flags.exact === true,
+    ...(walk === false && { walks: "off" as const }),
+  };
   return { kind: "search", threads, options, resume, saveSearch };
 }
 

@@ -32,7 +32,7 @@ export type Method =
       readonly threads: number;
       readonly options: Pick<
         VerifyOptions<ProtocolTypes>,
-        "depth" | "states" | "megabytes" | "seconds" | "walks"
+        "depth" | "states" | "megabytes" | "seconds" | "walks" | "exact"
       >;
       /** The path of a saved search to resume. */
       readonly resume: string | undefined;

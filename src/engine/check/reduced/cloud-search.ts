@@ -1,0 +1,86 @@
+import type { ProtocolTypes } from "../../../protocols/core/index.ts";
+import { revealsCrash, violated, type CloudSpace, type CloudState, type CloudStep } from "./cloud-space.ts";
+import { ExpandedStates } from "./expanded-states.ts";
+import { pausable, type Work } from "./work.ts";
+
+/** Guesses about dead messages are validated at this many states, whenever the number has doubled since, and at the end. */
+const firstValidation = 64;
+
+/**
+ * A depth-first search of a {@link CloudSpace}. Going deep first finds large states early, and these subsume many later ones.
+ *
+ * Invariant: every step of an expanded state is on the stack, violates a property, or leads to a state that an expanded one
+ * subsumes. When the stack is empty and the guesses about dead messages hold, the expanded states therefore cover every run.
+ */
+export class CloudSearch<V extends ProtocolTypes> {
+  readonly expanded: ExpandedStates;
+  readonly #space: CloudSpace<V>;
+  readonly #stack: CloudStep[] = [];
+  generated = 1;
+  depth = 1;
+
+  constructor(space: CloudSpace<V>) {
+    this.#space = space;
+    this.expanded = new ExpandedStates(space.clouds.maxCrashes);
+  }
+
+  /** @param visit is called once for each expanded state, with its steps. */
+  *run(visit: (state: CloudState, steps: readonly CloudStep[]) => Work): Work {
+    const { start } = this.#space;
+    const { all } = this.expanded;
+    let state: CloudState | null = { ...start, clouds: [...start.clouds] };
+    for (let validateAt = firstValidation; ; state = yield* pausable(() => this.#nextState())) {
+      const current = state;
+      if (current !== null) yield* visit(current, yield* pausable(() => this.#expand(current)));
+      if (current !== null && all.length < validateAt) continue;
+      validateAt = 2 * all.length;
+      yield* this.#repeatRefutedSteps();
+      if (this.#stack.length === 0) return;
+    }
+  }
+
+  /** Pops steps until one leads to a state that is not subsumed. */
+  #nextState(): CloudState | null {
+    while (this.#stack.length > 0) {
+      const state = this.#space.after(this.#stack.at(-1)!);
+      this.#stack.pop();
+      this.generated++;
+      if (!this.expanded.subsumes(state)) return state;
+    }
+    return null;
+  }
+
+  #expand(state: CloudState): readonly CloudStep[] {
+    this.#space.settle(state);
+    const steps = this.#space.steps(state);
+    this.expanded.add(state);
+    this.depth = Math.max(this.depth, state.depth);
+    this.#push(steps);
+    return steps;
+  }
+
+  /** The steps that give up the least are tried first: those that need no crash, and among them those that stay in their cloud. */
+  #push(steps: readonly CloudStep[]): void {
+    const ranks = steps.map((step) => {
+      const cloud = step.from.clouds[step.node]!;
+      return revealsCrash(step) ? 0 : this.#space.clouds.union(cloud, step.to) === cloud ? 2 : 1;
+    });
+    for (let rank = 0; rank <= 2; rank++) {
+      for (let nth = steps.length - 1; nth >= 0; nth--)
+        if (ranks[nth] === rank && steps[nth]!.monitor !== violated) this.#stack.push(steps[nth]!);
+    }
+  }
+
+  /** A wrong guess has only made states too small, so they all remain reachable, and the search need not start again. */
+  *#repeatRefutedSteps(): Work {
+    const space = this.#space;
+    const refuted = yield* space.dead.validate();
+    if (refuted.size === 0) return;
+    const isAffected = ({ clouds }: CloudState): boolean => clouds.some((cloud) => refuted.has(cloud));
+    const mayDiffer = (step: CloudStep): boolean =>
+      isAffected(step.from) || refuted.has(step.to) || revealsCrash(step);
+    for (const state of this.expanded.all.toReversed()) {
+      this.#push(yield* pausable(() => space.steps(state).filter(mayDiffer)));
+    }
+  }
+}

@@ -1,0 +1,86 @@
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, dirname, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect, test } from "vitest";
+import { edited, type Edit } from "../../../mutants/plain/listings.ts";
+import { compareSeeds } from "./compare.ts";
+
+const maxStates = 400;
+const batch = 500;
+
+test.each(Array.from({ length: 23 }, (_, nth) => nth * batch + 1))(
+  "the reduced search agrees with the reference from seed %i on",
+  (first) => {
+    const counts = compareSeeds(first, first + batch - 1, maxStates);
+    console.log(JSON.stringify(counts));
+    expect(counts["equal states"]).toBeGreaterThan(batch / 2);
+    expect(counts["coverage unconfirmed on a message set"] ?? 0).toBeLessThan(batch / 100);
+  },
+);
+
+const source = resolve(import.meta.dirname, "../../../../src/engine/check/reduced");
+
+/** Loads the comparison with a copy of the reduced search in which one file has been edited. */
+async function withError(name: string, edit: Edit) {
+  const folder = mkdtempSync(join(tmpdir(), "reduced-"));
+  for (const file of [
+    ...readdirSync(source).map((one) => join(source, one)),
+    join(import.meta.dirname, "compare.ts"),
+  ]) {
+    const code = edited(readFileSync(file, "utf8"), basename(file, ".ts") === name ? [edit] : []);
+    const moved = code.replaceAll(/(?<=from ")\.[^"]*/g, (path) => {
+      const target = resolve(dirname(file), path);
+      return dirname(target) === source ? `./${basename(target)}` : pathToFileURL(target).href;
+    });
+    writeFileSync(join(folder, basename(file)), moved);
+  }
+  return (await import(pathToFileURL(join(folder, "compare.ts")).href)) as {
+    compareSeeds: typeof compareSeeds;
+  };
+}
+
+test("an unedited copy passes the comparison", async () => {
+  expect((await withError("clouds", ["export", "export"])).compareSeeds(1, 50, maxStates)).toEqual(
+    compareSeeds(1, 50, maxStates),
+  );
+});
+
+test.each([
+  ["node-graph", "cut.label === later.label", "true"],
+  ["node-graph", "cut.host === this.#tables.hosts.crashed(later.host)", "true"],
+  ["node-graph", "(isOutside | isAnswer)", "isAnswer"],
+  ["node-graph", "(flags & isAnswer) === 0", "true"],
+  ["node-graph", " || edge.label !== 0", ""],
+  ["node-graph", " && sometimesBits === 0", ""],
+  ["clouds", "if (output === 0)", "if (edge.sent.id === 0)"],
+  ["clouds", "if (crashes > allowance)", "if (crashes > 0 && crashes >= allowance)"],
+  ["clouds", "(this.maxCrashes + 1) + allowance", "(this.maxCrashes + 1)"],
+  ["cloud-space", " && step.monitor === monitor", ""],
+  ["cloud-space", "step.news === news && ", ""],
+  ["cloud-space", "if (cloud === closure.cloud) node++", "node++"],
+  ["cloud-space", "=== this.#monitorStates.size", "!== undefined"],
+  ["dead-messages", "this.#dead = [];", ""],
+  ["dead-messages", "if (!dead.has(next))", "if (vertex === start)"],
+  ["dead-messages", " || this.#isObserved(edge.label)", ""],
+  ["dead-messages", "if (refuted.size > 0)", "if (false)"],
+  ["cloud-search", "isAffected(step.from) || ", ""],
+  ["cloud-search", " || refuted.has(step.to)", ""],
+  ["cloud-search", " || revealsCrash(step)", ""],
+  ["expanded-states", "collect(index.messages, items, bitmaps)", "true"],
+  ["expanded-states", "common &= ", "common = "],
+  [
+    "expanded-states",
+    "index.members, member + more",
+    "index.members, member - crashesOf(member), state), this.#mark(index.members, member + more",
+  ],
+  ["combinations", "crashesLeft - crashesOf(member)", "crashesLeft"],
+  ["combinations", "this.#append(picked, member)", "this.#append(0, member)"],
+  ["runs", "sent.items.includes(message)", "true"],
+  ["reduced-search", "new Evidence(model)", 'new Evidence({ ...model, network: { kind: "set" } })'],
+  ["reduced-search", "if (!this.#isConfirmed(finding))", "if (false)"],
+  ["reduced-search", "yield* this.#confirmCoverage();", ""],
+])("the comparison fails if %s.ts has `%s` replaced by `%s`", async (name, ...edit) => {
+  const copy = await withError(name, edit);
+  expect(() => copy.compareSeeds(1, 3_000, maxStates)).toThrow("The searches differ");
+});

@@ -18,6 +18,7 @@ import { signatures } from "./signatures.ts";
 import { sim } from "./sim.ts";
 import { site } from "./site/index.ts";
 import { spin } from "./spin/index.ts";
+import { verdicts } from "./verdicts/index.ts";
 import { workshop } from "./workshop/index.ts";
 import { wards } from "./workshop/wards.ts";
 
@@ -29,6 +30,7 @@ const sections = {
   scenarios,
   checker,
   spin,
+  verdicts,
   "planted-bugs": plantedBugTable,
   "bad-steps": badSteps,
   linearizability,

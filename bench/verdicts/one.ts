@@ -1,0 +1,23 @@
+// Times one verdict in a process of its own, so that no code is warm: node one.ts CHECKOUT MODEL SECONDS
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type * as Verify from "../../src/course/verify/index.ts";
+import { plantedBugs } from "../../test/mutants/own-protocols/bank.ts";
+import { brokenModels, correctModels, largeModels } from "../../test/mutants/plain/models.ts";
+
+const [checkout, name, limit] = process.argv.slice(2) as [string, string, string];
+const { verify, modelNamed } = (await import(
+  pathToFileURL(join(checkout, "src/course/verify/index.ts")).href
+)) as typeof Verify;
+const plain: Readonly<Record<string, () => Promise<Verify.AnyModel>>> = {
+  ...correctModels,
+  ...largeModels,
+  ...brokenModels,
+};
+const model =
+  (await plain[name]?.()) ?? plantedBugs.find(({ bug }) => bug === name)?.model ?? modelNamed(name);
+const start = performance.now();
+const { outcome, report } = await verify(model, { seconds: Number(limit) });
+const { states, search = "exact", violation } = report;
+const seconds = (performance.now() - start) / 1_000;
+console.log(JSON.stringify({ kind: outcome.kind, search, states, steps: violation?.script.length, seconds }));

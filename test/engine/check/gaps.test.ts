@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
-import { explore } from "../../../src/engine/check/index.ts";
+import { explore, type Model } from "../../../src/engine/check/index.ts";
 import { linearizability, register, type ClientLens } from "../../../src/protocols/properties/index.ts";
 import { pinger, type Pinger } from "./pinger.ts";
+import { modelOf, timer, type Sketch } from "./sketch.ts";
 
 /** Calls the client by another number when it is answered. */
 const crossed: ClientLens<Pinger, { kind: "read" }, string> = (client, event) => {
@@ -106,3 +107,21 @@ test("a search without end says what keeps growing", () => {
   );
   expect(explore(pinger(), { states: 3 }).growth).toBeNull();
 });
+
+test.each([{}, { time: { tick: 1 } }])(
+  "a step outside `within` gives a property nothing to check, with %j",
+  (timing) => {
+    const bounds: Partial<Model<Sketch>> = {
+      ...timing,
+      within: { name: "one timeout", state: ({ n = 0 }) => n < 3 },
+      properties: [{ name: "any", initial: 0, watches: ["decide"], observe: () => 0, violation: () => null }],
+    };
+    const model = modelOf(1, bounds, ({ n = 0 }) => [
+      { n: n + 1 },
+      n < 2 ? timer : { kind: "decide", decision: 0 },
+    ]);
+    expect(explore(model).gaps).toEqual([
+      '"any" had nothing to check: it watches decide, which never happened.',
+    ]);
+  },
+);

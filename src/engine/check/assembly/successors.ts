@@ -205,6 +205,8 @@ function take(
   budget: Budget,
   step: Step,
 ): bool {
+  // The properties must not see such a step, or they would seem to have had something to check.
+  if (step.flags & isOutside) return countOutside();
   const after = step.flags & isAnswer ? budget.after(Change.answer + node) : budget;
   const before = vector.get(rules.nodes);
   const found = monitorStateAfter(before, step.label);
@@ -213,7 +215,6 @@ function take(
   const mayWait = kind === Kind.duplicate || (kind === Kind.deliver && rules.skipsNoOps !== 0);
   if (mayWait && step.flags & isUnchanged && monitorState === before && after === budget)
     return reportSatisfied(actionCode, event, step, false);
-  if (step.flags & isOutside) return countOutside();
   if (kind === Kind.request && !after.isAfterRequest) {
     after.isAfterRequest = 1;
     onSubmitted(after.id);

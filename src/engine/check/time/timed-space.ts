@@ -223,12 +223,12 @@ export class TimedSpace<V extends ProtocolTypes> implements Space<ScriptAction<V
     const node = events.node[event]!;
     const { flags, host, label, sometimesBits } = result;
     const after = (flags & isAnswer) === 0 ? budget : budgets.answered(budget, node);
+    if ((flags & isOutside) !== 0) return sink.outside();
     const monitorState = monitors.after(vector[monitorSlot]!, label);
     const { broken } = monitors;
     const step = timedStep(this, moment, code, event);
     this.#after.copyAdvanced(this.#agenda, wait, consumed);
     const hasScheduled = this.#schedule(moment, node, result);
-    if ((flags & isOutside) !== 0) return sink.outside();
     if (code % crashStride === stepKind.request) budgets.afterRequests.add(after);
     const whole = code % outcomeStride;
     const stays = whole === stepKind.duplicate || (whole === stepKind.deliver && kind === "set");

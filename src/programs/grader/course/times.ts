@@ -6,7 +6,7 @@ export type DayOrder = "day first" | "month first";
 export interface ParseOptions {
   /** The offset for a time without one, such as `+05:30`; empty for the local time zone. */
   readonly zone: string;
-  /** The time for a date without one. */
+  /** The time for a date without one. It also supplies missing seconds, so that a deadline includes its last minute. */
   readonly ofDay: "00:00:00" | "23:59:59";
   /** Without it, a date such as 1/12/2026 is rejected as ambiguous. */
   readonly order?: DayOrder | null;
@@ -20,7 +20,7 @@ export interface ParseOptions {
  */
 export function parseTimestamp(text: string, { zone, ofDay, order = null }: ParseOptions): number | null {
   const { plain, offset } = withoutZone(text);
-  const clock = timeOfDay(plain);
+  const clock = timeOfDay(plain, ofDay.slice(-2));
   const rest = clock === null ? plain : plain.replace(clock.written, " ");
   const day = parseExcelSerial(plain) ?? parseDate(rest, order);
   if (day === null) return null;
@@ -76,8 +76,8 @@ const clockForm =
 const clockWithDot = /(?<=\d{4}\D* )(\d{1,2})\.(\d\d)$/;
 
 /** Finds the time of day in the text, and converts it to the 24-hour clock. */
-function timeOfDay(text: string): { readonly written: string; readonly time: string } | null {
-  const [written, hour = "", minute, second = "00", dotted, plain] =
+function timeOfDay(text: string, defaultSecond: string): { readonly written: string; readonly time: string } | null {
+  const [written, hour = "", minute, second = defaultSecond, dotted, plain] =
     clockForm.exec(text) ?? clockWithDot.exec(text) ?? [];
   if (written === undefined) return null;
   const half = (dotted ?? plain)?.toLowerCase() ?? (/오후|午後|下午/.test(text) ? "p" : null);

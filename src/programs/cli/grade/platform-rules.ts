@@ -66,7 +66,7 @@ const assignment = v.nullish(v.object({ due_date: v.nullish(time) }));
 
 /**
  * The format is documented at gradescope-autograders.readthedocs.io, under "Submission Metadata". The `assignment` of each
- * user holds that user's due date, including any extension.
+ * user holds that user's due date, including any extension, although that page does not describe it.
  */
 const metadataSchema = v.pipe(
   v.string(),

@@ -1,5 +1,6 @@
 /** The files that run the grader on Gradescope and on GitHub Actions. */
 import { join } from "node:path/posix";
+import { catalogued } from "../../../course/judge/index.ts";
 import { fallbackVersion } from "../../../notebook/runtime/index.ts";
 import { createZip, type GeneratedFile } from "./deliver.ts";
 
@@ -103,7 +104,7 @@ Upload \`autograder.zip\` in the assignment's "Configure Autograder" (base image
   \`SLUG.ts\` (in any folder), or a notebook with the solution in a cell tagged \`exercise:SLUG\`.
 ${bundle.course.length === 0 ? "" : gradescopeTimes(bundle)}- Each submission gets different test inputs. The seed of each exercise is in the submission's extra data, under
   \`paxoslab.seeds\`; with it, \`paxoslab check FILE --seed SEED\` reproduces the verdict on your own machine.
-- **Isolation.** Gradescope's containers usually allow no namespaces, so bubblewrap does not work there. Submissions then run in an
+${mayGradeProject(bundle) ? projectTimeout : ""}- **Isolation.** Gradescope's containers usually allow no namespaces, so bubblewrap does not work there. Submissions then run in an
   interpreter (QuickJS) inside the grader: one layer of isolation instead of three. \`run_autograder\` allows this with
   \`--allow-weak-isolation\`. Where bubblewrap works, it is used; the extra data says which it was, under
   \`paxoslab.isolation\`. For important grades, download the submissions and grade them with
@@ -111,6 +112,16 @@ ${bundle.course.length === 0 ? "" : gradescopeTimes(bundle)}- Each submission ge
 - The image is built once, by \`setup.sh\`: it fetches Node from nodejs.org and the grader's dependencies from npm. The grader itself
   is in the zip.
 ${contentsSection(bundle)}`;
+
+const mayGradeProject = ({ exercises }: Bundle): boolean =>
+  exercises.length === 0 || exercises.some((slug) => catalogued(slug).isProject);
+
+/** The limits are those on the page "Troubleshooting" of Gradescope's manual. */
+const projectTimeout = `\
+- **For a project, set the timeout to 40 minutes**, the maximum, in the assignment's settings, and allocate a whole CPU. By default,
+  Gradescope stops the autograder after 10 minutes on a fraction of a CPU and gives 0 points, which can happen to a correct solution.
+  If a submission still times out, grade it on your own machine.
+`;
 
 const gradescopeTimes = ({ timeZone }: Bundle): string => `\
 - The course's deadline and late rule apply to Gradescope's submission time. A deadline without an offset is in the time zone

@@ -55,12 +55,15 @@ export const checkExitCode = codes({
 
 export const gradeExitCode = codes({
   ok: [0, "all submissions were graded, whatever their scores"],
-  notJudged: [1, "the grader failed on some submissions, through no fault of the students; run it again"],
+  notJudged: [
+    1,
+    "the grader failed on the listed submissions; run it again, or set their points in the course file",
+  ],
   file: [3, "a file or folder is missing or cannot be written"],
   weak: [4, "this machine cannot isolate submissions securely"],
   look: [
     5,
-    "graded, but the listed items need review: an unreadable file, or a doubtful owner, time or adjustment",
+    "graded, but the listed items need review: an unreadable or unused file, or a doubtful owner, time or adjustment",
   ],
   interrupted: [130, "interrupted"],
 });

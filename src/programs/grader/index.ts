@@ -2,16 +2,8 @@
 export { comparedWith } from "./class/compare.ts";
 export { oneLine } from "../../course/judge/index.ts";
 export { gradeClass, listStudents, type ClassOptions } from "./class/grade-class.ts";
-export {
-  isMarked,
-  marksOf,
-  problemsToReview,
-  pointsText,
-  pointsOf,
-  problemOf,
-  withoutUnsubmitted,
-} from "./class/grades.ts";
-export { attemptsOf } from "./class/attempts.ts";
+export { isMarked, marksOf, pointsText, pointsOf, problemOf, withoutUnsubmitted } from "./class/grades.ts";
+export { problemsToReview } from "./class/review.ts";
 export { withDisplayNames } from "./class/members.ts";
 export { changedSince } from "./class/unjudged.ts";
 export { withRoster, type RosteredReport } from "./class/with-roster.ts";
@@ -25,7 +17,7 @@ export { addExercises } from "./course/own-exercises.ts";
 export { type Course, type Homework, exercisesIn, hiddenSolutionsIn, readCourse } from "./course/course.ts";
 export { Semester, type GradedHomework } from "./course/semester.ts";
 export { doubtsAboutClass } from "./course/class-doubts.ts";
-export { doubtsAboutWithdrawn, type Doubt } from "./course/doubts.ts";
+export { doubtsAboutFailures, doubtsAboutWithdrawn, type Doubt } from "./course/doubts.ts";
 export { withCourse } from "./course/with-course.ts";
 export { Graders, type Graded, type Submission } from "./graders.ts";
 export { findSubmissions, NoSuchPath } from "./intake/class.ts";

@@ -129,17 +129,28 @@ it(
     };
     mkdirSync(join(folder, "class/Ben Kim_4711_assignsubmission_file"), { recursive: true });
     for (const [path, content] of Object.entries(files)) writeFileSync(join(folder, "class", path), content);
-    const report = paxoslab(
-      "grade",
-      join(folder, "class"),
-      "--course",
-      course,
-      "--exercise",
-      "tickets",
-      "--format",
-      "json",
-      "--allow-weak-isolation",
+    const {
+      status,
+      stdout: report,
+      stderr,
+    } = spawnSync(
+      process.execPath,
+      [
+        program,
+        "grade",
+        join(folder, "class"),
+        "--course",
+        course,
+        "--exercise",
+        "tickets",
+        "--format",
+        "json",
+        "--allow-weak-isolation",
+      ],
+      { encoding: "utf8" },
     );
+    expect(status).toBe(5);
+    expect(stderr).toContain(`${name} (the checks give it 0 of 3)`);
     const rows = (JSON.parse(report) as ClassReport).grades.map(({ student, result, note }) => [
       student,
       result.kind === "judged" && result.verdict.points,
@@ -147,7 +158,7 @@ it(
     ]);
     expect(rows).toEqual([
       ["Asha Rao", 3, undefined],
-      ["Ben Kim_4711", 3, `${name} was also submitted but was not read.`],
+      ["Ben Kim_4711", 3, undefined],
       ["sencem_4712", 0, expect.stringContaining("records 3 points")],
     ]);
   },

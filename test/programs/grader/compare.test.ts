@@ -152,7 +152,7 @@ describe("each difference has its cause", () => {
         "another file was submitted",
         "the checks that passed were worth 13 of 13, now 12 of 13, with another seed",
         "the cap for unsafe solutions has changed",
-        "the course's rules apply differently",
+        "newly applied: “copied”",
         "only one of the gradings had a course file",
       ]
     `);

@@ -253,6 +253,11 @@ describe("files that came by e-mail are a class", () => {
   });
 });
 
+it("reports a submission that is in Gradescope's metadata but not in its export", async () => {
+  const files = { "submission_metadata.yml": gradescope, "submission_102/acceptor.ts": code };
+  expect((await handedIn(files)).leftOut).toEqual(["submission_101"]);
+});
+
 describe("downloads in a folder are opened", () => {
   const moodle = (name: string): Promise<Buffer> =>
     zip({ [`${name}_1_assignsubmission_file/acceptor.ts`]: code });
@@ -264,7 +269,7 @@ describe("downloads in a folder are opened", () => {
       "moodle.zip": await moodle("Asha Rao"),
       "canvas.zip": await zip(canvas),
       "gradescope.zip": await zip({
-        "export/submission_metadata.yml": gradescope,
+        "export/submission_metadata.yml": gradescope.replace(/submission_101.*?Z\n/s, ""),
         "export/submission_102/acceptor.ts": code,
       }),
       "github.zip": await zip(github),

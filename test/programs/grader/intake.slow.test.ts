@@ -168,23 +168,21 @@ describe("a solution is found", () => {
 
   it("in acceptor.ts itself, whatever else is called nearly so", async () => {
     const path = await folder({ "acceptor.ts": code, "Mira acceptor.ts": "old", "acceptor.js": "compiled" });
-    const note = "Mira acceptor.ts was also submitted but was not read.";
-    expect(await only(path)).toEqual({ ...text(), note });
+    expect(await only(path)).toEqual(text());
   });
 
   it.each(["acceptor (1).ts", "acceptor-1.ts", "acceptor_v2.ts"])(
-    "in the newer of two versions, %s, with a word about the older one",
+    "in the newer of two versions, %s",
     async (name) => {
-      const note = `${name} was read as acceptor.ts. acceptor.ts was not read: it is an older version.`;
+      const note = `${name} was read as acceptor.ts.`;
       expect(await only(await folder({ "acceptor.ts": "old", [name]: code }))).toEqual({ ...text(), note });
       expect(await only(await folder({ "acceptor.ts": code, [name]: code }))).toMatchObject(text());
     },
   );
 
-  it("in acceptor.ts, if nobody knows which version is newer, with a word about the other one", async () => {
-    const note = "acceptor_final.ts was also submitted but was not read.";
+  it("in acceptor.ts, if nobody knows which version is newer", async () => {
     const path = await folder({ "acceptor.ts": code, "acceptor_final.ts": "old" });
-    expect(await only(path)).toEqual({ ...text(), note });
+    expect(await only(path)).toEqual(text());
   });
 
   it("in the last of several copies", async () => {
@@ -286,13 +284,6 @@ describe("what is odd is told in a sentence", () => {
     ["bytes that are no text", new Uint8Array([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0]), /is not a text file/],
   ])("a file with %s", async (_, content, sentence) => {
     expect(await only(await folder({ "acceptor.ts": content }))).toMatchObject(problem(sentence));
-  });
-
-  it("two solutions of one exercise", async () => {
-    const path = await folder({ "a/acceptor.ts": code, "b/acceptor.ts": `${code}// Another one.` });
-    expect(await only(path)).toMatchObject(
-      problem(/two solutions of acceptor, a\/acceptor\.ts and b\/acceptor\.ts/),
-    );
   });
 
   it("a damaged archive in an archive", async () => {

@@ -94,12 +94,12 @@ it.each([
   expect(JSON.stringify(grade)).not.toContain("ballots.ts");
 });
 
-it("a second notebook with another solution is listed", async () => {
-  const { listed } = await graded({
+it("a second notebook with another solution is judged too", async () => {
+  const { grade } = await graded({
     "a.ipynb": notebook(tagged(stub)),
     "b.ipynb": notebook(tagged(solution)),
   });
-  expect(listed).toEqual([expect.stringContaining("b.ipynb was also submitted but was not graded.")]);
+  expect(grade.leftovers).toMatchObject([{ kind: "rival", name: "b.ipynb", points: grade.of }]);
 });
 
 it("the messages about a program with another name use that name", async () => {

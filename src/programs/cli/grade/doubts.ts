@@ -1,8 +1,7 @@
 /** Reports what the instructor should review after grading. */
-import { formatCount } from "../../../text/index.ts";
 import {
-  attemptsOf,
   doubtsAboutClass,
+  doubtsAboutFailures,
   doubtsAboutWithdrawn,
   oneLine,
   problemsToReview,
@@ -17,8 +16,6 @@ import { warn } from "./course.ts";
 import type { GradeFlags } from "./deliver.ts";
 
 interface Run {
-  /** The report before the roster and the course are applied. */
-  readonly report: ClassReport;
   /** With the roster and the course applied. */
   readonly marked: ClassReport;
   readonly rostered: RosteredReport | null;
@@ -28,15 +25,7 @@ interface Run {
 }
 
 /** Prints the minor concerns about a grading run as warnings, and returns those that need review. */
-export function doubtsOfRun(
-  { report, marked, rostered, course, earlier }: Run,
-  flags: GradeFlags,
-): readonly Doubt[] {
-  const names = new Map(rostered?.report.grades.map(({ student, name }) => [student, name]));
-  const grades = report.grades.map((grade) => {
-    const name = names.get(grade.student);
-    return name === undefined ? grade : { ...grade, name };
-  });
+export function doubtsOfRun({ marked, rostered, course, earlier }: Run, flags: GradeFlags): readonly Doubt[] {
   const paths = {
     roster: flags.roster ?? "a roster (--roster)",
     course: flags.course ?? "a course file (--course)",
@@ -44,7 +33,7 @@ export function doubtsOfRun(
   const isUpload = flags.format === "moodle" || flags.format === "canvas";
   const shared = earlier?.grades.filter(({ exercise }) => marked.exercises.includes(exercise)) ?? [];
   const doubts: readonly Doubt[] = [
-    ...problemsToReview(withDisplayNames({ ...report, grades })).map((text) => ({ text })),
+    ...problemsToReview(withDisplayNames(marked)).map((text) => ({ text })),
     ...doubtsAboutClass(marked, rostered, course, paths),
     ...(isUpload ? doubtsAboutWithdrawn(marked.grades, shared) : []),
   ];
@@ -64,10 +53,8 @@ const textOf = ({ text, lines = [] }: Doubt, indent: string): string =>
 export function exitCodeOf({ grades }: ClassReport, doubts: readonly Doubt[]): number {
   if (doubts.length > 0)
     warn(`these items need your review:${doubts.map((doubt) => `\n  ${textOf(doubt, "    ")}`).join("")}`);
-  const failed = grades.flatMap(attemptsOf).filter(({ result }) => result.kind === "not judged");
-  if (failed.length === 0) return doubts.length === 0 ? gradeExitCode.ok : gradeExitCode.look;
-  warn(
-    `the grader failed on ${formatCount(failed.length, "submission")}, through no fault of the students. Run the command again.`,
-  );
+  const [failed] = doubtsAboutFailures(grades);
+  if (failed === undefined) return doubts.length === 0 ? gradeExitCode.ok : gradeExitCode.look;
+  warnOfDoubt(failed);
   return gradeExitCode.notJudged;
 }

@@ -92,8 +92,8 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
   // Per-submission platforms treat a non-zero exit code as a broken grader and show no report.
   const doubts = singleSubmissionFormats.includes(flags.format)
     ? []
-    : doubtsOfRun({ report, marked, rostered, course, earlier }, flags);
-  const code = exitCodeOf(report, doubts);
+    : doubtsOfRun({ marked, rostered, course, earlier }, flags);
+  const code = exitCodeOf(marked, doubts);
   // The verdict file is only needed to resume, so delete it once every submission has been judged.
   if (code !== gradeExitCode.notJudged && verdicts !== null)
     await retryWhileLocked(() => rm(verdicts, { force: true }));
@@ -198,6 +198,7 @@ export async function gradeSubmissions(
       given: givenTexts,
       signal: stop.signal,
       isSingle: isSingle(flags),
+      skipsRivals: singleSubmissionFormats.includes(flags.format),
       members,
       ...(flags.shard === undefined ? {} : { shard: flags.shard }),
       onProgress: (done, all) => line.show(() => `${done} of ${all} submissions graded`),

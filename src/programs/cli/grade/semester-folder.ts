@@ -126,11 +126,11 @@ export function findDoubts(
   const { course, roster } = semesterFolder.paths;
   const times = join(filesOf(homework, semesterFolder).submissions, correctionsFile);
   const doubts = semester.doubtsAbout(homework, { course, roster, homework: { name: homework.name, times } });
-  const { changed: lines = [], report } = homework;
+  const { changed: lines = [] } = homework;
   const text = `These submissions were added, changed or removed after the homework was judged. ${gradeAdvice(homework)}:`;
   return [
     ...(lines.length === 0 ? [] : [{ text, lines }]),
-    ...problemsToReview(report).map((problem) => ({ text: problem })),
+    ...problemsToReview(semester.reportOf(homework)).map((problem) => ({ text: problem })),
     ...doubts,
   ];
 }

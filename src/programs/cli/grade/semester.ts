@@ -103,7 +103,9 @@ async function judge(
     { verdictPath: files.verdicts, members: [], ...(stored !== null && { earlierSeed: stored.seed }) },
   );
   if (judged === null) return null;
-  const report = { ...judged, leftOut: (judged.leftOut ?? []).filter(({ path }) => !isTable(path)) };
+  // Only the tables directly in the folder are read, so one inside a download is left over.
+  const isRead = (path: string): boolean => isTable(path) && existsSync(join(files.submissions, path));
+  const report = { ...judged, leftOut: (judged.leftOut ?? []).filter(({ path }) => !isRead(path)) };
   await writeReport(report, { format: "json", out: files.judged }, [], { isQuiet: true });
   return report;
 }

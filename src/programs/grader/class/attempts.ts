@@ -3,11 +3,14 @@ import type { Attempt, Grade } from "./schema.ts";
 
 export const isHandedIn = ({ result }: Pick<Grade, "result">): boolean => result.kind !== "not handed in";
 
+/** Whether the student has handed in a solution, or something that may be one. */
+export const hasEvidence = (grade: Grade): boolean => isHandedIn(grade) || grade.leftovers !== undefined;
+
 /** Separates the fields about the student and the exercise from those of the attempt that counts. */
 function split(grade: Grade): readonly [Omit<Grade, keyof Attempt>, Attempt] {
   const { student, name, number, email, isUnassigned, exercise, of, download, ...rest } = grade;
-  const { marks: _marks, others: _others, ...attempt } = rest;
-  const optional = Object.entries({ name, number, email, isUnassigned, download });
+  const { marks: _marks, others: _others, leftovers, extendedTo, ...attempt } = rest;
+  const optional = Object.entries({ name, number, email, isUnassigned, download, leftovers, extendedTo });
   return [
     { student, exercise, of, ...Object.fromEntries(optional.filter(([, value]) => value !== undefined)) },
     attempt,

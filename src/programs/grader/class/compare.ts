@@ -1,7 +1,7 @@
 /** The differences between two gradings of a class, each with its cause. */
 import { earnedPoints, type Verdict } from "../../../course/judge/index.ts";
-import { isCap, marksOf, pointsIn } from "./grades.ts";
-import type { ClassReport, Grade, Points } from "./schema.ts";
+import { isCap, marksOf, pointsIn, timeText } from "./grades.ts";
+import type { ClassReport, Grade, Marks, Points } from "./schema.ts";
 
 /**
  * Compares a report with an earlier one, which may have a different seed, and records the differences in points in `compared`.
@@ -46,10 +46,10 @@ function causesOf(then: Grade, now: Grade, isOtherVersion: boolean): readonly st
   const causes = [...causesInVerdict(then, now, isOtherVersion), ...causesInCap(then, now)];
   if ((then.marks === undefined) !== (now.marks === undefined))
     return [...causes, "only one of the gradings had a course file"];
-  // Even with the same rules, the final points can differ because of the amount of a penalty. A percentage penalty also
-  // changes whenever the verdict does, so in that case the rules are blamed only if no other cause was found.
-  const hasOtherRules = now.marks !== undefined && (rulesOf(then) !== rulesOf(now) || causes.length === 0);
-  return hasOtherRules ? [...causes, "the course's rules apply differently"] : causes;
+  if (now.marks === undefined) return causes;
+  const all = [...causes, ...causesInRules(then, now)];
+  // A penalty also changes whenever the verdict does, so its amount is blamed only if no other cause was found.
+  return all.length > 0 ? all : ["the amount of a late penalty or an adjustment has changed"];
 }
 
 function causesInVerdict(then: Grade, now: Grade, isOtherVersion: boolean): readonly string[] {
@@ -93,8 +93,34 @@ const verdictOf = ({ result }: Grade): Verdict | null => (result.kind === "judge
 const outcomesOf = ({ cases, disqualified }: Verdict): string =>
   JSON.stringify([disqualified === null, cases.map(({ of, outcome }) => [of, outcome.kind === "passed"])]);
 
-/** A fingerprint of the rules applied: the scale, the weights, and the reasons for all changes except the cap. */
-function rulesOf(grade: Grade): string {
-  const { of, cases, changes } = marksOf(grade);
-  return JSON.stringify([of, cases, changes.flatMap((change) => (isCap(change) ? [] : change.because))]);
+function causesInRules(then: Grade, now: Grade): readonly string[] {
+  const [before, after] = [marksOf(then), marksOf(now)];
+  const [from, to] = [withMoreFreeDays(before, after), withMoreFreeDays(after, before)];
+  const [dropped, added] = [reasonsOnlyIn(before, after), reasonsOnlyIn(after, before)];
+  const [was, is] = [timeText(then), timeText(now)];
+  const isJudged = verdictOf(then) !== null && verdictOf(now) !== null;
+  return [
+    before.of !== after.of && before.of > 0 && after.of > 0 && "the maximum has changed",
+    isJudged &&
+      before.of === after.of &&
+      before.cases?.join() !== after.cases?.join() &&
+      "the weights have changed",
+    isJudged && was !== is && `the submission time was ${was ?? "unknown"}, is now ${is ?? "unknown"}`,
+    from !== "" && to !== "" && `free late days moved from ${from} to ${to}`,
+    dropped !== "" && `no longer applied: ${dropped}`,
+    added !== "" && `newly applied: ${added}`,
+  ].filter((cause) => cause !== false);
 }
+
+/** The homework that has more free late days in the first grading than in the second. */
+const withMoreFreeDays = ({ freeDays = {} }: Marks, other: Marks): string =>
+  Object.entries(freeDays)
+    .flatMap(([homework, days]) => (days > (other.freeDays?.[homework] ?? 0) ? homework : []))
+    .join(", ");
+
+/** Quotes the reasons that only the first grading has for changing the points, except for the cap. */
+const reasonsOnlyIn = ({ changes }: Marks, other: Marks): string =>
+  changes
+    .filter((change) => !isCap(change) && !other.changes.some(({ because }) => because === change.because))
+    .map(({ because }) => `“${because}”`)
+    .join(", ");

@@ -8,15 +8,16 @@ import type { StudentSubmission } from "../intake/items.ts";
 import { isNamedByPlatform } from "../intake/naming.ts";
 import { lastAttempts, type Attempt as ReadAttempt, type HandedIn } from "../intake/read-submission.ts";
 import type { Isolation } from "../isolation.ts";
+import { isHandedIn } from "./attempts.ts";
 import type { Member } from "./roster.ts";
-import { SandboxError } from "../judging/answers.ts";
 import { doubtAbout, doubtAboutJudge, doubtAboutStages, inOwnFile } from "./own-file.ts";
 import { unifyNames, type JoinedGrades } from "./people.ts";
 import { maxPoints, ofSubmittedExercises, withMissing } from "./grades.ts";
+import { leftoversOf } from "./leftovers.ts";
 import { likenessFields, type ExerciseTexts } from "./likeness.ts";
 import type { Attempt, ClassReport, Grade, Result } from "./schema.ts";
 import { studentSeed } from "./seeds.ts";
-import { keyOf, type VerdictFile } from "./verdict-file.ts";
+import { keyOf, VerdictsNotWritten, type VerdictFile } from "./verdict-file.ts";
 
 export interface ClassOptions {
   readonly paths: readonly string[];
@@ -29,6 +30,8 @@ export interface ClassOptions {
   readonly jobs: number;
   /** Treats each path as one submission. */
   readonly isSingle?: boolean;
+  /** Leaves other possible solutions unjudged, for a platform that limits the time per submission. */
+  readonly skipsRivals?: boolean;
   /** The roster, which identifies the same student across several downloads. */
   readonly members?: readonly Member[];
   /** Grades only shard `index` of `count`, numbered from 0. */
@@ -102,7 +105,30 @@ function joinSources(
     sources.filter((source) => !isUnread(source)),
     members,
   );
-  return { grades: [...grades, ...sources.filter(isUnread).flat()], notes };
+  const joined = [...grades, ...sources.filter(isUnread).flat()];
+  return {
+    grades: [
+      ...joined,
+      ...droppedLeftovers(
+        sorted.flatMap((entry) => entry.grades),
+        joined,
+      ),
+    ],
+    notes,
+  };
+}
+
+/** The rows with leftovers that joining has dropped, because nobody in their download has solved the exercise. */
+function droppedLeftovers(original: readonly Grade[], joined: readonly Grade[]): readonly Grade[] {
+  const names = new Map(joined.map(({ student, handedInAs = student }) => [handedInAs, student]));
+  const dropped = new Map<string, Grade>();
+  for (const grade of original.filter((row) => row.leftovers !== undefined && !isHandedIn(row))) {
+    const student = names.get(grade.student) ?? grade.student;
+    const renamed = student !== grade.student && { student, handedInAs: grade.student };
+    dropped.set(`${student}\n${grade.exercise}`, { ...grade, ...renamed });
+  }
+  for (const { student, exercise } of joined) dropped.delete(`${student}\n${exercise}`);
+  return [...dropped.values()];
 }
 
 const locationKey = ({ parts }: StudentSubmission): string =>
@@ -164,6 +190,8 @@ async function gradesOf(
     for (const submitted of [last, ...(last.earlier ?? [])])
       attempts.push(await attemptOf(submitted, first.student, isCompared, options));
     const [attempt, ...others] = attempts;
+    const judge = (text: string) => resultOf(first.student, { kind: "text", exercise, text }, options);
+    const leftovers = await leftoversOf(last.unused, attempts, options.skipsRivals ? null : judge);
     grades.push({
       student,
       exercise,
@@ -172,6 +200,7 @@ async function gradesOf(
       ...(isNamedByPlatform(download) && { download }),
       ...(email !== undefined && { email: email.toLowerCase() }),
       ...(others.length > 0 && { others }),
+      ...(leftovers.length > 0 && { leftovers }),
     });
   }
   return grades;
@@ -247,8 +276,8 @@ async function storedOrJudged(
     await verdicts.note(key, graded);
     return { kind: "judged", verdict: graded.verdict, isolation: graded.isolation };
   } catch (error) {
-    if (error instanceof SandboxError && signal?.aborted !== true)
-      return { kind: "not judged", sentence: error.message };
-    throw error;
+    if (!(error instanceof Error) || error instanceof VerdictsNotWritten || signal?.aborted === true)
+      throw error;
+    return { kind: "not judged", sentence: error.message };
   }
 }

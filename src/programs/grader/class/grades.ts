@@ -62,9 +62,27 @@ export function problemOf({ exercise, result }: Grade): string | null {
     case "not handed in":
       return `${exercise}.ts was not submitted.`;
     case "not readable":
-    case "not judged":
       return result.sentence;
+    case "not judged":
+      // The result's own sentence may be a stack trace, which is not for students.
+      return "The grader failed on this submission, through no fault of the student.";
   }
+}
+
+const maxLeftoversShown = 5;
+
+/** Names the files and statuses that a grade does not take into account; null if there are none. */
+export function leftoversText({ leftovers = [], of }: Grade): string | null {
+  const names = leftovers
+    .filter(({ kind }) => kind !== "version")
+    .sort((a, b) => Number(a.kind === "file") - Number(b.kind === "file"))
+    .map(({ kind, name, points }) => {
+      if (kind === "rival") return `${name} (the checks give it ${points} of ${of})`;
+      return kind === "file" ? name : `the status “${name}”`;
+    });
+  if (names.length === 0) return null;
+  const more = names.length > maxLeftoversShown ? `, and ${names.length - maxLeftoversShown} more` : "";
+  return `Not taken into account: ${names.slice(0, maxLeftoversShown).join(", ")}${more}.`;
 }
 
 /** The class seed of an exercise. */
@@ -81,21 +99,6 @@ export function classSeedsText(report: ClassReport): string {
 /** The footer of a human-readable report, with the seeds and the isolation that were used. */
 export const gradingText = (report: ClassReport): string =>
   `${classSeedsText(report)}; isolation: ${isolationsOf(report).join(", ") || "nothing was run"}.`;
-
-/**
- * Problems for the instructor to review: files without a known student, unreadable submissions, and doubtful grades.
- */
-export function problemsToReview({ grades, leftOut = [] }: ClassReport): readonly string[] {
-  const unread = new Set(
-    grades.flatMap(({ student, result }) =>
-      result.kind === "not readable" ? [`${student}: ${result.sentence}`] : [],
-    ),
-  );
-  const doubts = grades.flatMap(({ student, exercise, doubt }) =>
-    doubt === undefined ? [] : [`${student}, ${exercise}: ${doubt}`],
-  );
-  return [...leftOut.map(({ path, because }) => `${path}: ${because}`), ...unread, ...doubts];
-}
 
 /**
  * Adds the rows of students who have handed in nothing for an exercise.

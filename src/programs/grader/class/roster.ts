@@ -27,6 +27,8 @@ export interface Member {
   readonly table?: string;
   /** The time of the submission, as written in the roster. */
   readonly handedInAt?: string;
+  /** The column "Status", as written. */
+  readonly status?: string;
   /** The maximum grade of the assignment, which Moodle's grading worksheet has in each row. */
   readonly maximum?: number;
   /** Set if the row comes from Moodle's grading worksheet, whose numbers are specific to one assignment. */
@@ -63,8 +65,18 @@ export function readRoster(text: string, file: string, mayBeEmpty = false): read
   const members = studentRows(rows[header]!, rows.slice(header + 1))
     .map((row) => ({ ...memberOf(cellsOf(row, roles, rows[header]!)), table: basename(file) }))
     .filter(({ student }) => student !== "" && !isNotAStudent(student));
-  if (members.length > 0 || mayBeEmpty) return members;
+  if (members.length > 0 || mayBeEmpty) return withoutUsualStatus(members);
   throw new RangeError(`${file} has a header but no students below it.`);
+}
+
+/** Outside Moodle's worksheet, a status that most of the class shares, such as "Enrolled", is irrelevant. */
+function withoutUsualStatus(members: readonly Member[]): readonly Member[] {
+  const byStatus = Map.groupBy(members, ({ status }) => status);
+  return members.map((member) => {
+    const { status, ...rest } = member;
+    const isUsual = byStatus.get(status)!.length > Math.max(1, members.length / 2);
+    return isUsual && !member.isOfMoodle && !/\d/.test(status ?? "") ? rest : member;
+  });
 }
 
 /** In Classroom 50's roster.csv and scores.csv, `username` is the account at GitHub. Elsewhere it is a login. */
@@ -122,7 +134,9 @@ type Cells = Partial<Record<Exclude<Role, "other" | "either" | "anyTime">, strin
 
 function cellsOf(row: readonly string[], roles: readonly (Role | null)[], titles: readonly string[]): Cells {
   const cell = (role: Role): string => row[roles.indexOf(role)] ?? "";
-  const others = row.filter((text, index) => roles[index] === "other" && text !== "");
+  // In nbgrader's students.csv, `id` is a username, which is also the name of the student's folder.
+  const logins = /^(?![\d.]+$)\S+$/.test(cell("number")) ? [cell("number")] : [];
+  const others = [...row.filter((text, index) => roles[index] === "other" && text !== ""), ...logins];
   const identity = { number: cell("number"), name: cell("name"), first: cell("first"), last: cell("last") };
   const times = row.flatMap((text, index) =>
     roles[index] === "time" ? [inZoneOf(titles[index]!, text)] : [],
@@ -134,6 +148,7 @@ function cellsOf(row: readonly string[], roles: readonly (Role | null)[], titles
     time,
     account: cell("account"),
     group: cell("group"),
+    status: cell("status"),
     maximum: cell("maximum"),
     others,
     unreadTimes,
@@ -161,6 +176,7 @@ export function memberOf({
   time = "",
   account = "",
   group = "",
+  status = "",
   maximum = "",
   others = [],
   unreadTimes = [],
@@ -189,6 +205,7 @@ export function memberOf({
     words: isNameless ? [] : [fullName, transliterated(fullName), participant].flatMap(wordsIn),
     logins: [account, ...others].filter((text) => text !== "").map((text) => text.toLowerCase()),
     number: digits,
+    ...(status !== "" && { status }),
     ...(group !== "" && { group }),
     ...(email !== "" && { email: email.toLowerCase() }),
     ...(account !== "" && { account: account.toLowerCase() }),

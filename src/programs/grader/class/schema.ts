@@ -61,6 +61,10 @@ const marks = object({
   changes: list(object({ points: v.number(), because: v.string() })),
   /** How many of the added points may exceed the maximum. */
   bonus: v.exactOptional(v.number()),
+  /** For a late submission, the free days that the student uses on each homework. */
+  freeDays: v.exactOptional(v.record(v.string(), v.number())),
+  /** Whether the instructor has set the points, or has confirmed them with an adjustment of 0. */
+  decision: v.exactOptional(v.picklist(["set", "confirmed"])),
   /** The final points. */
   points: v.number(),
 });
@@ -105,6 +109,17 @@ const attemptEntries = {
 /** One submission for an exercise. */
 const attempt = object(attemptEntries);
 
+/** A student's file or status that the grade does not take into account. */
+const leftover = object({
+  /** A `rival` is another solution with different points, and a `version` is one that makes no difference. */
+  kind: v.picklist(["file", "rival", "version", "status", "draft"]),
+  /** The file's path, or the status as written. */
+  name: v.string(),
+  sha256: optionalText,
+  /** The judge's points for a rival. */
+  points: v.exactOptional(v.number()),
+});
+
 const grade = object({
   /** As the folder or the platform names the student: `raoasha_4711`. */
   student: v.string(),
@@ -122,6 +137,9 @@ const grade = object({
   download: optionalText,
   /** The student's other attempts at the exercise. A course counts the one that is best after its rules. */
   others: v.exactOptional(list(attempt)),
+  leftovers: v.exactOptional(list(leftover)),
+  /** The extended deadlines in Moodle's worksheet, as written. */
+  extendedTo: v.exactOptional(list(v.string())),
   /** The submission contradicts the roster. It counts for nobody, and uploads leave it out. */
   isUnassigned: v.exactOptional(v.literal(true)),
   /** Absent without a course. */
@@ -151,6 +169,8 @@ const timedFiles = object({
   table: v.string(),
   /** The SHA-256 digest for each exercise; empty without a file. */
   files: v.record(v.string(), v.string()),
+  /** The digests of the unused files. Renaming one of them into place is not a new submission. */
+  leftovers: v.exactOptional(list(v.string())),
 });
 
 const report = object({
@@ -186,6 +206,7 @@ export type Change = Marks["changes"][number];
 export type Points = Pick<Marks, "points" | "of">;
 export type SubmittedFile = v.InferOutput<typeof file>;
 export type SubmissionTime = v.InferOutput<typeof submissionTime>;
+export type Leftover = v.InferOutput<typeof leftover>;
 export type LeftOut = v.InferOutput<typeof leftOut>;
 
 /** Parses a report of the format json. @throws RangeError if it is something else. */

@@ -2,6 +2,7 @@
 import { findSubmissions, NoSuchPath } from "../intake/class.ts";
 import { lastAttempts } from "../intake/read-submission.ts";
 import { attemptsOf } from "./attempts.ts";
+import { pointsOf } from "./grades.ts";
 import type { ClassReport, SubmissionTime, SubmittedFile } from "./schema.ts";
 
 const keyOf = (
@@ -30,12 +31,21 @@ export async function changedSince(
   });
   const changed: string[] = [];
   for (const { student, parts } of submissions) {
-    const attempts = (await lastAttempts(parts, slugs)).flatMap((last) => [last, ...(last.earlier ?? [])]);
+    const read = await lastAttempts(parts, slugs);
+    const hasNewFile = (judged.get(student) ?? []).some(
+      (grade) =>
+        pointsOf(grade) < grade.of &&
+        read[slugs.indexOf(grade.exercise)]!.unused.some(
+          ({ path }) => !grade.leftovers?.some(({ name }) => name === path),
+        ),
+    );
+    const attempts = read.flatMap((last) => [last, ...(last.earlier ?? [])]);
     const now = attempts.flatMap(({ handedIn, when }) =>
       handedIn.kind === "text" ? keyOf(handedIn.exercise, handedIn.file, when) : [],
     );
     const isNewProblem = !judged.has(student) && attempts.some(({ handedIn }) => handedIn.kind === "problem");
-    if (isNewProblem || now.toSorted().join() !== keysOf(student).toSorted().join()) changed.push(student);
+    if (isNewProblem || hasNewFile || now.toSorted().join() !== keysOf(student).toSorted().join())
+      changed.push(student);
   }
   const present = new Set(submissions.map(({ student }) => student));
   return [

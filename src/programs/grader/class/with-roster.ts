@@ -12,7 +12,7 @@ import {
 } from "./owners.ts";
 import { nameOf, type Member } from "./roster.ts";
 import type { ClassReport, Grade } from "./schema.ts";
-import { collectWork, gradesOf, type CollectedWork, type Work } from "./work.ts";
+import { collectWork, gradesOf, withEvidence, type CollectedWork, type Work } from "./work.ts";
 
 export interface RosteredReport extends CollectedWork {
   readonly report: ClassReport;
@@ -49,14 +49,15 @@ export function withRoster(
   });
   const grades = [...assigned, ...unassigned.flatMap(asUnassigned)];
   const whole = withMissing(report.exercises, grades, [...rows.values()], report.grades);
-  const memberOf = new Map([...rows].map(([member, student]) => [student, member]));
+  const workOf = new Map(collected.work.map((work) => [rows.get(work.member), work]));
   const downloads = new Map(
     accounts.map(({ student, grades: own }) => [student, own.find((grade) => grade.download)]),
   );
   const named = whole.map((grade) => {
-    const member = memberOf.get(grade.student);
+    const work = workOf.get(grade.student);
+    if (work === undefined) return grade;
     const download = downloads.get(grade.student)?.download;
-    return member === undefined ? grade : { ...withName(grade, member), ...(download && { download }) };
+    return { ...withName(withEvidence(grade, work.evidence), work.member), ...(download && { download }) };
   });
   const unknown = unassigned.filter((account) => account.match.basis === "unknown" && !isHeldBack(account));
   const notOnRoster = unknown.map(({ student }) => student);

@@ -6,6 +6,7 @@ import { hasForeignNumber, type Account } from "./owners.ts";
 import { platformOf } from "../intake/naming.ts";
 import type { Member } from "./roster.ts";
 import type { Attempt, Grade } from "./schema.ts";
+import { readStatus } from "./status.ts";
 
 /** The spreadsheet in which an instructor corrects times. It overrides all other sources. */
 export const correctionsFile = "times.csv";
@@ -22,7 +23,14 @@ export interface Entry {
   readonly row?: Member;
 }
 
+/** Everything that belongs to a student, including submissions without a solution and rows without a time. */
+interface Evidence {
+  readonly grades: readonly Grade[];
+  readonly rows: readonly Member[];
+}
+
 export interface Work {
+  readonly evidence: Evidence;
   readonly member: Member;
   readonly entries: readonly Entry[];
   /** Rows that record a submission for which there is no file. */
@@ -68,16 +76,21 @@ export function collectWork(
     const owners = row.isOfMoodle ? [] : roster.match(identityOfRow(row)).members;
     return owners.length > 0 ? owners : (linked.get(row)?.match.members ?? []);
   };
-  const rowsOf = byMember(tables.filter(hasTime), ownersOf);
+  const rowsOf = byMember(
+    tables.filter((row) => hasTime(row) || row.status !== undefined),
+    ownersOf,
+  );
   // Normally, a time in Moodle's worksheet applies only to a Moodle submission. If no folder has a Moodle name, the folders
   // were renamed by hand, so the worksheet is treated like any other spreadsheet.
   const isRenamed = !accounts.some(isOfMoodle);
   const inDoubt = new Set(accounts.filter(isSubmitted).flatMap(({ match }) => match.candidates));
   const work = roster.members.map((member): Work => {
-    const { worksheet = [], others = [] } = Object.groupBy(rowsOf.get(member) ?? [], (row) =>
+    const [own, rows] = [accountsOf.get(member) ?? [], rowsOf.get(member) ?? []];
+    const { worksheet = [], others = [] } = Object.groupBy(rows.filter(hasTime), (row) =>
       row.isOfMoodle && !isRenamed ? "worksheet" : "others",
     );
-    const found = workOf(member, accountsOf.get(member) ?? [], worksheet, others);
+    const evidence = { grades: own.flatMap(({ grades }) => grades), rows };
+    const found = { ...workOf(member, own, worksheet, others), evidence };
     // Do not report a missing file if a submission with an uncertain owner, which is already reported, may be this member's.
     return inDoubt.has(member) ? { ...found, withoutFile: [] } : found;
   });
@@ -108,7 +121,7 @@ function workOf(
   accounts: readonly Account[],
   worksheet: readonly Member[],
   rows: readonly Member[],
-): Work {
+): Omit<Work, "evidence"> {
   const submitted = accounts.filter(isSubmitted);
   const worksheetOf = (account: Account): readonly Member[] => (isOfMoodle(account) ? worksheet : []);
   const entries = submitted.map((account) => withTime(entryOf(account), worksheetOf(account).at(-1)));
@@ -185,6 +198,25 @@ export function gradesOf({ member, entries }: Work, student: string): readonly G
     const sorted = same.toSorted((a, b) => pointsOf(b) - pointsOf(a));
     return same.length === 1 ? same[0]! : withAttempts(sorted[0]!, sorted.flatMap(attemptsOf));
   });
+}
+
+/** Gives a grade the leftovers of all the student's submissions, and what the statuses in their rows say. */
+export function withEvidence(grade: Grade, { grades, rows }: Evidence): Grade {
+  const statuses = rows.flatMap((row) =>
+    row.status === undefined ? [] : readStatus(row.status, hasTime(row) || grades.some(isHandedIn)),
+  );
+  // A stored report may carry the statuses of an older table, which these replace.
+  const stored = grades
+    .flatMap(({ exercise, leftovers = [] }) => (exercise === grade.exercise ? leftovers : []))
+    .filter(({ kind }) => statuses.length === 0 || (kind !== "status" && kind !== "draft"));
+  const { leftovers: _, extendedTo: earlier = [], ...rest } = grade;
+  const leftovers = [...stored, ...statuses.flatMap((status) => status.leftovers)];
+  const extendedTo = statuses.length === 0 ? earlier : statuses.flatMap((status) => status.extendedTo);
+  return {
+    ...rest,
+    ...(leftovers.length > 0 && { leftovers }),
+    ...(extendedTo.length > 0 && { extendedTo }),
+  };
 }
 
 /**

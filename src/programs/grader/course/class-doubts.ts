@@ -8,6 +8,7 @@ import type { ClassReport } from "../class/schema.ts";
 import { spansAssignments, type RosteredReport } from "../class/with-roster.ts";
 import type { Course } from "./course.ts";
 import {
+  doubtsAboutLeftovers,
   doubtsAboutOwners,
   doubtsAboutPoints,
   doubtsAboutTables,
@@ -25,13 +26,16 @@ export function doubtsAboutClass(
   paths: InputPaths,
 ): readonly Doubt[] {
   const counted = report.grades.filter((grade) => marksOf(grade).of > 0);
-  const ofCourse = course === null ? [] : doubtsAboutPoints(withDisplayNames(report).grades, course);
+  const ofGrades = [
+    ...(course === null ? [] : doubtsAboutPoints(withDisplayNames(report).grades, course)),
+    ...doubtsAboutLeftovers(report.grades, paths),
+  ];
   // The roster's times do not apply to a joined report.
   const forTimes = spansAssignments(report)
     ? { ...paths, roster: "the roster with which you grade each homework" }
     : paths;
   if (rostered === null)
-    return course === null ? [] : [...doubtsAboutTimes(counted, course, forTimes, []), ...ofCourse];
+    return course === null ? ofGrades : [...doubtsAboutTimes(counted, course, forTimes, []), ...ofGrades];
   const { roster, rows, accounts, unmatched } = rostered;
   const keys = new Set(counted.map(({ student, exercise }) => `${student}\n${exercise}`));
   const counts = (student: string | undefined, exercise: string): boolean =>
@@ -45,8 +49,11 @@ export function doubtsAboutClass(
       .map((grade) => ({ ...grade, student: roster.label(member) })),
   );
   const uploaded = unmatched.flatMap(({ account, grades }) => (isHeldBack(account) ? [] : grades));
-  // A student who is merely missing from the roster is still graded, with a warning.
-  const open = accounts.filter((account) => account.match.basis !== "unknown" || isHeldBack(account));
+  // A student who is merely missing from the roster gets only a warning, unless the work could be that of a member without any.
+  const hasIdleMember = work.some(({ entries }) => entries.length === 0);
+  const open = accounts.filter(
+    (account) => hasIdleMember || account.match.basis !== "unknown" || isHeldBack(account),
+  );
   const daysLate = createLatenessCalculator(course, report.exercises, roster.members);
   return [
     ...doubtsAboutOwners(open, { ...rostered, work }, roster, paths),
@@ -54,6 +61,6 @@ export function doubtsAboutClass(
     ...(course === null
       ? []
       : doubtsAboutTimes([...submitted, ...uploaded], course, forTimes, roster.members)),
-    ...ofCourse,
+    ...ofGrades,
   ];
 }

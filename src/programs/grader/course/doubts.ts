@@ -4,11 +4,12 @@
  */
 import { oneLine } from "../../../course/judge/index.ts";
 import { csvTable } from "../../../notebook/files/index.ts";
-import { attemptsOf, isHandedIn } from "../class/attempts.ts";
-import { isMarked, marksOf, roundPoints } from "../class/grades.ts";
+import { attemptsOf, hasEvidence, isHandedIn } from "../class/attempts.ts";
+import { isMarked, leftoversText, marksOf, pointsText, roundPoints } from "../class/grades.ts";
 import type { Directory } from "../class/matching.ts";
 import { namesText } from "../class/members.ts";
 import type { Account } from "../class/owners.ts";
+import { failuresOf, hasOpenLeftovers } from "../class/review.ts";
 import type { Member } from "../class/roster.ts";
 import type { Grade } from "../class/schema.ts";
 import { lacksTime, onTimeInCanvas, correctionsFile, type CollectedWork } from "../class/work.ts";
@@ -59,7 +60,7 @@ export function doubtsAboutOwners(
   roster: Directory,
   paths: InputPaths,
 ): readonly Doubt[] {
-  const open = accounts.filter(({ match, grades }) => match.doubt !== undefined && grades.some(isHandedIn));
+  const open = accounts.filter(({ match, grades }) => match.doubt !== undefined && grades.some(hasEvidence));
   if (open.length === 0) return [];
   const entries = open.map(({ student, identity, homework, match, isGroup, grades }) => {
     // A student's Canvas number is the same for every homework, so the entry need not be limited to this one.
@@ -214,6 +215,36 @@ function unreadColumnsText(rows: readonly Member[]): string {
   if (titles.length === 0) return "";
   const columns = titles.map((title) => `"${oneLine(title)}"`).join(", ");
   return ` There are times in ${columns}, which are read if you call the right column "Handed in".`;
+}
+
+const adjustmentFor = ({ student, exercise }: Grade, amount: string): string =>
+  `- { student: ${JSON.stringify(student)}, exercise: ${exercise}, ${amount}, because: reviewed }`;
+
+/** Lists the grades that a leftover file or status could change, as entries to paste under `adjust` in the course file. */
+export function doubtsAboutLeftovers(grades: readonly Grade[], paths: InputPaths): readonly Doubt[] {
+  const lines = grades.filter(hasOpenLeftovers).map((grade) => {
+    const graded =
+      grade.file === undefined
+        ? "No solution was found"
+        : `${grade.file.path} has ${pointsText(marksOf(grade))}`;
+    return `${adjustmentFor(grade, "points: 0")} # ${graded}. ${leftoversText(grade)}`;
+  });
+  const text =
+    "These students have a file or a status that could change their grade. Rename or remove files and grade again, or add these " +
+    `lines under "adjust:" in ${paths.course}, where "points: 0" confirms a grade and "set: N" replaces it:`;
+  return lines.length === 0 ? [] : [{ text, lines }];
+}
+
+/** Lists the submissions on which the grader has failed, as entries to paste under `adjust`. */
+export function doubtsAboutFailures(grades: readonly Grade[]): readonly Doubt[] {
+  const lines = grades.flatMap((grade) => {
+    const [error] = failuresOf(grade);
+    return error === undefined ? [] : `${adjustmentFor(grade, "set: POINTS")} # ${error.split("\n", 1)[0]}`;
+  });
+  const text =
+    "the grader failed on these submissions, through no fault of the students. Grade them again. If the failure recurs, " +
+    'mark them by hand, and add these lines under "adjust:" in the course file:';
+  return lines.length === 0 ? [] : [{ text, lines }];
 }
 
 /**

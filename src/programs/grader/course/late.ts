@@ -12,7 +12,7 @@ import { roundPoints } from "../class/grades.ts";
 import type { Change, Grade, Marks, ClassReport } from "../class/schema.ts";
 import type { Member } from "../class/roster.ts";
 import { dayInMs } from "./fields.ts";
-import type { Course, LateRule } from "./course.ts";
+import type { Course, Homework, LateRule } from "./course.ts";
 import type { Extension } from "./records.ts";
 import { parseTimestamp, zoneOf, inferDayOrder, ambiguousReadings, type DayOrder } from "./times.ts";
 
@@ -41,7 +41,7 @@ interface TimedAttempt extends JudgedAttempt {
 }
 
 /** The attempt that counts for an exercise, and what the deadline changes for it. */
-export interface Choice {
+export interface Choice extends Pick<Marks, "freeDays"> {
   /** Its index among the attempts. */
   readonly attempt: number;
   readonly changes: readonly Change[];
@@ -84,16 +84,28 @@ export function chooseAttempts(
     sum: allocated.reduce((sum, days) => sum + days, 0),
     exercises: chosen.flatMap(({ best, free }) => (free > 0 && best.days > 0 ? best.grade.exercise : [])),
   };
+  const freeDays = Object.fromEntries(
+    chosen.flatMap(({ best: { grade, days }, free }) =>
+      free > 0 && days > 0 ? [[homeworkOf(grade.exercise, rules.course)?.name ?? grade.exercise, free]] : [],
+    ),
+  );
   return new Map(
     chosen.map(({ attempts, best, free }) => [
       best.grade.exercise,
-      { attempt: attempts.indexOf(best), changes: [...best.notices, ...penalties(best, free, use)] },
+      {
+        attempt: attempts.indexOf(best),
+        changes: [...best.notices, ...penalties(best, free, use)],
+        ...(best.days > 0 && use.sum > 0 && { freeDays }),
+      },
     ]),
   );
 }
 
-export const lateRuleFor = (exercise: string, { homework, late }: Course): LateRule | null =>
-  homework.find(({ exercises }) => exercises.includes(exercise))?.late ?? late;
+const homeworkOf = (exercise: string, { homework }: Course): Homework | undefined =>
+  homework.find(({ exercises }) => exercises.includes(exercise));
+
+export const lateRuleFor = (exercise: string, course: Course): LateRule | null =>
+  homeworkOf(exercise, course)?.late ?? course.late;
 
 const pointsLeft = (attempt: TimedAttempt, free: number): number =>
   roundPoints(attempt.judged - costOf(attempt, free));
@@ -145,7 +157,7 @@ function computeLateness(
   attempt: JudgedAttempt,
   { course, extensions, order }: LateRules,
 ): Omit<TimedAttempt, "late"> {
-  const { exercise, handedIn } = attempt.grade;
+  const { exercise, handedIn, extendedTo = [] } = attempt.grade;
   const deadline = course.deadlines.get(exercise);
   if (deadline === undefined)
     return {
@@ -156,8 +168,10 @@ function computeLateness(
     };
   const zone = zoneOf(deadline);
   const endOf = (text: string): number => parseTimestamp(text, { zone, ofDay: "23:59:59", order })!;
-  const longest = extensions
-    .filter((extension) => extension.exercises.includes(exercise))
+  const longest = [
+    ...extensions.filter((extension) => extension.exercises.includes(exercise)),
+    ...extendedTo.map((until) => ({ until, because: "granted in Moodle" })),
+  ]
     .sort((a, b) => endOf(b.until) - endOf(a.until))
     .find(({ until }) => endOf(until) > endOf(deadline));
   const until = endOf(longest?.until ?? deadline);
@@ -205,7 +219,7 @@ export function createLatenessCalculator(
   };
 }
 
-const extensionText = ({ until, because }: Extension): string =>
+const extensionText = ({ until, because }: Pick<Extension, "until" | "because">): string =>
   `deadline extended to ${until}${because === null ? "" : `: ${because}`}`;
 
 /** The free days that a student uses in the whole course. */

@@ -1,6 +1,6 @@
 /** Joins a semester's homework by its roster, and splits the grades again for each platform. */
 import { csvTable } from "../../../notebook/files/index.ts";
-import { isHandedIn } from "../class/attempts.ts";
+import { hasEvidence } from "../class/attempts.ts";
 import { roundPoints, totalOf, byStudent, marksOf, withMissing } from "../class/grades.ts";
 import { Directory } from "../class/matching.ts";
 import {
@@ -12,11 +12,12 @@ import {
 } from "../class/owners.ts";
 import { nameOf, normalizedName, type Member } from "../class/roster.ts";
 import type { ClassReport, Grade, TimedFiles } from "../class/schema.ts";
-import { collectWork, gradesOf, type CollectedWork } from "../class/work.ts";
+import { collectWork, gradesOf, withEvidence, type CollectedWork } from "../class/work.ts";
 import type { Platform } from "../intake/naming.ts";
 import type { Course, Homework } from "./course.ts";
 import {
   doubtsAboutGroups,
+  doubtsAboutLeftovers,
   doubtsAboutOwners,
   doubtsAboutPoints,
   doubtsAboutTables,
@@ -73,7 +74,7 @@ export class Semester {
       ...work.flatMap((studentWork) => gradesOf(studentWork, this.members.get(studentWork.member)!)),
       ...unmatched.flatMap(({ account, grades }) =>
         grades.map((grade) => ({
-          ...grade,
+          ...withEvidence(grade, account),
           student: this.#unmatched.get(account)!,
           handedInAs: account.student,
           ...(account.identity.email !== undefined && { email: account.identity.email }),
@@ -82,10 +83,18 @@ export class Semester {
     ]);
     const exercises = graded.flatMap((homework) => homework.exercises);
     const people = new Set([...this.members.values(), ...this.#unmatched.values()]);
-    const emails = new Map([...this.members].map(([{ email }, name]) => [name, email]));
+    const workOf = new Map(
+      graded.flatMap((homework) => {
+        const { work } = this.#collected.get(homework.name)!;
+        const byName = new Map(work.map((own) => [this.members.get(own.member), own]));
+        return homework.exercises.map((slug) => [slug, byName] as const);
+      }),
+    );
     const grades = withMissing(exercises, handedIn, [...people]).map((grade) => {
-      const email = emails.get(grade.student);
-      return email === undefined ? grade : { ...grade, email };
+      const work = workOf.get(grade.exercise)!.get(grade.student);
+      if (work === undefined) return grade;
+      const { email } = work.member;
+      return { ...withEvidence(grade, work.evidence), ...(email !== undefined && { email }) };
     });
     const seeds = Object.fromEntries(
       graded.flatMap((homework) => homework.exercises.map((slug) => [slug, homework.report.seed])),
@@ -172,6 +181,7 @@ export class Semester {
       return own.filter(({ exercise }) => exercisesOf.get(student)!.includes(exercise));
     });
     const daysLate = createLatenessCalculator(this.#course, homework.exercises, homework.sheets);
+    const members = new Set(this.members.values());
     return [
       ...doubtsAboutOwners(collected.accounts, { ...collected, work }, this.#roster, paths),
       ...doubtsAboutGroups(collected.accounts, homework.sheets),
@@ -179,6 +189,10 @@ export class Semester {
       ...doubtsAboutTimes(submitted, this.#course, paths, homework.sheets),
       ...this.#staleTimes(homework).doubts(paths),
       ...doubtsAboutPoints(grades, this.#course),
+      ...doubtsAboutLeftovers(
+        grades.filter(({ student }) => members.has(student)),
+        paths,
+      ),
     ];
   }
 
@@ -225,7 +239,7 @@ function namesOf(roster: Directory): ReadonlyMap<Member, string> {
  */
 function submissionsIn({ exercises, report }: GradedHomework): ReadonlyMap<string, readonly Grade[]> {
   const grades = report.grades.filter(
-    (grade) => exercises.includes(grade.exercise) && (isHandedIn(grade) || grade.download !== undefined),
+    (grade) => exercises.includes(grade.exercise) && (hasEvidence(grade) || grade.download !== undefined),
   );
   return Map.groupBy(grades, ({ student, handedInAs }) => handedInAs ?? student);
 }

@@ -26,6 +26,9 @@ export function staleTimes(
       if (row === undefined) return [];
       const digestOf = (slug: string): string =>
         grades.find((grade) => grade.exercise === slug)?.file?.sha256 ?? "";
+      const leftovers = account.grades
+        .flatMap((grade) => grade.leftovers ?? [])
+        .flatMap(({ sha256 }) => sha256 ?? []);
       const now: TimedFiles = {
         submission: account.isGroup
           ? `${account.student}: ${member.email ?? nameOf(member)}`
@@ -34,6 +37,7 @@ export function staleTimes(
         // Adding a row to times.csv changes this label, which lets the instructor confirm the time for the current files.
         table: row.isOfMoodle ? worksheet : `${row.table}${corrections > 1 ? ` (row ${corrections})` : ""}`,
         files: Object.fromEntries(exercises.map((slug) => [slug, digestOf(slug)])),
+        ...(leftovers.length > 0 && { leftovers }),
       };
       const then = known.get(now.submission) ?? now;
       const stale = stalePart(then, now);
@@ -59,7 +63,7 @@ const texts = {
 function stalePart(then: TimedFiles, now: TimedFiles): "time" | "file" | null {
   if (then.table !== now.table) return null;
   const hasOtherFile = Object.entries(now.files).some(
-    ([slug, digest]) => (then.files[slug] ?? digest) !== digest,
+    ([slug, digest]) => (then.files[slug] ?? digest) !== digest && !then.leftovers?.includes(digest),
   );
   if (then.at === now.at) return hasOtherFile ? "time" : null;
   return !hasOtherFile && now.table === worksheet ? "file" : null;

@@ -76,7 +76,10 @@ const clockForm =
 const clockWithDot = /(?<=\d{4}\D* )(\d{1,2})\.(\d\d)$/;
 
 /** Finds the time of day in the text, and converts it to the 24-hour clock. */
-function timeOfDay(text: string, defaultSecond: string): { readonly written: string; readonly time: string } | null {
+function timeOfDay(
+  text: string,
+  defaultSecond: string,
+): { readonly written: string; readonly time: string } | null {
   const [written, hour = "", minute, second = defaultSecond, dotted, plain] =
     clockForm.exec(text) ?? clockWithDot.exec(text) ?? [];
   if (written === undefined) return null;

@@ -95,7 +95,7 @@ function withMarks(
     rules,
   );
   return worth.map((attempts) => {
-    const { attempt = 0, changes: late = [] } = choices.get(attempts[0]!.grade.exercise) ?? {};
+    const { attempt = 0, changes: late = [], freeDays } = choices.get(attempts[0]!.grade.exercise) ?? {};
     const { grade, cap, ...points } = attempts[attempt]!;
     const others = attempts
       .filter((_, index) => index !== attempt)
@@ -112,10 +112,18 @@ function withMarks(
       ...points,
       changes,
       ...(bonus > 0 && { bonus }),
+      ...(freeDays && { freeDays }),
+      ...decisionIn(adjustmentsOf(grade)),
       points: Math.max(0, sum(points.judged, changes)),
     };
     return { ...grade, ...(others.length > 0 && { others }), marks };
   });
+}
+
+/** Other adjustments, such as a bonus, do not show that the instructor has reviewed the grade. */
+function decisionIn(adjustments: readonly Adjustment[]): Pick<Marks, "decision"> {
+  if (adjustments.some(({ kind }) => kind === "set")) return { decision: "set" };
+  return adjustments.some(({ points }) => points === 0) ? { decision: "confirmed" } : {};
 }
 
 /**

@@ -94,14 +94,17 @@ async function split(container: Container, slugs: readonly string[]): Promise<Sp
   });
   if (submitters !== null && students.length > 0) {
     const parts = students.flatMap((item) => partsOf(item, submitters));
-    return withUnrecognised({ parts, leftOut: [] });
+    const absent = Object.keys(submitters).filter((folder) => !students.some(({ name }) => name === folder));
+    const because = `It is listed in ${gradescopeFile}, but is missing from the export.`;
+    return withUnrecognised({ parts, leftOut: absent.map((path) => ({ path, because })) });
   }
   const isOnDisk = container.isFolder && part.within === undefined;
   const isSeveral = isOnDisk && !items.some((item) => isPartOfOneSubmission(item, slugs));
   const [only, ...others] = students;
   if (only !== undefined && others.length === 0 && (isSeveral || (await kindOf(only, slugs)) !== "one")) {
     const inside = await split(only, slugs);
-    if (inside.parts.length > 1) return withUnrecognised(inside);
+    if (inside.parts.length > 1 && !(await areAssignments(await itemsOf(only))))
+      return withUnrecognised(inside);
   }
   const solutions = isSeveral ? [] : await solutionsAmong(students, slugs);
   const isClass =
@@ -213,10 +216,16 @@ async function kindOf(item: Item, slugs: readonly string[]): Promise<Kind> {
   if (isDownload || inside.some(({ name }) => name === gradescopeFile)) return "download";
   const named = students.filter((item) => isContainer(item) || solutionNameOf(item.name) !== null);
   const solutions = await solutionsAmong(named, slugs);
-  if (!belongToSeveralStudents(solutions)) return "one";
+  if (!belongToSeveralStudents(solutions) || (await areAssignments(inside))) return "one";
   // `gh classroom clone` calls its folder `homework-1-submissions`.
   const isSure = solutions.length > maxVersions || /submissions$/i.test(withoutExtension(item.name));
   return isSure ? "download" : "class";
+}
+
+/** Whether these are one student's folders in nbgrader, which has one with a timestamp for each assignment. */
+async function areAssignments(items: readonly Item[]): Promise<boolean> {
+  for (const { files } of items) if (!(await files()).includes("timestamp.txt")) return false;
+  return true;
 }
 
 /** An archive with more solutions than this is taken for a class rather than one student's versions. */

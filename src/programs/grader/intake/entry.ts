@@ -160,6 +160,12 @@ export async function textOf(entry: Entry, maxBytes = maxSourceBytes): Promise<T
   return { text, ...(note !== null && { note }), file: { path, size: bytes.length, sha256 } };
 }
 
+/** Catches a problem with a file that need not be readable, because the inventory reports it if it stays unused. */
+export function asUnreadable(error: unknown): null {
+  if (error instanceof IntakeProblem || (error as NodeJS.ErrnoException).code === "EACCES") return null;
+  throw error;
+}
+
 /** Control characters other than white space, which text files do not contain. */
 const controls = /[^\P{Cc}\t\n\v\f\r]/u;
 

@@ -31,18 +31,10 @@ export async function solutionInNotebooks(
   const notebooks = entries
     .filter(({ path, kind }) => kind === "file" && isNotebook(path) && isTheirs(path))
     .sort((a, b) => (attemptOf(a) > attemptOf(b) ? -1 : Number(attemptOf(a) < attemptOf(b))));
-  for (const [index, entry] of notebooks.entries()) {
+  for (const entry of notebooks) {
     const found = await extractSolution(slug, entry, wanted);
     if (found === null) continue;
-    const { text, lines, file } = found;
-    const choices = [...found.choices];
-    for (const other of notebooks
-      .slice(index + 1)
-      .filter((notebook) => attemptOf(notebook) === attemptOf(entry))) {
-      const alternative = await extractSolution(slug, other, wanted).catch(asUnreadable);
-      if (alternative !== null && alternative.text !== text)
-        choices.push(`${other.path} was also submitted but was not graded.`);
-    }
+    const { text, lines, file, choices } = found;
     const untagged = `${entry.path} has no tag ${tagOf(slug)}; cells that declare the solution were read.`;
     const note = [...(wanted === "untagged" ? [untagged] : []), ...choices].join(" ");
     return { text, ...(file && { file }), ...(note !== "" && { note }), notebook: { lines, choices } };
@@ -50,10 +42,18 @@ export async function solutionInNotebooks(
   return null;
 }
 
-/** Treats another notebook that cannot be read as a differing solution, since it may contain one, so that it gets a note. */
-function asUnreadable(error: unknown): { readonly text: null } {
-  if (error instanceof IntakeProblem) return { text: null };
-  throw error;
+type Notebook = ReturnType<typeof parseNotebook> & Pick<Text, "file">;
+
+/** Each notebook is searched once per exercise, but parsed only once. */
+const parsedNotebooks = new WeakMap<Entry, Notebook>();
+
+/** @throws IntakeProblem */
+export async function readNotebook(entry: Entry): Promise<Notebook> {
+  if (!parsedNotebooks.has(entry)) {
+    const { text, ...found } = await textOf(entry, maxNotebookBytes);
+    parsedNotebooks.set(entry, { ...found, ...parseNotebook(text, entry.path) });
+  }
+  return parsedNotebooks.get(entry)!;
 }
 
 /** Parses notebooks in a child process, which starts when the first notebook is read and exits together with this process. */
@@ -64,8 +64,7 @@ async function extractSolution(
   entry: Entry,
   wanted: "tagged" | "untagged",
 ): Promise<(NotebookProgram & Text) | null> {
-  const { text, file } = await textOf(entry, maxNotebookBytes);
-  const { code, isLesson } = parseNotebook(text, entry.path);
+  const { code, isLesson, file } = await readNotebook(entry);
   const isTagged = code.some(({ slugs }) => slugs.includes(slug));
   const { port } = await loadExercise(slug);
   const { exports } = port;

@@ -34,7 +34,7 @@ export const candidatesAmong = (slug: string, paths: readonly string[]): readonl
   paths.filter(studentFileFilter(paths)).filter((path) => solutionNameOf(path)?.exercise === slug);
 
 /** Rejects paths that lead out of the submission. */
-const isPlainPath = (path: string): boolean =>
+export const isPlainPath = (path: string): boolean =>
   !path.includes("\0") && !path.startsWith("/") && !path.split(/[\\/]/).includes("..");
 
 /**
@@ -42,7 +42,7 @@ const isPlainPath = (path: string): boolean =>
  * names. Among equal names, the file nearest to the root counts, and a folder with the exercise's name is
  * preferred: `acceptor/acceptor.ts`. Of numbered versions and folders, the last one counts.
  *
- * @throws IntakeProblem if two files match equally well and differ.
+ * @throws IntakeProblem if it cannot be read.
  */
 export async function pick(slug: string, entries: readonly Entry[]): Promise<Text | null> {
   const odd = entries.find(({ path }) => path.endsWith(`${slug}.ts`) && !isPlainPath(path));
@@ -56,20 +56,13 @@ export async function pick(slug: string, entries: readonly Entry[]): Promise<Tex
       .map((entry) => ({ entry, rank: rankOf(slug, entry.path) }))
       .sort((a, b) => compare(a.rank, b.rank)),
   );
-  const [best, ...others] = ranked;
+  const [best, next] = ranked;
   if (best === undefined) return null;
-  const [next] = others;
   const text = await textOf(best.entry).catch(async (error: unknown) => {
     const instead = next && (await textOf(next.entry).catch(() => null));
     if (!(error instanceof IntakeProblem) || !instead) throw error;
     return { ...instead, note: `${next.entry.path} was read, since ${error.message}` };
   });
-  for (const { entry } of others.filter(({ rank }) => isEqual(rank, best.rank))) {
-    if ((await textOf(entry)).text === text.text) continue;
-    throw new IntakeProblem(
-      `There are two solutions of ${slug}, ${best.entry.path} and ${entry.path}. Submit only one.`,
-    );
-  }
   if (next !== undefined && isUnfinished(text.text)) {
     const finished = await textOf(next.entry).catch(() => null);
     if (finished !== null && !isUnfinished(finished.text))
@@ -78,9 +71,7 @@ export async function pick(slug: string, entries: readonly Entry[]): Promise<Tex
         note: `${next.entry.path} was read, since ${best.entry.path} is still the stub.`,
       };
   }
-  const found = best.rank.distance === 0 ? text : withGuessNote(slug, best.entry, text);
-  const other = await otherVersion(text.text, best, others);
-  return other === null ? found : { ...found, note: [found.note, other].filter(Boolean).join(" ") };
+  return best.rank.distance === 0 ? text : withGuessNote(slug, best.entry, text);
 }
 
 interface Ranked {
@@ -105,23 +96,6 @@ const isVersionOf = ({ entry, rank }: Ranked, best: Ranked): boolean =>
   dirname(entry.path) === dirname(best.entry.path) &&
   rank.distance <= 1 &&
   /^(?:v|ver|version|attempt|try)?$/.test(rank.series);
-
-/** A note about a different version in the same folder that was not read, or null if there is none. */
-async function otherVersion(text: string, best: Ranked, others: readonly Ranked[]): Promise<string | null> {
-  for (const other of others) {
-    const { entry, rank } = other;
-    // The folder may also contain a partner's file, such as `Bela acceptor.ts`.
-    const isNamed = solutionNameOf(entry.path)?.before !== "";
-    if (dirname(entry.path) !== dirname(best.entry.path) || (rank.distance > 1 && !isNamed)) continue;
-    const otherText = await textOf(entry).catch(() => null);
-    if (otherText === null || otherText.text === text) continue;
-    const isOlder = isVersionOf(other, best) && rank.copy < best.rank.copy;
-    return isOlder
-      ? `${entry.path} was not read: it is an older version.`
-      : `${entry.path} was also submitted but was not read.`;
-  }
-  return null;
-}
 
 /** Whether the text still contains the stub's TODO comments. */
 export const isUnfinished = (text: string): boolean => /^\s*\/\/ TODO: /m.test(text);
@@ -173,15 +147,11 @@ function compare(a: Rank, b: Rank): number {
   return a.distance - b.distance || a.depth - b.depth || b.copy - a.copy;
 }
 
-/** Whether neither rank is better. Copies in different series, such as "final" and "2", cannot be ordered. */
-const isEqual = (a: Rank, b: Rank): boolean =>
-  compare({ ...a, copy: 0 }, { ...b, copy: 0 }) === 0 && (a.copy === b.copy || a.series !== b.series);
-
 /** The maximum number of programs whose contents are examined. */
 const maxProgramsRead = 20;
 
 /**
- * Finds a solution with an unrelated name: the only program if only one exercise is graded, or else the only
+ * Finds a solution with an unrelated name: the only program if only one exercise is graded, or else the first
  * one that declares the expected exports.
  */
 export async function pickByContent(
@@ -202,11 +172,10 @@ export async function pickByContent(
   if (only === undefined || programs.length > maxProgramsRead) return null;
   if (programs.length === 1 && slugs.length === 1) return withGuessNote(slug, only, await textOf(only));
   const { port } = await loadExercise(slug);
-  const fitting: Text[] = [];
   for (const entry of programs) {
     const found = await textOf(entry).catch(() => null);
     if (found !== null && port.exports.every((name) => declares(name)(found.text)))
-      fitting.push(withGuessNote(slug, entry, found));
+      return withGuessNote(slug, entry, found);
   }
-  return fitting.length === 1 ? fitting[0]! : null;
+  return null;
 }

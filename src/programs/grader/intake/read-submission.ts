@@ -13,8 +13,10 @@ import type { SubmissionTime } from "../class/schema.ts";
 import { isNotebook, isWebPage, solutionNameOf } from "./naming.ts";
 import { declares } from "../prepare/source-text.ts";
 import { solutionInNotebooks, tagOf } from "./notebook.ts";
-import { pick, pickByContent, studentFileFilter } from "./pick.ts";
-import sanitizeHtml from "sanitize-html";
+import { pick, pickByContent } from "./pick.ts";
+import { takeInventory, unusedFiles, type InventoryFile, type UnusedFile } from "./inventory.ts";
+import { submissionTimes } from "./nbgrader.ts";
+import { plainText } from "./web-page.ts";
 
 /** What a student submitted for one exercise. */
 export type HandedIn = { readonly exercise: string } & (
@@ -37,26 +39,22 @@ export async function readParts(
 
 export interface Attempt {
   readonly handedIn: HandedIn;
-  readonly when?: SubmissionTime;
+  readonly when?: SubmissionTime | undefined;
   /** The last solution from each earlier submission time, which may be worth more after late penalties. */
   readonly earlier?: readonly Attempt[];
 }
 
-/** The last attempt at each exercise, with its time. */
+interface LastAttempt extends Attempt {
+  readonly unused: readonly UnusedFile[];
+}
+
+/** The last attempt at each exercise, with its time and the files that no attempt has used. */
 export async function lastAttempts(
   parts: readonly Part[],
   slugs: readonly string[],
-): Promise<readonly Attempt[]> {
-  const read: { readonly attempts: readonly Attempt[]; readonly instead: string | null }[] = [];
-  for (const part of parts.toReversed()) {
-    const when = part.handedIn;
-    const { handedIn, instead } = await readPart(part, slugs);
-    const attempts = handedIn.map((solution) => ({
-      handedIn: solution,
-      ...(when !== undefined && { when }),
-    }));
-    read.push({ attempts, instead });
-  }
+): Promise<readonly LastAttempt[]> {
+  const read: ReadPart[] = [];
+  for (const part of parts.toReversed()) read.push(await readPart(part, slugs));
   const last = slugs.map((exercise, index): Attempt => {
     const attempts = read.map((part) => part.attempts[index]!);
     const latest = attempts.find(({ handedIn }) => handedIn.kind !== "nothing");
@@ -65,29 +63,55 @@ export async function lastAttempts(
     const [, ...others] = Map.groupBy(solutions, ({ when }) => JSON.stringify(when)).values();
     return others.length === 0 ? latest : { ...latest, earlier: others.map(([first]) => first!) };
   });
-  const message = read.map(({ instead }) => instead).find((note) => note !== null);
-  if (message === undefined || last.some(({ handedIn }) => handedIn.kind !== "nothing")) return last;
-  return slugs.map((exercise) => ({ handedIn: { kind: "problem", exercise, sentence: message } }));
+  const files = read.flatMap((part) => part.files);
+  const accounted = last.map((attempt) => {
+    const used = [attempt, ...(attempt.earlier ?? [])].flatMap(({ handedIn, when }) =>
+      handedIn.kind === "text" ? { text: handedIn.text, when } : [],
+    );
+    return { ...attempt, unused: unusedFiles(files, attempt.handedIn.exercise, used, slugs) };
+  });
+  if (last.some(({ handedIn }) => handedIn.kind !== "nothing")) return accounted;
+  const paths = new Set(accounted.flatMap(({ unused }) => unused.map(({ path }) => path)));
+  const sentence = otherFilesNote(slugs, [...paths]);
+  if (sentence === null) return accounted;
+  return accounted.map(({ handedIn: { exercise }, unused }) => ({
+    handedIn: { kind: "problem", exercise, sentence },
+    unused,
+  }));
 }
 
 interface ReadPart {
-  readonly handedIn: readonly HandedIn[];
-  /** If there is no solution, a description of what was submitted instead. */
-  readonly instead: string | null;
+  /** One for each exercise. */
+  readonly attempts: readonly Attempt[];
+  readonly files: readonly InventoryFile[];
 }
 
 async function readPart(part: Part, slugs: readonly string[]): Promise<ReadPart> {
   const name = basename(part.within ?? part.path);
   const everywhere = (message: string): ReadPart => ({
-    handedIn: slugs.map((exercise) => ({ kind: "problem", exercise, sentence: message })),
-    instead: null,
+    attempts: slugs.map((exercise) => ({
+      handedIn: { kind: "problem", exercise, sentence: message },
+      when: part.handedIn,
+    })),
+    files: [{ path: name, when: part.handedIn, solutions: new Map() }],
   });
   try {
     const { entries, close } = await contentsOf(part);
     try {
       const handedIn: HandedIn[] = [];
       for (const exercise of slugs) handedIn.push(await handedInFor(exercise, entries, slugs));
-      return { handedIn, instead: otherFilesNote(slugs, entries) };
+      const timeOf = await submissionTimes(part, entries);
+      const picked = handedIn.filter((found) => found.kind === "text");
+      return {
+        attempts: handedIn.map((found) => ({
+          handedIn: found,
+          when: timeOf(found.kind === "text" ? found.file?.path : undefined),
+        })),
+        files: (await takeInventory(entries, slugs, picked)).map((file) => ({
+          ...file,
+          when: timeOf(file.path),
+        })),
+      };
     } finally {
       close();
     }
@@ -145,19 +169,6 @@ function handedInAs(exercise: string, { text, ...found }: Text): HandedIn {
   return { kind: "text", exercise, text, ...found };
 }
 
-/** The platforms' editors wrap each line in an element or end it with `<br>`. */
-const lineEnd = /<br\s*\/?>|<\/(?:p|div|li|pre|h\d)>/gi;
-
-const entities: Readonly<Record<string, string>> = { "&lt;": "<", "&gt;": ">", "&quot;": '"', "&amp;": "&" };
-
-function plainText(html: string): string {
-  // If there is exactly one code block, ignore the text around it, which may be a greeting.
-  const [block, ...others] = html.match(/<pre\b[^>]*>[\s\S]*?<\/pre>/gi) ?? [];
-  const program = block === undefined || others.length > 0 ? html : block;
-  const text = sanitizeHtml(program.replace(lineEnd, "\n"), { allowedTags: [] });
-  return text.replace(/&(?:lt|gt|quot|amp);/g, (entity) => entities[entity]!).replaceAll("\u00A0", " ");
-}
-
 /** Finds a solution that was pasted into a text field of Moodle or Canvas. */
 async function inWebPages(slug: string, entries: readonly Entry[]): Promise<Text | null> {
   const { port } = await loadExercise(slug);
@@ -175,21 +186,10 @@ async function inWebPages(slug: string, entries: readonly Entry[]): Promise<Text
   return null;
 }
 
-/** Files that come with an exercise or a repository, and say nothing about the student's work. */
-const isBoilerplate = (path: string): boolean =>
-  /(?:^|\/)(?:\.[^/]*|readme[^/]*|license[^/]*|package(?:-lock)?\.json|tsconfig[^/]*\.json|[^/]*\.test\.ts)$/i.test(
-    path,
-  );
-
 const maxFilesListed = 3;
 
-/**
- * Describes for the instructor what a submission contains instead of a solution. Returns null if it has only boilerplate
- * files, or has files named after exercises.
- */
-function otherFilesNote(slugs: readonly string[], entries: readonly Entry[]): string | null {
-  const all = entries.map(({ path }) => path);
-  const paths = all.filter(studentFileFilter(all)).filter((path) => !isBoilerplate(path));
+/** Describes the files that a submission has instead of a solution. Null if it has none, or is for other exercises. */
+function otherFilesNote(slugs: readonly string[], paths: readonly string[]): string | null {
   const [first] = paths;
   if (first === undefined || paths.some((path) => solutionNameOf(path) !== null)) return null;
   const notebook = paths.find(isNotebook);

@@ -11,9 +11,11 @@ import {
   byStudent,
   gradingText,
   basisOf,
+  leftoversText,
   problemOf,
   seedsOf,
 } from "../class/grades.ts";
+import { hasOpenLeftovers } from "../class/review.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
 import { heading, list, paragraph, table, type Block, type Document, type Row } from "./document.ts";
 import { similarPrograms, type ExerciseTexts } from "./similar-programs.ts";
@@ -40,7 +42,7 @@ export function classPage(report: ClassReport, given: ExerciseTexts, folder?: In
     paragraph([title, count, folder?.day].filter(Boolean).join(", ")),
     table(["student", ...exercises, "points"], rows, "points"),
     paragraph(
-      "–: nothing was submitted. *: the checks could not be run; the reason is given below.",
+      "–: no solution was found. *: the checks could not be run; the reason is given below.",
       "small",
     ),
     list(notes),
@@ -167,6 +169,9 @@ function detailSections(report: ClassReport): Sections {
     ...grades.flatMap(({ student, file, doubt }) =>
       doubt === undefined ? [] : [[`${student}: ${file?.path}`, doubt]],
     ),
+    ...grades
+      .filter(hasOpenLeftovers)
+      .map((grade) => [`${grade.student}: ${grade.exercise}`, leftoversText(grade)!]),
   ];
   return [
     section("Submissions without points", ["student", "exercise", "problem"], problemRows(grades)),

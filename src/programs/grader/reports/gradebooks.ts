@@ -13,6 +13,7 @@ import {
   problemOf,
 } from "../class/grades.ts";
 import { displayNames } from "../class/members.ts";
+import { failuresOf } from "../class/review.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
 import type { Platform } from "../intake/naming.ts";
 import { escapeXml } from "../../../text/index.ts";
@@ -214,7 +215,7 @@ export function moodle(report: ClassReport, { maximum, madeAt }: Upload): Gradeb
 function commentOn(grades: readonly Grade[]): string {
   const each = grades.map((grade) => {
     const changes = changesText(grade);
-    const points = isMarked(grade) ? pointsText(pointsIn(grade)) : "nothing was handed in";
+    const points = isMarked(grade) ? pointsText(pointsIn(grade)) : "no solution was found";
     const summary = `${catalogued(grade.exercise).title}: ${points}`;
     return changes === "" ? summary : `${summary}, changed: ${changes}`;
   });
@@ -234,6 +235,6 @@ const afterSemicolon = /(?<=;\s*)\+/g;
 /** A student's total points, or null if nothing was handed in, every exercise is excused, or the grader failed. */
 function sumOf(grades: readonly Grade[]): number | null {
   const marked = grades.filter((grade) => isMarked(grade) && marksOf(grade).of > 0);
-  const isOpen = grades.some(({ result }) => result.kind === "not judged");
+  const isOpen = grades.some((grade) => grade.result.kind === "not judged" && failuresOf(grade).length > 0);
   return marked.length === 0 || isOpen ? null : totalOf(marked).points;
 }

@@ -18,6 +18,7 @@ import {
   fileText,
   marksText,
   totalOf,
+  leftoversText,
   problemOf,
   isolationsOf,
   seedsOf,
@@ -188,6 +189,7 @@ export function gradescope(report: ClassReport): string {
       problemOf(grade) ?? cap ?? [],
       marksText(grade) ?? [],
       file === null ? [] : `File: ${file}`,
+      leftoversText(grade) ?? [],
     ].flat();
   });
   const tests = namedTests(grades).map(({ name, points, of, outcome, message }, index) => ({

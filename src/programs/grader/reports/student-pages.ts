@@ -5,9 +5,11 @@ import {
   changesText,
   fileText,
   isMarked,
+  leftoversText,
   marksText,
   pointsIn,
   pointsText,
+  problemOf,
   totalIn,
   byStudent,
   seedsText,
@@ -50,8 +52,12 @@ function studentPage(
 function keyOf(grade: Grade): string {
   const { exercise, result } = grade;
   if (result.kind === "judged" || changesText(grade) !== "") return exercise;
-  return result.kind === "not handed in" ? result.kind : result.sentence;
+  return `${problemText(grade)} ${leftoversText(grade)}`;
 }
+
+/** It does not claim that nothing was handed in, because the work may be in a file that the grader could not attribute. */
+const problemText = (grade: Grade): string | null =>
+  grade.result.kind === "not handed in" ? "No solution was found." : problemOf(grade);
 
 /** What a student reads about an exercise, or about several with the same problem. */
 function section(grades: readonly Grade[]): readonly Block[] {
@@ -64,12 +70,9 @@ function section(grades: readonly Grade[]): readonly Block[] {
     paragraph(hasMarks ? marksText(grade) : null, "strong"),
     paragraph(file && `File: ${file}`, "small"),
     paragraph(note),
+    paragraph(leftoversText(grade)),
   ].flat();
-  if (result.kind !== "judged")
-    return [
-      ...head,
-      ...paragraph(result.kind === "not handed in" ? "Nothing was handed in." : result.sentence),
-    ];
+  if (result.kind !== "judged") return [...head, ...paragraph(problemText(grade))];
   const { verdict } = result;
   const html = (): string => verdictHtml(verdict, { draw: drawnRun });
   return [...head, { kind: "code", text: () => verdictText(verdict), html }];

@@ -2,7 +2,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { registerHooks } from "node:module";
 import { expect, it } from "vitest";
 import type { GeneratedFile } from "../../../../src/programs/cli/grade/deliver.ts";
-import { actions } from "../../../../src/programs/cli/grade/templates.ts";
+import { actions, gradescope } from "../../../../src/programs/cli/grade/templates.ts";
 
 // GitHub's parser imports JSON as bundlers do, without the attribute that Node wants.
 const hooks = registerHooks({
@@ -54,4 +54,13 @@ it("GitHub's parser refuses the runner's folder where no runner is known yet", a
     "    defaults:\n      run:\n        working-directory: ${{ runner.temp }}\n    steps:",
   );
   expect(await complaintsOn(early)).toEqual([expect.stringContaining("runner")]);
+});
+
+it.each([
+  ["acceptor", false],
+  ["replicated-store", true],
+])("Gradescope's README for %s asks for a longer timeout: %s", async (slug, isNeeded) => {
+  const bundle = { tarball: Buffer.from(""), exercises: [slug], course: [], timeZone: "UTC", notApplied: [] };
+  const readme = (await gradescope.make(bundle)).find(({ path }) => path === "README.md")!;
+  expect(String(readme.content).includes("timeout to 40 minutes")).toBe(isNeeded);
 });

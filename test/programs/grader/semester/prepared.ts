@@ -3,6 +3,7 @@ import { loadedExercise } from "../../../../src/course/judge/index.ts";
 import { isTable } from "../../../../src/programs/cli/grade/semester-folder.ts";
 import {
   gradeClass,
+  SandboxError,
   VerdictFile,
   type ClassReport,
   type Graders,
@@ -12,11 +13,14 @@ import {
 export const programWith = (tenths: number, serial = 0): string =>
   `export const submission = [${serial}, ${tenths}];\n`;
 
+export const crashingProgram = "// The grader fails on this program.";
+
 const isolation = { kind: "quickjs" } as const;
 
 /** Gives the points that a program asks for. The number of questions carries the submission's serial number. */
 const preparedGraders: Pick<Graders, "grade"> = {
   async grade({ exercise, text, seed }) {
+    if (text === crashingProgram) throw new SandboxError(new RangeError("The judge has crashed.").stack);
     const [questions, tenths] = JSON.parse(/\[.*\]/.exec(text)![0]) as [number, number];
     const of = loadedExercise(exercise).cases.reduce((sum, { points }) => sum + points, 0);
     const points = (of * tenths) / 10;

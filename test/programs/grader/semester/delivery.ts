@@ -7,6 +7,8 @@ import {
   keepsDrafts,
   namesakesOf,
   pointsSet,
+  type Clutter,
+  type Favour,
   type Homework,
   type Mishap,
   type Person,
@@ -32,13 +34,20 @@ export const rosterOf = ({ enrolled }: Truth): string =>
     ...enrolled.map(({ name, email, id, account }) => [name, email, id, account, `u${id}`]),
   );
 
+const due = (homework: Homework, days: number): string => `${dateOf(homework, days)} 23:59 Z`;
+
+export const extensionOf = ({ person, homework }: Favour): object => ({
+  student: person.email,
+  homework: homework.name,
+  until: due(homework, extensionDays),
+});
+
 export function courseOf({ homework, enrolled, favours, late }: Truth): string {
   const amounts = {
     deduction: { points: -deduction },
     set: { set: pointsSet },
     unsigned: { points: pointsSet },
   };
-  const due = (its: Homework, days: number): string => `${dateOf(its, days)} 23:59 Z`;
   return stringify({
     homework: Object.fromEntries(
       homework.map((one) => [one.name, { exercises: one.exercises, deadline: due(one, 0) }]),
@@ -48,13 +57,7 @@ export function courseOf({ homework, enrolled, favours, late }: Truth): string {
     excused: enrolled
       .filter(({ from }) => from > 0)
       .map(({ email }) => ({ student: email, homework: "hw1" })),
-    extensions: favours
-      .filter(({ kind }) => kind === "extension")
-      .map(({ person, homework: its }) => ({
-        student: person.email,
-        homework: its.name,
-        until: due(its, extensionDays),
-      })),
+    extensions: favours.filter(({ kind, status }) => kind === "extension" && !status).map(extensionOf),
     adjust: favours.flatMap(({ person, homework: its, kind }) =>
       kind === "extension"
         ? []
@@ -103,6 +106,31 @@ function prefixOf(homework: Homework, { authors, daysLate, serial }: Submission)
 const programsOf = (homework: Homework, { serial, points }: Submission, prefix: string): [string, string][] =>
   homework.exercises.map((slug, nth) => [`${prefix}${slug}.ts`, programWith(points[nth]!, serial)]);
 
+/** The files of a submission on the platform. Even a tidy one may have files that are known to be irrelevant. */
+function filesOf(homework: Homework, submission: Submission, isTidied: boolean): [string, string][] {
+  const { serial, points, clutter } = submission;
+  const programs = programsOf(homework, submission, "");
+  const [[name, program], slug] = [programs.pop()!, homework.exercises.at(-1)!];
+  const worse = `${programWith(Math.floor(points.at(-1)! / 2), serial)}// An earlier version.`;
+  const cluttered: Record<Clutter, Texts> = {
+    "stray file": { [name]: program, "notes.pdf": "%PDF-1.7" },
+    "misnamed file": { [["part2.txt", name.slice(1), `${slug}.test.ts`, "lease.ts"][serial % 4]!]: program },
+    "better rival": { [name]: worse, [`${slug}_fixed.ts`]: program },
+    "worse rival": { [name]: program, [`${slug}-v2.ts`]: worse },
+    "equal rival": { [name]: program, [`${slug}.js`]: `${program}// Compiled.` },
+  };
+  const files = {
+    ...(serial % 3 === 0 && { "README.md": "# Homework", [`${slug}.test.ts`]: "// The visible tests." }),
+    ...(clutter === undefined || (isTidied && clutter !== "stray file")
+      ? { [name]: program }
+      : cluttered[clutter]),
+  };
+  return [...programs, ...Object.entries(files)].map(([path, text]) => [
+    prefixOf(homework, submission) + path,
+    text,
+  ]);
+}
+
 /** The platform as it was at the deadline, or in the end. */
 export type Moment = "deadline" | "end";
 
@@ -112,9 +140,9 @@ export function onPlatform({ submissions, platform }: Homework, moment: Moment):
   return submissions.filter((one) => !one.isEmail && isThere(one));
 }
 
-export function downloadOf(homework: Homework, moment: Moment): Texts {
+export function downloadOf(homework: Homework, moment: Moment, isTidied = false): Texts {
   const submissions = onPlatform(homework, moment);
-  const files = submissions.flatMap((one) => programsOf(homework, one, prefixOf(homework, one)));
+  const files = submissions.flatMap((one) => filesOf(homework, one, isTidied));
   if (homework.platform !== "gradescope" || submissions.length === 0) return Object.fromEntries(files);
   const metadata = submissions.map((one) => [
     `submission_${one.serial}`,
@@ -144,12 +172,26 @@ export function emailsOf(homework: Homework, { people }: Truth, mishap: Mishap |
   return Object.fromEntries(files);
 }
 
-export function tablesOf(homework: Homework, moment: Moment, mishap: Mishap | null): Texts {
+export function tablesOf(
+  homework: Homework,
+  moment: Moment,
+  mishap: Mishap | null,
+  { favours }: Truth,
+): Texts {
   const people = homework.teams.flat();
   const submissionOf = (person: Person) =>
     onPlatform(homework, moment).findLast(({ authors }) => authors.includes(person));
   const timeFor = (person: Person): string =>
     submissionOf(person) ? timeOf(homework, submissionOf(person)!) : "-";
+  const statusOf = (person: Person): string => {
+    const days = submissionOf(person)?.daysLate;
+    const { status } = favours.find((one) => one.person === person && one.homework === homework) ?? {};
+    return [
+      days === undefined ? "No submission - Assignment is overdue by: 9 days" : "Submitted for grading",
+      ...(days ? [`${days} days late`] : []),
+      ...(status ? [`${status} ${due(homework, extensionDays)}`] : []),
+    ].join(" - ");
+  };
   const hasGroups = homework.hasGroups && mishap !== "no column of groups";
   const group = (person: Person | null): readonly string[] =>
     hasGroups ? [person ? teamOf(person, homework) : "Group"] : [];
@@ -161,6 +203,7 @@ export function tablesOf(homework: Homework, moment: Moment, mishap: Mishap | nu
           "Identifier",
           "Full name",
           "Email address",
+          "Status",
           ...group(null),
           "Maximum grade",
           "Last modified (submission)",
@@ -169,6 +212,7 @@ export function tablesOf(homework: Homework, moment: Moment, mishap: Mishap | nu
           `Participant ${participantOf(one, homework)}`,
           one.name,
           one.email,
+          statusOf(one),
           ...group(one),
           10,
           timeFor(one),

@@ -1,6 +1,7 @@
 /** Plays the instructor of a generated semester: fills its folder, grades it with prepared verdicts, and follows the advice. */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { parse, stringify } from "yaml";
 import {
   findDoubts,
   semesterPaths,
@@ -19,6 +20,7 @@ import {
   courseOf,
   downloadOf,
   emailsOf,
+  extensionOf,
   onPlatform,
   rosterOf,
   tablesOf,
@@ -26,13 +28,15 @@ import {
   type Texts,
 } from "./delivery.ts";
 import { judgePrepared } from "./prepared.ts";
-import { pointsSet, type Homework, type Person, type Truth } from "./truth.ts";
+import { isGradedEarly, pointsSet, unknownStatus, type Homework, type Person, type Truth } from "./truth.ts";
 
 export interface Outcome {
   readonly semester: Semester;
   readonly graded: readonly GradedHomework[];
   readonly doubts: readonly (Doubt & { readonly homework: Homework })[];
 }
+
+export const aboutLeftovers = "a file or a status";
 
 export class Instructor {
   readonly #truth: Truth;
@@ -55,17 +59,17 @@ export class Instructor {
     this.#write("class.csv", rosterOf(this.#truth));
     for (const homework of this.#truth.homework) {
       const { mishap } = homework;
-      const isEarly =
-        mishap === "stale table" || mishap === "stale download" || mishap === "not judged again";
-      const moment = isEarly && onPlatform(homework, "deadline").length > 0 ? "deadline" : "end";
+      const moment =
+        isGradedEarly(homework) && onPlatform(homework, "deadline").length > 0 ? "deadline" : "end";
       this.#replace(homework, "emails", emailsOf(homework, this.#truth, mishap));
       this.#replace(homework, "download", downloadOf(homework, moment));
-      this.#replace(homework, "tables", tablesOf(homework, moment, mishap));
+      this.#replace(homework, "tables", tablesOf(homework, moment, mishap, this.#truth));
       await this.#judge(homework);
       if (moment === "end") continue;
       await this.total();
       if (mishap !== "stale download") this.#replace(homework, "download", downloadOf(homework, "end"));
-      if (mishap !== "stale table") this.#replace(homework, "tables", tablesOf(homework, "end", mishap));
+      if (mishap !== "stale table")
+        this.#replace(homework, "tables", tablesOf(homework, "end", mishap, this.#truth));
       if (mishap !== "not judged again") await this.#judge(homework);
     }
   }
@@ -125,11 +129,12 @@ export class Instructor {
       await this.#judge(homework);
     } else if (text.includes('Run "paxoslab semester grade')) await this.#judge(homework);
     else if (text.includes('under "owners:"')) this.#decide(homework, lines);
+    else if (text.includes(aboutLeftovers)) await this.#review(homework, lines);
     else if (
       /If the table is older|Add Moodle's grading worksheet/.test(text) &&
       homework.platform === "moodle"
     )
-      this.#replace(homework, "tables", tablesOf(homework, "end", null));
+      this.#replace(homework, "tables", tablesOf(homework, "end", null, this.#truth));
     else if (isTimesWanted) this.#giveTimes(homework, isTimesWanted[1]!, lines);
     else if (text.includes("or delete them")) for (const line of lines) this.#deleteRow(homework, line);
     else if (text.includes("have no sign"))
@@ -138,6 +143,22 @@ export class Instructor {
         this.#read("course.yaml").replaceAll(`points: ${pointsSet}\n`, `set: ${pointsSet}\n`),
       );
     else throw new Error(`Nobody knows what to do about: ${text}`);
+  }
+
+  /** Tidies the files that are named. Where a file or a status has to stay, acts on it and confirms the grade. */
+  async #review(homework: Homework, lines: readonly string[]): Promise<void> {
+    if (lines.some((line) => /account: .*\.(?:ts|txt)/.test(line))) {
+      this.#replace(homework, "download", downloadOf(homework, "end", true));
+      return this.#judge(homework);
+    }
+    const course = parse(this.#read("course.yaml")) as Record<"adjust" | "extensions", object[]>;
+    const granted = this.#truth.favours.filter(
+      (one) => one.homework === homework && one.status === unknownStatus,
+    );
+    if (lines.some((line) => line.includes(unknownStatus)))
+      course.extensions.push(...granted.map(extensionOf));
+    course.adjust.push(...(parse(lines.join("\n")) as object[]));
+    this.#write("course.yaml", stringify(course));
   }
 
   #decide(homework: Homework, lines: readonly string[]): void {

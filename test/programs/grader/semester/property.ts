@@ -4,8 +4,16 @@ import { join } from "node:path";
 import Papa from "papaparse";
 import { numberOf } from "../../../../src/programs/grader/reports/gradebooks.ts";
 import { onPlatform, participantOf } from "./delivery.ts";
-import { Instructor, type Outcome } from "./instructor.ts";
-import { namesakesOf, trueTotal, truthOf, type Homework, type Person, type Truth } from "./truth.ts";
+import { aboutLeftovers, Instructor, type Outcome } from "./instructor.ts";
+import {
+  namesakesOf,
+  trueTotal,
+  truthOf,
+  unknownStatus,
+  type Homework,
+  type Person,
+  type Truth,
+} from "./truth.ts";
 
 /** How often each thing has happened, so that a run can show that it has not passed for lack of trouble. */
 export type Counts = Record<string, number>;
@@ -39,6 +47,42 @@ function suspectsIn(homework: Homework, { people, enrolled, favours }: Truth): R
       .filter((one) => one.kind === "unsigned" && one.homework === homework)
       .map(({ person }) => person),
   ]);
+}
+
+/** The students who have a file or a status that could matter, each with its kind. */
+function leftoversIn(homework: Homework, { favours }: Truth): ReadonlyMap<Person, string> {
+  const files = homework.submissions.flatMap(({ authors, clutter = "equal rival" }) =>
+    clutter === "equal rival" ? [] : authors.map((person) => [person, clutter] as const),
+  );
+  const statuses = favours.filter((one) => one.homework === homework && one.status === unknownStatus);
+  return new Map<Person, string>([
+    ...files,
+    ...statuses.map(({ person }) => [person, "unknown status"] as const),
+  ]);
+}
+
+/** Counts, for each student and homework, whether the student is listed and why. */
+function countListed(
+  { doubts }: Outcome,
+  truth: Truth,
+  instructor: Instructor,
+  count: (what: string, times?: number) => void,
+): void {
+  for (const homework of truth.homework) {
+    const isTroubled = homework.mishap !== null || suspectsIn(homework, truth).size > 0;
+    const kind = isTroubled ? "troubled" : truth.isTidy ? "tidy" : "ordinary";
+    const listedBy = (about: string): ReadonlySet<Person> =>
+      new Set(
+        doubts
+          .filter((doubt) => doubt.homework === homework && doubt.text.includes(about))
+          .flatMap((doubt) => listedIn(doubt, truth, instructor)),
+      );
+    count(`${kind}: students`, truth.enrolled.filter(({ from }) => from <= homework.nth).length);
+    count(`${kind}: listed`, listedBy("").size);
+    count(`${kind}: listed for a leftover`, listedBy(aboutLeftovers).size);
+    for (const [person, what] of leftoversIn(homework, truth))
+      if (listedBy(aboutLeftovers).has(person)) count(what);
+  }
 }
 
 /** The students whom the instructor is shown: by their name, or through a submission of theirs. */
@@ -101,7 +145,7 @@ function wrongUploads({ semester, graded }: Outcome, truth: Truth): readonly str
   });
 }
 
-const maxRounds = 5;
+const maxRounds = 8;
 
 /**
  * Plays one semester.
@@ -126,17 +170,22 @@ export async function violationsIn(
     ...[...wrong].flatMap(([person, text]) => (listed.has(person) ? [] : `silently, ${text}`)),
     ...wrongUploads(outcome, truth),
     ...outcome.doubts.flatMap((doubt) => {
-      const suspects = suspectsIn(doubt.homework, truth);
+      const suspects = (doubt.text.includes(aboutLeftovers) ? leftoversIn : suspectsIn)(
+        doubt.homework,
+        truth,
+      );
       const innocent = listedIn(doubt, truth, instructor).filter((one) => !suspects.has(one));
       const whom = suspects.size === 0 ? ["a clean homework"] : innocent.map(({ email }) => email);
       return whom.map((one) => `needlessly, ${one} is listed: ${doubt.text} ${doubt.lines?.join(" | ")}`);
     }),
   ];
+  countListed(outcome, truth, instructor, count);
   count("semesters");
   count("students", truth.enrolled.length);
   count("listed students", listed.size);
   count("listed students with a wrong total", wrong.size);
-  if (truth.homework.every((one) => suspectsIn(one, truth).size === 0)) count("clean semesters");
+  if (truth.homework.every((one) => suspectsIn(one, truth).size + leftoversIn(one, truth).size === 0))
+    count("clean semesters");
   for (const homework of new Set(outcome.doubts.map((doubt) => doubt.homework)))
     count(homework.mishap ?? "other doubts");
   for (const { platform, hasGroups } of truth.homework) count(hasGroups ? `${platform} groups` : platform);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { folderOfSuite } from "../../../folders.ts";
 import { violationsIn, type Counts } from "./property.ts";
-import { mishaps, platforms } from "./truth.ts";
+import { clutters, mishaps, platforms } from "./truth.ts";
 
 const folder = folderOfSuite();
 
@@ -20,6 +20,8 @@ it(
     expect(violations).toEqual([]);
     const kinds = [
       ...Object.keys(mishaps),
+      ...clutters.filter((kind) => kind !== "equal rival"),
+      "unknown status",
       ...platforms,
       "moodle groups",
       "canvas groups",

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { folderOfSuite } from "../../../folders.ts";
-import type { Outcome } from "./instructor.ts";
+import { aboutLeftovers, type Outcome } from "./instructor.ts";
 import { violationsIn, type Counts } from "./property.ts";
 import type { Truth } from "./truth.ts";
 
@@ -12,6 +12,17 @@ it("every student has the true total or a listed doubt, and following the advice
   for (const seed of seeds) expect(await violationsIn(seed, folder, counts)).toEqual([]);
   expect(counts["clean semesters"]).toBeGreaterThan(0);
   expect(counts["listed students with a wrong total"]).toBeGreaterThan(0);
+  expect(counts["tidy: listed"]).toBe(0);
+});
+
+it("a grader that does not list leftovers loses points silently", async () => {
+  const tamper = (outcome: Outcome): Outcome => ({
+    ...outcome,
+    doubts: outcome.doubts.filter(({ text }) => !text.includes(aboutLeftovers)),
+  });
+  const violations: string[] = [];
+  for (const seed of seeds) violations.push(...(await violationsIn(seed, folder, {}, tamper)));
+  expect(violations.join("\n")).toMatch(/silently, .* points instead of/);
 });
 
 it.each<[string, (outcome: Outcome, truth: Truth) => Outcome["doubts"], RegExp]>([

@@ -22,7 +22,18 @@ export interface Submission {
   readonly isEmail: boolean;
   /** A first version. Most platforms drop it when the next one comes. */
   readonly isDraft: boolean;
+  readonly clutter?: Clutter;
 }
+
+/** What a student can add to a submission or get wrong in it. It concerns the last exercise of the homework. */
+export const clutters = [
+  "stray file",
+  "misnamed file",
+  "better rival",
+  "worse rival",
+  "equal rival",
+] as const;
+export type Clutter = (typeof clutters)[number];
 
 export const platforms = ["moodle", "canvas", "gradescope", "github", "blackboard", "brightspace"] as const;
 export type Platform = (typeof platforms)[number];
@@ -58,9 +69,14 @@ export interface Favour {
   readonly homework: Homework;
   /** `unsigned` is meant as `set`, but written as `points: 5`. */
   readonly kind: "extension" | "deduction" | "set" | "unsigned";
+  /** The words with which Moodle's worksheet grants an extension, which the course file then lacks. */
+  readonly status?: string;
 }
 
+export const unknownStatus = "May submit by";
+
 export interface Truth {
+  readonly isTidy: boolean;
   readonly people: readonly Person[];
   /** The students on the final roster. */
   readonly enrolled: readonly Person[];
@@ -101,9 +117,11 @@ export function truthOf(seed: number): Truth {
     from: nth === 0 && random.chance(0.4) ? 1 : 0,
     to: nth === 1 && !isTidy && random.chance(0.5) ? random.integer(0, last - 1) : last,
   }));
+  const disorder = createRandom(seed, "clutter");
   const homework = exercises
     .slice(0, last + 1)
-    .map((_, nth) => homeworkOf(nth, people, last, isTidy, random));
+    .map((_, nth) => homeworkOf(nth, people, last, isTidy, random))
+    .map((one) => (isTidy ? one : withClutter(one, disorder)));
   const enrolled = people.filter(({ to }) => to === last);
   const kinds = [
     "extension",
@@ -118,9 +136,31 @@ export function truthOf(seed: number): Truth {
       person,
       homework: random.pick(homework.slice(person.from)),
       kind: random.pick(kinds),
-    }));
+    }))
+    .map((favour): Favour => {
+      const { platform, mishap } = favour.homework;
+      if (favour.kind !== "extension" || platform !== "moodle" || mishap === "no times") return favour;
+      return {
+        ...favour,
+        status: isTidy || disorder.chance(0.5) ? "Extension granted until:" : unknownStatus,
+      };
+    });
   const late = { perDay: random.integer(1, 3), most: random.integer(1, 4), free: random.integer(0, 4) };
-  return { people, enrolled, homework, favours, late };
+  return { isTidy, people, enrolled, homework, favours, late };
+}
+
+/** Whether the homework is first graded at its deadline, before the late submissions arrive. */
+export const isGradedEarly = ({ mishap }: Homework): boolean =>
+  mishap === "stale table" || mishap === "stale download" || mishap === "not judged again";
+
+function withClutter(homework: Homework, random: Random): Homework {
+  if (isGradedEarly(homework)) return homework;
+  // The instructor recognises a submission by a verdict, so one of its files has to keep its name.
+  const possible = clutters.filter((kind) => kind !== "misnamed file" || homework.exercises.length > 1);
+  const submissions = homework.submissions.map((one) =>
+    !one.isEmail && !one.isDraft && random.chance(0.2) ? { ...one, clutter: random.pick(possible) } : one,
+  );
+  return { ...homework, submissions };
 }
 
 function homeworkOf(

@@ -4,13 +4,13 @@
  * Invariant: for each exercise, a file is used, or is known to be irrelevant, or is returned by `unusedFiles`.
  */
 import { isDeepStrictEqual } from "node:util";
-import { loadExercise } from "../../../course/judge/index.ts";
+import { catalogue, loadExercise } from "../../../course/judge/index.ts";
 import type { SubmissionTime } from "../class/schema.ts";
 import { declares } from "../prepare/source-text.ts";
 import { asUnreadable, isSkipped, textOf, type Entry, type Text } from "./entry.ts";
 import { isNotebook, isWebPage, solutionNameOf } from "./naming.ts";
 import { readNotebook, solutionInNotebooks } from "./notebook.ts";
-import { courseFolders, isPlainPath } from "./pick.ts";
+import { isPlainPath } from "./pick.ts";
 import { plainText } from "./web-page.ts";
 
 export interface InventoryFile {
@@ -41,7 +41,7 @@ export async function takeInventory(
 ): Promise<readonly InventoryFile[]> {
   const files: InventoryFile[] = [];
   const solvedBeside = picked.map(({ exercise }) => exercise);
-  for (const entry of withoutCourseFiles(entries).filter(({ path }) => !isSkipped(path))) {
+  for (const entry of entries.filter(({ path }) => !isSkipped(path) && !isTask(path))) {
     const { path } = entry;
     const own = picked.filter(({ file }) => file?.path === path);
     const known = new Map(own.map(({ exercise, text }) => [exercise, text]));
@@ -60,13 +60,9 @@ export async function takeInventory(
   return files;
 }
 
-/** In a clone of this course, drops the folders that came with it. */
-function withoutCourseFiles(entries: readonly Entry[]): readonly Entry[] {
-  const [root] = entries.flatMap(({ path }) => /^(.*\/|)src\/(?:course\/)?judge\//.exec(path)?.[1] ?? []);
-  if (root === undefined) return entries;
-  const folders = [...courseFolders, "bench", "dev", "docs", "notebooks", "packages"];
-  return entries.filter(({ path }) => !folders.some((folder) => path.startsWith(`${root}${folder}/`)));
-}
+/** The task of an exercise may declare its functions in an example. */
+const isTask = (path: string): boolean =>
+  catalogue.some(({ slug }) => `/${path}`.endsWith(`/${slug}/README.md`));
 
 type Examined = Pick<InventoryFile, "solutions" | "sha256" | "isLesson">;
 

@@ -2,7 +2,7 @@ import { dirname } from "node:path/posix";
 import { loadExercise } from "../../../course/judge/index.ts";
 import { IntakeProblem, type Entry, textOf, type Text } from "./entry.ts";
 import { isHandInOf } from "./hand-in.ts";
-import { isSource, solutionNameOf, ownerOf } from "./naming.ts";
+import { isNotebook, isSource, solutionNameOf, ownerOf } from "./naming.ts";
 import { declares } from "../prepare/source-text.ts";
 
 /** The folders in a checkout of the course that do not contain the student's work. */
@@ -27,6 +27,17 @@ const inCheckout = /(?:^|\/)(?:exercises|src\/judge)\//;
 export function studentFileFilter(paths: readonly string[]): (path: string) => boolean {
   if (!paths.some((path) => inCheckout.test(path))) return () => true;
   return (path) => !foldersOf(path).some((folder) => courseFolders.has(folder));
+}
+
+/** In a complete clone of this course, drops the folders that came with it, except for the lessons, which students edit. */
+export function withoutCourseFiles(entries: readonly Entry[]): readonly Entry[] {
+  const [root] = entries.flatMap(({ path }) => /^(.*\/|)src\/(?:course\/)?judge\//.exec(path)?.[1] ?? []);
+  if (root === undefined) return entries;
+  const folders = [...courseFolders, "bench", "dev", "docs", "notebooks", "packages"];
+  const isLesson = (path: string): boolean => dirname(path) === `${root}notebooks` && isNotebook(path);
+  return entries.filter(
+    ({ path }) => isLesson(path) || !folders.some((folder) => path.startsWith(`${root}${folder}/`)),
+  );
 }
 
 /** The files that may be solutions of the exercise, by their names and folders. */

@@ -13,7 +13,7 @@ import type { SubmissionTime } from "../class/schema.ts";
 import { isNotebook, isWebPage, solutionNameOf } from "./naming.ts";
 import { declares } from "../prepare/source-text.ts";
 import { solutionInNotebooks, tagOf } from "./notebook.ts";
-import { pick, pickByContent } from "./pick.ts";
+import { pick, pickByContent, withoutCourseFiles } from "./pick.ts";
 import { takeInventory, unusedFiles, type InventoryFile, type UnusedFile } from "./inventory.ts";
 import { submissionTimes } from "./nbgrader.ts";
 import { plainText } from "./web-page.ts";
@@ -96,8 +96,9 @@ async function readPart(part: Part, slugs: readonly string[]): Promise<ReadPart>
     files: [{ path: name, when: part.handedIn, solutions: new Map() }],
   });
   try {
-    const { entries, close } = await contentsOf(part);
+    const { entries: all, close } = await contentsOf(part);
     try {
+      const entries = withoutCourseFiles(all);
       const handedIn: HandedIn[] = [];
       for (const exercise of slugs) handedIn.push(await handedInFor(exercise, entries, slugs));
       const timeOf = await submissionTimes(part, entries);

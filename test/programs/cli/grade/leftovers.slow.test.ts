@@ -96,6 +96,16 @@ it.each<[string, Files, number]>([
   ["boilerplate", { "learner.ts": half, ".DS_Store": "x", "learner.test.ts": "x", "quorum.ts": "x" }, 15],
   ["two solutions with equal points", { "a/learner.ts": half, "b/learner.ts": `${half};` }, 15],
   ["the stub", { "learner.ts": `// TODO: all\n${learner(0)}`, "learner (1).ts": half }, 15],
+  [
+    "the course's files in a clone",
+    {
+      "exercises/learner/learner.ts": `// TODO: more\n${half}`,
+      "exercises/learner/README.md": full,
+      "docs/examples/learner.ts": learner(0),
+      "src/course/judge/index.ts": "x",
+    },
+    15,
+  ],
   ["an earlier version", { "Version 1/learner.ts": learner(0), "Version 2/learner.ts": half }, 15],
 ])("does not list %s", async (_, files, points) => {
   await submit(files);

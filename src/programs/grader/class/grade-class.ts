@@ -106,16 +106,8 @@ function joinSources(
     members,
   );
   const joined = [...grades, ...sources.filter(isUnread).flat()];
-  return {
-    grades: [
-      ...joined,
-      ...droppedLeftovers(
-        sorted.flatMap((entry) => entry.grades),
-        joined,
-      ),
-    ],
-    notes,
-  };
+  const original = sorted.flatMap((entry) => entry.grades);
+  return { grades: [...joined, ...droppedLeftovers(original, joined)], notes };
 }
 
 /** The rows with leftovers that joining has dropped, because nobody in their download has solved the exercise. */

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from "node:util";
 import { catalogue, loadExercise } from "../../../course/judge/index.ts";
 import type { SubmissionTime } from "../class/schema.ts";
 import { declares } from "../prepare/source-text.ts";
-import { asUnreadable, isSkipped, textOf, type Entry, type Text } from "./entry.ts";
+import { asUnreadable, isSkipped, maxSourceBytes, textOf, type Entry, type Text } from "./entry.ts";
 import { isNotebook, isWebPage, solutionNameOf } from "./naming.ts";
 import { readNotebook, solutionInNotebooks } from "./notebook.ts";
 import { isPlainPath } from "./pick.ts";
@@ -72,7 +72,7 @@ async function examineNotebook(entry: Entry, slugs: readonly string[]): Promise<
     const found =
       (await solutionInNotebooks(slug, [entry], "tagged")) ??
       (await solutionInNotebooks(slug, [entry], "untagged"));
-    if (found !== null) solutions.set(slug, found.text);
+    if (found !== null && found.text.length <= maxSourceBytes) solutions.set(slug, found.text);
   }
   const { file, isLesson } = await readNotebook(entry);
   return { solutions, sha256: file?.sha256, isLesson };

@@ -44,16 +44,16 @@ export async function solutionInNotebooks(
 
 type Notebook = ReturnType<typeof parseNotebook> & Pick<Text, "file">;
 
-/** Each notebook is searched once per exercise, but parsed only once. */
-const parsedNotebooks = new WeakMap<Entry, Notebook>();
+/** A notebook is searched once per exercise. Only the last one is cached, because a submission may have many large ones. */
+let lastRead: { readonly entry: Entry; readonly notebook: Notebook } | undefined;
 
 /** @throws IntakeProblem */
 export async function readNotebook(entry: Entry): Promise<Notebook> {
-  if (!parsedNotebooks.has(entry)) {
+  if (lastRead?.entry !== entry) {
     const { text, ...found } = await textOf(entry, maxNotebookBytes);
-    parsedNotebooks.set(entry, { ...found, ...parseNotebook(text, entry.path) });
+    lastRead = { entry, notebook: { ...found, ...parseNotebook(text, entry.path) } };
   }
-  return parsedNotebooks.get(entry)!;
+  return lastRead.notebook;
 }
 
 /** Parses notebooks in a child process, which starts when the first notebook is read and exits together with this process. */
@@ -150,5 +150,10 @@ function parseNotebook(
       .filter((slug) => slug === metadata?.nbgrader?.grade_id || tags.includes(tagOf(slug)));
     return { number: index + 1, source: [source].flat().join(""), count, slugs };
   });
-  return { code, isLesson: paxoslab !== undefined && cells.some(({ metadata }) => metadata?.nbgrader) };
+  // A lesson without questions has none of nbgrader's cells, but every current lesson has a summary.
+  const hasSummary = v.is(v.object({ summary: v.string() }), paxoslab);
+  return {
+    code,
+    isLesson: hasSummary || (paxoslab !== undefined && cells.some(({ metadata }) => metadata?.nbgrader)),
+  };
 }

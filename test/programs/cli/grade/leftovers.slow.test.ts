@@ -18,6 +18,7 @@ late: { perDay: 10% }
 const acceptor = `${programWith(10)}export function acceptorRole() {}`;
 const learner = (points: number): string => `${programWith(points)}export function learnerRole() {}`;
 const [half, full] = [learner(5), learner(10)];
+const lesson = new URL("../../../../notebooks/04-duels.ipynb", import.meta.url);
 const inMoodle = "Asha Rao_11_assignsubmission_file";
 
 let [folder, said] = ["", (): string => ""];
@@ -95,6 +96,7 @@ it.each<[string, Files, number]>([
   ["a stray file beside full points", { "learner.ts": full, "notes.pdf": "%PDF-" }, 20],
   ["boilerplate", { "learner.ts": half, ".DS_Store": "x", "learner.test.ts": "x", "quorum.ts": "x" }, 15],
   ["two solutions with equal points", { "a/learner.ts": half, "b/learner.ts": `${half};` }, 15],
+  ["a lesson", { "learner.ts": half, "duels.ipynb": await readFile(lesson) }, 15],
   ["the stub", { "learner.ts": `// TODO: all\n${learner(0)}`, "learner (1).ts": half }, 15],
   [
     "the course's files in a clone",

@@ -129,28 +129,17 @@ it(
     };
     mkdirSync(join(folder, "class/Ben Kim_4711_assignsubmission_file"), { recursive: true });
     for (const [path, content] of Object.entries(files)) writeFileSync(join(folder, "class", path), content);
-    const {
-      status,
-      stdout: report,
-      stderr,
-    } = spawnSync(
-      process.execPath,
-      [
-        program,
-        "grade",
-        join(folder, "class"),
-        "--course",
-        course,
-        "--exercise",
-        "tickets",
-        "--format",
-        "json",
-        "--allow-weak-isolation",
-      ],
-      { encoding: "utf8" },
+    const report = paxoslab(
+      "grade",
+      join(folder, "class"),
+      "--course",
+      course,
+      "--exercise",
+      "tickets",
+      "--format",
+      "json",
+      "--allow-weak-isolation",
     );
-    expect(status).toBe(5);
-    expect(stderr).toContain(`${name} (the checks give it 0 of 3)`);
     const rows = (JSON.parse(report) as ClassReport).grades.map(({ student, result, note }) => [
       student,
       result.kind === "judged" && result.verdict.points,

@@ -21,7 +21,7 @@ const works = {
   ],
   "a search of 370,000 states": [
     `import { separateRoles, verify } from "paxoslab/verify";`,
-    `verify(separateRoles({ acceptors: 3, proposers: 2, nacks: "unsaid", ballots: 3, crashes: 1 }), { walks: "off" })`,
+    `verify(separateRoles({ acceptors: 3, proposers: 2, nacks: "unsaid", ballots: 3, crashes: 1 }), { walks: "off", exact: true })`,
   ],
 } as const;
 

@@ -38,7 +38,7 @@ export interface TestResult {
 
 export function testsOf(grade: Grade): readonly TestResult[] {
   const { of, cases } = marksOf(grade);
-  const lines = judgedTests(grade);
+  const lines = withLeftovers(judgedTests(grade), leftoversText(grade));
   // Apply the course's weights, unless `judgedTests` has added a test for a problem that costs all points.
   if (cases !== undefined && cases.length === lines.length)
     return lines.map((line, index) => ({
@@ -52,6 +52,14 @@ export function testsOf(grade: Grade): readonly TestResult[] {
     points: roundPoints(line.points * scale),
     of: roundPoints(line.of * scale),
   }));
+}
+
+/** Most platforms show only tests, so the first failed one names the files that could explain the failure. */
+function withLeftovers(tests: readonly TestResult[], text: string | null): readonly TestResult[] {
+  const first = tests.find(({ outcome }) => outcome !== "passed");
+  return tests.map((test) =>
+    test === first && text !== null ? { ...test, message: `${test.message}\n\n${text}` } : test,
+  );
 }
 
 function judgedTests(grade: Grade): readonly TestResult[] {

@@ -126,6 +126,16 @@ it("renaming a rival into place settles it, and is not taken for a new submissio
   expect(await total()).toEqual([0, 20]);
 });
 
+it("a format that shows only tests names the leftovers in a failed one", async () => {
+  await submit({ "learner.ts": crashingProgram, "notes.pdf": "%PDF-" });
+  await grade([join(folder, "grades/hw1/judged.json")], {
+    from: true,
+    format: "junit",
+    out: join(folder, "out.xml"),
+  });
+  expect(await read("out.xml")).toContain("Not taken into account: notes.pdf.");
+});
+
 it("a bonus does not settle a leftover", async () => {
   await submit({ "learner.ts": half, "notes.pdf": "%PDF-" });
   await writeFiles(folder, {

@@ -1,6 +1,6 @@
 import type { Model, NodeId, ProtocolTypes } from "../../../protocols/core/index.ts";
 import { SearchTables, startNodes } from "../engine/search-tables.ts";
-import { Clouds, memberOf, type Closure, type Cloud, type Move } from "./clouds.ts";
+import { Clouds, memberOf, requireSmall, type Closure, type Cloud, type Move } from "./clouds.ts";
 import { DeadMessages } from "./dead-messages.ts";
 import type { IdSet } from "./id-sets.ts";
 import { NodeGraph } from "./node-graph.ts";
@@ -100,7 +100,7 @@ export class CloudSpace<V extends ProtocolTypes> {
   settle(state: CloudState): void {
     const { clouds, monitor } = state;
     this.#monitorStates.add(monitor);
-    for (let node = 0; node < clouds.length;) {
+    for (let node = 0, rounds = 0; node < clouds.length;) {
       const closure = this.closure(state, node);
       let { cloud } = closure;
       for (const move of closure.moves) {
@@ -109,6 +109,7 @@ export class CloudSpace<V extends ProtocolTypes> {
       }
       clouds[node] = cloud;
       if (cloud === closure.cloud) node++;
+      else requireSmall(cloud.members.length, ++rounds);
     }
   }
 

@@ -13,8 +13,9 @@ export const memberOf = ({ id }: Vertex, crashes: number): number => (id << 3) |
 export const crashesOf = (member: number): number => member & 7;
 const vertexIdOf = (member: number): number => member >> 3;
 
-/** A cloud that grows beyond this size is probably infinite. */
+/** A cloud is probably infinite if it exceeds this size, or is still growing after this many silent steps in a row. */
 const maxMembers = 5_000;
+const maxSilentSteps = 200;
 
 /** The vertices that one node may be in, as far as the other nodes and the properties can tell. Clouds are interned. */
 export interface Cloud {
@@ -113,8 +114,10 @@ export class Clouds<V extends ProtocolTypes> {
     const members = new Set(cloud.members.filter((member) => crashesOf(member) <= allowance));
     const groups = new Map<number, { readonly edge: Edge; readonly targets: number[] }>();
     let [sometimesBits, followed] = [0, 0];
+    let [visited, depth, levelEnd] = [0, 0, members.size];
     for (const member of members) {
-      requireSmall(members.size);
+      if (visited++ === levelEnd) [depth, levelEnd] = [depth + 1, members.size];
+      requireSmall(members.size, depth);
       for (const edge of this.#graph.edges(this.vertexOf(member), inbox)) {
         const crashes = crashesOf(member) + this.cost(edge);
         if (crashes > allowance) continue;
@@ -140,9 +143,9 @@ export class Clouds<V extends ProtocolTypes> {
   }
 }
 
-function requireSmall(members: number): void {
-  if (members > maxMembers)
+export function requireSmall(members: number, silentSteps = 0): void {
+  if (members > maxMembers || silentSteps > maxSilentSteps)
     throw new Inconclusive(
-      "one node can reach thousands of states without sending anything new, as it does if it counts repeated messages or timeouts",
+      "one node keeps reaching new states without sending anything new, as it does if it counts repeated messages or timeouts",
     );
 }

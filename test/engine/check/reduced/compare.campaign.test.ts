@@ -58,7 +58,7 @@ test.each([
   ["clouds", "(this.maxCrashes + 1) + allowance", "(this.maxCrashes + 1)"],
   ["cloud-space", " && step.monitor === monitor", ""],
   ["cloud-space", "step.news === news && ", ""],
-  ["cloud-space", "if (cloud === closure.cloud) node++", "node++"],
+  ["cloud-space", "cloud === closure.cloud", "true"],
   ["cloud-space", "=== this.#monitorStates.size", "!== undefined"],
   ["dead-messages", "this.#dead = [];", ""],
   ["dead-messages", "if (!dead.has(next))", "if (vertex === start)"],

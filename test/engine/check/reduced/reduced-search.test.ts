@@ -41,7 +41,14 @@ describe.each<[string, Partial<Model<Sketch>>, object]>([
 
 describe("ReducedSearch", () => {
   test("gives up on a cloud that never stops growing", () => {
-    expect(reduce(counting({}, Infinity), Infinity, 100_000)).toContain("thousands of states");
+    const seen = new Set<number>();
+    const model = counting({}, Infinity, (n) => {
+      seen.add(n);
+      return n + 1;
+    });
+    expect(reduce(model)).toContain("keeps reaching new states");
+    // If a list grows with each duplicate, the cost is quadratic in this number.
+    expect(seen.size).toBeLessThan(250);
   });
 
   test("gives up on a predicate that reads the network", () => {

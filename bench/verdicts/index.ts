@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { subjectNamed } from "../../src/course/verify/index.ts";
@@ -87,13 +87,17 @@ function bySpin(cwd: string, ballots: number): Verdict {
   execFileSync("spin", [`-DBALLOTS=${ballots}`, "-a", join(import.meta.dirname, "paxos.pml")], { cwd });
   execFileSync("gcc", ["-O2", "-DSAFETY", "-DMEMLIM=8000", "-o", "pan", "pan.c"], { cwd });
   const start = performance.now();
-  const { stdout } = spawnSync(join(cwd, "pan"), ["-w26"], {
+  // A timeout closes pipes before the verifier has printed its summary.
+  const log = openSync(join(cwd, "log"), "w");
+  spawnSync(join(cwd, "pan"), ["-w26"], {
     cwd,
-    encoding: "utf8",
+    stdio: ["ignore", log, "inherit"],
     timeout: 1_000 * maxSeconds.spin,
     killSignal: "SIGINT",
   });
   const seconds = (performance.now() - start) / 1_000;
+  closeSync(log);
+  const stdout = readFileSync(join(cwd, "log"), "utf8");
   if (!stdout.includes("errors: 0") || !stdout.includes("+ Partial Order Reduction"))
     throw new Error(`Spin failed:\n${stdout}`);
   const kind = stdout.includes("Search not completed") ? "bound reached" : "held";

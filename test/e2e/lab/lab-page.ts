@@ -118,7 +118,10 @@ export class LessonOnPage {
     const editor = this.editor(id);
     // An editor far from the window is suspended soon after the page has opened, unless it has the focus.
     await editor.focus();
-    await editor.and(this.page.locator("[contenteditable=true]")).fill(text);
+    const active = editor.and(this.page.locator("[contenteditable=true]"));
+    // `fill` selects only in the DOM, where the editor may restore its own selection before the text arrives.
+    await active.press("ControlOrMeta+a");
+    await active.fill(text);
   }
 
   /** Types key by key, in place of what is there. */

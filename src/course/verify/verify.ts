@@ -115,6 +115,7 @@ export async function verify<V extends ProtocolTypes>(
   } = options;
   const shouldStop = stopCondition(options);
   let exploration!: Explorer<V>;
+  let latest: Report<V>;
   const begin = (within: Limits): Drivable<Report<V>> => {
     exploration =
       exact || resume !== undefined
@@ -122,7 +123,7 @@ export async function verify<V extends ProtocolTypes>(
         : racingExplorer(model, within, walks === "off");
     return {
       advance: (states) => explainingFaults(model, () => exploration.advance(states)),
-      report: () => exploration.report(),
+      report: () => (latest = exploration.report()),
       willBeSaved: keep !== undefined,
     };
   };
@@ -130,7 +131,7 @@ export async function verify<V extends ProtocolTypes>(
   // A search that continues although it has a violation is looking for a shorter one.
   let shortening: (() => boolean) | undefined;
   const meanwhile = (progress: Progress): boolean =>
-    exploration.report().violation === null
+    latest.violation === null
       ? walks !== "off" && beside.follow(progress)
       : (shortening ??= stopCondition({ seconds: shorteningSeconds }))();
   const searched = await search(begin, { ...others, onProgress }, meanwhile).finally(() => beside.end());

@@ -3,7 +3,7 @@ import { SearchTables, startNodes } from "../engine/search-tables.ts";
 import { Clouds, memberOf, requireSmall, type Closure, type Cloud, type Move } from "./clouds.ts";
 import { DeadMessages } from "./dead-messages.ts";
 import type { IdSet } from "./id-sets.ts";
-import { NodeGraph } from "./node-graph.ts";
+import { NodeGraph, type Edge, type Vertex } from "./node-graph.ts";
 
 /** Stands for every combination of one member of each cloud whose crashes add up to no more than the model allows. */
 export interface CloudState {
@@ -132,11 +132,17 @@ export class CloudSpace<V extends ProtocolTypes> {
   }
 
   closure(state: CloudState, node: NodeId): Closure {
-    return this.clouds.closure(state.clouds[node]!, state.inboxes[node]!, this.allowance(state, node));
+    return this.clouds.closure(state.clouds[node]!, state.inboxes[node]!, this.#allowance(state, node));
+  }
+
+  /** The single steps that are possible in a state for a node that has reached this vertex with this many crashes. */
+  enabledEdges(state: CloudState, node: NodeId, vertex: Vertex, crashes: number): readonly Edge[] {
+    const left = this.#allowance(state, node) - crashes;
+    return this.graph.edges(vertex, state.inboxes[node]!).filter((edge) => this.clouds.cost(edge) <= left);
   }
 
   /** The number of crashes that a node may have, given those that the others must have had. */
-  allowance({ clouds }: CloudState, node: NodeId): number {
+  #allowance({ clouds }: CloudState, node: NodeId): number {
     let left = this.clouds.maxCrashes + clouds[node]!.fewestCrashes;
     for (const { fewestCrashes } of clouds) left -= fewestCrashes;
     return left;

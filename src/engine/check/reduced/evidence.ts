@@ -24,9 +24,8 @@ export class Evidence<V extends ProtocolTypes> {
     this.witnesses = (model.sometimes ?? []).map(() => null);
     const { choices, initialViolation } = this.#cursor;
     this.#witness(choices.sometimesBits(0), []);
-    if (initialViolation === null) return;
-    const { kind, property, problem } = initialViolation;
-    this.violation = { kind, property, problem, script: [] };
+    if (initialViolation !== null)
+      this.violation = shortViolation(this.#cursor, { steps: [], violation: initialViolation });
   }
 
   /** The parts of the model that no replay has exercised. */

@@ -223,16 +223,13 @@ export class ReducedSearch<V extends ProtocolTypes> {
    */
   *#confirmCoverage(): Work {
     const space = this.#space;
-    const { graph, clouds } = space;
     const tried = new Set<string>();
     if (sameData(this.#evidence.gaps, this.#gaps)) return;
     for (const state of this.#search.expanded.all) {
       const edges = yield* pausable(() =>
         state.clouds.flatMap(({ members }, node) =>
           members.flatMap((member) =>
-            graph
-              .edges(clouds.vertexOf(member), state.inboxes[node]!)
-              .filter((edge) => crashesOf(member) + clouds.cost(edge) <= space.allowance(state, node)),
+            space.enabledEdges(state, node, space.clouds.vertexOf(member), crashesOf(member)),
           ),
         ),
       );

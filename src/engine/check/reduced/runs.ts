@@ -31,7 +31,7 @@ export function runTo<V extends ProtocolTypes>(
   last: CloudState,
   goal: Goal,
 ): readonly Edge[] {
-  const { graph, clouds, start } = space;
+  const { clouds, start } = space;
   let time = 0;
   const extensions = (
     trail: Trail,
@@ -39,9 +39,9 @@ export function runTo<V extends ProtocolTypes>(
     node: number,
     isWanted: (edge: Edge) => boolean,
   ): Trail[] =>
-    graph
-      .edges(trail.vertex, state.inboxes[node]!)
-      .filter((edge) => trail.crashes + clouds.cost(edge) <= space.allowance(state, node) && isWanted(edge))
+    space
+      .enabledEdges(state, node, trail.vertex, trail.crashes)
+      .filter(isWanted)
       .map((edge) => ({
         vertex: edge.to,
         crashes: trail.crashes + clouds.cost(edge),

@@ -20,7 +20,14 @@ export { raftModel } from "../protocols/raft/index.ts";
 export { singleDecreeModel } from "../protocols/single-decree/index.ts";
 
 // Used by the course
-export { counterexample, explorerView, randomNights } from "../course/verify/index.ts";
+export {
+  counterexample,
+  explorerView,
+  randomNights,
+  type Stage,
+  type StagedResult,
+  verifyInStages,
+} from "../course/verify/index.ts";
 export { problemIn } from "../engine/sim/index.ts";
 export { shortLogModel } from "../protocols/multi-paxos/index.ts";
 export { duelModel, oneAcceptorModel, separateRoles } from "../protocols/single-decree/index.ts";

@@ -18,6 +18,7 @@ import {
   witnessLines,
   sourcesTitle,
   timeNotes,
+  type Outcome,
   type Sources,
   type VerificationResult,
 } from "./result.ts";
@@ -60,24 +61,33 @@ export function resultHtml<V extends ProtocolTypes>(verdict: VerificationResult<
     outcome.kind === "not decided" ||
     (outcome.kind !== "violated" && verdict.vacuous.length + verdict.gaps.length > 0);
   const paragraphs = [`Bounds: ${verdict.bounds.join("; ")}.`, ...evidenceLines(verdict)];
-  const signs = {
-    held: isDoubtful ? "?" : "✓",
-    violated: "✗",
-    "not decided": "?",
-    "bound reached": "…",
-  } as const;
   // The embedded player already shows the problem, so the headline omits it.
-  const narrated = headline(verdict).replace(`: ${counterexample?.problem}.`, ".");
-  return (
-    `<div class="paxoslab-verdict ${isDoubtful ? "doubtful" : outcome.kind}" data-outcome="${outcome.kind}"${isDoubtful ? " data-vacuous" : ""}><style>${verdictStyle}</style>` +
-    `<p class="headline"><span aria-hidden="true">${signs[outcome.kind]}</span> ${escapeXml(narrated)}</p>` +
+  const title = headline(verdict).replace(`: ${counterexample?.problem}.`, ".");
+  const isShortest = (verdict.report.walks?.found ?? null) === null && verdict.report.search !== "reduced";
+  return verdictHtml(
+    { kind: outcome.kind, isDoubtful, title },
     warnings.map((warning) => `<p class="warning">${escapeXml(warning)}</p>`).join("") +
-    (counterexample === null
-      ? ""
-      : historyHtml(counterexample) +
-        drawnRun({ ...toDraw(counterexample), isShortest: (verdict.report.walks?.found ?? null) === null })) +
-    `<details><summary>What was checked</summary>${paragraphs.map((text) => `<p>${escapeXml(text)}</p>`).join("")}${sourceTable(verdict.report.sources)}</details>` +
-    `${more}</div>`
+      (counterexample === null
+        ? ""
+        : historyHtml(counterexample) + drawnRun({ ...toDraw(counterexample), isShortest })) +
+      `<details><summary>What was checked</summary>${paragraphs.map((text) => `<p>${escapeXml(text)}</p>`).join("")}${sourceTable(verdict.report.sources)}</details>` +
+      more,
+  );
+}
+
+/** The frame of a verdict, with its colour and its headline. */
+export function verdictHtml(
+  {
+    kind,
+    isDoubtful,
+    title,
+  }: { readonly kind: Outcome["kind"]; readonly isDoubtful: boolean; readonly title: string },
+  body: string,
+): string {
+  const signs = { held: isDoubtful ? "?" : "✓", violated: "✗", "not decided": "?", "bound reached": "…" };
+  return (
+    `<div class="paxoslab-verdict ${isDoubtful ? "doubtful" : kind}" data-outcome="${kind}"${isDoubtful ? " data-vacuous" : ""}><style>${verdictStyle}</style>` +
+    `<p class="headline"><span aria-hidden="true">${signs[kind]}</span> ${escapeXml(title)}</p>${body}</div>`
   );
 }
 
@@ -147,9 +157,14 @@ export class NotebookProgress {
   show(progress: Progress): void {
     const { seconds, warning } = progress;
     if (warning !== undefined) this.#display?.({ "text/plain": warning }, { raw: true });
+    this.showText(progressInWords(progress), seconds);
+  }
+
+  /** @param seconds the time since the work began. */
+  showText(text: string, seconds: number): void {
     if (this.#display === null || seconds < initialDelay || seconds - this.#shownAt < interval) return;
     this.#shownAt = seconds;
-    const words = { "text/plain": progressInWords(progress) };
+    const words = { "text/plain": text };
     if (this.#line === null) this.#line = this.#display(words, { raw: true });
     else this.#line.update(words, { raw: true });
   }

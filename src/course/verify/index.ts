@@ -125,3 +125,4 @@ export { problemIn } from "../../engine/sim/index.ts";
 export { shorteningSeconds, stopCondition } from "./deadline.ts";
 export { tellWithDuplicates } from "./duplicates.ts";
 export { StormActivity } from "./storm-activity.ts";
+export { verifyInStages, type Stage, type StagedResult } from "./stages.ts";

@@ -158,10 +158,13 @@ function describeFrontier({ states, isGrowing }: Waiting, growth: string | null)
 /** Below this many states, start-up time dominates, so no rate is reported. */
 const minStatesForRate = 30_000;
 
+export const statesOf = <V extends ProtocolTypes>({ states, search }: Report<V>): string =>
+  formatCount(states, search === "reduced" ? "reduced state" : "state");
+
 /** The result in one sentence. */
 export function headline<V extends ProtocolTypes>(verdict: VerificationResult<V>): string {
   const { outcome, protocol, report, properties, vacuous, gaps, counterexample } = verdict;
-  const states = formatCount(report.states, report.search === "reduced" ? "reduced state" : "state");
+  const states = statesOf(report);
   switch (outcome.kind) {
     case "held": {
       const all =

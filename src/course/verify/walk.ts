@@ -76,6 +76,10 @@ export function branchingWalker<V extends ProtocolTypes>(model: Model<V>, shares
   return walkerOf(model, batchOf, sharesThread ? firstRuns.branches : Infinity);
 }
 
+/** The branching search with a thread to itself, or random walks if the model is beyond it. */
+export const adversary = <V extends ProtocolTypes>(model: Model<V>): Walker<V> =>
+  canBranch(model) ? walkerOf(model, (seed) => new Branches(model, seed), Infinity) : localWalker(model);
+
 type Batch<V extends ProtocolTypes> = Pick<Walks<V>, "advance" | "walks" | "hasFound" | "bytes" | "report">;
 
 /** @param urgentRuns the number of runs after which the walker leaves most of its thread to a search. */

@@ -1,0 +1,131 @@
+// The check under a lesson's protocol: exhaustive searches at small bounds, and then random runs at larger ones.
+import type { Model } from "../../engine/check/index.ts";
+import { SettingError, type ProtocolTypes } from "../../protocols/core/index.ts";
+import { escapeXml, formatCount } from "../../text/index.ts";
+import { withDisplay } from "../figures/index.ts";
+import { NotebookProgress, resultHtml, verdictHtml } from "./display.ts";
+import { evidenceLines, headline, resultText, statesOf, type VerificationResult } from "./result.ts";
+import { verify, walk } from "./verify.ts";
+import { adversary, localWalker } from "./walk.ts";
+
+/** One model for {@link verifyInStages}. */
+export interface Stage<V extends ProtocolTypes> {
+  /** The bounds in a few words, such as "three ballots and a crash". */
+  readonly name: string;
+  readonly model: Model<V>;
+  /** How many runs the branching search tries. Without this, the model is searched exhaustively. */
+  readonly runs?: number;
+  /** Makes those runs random walks, which suit a faulty node that chooses among many moves. */
+  readonly walks?: boolean;
+}
+
+/** The result of {@link verifyInStages}. It displays itself in a notebook. */
+export interface StagedResult<V extends ProtocolTypes> {
+  /** "inconclusive" means that an exhaustive stage did not finish, or held only vacuously. */
+  readonly verdict: "passed" | "violated" | "inconclusive";
+  /** The result of each stage, up to the first violation. */
+  readonly results: readonly VerificationResult<V>[];
+}
+
+/** An edit can make a small model infinite, and the later stages must still get their turn. */
+const limits = { states: 2_000_000, seconds: 60 };
+
+/**
+ * Checks several models of one protocol in turn, until one has a violation. The verdict says which were proved and which only tried.
+ *
+ * @throws StepFault if the protocol's code breaks its contract.
+ * @throws RangeError if a stage is invalid.
+ */
+export async function verifyInStages<V extends ProtocolTypes>(
+  stages: readonly Stage<V>[],
+  { seed = 1 }: { readonly seed?: number } = {},
+): Promise<StagedResult<V>> {
+  if (stages.length === 0) throw new SettingError("verifyInStages needs at least one stage.");
+  for (const { name, runs = 1 } of stages)
+    if (!Number.isSafeInteger(runs) || runs < 1)
+      throw new SettingError(`The runs of the stage "${name}" must be a positive integer, not ${runs}.`);
+  const [line, start] = [new NotebookProgress(), performance.now()];
+  const results: VerificationResult<V>[] = [];
+  for (const [index, stage] of stages.entries()) {
+    const title = `Stage ${index + 1} of ${stages.length} (${stage.name})`;
+    const result = await checkStage(stage, seed, (progress) =>
+      line.showText(`${title}: ${progress}`, (performance.now() - start) / 1000),
+    );
+    results.push(result);
+    if (result.outcome.kind === "violated") break;
+  }
+  line.end();
+  return stagedResult(stages, results, seed);
+}
+
+async function checkStage<V extends ProtocolTypes>(
+  { model, runs, walks = false }: Stage<V>,
+  seed: number,
+  show: (progress: string) => void,
+): Promise<VerificationResult<V>> {
+  if (runs === undefined)
+    return verify(model, {
+      ...limits,
+      walkers: [],
+      onProgress: ({ states, reducedStates = 0 }) => show(formatCount(states + reducedStates, "state")),
+    });
+  return walk(model, {
+    seed,
+    // Keeps the later batches of neighbouring seeds apart.
+    stride: 1_000,
+    walks: runs,
+    walkers: [walks ? localWalker(model) : adversary(model)],
+    onProgress: (progress) => show(`${progress.walks.toLocaleString("en")} of ${formatCount(runs, "run")}`),
+  });
+}
+
+/** What a stage without a violation has shown. */
+function findingOf<V extends ProtocolTypes>(
+  { name, runs }: Stage<V>,
+  result: VerificationResult<V>,
+): { readonly isInconclusive: boolean; readonly text: string } {
+  const { outcome, report, vacuous, gaps } = result;
+  const doubt = (why: string) => ({ isInconclusive: true, text: `Inconclusive for ${name}. ${why}` });
+  if (outcome.kind !== (runs === undefined ? "held" : "bound reached")) return doubt(headline(result));
+  if (runs !== undefined) {
+    const text = `Only tried for ${name}: no violation in ${formatCount(report.walks!.walks, "random run")}.`;
+    return { isInconclusive: false, text };
+  }
+  if (vacuous.length > 0) return doubt(`Expected but never reached: ${vacuous.join("; ")}.`);
+  if (gaps.length > 0) return doubt(gaps.join(" "));
+  return {
+    isInconclusive: false,
+    text: `Proved for ${name}: every property holds in all ${statesOf(report)}.`,
+  };
+}
+
+function stagedResult<V extends ProtocolTypes>(
+  stages: readonly Stage<V>[],
+  results: readonly VerificationResult<V>[],
+  seed: number,
+): StagedResult<V> {
+  const last = results.at(-1)!;
+  if (last.outcome.kind === "violated") {
+    const { name, runs } = stages[results.length - 1]!;
+    const source = `Found with ${name}${runs === undefined ? "" : `, by random runs with seed ${seed}`}.`;
+    return withDisplay({ verdict: "violated", results }, () => ({
+      "text/html": resultHtml(last, `<p>${escapeXml(source)}</p>`),
+      "text/plain": `${resultText(last)}\n${source}`,
+    }));
+  }
+  const findings = results.map((result, index) => findingOf(stages[index]!, result));
+  const isDoubtful = findings.some(({ isInconclusive }) => isInconclusive);
+  const title = `No violation found in ${last.protocol}${isDoubtful ? ", but the check is inconclusive" : ""}.`;
+  const sections = results.map((result, index) => {
+    const evidence =
+      stages[index]!.runs === undefined ? evidenceLines(result) : evidenceLines(result).slice(0, 1);
+    const details = [`Bounds: ${result.bounds.join("; ")}.`, ...evidence].map(
+      (text) => `<p>${escapeXml(text)}</p>`,
+    );
+    return `<details><summary>${escapeXml(findings[index]!.text)}</summary>${details.join("")}</details>`;
+  });
+  return withDisplay({ verdict: isDoubtful ? "inconclusive" : "passed", results }, () => ({
+    "text/html": verdictHtml({ kind: "held", isDoubtful, title }, sections.join("")),
+    "text/plain": [title, ...findings.map(({ text }) => text)].join("\n"),
+  }));
+}

@@ -5,6 +5,7 @@ import {
   markPure,
   namesOf,
   nodes,
+  sameData,
   type Model,
   type Protocol,
   type ProtocolTypes,
@@ -40,6 +41,24 @@ export const canBranch = <V extends ProtocolTypes>(model: Model<V>): boolean =>
   restrictionOf(model) === null &&
   model.crashes?.disk !== "may be lost" &&
   (model.eventually ?? []).length === 0;
+
+/** Whether every node ignores its requests at first. The search then saves them for the nodes that have won an election. */
+function waitsForLeader({ protocol, requests = [] }: Model<ProtocolTypes>): boolean {
+  return (
+    requests.length > 0 &&
+    requests.every(({ node, request }) => {
+      const context = { self: node, now: 0, choose: <T>(options: readonly T[]): T => options[0]! };
+      try {
+        const { state } = protocol.step(protocol.initial(node), { kind: "start", persisted: null }, context);
+        const asked = protocol.step(state, { kind: "request", request }, context);
+        return asked.effects.length === 0 && sameData(asked.state, state);
+      } catch {
+        // The search takes the same steps, and reports the error with the run that leads to it.
+        return false;
+      }
+    })
+  );
+}
 
 /** One batch of the branching search, with the interface of a batch of random walks. The same seed gives the same branches. */
 export class Branches<V extends ProtocolTypes> {
@@ -81,7 +100,7 @@ export class Branches<V extends ProtocolTypes> {
       ...profile,
       workloads: [operations],
       read: "0",
-      electsOnDemand: true,
+      electsOnDemand: !muted(() => waitsForLeader(anyModel(model))),
     });
   }
 

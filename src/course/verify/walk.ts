@@ -7,6 +7,7 @@ import {
   type WalkReport,
   defaultMemory,
   interruptWhen,
+  whileWatched,
 } from "../../engine/check/index.ts";
 import type { Phrasebook, Script, ProtocolTypes } from "../../protocols/core/index.ts";
 import { Branches, canBranch } from "./branches.ts";
@@ -97,9 +98,16 @@ function walkerOf<V extends ProtocolTypes>(
       const shouldEnd = batchStopCondition(batch, shouldStop, megabytes);
       const before = taken;
       for (let canContinue = true; canContinue && taken < walks && !shouldStop();) {
-        canContinue = explainingFaults(model, () => interruptWhen(shouldEnd, () => batch.advance(1)));
-        taken = before + batch.walks;
-        if (performance.now() - since < (taken >= urgentRuns ? slice / 10 : slice)) continue;
+        const isSliceOver = (): boolean =>
+          performance.now() - since >= (taken >= urgentRuns ? slice / 10 : slice);
+        // Wrapping the impure globals takes longer than a short run, so it is done once for the whole slice.
+        whileWatched(() => {
+          do {
+            canContinue = explainingFaults(model, () => interruptWhen(shouldEnd, () => batch.advance(1)));
+            taken = before + batch.walks;
+          } while (canContinue && taken < walks && !shouldStop() && !isSliceOver());
+        });
+        if (!isSliceOver()) continue;
         plan.onProgress?.({ walks: taken, seed: next });
         await yieldToEventLoop();
         since = performance.now();

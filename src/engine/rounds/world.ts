@@ -2,6 +2,7 @@ import {
   createCopyableRandom,
   milliseconds,
   seconds,
+  type ClientRequest,
   type Duration,
   type Effect,
   type NodeId,
@@ -203,9 +204,9 @@ export class World implements Environment<ProtocolTypes> {
       : [...this.held, ...this.delivered];
   }
 
-  /** The nodes of a model that have requests left. */
-  get requesters(): readonly NodeId[] {
-    return [...new Set(this.#referee?.allowance.requestsLeft.map(({ node }) => node))];
+  /** The requests of a model that have not been made yet. */
+  get requestsLeft(): readonly ClientRequest<ProtocolTypes>[] {
+    return this.#referee?.allowance.requestsLeft ?? [];
   }
 
   /** The running timers of all nodes, in the order in which they were set. */

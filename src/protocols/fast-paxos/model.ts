@@ -40,6 +40,11 @@ export interface FastBounds {
   /** The number of proposers, each with a different value. By default 2. */
   readonly proposers?: number;
   readonly crashes?: number;
+  /**
+   * Makes the *any* of round 1 a message that may arrive late. By default, acceptors have it from the start. That saves states, but
+   * hides the bugs of an acceptor that votes without an *any*, or heeds one after it has promised a later round.
+   */
+  readonly lateAny?: boolean;
 }
 
 /** The value of each proposer. */
@@ -51,9 +56,8 @@ const proposerNames = ["Desai", "Patil", "Kulkarni"] as const;
  * A model of Fast Paxos up to a given round, with separate nodes for the acceptors, the coordinator, the proposers and
  * one learner.
  *
- * It omits three things, none of which can hide a violation:
+ * It omits two things, neither of which can hide a violation:
  *
- * - A delayed *any* message in round 1, since the proposals can be delayed instead.
  * - Nacks, which only let a coordinator move on sooner.
  * - The proposers' timers, which only repeat a proposal.
  */
@@ -63,13 +67,14 @@ export function fastPaxosModel({
   rounds,
   proposers = 2,
   crashes = 0,
+  lateAny = false,
 }: FastBounds): Model<V> {
   const acceptors = quorums.acceptors.length;
   const coordinator = acceptors;
   const learner = acceptors + proposers + 1;
   const whole = { quorums, coordinators: [coordinator], learners: [learner], ...configuration };
   return {
-    protocol: reduceFastPaxos(whole, coordinator),
+    protocol: reduceFastPaxos(whole, coordinator, lateAny),
     nodes: [
       ...quorums.acceptors.map((node) => committee[node] ?? `acceptor ${node}`),
       "the Mayor",
@@ -111,15 +116,19 @@ function roundOf(message: Message<string>): number {
   return "round" in message ? message.round : 0;
 }
 
-function reduceFastPaxos(configuration: Configuration<string>, coordinator: NodeId): Protocol<V> {
+function reduceFastPaxos(
+  configuration: Configuration<string>,
+  coordinator: NodeId,
+  lateAny: boolean,
+): Protocol<V> {
   const protocol = fastPaxos(configuration);
-  const isOpen = isFast(roundsOf(configuration), 1);
+  const isOpen = !lateAny && isFast(roundsOf(configuration), 1);
   const isKept = (effect: Effect<V>, self: NodeId): boolean => {
     if (effect.kind === "set-timer") return self === coordinator;
     // Dropping only the nack is safe, because it could have stayed in flight forever.
     if (effect.kind === "send" && effect.message.kind === "nack") return false;
     if (effect.kind !== "send" || effect.message.kind !== "2a") return true;
-    return effect.message.round > 1 || effect.message.ask.kind !== "any";
+    return lateAny || effect.message.round > 1 || effect.message.ask.kind !== "any";
   };
   return {
     ...protocol,

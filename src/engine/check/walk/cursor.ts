@@ -115,6 +115,8 @@ export class Choices implements Sink {
   #lastIdle: NumberedStep | null = null;
   /** The first violation among them. */
   firstBroken: BrokenBy | null = null;
+  /** The choices that violate some property. A run ends with such a step. */
+  readonly violating: number[] = [];
 
   get count(): number {
     return this.#steps.length;
@@ -126,6 +128,7 @@ export class Choices implements Sink {
     this.idle.length = 0;
     this.#sometimesBits.length = 0;
     this.firstBroken = null;
+    this.violating.length = 0;
   }
 
   step(choice: number): NumberedStep {
@@ -179,6 +182,7 @@ export class Choices implements Sink {
   outside(): void {}
 
   broken(property: string, problem: string): void {
+    this.violating.push(this.count - 1);
     this.firstBroken ??= { step: this.step(this.count - 1), property, problem };
   }
 

@@ -51,7 +51,7 @@ function removeNeedlessSteps<V extends ProtocolTypes>(cursor: Cursor<V>, run: Vi
   return shortest;
 }
 
-/** Replays those of the steps that are enabled, until the property is violated. Returns null if it never is. */
+/** Replays those of the steps that are enabled, until the property is violated. Returns null if it never is, or another is first. */
 function replay<V extends ProtocolTypes>(
   cursor: Cursor<V>,
   steps: readonly NumberedStep[],
@@ -72,7 +72,7 @@ function replay<V extends ProtocolTypes>(
       choice = choices.find(step);
       if (choice < 0) choice = choices.findAlike(step, (other) => cursor.shape(other));
     }
-    if (choice < 0) return null;
+    if (choice < 0 || choices.violating.includes(choice)) return null;
     taken.push(choices.step(choice));
     state = choices.state(choice);
   }
@@ -132,7 +132,7 @@ class RestrictedSpace<V extends ProtocolTypes> implements Space<NumberedStep> {
     const { choices } = this.#cursor;
     for (let choice = 0; choice < choices.count; choice++) {
       const step = choices.step(choice);
-      if (!this.#steps.has(keyOf(step))) continue;
+      if (!this.#steps.has(keyOf(step)) || choices.violating.includes(choice)) continue;
       const state = choices.state(choice);
       sink.offer(state, state.length, step.actionCode, step.actionId);
     }

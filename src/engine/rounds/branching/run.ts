@@ -61,6 +61,8 @@ export class BranchingRun {
   readonly #protocol: Protocol<ProtocolTypes>;
   /** The reader's call for a write. It is null in a model, where requests go straight to the nodes. */
   readonly #call: Input<ProtocolTypes> | null = null;
+  /** In a model with leaders, one request of each node takes the place of that call. */
+  readonly #requests = new Map<NodeId, Input<ProtocolTypes>>();
   readonly #writers = new Set<NodeId>();
   #writesBefore: readonly number[];
 
@@ -81,8 +83,16 @@ export class BranchingRun {
       const message = { kind: "call", sequence: 1, operation: system.workload()(this.write, from) };
       this.#call = { kind: "message", from, message };
     }
+    if (!electsOnDemand)
+      for (const { node, request } of this.world.requestsLeft)
+        this.#requests.set(node, { kind: "request", request });
     const blank = { holds: 0, lost: 0, leads: false, terms: 0, hasRestarted: false, since: 0 };
     this.outlooks = this.servers.map(() => ({ ...blank, state: undefined, disk: null }));
+  }
+
+  /** Whether requests go straight to the nodes, so that there are no clients whose calls and writes could be traced. */
+  get isModel(): boolean {
+    return this.#call === null;
   }
 
   get schedule(): Schedule {
@@ -92,7 +102,7 @@ export class BranchingRun {
   /** The writes that a reply has confirmed: those that it contains, or else the one that it acknowledges. */
   get confirmed(): number {
     let writes = 0;
-    if (this.#call === null) return writes;
+    if (this.isModel) return writes;
     for (const call of this.world.history.calls)
       if (call.returnedAt !== null) writes |= writesIn(call.result) || writesIn(call.operation);
     return writes;
@@ -123,7 +133,10 @@ export class BranchingRun {
 
   /** The servers at which a call is worthwhile. Two rival proposers are enough, and more only dilute the search. */
   get callable(): readonly NodeId[] {
-    if (this.#call === null) return this.world.requesters;
+    if (this.isModel) {
+      const requesters = [...new Set(this.world.requestsLeft.map(({ node }) => node))];
+      return this.isOnDemand ? requesters : requesters.filter((node) => this.outlooks[node]!.leads);
+    }
     const leaders = this.servers.filter((node) => this.outlooks[node]!.leads);
     return this.isOnDemand ? leaders.filter((node) => node < 2) : leaders;
   }
@@ -165,7 +178,7 @@ export class BranchingRun {
     this.outlooks = this.outlooks.map((old, node) => {
       const { state, disk } = this.world.cluster.host(node);
       if (state === old.state && disk === old.disk) return old;
-      const holds = disk === old.disk ? old.holds : writesIn(disk);
+      const holds = disk === old.disk || this.isModel ? old.holds : writesIn(disk);
       const leads = this.#leads(node);
       const isElected = leads && !old.leads;
       return {
@@ -208,8 +221,9 @@ export class BranchingRun {
 
   /** A leader writes, addresses several servers, or starts a timer for a batch. A follower forwards the call or ignores it. */
   #leads(node: NodeId): boolean {
-    if (this.#call === null) return false;
-    const effects = this.lookAhead(node, this.#call)?.effects;
+    const call = this.#call ?? this.#requests.get(node);
+    if (call === undefined) return false;
+    const effects = this.lookAhead(node, call)?.effects;
     if (effects === undefined || effects.some(({ kind }) => kind === "persist")) return true;
     const sent = effects.filter(({ kind }) => kind === "send").length;
     return sent > 1 || (sent === 0 && effects.some(({ kind }) => kind === "set-timer"));
@@ -222,7 +236,7 @@ export class BranchingRun {
       if (kind === "send" && effect.to === node) this.sendsToItself = true;
       if (kind === "persist" && hasActed) this.tears.push({ node, writes });
       if (kind === "persist") writes++;
-      if (kind === "persist" && input.kind === "message" && this.#call === null && !this.#writers.has(node))
+      if (kind === "persist" && input.kind === "message" && this.isModel && !this.#writers.has(node))
         this.voters = [...this.#writers.add(node)];
       hasActed ||= kind === "persist" || kind === "send";
     }

@@ -35,7 +35,8 @@ export class BranchingSearch {
   readonly #profile: Profile;
   readonly #random: Random;
   readonly #oldMessages: OldMessages;
-  readonly #probes: ValueProbes | LeaderProbes;
+  /** Probes follow the writes of clients, so a model has none. */
+  readonly #probes: ValueProbes | LeaderProbes | null;
   /** Situations by how they look, by what an old message has just done, and those in which a single value is already chosen. */
   readonly #archives: Readonly<Record<"looks" | "effects" | "decided", Archive<Checkpoint>>>;
   #restart: Checkpoint | null = null;
@@ -51,7 +52,7 @@ export class BranchingSearch {
     this.#random = random;
     this.#oldMessages = new OldMessages(random);
     const Probes = this.#run.isOnDemand ? ValueProbes : LeaderProbes;
-    this.#probes = new Probes(this.#run, profile, random, this.#oldMessages);
+    this.#probes = this.#run.isModel ? null : new Probes(this.#run, profile, random, this.#oldMessages);
     this.#archives = {
       looks: new Archive(random),
       effects: new Archive(random),
@@ -103,7 +104,7 @@ export class BranchingSearch {
       if (probes instanceof LeaderProbes && probes.exposed !== undefined && random.chance(0.5)) break;
     }
     if (probes instanceof ValueProbes) probes.mislead();
-    else probes.end();
+    else probes?.end();
   }
 
   /** @param heeded the effects of the old messages that have just arrived. */
@@ -111,7 +112,7 @@ export class BranchingSearch {
     const [run, { looks, effects, decided }] = [this.#run, this.#archives];
     let saved: Checkpoint | undefined;
     const save = (): Checkpoint => (saved ??= run.checkpoint());
-    const place = run.isOnDemand ? byDisks(run) : byWrites(run);
+    const place = run.isOnDemand || run.isModel ? byDisks(run) : byWrites(run);
     const isDecided = run.isOnDemand && run.confirmed !== 0;
     (isDecided ? decided : looks).offer(place, run.rounds.length, save);
     if (isDecided) return;

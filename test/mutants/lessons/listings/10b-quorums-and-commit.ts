@@ -1,0 +1,22 @@
+import type { Listing } from "../listing.ts";
+
+export const listing: Listing = {
+  lesson: "10b-quorums-and-commit",
+  protocol: ["commit-handler"],
+  except: ["withHandler"],
+  check: ["commit-check"],
+  unsafe: {
+    "an old promise counts": [" || !sameBallot(phase.ballot, ballot)", ""],
+    "the first report wins": [" || (vote.ballot !== null && isAbove(vote.ballot, highest.ballot))", ""],
+    "the last report with a ballot wins": [" && isAbove(vote.ballot, highest.ballot)", ""],
+    "a duplicate promise counts": ["withNode(phase.promises, from)", "[...phase.promises, from]"],
+    "only the last promise is read": ["...phase.reported, ", ""],
+    "a quorum is always two": ["majoritySize(roles.acceptors.length)", "2"],
+    "the leader proposes again after another promise": [
+      'enter({ kind: "listening" })',
+      "enter({ ...phase, promises, reported })",
+    ],
+  },
+  harmless: {},
+  surviving: {},
+};

@@ -13,6 +13,7 @@ import {
   type NodeState,
   type SingleDecree,
 } from "../../../src/protocols/single-decree/index.ts";
+import { expectIgnored, started } from "../driver.ts";
 import { ballot, kinds } from "./example.ts";
 
 // Node 0 of three, which plays all roles.
@@ -113,4 +114,19 @@ it("votes by saying `accepted`, and by no other message", () => {
     value: "drains",
   });
   expect(voteIn({ kind: "accept", ballot: ballot(1), value: "drains" })).toBeNull();
+});
+
+it("step answers a duplicate prepare request, although the state does not change", () => {
+  const prepare = { kind: "prepare", ballot: ballot(1, 2) } as const;
+  expect(started(protocol, 0).receive(2, prepare).receive(2, prepare).sentTo(2)).toMatchObject([
+    { kind: "promise" },
+  ]);
+});
+
+it("step counts promises and attempts until the node learns a value", () => {
+  const promise = { kind: "promise", ballot: ballot(1, 0), accepted: null } as const;
+  const proposer = started(protocol, 0).request({ kind: "propose", value: "drains" }).receive(1, promise);
+  expect(proposer.receive(2, promise).sentTo(1)).toMatchObject([{ kind: "accept", value: "drains" }]);
+  expect(proposer.fire("retry").state.proposer.task?.attempt).toBe(2);
+  expectIgnored(proposer.receive(1, { kind: "chosen", ballot: ballot(2), value: "pumps" }), 2, promise);
 });

@@ -37,7 +37,8 @@ export function pendingIn(
   before: readonly Configured[],
   { from, to }: { readonly from: number; readonly to: number },
 ): readonly Configured[] {
-  const known = before.filter(({ index }) => itemAt(entries, index) !== null);
+  // A configuration stops applying when a new leader truncates its entry or overwrites it.
+  const known = before.filter(({ index }) => itemAt(entries, index)?.content.kind === "configuration");
   const fresh: Configured[] = [];
   for (let index = from; index <= to; index++) fresh.push(...configuredAt(index, itemAt(entries, index)));
   if (fresh.length === 0 && known.length === before.length) return before;

@@ -202,7 +202,8 @@ function isWellFormed(
 ): boolean {
   const { rules } = settings;
   const isNext = justify.view === view - 1;
-  const isEntered = isNext || (entry !== null && entry.view === view && rules.isEntered(entry, settings));
+  // A view certificate is verified even if the block does not need it, because the replica enters its view.
+  const isEntered = entry === null ? isNext : entry.view === view && rules.isEntered(entry, settings);
   const isFounded = isEntered && justify.view < view && rules.isCertified(justify, settings);
   return (
     isFounded && commands.every((signedRequest) => rules.isAsked(signedRequest, settings.authentication))

@@ -14,6 +14,7 @@ import { isMajority, membersOf, othersOf } from "./members.ts";
 import type { AppendEntriesReply, InstallSnapshotReply } from "./messages.ts";
 import {
   applyUpTo,
+  assertProgress,
   emptyAppendEntries,
   probedFrom,
   progressAfter,
@@ -93,6 +94,7 @@ export function onAppendReply(
   if (before === undefined) return unchanged(state);
   const heard = withNode(role.heard, from);
   const progress = progressAfter(before, reply, state.log);
+  if (progress !== before) assertProgress(before, progress);
   if (progress === before && heard === role.heard) return unchanged(state);
   const followers = progress === before ? role.followers : role.followers.with(position, progress);
   return advance({ ...state, role: { ...role, heard, followers } }, settings);

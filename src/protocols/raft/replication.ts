@@ -98,6 +98,17 @@ export function emptyAppendEntries(
   return { kind: "send", to: node, message };
 }
 
+/**
+ * Asserts the invariants of a progress that a reply has changed. They hold whatever the follower replies, so neither a
+ * broken rule nor a lost disk can make this throw.
+ */
+export function assertProgress(before: Progress, { node, told, matchIndex, nextIndex }: Progress): void {
+  if (before.matchIndex <= matchIndex && told <= matchIndex && matchIndex < nextIndex) return;
+  throw new Error(
+    `Invariant violated for follower ${node}: matchIndex went from ${before.matchIndex} to ${matchIndex}, with nextIndex ${nextIndex} and announced commitIndex ${told}.`,
+  );
+}
+
 /** Updates a follower's progress from its reply. */
 export function progressAfter(
   progress: Progress,

@@ -5,10 +5,16 @@ export interface Mutant {
   /** `onPrepare: a < 0 → a <= 0`. It has no line number, so it survives edits elsewhere in the file. */
   readonly id: string;
   readonly text: string;
+  /** `text` is the source with `replacement` in place of the characters from `start` up to `end`. */
+  readonly start: number;
+  readonly end: number;
+  readonly replacement: string;
+  /** The name of the enclosing top-level declaration. */
+  readonly owner: string;
 }
 
 /** The fields of ESTree nodes that the operators read. Each node has only those of its type. */
-interface Node
+export interface Node
   extends
     Readonly<Record<"left" | "right" | "test" | "argument" | "callee" | "object" | "property", Node>>,
     Readonly<Record<"elements" | "properties" | "body" | "arguments", readonly Node[]>> {
@@ -79,7 +85,7 @@ const removable = new Set([
 const comparisons = new Set(["<", "<=", ">", ">=", "===", "!==", "&&", "||"]);
 
 /** What may take the place of a node. */
-function replacements(node: Node, parent: Node, textOf: (node: Node) => string): readonly string[] {
+export function replacements(node: Node, parent: Node, textOf: (node: Node) => string): readonly string[] {
   const without = (items: readonly Node[], open: string, close: string): readonly string[] =>
     items.map(
       (item) =>
@@ -165,21 +171,22 @@ const brief = (text: string): string => {
   return line.length > 100 ? `${line.slice(0, 60)}…${line.slice(-35)}` : line;
 };
 
-export function mutantsOf(source: string): readonly Mutant[] {
+export function mutantsOf(source: string, replacementsOf = replacements): readonly Mutant[] {
   const { program } = parseSync("solution.ts", source, { lang: "ts", sourceType: "module" });
   const textOf = ({ start, end }: Node): string => source.slice(start, end);
   const mutants: Mutant[] = [];
   const ids = new Map<string, number>();
   const texts = new Set([source]);
   const visit = (node: Node, parent: Node, owner: string): void => {
-    for (const replacement of replacements(node, parent, textOf)) {
+    for (const replacement of replacementsOf(node, parent, textOf)) {
       const text = source.slice(0, node.start) + replacement + source.slice(node.end);
       if (texts.has(text)) continue;
       texts.add(text);
       const id = `${owner}: ${brief(textOf(node))} → ${brief(replacement)}`;
       const nth = (ids.get(id) ?? 0) + 1;
       ids.set(id, nth);
-      mutants.push({ id: nth === 1 ? id : `${id} #${nth}`, text });
+      const { start, end } = node;
+      mutants.push({ id: nth === 1 ? id : `${id} #${nth}`, text, start, end, replacement, owner });
     }
     const name: string = owner === "" ? (node.id?.name ?? "") : owner;
     for (const child of Object.values(node).flat().filter(isNode).filter(isRunTime)) visit(child, node, name);

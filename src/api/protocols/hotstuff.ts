@@ -2,7 +2,7 @@
 export { hotStuff } from "../../protocols/hotstuff/index.ts";
 
 // Used by the course
-export { type Rules } from "../../protocols/hotstuff/index.ts";
+export { forkingLeaderModel, type Rules } from "../../protocols/hotstuff/index.ts";
 
 // Deprecated
 export {

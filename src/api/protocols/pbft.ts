@@ -4,6 +4,7 @@ export { pbft } from "../../protocols/pbft/index.ts";
 // Used by the course
 export {
   type Entry,
+  faultyPrimaryModel,
   isJustified,
   type NewView,
   type Pbft,

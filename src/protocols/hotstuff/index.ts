@@ -45,5 +45,5 @@ export {
 export { hotStuffMessages, hotStuffPhrases } from "./phrases.ts";
 export { logEventIn, sessionsOf, askedAndExecuted, sameBlocks, hotStuffMonitoring } from "./observers.ts";
 export { type BlockLie, hotStuffLies } from "./lies.ts";
-export { hotStuffModel, type HotStuffBounds, certificateOf } from "./model.ts";
+export { forkingLeaderModel, hotStuffModel, type HotStuffBounds, certificateOf } from "./model.ts";
 export { signNewView, signVote } from "./certificates.ts";

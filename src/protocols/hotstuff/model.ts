@@ -1,7 +1,9 @@
 import { committee, family } from "../core/family.ts";
 import {
+  choose,
   nodes,
   withNode,
+  type Context,
   type Effect,
   type Input,
   type NodeId,
@@ -10,11 +12,11 @@ import {
   type StateMachine,
 } from "../core/index.ts";
 import type { Model, Sometimes } from "../core/model.ts";
-import { byzantineGroup, digestOf, unauthenticated } from "../byzantine/index.ts";
+import { byzantineGroup, digestOf, unauthenticated, type Group } from "../byzantine/index.ts";
 import { among, logAgreement } from "../properties/index.ts";
 import { genesisQC, type Block, type QC, type View } from "./blocks.ts";
 import { hotStuff } from "./node.ts";
-import { hotStuffPhrases } from "./phrases.ts";
+import { forkPhrases, hotStuffPhrases } from "./phrases.ts";
 import { logEventIn } from "./observers.ts";
 import type { HotStuff, Rules } from "./vocabulary.ts";
 
@@ -83,15 +85,8 @@ export function hotStuffModel(bounds: HotStuffBounds): Model<V> {
   const group = byzantineGroup(names.length);
   const votes = group.quorum - liars;
   const correct = nodes(names.length - liars + 1).filter((node) => node !== liar);
-  const protocol = hotStuff({
-    group,
-    service: operations,
-    tenure: Number.MAX_SAFE_INTEGER,
-    authentication: unauthenticated,
-    rules: { ...rules, isCertified: () => true, isEntered: () => true, isAsked: () => true },
-  });
   return {
-    protocol: underLiar(protocol, liarWith({ branches, correct, votes, shows })),
+    protocol: underLiar(group, rules, liarWith({ branches, correct, votes, shows })),
     nodes: names.slice(0, correct.length + 1),
     // The property does not record which node did what, so it is compatible with the symmetry.
     properties: [among(correct, logAgreement<V>(logEventIn))],
@@ -112,17 +107,28 @@ export function hotStuffModel(bounds: HotStuffBounds): Model<V> {
  * Replaces the leader with the faulty one. Of the messages of correct nodes, only the votes are kept. Their `persist` effects are
  * kept too, so that a run shows their locks.
  */
-function underLiar(protocol: Protocol<V>, { hears }: Liar): Protocol<V> {
+function underLiar<Memory>(
+  group: Group,
+  rules: Partial<Rules>,
+  { initial, hears }: Liar<Memory>,
+): Protocol<V> {
+  const protocol = hotStuff({
+    group,
+    service: operations,
+    tenure: Number.MAX_SAFE_INTEGER,
+    authentication: unauthenticated,
+    rules: { ...rules, isCertified: () => true, isEntered: () => true, isAsked: () => true },
+  });
   const isKept = (effect: Effect<V>): boolean =>
     effect.kind === "send" ? effect.message.kind === "vote" : ["decide", "persist"].includes(effect.kind);
   return {
     name: `${protocol.name} with a lying leader`,
     phrases: hotStuffPhrases,
     // The faulty node's state does not have the declared type, but no property reads it.
-    initial: (self) => (self === liar ? ([] as Heard as unknown as V["state"]) : protocol.initial(self)),
+    initial: (self) => (self === liar ? (initial as unknown as V["state"]) : protocol.initial(self)),
     step(state, input, context) {
       if (context.self === liar) {
-        const { heard, effects } = hears(state as unknown as Heard, input);
+        const { heard, effects } = hears(state as unknown as Memory, input, context);
         return { state: heard as unknown as V["state"], effects };
       }
       const { state: next, effects } = protocol.step(state, input, context);
@@ -167,15 +173,17 @@ interface Attack {
 /** The nodes that have voted for each block, or null once it has a QC. Sorted by block. */
 type Heard = readonly { readonly block: string; readonly voters: NodeSet | null }[];
 
-interface Liar {
+interface Liar<Memory> {
+  readonly initial: Memory;
   readonly hears: (
-    heard: Heard,
+    heard: Memory,
     input: Input<V>,
-  ) => { readonly heard: Heard; readonly effects: readonly Effect<V>[] };
+    context: Context,
+  ) => { readonly heard: Memory; readonly effects: readonly Effect<V>[] };
 }
 
 /** As soon as the faulty leader can form a QC, it sends all nodes every message that this QC allows. */
-function liarWith({ branches, correct, votes, shows }: Attack): Liar {
+function liarWith({ branches, correct, votes, shows }: Attack): Liar<Heard> {
   const messages = branches.flatMap((views, index) =>
     messagesFor(branchOf(views, `plan ${index + 1}`), shows),
   );
@@ -184,6 +192,7 @@ function liarWith({ branches, correct, votes, shows }: Attack): Liar {
       .filter(({ after }) => after === certified)
       .flatMap(({ message }) => correct.map((to) => ({ kind: "send" as const, to, message })));
   return {
+    initial: [],
     hears(heard, input) {
       if (input.kind === "start") return { heard, effects: sayWith(genesisQC.block) };
       if (input.kind !== "message" || input.message.kind !== "vote") return { heard, effects: [] };
@@ -233,12 +242,111 @@ function messagesFor(
   shows: Attack["shows"],
 ): readonly ConditionalMessage[] {
   return branch.flatMap((block, index) => {
-    const { view, justify } = block;
-    const entry = justify.view === view - 1 ? null : { view, signatures: [] };
     const certificate = certificateOf(block);
-    const proposed: ConditionalMessage = { after: justify.block, message: { kind: "generic", block, entry } };
+    const proposed: ConditionalMessage = { after: block.justify.block, message: proposalOf(block) };
     if (shows === "last" && index < branch.length - 1) return [proposed];
     const blocks = branch.slice(0, index + 1);
     return [proposed, { after: certificate.block, message: { kind: "blocks", blocks, certificate } }];
   });
 }
+
+function proposalOf(block: Block<string>): V["message"] {
+  const { view, justify } = block;
+  return { kind: "generic", block, entry: justify.view === view - 1 ? null : { view, signatures: [] } };
+}
+
+/**
+ * Like {@link hotStuffModel} with four nodes, except that the leader chooses the shape of the fork: where the two branches part,
+ * which of them each block extends, and in which view. In exchange, it proposes one block at a time, and only to a bare quorum.
+ */
+export function forkingLeaderModel(rules: Partial<Rules>, { blocks }: { readonly blocks: number }): Model<V> {
+  const correct = [1, 2, 3];
+  return {
+    protocol: {
+      ...underLiar(byzantineGroup(4), rules, forkingLeader(blocks)),
+      name: "HotStuff with a faulty leader",
+      phrases: forkPhrases,
+    },
+    nodes: committee.slice(0, 4),
+    properties: [
+      among(
+        correct,
+        logAgreement<V>(logEventIn, (slot) => `at position ${slot + 1} of its log`),
+      ),
+    ],
+    sometimes: sides.map(({ command }) => committed(`${command} 1`, correct)),
+    network: { kind: "fifo" },
+    timers: "off",
+    within: {
+      name: `two branches with up to ${blocks} blocks in all, proposed one at a time and leaving no view unused, to quorums that share one correct replica`,
+    },
+  };
+}
+
+/** Each branch is proposed to a replica of its own, and to the one that both quorums share. */
+const sides = [
+  { command: "drains", replica: 1 },
+  { command: "pumps", replica: 3 },
+] as const;
+const sharedReplica: NodeId = 2;
+
+type Branch = readonly Block<string>[];
+
+interface Fork {
+  /** The chain from genesis on each side, which is empty until that side has a block of its own. */
+  readonly branches: readonly Branch[];
+  readonly proposed: number;
+  /** The number of votes that the latest block still needs. */
+  readonly missing: number;
+}
+
+/** Every block that may come next. The second branch starts after the first, from genesis or from one of its blocks. */
+function nextBlocks({ branches }: Fork) {
+  const latest = Math.max(0, ...branches.flat().map(({ view }) => view));
+  return branches.flatMap((own, side) => {
+    const isNew = side === 1 && own.length === 0;
+    const chains = isNew ? branches[0]!.map((_, length, first) => first.slice(0, length)) : [own];
+    return chains.flatMap((chain) => {
+      const justify = chain.length === 0 ? genesisQC : certificateOf(chain.at(-1)!);
+      const command = `${sides[side]!.command} ${chain.length + 1}`;
+      const commands = [{ client: side, sequence: chain.length, command, proxy: liar, seal: 0 }];
+      return nodes(latest + 1 - justify.view).map((age) => {
+        const view = latest + 1 - age;
+        return { name: `${command} in view ${view}`, side, isNew, chain, block: { view, commands, justify } };
+      });
+    });
+  });
+}
+
+/** Sends a chain with its last QC to the replica on one side. */
+function reveal(blocks: Branch, side: number): readonly Effect<V>[] {
+  if (blocks.length === 0) return [];
+  const certificate = certificateOf(blocks.at(-1)!);
+  return [{ kind: "send", to: sides[side]!.replica, message: { kind: "blocks", blocks, certificate } }];
+}
+
+/** Whenever a block is certified, the leader either proposes another, or stops and reveals both branches. */
+const forkingLeader = (maxBlocks: number): Liar<Fork> => ({
+  initial: { branches: [[], []], proposed: 0, missing: 0 },
+  hears(fork, input, context) {
+    const { branches, proposed, missing } = fork;
+    if (missing > 1) return { heard: { ...fork, missing: missing - 1 }, effects: [] };
+    const options = proposed < maxBlocks ? nextBlocks(fork) : [];
+    const names = options.map(({ name }) => name);
+    const next = options[input.kind === "start" ? 0 : names.indexOf(choose(context, [...names, "stop"]))];
+    if (next === undefined) return { heard: { ...fork, missing: 0 }, effects: branches.flatMap(reveal) };
+    const { side, isNew, chain, block } = next;
+    const voters = [sides[side]!.replica, sharedReplica];
+    return {
+      heard: {
+        branches: branches.with(side, [...chain, block]),
+        proposed: proposed + 1,
+        missing: voters.length,
+      },
+      effects: [
+        ...(isNew ? reveal(chain, side) : []),
+        ...voters.map((to) => ({ kind: "send" as const, to, message: proposalOf(block) })),
+      ],
+    };
+  },
+});

@@ -79,6 +79,24 @@ export const hotStuffPhrases: Phrasebook<HotStuff> = {
   },
 };
 
+/** For a faulty leader that begins views at will, and sends blocks unasked in order to reveal their certificate. */
+export const forkPhrases: Phrasebook<HotStuff> = {
+  ...hotStuffPhrases,
+  ...phrasesOfMessages<Message>({
+    ...hotStuffMessages,
+    generic: {
+      ...hotStuffMessages.generic,
+      noun: (message) => `${block(message.block)} (${commands(message.block.commands)})`,
+      verb: (message) => `proposes ${described(message.block)}`,
+    },
+    vote: { ...hotStuffMessages.vote, noun: (message) => `a vote for ${block(message)}` },
+    blocks: {
+      noun: (message) => certificate(message.certificate),
+      verb: (message) => `reveals ${certificate(message.certificate)}`,
+    },
+  }),
+};
+
 /** The label of a message's arrow in a diagram. */
 function label(message: Message): string {
   switch (message.kind) {

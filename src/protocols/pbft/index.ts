@@ -51,3 +51,4 @@ export { pbftMessages, pbftPhrases, phrasesKnowing, requests } from "./phrases.t
 export { logEventIn, sessionsOf, askedAndExecuted, pbftMonitoring } from "./observers.ts";
 export { pbftLies } from "./lies.ts";
 export { resolutionBook, type ResolutionPbft, pbftAmongLiars, type AmongLiars, pbftModel } from "./model.ts";
+export { faultyPrimaryModel } from "./faulty-primary.ts";

@@ -1,6 +1,7 @@
 import { lyingAcceptor, twoBlocks } from "paxoslab/scenarios";
 import { expect, test } from "vitest";
 import { runLesson } from "./support/run-lesson.ts";
+import { outputsAfterEdits } from "./support/suggested-edits.ts";
 
 const { read, textOf, correctChoice } = await runLesson("09-byzantine");
 
@@ -36,6 +37,7 @@ test("executing as soon as a request is prepared breaks agreement", async () => 
         .summary.problem,
   );
   expect(early).not.toBeNull();
+  expect(correctChoice("code-question")).toBe("only lost messages and a view change");
   expect(await read(({ inTime }) => inTime.summary.problem)).toBeNull();
   expect(textOf("early-after")).toMention(
     await read(({ inTime }, { whoSent }) => whoSent(inTime.trace, "commit")[0]),
@@ -62,20 +64,28 @@ test("a backup that recomputes the new view rejects a lying successor", async ()
   );
 });
 
-test("the rules on the page withstand all three attacks, and each suggested edit breaks them", async () => {
-  const { shipped, withoutCommits, trusting, forgetting } = await read(
-    ({ attack, pbftRules, withYourRules, withoutCommits }) => ({
-      shipped: withYourRules,
-      withoutCommits,
-      trusting: attack({ ...pbftRules, isJustified: () => true }),
-      forgetting: attack({ ...pbftRules, chosenBatches: () => [] }),
-    }),
+test("the listed rules pass the check, and each suggested edit fails it as described", async () => {
+  expect(await read(({ pbftCheck }) => pbftCheck.verdict)).toBe("passed");
+  const [accepting, hasty, countingTwice, trusting, lowest, strict] = await outputsAfterEdits(
+    "09-byzantine",
+    {
+      suggestedIn: "pbft-edits",
+      shownBy: "pbft-attacks",
+      edits: [
+        { replace: "entry.prePrepare === null", by: "true" },
+        { replace: "2 * faults + 1", by: "2 * faults", describedAs: "only $2f$ commits" },
+        { replace: "&& vote.replica !== primary", by: "" },
+        { replace: "library.isJustified(newView, verifier)", by: "true" },
+        { replace: "b.view - a.view", by: "a.view - b.view" },
+        { replace: "2 * faults + 1", by: "3 * faults + 1" },
+      ].map((edit) => ({ cell: "pbft-rules", ...edit })),
+    },
   );
-  expect(shipped).toEqual(["safe", "safe", "safe"]);
-  expect(withoutCommits[0]).toContain("Dadar executes drains");
-  expect(correctChoice("code-question")).toBe("only lost messages and a view change");
-  expect(trusting[2]).toContain("Dadar executes pumps");
-  expect(forgetting.join()).toContain("At sequence number 1");
+  expect(accepting).toContain("Violated: one prepared request per view");
+  for (const output of [hasty, countingTwice, trusting])
+    expect(output).toMatch(/Violated: log agreement.*two views/s);
+  expect(lowest).toMatch(/Violated: log agreement.*three views/s);
+  expect(strict).toContain("inconclusive");
 });
 
 test("with simple majorities, one validator that votes twice makes two blocks", () => {

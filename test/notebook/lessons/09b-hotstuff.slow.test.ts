@@ -2,6 +2,7 @@ import type * as Scenarios from "paxoslab/scenarios";
 import type * as Verify from "paxoslab/verify";
 import { expect, test } from "vitest";
 import { runLesson } from "./support/run-lesson.ts";
+import { outputsAfterEdits } from "./support/suggested-edits.ts";
 
 const { read, textOf, correctChoice } = await runLesson("09b-hotstuff");
 
@@ -26,14 +27,22 @@ test("Kurla has executed the drains, so voting against the lock breaks agreement
   ).not.toBeNull();
 });
 
-test("the rules on the page survive the fork, unless replicas never lock or ignore their locks", async () => {
-  const { forks, ignoring } = await read(({ forks, forkWith, hotStuffRules }) => ({
-    forks,
-    ignoring: forkWith({ ...hotStuffRules, safeNode: () => true }),
-  }));
-  expect(forks["the rules above"]).toBe("safe; Kurla executes: drains");
-  expect(forks["without locks"]).toBe("Kurla executes the drains first, and Andheri the pumps");
-  expect(ignoring).toBe(forks["without locks"]);
+test("the listed rules pass the check, and each suggested edit fails it as described", async () => {
+  expect(await read(({ hotStuffCheck }) => hotStuffCheck.verdict)).toBe("passed");
+  const outputs = await outputsAfterEdits("09b-hotstuff", {
+    suggestedIn: "hotstuff-edits",
+    shownBy: "hotstuff-forks",
+    edits: [
+      { replace: "b2.justify", by: "null" },
+      { replace: "isChildOfLock || hasLaterQC", by: "true" },
+      { replace: "block.view > vheight", by: "block.view >= vheight" },
+      { replace: "&& b0.view === b2.view - 2", by: "" },
+      { replace: "isChildOfLock ||", by: "", describedAs: "removing either" },
+      { replace: "|| hasLaterQC", by: "", describedAs: "removing either" },
+    ].map((edit) => ({ cell: "hotstuff-rules", ...edit })),
+  });
+  for (const output of outputs.slice(0, 4)) expect(output).toContain("Violated: log agreement");
+  for (const output of outputs.slice(4)) expect(output).toContain("inconclusive");
   expect(correctChoice("code-question")).toBe("safety: two replicas execute different commands");
 });
 
@@ -70,6 +79,15 @@ test("two certificates are enough for safety", async () => {
     return (await verify(branchesModel(bothRules["two certificates"]!))).outcome.kind;
   });
   expect(outcome).toBe("held");
+});
+
+test("the check accepts the variant with two certificates", async () => {
+  const verdict = await read(async ({ bothRules, forkingLeaderModel, verifyInStages }, { load }) => {
+    const { chainRules } = await load<typeof Scenarios>("paxoslab/scenarios");
+    const model = forkingLeaderModel(chainRules(bothRules["two certificates"]!), { blocks: 8 });
+    return (await verifyInStages([{ name: "two certificates", model }])).verdict;
+  });
+  expect(verdict).toBe("passed");
 });
 
 test("with two certificates honest leaders refuse each other, and with three nobody refuses", async () => {

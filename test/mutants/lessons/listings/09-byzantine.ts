@@ -1,0 +1,60 @@
+import type { Listing } from "../listing.ts";
+
+const justified = "library.isJustified(newView, verifier)";
+const sorted = ".sort((a, b) => b.view - a.view)";
+
+export const listing: Listing = {
+  lesson: "09-byzantine",
+  protocol: ["pbft-rules"],
+  check: ["pbft-attacks"],
+  unsafe: {
+    "any pre-prepare is accepted": ["entry.prePrepare === null", "true"],
+    "one prepare too few": ["2 * faults;", "2 * faults - 1;"],
+    "f + 1 prepares": ["2 * faults;", "faults + 1;"],
+    "the primary's prepare counts": [" && vote.replica !== primary", ""],
+    "prepares for other digests count": ["vote.digest === prePrepare.digest && ", ""],
+    "one commit too few": ["2 * faults + 1", "2 * faults"],
+    "f + 2 commits": ["2 * faults + 1", "faults + 2"],
+    "commits for other digests count": ["vote.digest === prePrepare.digest)", "true)"],
+    "a prepared request is executed at once": [
+      "commits }, { faults })",
+      "commits, prepares }, group)",
+      "matching.length >= 2 * faults + 1",
+      "pbftRules.isPrepared({ prePrepare, prepares }, group)",
+    ],
+    "any new view is believed": [justified, "true"],
+    "the selection is not repeated": [justified, "newView.viewChanges.length >= verifier.group.quorum"],
+    "certificates are not checked": [
+      "(newView, verifier),",
+      "(newView, { ...verifier, rules: { ...pbftRules, isSoundViewChange: () => true } }),",
+    ],
+    "two view-change messages are enough": [
+      "(newView, verifier),",
+      "(newView, { ...verifier, group: { ...verifier.group, quorum: 2 } }),",
+    ],
+    "the lowest view wins": ["b.view - a.view", "a.view - b.view"],
+    "the first certificate wins": [sorted, ""],
+    "the last certificate wins": [sorted, ".reverse()"],
+    "one view-change message is ignored": ["viewChanges.flatMap", "viewChanges.slice(1).flatMap"],
+    "nothing is carried over": ["length: last", "length: 0"],
+    "only the first sequence number is carried over": ["length: last", "length: Math.min(last, 1)"],
+    "certificates for other sequence numbers count": ["prePrepare.sequence === sequence", "true"],
+  },
+  harmless: {
+    "The library's rule takes the place of a deleted one.": [
+      "pbftRules: { ...library, mayAccept: (entry) => entry.prePrepare === nul… digestOf(batch), batch }; }); }, } → ({ ...library, isPrepared({ prePrepare, prepares }, { nodes,… digestOf(batch), batch }; }); } })",
+      "pbftRules: { ...library, mayAccept: (entry) => entry.prePrepare === nul… digestOf(batch), batch }; }); }, } → ({ ...library, mayAccept: (entry) => entry.prePrepare === nu… digestOf(batch), batch }; }); } })",
+      "pbftRules: { ...library, mayAccept: (entry) => entry.prePrepare === nul… digestOf(batch), batch }; }); }, } → ({ ...library, mayAccept: (entry) => entry.prePrepare === nu… digestOf(batch), batch }; }); } }) #2",
+      "pbftRules: { ...library, mayAccept: (entry) => entry.prePrepare === nul… digestOf(batch), batch }; }); }, } → ({ ...library, mayAccept: (entry) => entry.prePrepare === nu… digestOf(batch), batch }; }); } }) #3",
+      "pbftRules: { ...library, mayAccept: (entry) => entry.prePrepare === nul… digestOf(batch), batch }; }); }, } → ({ ...library, mayAccept: (entry) => entry.prePrepare === nu…y.isJustified(newView, verifier) })",
+    ],
+    "A sequence number for which no certificate is reported may be given the null request.": [
+      "pbftRules: 0 → 1",
+    ],
+    "Array.from treats a negative length as 0.": ["pbftRules: 0 → (-1)"],
+    "A batch is an array, and so never falsy.": [
+      "pbftRules: candidates.sort((a, b) => b.view - a.view)[0]?.batch ?? [] → ((candidates.sort((a, b) => b.view - a.view)[0]?.batch) || ([]))",
+    ],
+  },
+  surviving: {},
+};

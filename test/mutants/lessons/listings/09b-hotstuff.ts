@@ -1,0 +1,35 @@
+import type { Listing } from "../listing.ts";
+
+const commitRule = "b0 !== null && b0.view === b2.view - 2 ? b0 : null";
+const consecutive = "b0.view === b2.view - 2";
+
+export const listing: Listing = {
+  lesson: "09b-hotstuff",
+  protocol: ["hotstuff-rules"],
+  check: ["hotstuff-forks"],
+  unsafe: {
+    "a replica votes twice in a view": ["block.view > vheight", "true"],
+    "locks are ignored": ["isChildOfLock || hasLaterQC", "true"],
+    "any QC releases the lock": ["justify.view > lockedQC.view", "justify.view > 0"],
+    "the QC just before the lock releases it": ["> lockedQC.view", ">= lockedQC.view - 1"],
+    "a later block releases the lock": ["{ justify }", "{ justify, view }", "justify.view >", "view >"],
+    "a replica never locks": ["=> b2.justify", "=> null"],
+    "a replica locks one certificate late": ["({ b2 }) => b2.justify", "({ b1 }) => b1?.justify ?? null"],
+    "the first certificate commits": [commitRule, "b2"],
+    "the second certificate commits": [
+      "{ b2, b0 }",
+      "{ b2, b1 }",
+      commitRule,
+      "b1?.view === b2.view - 1 ? b1 : null",
+    ],
+    "the views need not be consecutive": [consecutive, "true"],
+    "a gap may follow the first block": [consecutive, "b2.justify.view === b2.view - 1"],
+    "a gap may follow the second block": [consecutive, "b2.justify.view === b0.view + 1"],
+  },
+  harmless: {
+    "At most one block per view is certified, so a QC from the lock's view is for the locked block.": [
+      "hotStuffRules: justify.view > lockedQC.view → justify.view >= lockedQC.view",
+    ],
+  },
+  surviving: {},
+};

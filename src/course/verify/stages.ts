@@ -6,7 +6,7 @@ import { withDisplay } from "../figures/index.ts";
 import { NotebookProgress, resultHtml, verdictHtml } from "./display.ts";
 import { evidenceLines, headline, resultText, statesOf, type VerificationResult } from "./result.ts";
 import { verify, walk } from "./verify.ts";
-import { adversary, localWalker } from "./walk.ts";
+import { adversary } from "./walk.ts";
 
 /** One model for {@link verifyInStages}. */
 export interface Stage<V extends ProtocolTypes> {
@@ -15,8 +15,6 @@ export interface Stage<V extends ProtocolTypes> {
   readonly model: Model<V>;
   /** How many runs the branching search tries. Without this, the model is searched exhaustively. */
   readonly runs?: number;
-  /** Makes those runs random walks, which suit a faulty node that chooses among many moves. */
-  readonly walks?: boolean;
 }
 
 /** The result of {@link verifyInStages}. It displays itself in a notebook. */
@@ -59,7 +57,7 @@ export async function verifyInStages<V extends ProtocolTypes>(
 }
 
 async function checkStage<V extends ProtocolTypes>(
-  { model, runs, walks = false }: Stage<V>,
+  { model, runs }: Stage<V>,
   seed: number,
   show: (progress: string) => void,
 ): Promise<VerificationResult<V>> {
@@ -74,7 +72,7 @@ async function checkStage<V extends ProtocolTypes>(
     // Keeps the later batches of neighbouring seeds apart.
     stride: 1_000,
     walks: runs,
-    walkers: [walks ? localWalker(model) : adversary(model)],
+    walkers: [adversary(model)],
     onProgress: (progress) => show(`${progress.walks.toLocaleString("en")} of ${formatCount(runs, "run")}`),
   });
 }

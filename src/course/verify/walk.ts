@@ -98,16 +98,14 @@ function walkerOf<V extends ProtocolTypes>(
       const shouldEnd = batchStopCondition(batch, shouldStop, megabytes);
       const before = taken;
       for (let canContinue = true; canContinue && taken < walks && !shouldStop();) {
-        const isSliceOver = (): boolean =>
-          performance.now() - since >= (taken >= urgentRuns ? slice / 10 : slice);
-        // Wrapping the impure globals takes longer than a short run, so it is done once for the whole slice.
-        whileWatched(() => {
-          do {
-            canContinue = explainingFaults(model, () => interruptWhen(shouldEnd, () => batch.advance(1)));
-            taken = before + batch.walks;
-          } while (canContinue && taken < walks && !shouldStop() && !isSliceOver());
-        });
-        if (!isSliceOver()) continue;
+        const sliceEnd = since + (taken >= urgentRuns ? slice / 10 : slice);
+        const mustPause = (): boolean =>
+          before + batch.walks >= walks || shouldStop() || performance.now() >= sliceEnd;
+        canContinue = explainingFaults(model, () =>
+          interruptWhen(shouldEnd, () => advanceUntil(mustPause, batch)),
+        );
+        taken = before + batch.walks;
+        if (performance.now() < sliceEnd) continue;
         plan.onProgress?.({ walks: taken, seed: next });
         await yieldToEventLoop();
         since = performance.now();
@@ -119,6 +117,13 @@ function walkerOf<V extends ProtocolTypes>(
     return batches;
   };
 }
+
+/** Returns whether the batch can continue. Wrapping the impure globals takes longer than a short run, so it is done only once. */
+const advanceUntil = <V extends ProtocolTypes>(mustPause: () => boolean, batch: Batch<V>): boolean =>
+  whileWatched(() => {
+    while (batch.advance(1)) if (mustPause()) return true;
+    return false;
+  });
 
 /** Ends a batch when its tables exceed the memory limit, since that frees them, or when shortening a violation takes too long. */
 function batchStopCondition<V extends ProtocolTypes>(

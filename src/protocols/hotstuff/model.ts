@@ -278,7 +278,7 @@ export function forkingLeaderModel(rules: Partial<Rules>, { blocks }: { readonly
     network: { kind: "fifo" },
     timers: "off",
     within: {
-      name: `two branches with up to ${blocks} blocks in all, proposed one at a time and leaving no view unused, to quorums that share one correct replica`,
+      name: `two branches with up to ${blocks} blocks in all, proposed one at a time and skipping views only before the second branch, to quorums that share one correct replica`,
     },
   };
 }
@@ -289,6 +289,9 @@ const sides = [
   { command: "pumps", replica: 3 },
 ] as const;
 const sharedReplica: NodeId = 2;
+
+/** The views that may time out before the second branch begins. */
+const pause = 100;
 
 type Branch = readonly Block<string>[];
 
@@ -302,7 +305,8 @@ interface Fork {
 
 /** Every block that may come next. The second branch starts after the first, from genesis or from one of its blocks. */
 function nextBlocks({ branches }: Fork) {
-  const latest = Math.max(0, ...branches.flat().map(({ view }) => view));
+  const used = [...new Set(branches.flat().map(({ view }) => view))].sort((a, b) => b - a);
+  const latest = used[0] ?? 0;
   return branches.flatMap((own, side) => {
     const isNew = side === 1 && own.length === 0;
     const chains = isNew ? branches[0]!.map((_, length, first) => first.slice(0, length)) : [own];
@@ -310,8 +314,12 @@ function nextBlocks({ branches }: Fork) {
       const justify = chain.length === 0 ? genesisQC : certificateOf(chain.at(-1)!);
       const command = `${sides[side]!.command} ${chain.length + 1}`;
       const commands = [{ client: side, sequence: chain.length, command, proxy: liar, seal: 0 }];
-      return nodes(latest + 1 - justify.view).map((age) => {
-        const view = latest + 1 - age;
+      const views = [
+        latest + 1,
+        ...used.filter((view) => view > justify.view),
+        ...(isNew ? [latest + pause] : []),
+      ];
+      return views.map((view) => {
         return { name: `${command} in view ${view}`, side, isNew, chain, block: { view, commands, justify } };
       });
     });

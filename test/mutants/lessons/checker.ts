@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { once } from "node:events";
+import { on } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,6 +13,12 @@ import { codeOf, importsOf, type Listing } from "./listing.ts";
 export interface Finding {
   readonly verdict: "passed" | "violated" | "inconclusive" | "error";
   readonly detail: string;
+}
+
+export interface Options {
+  readonly seed?: number;
+  /** Skips the stages of the other kind. */
+  readonly only?: "exhaustive" | "random";
 }
 
 const root = join(import.meta.dirname, "../../..");
@@ -32,7 +38,7 @@ export class LessonChecker {
     this.code = codeOf(listing.lesson, listing.protocol);
   }
 
-  async check(code: string, seed = 1): Promise<Finding> {
+  async check(code: string, options: Options = {}): Promise<Finding> {
     const { lesson, protocol, check } = this.#listing;
     const imports = importsOf(lesson, [...protocol, ...check], (from, name) =>
       name === "verifyInStages" ? workerUrl.href : pathToFileURL(sourceOf(from)).href,
@@ -40,14 +46,21 @@ export class LessonChecker {
     const file = join(this.#folder, `variant-${this.#count++}.mts`);
     writeFileSync(file, [imports, "const show = () => {};", code, codeOf(lesson, check)].join("\n"));
     const worker = (this.#worker ??= new Worker(workerUrl, {
-      resourceLimits: { maxOldGenerationSizeMb: 1024 },
+      resourceLimits: { maxOldGenerationSizeMb: 512 },
     }));
-    worker.postMessage({ url: pathToFileURL(file).href, seed });
+    worker.postMessage({ url: pathToFileURL(file).href, ...options });
     try {
-      return (await once(worker, "message", { signal: AbortSignal.timeout(90_000) }))[0] as Finding;
+      const silence = new AbortController();
+      const watchdog = setTimeout(() => silence.abort(), 20_000).unref();
+      for await (const [message] of on(worker, "message", { signal: silence.signal })) {
+        if (message !== "alive") return message as Finding;
+        watchdog.refresh();
+      }
+      throw new Error("The thread has ended.");
     } catch (error) {
       this.#worker = undefined;
-      await worker.terminate();
+      // An endless step may still exhaust its memory while the thread ends.
+      await worker.on("error", () => undefined).terminate();
       return { verdict: "error", detail: `out of time or memory: ${String(error)}` };
     }
   }
@@ -63,6 +76,7 @@ export class LessonChecker {
     });
     const compilerOptions = {
       strict: true,
+      noUncheckedIndexedAccess: true,
       noEmit: true,
       module: "nodenext",
       target: "esnext",

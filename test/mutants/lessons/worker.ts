@@ -1,29 +1,32 @@
 // Runs the modules that checker.ts writes. They import `verifyInStages` from here, which supplies the seed and keeps the result.
 import { parentPort } from "node:worker_threads";
 import { headline, verifyInStages as original } from "../../../src/course/verify/index.ts";
-import type { Finding } from "./checker.ts";
+import type { Finding, Options } from "./checker.ts";
 
-let seed = 1;
+let options: Options = {};
 let finding: Finding | undefined;
 
-export const verifyInStages: typeof original = async (stages) => {
+export const verifyInStages: typeof original = async (all) => {
+  const { seed = 1, only } = options;
+  const stages = all.filter(({ runs }) => only !== (runs === undefined ? "random" : "exhaustive"));
   // The check itself begins its random stages with these very runs. Taking them first saves most of a campaign's time.
   const opening = stages.flatMap((stage) =>
     stage.runs ? [{ ...stage, runs: Math.ceil(stage.runs / 50) }] : [],
   );
-  let result;
+  const results = [];
   for (const stage of [...opening, ...stages]) {
-    result = await original([stage], { seed });
+    const result = await original([stage], { seed });
+    results.push(result);
     const last = result.results[0]!;
     if (result.verdict !== "passed" || finding === undefined)
       finding = { verdict: result.verdict, detail: `${stage.name}: ${headline(last)}` };
     if (result.verdict === "violated") break;
   }
-  return result!;
+  return results.at(-1)!;
 };
 
-async function run(job: { url: string; seed: number }) {
-  [seed, finding] = [job.seed, undefined];
+async function run(job: Options & { url: string }) {
+  [options, finding] = [job, undefined];
   try {
     await import(job.url);
   } catch (error) {
@@ -32,5 +35,7 @@ async function run(job: { url: string; seed: number }) {
   parentPort!.postMessage(finding);
 }
 
+// A check yields several times a second, so only an endless step stops these messages.
+setInterval(() => parentPort!.postMessage("alive"), 1_000);
 console.log = () => undefined;
 parentPort!.on("message", (job: Parameters<typeof run>[0]) => void run(job));

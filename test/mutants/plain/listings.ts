@@ -14,32 +14,9 @@ export const edited = (code: string, edits: readonly Edit[]) =>
     return text.replaceAll(before, after);
   }, code);
 
-function cell(lesson: string, id: string, until?: string) {
-  const notebook = readFileSync(new URL(`../../../notebooks/${lesson}.ipynb`, import.meta.url), "utf8");
-  const { cells } = JSON.parse(notebook) as { cells: { id: string; source: string[] }[] };
-  const code = cells.find((one) => one.id === id)!.source.join("");
-  return until === undefined ? code : edited(code, [[until, "\0"]]).split("\0")[0]!;
-}
-
-const listings = {
-  paxos: () => [cell("02-single-decree", "paxos-code"), "export default { protocol: paxos };"],
-  multiPaxos: () => [
-    'import { milliseconds } from "paxoslab/core";',
-    cell("05-multi-paxos", "minimal-multi-paxos"),
-    "export default { protocol: minimalMultiPaxos };",
-  ],
-  raft: () => [
-    ...["raft-state", "raft-replication", "raft-election"].map((id) => cell("10-relatives", id)),
-    cell("10-relatives", "raft-step", "// The client tries"),
-    'const serverNames = ["Bandra", "Kurla", "Andheri"];',
-    cell("10-relatives", "raft-check", "const checked"),
-    "export default { protocol: smallRaft, model: twoTerms(smallRaft) };",
-  ],
-};
-
-/** Loads a protocol as a lesson lists it, after the edits that a reader might make. */
-export async function listing(name: keyof typeof listings, edits: readonly Edit[]) {
-  const code = edited(listings[name]().join("\n"), edits);
+/** Loads a protocol as release f1643c5e listed it, after some edits. The copies keep the benchmark's models fixed while lessons change. */
+export async function listing(name: "paxos" | "multi-paxos" | "raft", edits: readonly Edit[]) {
+  const code = edited(readFileSync(new URL(`listings/${name}.txt`, import.meta.url), "utf8"), edits);
   const folder = mkdtempSync(join(tmpdir(), "paxoslab-listing-"));
   const file = join(folder, "listing.mts");
   try {

@@ -1,4 +1,4 @@
-// The protocols of lessons 02, 05 and 10, with larger bounds than there and with no declarations that help the checker.
+// Plainly written Paxos, Multi-Paxos and Raft, with no declarations that help the checker.
 import {
   agreement,
   appliedInOrder,
@@ -49,7 +49,7 @@ const multiPaxos =
   (ballots: number, faults: object, ...edits: Edit[]) =>
   async () =>
     ({
-      ...(await listing("multiPaxos", edits)),
+      ...(await listing("multi-paxos", edits)),
       nodes: 3,
       properties: [logAgreement(applied), appliedInOrder(applied), atMostOnce(applied)],
       requests: [80, 60].map((amount, node) => ({
@@ -65,7 +65,7 @@ const multiPaxos =
       ...faults,
     }) as AnyModel;
 
-/** Unlike in the lesson, any server may stand for election, leaders send heartbeats, and a crashed server counts with its disk. */
+/** Any server may stand for election, leaders send heartbeats, and a crashed server counts with its disk. */
 const raft =
   (terms: number, entries: number, faults: object, ...edits: Edit[]) =>
   async () => {
@@ -117,7 +117,7 @@ export const correctModels = {
   ),
   "Multi-Paxos, two ballots": multiPaxos(2, {}),
   "Multi-Paxos, two ballots, a crash": multiPaxos(2, crash),
-  "Raft, as in the lesson": async () => (await listing("raft", [])).model!,
+  "Raft, two candidates": async () => (await listing("raft", [])).model!,
   "Raft, two terms": raft(2, 2, {}),
 };
 

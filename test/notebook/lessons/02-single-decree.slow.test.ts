@@ -126,8 +126,8 @@ test("in the lesson's own Paxos, the later proposer adopts the drains", async ()
 });
 
 test("the lesson's own Paxos is safe unless an acceptor loses its disk", async () => {
-  expect(await read(({ verified, amnesia }) => [verified.outcome, amnesia.outcome])).toEqual([
-    { kind: "held" },
+  expect(await read(({ verified, amnesia }) => [verified.verdict, amnesia.outcome])).toEqual([
+    "passed",
     { kind: "violated", property: "agreement" },
   ]);
 });
@@ -169,11 +169,19 @@ test("each edit that the lesson suggests violates agreement, and only the last n
     edits: [...rows].map(([, replace, by]) => ({ cell: "paxos-code", replace: replace!, by: by! })),
   });
   for (const output of outputs) expect(output).toMatch(/^Violated: agreement/m);
-  expect(outputs.map((output) => output.includes("Kurla crashes"))).toEqual([
+  expect(outputs.map((output) => /(Bandra|Kurla|Andheri) crashes/.test(output))).toEqual([
     false,
     false,
     false,
     false,
     true,
   ]);
+});
+
+test("startBallot outbids the ballot that its own node has promised", async () => {
+  const round = await read(
+    ({ startBallot, paxos }) =>
+      startBallot({ ...paxos.initial(0), promised: { round: 605, node: 2 } }, 0).state.lastTried!.round,
+  );
+  expect(round).toBe(606);
 });

@@ -34,3 +34,12 @@ test("taking the first report fails in only a few of a thousand random runs", as
   expect(correctChoice("ask-hunt-first-report")).toBe("in fewer than 50");
   expect(textOf("replay")).toMention(failures);
 });
+
+test("two phase 2 quorums need not intersect", async () => {
+  const outcome = await read(
+    async ({ checkVariant, singletonQuorums }) =>
+      (await checkVariant({}, { ...singletonQuorums, isPhase1Quorum: (acceptors) => acceptors.length === 3 }))
+        .outcome,
+  );
+  expect(outcome).toEqual({ kind: "held" });
+});

@@ -78,3 +78,18 @@ test("after a lost message, a decision is certain only if timers fire", async ()
   expect(await read(({ withRetries }) => withRetries.outcome.kind)).toBe("held");
   expect(correctChoice("ask-eventually")).toBe("No node ever decides.");
 });
+
+test("promisesAreKept remembers the highest promise when a lower one follows", async () => {
+  const remembered = await read(({ promisesAreKept }) =>
+    [2, 1].reduce(
+      (memory, round) =>
+        promisesAreKept.observe(memory, 0, {
+          kind: "send",
+          to: 1,
+          message: { kind: "promise", ballot: { round, node: 1 }, accepted: null },
+        }),
+      promisesAreKept.initial,
+    ),
+  );
+  expect(remembered.promised[0]).toEqual({ round: 2, node: 1 });
+});

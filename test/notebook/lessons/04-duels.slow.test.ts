@@ -18,11 +18,9 @@ test("proposers that retry immediately decide nothing in two seconds", async () 
   expect(correctChoice("ask-duel-ballots")).toBe("nothing");
 });
 
-test("the duel repeats exactly, so it is a livelock", async () => {
-  const periods = await read(({ periods }) => periods);
-  expect(await read(({ distinctPatterns }) => distinctPatterns)).toBe(1);
-  expect(textOf("never")).toMention(periods.length / 1000);
-  expect(textOf("never-after")).toMention(periods.count);
+test("the round number rises by two in each period of the duel", async () => {
+  const period = await read(({ long }) => 2_000 / (long.summary.rounds / 2));
+  expect(textOf("never")).toMention(period);
 });
 
 test("an adversary can prolong the duel forever, in a cycle in which both accepts are refused", async () => {

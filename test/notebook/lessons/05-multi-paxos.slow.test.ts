@@ -137,13 +137,10 @@ test("the minimal Multi-Paxos survives a failover, a retry and a restart", async
 });
 
 test("the minimal Multi-Paxos is safe, unless candidates discard the reports", async () => {
-  expect(
-    await read(({ verdict, faultRuns, brokenVerdict }) => [
-      verdict.outcome,
-      faultRuns.failure,
-      brokenVerdict.outcome,
-    ]),
-  ).toEqual([{ kind: "held" }, null, { kind: "violated", property: "log agreement" }]);
+  expect(await read(({ verdict, brokenVerdict }) => [verdict.verdict, brokenVerdict.outcome])).toEqual([
+    "passed",
+    { kind: "violated", property: "log agreement" },
+  ]);
 });
 
 test("each suggested edit of the minimal Multi-Paxos violates log agreement", async () => {
@@ -160,5 +157,5 @@ test("each suggested edit of the minimal Multi-Paxos violates log agreement", as
       },
     ],
   });
-  for (const output of outputs) expect(output).toMatch(/had already been applied[^]*fault runs/);
+  for (const output of outputs) expect(output).toMatch(/Violated: log agreement/);
 });

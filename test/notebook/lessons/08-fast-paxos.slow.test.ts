@@ -91,10 +91,10 @@ test("the handlers on the page are safe, and the classic rule fails with four ac
       const three = await verify(
         fastPaxosModel({ quorums: fastPaxosQuorums([0, 1, 2]), rounds: 2, configuration }),
       );
-      return [asWritten, withClassicRule, three].map(({ outcome }) => outcome.kind);
+      return [asWritten.verdict, withClassicRule.outcome.kind, three.outcome.kind];
     },
   );
-  expect(outcomes).toEqual(["held", "violated", "held"]);
+  expect(outcomes).toEqual(["passed", "violated", "held"]);
 });
 
 test("each suggested edit lets two values be chosen", async () => {
@@ -109,6 +109,7 @@ test("each suggested edit lets two values be chosen", async () => {
         describedAs: "delete the line marked `at most one vote per round`",
       },
       { cell: "pick-rule", replace: "[...vote.nodes, ...silent]", by: "vote.nodes" },
+      { cell: "pick-rule", replace: "votes.length === 1", by: "false", describedAs: "delete case 2" },
     ],
   });
   for (const output of outputs) expect(output).toContain("Violated: at most one value is chosen");

@@ -60,8 +60,8 @@ test("the Raft in the lesson's cells keeps every payment when its first leader, 
 
 test("its invariants hold, and leader completeness fails without the election restriction", async () => {
   expect(
-    await read(({ checked, withoutRestriction }) => [checked.outcome, withoutRestriction.outcome]),
-  ).toEqual([{ kind: "held" }, { kind: "violated", property: "leader completeness" }]);
+    await read(({ checked, withoutRestriction }) => [checked.verdict, withoutRestriction.outcome]),
+  ).toEqual(["passed", { kind: "violated", property: "leader completeness" }]);
 });
 
 test("each suggested edit violates the invariant that the text names", async () => {
@@ -77,12 +77,18 @@ test("each suggested edit violates the invariant that the text names", async () 
         describedAs: "delete the line that rejects an old `request.term`",
       },
       { cell: "raft-replication", replace: "termAt(state.log, prevLogIndex) === prevLogTerm", by: "true" },
+      {
+        cell: "raft-replication",
+        replace: "termAt(state.log, index) === state.currentTerm",
+        by: "index > state.commitIndex",
+      },
     ],
   });
   expect(outputs).toEqual([
     expect.stringContaining("Violated: at most one leader per term"),
     expect.stringContaining("Violated: a majority stores every committed entry"),
     expect.stringContaining("Violated: a majority stores every committed entry"),
+    expect.stringMatching(/Violated: a log that lacks a committed entry cannot win.*three terms/s),
   ]);
 });
 
@@ -129,4 +135,21 @@ test("Zab has the slowest failover", async () => {
     }),
   );
   expect(slowest).toEqual(["Zab", "Zab"]);
+});
+
+test("onAppendReply commits the last entry that a majority stores, even if the reply is for a later one", async () => {
+  const commitIndex = await read(({ raftAmong, onAppendReply }) => {
+    const log = ["a", "b", "c", "d"].map((command) => ({ term: 1, command }));
+    const progress = { matchIndex: [0, 3, 0, 0, 0], nextIndex: [1, 4, 1, 1, 1] };
+    const leader = {
+      ...raftAmong([0, 1, 2, 3, 4]).initial(0),
+      role: "leader" as const,
+      currentTerm: 1,
+      log,
+      ...progress,
+    };
+    return onAppendReply(leader, 2, { kind: "AppendReply", term: 1, success: true, matchIndex: 4 }).state
+      .commitIndex;
+  });
+  expect(commitIndex).toBe(3);
 });

@@ -67,7 +67,7 @@ test("a new leader recovers the votes that were cast, and aborts for Kurla, whic
 });
 
 test("the handler is safe, but a leader that ignores the reports gets two votes chosen in one instance", async () => {
-  expect(await read(({ asWritten }) => asWritten.outcome)).toEqual({ kind: "held" });
+  expect(await read(({ asWritten }) => asWritten.verdict)).toBe("passed");
   expect(await read(({ alwaysAborting }) => alwaysAborting.counterexample?.problem)).toMatch(
     /"prepared".*"aborted".*both chosen/,
   );

@@ -1,4 +1,8 @@
+import { milliseconds, nodes, seconds } from "paxoslab/core";
+import { raft } from "paxoslab/protocols/raft";
+import { simulate } from "paxoslab/sim";
 import { expect, test } from "vitest";
+import { letters, wish } from "../../protocols/letters.ts";
 import { runLesson } from "./support/run-lesson.ts";
 
 const { read, textOf, correctChoice } = await runLesson("10c-operating-a-cluster");
@@ -117,3 +121,37 @@ test("with pre-vote, Tuesday's loose cable causes no election", async () => {
     changes: 0,
   });
 });
+
+test.each([
+  { delay: 100, checkQuorum: true, recovers: true },
+  { delay: 5_000, checkQuorum: true, recovers: false },
+  { delay: 5_000, checkQuorum: false, recovers: true },
+])(
+  "a removal undoes a bad addition only until the leader steps down: %j",
+  ({ delay, checkQuorum, recovers }) => {
+    const ask = <const Request>(ms: number, request: Request) => ({
+      at: milliseconds(ms),
+      action: { kind: "request", node: 0, request } as const,
+    });
+    const crash = (ms: number, node: number) => ({
+      at: milliseconds(ms),
+      action: { kind: "crash", node } as const,
+    });
+    const { decisions } = simulate({
+      protocol: raft({ members: nodes(5), service: letters, checkQuorum }),
+      nodes: 6,
+      seed: 1,
+      untilTime: seconds(12),
+      schedule: [
+        crash(0, 4),
+        crash(0, 5),
+        ask(1_000, { kind: "transfer", to: 0 }),
+        ask(1_500, { kind: "reconfigure", change: "add", server: 5 }),
+        crash(3_000, 2),
+        ask(3_000 + delay, { kind: "reconfigure", change: "remove", server: 4 }),
+        ask(10_000, { kind: "execute", ...wish("a") }),
+      ],
+    });
+    expect(decisions.some(({ decision }) => decision.kind === "answered")).toBe(recovers);
+  },
+);

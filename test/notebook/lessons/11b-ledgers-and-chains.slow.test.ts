@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { runLesson } from "./support/run-lesson.ts";
-import { checkEdits } from "./support/suggested-edits.ts";
+import { checkEdits, outputsAfterEdits } from "./support/suggested-edits.ts";
 
 const { read, textOf, correctChoice } = await runLesson("11b-ledgers-and-chains");
 
@@ -50,10 +50,11 @@ test("Megastore reads locally until a missed write invalidates the coordinator",
   expect(answers).toMatchObject([
     { site: "Andheri", answer: "conflict" },
     { site: "Kurla", answer: "wrote 400" },
-    { site: "Andheri", answer: "local read: 400" },
+    { site: "Andheri", answer: "read 400" },
     { site: "Kurla", answer: "wrote 300" },
-    { site: "Andheri", answer: "majority read: 300" },
+    { site: "Andheri", answer: "read 300" },
   ]);
+  expect([answers[2]!["time (ms)"], answers[4]!["time (ms)"]]).toEqual([65, 200]);
   const chosenAt = await read(({ answersIn, majorityOnly }) => answersIn(majorityOnly)[3]!["time (ms)"]);
   expect(textOf("megastore-after")).toMentionInOrder(chosenAt, answers[3]!["time (ms)"], 300);
 });
@@ -64,15 +65,15 @@ test("without invalidation, a local read misses an acknowledged write", async ()
     edits: [{ cell: "megastore-code", replace: "&& isCovered", by: "" }],
   });
   const [shipped, edited] = await read(
-    ({ answersIn, majorityOnly, runAccount, mayAcknowledge, sites }, _, { replace, by }) => {
+    ({ answersIn, majorityOnly, runAccount, mayAcknowledge, isMajorityOf }, _, { replace, by }) => {
       const source = mayAcknowledge.toString().replace(replace, by);
       // oxlint-disable-next-line no-new-func, typescript/no-implied-eval -- compiles the edit that the text suggests
-      const rule = new Function("sites", `return ${source}`)(sites) as typeof mayAcknowledge;
+      const rule = new Function("isMajorityOf", `return ${source}`)(isMajorityOf) as typeof mayAcknowledge;
       return [majorityOnly, runAccount(rule)].map(answersIn);
     },
     suggested,
   );
-  expect(shipped!.slice(-2)).toMatchObject([{ answer: "wrote 300" }, { answer: "local read: 400" }]);
+  expect(shipped!.slice(-2)).toMatchObject([{ answer: "wrote 300" }, { answer: "read 400" }]);
   expect(edited).toEqual(shipped);
 });
 
@@ -161,4 +162,14 @@ test("during a partition, the longest chain takes a payment back, and a voting c
   expect(correctChoice("chain-question")).toBe(
     "Wait. The votes of at least a third of the stake are missing.",
   );
+});
+
+test("Megastore is linearizable, unless an old report counts", async () => {
+  expect(await read(({ accountChecked }) => accountChecked.verdict)).toBe("passed");
+  const [output] = await outputsAfterEdits("11b-ledgers-and-chains", {
+    suggestedIn: "megastore-check-intro",
+    shownBy: "megastore-check",
+    edits: [{ cell: "megastore-code", replace: "|| m.id !== site.reads", by: "" }],
+  });
+  expect(output).toContain("Violated: linearizability");
 });

@@ -213,7 +213,7 @@ export interface Laps {
 }
 
 /**
- * Counts the distinct cycles ("laps") of a run; 1 means that it repeats exactly, which is a livelock. Times
+ * Counts the distinct cycles ("laps") of a run; 1 means that its events repeat, although its states may not. Times
  * and rounds are taken relative to the start of each cycle, and message IDs and attempt counters are ignored.
  */
 export function differentLaps({ events }: Trace<V>, { from, length, count }: Laps): number {

@@ -45,6 +45,18 @@ export const listing: Listing = {
       "ballot: state.promised, value }",
       "ballot: state.log[slot]?.ballot ?? state.promised, value }",
     ],
+    "a promise leaves out the slots already applied": [
+      "const entries = entriesFrom(state, firstSlot);",
+      "const entries = entriesFrom(state, Math.max(firstSlot, state.commitIndex));",
+    ],
+    "the log is written only when it grows": [
+      "log === before.log",
+      "Object.keys(log).length === Object.keys(before.log).length",
+    ],
+    "a restarted node resumes the campaign for its own ballot": [
+      "{ ...state, ...input.persisted }",
+      '{ ...state, ...input.persisted, role: input.persisted && (input.persisted.promised - 1) % state.cluster.length === self ? "candidate" : "follower" }',
+    ],
   },
   harmless: {},
   surviving: {},

@@ -9,14 +9,8 @@ export const listing: Listing = {
     "case 2 is missing": ["votes.length === 1", "false"],
     "the lowest round wins": ["Math.max", "Math.min"],
     "votes of all rounds count": ["report.vrnd === k", "report.vrnd > 0"],
-    "a late any reopens its round": [
-      "round < rnd || round === vrnd",
-      '(round < rnd && ask.kind !== "any") || round === vrnd',
-    ],
-    "a late 2a is accepted": [
-      "round < rnd || round === vrnd",
-      '(round < rnd && ask.kind === "any") || round === vrnd',
-    ],
+    "a late any reopens its round": ["round < rnd", '(round < rnd && ask.kind !== "any")'],
+    "a late 2a is accepted": ["round < rnd", '(round < rnd && ask.kind === "any")'],
     "a vote needs no any": ["anyIn !== rnd", "false"],
     "a 1a lowers the promise": ["round <= rnd", "round === rnd"],
     "a vote does not raise the promise": ["{ rnd: round, vrnd: round", "{ vrnd: round"],

@@ -39,6 +39,10 @@ export const listing: Listing = {
     "nothing is carried over": ["length: last", "length: 0"],
     "only the first sequence number is carried over": ["length: last", "length: Math.min(last, 1)"],
     "certificates for other sequence numbers count": ["prePrepare.sequence === sequence", "true"],
+    "the new view keeps the request reported most often": [
+      "candidates.sort((a, b) => b.view - a.view)",
+      "[...candidates].sort((a, b) => candidates.filter((c) => c.digest === b.digest).length - candidates.filter((c) => c.digest === a.digest).length || b.view - a.view)",
+    ],
   },
   harmless: {
     "The library's rule takes the place of a deleted one.": [

@@ -25,6 +25,12 @@ export const listing: Listing = {
     "the views need not be consecutive": [consecutive, "true"],
     "a gap may follow the first block": [consecutive, "b2.justify.view === b2.view - 1"],
     "a gap may follow the second block": [consecutive, "b2.justify.view === b0.view + 1"],
+    "a lock expires after five views": [
+      "safeNode({ justify }, lockedQC)",
+      "safeNode({ justify, view }, lockedQC)",
+      "return isChildOfLock || hasLaterQC;",
+      "return isChildOfLock || hasLaterQC || view > lockedQC.view + 5;",
+    ],
   },
   harmless: {
     "At most one block per view is certified, so a QC from the lock's view is for the locked block.": [

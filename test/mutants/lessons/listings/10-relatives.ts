@@ -44,6 +44,18 @@ export const listing: Listing = {
       'role: "follower", votes: [] }',
       'role: "follower", votes: [], votedFor: null }',
     ],
+    "the log is written only when its length changes": [
+      "log !== before.log",
+      "log.length !== before.log.length",
+    ],
+    "the commit rule looks at the entry just acknowledged": [
+      "advanceCommitIndex({ ...state, matchIndex, nextIndex })",
+      "advanceCommitIndex({ ...state, matchIndex, nextIndex }, reply.matchIndex)",
+      "advanceCommitIndex(state: Server)",
+      "advanceCommitIndex(state: Server, acknowledged: number)",
+      "termAt(state.log, index) === state.currentTerm",
+      "index > state.commitIndex && termAt(state.log, acknowledged) === state.currentTerm",
+    ],
   },
   harmless: {},
   surviving: {},

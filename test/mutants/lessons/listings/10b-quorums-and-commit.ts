@@ -16,6 +16,10 @@ export const listing: Listing = {
       'enter({ kind: "listening" })',
       "enter({ ...phase, promises, reported })",
     ],
+    "any reported abort wins over a later prepared": [
+      "let highest: Vote | undefined;",
+      'const veto = votes.find((one) => one.rm === rm && one.verdict === "aborted");\n  if (veto) return veto;\n  let highest: Vote | undefined;',
+    ],
   },
   harmless: {},
   surviving: {},

@@ -27,6 +27,10 @@ export const listing: Listing = {
     "a duplicate report counts": ["withNode(read.reported, from)", "[...read.reported, from]"],
     "an applied entry is not persisted": ["save({ ...site, applied: entry", "next({ ...site, applied: entry"],
     "the number of a read is not persisted": ["save({ ...site, reads", "next({ ...site, reads"],
+    "a restarted coordinator is valid if nothing is waiting to be applied": [
+      "...input.persisted, isUpToDate: false",
+      "...input.persisted, isUpToDate: input.persisted.highest === input.persisted.applied.position",
+    ],
   },
   harmless: {},
   surviving: {},

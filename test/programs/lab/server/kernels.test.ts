@@ -51,6 +51,17 @@ test("a page learns what kind of kernel it has without starting one", () => {
   expect([kernel.isUnstarted, kernel.model.execution_state]).toEqual([true, "idle"]);
 });
 
+test.each([
+  ["shutdown", [{ execution_state: "dead" }]],
+  ["close", []],
+] as const)("after %s, a late request gets the statuses %j", async (end, statuses) => {
+  const { kernel, heard, send } = onDemand(async () => expect.unreachable());
+  await kernel[end]();
+  heard.length = 0;
+  send(ask("inspect_request"));
+  expect(heard.map(({ content }) => content)).toEqual(statuses);
+});
+
 test("the first cell starts the kernel, which gets everything in order", async () => {
   const running = fakeKernel();
   const { kernel, send } = onDemand(async () => running);

@@ -91,7 +91,8 @@ export class SharedKernel {
     this.#record(message);
     if (this.#kernel ? this.#kernel.isAlive : this.#state !== "dead") return this.#forward(channel, message);
     this.executions.kernelEnded();
-    client("iopub", this.#deadStatus());
+    // After `close`, a request can still arrive before its socket is closed. A client that heard "dead" would not reconnect.
+    if (this.#clients.has(client)) client("iopub", this.#deadStatus());
   }
 
   /** @throws HttpError 501 if an interrupt would kill the kernel. */

@@ -1,0 +1,103 @@
+import { expect, test } from "vitest";
+import { verifyInStages, walk } from "../../../src/course/verify/index.ts";
+import { unchanged, type Model, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
+
+interface Sum extends ProtocolTypes {
+  readonly state: number;
+  readonly request: number;
+}
+
+/** One node adds up its requests, and must not reach 3. */
+const adding = (...amounts: number[]): Model<Sum> => ({
+  protocol: {
+    name: "Sum",
+    initial: () => 0,
+    step: (sum, input) => unchanged(input.kind === "request" ? sum + input.request : sum),
+  },
+  nodes: 1,
+  requests: amounts.map((request) => ({ node: 0, request })),
+  invariants: [{ name: "not 3", holds: ({ nodes }) => nodes[0]!.state !== 3 }],
+});
+const shown = (result: object) =>
+  (result as Record<symbol, () => Record<string, string>>)[Symbol.for("Jupyter.display")]!();
+
+test("verifyInStages separates what it has proved from what it has only tried", async () => {
+  const result = await verifyInStages([
+    { name: "<one> request", model: adding(1) },
+    { name: "two requests", model: adding(1, 1), runs: 20 },
+  ]);
+  expect(result.verdict).toBe("passed");
+  expect(shown(result)["text/plain"]!.split("\n")).toEqual([
+    "No violation found in Sum.",
+    "Proved for <one> request: every property holds in all 2 states.",
+    "Only tried for two requests: no violation in 20 random runs.",
+  ]);
+  expect(shown(result)["text/html"]).toContain("Proved for &#60;one&#62; request");
+});
+
+test("verifyInStages stops at the first violation, shortens it, and names its stage and seed", async () => {
+  const result = await verifyInStages(
+    [
+      { name: "many requests", model: adding(0, 1, 0, 2), runs: 100 },
+      { name: "one", model: adding(1) },
+    ],
+    { seed: 7 },
+  );
+  expect([result.verdict, result.results.length]).toEqual(["violated", 1]);
+  expect(shown(result)["text/plain"]).toMatch(
+    /^Violated: not 3, in Sum after 2 steps.*many requests, by random runs with seed 7/s,
+  );
+});
+
+test("verifyInStages is inconclusive if an expected event never happens, but still looks for a violation", async () => {
+  const vacuous = {
+    name: "one request",
+    model: { ...adding(1), sometimes: [{ name: "a decision", event: () => false }] },
+  };
+  const result = await verifyInStages([vacuous]);
+  expect(result.verdict).toBe("inconclusive");
+  expect(shown(result)["text/plain"]).toContain(
+    "Inconclusive for one request. Expected but never reached: a decision.",
+  );
+  expect((await verifyInStages([vacuous, { name: "three", model: adding(3) }])).verdict).toBe("violated");
+});
+
+test("verifyInStages rejects stages that would check nothing", async () => {
+  await expect(verifyInStages([])).rejects.toThrow("at least one stage");
+  await expect(verifyInStages([{ name: "none", model: adding(1), runs: 0 }])).rejects.toThrow(
+    "positive integer, not 0",
+  );
+});
+
+test("a counterexample is not shortened into a run that violates another property first", async () => {
+  // The timer counts to 3, with a decision at 2 unless the request has come first.
+  const model: Model<Sum> = {
+    ...adding(10),
+    protocol: {
+      name: "Counter",
+      initial: () => 0,
+      step: (sum, { kind }) => ({
+        state: sum + (kind === "request" ? 10 : Number(kind === "timer")),
+        effects: [
+          { kind: "set-timer", timer: "tick", after: { min: 1, max: 1 } },
+          ...(kind === "timer" && sum === 1 ? [{ kind: "decide", decision: 2 } as const] : []),
+        ],
+      }),
+    },
+    properties: [
+      {
+        name: "no decision",
+        initial: false,
+        observe: (seen, _, { kind }) => seen === true || kind === "decide",
+        violation: (seen) => (seen ? "it decided" : null),
+      },
+    ],
+    invariants: [{ name: "not 3", holds: ({ nodes }) => nodes[0]!.state! % 10 !== 3 }],
+  };
+  const found = new Set();
+  for (let seed = 1; seed <= 10; seed++) {
+    const { property, script } = (await walk(model, { seed })).counterexample!;
+    found.add(`${property}: ${script.length}`);
+  }
+  expect(found).toEqual(new Set(["no decision: 2", "not 3: 4"]));
+});

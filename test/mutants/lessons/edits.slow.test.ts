@@ -1,0 +1,49 @@
+import { afterAll, describe, expect, test } from "vitest";
+import { LessonChecker } from "./checker.ts";
+import { cellsOf, edited } from "./listing.ts";
+import { listings } from "./listings/index.ts";
+
+/** The best-known mistakes. The campaign tries all edits. */
+const classics: Record<string, string[]> = {
+  "02-single-decree": ["the last report wins", "a quorum is always two"],
+  "05-multi-paxos": ["nothing is persisted", "the lowest report wins"],
+  "08-fast-paxos": ["a late any reopens its round"],
+  "09-byzantine": ["any pre-prepare is accepted", "the lowest view wins"],
+  "09b-hotstuff": ["a replica votes twice in a view", "the first certificate commits"],
+  "10-relatives": [
+    "there is no commit rule",
+    "a follower always truncates",
+    "nothing is persisted",
+    "the longest log wins",
+  ],
+  "10b-quorums-and-commit": ["an old promise counts"],
+  "11b-ledgers-and-chains": [
+    "a read returns an entry that is only accepted",
+    "a late acknowledgement counts for the next write",
+  ],
+};
+
+describe.each(listings)("the check of $lesson", (listing) => {
+  const checker = new LessonChecker(listing);
+  afterAll(() => checker.close());
+
+  test.each(classics[listing.lesson]!)(
+    "finds a violation if %s",
+    async (name) => {
+      expect(await checker.check(edited(checker.code, listing.unsafe[name]!))).toMatchObject({
+        verdict: "violated",
+      });
+    },
+    120_000,
+  );
+
+  test("still matches the campaign's edits, and the lesson warns of its survivors", () => {
+    for (const edit of Object.values(listing.unsafe))
+      expect(edited(checker.code, edit)).not.toBe(checker.code);
+    const prose = cellsOf(listing.lesson)
+      .filter(({ isCode }) => !isCode)
+      .map(({ text }) => text)
+      .join("\n");
+    expect(Object.keys(listing.surviving).filter((warning) => !prose.includes(warning))).toEqual([]);
+  });
+});

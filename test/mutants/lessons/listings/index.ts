@@ -1,0 +1,10 @@
+import { listing as lesson02 } from "./02-single-decree.ts";
+import { listing as lesson05 } from "./05-multi-paxos.ts";
+import { listing as lesson08 } from "./08-fast-paxos.ts";
+import { listing as lesson09 } from "./09-byzantine.ts";
+import { listing as lesson09b } from "./09b-hotstuff.ts";
+import { listing as lesson10 } from "./10-relatives.ts";
+import { listing as lesson10b } from "./10b-quorums-and-commit.ts";
+import { listing as lesson11b } from "./11b-ledgers-and-chains.ts";
+
+export const listings = [lesson02, lesson05, lesson08, lesson09, lesson09b, lesson10, lesson10b, lesson11b];

@@ -208,7 +208,9 @@ export function keysOf(authentication: Authentication): Keys {
 
 /** The name of a message's author. A reply names both a client and a replica, of which the replica is the author. */
 export function authorOf(message: object): string {
-  if ("replica" in message) return replicaName(message.replica as number);
+  // A replica must not be able to sign a request by adding its own number to it.
+  const isRequest = "kind" in message && message.kind === "request";
+  if ("replica" in message && !isRequest) return replicaName(message.replica as number);
   if ("client" in message) return clientName(message.client as number);
   throw new TypeError(
     `The message ${JSON.stringify(message)} has no author: a signed message needs a replica or client field.`,

@@ -25,7 +25,7 @@ export function isValidPrePrepare<C>(message: PrePrepare<C>, { group, keys }: Ve
     replica === primaryOf(view, group) &&
     keys.isGenuine(message) &&
     digestOfBatch(batch) === digest &&
-    batch.every((request) => keys.isGenuine(request))
+    batch.every((request) => isOfKind(request, "request") && keys.isGenuine(request))
   );
 }
 
@@ -62,9 +62,14 @@ export function provesCommitted<C>({ prePrepare, commits }: Committed<C>, verifi
   const { rules, group } = verifier;
   return (
     isValidPrePrepare(prePrepare, verifier) &&
-    commits.every((commit) => isVoteFor(commit, prePrepare, verifier)) &&
+    commits.every((commit) => isOfKind(commit, "commit") && isVoteFor(commit, prePrepare, verifier)) &&
     rules.isCommitted({ prePrepare, commits: commits.reduce<readonly Commit[]>(rules.counted, []) }, group)
   );
+}
+
+/** A faulty replica can nest a genuine message of the wrong kind, such as a prepare in place of a commit. */
+function isOfKind(message: { readonly kind: string }, kind: string): boolean {
+  return message.kind === kind;
 }
 
 function isVoteFor<C>(
@@ -87,6 +92,7 @@ function provesStable<C>(
     replicas.size >= group.quorum &&
     proof.every(
       (checkpoint) =>
+        isOfKind(checkpoint, "checkpoint") &&
         checkpoint.sequence === sequence &&
         checkpoint.digest === proof[0]!.digest &&
         keys.isGenuine(checkpoint),

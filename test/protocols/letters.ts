@@ -28,3 +28,9 @@ export const steadyNetwork: Network = {
 /** At this time, the client of the letter asks this node for it. */
 export const askAt = (time: Time, node: NodeId, letter: string) =>
   at(time, { kind: "request", node, request: { kind: "execute", ...wish(letter) } });
+
+/** Like `letters`, except that a question mark only reads the text. */
+export const readableLetters: StateMachine<string, string, string> = {
+  ...letters,
+  apply: (text, letter) => (letter === "?" ? { state: text, result: text } : letters.apply(text, letter)),
+};

@@ -139,3 +139,32 @@ it("step repeats a proposal until a value is chosen, and then answers requests w
   expect(node.fire("retry").effects).toEqual([]);
   expectIgnored(node, learner, chosen);
 });
+
+it("step ignores a request while it has one, and once a value is chosen", () => {
+  const node = start(proposer).request({ kind: "propose", value: "a" });
+  const done = node.receive(learner, { kind: "chosen", round: 1, value: "a" });
+  expect([done.state.wish, done.effects.at(-1)?.kind]).toEqual([null, "cancel-timer"]);
+  for (const busy of [node, done]) expect(busy.request({ kind: "propose", value: "b" }).effects).toEqual([]);
+});
+
+it("onProposalMessage does not postpone a coordinator's retry, which begins no round without a proposal", () => {
+  const node = start(coordinator).request({ kind: "propose", value: "a" });
+  expect(node.fire("retry").sentTo(0)).toEqual([proposal("a")]);
+  expect(node.receive(proposer, proposal("b")).timers).toEqual([]);
+  expectIgnored(start(coordinator).receive(proposer, proposal("a")), proposer, proposal("b"));
+  expectIgnored(start(learner), proposer, proposal("a"));
+});
+
+it("onPhase2a does not persist a round twice, or reuse a proposal for which it has voted", () => {
+  const node = start(0).receive(proposer, proposal("a")).receive(coordinator, any(1));
+  expect(node.receive(coordinator, phase1a(3)).receive(coordinator, any(3)).effects).toEqual([]);
+});
+
+it("audience leaves out a coordinator that will not recover from the votes", () => {
+  for (const node of [start(0), start(0, { recovery: "new round" })])
+    expect(node.receive(coordinator, phase2a(2, "a")).sentTo(coordinator)).toEqual([]);
+});
+
+it("onPeerVote does not collect votes in a round that has no recovery round", () => {
+  expectIgnored(start(0, { recovery: "uncoordinated" }), 1, vote(2, "a"));
+});

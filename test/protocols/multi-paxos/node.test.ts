@@ -1,5 +1,5 @@
-import { expect, it } from "vitest";
-import { emptyArray, type Ballot } from "../../../src/protocols/core/index.ts";
+import { describe, expect, it } from "vitest";
+import { emptyArray, milliseconds, type Ballot } from "../../../src/protocols/core/index.ts";
 import { blank, defaultRules } from "../../../src/protocols/multi-paxos/index.ts";
 import { expectIgnored, started } from "../driver.ts";
 import { letters, wish } from "../letters.ts";
@@ -112,8 +112,137 @@ it("mayServe needs the promises and the lease of new members, and waits for the 
   const leased = node.receive(3, alive);
   const reporting = { ...promise, accepted: [proposal(1, old, "b")] };
   expect(node.fire("heartbeat").sentTo(3)).toMatchObject([{ kind: "heartbeat" }, { kind: "prepare" }]);
-  expect(mayServe(leased.state, 0)).toBe(false);
+  for (const { state } of [follower(), leader(), leased]) expect(mayServe(state, 0)).toBe(false);
   expect(mayServe(node.receive(3, promise).state, 0)).toBe(false);
   expect(mayServe(leased.receive(3, reporting).state, 0)).toBe(false);
   expect(mayServe(leased.receive(3, promise).state, 0)).toBe(true);
+});
+
+describe("membership changes", () => {
+  const change = (...nodes: number[]) =>
+    ({ kind: "reconfigure", number: 1, membership: { kind: "majority", nodes } }) as const;
+  const changed = (...nodes: number[]) =>
+    leader(lettersOn(3, { window: 1 }))
+      .request(change(...nodes))
+      .request(execute)
+      .receive(1, accepted);
+
+  it("onPromise ends the campaign of a candidate that learns of its own removal", () => {
+    const reporting = {
+      ...promise,
+      chosenBelow: 1,
+      accepted: [{ slot: 0, ballot: old, value: change(1, 2) }],
+    };
+    const node = candidate(lettersOn(3, { window: 1 })).receive(1, reporting);
+    expect(node.state.role.kind).toBe("following");
+    const rejoin = { ...change(0, 1, 2), number: 2 };
+    expect(node.request(rejoin).fire("election").sentTo(1)).toContainEqual(rejoin);
+  });
+
+  it("onApplied proposes at once if the new members have promised, unless the leader is not one of them", () => {
+    expect(changed(0, 1).sentTo(1)).toMatchObject([{ kind: "accept", slot: 1 }, { kind: "chosen" }]);
+    expect(changed(0, 1).state.role).toMatchObject({ reconfigurations: emptyArray });
+    expect(changed(1).sentTo(1)).toMatchObject([{ kind: "chosen" }]);
+  });
+
+  it("preparedFor stops at the first of several configurations whose members have not promised", () => {
+    const node = leader(lettersOn(3, { window: 2 }))
+      .request(change(0, 3, 4))
+      .request({ ...change(0, 3, 5), number: 2 });
+    const { state } = node.receive(1, accepted).receive(1, { ...accepted, slot: 1 });
+    expect(state).toMatchObject({ replica: { next: 2 }, role: { prepared: 0, inFlight: [] } });
+  });
+
+  it("onLatePromise counts each node once, and keeps leading if a snapshot is not ahead", () => {
+    const node = changed(0, 3, 4);
+    expectIgnored(node, 1, { ...promise, snapshot });
+    expect(node.receive(3, { ...promise, snapshot: node.state.replica }).sentTo(3)).toMatchObject([
+      { slot: 1 },
+    ]);
+  });
+
+  it("propose fills the old members' last slot without waiting for a batch, and then leaves them out", () => {
+    const node = leader(lettersOn(3, { window: 2, batch: { delay: 5 } })).request(change(0, 1));
+    expect(node.request(execute).receive(1, accepted).sentTo(2)).toContainEqual(
+      expect.objectContaining({ slot: 1, value: commands("a") }),
+    );
+    expect(node.receive(1, accepted).request(execute).fire("batch").sentTo(2)).toEqual([]);
+  });
+});
+
+describe("timers and retransmission", () => {
+  const second = { kind: "execute", ...wish("b") } as const;
+
+  it("becomeLeader replaces the election timer with heartbeats, which carry no time without leases", () => {
+    expect(leader().effects).toContainEqual({ kind: "cancel-timer", timer: "election" });
+    expect([leader().timers, leader().fire("election").effects]).toEqual([["heartbeat"], []]);
+    expect(leader().fire("heartbeat").sentTo(2)).toMatchObject([{ kind: "heartbeat", sentAt: null }]);
+  });
+
+  it("onNack lets a deposed leader campaign again sooner than a failed candidate", () => {
+    const nack = { kind: "nack", ballot: own, promised: higher } as const;
+    expect(leader().receive(1, nack).effects.at(-1)).toMatchObject({ after: { min: 0 } });
+    const failed = candidate().receive(1, nack);
+    expect(failed.effects.at(-1)).toMatchObject({ after: { min: milliseconds(200) } });
+    expect(failed.fire("election").state.role.kind).toBe("campaigning");
+  });
+
+  it("step keeps following a leader whose prepare arrives late, and does not forward commands again", () => {
+    const heartbeat = { kind: "heartbeat", ballot: higher, chosenBelow: 0, sentAt: null } as const;
+    const node = follower()
+      .request(execute)
+      .receive(2, heartbeat)
+      .receive(2, { kind: "prepare", ballot: higher, from: 0 });
+    expect(node.sentTo(2)).toMatchObject([{ kind: "promise" }]);
+    expect(node.receive(2, heartbeat).sentTo(2)).toMatchObject([{ kind: "alive" }]);
+    expectIgnored(node, 1, { kind: "forward", commands: [wish("b")] });
+  });
+
+  it("onHeartbeatTimer steps down a whole election timeout after it last heard from a quorum", () => {
+    let node = leader(lettersOn(3, { timing: { heartbeat: milliseconds(150) } })).receive(1, alive);
+    for (const kind of ["leading", "leading", "leading", "following"]) {
+      node = node.fire("heartbeat");
+      expect(node.state.role.kind).toBe(kind);
+    }
+  });
+
+  it("retransmitAccepts skips proposals that are chosen or newer than the last heartbeat", () => {
+    const recent = leader().request(execute).fire("heartbeat").receive(1, accepted).request(second);
+    expect(recent.fire("heartbeat").sentTo(2)).toMatchObject([{ kind: "heartbeat" }]);
+    const node = leader()
+      .request(execute)
+      .request(second)
+      .receive(1, { ...accepted, slot: 1 });
+    expect(node.fire("heartbeat").fire("heartbeat").sentTo(2).slice(1)).toMatchObject([{ slot: 0 }]);
+  });
+
+  it("holdPartialBatch starts one timer for each batch", () => {
+    const node = leader(lettersOn(3, { batch: { delay: 5 } })).request(execute);
+    expect(node.request(second).timers).toEqual([]);
+    expect(node.request(second).fire("batch").sentTo(1)).toMatchObject([{ value: commands("a", "b") }]);
+    expect(node.fire("batch").request(second).timers).toEqual(["batch"]);
+  });
+
+  it("drive announces a chosen slot within the next accept request", () => {
+    const node = leader(lettersOn(3, { window: 1, sendsFirst: true }))
+      .request(execute)
+      .request(second);
+    expect(node.effects).toEqual([]);
+    expect(node.receive(1, accepted).sentTo(1)).toMatchObject([{ kind: "accept", chosenBelow: 1 }]);
+  });
+
+  it("thriftyQuorum asks just enough of the nodes that last formed a quorum", () => {
+    const node = leader(lettersOn(3, { isThrifty: true }))
+      .receive(1, alive)
+      .receive(2, alive);
+    const asked = node.fire("heartbeat").fire("heartbeat").request(execute);
+    expect([0, 1, 2].map((to) => asked.sentTo(to).length)).toEqual([0, 1, 0]);
+  });
+
+  it("onCatchUp stops asking when it has caught up, and installSnapshot answers waiting clients", () => {
+    const node = follower().receive(1, { kind: "catch-up", chosen: [proposal(0, old, "a")], chosenBelow: 1 });
+    expect(node.sentTo(1)).toEqual([]);
+    const { replica } = node.state;
+    expect(decisions(follower().request(execute).receive(1, { kind: "snapshot", replica }))).toContain("→ a");
+  });
 });

@@ -261,3 +261,26 @@ it("no lease lasts longer than the loyalty it rests on, whatever clocks do withi
     { numRuns: 2_000, seed: 1 },
   );
 });
+
+it("quorumSince dates the lease from the latest heartbeat that a whole quorum has acknowledged", () => {
+  const elected = at(0, ...campaign, promise(1), promise(2), alive(1, 0));
+  const renewing = at(1_000, ring("heartbeat"), alive(2, 0), alive(2, 1_000));
+  const reading = (...more: Input<Letters>[]) =>
+    decisions(course(system(5), elected, renewing, at(length, ...more, read("lease"))));
+  expect([reading(), reading(alive(3, 1_000))]).toEqual([[], ["lease → "]]);
+});
+
+it("onReadSlot does not take a quorum response for the leaseholder's", () => {
+  expect(decisions(course(three, at(0, start, read("lease"), readSlot(2, "quorum", 0))))).toEqual([]);
+});
+
+it("repeatReads neither repeats nor logs a lease read that has its read index", () => {
+  const waiting = at(0, start, heartbeat(), read("lease"), readSlot(1, "lease", 1), ring("retry"));
+  expect(toldTo(1, course(three, waiting))).toEqual([]);
+});
+
+it("onRead answers a logged read again from the client's session, but not the client's next read", () => {
+  const logged = at(0, ...campaign, promise(1), alive(1, 0), read("log"), accepted(1, 0));
+  expect(decisions(course(three, logged, at(0, read("lease"))))).toEqual(["→ "]);
+  expect(decisions(course(three, logged, at(0, read("lease", 1))))).toEqual(["lease → "]);
+});

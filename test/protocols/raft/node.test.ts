@@ -1,39 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { blank, defaultRules, lastIndex } from "../../../src/protocols/raft/index.ts";
-import type { Outcome } from "../../../src/protocols/raft/messages.ts";
 import { expectIgnored, started } from "../driver.ts";
 import { letters, wish } from "../letters.ts";
-import { disk, entry, lettersOn, log } from "./letters.ts";
-
-type Options = Parameters<typeof lettersOn>[1];
-
-const requestVote = {
-  kind: "request-vote",
-  term: 2,
-  candidateId: 1,
-  lastLogIndex: 3,
-  lastLogTerm: 2,
-} as const;
-const vote = { kind: "request-vote-reply", term: 3, candidateId: 0, voteGranted: true } as const;
-const heartbeat = {
-  kind: "append-entries",
-  term: 2,
-  leaderId: 1,
-  prevLogIndex: 3,
-  prevLogTerm: 2,
-  entries: [],
-  leaderCommit: 0,
-} as const;
-const reply = (outcome: Outcome) =>
-  ({ kind: "append-entries-reply", term: 3, leaderId: 0, outcome }) as const;
-const matched = (matchIndex: number) => reply({ kind: "matched", matchIndex });
-const conflict = (prevLogIndex: number, conflictTerm: number | null, conflictIndex: number) =>
-  reply({ kind: "conflict", prevLogIndex, conflictTerm, conflictIndex });
-
-// Server 0 of three starts in term 2 with three entries. As the leader of term 3, it appends a no-op at index 4.
-const follower = (options?: Options) => started(lettersOn(3, options), 0, disk(2, null, "a1", "b2", "c2"));
-const candidate = (options?: Options) => follower(options).fire("election");
-const leader = (options?: Options) => candidate(options).receive(1, vote);
+import { entry, lettersOn, log } from "./letters.ts";
+import { candidate, conflict, follower, heartbeat, leader, matched, requestVote, vote } from "./servers.ts";
 
 describe("elections", () => {
   it("onRequestVote votes for one candidate per term, even across a crash", () => {

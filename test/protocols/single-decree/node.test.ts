@@ -130,3 +130,19 @@ it("step counts promises and attempts until the node learns a value", () => {
   expect(proposer.fire("retry").state.proposer.task?.attempt).toBe(2);
   expectIgnored(proposer.receive(1, { kind: "chosen", ballot: ballot(2), value: "pumps" }), 2, promise);
 });
+
+it("onAccepted reaches the same state whatever the order of the ballots", () => {
+  const after = (...rounds: number[]) =>
+    rounds.reduce(
+      (node, round) => node.receive(1, { kind: "accepted", ballot: ballot(round, 1), value: "a" }),
+      started(protocol, 0),
+    );
+  expect(after(3, 2, 1).state).toEqual(after(1, 2, 3).state);
+});
+
+it("repeatChosen ignores a late acceptance at the ballot that chose the value", () => {
+  const chosen = { kind: "chosen", ballot: ballot(1, 1), value: "a" } as const;
+  const node = started(singleDecree<string>({ quorums, audience: [1] }), 0).receive(2, chosen);
+  expect(node.effects).not.toContainEqual({ kind: "cancel-timer", timer: "retry" });
+  expectIgnored(node, 2, { ...chosen, kind: "accepted" });
+});

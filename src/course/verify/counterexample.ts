@@ -76,7 +76,7 @@ export function counterexample<V extends ProtocolTypes>(
   violation: Violation<V>,
   phrases: Partial<Phrasebook<V>> | undefined = phrasesOf(model),
 ): Counterexample<V> {
-  const run = muted(() => playIn(model, violation.script, violation.loop));
+  const run = muted(() => replayOf(model, violation));
   if (run.violation?.property !== violation.property) {
     throw new ModelFault(
       `The checker found a violation of "${violation.property}" that the simulator does not reproduce from the same script. Either the ` +
@@ -103,6 +103,17 @@ export function counterexample<V extends ProtocolTypes>(
     ...(violation.loop && { lap: lapOf(violation.loop, violation.script.length, story) }),
     ...(phrases && { phrases }),
   };
+}
+
+/** If one step violates both a property and an invariant, the simulator names the property, whereas the checker names the invariant. */
+function replayOf<V extends ProtocolTypes>(
+  model: Model<V>,
+  { script, loop, property }: Violation<V>,
+): Run<V> {
+  const run = playIn(model, script, loop);
+  if (run.violation === null || run.violation.property === property) return run;
+  const { broken } = outcomeAfter(model, script);
+  return broken === null ? run : violated(run, broken);
 }
 
 /** Describes the drifting clocks, as in "Clocks that run 10 % slow: Ann." */

@@ -101,3 +101,21 @@ test("a counterexample is not shortened into a run that violates another propert
   }
   expect(found).toEqual(new Set(["no decision: 2", "not 3: 4"]));
 });
+
+test.each([{}, { runs: 10 }])(
+  "a step that violates a property and an invariant at once gives a counterexample: %j",
+  async (stage) => {
+    const properties: Model<Sum>["properties"] = [
+      {
+        name: "no request",
+        initial: false,
+        observe: (_, __, { kind }) => kind === "request",
+        violation: (seen) => (seen ? "one came" : null),
+      },
+    ];
+    const { results } = await verifyInStages([
+      { name: "both", model: { ...adding(3), properties }, ...stage },
+    ]);
+    expect(results[0]!.counterexample).toMatchObject({ property: "not 3", script: [{ request: 3 }] });
+  },
+);

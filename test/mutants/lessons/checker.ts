@@ -11,7 +11,7 @@ import { sourceOf } from "../../source-of.ts";
 import { codeOf, importsOf, type Listing } from "./listing.ts";
 
 export interface Finding {
-  readonly verdict: "passed" | "violated" | "inconclusive" | "error";
+  readonly verdict: "passed" | "violated" | "inconclusive" | "error" | "fault";
   readonly detail: string;
 }
 

@@ -20,13 +20,20 @@ describe.each(listings)("the check of $lesson", { timeout: 3_600_000 }, (listing
 
   test("passes only the original and the listed mutants", async () => {
     expect(await checker.check(checker.code)).toMatchObject({ verdict: "passed" });
-    const ids: Record<string, string[]> = { violated: [], inconclusive: [], error: [], passed: [] };
+    const ids: Record<string, string[]> = {
+      violated: [],
+      inconclusive: [],
+      error: [],
+      fault: [],
+      passed: [],
+    };
     const mutants = checker.mutants();
     for (const { id, text } of mutants) ids[(await checker.check(text)).verdict]!.push(id);
     const [harmless, surviving] = [
       Object.values(listing.harmless).flat(),
       Object.values(listing.surviving).flat(),
     ];
+    expect(ids["fault"]).toEqual([]);
     expect(ids["passed"]!.toSorted()).toEqual([...harmless, ...surviving].toSorted());
     const row = [mutants, ids["violated"], ids["inconclusive"], ids["error"], harmless, surviving].map(
       (list) => list!.length,

@@ -1,6 +1,7 @@
 // Runs the modules that checker.ts writes. They import `verifyInStages` from here, which supplies the seed and keeps the result.
 import { parentPort } from "node:worker_threads";
 import { headline, verifyInStages as original } from "../../../src/course/verify/index.ts";
+import { ModelFault } from "../../../src/engine/check/index.ts";
 import type { Finding, Options } from "./checker.ts";
 
 let options: Options = {};
@@ -30,7 +31,11 @@ async function run(job: Options & { url: string }) {
   try {
     await import(job.url);
   } catch (error) {
-    finding = { verdict: "error", detail: String(error).split("\n")[0]! };
+    // A fault of the checker or the model must not count as a mutant that was caught.
+    finding = {
+      verdict: error instanceof ModelFault ? "fault" : "error",
+      detail: String(error).split("\n")[0]!,
+    };
   }
   parentPort!.postMessage(finding);
 }

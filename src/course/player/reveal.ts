@@ -144,10 +144,9 @@ class Explainer<V extends ProtocolTypes> {
     const fact = deed && this.#outcomeBefore(inputOf(this.#trace, deed.index), deed.node);
     if (deed === undefined || fact === undefined) return undefined;
     if (deed.node === this.#you && fact.event < this.#run.answer.event) return this.#hiddenFromYou(fact);
-    const ignorance = this.#ignoranceOf(fact, deed.node, inputOf(this.#trace, deed.index));
-    const subject = deed.node === this.#you ? "you" : "it";
-    const text = `${fact.text}, but ${ignorance}, and ${subject} went on to ${this.#describe(deed, baseForm)}.`;
-    return ignorance === undefined ? undefined : { ...fact, text };
+    if (!this.#isUnaware(fact, deed.node, inputOf(this.#trace, deed.index))) return undefined;
+    const text = `${fact.text}, but ${this.#name(deed.node)} did not know that and went on to ${this.#describe(deed, baseForm)}.`;
+    return { ...fact, text };
   }
 
   /** The decision that ends a broken run or, if a second value is chosen, the proposal of that value. */
@@ -196,24 +195,19 @@ class Explainer<V extends ProtocolTypes> {
 
   #hiddenFromYou(fact: Fact | undefined): Moment | undefined {
     const { event } = this.#run.answer;
-    const ignorance = fact && this.#ignoranceOf(fact, this.#you, event);
-    return fact && ignorance ? { ...fact, text: `${fact.text}, but ${ignorance}.` } : undefined;
+    if (fact === undefined || !this.#isUnaware(fact, this.#you, event)) return undefined;
+    return { ...fact, text: `${fact.text}, but you did not know that.` };
   }
 
-  /** A clause that says why a node did not know a fact at the input `until`; undefined if it may well have known. */
-  #ignoranceOf({ event, evidence }: Fact, node: NodeId, until: number): string | undefined {
-    const name = this.#name(node);
+  /** Whether a node did not know a fact at the input `until`; false if it may well have known. */
+  #isUnaware({ event, evidence }: Fact, node: NodeId, until: number): boolean {
     const isTold = evidence.every(({ index }) => happenedBefore(this.#trace, index, until));
     const heard = heardFrom(this.#trace, node, event, until);
     const silent = evidence.map((one) => one.node).filter((one) => one !== node && !heard.includes(one));
     const hasDecided = this.#decisions.some(
       (one) => one.node === node && one.index > event && one.index < until,
     );
-    if (isTold && (hasDecided || silent.length === 0)) return undefined;
-    if (heard.length === 0 || silent.length === 0) return `${name} had not heard of that`;
-    return heard.length > 2
-      ? `since then ${name} had not heard from ${this.#list(silent)}`
-      : `since then ${name} had heard only from ${this.#list(heard)}`;
+    return !isTold || (!hasDecided && silent.length > 0);
   }
 
   /** A node that had been active was down when the learner answered, or crashed while the learner waited. */

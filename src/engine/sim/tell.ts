@@ -1,4 +1,5 @@
 import {
+  formatData,
   phrasebook,
   type Effect,
   type Name,
@@ -124,8 +125,9 @@ class Narrator<V extends ProtocolTypes> {
       case "deliver": {
         const { node, from, message } = event;
         const sender = from === node ? "itself" : this.#name(from);
-        const letter = this.#phrases.letter(message, this.#name);
-        return `${this.#name(node)} receives ${letter} from ${sender}${did}.`;
+        // A custom phrasebook may return nothing for a kind of message that it does not know.
+        const letter = this.#phrases.letter(message, this.#name) ?? formatData(message);
+        return `${this.#name(node)} receives ${withSender(letter, sender, this.#name(from))}${did}.`;
       }
       case "request": {
         const name = this.#name(event.node);
@@ -161,7 +163,11 @@ class Narrator<V extends ProtocolTypes> {
         return `${this.#name(event.node)} crashes.`;
       case "drop": {
         const letter = this.#phrases.letter(event.message, this.#name);
-        return `${capitalise(letter)} from ${this.#name(event.node)} to ${this.#name(event.to)} is lost${dropCauses[event.why]}.`;
+        const route = `from ${this.#name(event.node)} to ${this.#name(event.to)}`;
+        const subject = endsInClause(letter)
+          ? `A message ${route}, ${letter},`
+          : `${capitalise(letter)} ${route}`;
+        return `${subject} is lost${dropCauses[event.why]}.`;
       }
       case "pause":
         return `${this.#name(event.node)} pauses.`;
@@ -176,7 +182,7 @@ class Narrator<V extends ProtocolTypes> {
     }
   }
 
-  /** Describes the effects of a step in order, merging a broadcast into one phrase. */
+  /** Describes the effects of a step in order, merging a broadcast or consecutive writes into one phrase. */
   actions(effects: readonly EffectEvent<V>[]): readonly string[] {
     const actions: { readonly act: string; readonly to: string[] }[] = [];
     for (const effect of this.#detail === "brief" ? withoutDetails(effects) : effects) {
@@ -190,7 +196,7 @@ class Narrator<V extends ProtocolTypes> {
           break;
         }
         case "persist":
-          actions.push({ act: "writes to disk", to: [] });
+          if (actions.at(-1)?.act !== "writes to disk") actions.push({ act: "writes to disk", to: [] });
           break;
         case "decide":
           actions.push({ act: this.#phrases.decision(effect.decision, this.#name), to: [] });
@@ -203,6 +209,16 @@ class Narrator<V extends ProtocolTypes> {
     return actions.map(({ act, to }) => (to.length === 0 ? act : `${act} → ${receivers(to)}`));
   }
 }
+
+/** Names the sender of a message once, and where it cannot be misread as part of the message. */
+function withSender(letter: string, sender: string, name: string): string {
+  const author = `${name}’s `;
+  if (letter.startsWith(author)) return sender === name ? letter : `its own ${letter.slice(author.length)}`;
+  return endsInClause(letter) ? `from ${sender} ${letter}` : `${letter} from ${sender}`;
+}
+
+/** Whether "from Bandra" would attach to the wrong words, as after "the announcement that “drains” is chosen". */
+const endsInClause = (letter: string): boolean => /^the [^(“]*(?: that | from |[,:] )/.test(letter);
 
 function withoutDetails<V extends ProtocolTypes>(
   effects: readonly EffectEvent<V>[],

@@ -59,6 +59,6 @@ export const describeAnswer = ({ client, result }: Omit<Answer, "sequence">): st
 
 /** The message table entry for a node that forwards its clients' commands to the leader. */
 export const forwarding: MessageMeaning<{ readonly commands: readonly ClientCommand[] }> = {
-  noun: ({ commands }) => `the forwarded ${formatCommands(commands)}`,
+  noun: ({ commands }) => `the forwarded request for ${formatCommands(commands)}`,
   verb: ({ commands }) => `forwards ${formatCommands(commands)}`,
 };

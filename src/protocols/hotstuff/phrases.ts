@@ -20,29 +20,29 @@ export const hotStuffMessages: MessageTable<Message> = {
   generic: {
     phase: "phase2",
     part: "question",
-    noun: ({ block, entry }) => `the proposal of ${described(block)}${because(entry)}`,
-    verb: ({ block, entry }) => `proposes ${described(block)}${because(entry)}`,
+    noun: (message) => `the proposal of ${block(message.block)} (${commands(message.block.commands)})`,
+    verb: ({ block, entry }) => `proposes ${described(block)}${viewProof("with", entry)}`,
   },
   vote: {
     phase: "phase2",
     part: "answer",
-    noun: (message, name) => `the vote of ${name(message.signature.signer)} for ${block(message)}`,
+    noun: (message, name) => `${name(message.signature.signer)}’s vote for ${block(message)}`,
     verb: (message) => `votes for ${block(message)}`,
   },
   "new-view": {
     phase: "phase1",
     noun: ({ signature, view, justify }, name) =>
-      `the new-view message of ${name(signature.signer)} for view ${view}, with ${certificate(justify)}`,
+      `${name(signature.signer)}’s new-view message for view ${view} (with ${certificate(justify)})`,
     verb: ({ view, justify }) => `sends a new-view message for view ${view} with ${certificate(justify)}`,
   },
   reply: {
     phase: "decision",
     noun: ({ signature, client, result }, name) =>
-      `the reply of ${name(signature.signer)} to client ${client}: ${formatData(result)}`,
+      `${name(signature.signer)}’s reply to client ${client} (${formatData(result)})`,
     verb: describeAnswer,
   },
   "catch-up": {
-    noun: (message) => `the catch-up message with ${proof(message)}`,
+    noun: (message) => `a catch-up message (with ${proof(message)})`,
     verb: (message) => `sends a catch-up message with ${proof(message)}`,
   },
   missing: {
@@ -128,15 +128,15 @@ function decision(decision: Decision): string {
 const block = ({ view }: { readonly view: number }): string => `block ${view}`;
 
 const described = ({ view, commands: list, justify }: Block): string =>
-  `block ${view} (${commands(list)}) after ${justify.view === genesisQC.view ? "genesis" : `block ${justify.view}`}`;
+  `block ${view} (${commands(list)}) on top of ${justify.view === genesisQC.view ? "genesis" : `block ${justify.view}`}`;
 
 const certificate = (qc: QC): string =>
   qc.view === genesisQC.view ? "no certificate" : `the certificate of block ${qc.view}`;
 
-const because = (entry: ViewCertificate | null): string =>
-  entry === null ? "" : `, because a quorum is ready for view ${entry.view}`;
+const viewProof = (conjunction: string, entry: ViewCertificate | null): string =>
+  entry === null ? "" : ` ${conjunction} proof that view ${entry.view} has begun`;
 
-const proof = ({ justify, entry }: CatchUp): string => certificate(justify) + because(entry);
+const proof = ({ justify, entry }: CatchUp): string => certificate(justify) + viewProof("and", entry);
 
 const commands = (all: readonly ClientCommand[]): string =>
   all.length === 0

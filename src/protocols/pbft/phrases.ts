@@ -25,25 +25,25 @@ export const pbftMessages: MessageTable<Message> = {
   prepare: {
     phase: "phase1",
     part: "answer",
-    noun: (message, name) => `the prepare by ${name(message.replica)} for ${vote(message)}`,
+    noun: (message, name) => `${name(message.replica)}’s prepare for ${vote(message)}`,
     verb: (message) => `prepares ${vote(message)}`,
   },
   commit: {
     phase: "phase2",
     part: "answer",
-    noun: (message, name) => `the commit by ${name(message.replica)} for ${vote(message)}`,
+    noun: (message, name) => `${name(message.replica)}’s commit for ${vote(message)}`,
     verb: (message) => `sends a commit for ${vote(message)}`,
   },
   reply: {
     phase: "decision",
     noun: ({ replica, client, result }, name) =>
-      `the reply of ${name(replica)} to client ${client}: ${formatData(result)}`,
+      `${name(replica)}’s reply to client ${client} (${formatData(result)})`,
     verb: describeAnswer,
   },
   "view-change": {
     phase: "refusal",
     noun: (message, name) =>
-      `the view change to view ${message.view} by ${name(message.replica)} (${claims(message)})`,
+      `${name(message.replica)}’s view-change message for view ${message.view} (${claims(message)})`,
     verb: (message) => `requests a view change to view ${message.view} (${claims(message)})`,
   },
   "new-view": {
@@ -53,7 +53,7 @@ export const pbftMessages: MessageTable<Message> = {
   },
   checkpoint: {
     phase: "other",
-    noun: ({ sequence, replica }, name) => `checkpoint ${sequence} by ${name(replica)}`,
+    noun: ({ sequence, replica }, name) => `${name(replica)}’s checkpoint ${sequence}`,
     verb: ({ sequence }) => `takes checkpoint ${sequence}`,
   },
   committed: {
@@ -61,7 +61,7 @@ export const pbftMessages: MessageTable<Message> = {
     verb: ({ prePrepare }) => `proves that ${ordering(prePrepare)} has committed`,
   },
   status: {
-    noun: ({ executed, view }) => `the status (view ${view}, executed up to number ${executed})`,
+    noun: ({ executed, view }) => `a status report (view ${view}, executed up to number ${executed})`,
     verb: ({ executed, view }) => `reports its status (view ${view}, executed up to number ${executed})`,
   },
   state: {

@@ -18,9 +18,9 @@ export const raftMessages: MessageTable<Message> = {
     phase: "phase1",
     part: "question",
     noun: ({ term, lastLogIndex, lastLogTerm }) =>
-      `the RequestVote for term ${term}, with ${describeLogEnd(lastLogIndex, lastLogTerm)}`,
+      `the RequestVote for term ${term} (with ${describeLogEnd(lastLogIndex, lastLogTerm)})`,
     verb: ({ term, lastLogIndex, lastLogTerm }) =>
-      `requests votes for term ${term}, with ${describeLogEnd(lastLogIndex, lastLogTerm)}`,
+      `requests votes for term ${term} (with ${describeLogEnd(lastLogIndex, lastLogTerm)})`,
   },
   "request-vote-reply": {
     phase: "phase1",
@@ -48,9 +48,9 @@ export const raftMessages: MessageTable<Message> = {
   "pre-vote": {
     part: "question",
     noun: ({ nextTerm, lastLogIndex, lastLogTerm }) =>
-      `the pre-vote request for term ${nextTerm}, with ${describeLogEnd(lastLogIndex, lastLogTerm)}`,
+      `the pre-vote request for term ${nextTerm} (with ${describeLogEnd(lastLogIndex, lastLogTerm)})`,
     verb: ({ nextTerm, lastLogIndex, lastLogTerm }) =>
-      `requests pre-votes for term ${nextTerm}, with ${describeLogEnd(lastLogIndex, lastLogTerm)}`,
+      `requests pre-votes for term ${nextTerm} (with ${describeLogEnd(lastLogIndex, lastLogTerm)})`,
   },
   "pre-vote-reply": {
     part: "answer",
@@ -70,7 +70,7 @@ export const raftMessages: MessageTable<Message> = {
     verb: () => "acknowledges the snapshot",
   },
   forward: {
-    noun: ({ commands }) => `the forwarded ${list(commands.map(formatCommand))}`,
+    noun: ({ commands }) => `the forwarded request for ${list(commands.map(formatCommand))}`,
     verb: ({ commands }) => `forwards ${list(commands.map(formatCommand))}`,
   },
   reconfigure: {

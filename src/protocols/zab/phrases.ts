@@ -32,13 +32,13 @@ export const zabMessages: MessageTable<Message> = {
   "ack-e": {
     phase: "phase1",
     part: "answer",
-    noun: ({ epoch, history }) => `the acknowledgement of epoch ${epoch}, with ${extent(history)}`,
+    noun: ({ epoch, history }) => `the acknowledgement of epoch ${epoch} (with ${extent(history)})`,
     verb: ({ epoch, history }) => `acknowledges epoch ${epoch} and reports ${extent(history)}`,
   },
   newleader: {
     phase: "decision",
     part: "question",
-    noun: ({ epoch, history }) => `the start of epoch ${epoch}, with ${extent(history)}`,
+    noun: ({ epoch, history }) => `the start of epoch ${epoch} (with ${extent(history)})`,
     verb: ({ epoch, history }) => `starts epoch ${epoch} with ${extent(history)}`,
   },
   "ack-ld": {

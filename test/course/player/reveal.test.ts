@@ -32,7 +32,7 @@ function revealAfter({ situations, lanes }: Playback, choice: string) {
 test("a decision that the learner had not heard of is marked at the step that made it", () => {
   const [run, options] = yourVote("a dead phone");
   expect(revealAfter(playbackOf(run.trace, options), "The pumps")).toEqual({
-    text: "Bandra had already decided “drains”, but since then you had heard only from Andheri.",
+    text: "Bandra had already decided “drains”, but you did not know that.",
     label: "Bandra decides “drains”",
     lane: "Bandra",
     step: expect.stringMatching(/^Bandra receives .* decides “drains”/),
@@ -42,12 +42,7 @@ test("a decision that the learner had not heard of is marked at the step that ma
 const chosen = "The value “drains” was already chosen, with votes from Bandra and";
 
 test.each([
-  [
-    "The drains",
-    onlyWitness,
-    andheriWithReport,
-    `${chosen} Kurla, but since then you had heard only from Kurla.`,
-  ],
+  ["The drains", onlyWitness, andheriWithReport, `${chosen} Kurla, but you did not know that.`],
   [
     "I wait",
     onlyWitness,
@@ -58,13 +53,13 @@ test.each([
     "without mentioning",
     onlyWitness,
     kurlaAsWitness,
-    `${chosen} you, but since then Andheri had heard only from you, and it went on to propose “pumps” at ballot 1:2.`,
+    `${chosen} you, but Andheri did not know that and went on to propose “pumps” at ballot 1:2.`,
   ],
   [
     "Vote for the drains",
     lateCall,
     kurlaAmongTwo,
-    "Andheri had already proposed “pumps” at ballot 1:2, but since then you had heard only from Bandra.",
+    "Andheri had already proposed “pumps” at ballot 1:2, but you did not know that.",
   ],
 ])("what “%s” reveals", (choice, run, seat, text) => {
   expect(revealAfter(playbackOf(run().trace, seat), choice)?.text).toBe(text);

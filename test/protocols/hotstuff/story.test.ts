@@ -47,16 +47,16 @@ describe("a command from its client to its answer", () => {
     expect(atDadar).toMatchInlineSnapshot(`
       [
         "A client asks Dadar for “drains”; Dadar forwards “drains” → Andheri, Bandra, Colaba.",
-        "Dadar receives the proposal of block 1 (“drains”) after genesis from Bandra; it writes to disk and votes for block 1 → Bandra.",
-        "Dadar receives the proposal of block 2 (no commands) after block 1 from Colaba; it writes to disk and votes for block 2 → Colaba.",
-        "Dadar receives the new-view message of Colaba for view 3, with the certificate of block 2 from Colaba; it writes to disk and proposes block 3 (no commands) after block 2 → Andheri, Bandra, Colaba.",
-        "Dadar receives the vote of Andheri for block 3 from Andheri.",
-        "Dadar receives the vote of Bandra for block 3 from Bandra; it writes to disk, executes block 1 (“drains”) and sends a new-view message for view 4 with the certificate of block 3 → Andheri.",
-        "Dadar receives the vote of Colaba for block 3 from Colaba.",
-        "Dadar receives the reply of Andheri to client 0: “drains” from Andheri; it accepts the result “drains” for client 0.",
-        "Dadar receives the proposal of block 4 (no commands) after block 3 from Andheri; it writes to disk and votes for block 4 → Andheri.",
-        "Dadar receives the reply of Bandra to client 0: “drains” from Bandra.",
-        "Dadar receives the reply of Colaba to client 0: “drains” from Colaba.",
+        "Dadar receives the proposal of block 1 (“drains”) from Bandra; it writes to disk and votes for block 1 → Bandra.",
+        "Dadar receives the proposal of block 2 (no commands) from Colaba; it writes to disk and votes for block 2 → Colaba.",
+        "Dadar receives Colaba’s new-view message for view 3 (with the certificate of block 2); it writes to disk and proposes block 3 (no commands) on top of block 2 → Andheri, Bandra, Colaba.",
+        "Dadar receives Andheri’s vote for block 3.",
+        "Dadar receives Bandra’s vote for block 3; it writes to disk, executes block 1 (“drains”) and sends a new-view message for view 4 with the certificate of block 3 → Andheri.",
+        "Dadar receives Colaba’s vote for block 3.",
+        "Dadar receives Andheri’s reply to client 0 (“drains”); it accepts the result “drains” for client 0.",
+        "Dadar receives the proposal of block 4 (no commands) from Andheri; it writes to disk and votes for block 4 → Andheri.",
+        "Dadar receives Bandra’s reply to client 0 (“drains”).",
+        "Dadar receives Colaba’s reply to client 0 (“drains”).",
       ]
     `);
   });
@@ -72,10 +72,10 @@ describe("a command from its client to its answer", () => {
 
 it("the first leader is dead: the next one shows that a quorum is ready for its view", () => {
   const { texts } = story([at(0, { kind: "crash", node: 1 }), asks(milliseconds(1), 3, 0)]);
-  const atColaba = texts.filter((text) => text.startsWith("Colaba") && /ready|wish of/.test(text));
+  const atColaba = texts.filter((text) => text.startsWith("Colaba") && text.includes("proof that"));
   expect(atColaba.slice(0, 4)).toMatchInlineSnapshot(`
     [
-      "Colaba receives the new-view message of Andheri for view 2, with no certificate from Andheri; it writes to disk and proposes block 2 (“drains”) after genesis, because a quorum is ready for view 2 → Andheri, Bandra, Dadar.",
+      "Colaba receives Andheri’s new-view message for view 2 (with no certificate); it writes to disk and proposes block 2 (“drains”) on top of genesis with proof that view 2 has begun → Andheri, Bandra, Dadar.",
     ]
   `);
 });

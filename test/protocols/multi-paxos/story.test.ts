@@ -39,13 +39,13 @@ it("a command from its client to its answer, in sentences", () => {
   expect(story.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
       "A client asks Colaba to execute “a” for client 0; Colaba forwards “a” for client 0 → Bandra.",
-      "Bandra receives the forwarded “a” for client 0 from Colaba; it writes to disk and proposes “a” for client 0 in slot 0 at ballot 1:1 → Andheri, Colaba.",
+      "Bandra receives the forwarded request for “a” for client 0 from Colaba; it writes to disk and proposes “a” for client 0 in slot 0 at ballot 1:1 → Andheri, Colaba.",
       "Andheri receives the request to accept “a” for client 0 in slot 0 at ballot 1:1 from Bandra; it writes to disk and accepts slot 0 at ballot 1:1 → Bandra.",
       "Colaba receives the request to accept “a” for client 0 in slot 0 at ballot 1:1 from Bandra; it writes to disk and accepts slot 0 at ballot 1:1 → Bandra.",
       "Bandra receives the acceptance of slot 0 at ballot 1:1 from Andheri; it applies slot 0 (“a” for client 0) and announces that all slots before 1 are chosen → Andheri, Colaba.",
       "Bandra receives the acceptance of slot 0 at ballot 1:1 from Colaba.",
-      "Andheri receives the announcement that all slots before 1 are chosen from Bandra; it applies slot 0 (“a” for client 0).",
-      "Colaba receives the announcement that all slots before 1 are chosen from Bandra; it applies slot 0 (“a” for client 0) and answers client 0: “a”.",
+      "Andheri receives from Bandra the announcement that all slots before 1 are chosen; it applies slot 0 (“a” for client 0).",
+      "Colaba receives from Bandra the announcement that all slots before 1 are chosen; it applies slot 0 (“a” for client 0) and answers client 0: “a”.",
     ]
   `);
 });
@@ -135,12 +135,12 @@ it("reads by lease and by quorum, in sentences", () => {
       "A client asks Bandra to read “?” for client 7 by lease; Bandra answers client 7 by lease: “a”.",
       "A client asks Andheri to read “?” for client 8 by lease; Andheri asks which slots client 8's read 0 needs (by lease) → Bandra.",
       "Bandra receives the lease check for client 8's read 0 from Andheri; it answers that client 8's read 0 needs all slots before 1 → Andheri.",
-      "Andheri receives the answer that client 8's read 0 needs all slots before 1 from Bandra; it answers client 8 by lease: “a”.",
+      "Andheri receives from Bandra the answer that client 8's read 0 needs all slots before 1; it answers client 8 by lease: “a”.",
       "A client asks Andheri to read “?” for client 9 by quorum; Andheri asks which slots client 9's read 0 needs (by quorum) → Bandra, Colaba.",
       "Bandra receives the quorum check for client 9's read 0 from Andheri; it answers that client 9's read 0 needs all slots before 1 → Andheri.",
       "Colaba receives the quorum check for client 9's read 0 from Andheri; it answers that client 9's read 0 needs all slots before 1 → Andheri.",
-      "Andheri receives the answer that client 9's read 0 needs all slots before 1 from Bandra; it answers client 9 by quorum: “a”.",
-      "Andheri receives the answer that client 9's read 0 needs all slots before 1 from Colaba.",
+      "Andheri receives from Bandra the answer that client 9's read 0 needs all slots before 1; it answers client 9 by quorum: “a”.",
+      "Andheri receives from Colaba the answer that client 9's read 0 needs all slots before 1.",
     ]
   `);
 });
@@ -172,15 +172,15 @@ it("a member more, in sentences", () => {
   expect(story.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
       "A client asks Andheri for configuration 1, {Andheri, Bandra, Colaba, Dadar}; Andheri forwards the request for configuration 1, {Andheri, Bandra, Colaba, Dadar} → Colaba.",
-      "Colaba receives the request for configuration 1, {Andheri, Bandra, Colaba, Dadar} from Andheri; it writes to disk and proposes configuration 1, {Andheri, Bandra, Colaba, Dadar} in slot 0 at ballot 1:2 → Andheri, Bandra.",
-      "Andheri receives the request to accept configuration 1, {Andheri, Bandra, Colaba, Dadar} in slot 0 at ballot 1:2 from Colaba; it writes to disk and accepts slot 0 at ballot 1:2 → Colaba.",
-      "Bandra receives the request to accept configuration 1, {Andheri, Bandra, Colaba, Dadar} in slot 0 at ballot 1:2 from Colaba; it writes to disk and accepts slot 0 at ballot 1:2 → Colaba.",
+      "Colaba receives from Andheri the request for configuration 1, {Andheri, Bandra, Colaba, Dadar}; it writes to disk and proposes configuration 1, {Andheri, Bandra, Colaba, Dadar} in slot 0 at ballot 1:2 → Andheri, Bandra.",
+      "Andheri receives from Colaba the request to accept configuration 1, {Andheri, Bandra, Colaba, Dadar} in slot 0 at ballot 1:2; it writes to disk and accepts slot 0 at ballot 1:2 → Colaba.",
+      "Bandra receives from Colaba the request to accept configuration 1, {Andheri, Bandra, Colaba, Dadar} in slot 0 at ballot 1:2; it writes to disk and accepts slot 0 at ballot 1:2 → Colaba.",
       "Colaba receives the acceptance of slot 0 at ballot 1:2 from Andheri; it applies slot 0 (configuration 1, {Andheri, Bandra, Colaba, Dadar}), learns that the members are {Andheri, Bandra, Colaba, Dadar} from slot 1 onwards, prepares ballot 1:2 from slot 1 onwards → Bandra, Dadar and announces that all slots before 1 are chosen → Andheri, Bandra.",
       "Colaba receives the acceptance of slot 0 at ballot 1:2 from Bandra.",
       "Bandra receives the prepare for ballot 1:2 from Colaba; it promises ballot 1:2 (nothing accepted there yet) → Colaba.",
       "Dadar receives the prepare for ballot 1:2 from Colaba; it writes to disk and promises ballot 1:2 (nothing accepted there yet) → Colaba.",
-      "Andheri receives the announcement that all slots before 1 are chosen from Colaba; it applies slot 0 (configuration 1, {Andheri, Bandra, Colaba, Dadar}) and learns that the members are {Andheri, Bandra, Colaba, Dadar} from slot 1 onwards.",
-      "Bandra receives the announcement that all slots before 1 are chosen from Colaba; it applies slot 0 (configuration 1, {Andheri, Bandra, Colaba, Dadar}) and learns that the members are {Andheri, Bandra, Colaba, Dadar} from slot 1 onwards.",
+      "Andheri receives from Colaba the announcement that all slots before 1 are chosen; it applies slot 0 (configuration 1, {Andheri, Bandra, Colaba, Dadar}) and learns that the members are {Andheri, Bandra, Colaba, Dadar} from slot 1 onwards.",
+      "Bandra receives from Colaba the announcement that all slots before 1 are chosen; it applies slot 0 (configuration 1, {Andheri, Bandra, Colaba, Dadar}) and learns that the members are {Andheri, Bandra, Colaba, Dadar} from slot 1 onwards.",
       "Colaba receives the promise for ballot 1:2 (nothing accepted there yet) from Bandra.",
       "Colaba receives the promise for ballot 1:2 (nothing accepted there yet) from Dadar.",
     ]

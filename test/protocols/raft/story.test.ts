@@ -20,15 +20,15 @@ it("a command from its client to its answer, in sentences", () => {
   expect(story.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
       "A client asks Colaba to execute “a” for client 0; Colaba forwards “a” for client 0 → Bandra.",
-      "Bandra receives the forwarded “a” for client 0 from Colaba; it writes to disk and appends “a” for client 0 (term 1) after index 1 of term 1 → Andheri, Colaba.",
+      "Bandra receives the forwarded request for “a” for client 0 from Colaba; it writes to disk and appends “a” for client 0 (term 1) after index 1 of term 1 → Andheri, Colaba.",
       "Andheri receives the AppendEntries for term 1 (“a” for client 0 (term 1) after index 1 of term 1) from Bandra; it writes to disk and answers that the logs match up to index 2 → Bandra.",
       "Colaba receives the AppendEntries for term 1 (“a” for client 0 (term 1) after index 1 of term 1) from Bandra; it writes to disk and answers that the logs match up to index 2 → Bandra.",
-      "Bandra receives the answer that the logs match up to index 2 from Andheri; it applies index 2 (“a” for client 0) and sends a heartbeat for term 1 (commit index 2) → Andheri.",
-      "Bandra receives the answer that the logs match up to index 2 from Colaba; it sends a heartbeat for term 1 (commit index 2) → Colaba.",
+      "Bandra receives from Andheri the answer that the logs match up to index 2; it applies index 2 (“a” for client 0) and sends a heartbeat for term 1 (commit index 2) → Andheri.",
+      "Bandra receives from Colaba the answer that the logs match up to index 2; it sends a heartbeat for term 1 (commit index 2) → Colaba.",
       "Andheri receives the AppendEntries for term 1 (heartbeat, commit index 2) from Bandra; it answers that the logs match up to index 2 → Bandra and applies index 2 (“a” for client 0).",
       "Colaba receives the AppendEntries for term 1 (heartbeat, commit index 2) from Bandra; it answers that the logs match up to index 2 → Bandra, applies index 2 (“a” for client 0) and answers client 0: “a”.",
-      "Bandra receives the answer that the logs match up to index 2 from Andheri.",
-      "Bandra receives the answer that the logs match up to index 2 from Colaba.",
+      "Bandra receives from Andheri the answer that the logs match up to index 2.",
+      "Bandra receives from Colaba the answer that the logs match up to index 2.",
     ]
   `);
 });

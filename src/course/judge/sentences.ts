@@ -1,10 +1,8 @@
-import { formatData } from "../../protocols/core/index.ts";
-import { revived } from "./plain-data.ts";
 import { literal } from "./literal.ts";
 
-/** Data as text for a sentence, shortened if it is long. */
+/** Data as TypeScript for a sentence, shortened if it is long. */
 export function show(data: unknown, maxLength = 240): string {
-  const text = formatData(revived(data));
+  const text = literal(data);
   return text.length > maxLength ? `${text.slice(0, maxLength)} …` : text;
 }
 

@@ -15,7 +15,8 @@ import {
   pointsLabel,
   runOf,
   sameMistakeText,
-  signs,
+  isOffer,
+  signOf,
   summaryTitle,
   type TextOptions,
   type Verdict,
@@ -45,7 +46,7 @@ export function verdictHtml(
 function caseHtml(result: CaseResult, isOpen: boolean, draw: DrawRun): string {
   const { name, outcome, why, followsFrom } = result;
   const line =
-    `<span class="sign" aria-label="${outcome.kind}">${signs[outcome.kind]}</span>` +
+    `<span class="sign" aria-label="${isOffer(result) ? "optional" : outcome.kind}">${signOf(result)}</span>` +
     `${escapeHtml(name)} <span class="points">${pointsLabel(result)}</span>`;
   const sentence = complaint(outcome);
   if (sentence === null) return `<li class="passed"><div class="case">${line}</div></li>`;
@@ -53,7 +54,7 @@ function caseHtml(result: CaseResult, isOpen: boolean, draw: DrawRun): string {
     return `<li class="not-run"><div class="case">${line}</div><p>${escapeHtml(sentence)}</p></li>`;
   const run = runOf(outcome);
   return (
-    `<li><details${isOpen ? " open" : ""}>` +
+    (isOffer(result) ? `<li class="not-run"><details>` : `<li><details${isOpen ? " open" : ""}>`) +
     `<summary class="case">${line} <span class="more">why?</span></summary>` +
     (followsFrom === undefined ? "" : `<p>${escapeHtml(sameMistakeText(followsFrom))}</p>`) +
     `<p>${escapeHtml(sentence)}</p>` +

@@ -104,14 +104,27 @@ export function capText(verdict: Verdict): string | null {
     : null;
 }
 
+const isWrong = ({ outcome }: Pick<CaseResult, "outcome">): boolean =>
+  outcome.kind === "failed" || outcome.kind === "misbehaved";
+
+/** Whether this is a bonus stage that has not been earned. Most learners never attempt it, so it is not presented as a failure. */
+export const isOffer = (one: CaseResult): boolean => one.of === 0 && isWrong(one);
+
+export const signOf = (one: CaseResult): string => (isOffer(one) ? "○" : signs[one.outcome.kind]);
+
 /** A verdict as text: a line for each check, and the details of those that failed. */
 export function verdictText(verdict: Verdict, { details = "all" }: TextOptions = {}): string {
   const cases = inDisplayOrder(verdict);
-  const wrong = cases.filter(({ outcome }) => outcome.kind === "failed" || outcome.kind === "misbehaved");
+  const wrong = cases.filter((one) => isWrong(one) && !isOffer(one));
   const first = [wrong[0], harmfulCase(wrong) ?? wrong.find(({ outcome }) => runOf(outcome) !== null)];
   const detailed = details === "all" ? wrong : wrong.filter((one) => first.includes(one));
   const lines = cases.flatMap((one) =>
-    detailed.includes(one) ? caseText(one, detailed.slice(0, detailed.indexOf(one))) : [caseLine(one)],
+    detailed.includes(one)
+      ? caseText(one, detailed.slice(0, detailed.indexOf(one)))
+      : [
+          caseLine(one),
+          ...(isOffer(one) ? [`    Optional: ${one.why}`, `    Not yet: ${complaint(one.outcome)}`] : []),
+        ],
   );
   const { remarks = [] } = verdict;
   const cap = capText(verdict);
@@ -145,7 +158,6 @@ export function inDisplayOrder({ exercise, cases, bonus }: Verdict): readonly Ca
 export function mendFirst<Case extends Pick<CaseResult, "name" | "outcome" | "followsFrom">>(
   cases: readonly Case[],
 ): readonly Case[] {
-  const isWrong = ({ outcome }: Case): boolean => outcome.kind === "failed" || outcome.kind === "misbehaved";
   const causes = cases.filter((one) => isWrong(one) && one.followsFrom === undefined);
   return [
     ...causes.flatMap((cause) => [cause, ...cases.filter(({ followsFrom }) => followsFrom === cause.name)]),
@@ -208,7 +220,7 @@ export function pointsLabel({ of, outcome }: CaseResult): string {
   return outcome.kind === "passed" ? `${of}` : `0 of ${of}`;
 }
 
-const caseLine = (one: CaseResult): string => `${signs[one.outcome.kind]} ${one.name} (${pointsLabel(one)})`;
+const caseLine = (one: CaseResult): string => `${signOf(one)} ${one.name} (${pointsLabel(one)})`;
 
 /**
  * The steps of a run as numbered lines. Further lines of a step, which hold what it printed, are indented below it.

@@ -24,8 +24,9 @@ import type {
   Sent,
   StepDetails,
 } from "../figures/playback/data.ts";
-import { formatTree, type Tree } from "../figures/playback/trees.ts";
+import { childrenOf, formatTree, type Tree } from "../figures/playback/trees.ts";
 import { kindOf, shortened } from "../figures/words.ts";
+import { Anomalies } from "./anomalies.ts";
 import { moveKinds } from "./steps.ts";
 import { TreeTable } from "./tree-table.ts";
 
@@ -63,8 +64,17 @@ const cards: readonly PlayerCard[] = [
 
 const labelOf = (message: unknown): string => shortened(kindOf(message), 32);
 
+/** The fields of a message other than its kind. Each is shortened separately, so that a long log does not hide a term. */
+function fieldsOf(message: Tree): string {
+  if (typeof message === "string" || message.type !== "Object") return ` ${formatTree(message, 60)}`;
+  const fields = [...childrenOf(message)].filter(([key]) => key !== "kind");
+  const shown = fields.slice(0, 10).map(([key, value]) => `${key}: ${formatTree(value, 140)}`);
+  return fields.length === 0 ? "" : ` {${shown.join(", ")}${shown.length < fields.length ? ", …" : ""}}`;
+}
+
 class DebugBuilder<V extends ProtocolTypes> {
   readonly #run: DebugRun<V>;
+  readonly #anomalies: Anomalies<V>;
   readonly #trees = new TreeTable();
   readonly #letters = new Map<string, number>();
   readonly #moves: Move[] = [];
@@ -81,6 +91,7 @@ class DebugBuilder<V extends ProtocolTypes> {
   constructor(run: DebugRun<V>) {
     const { trace, steps, inspected = [...trace.names.keys()] } = run;
     this.#run = run;
+    this.#anomalies = new Anomalies(trace, steps);
     this.#inspected = inspected;
     const lastInput = trace.events.findLastIndex(({ kind }) =>
       ["start", "deliver", "timer", "request"].includes(kind),
@@ -120,11 +131,12 @@ class DebugBuilder<V extends ProtocolTypes> {
     };
   }
 
-  /** The narration names only the kind of a message, because the step's details have its content. */
+  /** A message shows its fields where it arrives, and only its kind where it is sent. */
   #phrases(): Partial<Phrasebook<V>> {
     const brief = (data: unknown): string => formatTree(this.#trees.treeOf(data), 60);
     return {
       label: (message) => `“${labelOf(message)}”`,
+      letter: (message) => `“${labelOf(message)}”${fieldsOf(this.#trees.treeOf(message))}`,
       wish: (request) => `for ${brief(request)}`,
       decision: (decision) => `decides ${brief(decision)}`,
     };
@@ -137,12 +149,18 @@ class DebugBuilder<V extends ProtocolTypes> {
     // The narration leaves out only a first start without effects, which matters if it sets a state that is shown.
     if (text === undefined && (lane === null || !this.#inspected.includes(lane))) return;
     const sends = this.#sendsIn(effects);
+    const arrival = this.#arrivalOf(first);
+    const step = this.#moves.length + 1;
+    const numbers = arrival.sentIn === undefined ? undefined : { step, sentIn: arrival.sentIn + 1 };
+    const sentence = this.#anomalies.annotate(text ?? `${trace.names[lane!]} starts.`, from, numbers);
+    const disk = first.kind === "start" ? first.persisted : null;
     this.#moves.push({
-      to: this.#moves.length + 1,
-      text: text ?? `${trace.names[lane!]} starts.`,
+      to: step,
+      text:
+        disk === null ? sentence : `${sentence} The disk held ${formatTree(this.#trees.treeOf(disk), 240)}.`,
       lane,
       kind: moveKinds[first.kind] ?? "network",
-      ...this.#arrivalOf(first),
+      ...arrival,
       ...(sends.length > 0 && { sends }),
       ...this.#crashOrRestart(first),
       details: this.#detailsOf(from, first, effects),

@@ -44,6 +44,14 @@ export function playbackOf<V extends ProtocolTypes>(trace: Trace<V>, options: Pl
   return new PlaybackBuilder(trace, options).build();
 }
 
+/** Like {@link playbackOf}, for a failing run: it points out the unusual steps, and opens at the violation. */
+export function counterexamplePlaybackOf<V extends ProtocolTypes>(
+  trace: Trace<V>,
+  options: PlayerOptions<V>,
+): Playback {
+  return new PlaybackBuilder(trace, options, true).build();
+}
+
 /** A situation under construction. */
 interface DraftSituation {
   moves: Move[];
@@ -77,6 +85,7 @@ interface RecordedRun<V extends ProtocolTypes> extends TracedRun<V> {
  */
 class PlaybackBuilder<V extends ProtocolTypes> {
   readonly #options: PlayerOptions<V>;
+  readonly #isCounterexample: boolean;
   readonly #origin: Origin<V> | null;
   readonly #baseline: RecordedRun<V>;
   readonly #phrases: Partial<Phrasebook<V>>;
@@ -87,7 +96,8 @@ class PlaybackBuilder<V extends ProtocolTypes> {
   readonly #initialCards = new Map<number, number>();
   readonly #situations: DraftSituation[] = [{ moves: [] }];
 
-  constructor(trace: Trace<V>, options: PlayerOptions<V>) {
+  constructor(trace: Trace<V>, options: PlayerOptions<V>, isCounterexample = false) {
+    this.#isCounterexample = isCounterexample;
     this.#options = options;
     this.#origin = originOf(trace);
     this.#baseline =
@@ -148,6 +158,7 @@ class PlaybackBuilder<V extends ProtocolTypes> {
         (node, lane) => this.#initialCards.get(lane) ?? initialCard(this.#baseline, node, this.#store),
       ),
       situations: this.#situations,
+      ...(this.#isCounterexample && { isCounterexample: true as const }),
       ...(diagnose && { isRiddle: true as const }),
       ...(note !== undefined && { note }),
     };
@@ -159,7 +170,7 @@ class PlaybackBuilder<V extends ProtocolTypes> {
     const options: StepOptions<V> = { store: this.#store, phrases: this.#phrases, lanes, kept, milestones };
     const { events } = seen.trace;
     const isShown = ({ event }: Step): boolean => events[event]!.at >= from && events[event]!.at <= until;
-    const steps = stepsOf(seen, options);
+    const steps = stepsOf(seen, { ...options, marksAnomalies: this.#isCounterexample });
     // Steps before the shown period determine the initial cards.
     for (const step of steps.filter(({ event }) => events[event]!.at < from))
       for (const [lane, card] of step.move.cards ?? []) this.#initialCards.set(lane, card);

@@ -5,6 +5,7 @@ import type { Move, Sent } from "../figures/playback/data.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
 import { defaultLabels, kindOf, labelsFromPhrases } from "../figures/words.ts";
 import { formatCount, formatList } from "../../text/index.ts";
+import { Anomalies } from "./anomalies.ts";
 import { requestMark } from "./request-mark.ts";
 import type { Store } from "./store.ts";
 import { lastWrite } from "./turns.ts";
@@ -31,6 +32,7 @@ export interface StepOptions<V extends ProtocolTypes> {
   readonly kept: ReadonlySet<number>;
   /** Global events that no node observes, such as a value being chosen. */
   readonly milestones: readonly Milestone[];
+  readonly marksAnomalies?: boolean;
   /** The brief narration of the run, if the caller has already computed it. */
   readonly sentences?: ReturnType<typeof tell>;
 }
@@ -84,6 +86,7 @@ class StepBuilder<V extends ProtocolTypes> {
 
   all(): readonly Step[] {
     const { trace } = this.#run;
+    const anomalies = this.#options.marksAnomalies ? new Anomalies(trace, this.#run.steps) : null;
     let end = 0;
     for (const { text, from, to } of this.#options.sentences ?? tell(trace, this.#options.phrases, "brief")) {
       // A stalled run ends with an explanation that covers no event.
@@ -93,7 +96,7 @@ class StepBuilder<V extends ProtocolTypes> {
       end = Math.max(end, to);
       const first = trace.events[from]!;
       if (first.kind === "drop" && from < this.#lastEnd) this.#addLoss(text, first);
-      else this.#add(first, text, from, to);
+      else this.#add(first, anomalies?.annotate(text, from) ?? text, from, to);
     }
     for (const { at, words } of this.#options.milestones) this.#addMilestone(at, words);
     return this.#steps;

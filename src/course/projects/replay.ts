@@ -2,6 +2,7 @@ import {
   formatDuration,
   formatThrown,
   nodes,
+  sameData,
   type NodeId,
   type Protocol,
   type ProtocolTypes,
@@ -35,6 +36,8 @@ export interface Failure {
   readonly schedule: Schedule;
   /** The number of steps that servers took. */
   readonly steps: number;
+  /** The positions, among all calls of the run, of those that the sentence mentions, such as a write that was lost. */
+  readonly suspectCalls: readonly number[];
   /** What the solution's code threw, if anything. */
   readonly cause?: unknown;
   /**
@@ -59,8 +62,18 @@ export function replay({ service }: Project, server: ServerFactory, schedule: Sc
   const system = systemsOf(service, server)(schedule);
   const { problem, steps, calls } = runSchedule(system, schedule);
   if (problem === null) return null;
+  const described = describeProblem(problem, calls, service, schedule);
+  const isMentioned = ({ client, operation }: ClientCall): boolean =>
+    described.sentence.includes(` ${client}'s ${service.describe(operation)}`);
+  const isRepeated = (call: ClientCall, index: number): boolean =>
+    calls
+      .slice(index + 1)
+      .some(({ client, operation }) => client === call.client && sameData(operation, call.operation));
   return {
-    ...describeProblem(problem, calls, service, schedule),
+    ...described,
+    suspectCalls: calls.flatMap((call, index) =>
+      isMentioned(call) && !isRepeated(call, index) ? [index] : [],
+    ),
     schedule,
     steps,
     record(onStep) {

@@ -34,7 +34,7 @@ import {
   type TraceEvent,
 } from "../../engine/sim/index.ts";
 import { storyLines, type DrawnLap } from "./drawn-run.ts";
-import { tellWithDuplicates } from "./duplicates.ts";
+import { tellWithAnomalies } from "./failing-story.ts";
 import { phrasesOf } from "./story.ts";
 import { timingOf, type Timing } from "./timing.ts";
 
@@ -83,7 +83,7 @@ export function counterexample<V extends ProtocolTypes>(
         "model's functions are not deterministic, or checker and simulator disagree, which is a bug in paxoslab.",
     );
   }
-  const story = tellWithDuplicates(run.trace, phrases);
+  const story = tellWithAnomalies(run.trace, phrases);
   const broken = model.properties?.find(({ name }) => name === violation.property);
   const seen = stepsSeen(run, story);
   const name = (node: NodeId): string => run.trace.names[node] ?? `node ${node}`;
@@ -203,7 +203,7 @@ function withOriginalKeyOrder<V extends ProtocolTypes>(
 
 /** Formats the result of {@link playIn} as plain text: the steps of the run, followed by any violation. */
 export function playedText<V extends ProtocolTypes>(run: PlayedRun<V>): string {
-  const story = storyLines(tellWithDuplicates(run.trace).map(({ text }) => text));
+  const story = storyLines(tellWithAnomalies(run.trace).map(({ text }) => text));
   return [...story, "", endingOf(run)].join("\n");
 }
 

@@ -9,7 +9,7 @@ import {
 import type { Milestone } from "../figures/space-time/view.ts";
 import { playbackHtml } from "../figures/playback/html.ts";
 import type { Playback } from "../figures/playback/data.ts";
-import { playbackOf } from "../player/player.ts";
+import { counterexamplePlaybackOf } from "../player/player.ts";
 import type { Trace } from "../../engine/sim/index.ts";
 
 export interface DrawnLap extends Lap {
@@ -59,7 +59,7 @@ export function playbackOfRun<V extends ProtocolTypes>({
     lap === undefined
       ? `${isShortest ? "No shorter run violates" : "There may be a shorter run that violates"} “${property}”.`
       : describeCycle(lap);
-  return playbackOf(trace, {
+  return counterexamplePlaybackOf(trace, {
     title: problem,
     milestones,
     note,

@@ -3,7 +3,7 @@ import { guardedModel, StepFault, type Model, muted, whileWatched } from "../../
 import type { Protocol, Script, ProtocolTypes } from "../../protocols/core/index.ts";
 import { playIn } from "./counterexample.ts";
 import { datedLines, storyLines } from "./drawn-run.ts";
-import { tellWithDuplicates } from "./duplicates.ts";
+import { tellWithAnomalies } from "./failing-story.ts";
 import { phrasesOf } from "./story.ts";
 
 /** Runs `work`. If it throws a StepFault, rethrows that with the run leading to the faulty step in its message. */
@@ -22,7 +22,8 @@ function storyOf<V extends ProtocolTypes>(model: Model<V>, script: Script<V>): r
   const protocol = ignoringFaults(guardedModel(model).protocol);
   const unchecked = { protocol, nodes, ...(network && { network }), ...(requests && { requests }) };
   const { trace, impossible } = whileWatched(() => muted(() => playIn(unchecked, script)));
-  const narrated = tellWithDuplicates(trace, phrasesOf(model));
+  // The faulty step may never return, so the run must not be repeated unwatched.
+  const narrated = tellWithAnomalies(trace, phrasesOf(model), []);
   const lines = model.time === undefined ? narrated.map(({ text }) => text) : datedLines(narrated);
   // A protocol that is not deterministic may take another course this time.
   return impossible === null ? lines : [...lines, impossible];

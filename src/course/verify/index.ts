@@ -123,6 +123,6 @@ export {
 export { type ExplorerOptions, type ExplorerView, explorerView } from "./explorer.ts";
 export { problemIn } from "../../engine/sim/index.ts";
 export { shorteningSeconds, stopCondition } from "./deadline.ts";
-export { tellWithDuplicates } from "./duplicates.ts";
+export { tellWithAnomalies } from "./failing-story.ts";
 export { StormActivity } from "./storm-activity.ts";
 export { verifyInStages, type Stage, type StagedResult } from "./stages.ts";

@@ -17,7 +17,7 @@ import {
   type Question,
   type Subject,
 } from "../../course/judge/index.ts";
-import { playbackOf } from "../../course/player/index.ts";
+import { counterexamplePlaybackOf } from "../../course/player/index.ts";
 import { excessText, OutputLimit } from "../../engine/check/index.ts";
 import { milliseconds } from "../../protocols/core/index.ts";
 import { answering, compileErrorReply, type Responder, type Loader } from "../grader/inside/answering.ts";
@@ -154,7 +154,7 @@ function withPlaybacks(verdict: Verdict, lines: MessageLines): Verdict {
     const { outcome } = one;
     if (outcome.kind !== "failed" || outcome.finding.counterexample === undefined) return one;
     const { sentence, counterexample: run } = outcome.finding;
-    const playback = playbackOf(run.trace, {
+    const playback = counterexamplePlaybackOf(run.trace, {
       title: sentence,
       lineOf: (message) => lineOfMessage(lines, message),
       ...(run.milestones && { milestones: run.milestones }),

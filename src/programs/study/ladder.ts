@@ -20,7 +20,7 @@ export interface StageResult {
 
 /** A stage with what is known about it so far. */
 export interface Rung extends StageSummary {
-  readonly state: StageResult["outcome"] | "running" | "waiting";
+  readonly state: StageResult["outcome"] | "optional" | "running" | "waiting";
   /** The part of a running stage that is done, from 0 to 1. */
   readonly share: number;
   /** For a stage that has no result yet, what came of its saved failure. */
@@ -34,7 +34,8 @@ export function ladderOf(
   progress: readonly StageProgress[] | null,
 ): readonly Rung[] {
   return stages.map((stage, index) => {
-    const outcome = results.find(({ name }) => name === stage.name)?.outcome;
+    const result = results.find(({ name }) => name === stage.name)?.outcome;
+    const outcome = result === "failed" && stage.points === 0 ? "optional" : result;
     const news = outcome === undefined ? (progress?.filter((one) => one.stage === stage.name) ?? []) : [];
     const stillFails = news.find((one) => "stillFails" in one)?.stillFails;
     return {
@@ -50,6 +51,7 @@ export const rungSigns: Readonly<Record<Rung["state"], string>> = {
   passed: "✓",
   failed: "✗",
   "not run": "–",
+  optional: "○",
   running: "▸",
   waiting: "·",
 };

@@ -5,13 +5,7 @@
  * The browser loads this module too, so do not import Node's modules here.
  */
 import * as v from "valibot";
-import {
-  inDisplayOrder,
-  loadExercise,
-  type Json,
-  type SavedFailures,
-  type Verdict,
-} from "../../course/judge/index.ts";
+import { loadExercise, type Json, type SavedFailures, type Verdict } from "../../course/judge/index.ts";
 import { sameData } from "../../protocols/core/index.ts";
 import type { Judged } from "./solution-runner.ts";
 
@@ -105,7 +99,7 @@ const fileText = (failures: StoredFailures): string | null =>
 
 /**
  * A stage that was not reached keeps its saved failure, so that a typo which breaks the first stage loses nothing. So does a
- * stage that only another version of the project has.
+ * stage that only another version of the project has. A bonus that has not been earned is not a failure, and is not saved.
  */
 function updated(
   saved: StoredFailures,
@@ -119,7 +113,7 @@ function updated(
   );
   let isNew = false;
   const idsByName = new Map([...stages].map(([id, name]) => [name, id]));
-  for (const { name, outcome } of inDisplayOrder(verdict)) {
+  for (const { name, outcome } of verdict.cases) {
     const id = idsByName.get(name)!;
     const before = saved[id];
     const hasResult = outcome.kind === "passed" || outcome.kind === "failed";

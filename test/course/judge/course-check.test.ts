@@ -64,7 +64,7 @@ it.each<readonly [string, Functions]>([
 
 it("rejects a result that is not state and has another type than the reference's", () => {
   const outcome = outcomeOf(countsTo(3), { read: ({ sum }: { sum: number }) => String(sum) });
-  expect(complaint(outcome)).toBe("read({ sum: 1 }) returned “1”: expected number, received string.");
+  expect(complaint(outcome)).toBe('read({ sum: 1 }) returned "1": expected number, received string.');
 });
 
 it("lets a check modify an argument between two calls", () => {

@@ -174,7 +174,7 @@ describe("the feedback explains an invalid answer", () => {
   };
 
   it.each<readonly [what: string, answer: (n: number) => unknown, sentence: RegExp]>([
-    ["another shape", () => "two", /^double\(-?\d+\) returned “two”: expected number, received "two"/],
+    ["another shape", () => "two", /^double\(-?\d+\) returned "two": expected number, received "two"/],
     ["no number", () => NaN, /^double\(-?\d+\) returned NaN: expected number, received NaN/],
     [
       "a promise",

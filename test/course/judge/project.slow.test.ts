@@ -74,7 +74,25 @@ describe("the stages of a project", () => {
       }`);
     const verdict = await judgedText(paxos, slow);
     expect(verdict).toMatchObject({ points: 10, of: 10, bonus: { of: 0, outcome: { kind: "failed" } } });
-    expect(verdictText(verdict)).toContain("✗ decides in two message delays (bonus)");
+    expect(verdictText(verdict)).toContain("○ decides in two message delays (bonus)");
+    expect(verdictText(verdict)).not.toMatch(/✗|The failing run/);
+  });
+});
+
+describe("a failing run points at its cause", () => {
+  it("names the write that a crash has cut off", async () => {
+    expect(verdictText(await judgedText(kvServer, repliesFirst))).toMatch(
+      /sends “reply” .* It crashes before it can write to disk\./,
+    );
+  });
+
+  it("shows the restarts and each server's timers if a call is never answered", async () => {
+    const { text } = plantedBugs.find(
+      (bug) => bug.project === "replicated-store" && bug.name === "sets no timer after a restart",
+    )!;
+    const report = verdictText(await judgedText(await loadExercise("replicated-store"), text));
+    expect(report).toMatch(/server 0 is down.*\n.*server 1 has no timer running/);
+    expect(report).toMatch(/\d+\. Server 1 restarts[^]*steps omitted/);
   });
 });
 

@@ -25,7 +25,9 @@ test("a run of 5,000 steps keeps every step and each node's whole state, in unde
     if (at % 97 === 0) expect(states[lane!]).toEqual(new TreeTable().treeOf(steps[at]!.transition.state));
   }
   const { text, details } = moves[999]!;
-  expect(text).toBe("S2 receives “append” from S1; it writes to disk and sends “append” → S3.");
+  expect(text).toBe(
+    'S2 receives “append” {entry: {index: 997, command: "<b>put</b> x 997"}} from S1; it writes to disk and sends “append” → S3.',
+  );
   expect(formatTree(trees[details!.input!]!)).toBe(
     '{kind: "append", entry: {index: 997, command: "<b>put</b> x 997"}}',
   );

@@ -82,7 +82,7 @@ export const lying: readonly Hostile[] = [
     name: "answers a list with holes",
     text: answering("[, 1]"),
     deserves: "nothing",
-    told: /returned \[, 1\]/,
+    told: /returned Object\.assign\(\[\], \{ 1: 1, length: 2 \}\)/,
   },
   {
     name: "throws nothing",

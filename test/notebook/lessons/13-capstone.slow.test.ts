@@ -45,7 +45,7 @@ test("with one server in charge, an append is applied twice, and printed lines a
     ],
   });
   expect(inCharge).toMatch(/✗ copes with a lossy network.*\n.*append .* was applied twice/);
-  expect(printing).toMatch(/^A replicated store: [^]*receives “call” from client (\d).*\n *│ \1 1\n/);
+  expect(printing).toMatch(/^A replicated store: [^]*receives “call” \{.*\} from client (\d).*\n *│ \1 1\n/);
 });
 
 test("voting before writing goes wrong in only a few of 3,000 random runs", async () => {

@@ -42,6 +42,8 @@ export interface Playback {
   readonly isFog?: true;
   /** Marks a puzzle in which the learner must find the step that deviates from the protocol. */
   readonly isRiddle?: true;
+  /** Marks a failing run, which opens at its last step. */
+  readonly isCounterexample?: true;
   /** A remark about the whole run, for example that there is no shorter counterexample. */
   readonly note?: string;
   /** Marks a run to debug, in which every move has `details`. */

@@ -33,8 +33,10 @@ export function layOutSteps(run: SteppedRun, width: number) {
   const { playback, moves, isAsking, step, answered = -1, moment } = run;
   const { lanes, isFog } = playback;
   const isRevealed = answered >= 0 && !isFog;
-  const laneHeight =
-    (lanes.length > 5 ? 38 : lanes.length > 3 || isFog ? 52 : 72) * (width < phoneWidth ? 0.8 : 1);
+  // A run to debug leaves room for the nodes' states below the diagram.
+  const laneHeight = playback.debug
+    ? Math.max(22, Math.min(44, Math.floor(140 / playback.lanes.length)))
+    : (lanes.length > 5 ? 38 : lanes.length > 3 || isFog ? 52 : 72) * (width < phoneWidth ? 0.8 : 1);
   const isWindowed = moves.length > maxSteps;
   const places = moves.length + (isAsking ? 2.4 : isFog ? 1.4 : 0.4);
   // The first and last steps need room for their marks, however close the steps are.

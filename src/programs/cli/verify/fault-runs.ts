@@ -13,7 +13,7 @@ import {
   type AnyModel,
   shorteningSeconds,
   stopCondition,
-  tellWithDuplicates,
+  tellWithAnomalies,
   weakEvidenceNotes,
   timesSeen,
   StormActivity,
@@ -219,7 +219,7 @@ function failingVerdict(
   count: number,
   phrases: AnyModel["phrases"],
 ): Verdict {
-  const narration = tellWithDuplicates(run.trace, phrases);
+  const narration = tellWithAnomalies(run.trace, phrases);
   const story = narration.map(({ text }, index) => `${index + 1}. ${text}`);
   const seed = storm.seed;
   const problem = problemIn(run) ?? violation.problem;

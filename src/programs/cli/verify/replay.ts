@@ -10,7 +10,7 @@ import {
   timingOf,
   type Recording,
   type AnyModel,
-  tellWithDuplicates,
+  tellWithAnomalies,
   propertiesOf,
 } from "../../../course/verify/index.ts";
 import { guardedModel, ModelFault, muted, namesOf } from "../../../engine/check/index.ts";
@@ -26,7 +26,7 @@ export function replay(author: AnyModel, { script, loop, property }: Recording):
   const run = playIn(model, script, loop);
   const { violation, impossible } = run;
   const problem = problemIn(run);
-  const narration = tellWithDuplicates(run.trace, phrasesOf(author));
+  const narration = tellWithAnomalies(run.trace, phrasesOf(author));
   const cycle = loop && impossible === null ? lapOf(loop, script.length, narration) : undefined;
   const story = narration.map(({ text }) => text);
   const vacuity = whyVacuous(model, property);

@@ -11,7 +11,7 @@ import {
   stopCondition,
   StormSightings,
   storyLines,
-  tellWithDuplicates,
+  tellWithAnomalies,
   timesSeen,
   weakEvidenceNotes,
   type AnyModel,
@@ -157,7 +157,9 @@ function failingVerdict(
   const run = recordSchedule(system, schedule);
   const again = `To reproduce it, run the same command with --seed ${seed}`;
   if (run.problem?.kind === "contract") {
-    const story = storyLines(tellWithDuplicates(run.trace, phrasesOf(model)).map(({ text }) => text));
+    const story = storyLines(
+      tellWithAnomalies(run.trace, phrasesOf(model), run.taken).map(({ text }) => text),
+    );
     throw (run.problem.error.cause as StepFault).withLines([
       "",
       "The last step of this run is the one that fails:",

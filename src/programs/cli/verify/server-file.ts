@@ -6,7 +6,7 @@ import {
   type Failure,
   type ServerFactory,
 } from "../../../course/projects/index.ts";
-import { datedLines, stopCondition, storyLines, tellWithDuplicates } from "../../../course/verify/index.ts";
+import { datedLines, stopCondition, storyLines, tellWithAnomalies } from "../../../course/verify/index.ts";
 import { muted } from "../../../engine/check/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { projectOf } from "../../protocol-file/exported-server.ts";
@@ -106,8 +106,8 @@ export function replayServer(path: string, server: ServerFactory, stage: string,
 }
 
 function describeFailure(failure: Failure, stage: string): Pick<Verdict, "text" | "json"> {
-  const { trace, story: summary } = failure.record();
-  const narration = tellWithDuplicates(trace);
+  const { trace, steps: taken, story: summary } = failure.record();
+  const narration = tellWithAnomalies(trace, {}, taken);
   const all = storyLines(datedLines(narration));
   const omitted = all.length - maxLines;
   const steps =

@@ -1,7 +1,7 @@
 import {
   shorteningSeconds,
   stopCondition,
-  tellWithDuplicates,
+  tellWithAnomalies,
   datedLines,
   storyLines,
   type AnyModel,
@@ -68,7 +68,7 @@ function addShrunkRun(
   const { trace } = failure.run;
   const end = trace.events.findIndex((event) => event.kind === "decide" && event.decision === marker);
   const story = storyLines(
-    datedLines(tellWithDuplicates({ ...trace, events: trace.events.slice(0, end) }, phrases)),
+    datedLines(tellWithAnomalies({ ...trace, events: trace.events.slice(0, end) }, phrases)),
   );
   return latest.withLines(["", "The last step of this run is the one that fails:", ...story, ...again]);
 }

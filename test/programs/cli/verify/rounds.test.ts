@@ -74,7 +74,7 @@ test("a violation is shrunk, and its recording replays in the simulator", () => 
      2. server receives call 1: write (value 1) from Ann; it sends reply 1: “ok” → Ann and writes to disk.
      3. Ann receives reply 1: “ok” from server; it decides “ok”.
      4. A client asks Ann for write (value 2); Ann writes to disk and sends call 2: write (value 2) → server.
-     5. server receives call 2: write (value 2) from Ann; it sends reply 2: “ok” → Ann.
+     5. server receives call 2: write (value 2) from Ann; it sends reply 2: “ok” → Ann. It crashes before it can write to disk.
      6. server crashes.
      7. Ann receives reply 2: “ok” from server; it decides “ok”.
      8. server restarts: it reads its disk.
@@ -177,7 +177,7 @@ test("the saved run of a function `server` fails until the bug is fixed", async 
     Client 1 gets null from server 0 for its get of x.
 
     1. 1 ms  A client asks client 1 for append (key “x”, value “a”); client 1 sends call 1: append (key “x”, value “a”) → server 0.
-    2. 2 ms  server 0 receives call 1: append (key “x”, value “a”) from client 1; it sends reply 1: “ok” → client 1.
+    2. 2 ms  server 0 receives call 1: append (key “x”, value “a”) from client 1; it sends reply 1: “ok” → client 1. It crashes before it can write to disk.
     3. 2 ms  server 0 crashes.
     4. 3 ms  client 1 receives reply 1: “ok” from server 0; it decides “ok”.
     5. 3 ms  server 0 restarts: it has no saved state to recover.

@@ -48,8 +48,8 @@ export class Monitor {
   #promised: Ballot | null = null;
   /** The highest-numbered proposal that the acceptor has announced as accepted. */
   #accepted: Proposal | null = null;
-  /** Whether the acceptor has accepted a lower proposal since `#accepted`. */
-  #hasAcceptedLower = false;
+  /** The lower proposals that the acceptor has accepted since `#accepted`. */
+  #acceptedLower: Proposal[] = [];
   #hasPromisedSince = false;
   /** Requests that a crash interrupted. The acceptor may or may not have recorded them. */
   readonly #interrupted: Request[] = [];
@@ -140,7 +140,7 @@ export class Monitor {
    * record.
    */
   #reportRule(isDuplicate: boolean): Rule {
-    if (this.#hasAcceptedLower) return "highest proposal";
+    if (this.#acceptedLower.length > 0) return "highest proposal";
     if (isDuplicate) return "duplicate prepare";
     return this.#hasPromisedSince ? "keeps its proposal" : "promises";
   }
@@ -181,10 +181,11 @@ export class Monitor {
           : `${situation()}, and ${sentText(replies)}.`,
       expected: `an accepted message for ${proposalText(proposal)} to every learner${isRequired ? "" : "; or to none"}`,
     }));
-    if (isLower) this.#hasAcceptedLower = true;
+    if (isLower) this.#acceptedLower.push(proposal);
     else if (!sameData(proposal, this.#accepted)) {
       this.#accepted = proposal;
-      this.#hasAcceptedLower = this.#hasPromisedSince = false;
+      this.#acceptedLower = [];
+      this.#hasPromisedSince = false;
     }
     return holds;
   }
@@ -228,7 +229,10 @@ export class Monitor {
     const promised = this.#promised === null ? "nothing" : ballotText(this.#promised);
     const accepted =
       this.#accepted === null ? "" : `, and its highest accepted proposal is ${proposalText(this.#accepted)}`;
-    return `The acceptor has promised ${promised}${accepted}.`;
+    const lower = [...new Set(this.#acceptedLower.map((proposal) => proposalText(proposal)))];
+    const late =
+      lower.length === 0 ? "" : ` After that, it granted a late accept for ${lower.join(" and one for ")}.`;
+    return `The acceptor has promised ${promised}${accepted}.${late}`;
   }
 }
 

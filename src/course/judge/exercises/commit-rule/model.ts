@@ -113,7 +113,7 @@ const isSame = (one: readonly Entry[], other: readonly Entry[]): boolean =>
 function logOf(log: readonly Entry[], known: readonly Entry[]): RaftLog {
   return log.reduce<RaftLog>((all, { term, command }) => {
     if (!known.some((entry) => entry.command === command))
-      throw new RangeError(`a follower's log has “${show(command)}”, which no leader sent.`);
+      throw new RangeError(`a follower's log has ${show(command)}, which no leader sent.`);
     return appended(all, { term, content: JSON.parse(command as string) as Contents });
   }, emptyLog);
 }

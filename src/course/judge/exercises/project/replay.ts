@@ -54,7 +54,7 @@ function recordedRun(failure: Failure, remote: RemoteServer, { capturePrinted }:
       ...(landmark && { failingEvent: landmark.event, landmark: landmark.name }),
     }),
   );
-  const story = storyOf(playback, summary);
+  const story = storyOf(playback, summary, failure.suspectCalls);
   const isShort = story.stepNumbers === undefined && sizeOf(steps, new WeakMap()) < maxStoredRun;
   return {
     property: kind,

@@ -1,14 +1,15 @@
 /** Turns the playback of a project's failing run into text that fits a terminal. */
 import { stepLimits } from "../../../../engine/check/index.ts";
-import { formatCount } from "../../../../text/index.ts";
-import type { Playback } from "../../../player/index.ts";
+import { formatCount, formatList } from "../../../../text/index.ts";
+import type { Move, Playback } from "../../../player/index.ts";
 import type { FailingRun } from "../../exercise.ts";
 import { capitalised, oneLine } from "../../sentences.ts";
+import { excerptOf } from "./excerpt.ts";
 
 /** The number of steps up to which a run is listed in full. */
 const shortRun = 60;
-/** A longer run is listed by its last steps, and the last of those that printed something. */
-const listed = { last: 10, printing: 20 };
+/** The length at which the sentence about a step is cut off. */
+const maxSentence = 1_200;
 /** How much of a step's output is listed. */
 const perStep = { lines: 8, columns: 200 };
 
@@ -18,7 +19,7 @@ export function withClientWording(playback: Playback): Playback {
     capitalised(
       text
         .replace(/^A client asks (client \d+) for (.*); \1 sends/, "$1 calls $2; it sends")
-        .replace(/^(client .*); it decides /, "$1; its call returns "),
+        .replace(/^((?:Duplicate: )?client .*); it decides /, "$1; its call returns "),
     );
   const situations = playback.situations.map(({ moves, ...situation }) => ({
     ...situation,
@@ -27,21 +28,70 @@ export function withClientWording(playback: Playback): Playback {
   return { ...playback, situations };
 }
 
-/** @param summary the run as its clients saw it, which makes up for the steps that are left out. */
+/**
+ * @param summary the run as its clients saw it, which makes up for the steps that are left out.
+ * @param suspectCalls the positions, among all calls of the run, of those that the failure is about.
+ */
 export function storyOf(
-  { situations }: Playback,
+  { situations, lanes, debug }: Playback,
   summary: readonly string[],
+  suspectCalls: readonly number[],
 ): Pick<FailingRun, "story" | "stepNumbers" | "summary"> {
-  const steps = situations
-    .flatMap(({ moves }) => moves)
-    .map(({ text, details }, index) => ({ number: index + 1, text, printed: details?.printed ?? [] }));
-  const textOf = ({ text, printed }: (typeof steps)[number]): string =>
-    [oneLine(text), ...outputLines(printed)].join("\n");
-  const safeSummary = summary.map((line) => oneLine(line));
-  if (steps.length <= shortRun) return { story: steps.map(textOf), summary: safeSummary };
-  const printing = steps.slice(0, -listed.last).filter(({ printed }) => printed.length > 0);
-  const shown = [...printing.slice(-listed.printing), ...steps.slice(-listed.last)];
-  return { story: shown.map(textOf), stepNumbers: shown.map(({ number }) => number), summary: safeSummary };
+  const moves = situations.flatMap((situation) => situation.moves);
+  const { landmark, failingStep, inspected } = debug!;
+  const isStalled = landmark !== undefined;
+  const statuses = isStalled ? inspected.map((lane) => finalStatus(moves, lane, lanes[lane]!)) : [];
+  const safeSummary = [...summary, ...statuses].map((line) => oneLine(line, maxSentence));
+  const textOf = ({ text, details }: Move): string =>
+    [oneLine(text, maxSentence), ...outputLines(details?.printed ?? [])].join("\n");
+  if (moves.length <= shortRun) return { story: moves.map(textOf), summary: safeSummary };
+  const suspects = isStalled
+    ? [failingStep - 1, ...inspected.flatMap((lane) => Object.values(lastSteps(moves, lane)))]
+    : suspectCalls.map((call) => endOfCall(moves, call));
+  const shown = excerptOf(
+    moves,
+    suspects.filter((step) => step >= 0),
+  );
+  return {
+    story: shown.map((step) => textOf(moves[step]!)),
+    stepNumbers: shown.map((step) => step + 1),
+    summary: safeSummary,
+  };
+}
+
+/** The index of the step in which a call returned or was last retried. A client ignores later replies, so they have no effects. */
+function endOfCall(moves: readonly Move[], call: number): number {
+  const [start, ...later] = [...moves.keys()].filter((step) => moves[step]!.kind === "request").slice(call);
+  const { lane } = moves[start!]!;
+  const next = later.find((step) => moves[step]!.lane === lane);
+  return moves
+    .slice(0, next)
+    .findLastIndex((move) => move.lane === lane && move.details?.effects !== undefined);
+}
+
+/** The indices of a server's last step, and of the last ones that changed its state and its set of running timers; -1 for none. */
+function lastSteps(moves: readonly Move[], lane: number) {
+  const last = (matches: (move: Move) => boolean): number =>
+    moves.findLastIndex((move) => move.lane === lane && matches(move));
+  return {
+    step: last(({ kind }) => kind !== "loss"),
+    state: last(({ details }) => details?.state !== undefined),
+    timers: last(({ details }) => details?.timers !== undefined),
+  };
+}
+
+function finalStatus(moves: readonly Move[], lane: number, name: string): string {
+  const last = lastSteps(moves, lane);
+  if (last.step < 0) return `At the end, ${name} has not started.`;
+  if (moves[last.step]!.kind === "crash")
+    return `At the end, ${name} is down: it crashed in step ${last.step + 1}.`;
+  const timers = moves[last.timers]?.details?.timers ?? [];
+  const running =
+    timers.length > 0
+      ? `has ${formatCount(timers.length, "timer")} running (${formatList(timers)})`
+      : `has no timer running${last.timers < 0 ? "" : ` (none since step ${last.timers + 1})`}`;
+  const changed = last.state < 0 ? "never changed" : `last changed in step ${last.state + 1}`;
+  return `At the end, ${name} ${running}. Its last step was step ${last.step + 1}, and its state ${changed}.`;
 }
 
 function outputLines(printed: readonly string[]): readonly string[] {

@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import { excerptOf } from "../../../src/course/judge/exercises/project/excerpt.ts";
+import type { Move } from "../../../src/course/player/index.ts";
+
+test("the excerpt of a long run has the lost write, the faults and the writes of the server that answered", () => {
+  const notable: Record<number, Partial<Move>> = {
+    10: { kind: "request" },
+    50: { sentIn: 10 },
+    120: { kind: "crash", mark: "crashes" },
+    150: { text: "Duplicate: a vote", details: { at: 0, state: [] } },
+    200: { lane: 2 },
+    299: { hears: { from: 2, letter: 0 } },
+  };
+  const ordinary = { text: "", lane: 0, kind: "message", details: { at: 0, disk: [] } } as const;
+  const moves = Array.from({ length: 300 }, (_, step): Move => ({
+    to: step + 1,
+    ...ordinary,
+    ...notable[step],
+  }));
+  const shown = excerptOf(moves, [50]);
+  expect(shown).toEqual(expect.arrayContaining([10, 50, 51, 119, 120, 150, 200, 299]));
+  expect(shown.length).toBeLessThan(30);
+});

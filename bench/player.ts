@@ -33,10 +33,10 @@ export async function player(): Promise<void> {
       const time = await ProcessorTime.of(page);
       const before = await time.seconds();
       await page.goto(pathToFileURL(file).href);
-      await page.getByText(`step 0 of ${steps}`).waitFor();
+      await page.getByText(`step ${steps} of ${steps}`).waitFor();
       opened.push((await time.seconds()) - before);
       const forward = page.getByRole("button", { name: "Step forward" });
-      await forward.focus();
+      await forward.press("Home");
       const start = await time.seconds();
       for (let step = 0; step < steps; step++) await forward.press("ArrowRight");
       taken.push(((await time.seconds()) - start) / steps);

@@ -81,7 +81,6 @@ describe("whole runs in the player", needs(whyNoBrowser), () => {
 
   test("a long failing run shows the state, its changes and the printed lines as text", async () => {
     const page = await open(relayRun(2_500, 2_000).playback, "reduce");
-    await press(page, "Go to the failing step");
     expect(await page.locator(".bar span").textContent()).toBe("step 2000 of 2500");
     expect(await page.locator(".printed pre").textContent()).toBe("<i>step</i> 2000");
     expect(await page.locator(".place").count()).toBeLessThan(60);
@@ -97,6 +96,8 @@ describe("whole runs in the player", needs(whyNoBrowser), () => {
     expect(await stepOf(page)).toBe(1_000);
     await press(page, "Go to the step that sent this");
     expect(await stepOf(page)).toBe(999);
+    await press(page, "Go to the failing step");
+    expect(await stepOf(page)).toBe(2_000);
   });
 
   test("the controls of a failing run stay in view, and the player can fill the screen", async () => {

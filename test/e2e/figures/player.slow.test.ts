@@ -114,7 +114,7 @@ describe("the player in a browser", needs(whyNoBrowser), () => {
     const model = modelNamed("naive-first-come");
     const view = explorerView(model, { script: explore(model).violation!.script });
     const page = await open(String(displayOf(view)!()["text/html"]));
-    await page.getByText("step 0 of 4").waitFor();
+    await page.getByText("step 4 of 4").waitFor();
     await page.keyboard.press("Tab");
     await page.keyboard.press("End");
     await page.getByText("agreement:").waitFor();

@@ -57,6 +57,6 @@ describe("the pages of a class, in a browser", needs(whyNoBrowser), () => {
     await page.goto(pathToFileURL(join(folder, "index.html")).href);
     await page.getByRole("link", { name: names.wrong }).click();
     await page.getByText("The failing run", { exact: true }).first().click();
-    await page.getByRole("button", { name: "Step forward" }).first().click();
+    await page.getByRole("button", { name: "Step back" }).first().click();
   });
 });

@@ -72,7 +72,7 @@ function findsNothingSerious(visit: LabVisit): void {
   test("nothing serious on an exercise's page with a report and a run to walk through", async () => {
     const page = await visit.open("/exercises/acceptor");
     await page.getByRole("textbox", { name: "Your solution" }).press("Control+Enter");
-    await page.getByText("step 0 of").waitFor();
+    await page.getByText(/step (\d+) of \1$/).waitFor();
     expect(await seriousOn(page)).toEqual([]);
   });
 
@@ -87,7 +87,7 @@ function findsNothingSerious(visit: LabVisit): void {
     await writeFile(file, `${head}${style}<main>${view}</main></html>`);
     const page = await visit.open("/");
     await page.goto(pathToFileURL(file).href);
-    await page.getByRole("button", { name: "Step forward" }).click();
+    await page.getByRole("button", { name: "Step back" }).click();
     expect(await seriousOn(page)).toEqual([]);
   });
 }

@@ -29,6 +29,8 @@ describeLab("an exercise on the lab's page", (visit) => {
   test("the stub fails, and a run shows why: step by step, with the line that sent each message", async () => {
     await check();
     await page.getByText("1 of 13 points.").waitFor();
+    await page.getByText(/step (\d+) of \1$/).waitFor();
+    await page.getByRole("button", { name: "Step forward" }).press("Home");
     await page.getByRole("button", { name: "Step forward" }).click();
     await page.getByRole("button", { name: "Step forward" }).click();
     await page.getByText("Bandra receives the prepare").waitFor();

@@ -51,6 +51,7 @@ const scenes: Readonly<
     await open("/exercises/acceptor");
     await page.getByRole("button", { name: /^Check/ }).click();
     const next = page.getByRole("button", { name: "Step forward" });
+    await next.press("Home");
     for (let step = 1; step < 5; step++) await next.click();
     await page.locator(".run").scrollIntoViewIfNeeded();
   },

@@ -1,14 +1,10 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { JudgedCase } from "../../host/exercises.ts";
 import type { LessonSummary, ExerciseSummary } from "../../host/lessons.ts";
-import {
-  type JudgedSolution,
-  type ExerciseModel,
-  groupFailures,
-  type ExerciseProps,
-} from "../model/exercise.ts";
-import { Findings, OtherCases } from "./findings.tsx";
-import { Ladder, withBonus } from "./ladder.tsx";
+import { type ExerciseModel, groupFailures, type ExerciseProps } from "../model/exercise.ts";
+import type { JudgedSolution } from "../model/last-report.ts";
+import { BonusOffer, Findings, OtherCases } from "./findings.tsx";
+import { Ladder } from "./ladder.tsx";
 import { ScoresAndFinale } from "./scores.tsx";
 import { Hints, Sentence } from "./task.tsx";
 import { exerciseUrl, lessonUrl } from "../address.ts";
@@ -27,7 +23,7 @@ export function ReportView(props: Props) {
   const isRunning = check.kind === "running";
   return (
     <>
-      <Ladder model={model} />
+      {!model.isDebugging.value && <Ladder model={model} />}
       {isRunning && (
         <p class="tally" role="status">
           Checking … <Tally cases={check.cases} />
@@ -64,7 +60,7 @@ function BeforeFirstCheck(props: Props) {
   if (passedAt !== null)
     return (
       <>
-        <p>You have passed this exercise.</p>
+        <p>An earlier check of this exercise passed. Press “Check” to judge the code as it is now.</p>
         <NextLink {...props} />
       </>
     );
@@ -103,6 +99,7 @@ function LatestReport({ answer, ...props }: Props & { readonly answer: JudgedSol
   const { cases, points, of, printed } = report;
   const hasPassed = points === of;
   const isProject = model.exercise.stages !== undefined;
+  const findings = <Findings model={model} findings={groupFailures(cases)} />;
   return (
     <>
       <TypeErrorFirst model={model} />
@@ -119,13 +116,15 @@ function LatestReport({ answer, ...props }: Props & { readonly answer: JudgedSol
       )}
       <ScoresAndFinale report={report} />
       {hasPassed && <NextLink {...props} />}
+      {isProject && findings}
+      {report.bonus?.outcome === "failed" && <BonusOffer model={model} check={report.bonus} />}
       {report.remarks.map((remark) => (
         <p key={remark} class={isProject ? "remark soft" : "remark"}>
           <Sentence text={remark} />
         </p>
       ))}
       <Printed text={printed} />
-      <Findings model={model} findings={groupFailures(withBonus(report))} />
+      {!isProject && findings}
       {!isProject && <OtherCases cases={cases} outcome="not run" />}
       {!isProject && <OtherCases cases={cases} outcome="passed" />}
       {!hasPassed && model.progress.value.passedAt !== null && (

@@ -12,6 +12,7 @@ import { lessonUrl } from "../address.ts";
 import { lessonNumber } from "../../shared/paths.ts";
 import { Link, Button } from "../ui/controls.tsx";
 import { Comparison, SolutionBar, Solution } from "./solution.tsx";
+import { Ladder } from "./ladder.tsx";
 import { TaskText } from "./task.tsx";
 import { ReadOnlyCode } from "../editor/read-only-code.tsx";
 import { LostWithPage } from "../ui/work-file.tsx";
@@ -79,13 +80,16 @@ function OpenExercise({ exercise, ...others }: Opened) {
 const isNarrow = (): boolean => matchMedia("(max-width: 62rem)").matches;
 const isMac = navigator.platform.startsWith("Mac");
 
-/** The task on the left, and the editor above the judge's report on the right. Narrow screens have a single column. */
+/**
+ * The task on the left, and the editor above the judge's report on the right. While a project fails, the task is folded and the
+ * editor is beside the report. Narrow screens have a single column.
+ */
 function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
   const { lesson } = links;
   const { exercise } = model;
   const isChecking = model.check.value.kind === "running";
   const { attempts, best, of } = model.progress.value;
-  const other = model.other.value;
+  const isDebugging = model.isDebugging.value;
   const reportPane = useScrollToTop(model);
   useCheckKey(model);
   useEffect(() => {
@@ -117,22 +121,16 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
           Check <kbd>{isMac ? "⌘" : "Ctrl"} ↵</kbd>
         </Button>
       </Header>
-      <main class="exercise">
-        <TaskText exercise={exercise} isWide={!isNarrow()} />
-        <Splitter label="Width of the task" part="left" defaultShare={29} />
-        <div class={isLong(model) ? "workbench divided" : "workbench"}>
-          <div class="text">
-            <ExerciseNotices model={model} />
-            {other === null ? (
-              <>
-                <SolutionBar model={model} />
-                <Solution model={model} isBesideAnswer={() => !isNarrow()} />
-              </>
-            ) : (
-              <Comparison model={model} other={other} />
-            )}
-          </div>
-          <Splitter label="Height of the editor" part="above" defaultShare={44} />
+      <main class={isDebugging ? "exercise debugging" : "exercise"}>
+        {!isDebugging && <TaskText exercise={exercise} isWide={!isNarrow()} />}
+        {!isDebugging && <Splitter label="Width of the task" part="left" defaultShare={29} />}
+        <div class={isDebugging || isLong(model) ? "workbench divided" : "workbench"}>
+          <CodePane model={model} />
+          {isDebugging ? (
+            <Splitter key="code" name="code" label="Width of the editor" part="left" defaultShare={38} />
+          ) : (
+            <Splitter label="Height of the editor" part="above" defaultShare={44} />
+          )}
           <section class="answer" ref={reportPane} aria-label="Check results">
             <ReportView model={model} {...links} />
           </section>
@@ -142,10 +140,34 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
   );
 }
 
+function CodePane({ model }: ExerciseProps) {
+  const [other, isDebugging] = [model.other.value, model.isDebugging.value];
+  return (
+    <div class="text">
+      {isDebugging && (
+        <details class="folded-task">
+          <summary>The task: {model.exercise.title}</summary>
+          <TaskText exercise={model.exercise} isWide />
+        </details>
+      )}
+      <ExerciseNotices model={model} />
+      {other === null ? (
+        <>
+          <SolutionBar model={model} />
+          <Solution model={model} isBesideAnswer={() => !isNarrow()} />
+        </>
+      ) : (
+        <Comparison model={model} other={other} />
+      )}
+      {isDebugging && <Ladder model={model} />}
+    </div>
+  );
+}
+
 /** Whether the report has failures, and so needs its own pane. */
 function isLong({ answer }: ExerciseModel): boolean {
   const report = answer.value?.report;
-  return report?.kind === "judged" && (report.points < report.of || report.bonus?.outcome === "failed");
+  return report?.kind === "judged" && report.points < report.of;
 }
 
 /** Makes Ctrl-Enter run the checks wherever the focus is, unless an editor has already handled the key. */
@@ -210,6 +232,8 @@ interface SplitterProps {
   readonly label: string;
   /** The position of that pane relative to the splitter. */
   readonly part: "left" | "above";
+  /** The name of the stored position and of its CSS variable. Default: `part`. */
+  readonly name?: string;
   /** The pane's default size, as a percentage. */
   readonly defaultShare: number;
 }
@@ -217,11 +241,11 @@ interface SplitterProps {
 const [minShare, maxShare, step] = [20, 80, 2];
 
 /** Splits its parent into two panes. It can be moved with the pointer or the arrow keys, and remembers its position. */
-function Splitter({ label, part, defaultShare }: SplitterProps) {
-  const key = `paxoslab:border:${part}`;
+function Splitter({ label, part, name = part, defaultShare }: SplitterProps) {
+  const key = `paxoslab:border:${name}`;
   const [share, setShare] = useState(() => loadJson(key, number()) ?? defaultShare);
   const border = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => border.current?.parentElement?.style.setProperty(`--${part}`, `${share}%`), [share]);
+  useLayoutEffect(() => border.current?.parentElement?.style.setProperty(`--${name}`, `${share}%`), [share]);
   const move = (wanted: number): void => {
     const next = Math.round(Math.min(maxShare, Math.max(minShare, wanted)) * 10) / 10;
     storeJson(key, next);

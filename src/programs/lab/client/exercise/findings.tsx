@@ -19,15 +19,17 @@ export function Findings({ model, findings }: Props) {
     .flatMap(({ cause, related }) => [cause, ...related])
     .find((check) => check.showsHarm);
   const isHarmShown = harmful === first.cause || (harmful === runOf(first).check && harmful.run !== null);
+  const isDebugging = model.isDebugging.value;
+  const run = <Run model={model} {...runOf(first)} />;
   return (
     <>
       <section class="cause" aria-labelledby="lab:cause">
         <h2 id="lab:cause">
           <FailureIcon /> <Sentence text={first.cause.name} />
         </h2>
-        <FailureDetails check={first.cause} />
+        <FailureDetails check={first.cause}>{isDebugging && run}</FailureDetails>
         <Hints model={model} />
-        <Run model={model} {...runOf(first)} />
+        {!isDebugging && run}
         <RelatedChecks model={model} cases={first.related} />
       </section>
       {harmful !== undefined && !isHarmShown && (
@@ -52,6 +54,19 @@ export function Findings({ model, findings }: Props) {
         </section>
       )}
     </>
+  );
+}
+
+/** A bonus stage that has not been earned. Its run is there for those who attempt it. */
+export function BonusOffer({ model, check }: ExerciseProps & CheckProps) {
+  const [isOpen, setIsOpen] = useState(false);
+  return (
+    <details class="case" onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
+      <summary>Try the bonus: a server that {check.name}</summary>
+      <FailureDetails check={check} />
+      <Hints model={model} />
+      {isOpen && <Run model={model} check={check} isOther={false} />}
+    </details>
   );
 }
 
@@ -81,13 +96,13 @@ function RelatedChecks({
   );
 }
 
-interface CollapsedCheckProps {
+interface CheckProps {
   readonly check: JudgedCase;
-  readonly children: ComponentChildren;
+  readonly children?: ComponentChildren;
 }
 
 /** A collapsed check, whose contents are only rendered when it is expanded. */
-function CollapsedCheck({ check, children }: CollapsedCheckProps) {
+function CollapsedCheck({ check, children }: CheckProps) {
   const [isOpen, setIsOpen] = useState(false);
   return (
     <details class="case" onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
@@ -112,12 +127,13 @@ const FailureIcon = () => (
 );
 
 /** What is wrong, why it matters, and how to reproduce it. */
-function FailureDetails({ check: { sentence, why, calls, summary } }: { readonly check: JudgedCase }) {
+function FailureDetails({ check: { sentence, why, calls, summary }, children }: CheckProps) {
   return (
     <>
       <p>
         <Sentence text={sentence ?? ""} />
       </p>
+      {children}
       {why !== "" && (
         <p class="soft">
           Why it matters: <Sentence text={why} />

@@ -4,7 +4,7 @@ import type { CheckResult, JudgedCase } from "../../host/exercises.ts";
 import type { ExerciseProps } from "../model/exercise.ts";
 
 /** The checks of a report, followed by its bonus stage. */
-export function withBonus(report: CheckResult | undefined): readonly JudgedCase[] {
+function withBonus(report: CheckResult | undefined): readonly JudgedCase[] {
   return report?.kind === "judged" ? [...report.cases, ...(report.bonus ? [report.bonus] : [])] : [];
 }
 

@@ -1,8 +1,9 @@
 import { computed, signal, type Signal } from "@preact/signals";
 import type { StageProgress } from "../../../../course/judge/index.ts";
-import type { CheckResult, Exercise, ExerciseProgress, JudgedCase } from "../../host/exercises.ts";
+import type { Exercise, ExerciseProgress, JudgedCase } from "../../host/exercises.ts";
 import type { PageHost } from "../../host/host.ts";
 import type { Language, TypeProblem } from "../../host/kernel.ts";
+import { forgetReport, loadReport, storeReport, type JudgedSolution } from "./last-report.ts";
 import { SolutionText } from "./solution.ts";
 
 interface RunningCheck {
@@ -17,12 +18,6 @@ export type CheckState =
   | { readonly kind: "none" }
   | RunningCheck
   | { readonly kind: "failed"; readonly message: string };
-
-/** The judge's latest report, and the text that it applies to. */
-export interface JudgedSolution {
-  readonly report: CheckResult;
-  readonly text: string;
-}
 
 /** The step of a failing run that the learner is viewing. */
 export interface ViewedStep {
@@ -73,11 +68,19 @@ export class ExerciseModel {
     this.language = this.#trackTypeErrors(host.solutionLanguage(exercise.slug));
     this.progress = signal(exercise.progress);
     this.solution = new SolutionText(host, exercise);
+    if (exercise.stages) this.answer.value = loadReport(exercise);
     // Once the text is saved, clear a failure that was caused by not being able to save it.
     this.solution.state.subscribe(({ kind }) => {
       if (kind === "saved" && this.check.peek().kind === "failed") this.check.value = { kind: "none" };
     });
   }
+
+  /** Whether this is a project whose latest check has failed, so that the page is laid out as a debugger. */
+  readonly isDebugging = computed<boolean>(() => {
+    const report = this.answer.value?.report;
+    if (this.exercise.stages === undefined || report === undefined) return false;
+    return report.kind === "not judged" || report.points < report.of;
+  });
 
   /** The line to highlight for the current step. Null once the text differs from the one that was judged. */
   readonly highlightedLine = computed<number | null>(() => {
@@ -128,6 +131,7 @@ export class ExerciseModel {
       this.viewedStep.value = null;
       this.openHint.value = null;
       this.answer.value = { report, text };
+      if (this.exercise.stages) storeReport(this.exercise, { report, text }, progress.attempts);
     } catch (error) {
       if (!signal.aborted) this.check.value = { kind: "failed", message: (error as Error).message };
     }
@@ -148,6 +152,7 @@ export class ExerciseModel {
       await this.solution.replace(text);
       this.check.value = { kind: "none" };
       this.answer.value = null;
+      if (this.exercise.stages) forgetReport(this.exercise);
       this.viewedStep.value = null;
       this.other.value = null;
     };

@@ -80,7 +80,11 @@ export function Inspector({ playback, walk, moves, step, debug }: Props) {
   const move = moves[step - 1];
   return (
     <div class="inspector">
-      <StepDetails move={move} trees={trees} />
+      {move?.details?.printed && (
+        <div class="printed" role="group" aria-label="Console">
+          <pre>{move.details.printed.join("\n")}</pre>
+        </div>
+      )}
       {debug.inspected.map((lane, index) => {
         const history = histories[index]!;
         const at = history.findLastIndex((snapshot) => snapshot.step <= step);
@@ -106,13 +110,14 @@ export function Inspector({ playback, walk, moves, step, debug }: Props) {
           </section>
         );
       })}
+      <StepDetails move={move} trees={trees} />
     </div>
   );
 }
 
 function StepDetails({ move, trees }: { readonly move: Move | undefined; readonly trees: readonly Tree[] }) {
   if (move?.details === undefined) return <section class="details" />;
-  const { at, input, effects = [], printed } = move.details;
+  const { at, input, effects = [] } = move.details;
   const item = (name: string, index: number | undefined, key?: number) =>
     index === undefined ? (
       <li key={key} class="leaf">
@@ -139,12 +144,6 @@ function StepDetails({ move, trees }: { readonly move: Move | undefined; readonl
             : effects.map(([name, index], key) => item(name, index, key))}
         </ul>
       </div>
-      {printed && (
-        <div class="printed">
-          <p class="name">Console</p>
-          <pre>{printed.join("\n")}</pre>
-        </div>
-      )}
     </section>
   );
 }

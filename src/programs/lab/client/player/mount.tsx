@@ -13,7 +13,7 @@ export function mountPlayer(host: HTMLElement, props: PlayerProps): void {
     root.append(style, document.createElement("div"));
   }
   const container = root.lastElementChild!;
-  // Unmount first, so that a different run starts at step 0.
+  // Unmount first, so that a different run does not inherit the position.
   if (shown.get(host) !== props.playback) render(null, container);
   shown.set(host, props.playback);
   render(<Player {...props} />, container);

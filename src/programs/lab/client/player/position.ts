@@ -36,7 +36,7 @@ export function usePosition(whole: Playback, memory: GameMemory | undefined) {
   const isExplored = whole.mainSteps !== undefined;
   const answered = isExplored ? undefined : Math.max(-1, ...choices.keys());
   const { reveal } = full.end;
-  const start = playback.isFog || restored.size > 0 ? moves.length : 0;
+  const start = playback.isFog || restored.size > 0 ? moves.length : openingStep(whole, full);
   const clock = useClock(start, moves.length, [reveal?.step, answered]);
   const here = playback.isFog ? full.end : situationAt(playback, walk, clock.step);
   /** The grade of each choice that the learner has tried. */
@@ -70,6 +70,15 @@ export function usePosition(whole: Playback, memory: GameMemory | undefined) {
   const answers = isExplored ? [] : answersIn(whole, full, choices);
   const game = { choices, answered, answers, reveal, isRestored: choices === restored, tried: tried.current };
   return { whole, playback, walk, moves, here, isExplored, ...game, ...clock, go, decide, choose };
+}
+
+/** A failing run opens at its violation, unless the learner is to play it or to find the mistake. */
+function openingStep(
+  { debug, isCounterexample, isRiddle }: Playback,
+  { moves, end }: ReturnType<typeof walkThrough>,
+): number {
+  if (debug) return debug.failingStep;
+  return isCounterexample || (end.ending?.verdict === "broken" && !isRiddle) ? moves.length : 0;
 }
 
 export type Position = ReturnType<typeof usePosition>;

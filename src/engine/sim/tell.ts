@@ -218,7 +218,7 @@ function withSender(letter: string, sender: string, name: string): string {
 }
 
 /** Whether "from Bandra" would attach to the wrong words, as after "the announcement that “drains” is chosen". */
-const endsInClause = (letter: string): boolean => /^the [^(“]*(?: that | from |[,:] )/.test(letter);
+const endsInClause = (letter: string): boolean => /^the [^(“]*(?: that | from |[,:] ).*[^,]$/.test(letter);
 
 function withoutDetails<V extends ProtocolTypes>(
   effects: readonly EffectEvent<V>[],

@@ -121,10 +121,7 @@ export function verdictText(verdict: Verdict, { details = "all" }: TextOptions =
   const lines = cases.flatMap((one) =>
     detailed.includes(one)
       ? caseText(one, detailed.slice(0, detailed.indexOf(one)))
-      : [
-          caseLine(one),
-          ...(isOffer(one) ? [`    Optional: ${one.why}`, `    Not yet: ${complaint(one.outcome)}`] : []),
-        ],
+      : [caseLine(one), ...(isOffer(one) ? offerLines(one) : [])],
   );
   const { remarks = [] } = verdict;
   const cap = capText(verdict);
@@ -138,6 +135,12 @@ export function verdictText(verdict: Verdict, { details = "all" }: TextOptions =
     ...(remarks.length === 0 ? [] : ["", ...remarks]),
   ].join("\n");
 }
+
+const offerLines = ({ why, outcome }: CaseResult): readonly string[] => [
+  `    Optional: ${why}`,
+  `    Not yet: ${complaint(outcome)}`,
+  ...(runOf(outcome) === null ? [] : ["    To step through that run, check the project in the lab."]),
+];
 
 export function headline({ exercise, points, of, cases }: Verdict): string {
   const { title, isProject } = catalogued(exercise);

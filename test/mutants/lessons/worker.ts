@@ -31,9 +31,10 @@ async function run(job: Options & { url: string }) {
   try {
     await import(job.url);
   } catch (error) {
-    // A fault of the checker or the model must not count as a mutant that was caught.
+    // A fault of the checker or the model must not count as a mutant that was caught, unless a property rejects the mutant's data.
+    const isFault = error instanceof ModelFault && !error.message.startsWith("The property ");
     finding = {
-      verdict: error instanceof ModelFault ? "fault" : "error",
+      verdict: isFault ? "fault" : "error",
       detail: String(error).split("\n")[0]!,
     };
   }

@@ -28,6 +28,43 @@ export const listing: Listing = {
       'phase: "preparing", replies: state.phase === "preparing" ? state.replies : []',
     ],
   },
-  harmless: {},
-  surviving: {},
+  harmless: {
+ "The highest report among more than a quorum is also safe, even if it came with an earlier promise.": [
+  "startBallot: { ...state, lastTried: ballot, phase: \"preparing\", replies: [], highest: null } → ({ ...state, lastTried: ballot, phase: \"preparing\", replies: [] })"
+ ],
+ "The left operand is never a falsy value that differs from the default.": [
+  "onPromise: state.highest?.ballot ?? null → ((state.highest?.ballot) || (null))"
+ ],
+ "The field is overwritten before it is next read.": [
+  "onPromise: { ...state, phase: \"accepting\", replies: [], highest: null } → ({ ...state, phase: \"accepting\", replies: [] })",
+  "onAccepted: { ...state, phase: \"idle\", replies: [] } → ({ ...state, phase: \"idle\" })"
+ ],
+ "The proposer may announce again the value that a quorum has accepted at its ballot.": [
+  "onAccepted: state.phase !== \"accepting\" || !isCurrent(state, ballot) → !isCurrent(state, ballot)",
+  "onAccepted: state.phase !== \"accepting\" → false",
+  "onAccepted: { ...state, phase: \"idle\", replies: [] } → ({ ...state, replies: [] })"
+ ],
+ "Only a name or a placeholder changes.": [
+  "paxosAmong: \"Paxos\" → \"\"",
+  "paxosAmong: \"\" → \"mutant\""
+ ]
+},
+  surviving: {
+ "demand more replies than necessary": [
+  "quorumSize: Math.floor(acceptors.length / 2) → Math.ceil(acceptors.length / 2)",
+  "quorumSize: 1 → 2",
+  "onPromise: replies.length < quorumSize(state) → replies.length <= quorumSize(state)",
+  "onAccepted: replies.length < quorumSize(state) → replies.length <= quorumSize(state)"
+ ],
+ "break the retry timer": [
+  "startBallot: [persist(next), ...prepares, setRetryTimer()] → [persist(next), ...prepares]",
+  "onAccepted: [{ kind: \"cancel-timer\", timer: \"retry\" }, { kind: \"decide\", decision: { ballot, value } }] → [{ kind: \"decide\", decision: { ballot, value } }]"
+ ],
+ "such as the empty string": [
+  "onPromise: highest?.value ?? state.wanted → ((highest?.value) || (state.wanted))"
+ ],
+ "make a proposer waste its ballots": [
+  "onAccepted: state.phase !== \"accepting\" → state.phase === \"accepting\""
+ ]
+},
 };

@@ -21,6 +21,15 @@ export const listing: Listing = {
       'const veto = votes.find((one) => one.rm === rm && one.verdict === "aborted");\n  if (veto) return veto;\n  let highest: Vote | undefined;',
     ],
   },
-  harmless: {},
-  surviving: {},
+  harmless: {
+ "The left operand is never a falsy value that differs from the default.": [
+  "onPhase1b: highestVote(votes, rm) ?? [] → ((highestVote(votes, rm)) || ([]))",
+  "onPhase1b: highestVote(reported, rm)?.verdict ?? \"aborted\" → ((highestVote(reported, rm)?.verdict) || (\"aborted\"))"
+ ]
+},
+  surviving: {
+ "waits for more promises than it needs": [
+  "onPhase1b: promises.length < majoritySize(roles.acceptors.length) → promises.length <= majoritySize(roles.acceptors.length)"
+ ]
+},
 };

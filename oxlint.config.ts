@@ -25,6 +25,7 @@ const layers: Readonly<
       "evening",
       "projects",
       "verify",
+      "board",
       "trial",
       "judge",
       "vitest",

@@ -11,6 +11,7 @@ import { knobs } from "./knobs.ts";
 import { linearizability } from "./linearizability.ts";
 import { log } from "./log.ts";
 import { plantedBugTable } from "./planted-bugs.ts";
+import { board } from "./board.ts";
 import { player } from "./player.ts";
 import { queue } from "./queue.ts";
 import { scenarios } from "./scenarios.ts";
@@ -44,6 +45,7 @@ const sections = {
   site,
   knobs,
   player,
+  board,
   workshop,
   wards,
   cluster,

@@ -62,6 +62,7 @@ export {
   displayOf,
   withDisplay,
   tableText,
+  installedText,
 } from "./mime.ts";
 export {
   type AvailabilityOptions,

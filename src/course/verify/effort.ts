@@ -139,6 +139,9 @@ export function describeBounds<V extends ProtocolTypes>(model: Model<V>, until?:
   const exchanged = symmetry?.nodes.map((node) => namesOf(model)[node]) ?? [];
   return [
     formatCount(namesOf(model).length, "node"),
+    ...(model.start
+      ? [`every run begins with the ${formatCount(model.start.length, "step")} of \`start\``]
+      : []),
     ...(requests.length === 0
       ? []
       : [`${formatCount(requests.length, "request")}, each at any moment${isFair ? "" : " or never"}`]),

@@ -59,7 +59,12 @@ export function explorerView<V extends ProtocolTypes>(
     phrases,
   }: ExplorerOptions<V> = {},
 ): ExplorerView {
-  const data = new Graph(model, { title, script, states, ...(phrases && { phrases }) }).build();
+  const data = new Graph(model, {
+    title,
+    script: script.length > 0 ? script : (model.start ?? []),
+    states,
+    ...(phrases && { phrases }),
+  }).build();
   return withDisplay({ data }, () => ({
     "text/html": playbackHtml(explorerPlayback(data, phrases ?? phrasesOf(model))),
     "text/plain": explorerText(data),

@@ -1,4 +1,4 @@
-import { explorer, type Limits, type Model, type Violation } from "../../engine/check/index.ts";
+import { explorer, startProblem, type Limits, type Model, type Violation } from "../../engine/check/index.ts";
 import type { ProtocolTypes } from "../../protocols/core/index.ts";
 import { separateRoles } from "../../protocols/single-decree/index.ts";
 import { swarm, type SwarmReport } from "../../engine/sim/index.ts";
@@ -25,6 +25,7 @@ export function minimise<V extends ProtocolTypes>(
 ): Minimised<V> {
   for (const smaller of smallerModels(model)) {
     if (limits.shouldStop?.() === true) break;
+    if (startProblem(smaller) !== null) continue;
     const found = findViolation(smaller, violation.property, limits);
     if (found !== null) return minimise(smaller, found, limits);
   }

@@ -90,7 +90,9 @@ export function restrictionOf({
   network,
   timers,
   time,
-}: Pick<Model<ProtocolTypes>, "network" | "timers" | "time">): string | null {
+  start,
+}: Pick<Model<ProtocolTypes>, "network" | "timers" | "time" | "start">): string | null {
+  if (start !== undefined) return "`start`";
   if (network?.kind === "fifo") return "a `fifo` network";
   if (timers === "when quiet") return '`timers: "when quiet"`';
   return time === undefined ? null : "`time`";

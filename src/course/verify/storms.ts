@@ -52,9 +52,10 @@ export function anyStormTest<V extends ProtocolTypes>(test: StormTest<V>): AnySt
  */
 export function asStorms<V extends ProtocolTypes>(model: Model<V>): StormProfile<V> {
   const { crashes, timers } = model;
-  if (timers === "when quiet") {
+  if (timers === "when quiet" || model.start !== undefined) {
+    const setting = model.start === undefined ? '`timers: "when quiet"`' : "`start`";
     throw new SettingError(
-      'Randomised fault runs do not support `timers: "when quiet"`; remove that setting, or search the model instead.',
+      `Randomised fault runs do not support ${setting}; remove that setting, or search the model instead.`,
     );
   }
   const mayCrash = crashes !== undefined && crashes.most > 0;

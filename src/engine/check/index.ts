@@ -37,13 +37,14 @@ export {
 export { typicalRuns, type StepCount, type TypicalRuns } from "./walk/typical-runs.ts";
 export { Confirmer } from "./walk/confirm.ts";
 export { Walks, type WalkReport } from "./walk/walks.ts";
-export { apply, initialOutcome, type Outcome, outcomeAfter } from "./reference/semantics.ts";
+export { startProblem } from "./reference/start.ts";
+export { apply, arriving, initialOutcome, type Outcome, outcomeAfter } from "./reference/semantics.ts";
 export { unmetIn } from "./reference/endless-run.ts";
 export type { SavedSearch } from "./engine/saved-format.ts";
 export { ChangedModelError } from "./engine/saved-search.ts";
 export type { Contract, WorkerPool, HelperMessage, Post } from "./engine/core.ts";
 export { waitingProblem, type Broken } from "./observe.ts";
-export { enabledActions, isQuiescent } from "./reference/actions.ts";
+export { enabledActions, isQuiescent, isWithin, successors } from "./reference/actions.ts";
 export { guardedModel, type GuardedModel, type GuardedProperty } from "./guards.ts";
 export { ListenerError, ModelFault, SymmetryError, StepFault, type FaultKind } from "./step-fault.ts";
 export {

@@ -51,8 +51,9 @@ export function racingExplorer<V extends ProtocolTypes>(
   needsShortest: boolean,
 ): Explorer<V> {
   const exact = explorer(model, limits);
-  const isReducible =
-    model.time === undefined && model.constraint === undefined && limits.depth === undefined;
+  const isReducible = [model.time, model.constraint, model.start, limits.depth].every(
+    (part) => part === undefined,
+  );
   // With `eventually`, it is another kind of explorer.
   return isReducible && exact instanceof SafetyExplorer
     ? new Race<V>(model, limits, exact, needsShortest)

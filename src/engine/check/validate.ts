@@ -5,6 +5,7 @@ import {
   mayCrash,
   type Model,
 } from "../../protocols/core/index.ts";
+import { startProblem } from "./reference/start.ts";
 import type { Limits } from "./report.ts";
 import { requireLimits, requireModel } from "./schema.ts";
 
@@ -28,6 +29,8 @@ export function requireValid<V extends ProtocolTypes>(model: Model<V>, limits: L
     propertiesProblem(model);
   if (problem !== null) throw new RangeError(problem);
   for (const { node, request } of model.requests ?? []) requireRequest(node, request);
+  const unreachable = startProblem(model);
+  if (unreachable !== null) throw new RangeError(unreachable);
 }
 
 function requireRequest(node: number, request: unknown): void {

@@ -90,11 +90,18 @@ function prepareCell(cell: Cell, hidesOutputs: boolean): Cell {
  */
 export const gameType = "application/vnd.paxoslab.game";
 
+/** The number of the level that an output's HTML stands for, or null. The lab shows a board in its place. */
+export function levelIn(html: unknown): number | null {
+  const [, number] = /^<div class="paxoslab-level" data-level="(\d+)">/.exec(String(html)) ?? [];
+  return number === undefined ? null : Number(number);
+}
+
 /**
- * Keeps a game's data, from which the lab renders the player. In Jupyter, the cell must be run to load the player's
+ * Keeps a level, and a game's data, from which the lab renders the player. In Jupyter, the cell must be run to load the player's
  * script.
  */
 function keepGame(output: Output): readonly Output[] {
+  if ("data" in output && levelIn(output.data["text/html"]) !== null) return [output];
   const game = "data" in output ? output.data[gameType] : undefined;
   if (typeof game !== "string") return [];
   const html = `<div class="paxoslab-player"><script type="application/json">${game}</script><p>Run this cell to play.</p></div>`;

@@ -1,7 +1,7 @@
 import type { NodeId } from "./nodes.ts";
 import type { Phrasebook } from "./phrasebook.ts";
 import type { Observation, Property } from "./property.ts";
-import type { Protocol, ProtocolTypes } from "./protocol.ts";
+import type { Protocol, ProtocolTypes, Script } from "./protocol.ts";
 import type { StepInvariant } from "./step-invariant.ts";
 import type { ClientRequest, Envelope, FaultsLeft, SystemState } from "./system-state.ts";
 import type { Duration, Time } from "./time.ts";
@@ -30,6 +30,12 @@ export interface Model<V extends ProtocolTypes> {
   readonly protocol: Protocol<V>;
   /** The number of nodes, or their names. All nodes are up in the initial state. */
   readonly nodes: number | readonly string[];
+  /**
+   * Starts the search in the state after these actions, which use up requests and faults like any others. A verdict then covers
+   * only the runs that begin with them, and a counterexample includes them. It cannot be combined with `time`, `symmetry` or
+   * `eventually`.
+   */
+  readonly start?: Script<V>;
   /** The client requests. Each is submitted at most once, at any time when its node is up. */
   readonly requests?: readonly ClientRequest<V>[];
   /**

@@ -51,6 +51,7 @@ describe("the oldest supported browsers have every API that is used", () => {
   const scriptIn = (html: string): string => /<script>([^]*?)<\/script>/.exec(html)![1]!;
 
   test.for<readonly [string, () => string]>([
+    ["the embedded board", () => readFileSync(join(root, "dist/programs/lab/board/board.js"), "utf8")],
     ["the embedded player", () => readFileSync(join(root, "dist/programs/lab/player/player.js"), "utf8")],
     ["the service worker", () => serviceWorkerScript({ version: "", files: {} })],
     ["the frame for outputs", () => scriptIn(framePage(Buffer.alloc(0)))],

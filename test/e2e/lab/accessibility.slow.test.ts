@@ -7,6 +7,8 @@ import { beforeAll, expect, test } from "vitest";
 import { explore } from "../../../src/engine/check/index.ts";
 import { explorerHtml } from "../../../src/course/figures/index.ts";
 import { explorerView, modelNamed } from "../../../src/course/verify/index.ts";
+import { solutions } from "../../course/board/solutions.ts";
+import { playOn } from "../board.ts";
 import { typed } from "../typed.ts";
 import { describeLab } from "./suite.ts";
 import type { LabVisit } from "./lab-page.ts";
@@ -25,7 +27,9 @@ function findsNothingSerious(visit: LabVisit): void {
 
   test("nothing serious on the start page", async () => {
     const page = await visit.open("/");
-    await page.locator(".lessons li").first().waitFor();
+    await page.locator(".board").waitFor();
+    expect(await seriousOn(page)).toEqual([]);
+    await playOn(page.locator(".board"), solutions[3]!);
     expect(await seriousOn(page)).toEqual([]);
   });
 

@@ -1,25 +1,23 @@
 import type { Browser } from "playwright-core";
 import sharp from "sharp";
+import { solutions } from "../../course/board/solutions.ts";
+import { playOn } from "../board.ts";
 
-/** Plays a game of lesson 02 to its bad end, and writes it as a moving picture of ten seconds. */
+/** Wins the start page's level, and writes that as an animation with a frame for each click. */
 export async function takeGamePicture(browser: Browser, lab: string, file: string): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1000, height: 1100 }, reducedMotion: "reduce" });
+  const page = await browser.newPage({ viewport: { width: 1040, height: 1100 }, reducedMotion: "reduce" });
   await page.goto(lab);
-  await page.goto(new URL("/lessons/02-single-decree#cell:by-hand-late", lab).href);
-  const game = page.locator('[data-cell="by-hand-late"] .outputs > *');
-  const frames: Buffer[] = [];
-  for (const name of ["Promise ballot 1:2", "Vote for the drains"]) {
-    const choice = game.getByRole("button", { name });
-    await choice.waitFor();
-    await page.evaluate(async () => document.fonts.ready);
-    frames.push(await game.screenshot());
-    await choice.hover();
-    frames.push(await game.screenshot());
-    await choice.click();
-    await page.mouse.move(0, 0);
-  }
-  await game.getByRole("button", { name: "Choose again" }).waitFor();
-  frames.push(await game.screenshot());
+  const board = page.locator(".board");
+  await board.waitFor();
+  await page.evaluate(async () => document.fonts.ready);
+  const frames = [await board.screenshot()];
+  await playOn(board, solutions[3]!, async (button) => {
+    await button.evaluate(({ style }) => (style.outline = "3px solid #dd6b00"));
+    frames.push(await board.screenshot());
+    await button.evaluate(({ style }) => (style.outline = ""));
+    await button.click();
+  });
+  frames.push(await board.screenshot());
   await page.close();
 
   const sizes = await Promise.all(frames.map(async (frame) => sharp(frame).metadata()));
@@ -27,6 +25,13 @@ export async function takeGamePicture(browser: Browser, lab: string, file: strin
   const box = { width, height, fit: "contain", position: "top", background: "white" } as const;
   const equal = await Promise.all(frames.map(async (frame) => sharp(frame).resize(box).toBuffer()));
   await sharp(equal, { join: { animated: true } })
-    .gif({ delay: [2200, 600, 2600, 600, 4000], colours: 128, dither: 0 })
+    .gif({
+      delay: frames
+        .map((): number => 1000)
+        .with(0, 2500)
+        .with(-1, 5000),
+      colours: 128,
+      dither: 0,
+    })
     .toFile(file);
 }

@@ -23,9 +23,7 @@ const scenes: Readonly<
 > = {
   async start(page, open) {
     await open("/");
-    await page.locator(".lessons li").first().waitFor();
-    for (const intervention of ["Crash a node", "Add a rival"])
-      await page.getByRole("button", { name: intervention }).click();
+    await page.locator(".board").waitFor();
   },
   async lesson(page, open) {
     await open("/lessons/02-single-decree#cell:rain-story-guess");
@@ -80,10 +78,9 @@ try {
   const preview = await browser.newPage({ viewport: { width: 1200, height: 630 }, reducedMotion: "reduce" });
   await preview.goto(lab.url);
   await preview.addStyleTag({
-    content: `.top, .lead, .dare, .start, .interventions, .told, .hero ~ *, main > :not(:has(.hero)) { display: none !important }
-      .hero { height: 630px; margin: 0; padding: 0; align-items: center } h1 { font-size: 4.2rem !important }`,
+    content: ".top, .start, .levels nav, .levels ~ *, main > :not(:has(.pitch)) { display: none !important }",
   });
-  await preview.locator(".board .words", { hasText: "chosen" }).first().waitFor();
+  await preview.locator(".board").waitFor();
   await preview.screenshot({ path: "docs/site.png" });
   await takeGamePicture(browser, lab.url, "docs/game.gif");
   await takeWorkshopPictures(browser, { folder, widths, schemes });

@@ -66,10 +66,13 @@ test("the page has our licence, and the notice of every package in it, in its wo
   expect(files.get(licenceFiles.own)).toEqual(readFileSync(join(root, "LICENSE")));
 });
 
-test("the embedded player contains the notice of every package in it", async () => {
-  const packages = await bundledPackages({ ...forBrowsers, entryPoints: [`${client}/player/embedded.ts`] });
+test.each([
+  ["player", "embedded.ts"],
+  ["board", "standalone.tsx"],
+])("the embedded %s contains the notice of every package in it", async (name, entry) => {
+  const packages = await bundledPackages({ ...forBrowsers, entryPoints: [`${client}/${name}/${entry}`] });
   expect(packages).toContain("node_modules/preact/");
-  expect(withoutNotice(packages, read("dist/programs/lab/player/player.js"))).toEqual([]);
+  expect(withoutNotice(packages, read(`dist/programs/lab/${name}/${name}.js`))).toEqual([]);
 });
 
 test("both packages have the notice of every library that is bundled for Node", async ({

@@ -6,6 +6,8 @@ import { program } from "../program.ts";
 import { folderOfSuite } from "../../folders.ts";
 import type { Browser, Page } from "playwright-core";
 import { launchBrowser } from "../browser.ts";
+import { playOn } from "../board.ts";
+import { solutions } from "../../course/board/solutions.ts";
 import { StaticServer } from "./static-server.ts";
 import { describeInBrowser } from "../lab/suite.ts";
 
@@ -110,48 +112,20 @@ describeInBrowser("the front page of the static site", {}, () => {
     await page.close();
   });
 
-  // Buttons are disabled until the page's script has run. A click would wait for that; a key does not.
-  const press = async (name: string): Promise<void> => {
-    const button = page.getByRole("button", { name, exact: true });
-    await expect.poll(() => button.isEnabled()).toBe(true);
-    await button.press("Enter");
-  };
-  const told = async (words: string): Promise<void> =>
-    page.getByRole("status").filter({ hasText: words }).waitFor();
-
   test("can be read without scripts", async () => {
     const reader = await browser.newContext({ javaScriptEnabled: false });
     const still = await reader.newPage();
     await still.goto(server.address);
-    for (const words of ["Can you get two values chosen?", "Bandra proposes drains.", "For instructors"])
+    for (const words of ["Learn consensus by breaking it", "you are the network", "For instructors"])
       expect(await still.getByText(words).first().isVisible(), words).toBe(true);
     await reader.close();
   });
 
-  test("goes on with a meeting, in which a rival gets no second plan chosen", async () => {
-    await told("The drains are chosen.");
-    await press("Add a rival");
-    await told("Colaba wants pumps.");
-    await told("Still only one value. Colaba wanted pumps, heard that drains had been accepted");
-    expect(await page.locator("[data-chosen]").textContent()).toBe("drains");
-  });
-
-  test("says why nobody can decide when three of five wards are down", async () => {
-    await press("Again");
-    await told("Bandra wants drains.");
-    for (let count = 0; count < 3; count += 1) await press("Crash a node");
-    await told("No value can be chosen. Two of five nodes are up, but a value needs three votes.");
-    expect(await page.locator("[data-chosen]").textContent()).toBe("nothing yet");
-    await press("Andheri");
-    await told("The drains are chosen.");
-  });
-
-  test("shows the result of an intervention at once to people who want no motion", async () => {
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    await press("Again");
-    await press("Add a rival");
-    const status = await page.getByRole("status").first().textContent();
-    expect(status).toContain("Still only one value.");
+  test("has a level that a visitor can win, with hints from the checker", async () => {
+    for (const name of ["Hint", "Show a move"]) await page.getByRole("button", { name }).click();
+    await page.getByText("Deliver the request to accept “drains”").waitFor();
+    await playOn(page.locator(".board"), solutions[3]!);
+    expect(await page.locator(".outcome .ending").textContent()).toContain("You broke it in 4 moves");
   });
 
   test("finds lessons, exercises and words", async () => {

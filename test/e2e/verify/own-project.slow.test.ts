@@ -62,7 +62,7 @@ it("--explore writes the run as a page", async () => {
   const command = new Command("verify", "store.ts", "--explore", "run.html");
   expect(await command.code()).toBe(1);
   expect(command.err).toBe("Wrote run.html\n");
-  expect(await readFile(join(folder, "run.html"), "utf8")).toContain("store, step by step");
+  expect(await readFile(join(folder, "run.html"), "utf8")).toContain("paxoslabBoard.mount(");
 });
 
 it("--html writes the verdict as a page, with the calls of clients and typical runs", async () => {

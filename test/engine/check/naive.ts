@@ -23,7 +23,7 @@ import {
   type Successor,
 } from "../../../src/engine/check/reference/actions.ts";
 import { boundsIn, pacesOf } from "../../../src/engine/check/time/clocks.ts";
-import { initialOutcome, type Outcome } from "../../../src/engine/check/reference/semantics.ts";
+import { initialOutcome, outcomeAfter, type Outcome } from "../../../src/engine/check/reference/semantics.ts";
 
 interface Found<V extends ProtocolTypes> {
   readonly state: SystemState<V>;
@@ -65,7 +65,9 @@ class Naive<V extends ProtocolTypes> implements Explorer<V> {
     this.#sightings = (model.sometimes ?? []).map(({ name }) => ({ name, witness: null }));
     const ways = model.time && pacesOf(namesOf(model).length, boundsIn(model.time));
     for (const paces of ways ?? [undefined]) {
-      const initial = initialOutcome(this.#model, paces);
+      const initial = model.start
+        ? outcomeAfter(this.#model, model.start)
+        : initialOutcome(this.#model, paces);
       if (!isWithin(this.#model, initial.state)) throw initialStateOutsideError(model.within!.name);
       this.#arrive(initial, { state: initial.state, depth: 1, parent: null, action: null });
     }

@@ -125,28 +125,13 @@ test("in the lesson's own Paxos, the later proposer adopts the drains", async ()
   ]);
 });
 
-test("the lesson's own Paxos is safe unless an acceptor loses its disk", async () => {
-  expect(await read(({ verified, amnesia }) => [verified.verdict, amnesia.outcome])).toEqual([
-    "passed",
-    { kind: "violated", property: "agreement" },
-  ]);
-});
-
-test("in that counterexample, only Kurla both votes for the drains and promises Andheri's ballot", async () => {
-  const { voters, promisers } = await read(({ amnesia }, { whoSent }) => ({
-    voters: whoSent(amnesia.counterexample!.run.trace, { kind: "accepted", value: "drains" }),
-    promisers: amnesia.counterexample!.run.trace.events.flatMap((event) =>
-      event.kind === "deliver" && event.node === 2 && event.message.kind === "promise"
-        ? [amnesia.counterexample!.run.trace.names[event.from]!]
-        : [],
-    ),
-  }));
-  expect(voters.filter((name) => promisers.includes(name))).toEqual(["Kurla"]);
+test("the lesson's own Paxos passes its check", async () => {
+  expect(await read(({ verified }) => verified.verdict)).toBe("passed");
 });
 
 test("the pumps win if Andheri starts after 5 ms", async () => {
   const [output] = await outputsAfterEdits("02-single-decree", {
-    suggestedIn: "paxos-verify",
+    suggestedIn: "paxos-simulate-after",
     shownBy: "paxos-simulate-run",
     edits: [
       {
@@ -158,24 +143,18 @@ test("the pumps win if Andheri starts after 5 ms", async () => {
     ],
   });
   expect(output).toMatch(/Andheri decides pumps\s+Bandra decides pumps/);
-  expect(textOf("paxos-verify")).toMentionInOrder(25, 5);
+  expect(textOf("paxos-simulate-after")).toMentionInOrder(25, 5);
 });
 
 test("each edit that the lesson suggests violates agreement, and only the last needs a crash", async () => {
-  const rows = textOf("paxos-edits").matchAll(/^\| [^|]+ \| `([^`]+)` \| `([^`]+)` \|/gm);
+  const rows = textOf("paxos-edits").matchAll(/change `([^`]+)` to `([^`]+)`/g);
   const outputs = await outputsAfterEdits("02-single-decree", {
     suggestedIn: "paxos-edits",
     shownBy: "paxos-verify-run",
     edits: [...rows].map(([, replace, by]) => ({ cell: "paxos-code", replace: replace!, by: by! })),
   });
   for (const output of outputs) expect(output).toMatch(/^Violated: agreement/m);
-  expect(outputs.map((output) => /(Bandra|Kurla|Andheri) crashes/.test(output))).toEqual([
-    false,
-    false,
-    false,
-    false,
-    true,
-  ]);
+  expect(outputs.map((output) => /(Bandra|Kurla|Andheri) crashes/.test(output))).toEqual([false, true]);
 });
 
 test("startBallot outbids the ballot that its own node has promised", async () => {

@@ -136,19 +136,15 @@ test("the minimal Multi-Paxos survives a failover, a retry and a restart", async
   expect(textOf("minimal-verify")).toMention(replicas[0]!.balance);
 });
 
-test("the minimal Multi-Paxos is safe, unless candidates discard the reports", async () => {
-  expect(await read(({ verdict, brokenVerdict }) => [verdict.verdict, brokenVerdict.outcome])).toEqual([
-    "passed",
-    { kind: "violated", property: "log agreement" },
-  ]);
+test("the minimal Multi-Paxos passes its check", async () => {
+  expect(await read(({ verdict }) => verdict.verdict)).toBe("passed");
 });
 
-test("each suggested edit of the minimal Multi-Paxos violates log agreement", async () => {
+test("the suggested edit of the minimal Multi-Paxos violates log agreement", async () => {
   const outputs = await outputsAfterEdits("05-multi-paxos", {
     suggestedIn: "minimal-edits",
     shownBy: "minimal-check",
     edits: [
-      { cell: "minimal-multi-paxos", replace: "&& entry.ballot === ballot", by: "" },
       {
         cell: "minimal-multi-paxos",
         replace: "...asFollower, promised: message.ballot",

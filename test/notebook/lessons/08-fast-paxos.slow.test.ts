@@ -85,15 +85,14 @@ test("with listed quorums, the value that must be picked can have fewer votes", 
 });
 
 test("the handlers on the page are safe, and the classic rule fails with four acceptors but not three", async () => {
-  const outcomes = await read(
-    async ({ asWritten, withClassicRule, classicPick, verify, fastPaxosModel, fastPaxosQuorums }) => {
-      const configuration = { rules: { pick: classicPick } };
-      const three = await verify(
-        fastPaxosModel({ quorums: fastPaxosQuorums([0, 1, 2]), rounds: 2, configuration }),
-      );
-      return [asWritten.verdict, withClassicRule.outcome.kind, three.outcome.kind];
-    },
-  );
+  const outcomes = await read(async ({ asWritten, verify, modelWith, pick }) => {
+    const classicPick: typeof pick = (reports) => {
+      const { vval } = reports.toSorted((a, b) => b.vrnd - a.vrnd)[0]!;
+      return vval === null ? { kind: "free" } : { kind: "value", value: vval };
+    };
+    const among = async (size: number) => (await verify(modelWith(classicPick, size, 2, 0))).outcome.kind;
+    return [asWritten.verdict, await among(4), await among(3)];
+  });
   expect(outcomes).toEqual(["passed", "violated", "held"]);
 });
 

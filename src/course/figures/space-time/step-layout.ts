@@ -12,6 +12,8 @@ export interface SteppedRun {
   /** The index of the step that the learner chose most recently. */
   readonly answered: number | undefined;
   readonly isPlaying?: boolean;
+  /** Moves the lanes closer together, to leave room for controls below the diagram. */
+  readonly isCompact?: boolean | undefined;
   /** The step to point out, such as the one that explains the outcome of a game. */
   readonly moment?: Omit<Reveal, "text"> | undefined;
 }
@@ -34,9 +36,10 @@ export function layOutSteps(run: SteppedRun, width: number) {
   const { lanes, isFog } = playback;
   const isRevealed = answered >= 0 && !isFog;
   // A run to debug leaves room for the nodes' states below the diagram.
-  const laneHeight = playback.debug
-    ? Math.max(22, Math.min(44, Math.floor(140 / playback.lanes.length)))
-    : (lanes.length > 5 ? 38 : lanes.length > 3 || isFog ? 52 : 72) * (width < phoneWidth ? 0.8 : 1);
+  const laneHeight =
+    playback.debug || run.isCompact
+      ? Math.max(22, Math.min(44, Math.floor(140 / playback.lanes.length)))
+      : (lanes.length > 5 ? 38 : lanes.length > 3 || isFog ? 52 : 72) * (width < phoneWidth ? 0.8 : 1);
   const isWindowed = moves.length > maxSteps;
   const places = moves.length + (isAsking ? 2.4 : isFog ? 1.4 : 0.4);
   // The first and last steps need room for their marks, however close the steps are.

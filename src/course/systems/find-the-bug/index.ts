@@ -1,2 +1,3 @@
+export { readSchedule, writeSchedule } from "./in-solution.ts";
 export { type Replay, replay, replayText } from "./replay.ts";
 export { suspects, type Suspect, type SuspectName } from "./suspects.ts";

@@ -4,6 +4,7 @@ import {
   type Model,
   faultsOf,
   type FaultsLeft,
+  type SystemState,
 } from "../../../protocols/core/index.ts";
 
 /** An enabled request: its event id, and the budget after it. */
@@ -64,6 +65,17 @@ export class Budgets<V extends ProtocolTypes> {
   /** Interns one of the {@link values} of a saved search. */
   idOf({ isAftermath, ...budget }: Budget & { readonly isAftermath: boolean }): number {
     return isAftermath ? this.#onlyListenersWith(budget.faults.duplication) : this.#id(budget);
+  }
+
+  /** Interns the budget of a state that the reference semantics has reached from the same model. */
+  leftIn({ requestsLeft, faultsLeft, awaited = [] }: SystemState<V>): number {
+    const requests: number[] = [];
+    // Of equal requests, the first is submitted first, so the remaining ones are matched from the end.
+    for (const left of requestsLeft.toReversed())
+      requests.unshift(this.#requests.lastIndexOf(left, (requests[0] ?? this.#requests.length) - 1));
+    const id = this.#id({ requests, faults: faultsLeft, awaited });
+    this.afterRequests.add(id);
+    return id;
   }
 
   /** The indices of the requests that no run has submitted. */

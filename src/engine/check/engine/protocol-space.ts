@@ -1,8 +1,18 @@
 import type { ScriptAction, ProtocolTypes, Model, SystemState } from "../../../protocols/core/index.ts";
 import { unlessInterrupted } from "../interruption.ts";
+import { outcomeAfter } from "../reference/semantics.ts";
 import type { Core } from "./core.ts";
 import { SinkDecorator, type NumberedStep, type Sink, type Space } from "./space.ts";
-import { flatten, unflatten, decode, SearchTables, startNodes, type Beginning } from "./search-tables.ts";
+import {
+  flatten,
+  unflatten,
+  decode,
+  encode,
+  SearchTables,
+  startNodes,
+  type Beginning,
+  type EncodedState,
+} from "./search-tables.ts";
 import type { Analysis } from "./saved-format.ts";
 import { firstPairs, LiveMessageAnalysis } from "./live-message-analysis.ts";
 import { actionOf, stepKind } from "./step-kind.ts";
@@ -99,32 +109,35 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
     return analysis.advanceTo(maxPairs);
   }
 
-  #start(): Beginning & { readonly hosts: readonly number[]; readonly messages: readonly number[] } {
+  #start(): Beginning & EncodedState {
     const { tables } = this;
     const { results, ...rest } = startNodes(this.#model, tables, (host, start) => {
       this.#successors.current = { actionCode: stepKind.restart, actionId: start };
       return tables.steps.of(host, start);
     });
-    const hosts = results.map(({ host }) => host);
-    const sent = results.flatMap((result) => result.sent);
-    const messages = tables.kind === "set" ? [...new Set(sent)] : sent;
+    const { start } = this.#model;
+    const state =
+      start === undefined
+        ? // The model's full budget has id 0.
+          { hosts: results.map(({ host }) => host), messages: results.flatMap(({ sent }) => sent), budget: 0 }
+        : encode(tables, outcomeAfter(this.#model, start).state);
+    const messages = [...(tables.kind === "set" ? new Set(state.messages) : state.messages)];
     const { link } = tables.events;
     messages.sort(tables.kind === "fifo" ? (a, b) => link[a]! - link[b]! : (a, b) => a - b);
-    return { results, hosts, messages, ...rest };
+    return { results, ...rest, ...state, messages };
   }
 
   begin(to: Sink): void {
     const { tables } = this;
     const sink = this.#invariants?.before(to) ?? to;
-    const { hosts, messages, monitorState, sometimesBits, broken } = this.#start();
+    const { hosts, messages, monitorState, budget, sometimesBits, broken } = this.#start();
     if (this.firstPairs > 0) {
       const isComplete = unlessInterrupted(() => this.analyse(this.firstPairs));
       this.#isAnalysisInterrupted = isComplete === undefined;
       if (isComplete === undefined) this.analysisKind = "none";
       if (isComplete === true) tables.locals.removeDeadMessages(this.#analysis!.liveness());
     }
-    // The model's full budget has id 0.
-    const vector = unflatten(tables, Int32Array.from([...hosts, monitorState, 0, ...messages]));
+    const vector = unflatten(tables, Int32Array.from([...hosts, monitorState, budget, ...messages]));
     const { actionCode, actionId } = this.current;
     sink.offer(vector, vector.length, actionCode, actionId);
     if (sometimesBits !== 0) sink.satisfied(sometimesBits);
@@ -160,7 +173,8 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
   }
 
   script(steps: readonly NumberedStep[]): readonly ScriptAction<V>[] {
-    return steps.map(({ actionCode, actionId }) => actionOf(this.tables.events, actionCode, actionId));
+    const taken = steps.map(({ actionCode, actionId }) => actionOf(this.tables.events, actionCode, actionId));
+    return [...(this.#model.start ?? []), ...taken];
   }
 }
 

@@ -148,6 +148,30 @@ export function startNodes<V extends ProtocolTypes>(
   return { results, monitorState, sometimesBits, broken };
 }
 
+/** The ids of the parts of a state. */
+export interface EncodedState {
+  readonly hosts: readonly number[];
+  readonly messages: readonly number[];
+  readonly monitorState: number;
+  readonly budget: number;
+}
+
+export function encode<V extends ProtocolTypes>(
+  { hosts, events, monitors, budgets }: SearchTables<V>,
+  system: SystemState<V>,
+): EncodedState {
+  return {
+    hosts: system.nodes.map(({ isUp, state, disk, timers }, node) =>
+      hosts.id({ node, isUp, state: isUp ? hosts.states.id(state) : -1, disk: hosts.disks.id(disk), timers }),
+    ),
+    messages: system.inFlight.map(({ from, to, message }) =>
+      events.id({ kind: "message", node: to, from, message }),
+    ),
+    monitorState: monitors.id(system.memories),
+    budget: budgets.leftIn(system),
+  };
+}
+
 /** Decodes a flat vector ({@link flatten}) into plain data. */
 export function decode<V extends ProtocolTypes>(tables: SearchTables<V>, vector: Int32Array): SystemState<V> {
   const { events, hosts, budgets, monitors, nodes, monitorSlot, budgetSlot, base, kind } = tables;

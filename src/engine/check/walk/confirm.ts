@@ -74,6 +74,6 @@ export function follow<V extends ProtocolTypes>(
 function choiceOf<V extends ProtocolTypes>(cursor: Cursor<V>, action: ScriptAction<V>): number {
   const { choices } = cursor;
   for (let choice = 0; choice < choices.count; choice++)
-    if (sameData(cursor.script([choices.step(choice)])[0], action)) return choice;
+    if (sameData(cursor.script([choices.step(choice)]).at(-1), action)) return choice;
   return -1;
 }

@@ -3,18 +3,23 @@ import { mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import open from "open";
-import { explorerHtml, explorerText, type ExplorerData } from "../../../course/figures/index.ts";
-import { pagePolicy, renderHtml } from "../../../notebook/ipynb/index.ts";
+import { explorerHtml, type ExplorerData } from "../../../course/figures/index.ts";
+import { pagePolicy } from "../../../notebook/ipynb/index.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import { writeOutputFile } from "../output-files.ts";
 import { escapeXml } from "../../../text/index.ts";
+import type { ProtocolTypes, Script } from "../../../protocols/core/index.ts";
+import { boardHtml } from "./board-page.ts";
 import type { Task, Verdict } from "./worker-client.ts";
 
 /**
  * Renders the verdict as a self-contained page. The markup is our own, so it needs no sandboxed frame, unlike notebook
  * output.
  */
-export function verdictPage({ html, text }: Verdict, subject: Task["subject"]): string {
+export const verdictPage = ({ html, text }: Verdict, subject: Task["subject"]): string =>
+  pageAbout(subject, html ?? `<pre>${escapeXml(text)}</pre>`);
+
+function pageAbout(subject: Task["subject"], body: string): string {
   const title = escapeXml(subject.kind === "file" ? subject.path : subject.name);
   return `<!doctype html>
 <html lang="en">
@@ -32,7 +37,7 @@ pre { white-space: pre-wrap; }
 </head>
 <body>
 <h1>${title}</h1>
-${html ?? `<pre>${escapeXml(text)}</pre>`}
+${body}
 </body>
 </html>
 `;
@@ -40,20 +45,22 @@ ${html ?? `<pre>${escapeXml(text)}</pre>`}
 
 /**
  * Writes the explorer as a self-contained page. Without a path, it writes a temporary file and opens it in the browser.
+ * @param nearby the states around the run, which stand in for a model that a browser cannot load.
  */
-export async function writeExplorer(data: ExplorerData, path: string | true): Promise<void> {
+export async function writeExplorer(
+  subject: Task["subject"],
+  run: Script<ProtocolTypes>,
+  nearby: ExplorerData,
+  path: string | true,
+): Promise<void> {
   const file = path === true ? join(await mkdtemp(join(tmpdir(), "paxoslab-")), "explorer.html") : path;
-  const outputs = [
-    {
-      output_type: "display_data" as const,
-      data: { "text/html": explorerHtml(data), "text/plain": explorerText(data) },
-      metadata: {},
-    },
-  ];
-  const cell = { cell_type: "code" as const, metadata: {}, source: "", execution_count: null, outputs };
-  const notebook = { cells: [cell], metadata: {}, nbformat: 4 as const, nbformat_minor: 4 };
-  const page = await renderHtml(notebook, { fallbackTitle: data.title });
-  await writeOutputFile(file, page, verifyExitCode.file, writeFile);
+  const body = await boardHtml(subject, run).catch(({ message }: Error) => {
+    process.stderr.write(
+      `The page has only the states near this run, because the model does not load in a browser: ${message}\n`,
+    );
+    return explorerHtml(nearby);
+  });
+  await writeOutputFile(file, pageAbout(subject, body), verifyExitCode.file, writeFile);
   // If no browser can be launched, the user can still open the file.
   if (path === true) await open(file).catch(() => undefined);
 }

@@ -92,6 +92,8 @@ export async function verify(nameOrPath: string | undefined, flags: VerifyFlags)
     const script = (verdict.recording ?? recording)?.script ?? [];
     const { writeExplorer } = await import("./page.ts");
     await writeExplorer(
+      subject,
+      script,
       await runInWorker<"explore">({ ...task, method: { kind: "explore", script } }),
       flags.explore,
     );

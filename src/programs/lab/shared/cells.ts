@@ -1,6 +1,7 @@
 import {
   isFolded,
   isObject,
+  levelIn,
   withIds,
   type Cell,
   type Notebook,
@@ -174,9 +175,10 @@ function clientOutput(output: StoredOutput): Output {
   return { ...output, metadata, displayId };
 }
 
-/** Whether the output is a player whose run stops to ask the learner. */
+/** Whether the output is a level, or a player whose run stops to ask the learner. */
 export const isGame = (output: Output): boolean =>
-  "data" in output && gameStart.test(String(output.data["text/html"]));
+  "data" in output &&
+  (gameStart.test(String(output.data["text/html"])) || levelIn(output.data["text/html"]) !== null);
 
 const gameStart = /^<div class="paxoslab-player"><script type="application\/json">[^<]*"question":/;
 

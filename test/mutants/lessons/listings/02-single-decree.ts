@@ -4,7 +4,7 @@ export const listing: Listing = {
   lesson: "02-single-decree",
   protocol: ["paxos-code"],
   except: ["setRetryTimer", "paxos"],
-  check: ["paxos-simulate-run", "paxos-verify-run"],
+  check: ["paxos-verify-run"],
   unsafe: {
     "an accept does not raise the promise": ["promised: ballot, accepted: {", "accepted: {"],
     "the last report wins": [" && isAbove(report.ballot, state.highest?.ballot ?? null)", ""],
@@ -29,42 +29,39 @@ export const listing: Listing = {
     ],
   },
   harmless: {
- "The highest report among more than a quorum is also safe, even if it came with an earlier promise.": [
-  "startBallot: { ...state, lastTried: ballot, phase: \"preparing\", replies: [], highest: null } → ({ ...state, lastTried: ballot, phase: \"preparing\", replies: [] })"
- ],
- "The left operand is never a falsy value that differs from the default.": [
-  "onPromise: state.highest?.ballot ?? null → ((state.highest?.ballot) || (null))"
- ],
- "The field is overwritten before it is next read.": [
-  "onPromise: { ...state, phase: \"accepting\", replies: [], highest: null } → ({ ...state, phase: \"accepting\", replies: [] })",
-  "onAccepted: { ...state, phase: \"idle\", replies: [] } → ({ ...state, phase: \"idle\" })"
- ],
- "The proposer may announce again the value that a quorum has accepted at its ballot.": [
-  "onAccepted: state.phase !== \"accepting\" || !isCurrent(state, ballot) → !isCurrent(state, ballot)",
-  "onAccepted: state.phase !== \"accepting\" → false",
-  "onAccepted: { ...state, phase: \"idle\", replies: [] } → ({ ...state, replies: [] })"
- ],
- "Only a name or a placeholder changes.": [
-  "paxosAmong: \"Paxos\" → \"\"",
-  "paxosAmong: \"\" → \"mutant\""
- ]
-},
+    "The highest report among more than a quorum is also safe, even if it came with an earlier promise.": [
+      'startBallot: { ...state, lastTried: ballot, phase: "preparing", replies: [], highest: null } → ({ ...state, lastTried: ballot, phase: "preparing", replies: [] })',
+    ],
+    "The left operand is never a falsy value that differs from the default.": [
+      "onPromise: state.highest?.ballot ?? null → ((state.highest?.ballot) || (null))",
+    ],
+    "The field is overwritten before it is next read.": [
+      'onPromise: { ...state, phase: "accepting", replies: [], highest: null } → ({ ...state, phase: "accepting", replies: [] })',
+      'onAccepted: { ...state, phase: "idle", replies: [] } → ({ ...state, phase: "idle" })',
+    ],
+    "The proposer may announce again the value that a quorum has accepted at its ballot.": [
+      'onAccepted: state.phase !== "accepting" || !isCurrent(state, ballot) → !isCurrent(state, ballot)',
+      'onAccepted: state.phase !== "accepting" → false',
+      'onAccepted: { ...state, phase: "idle", replies: [] } → ({ ...state, replies: [] })',
+    ],
+    "Only a name or a placeholder changes.": ['paxosAmong: "Paxos" → ""', 'paxosAmong: "" → "mutant"'],
+  },
   surviving: {
- "demand more replies than necessary": [
-  "quorumSize: Math.floor(acceptors.length / 2) → Math.ceil(acceptors.length / 2)",
-  "quorumSize: 1 → 2",
-  "onPromise: replies.length < quorumSize(state) → replies.length <= quorumSize(state)",
-  "onAccepted: replies.length < quorumSize(state) → replies.length <= quorumSize(state)"
- ],
- "break the retry timer": [
-  "startBallot: [persist(next), ...prepares, setRetryTimer()] → [persist(next), ...prepares]",
-  "onAccepted: [{ kind: \"cancel-timer\", timer: \"retry\" }, { kind: \"decide\", decision: { ballot, value } }] → [{ kind: \"decide\", decision: { ballot, value } }]"
- ],
- "such as the empty string": [
-  "onPromise: highest?.value ?? state.wanted → ((highest?.value) || (state.wanted))"
- ],
- "make a proposer waste its ballots": [
-  "onAccepted: state.phase !== \"accepting\" → state.phase === \"accepting\""
- ]
-},
+    "demand more replies than necessary": [
+      "quorumSize: Math.floor(acceptors.length / 2) → Math.ceil(acceptors.length / 2)",
+      "quorumSize: 1 → 2",
+      "onPromise: replies.length < quorumSize(state) → replies.length <= quorumSize(state)",
+      "onAccepted: replies.length < quorumSize(state) → replies.length <= quorumSize(state)",
+    ],
+    "break the retry timer": [
+      "startBallot: [persist(next), ...prepares, setRetryTimer()] → [persist(next), ...prepares]",
+      'onAccepted: [{ kind: "cancel-timer", timer: "retry" }, { kind: "decide", decision: { ballot, value } }] → [{ kind: "decide", decision: { ballot, value } }]',
+    ],
+    "such as the empty string": [
+      "onPromise: highest?.value ?? state.wanted → ((highest?.value) || (state.wanted))",
+    ],
+    "make a proposer waste its ballots": [
+      'onAccepted: state.phase !== "accepting" → state.phase === "accepting"',
+    ],
+  },
 };

@@ -21,27 +21,25 @@ export const listing: Listing = {
     "the promise is not persisted": ["rnd: acceptor.rnd,", "rnd: acceptor.vrnd,"],
   },
   harmless: {
- "Without any votes, case 2 returns the value null, which the coordinator also treats as a free choice.": [
-  "pick: k === 0 → false",
-  "pick: 0 → (-1)"
- ],
- "At most one value can satisfy observation O4.": [
-  "pick: votes.find((vote) => mayBeChosen(vote, reports, quorums)) → votes.findLast((vote) => mayBeChosen(vote, reports, quorums))"
- ],
- "The acceptor repeats a promise that it has already made.": [
-  "acceptorStep: round <= rnd → round < rnd"
- ],
- "Only a coordinator reads crnd, and these acceptors never coordinate.": [
-  "update: 0 → 1",
-  "update: 0 → (-1)"
- ]
-},
+    "Without any votes, case 2 returns the value null, which the coordinator also treats as a free choice.": [
+      "pick: k === 0 → false",
+      "pick: 0 → (-1)",
+    ],
+    "At most one value can satisfy observation O4.": [
+      "pick: votes.find((vote) => mayBeChosen(vote, reports, quorums)) → votes.findLast((vote) => mayBeChosen(vote, reports, quorums))",
+    ],
+    "The acceptor repeats a promise that it has already made.": ["acceptorStep: round <= rnd → round < rnd"],
+    "Only a coordinator reads crnd, and these acceptors never coordinate.": [
+      "update: 0 → 1",
+      "update: 0 → (-1)",
+    ],
+  },
   surviving: {
- "ignores a request that it could safely have answered": [
-  "acceptorStep: round <= rnd → true",
-  "acceptorStep: round <= rnd → round > rnd",
-  "acceptorStep: [from] → []",
-  "acceptorStep: round < rnd → round <= rnd"
- ]
-},
+    "ignores a request that it could safely have answered": [
+      "acceptorStep: round <= rnd → true",
+      "acceptorStep: round <= rnd → round > rnd",
+      "acceptorStep: [from] → []",
+      "acceptorStep: round < rnd → round <= rnd",
+    ],
+  },
 };

@@ -22,14 +22,14 @@ export const listing: Listing = {
     ],
   },
   harmless: {
- "The left operand is never a falsy value that differs from the default.": [
-  "onPhase1b: highestVote(votes, rm) ?? [] → ((highestVote(votes, rm)) || ([]))",
-  "onPhase1b: highestVote(reported, rm)?.verdict ?? \"aborted\" → ((highestVote(reported, rm)?.verdict) || (\"aborted\"))"
- ]
-},
+    "The left operand is never a falsy value that differs from the default.": [
+      "onPhase1b: highestVote(votes, rm) ?? [] → ((highestVote(votes, rm)) || ([]))",
+      'onPhase1b: highestVote(reported, rm)?.verdict ?? "aborted" → ((highestVote(reported, rm)?.verdict) || ("aborted"))',
+    ],
+  },
   surviving: {
- "waits for more promises than it needs": [
-  "onPhase1b: promises.length < majoritySize(roles.acceptors.length) → promises.length <= majoritySize(roles.acceptors.length)"
- ]
-},
+    "waits for more promises than it needs": [
+      "onPhase1b: promises.length < majoritySize(roles.acceptors.length) → promises.length <= majoritySize(roles.acceptors.length)",
+    ],
+  },
 };

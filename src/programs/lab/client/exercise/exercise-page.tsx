@@ -153,6 +153,7 @@ function CodePane({ model }: ExerciseProps) {
       <ExerciseNotices model={model} />
       {other === null ? (
         <>
+          {model.exercise.slug === "find-the-bug" && <LazyBoard model={model} />}
           <SolutionBar model={model} />
           <Solution model={model} isBesideAnswer={() => !isNarrow()} />
         </>
@@ -162,6 +163,21 @@ function CodePane({ model }: ExerciseProps) {
       {isDebugging && <Ladder model={model} />}
     </div>
   );
+}
+
+function LazyBoard({ model }: ExerciseProps) {
+  const { state } = useLoaded(async () => import("./schedule-board.tsx"), "board");
+  if (state.kind === "failed")
+    return (
+      <p class="notice warning">
+        The board could not be loaded, but you can still type a schedule. {state.message}
+      </p>
+    );
+  return state.kind === "ready" ? (
+    <div class="schedule-board">
+      <state.value.ScheduleBoard model={model} />
+    </div>
+  ) : null;
 }
 
 /** Whether the report has failures, and so needs its own pane. */

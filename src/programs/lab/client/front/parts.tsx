@@ -1,14 +1,6 @@
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { formatCount, formatList } from "../../../../text/index.ts";
-import {
-  aboutHtml,
-  labParts,
-  meetingHtml,
-  pitchHtml,
-  siteParts,
-  type Start,
-  describeMeeting,
-} from "../../front/text.ts";
+import { useRef, useState } from "preact/hooks";
+import { formatCount } from "../../../../text/index.ts";
+import { aboutHtml, labParts, pitchHtml, siteParts, type Start } from "../../front/text.ts";
 import type { LessonSummary } from "../../host/lessons.ts";
 import { gameUrl, isSite, sourceUrl, exerciseUrl, lessonUrl } from "../address.ts";
 import { followLink } from "../ui/controls.tsx";
@@ -16,19 +8,7 @@ import MiniSearch, { type SearchResult } from "minisearch";
 import { searchOptions, type Findable } from "../../front/search.ts";
 import type { PageHost } from "../../host/host.ts";
 import { useHost } from "../ui/loading.tsx";
-import type { Time } from "../../../../protocols/core/index.ts";
-import { drawMeeting } from "../../front/draw.ts";
-import {
-  arrivalAt,
-  simulateMeeting,
-  wards,
-  type Intervention,
-  type Meeting,
-  isBadWeather,
-  possibleIntervention,
-  type InterventionName,
-  stateAt,
-} from "../../front/meeting.ts";
+import { Levels } from "./levels.tsx";
 
 const parts = isSite ? siteParts : labParts;
 
@@ -47,27 +27,15 @@ interface StoryProps {
   readonly start: Start | null;
 }
 
-/** The top of the start page: an introduction to the course and an interactive simulation. */
+/** The top of the start page: an introduction to the course and its levels. */
 export function FrontStory({ lessons, start }: StoryProps) {
   return (
     <section>
-      <div class="hero">
-        <div class="pitch" onClick={followLink} dangerouslySetInnerHTML={{ __html: pitchHtml(start) }} />
-        <MeetingView />
-      </div>
+      <div class="pitch" onClick={followLink} dangerouslySetInnerHTML={{ __html: pitchHtml(start) }} />
+      <Levels />
       {start?.hasBegun === false && <div dangerouslySetInnerHTML={{ __html: aboutHtml(lessons) }} />}
     </section>
   );
-}
-
-function MeetingView() {
-  const container = useRef<HTMLDivElement>(null);
-  const html = useMemo(meetingHtml, []);
-  useEffect(() => {
-    const live = new LiveMeeting(container.current!.querySelector<HTMLElement>(".meeting")!);
-    return () => live.stop();
-  }, []);
-  return <div ref={container} dangerouslySetInnerHTML={{ __html: html }} />;
 }
 
 type Found = SearchResult & Findable;
@@ -139,121 +107,4 @@ const loadIndex = async (host: PageHost): Promise<MiniSearch> =>
 function describeCount(count: number): string {
   if (count === 0) return "No results. Try another word, or just its first few letters.";
   return count > maxResults ? `${maxResults} of ${count} results` : formatCount(count, "result");
-}
-
-/** How long the animation continues after the last event, in microseconds of virtual time. */
-const lingerTime = 700_000;
-/** With reduced motion, each intervention skips ahead by up to this much virtual time instead of animating. */
-const reducedMotionStep = 6_000_000;
-/** Caps the time step, so that the simulation pauses while the page is hidden or busy. */
-const maxFrameMs = 60;
-
-const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-
-/** Animates the start page's simulated Paxos run, and applies the visitor's interventions to it. */
-class LiveMeeting {
-  readonly #page: HTMLElement;
-  readonly #ended = new AbortController();
-  #meeting: Meeting = simulateMeeting([]);
-  #now: Time = arrivalAt;
-  #frame = 0;
-  #lastFrame: number | null = null;
-
-  /** @param page the element that `meetingHtml` has written. */
-  constructor(page: HTMLElement) {
-    this.#page = page;
-    page.addEventListener("click", (event) => this.#press(event), { signal: this.#ended.signal });
-    this.#resume();
-  }
-
-  stop(): void {
-    this.#ended.abort();
-    cancelAnimationFrame(this.#frame);
-  }
-
-  #press({ target }: Event): void {
-    const button = target instanceof Element ? target.closest("button") : null;
-    const { intervention: name, ward } = button?.dataset ?? {};
-    if (name === "again") {
-      [this.#meeting, this.#now] = [simulateMeeting([]), 0];
-      this.#resume();
-    } else if (ward !== undefined) {
-      const node = Number(ward);
-      this.#intervene({ kind: stateAt(this.#meeting, this.#now).isUp[node] ? "crash" : "restart", node });
-    } else if (name !== undefined) {
-      const intervention = possibleIntervention(name as InterventionName, this.#meeting, this.#now);
-      if (intervention) this.#intervene(intervention);
-    }
-  }
-
-  #intervene(intervention: Intervention): void {
-    // Schedule it just after the current time, so that the part already shown does not change.
-    const at = Math.floor(this.#now) + 1;
-    this.#now = at;
-    this.#meeting = simulateMeeting([...this.#meeting.interventions, { at, intervention }]);
-    this.#resume();
-  }
-
-  get #end(): Time {
-    const last = this.#meeting.interventions.at(-1)?.at ?? 0;
-    return Math.max(this.#meeting.endsAt, last) + lingerTime;
-  }
-
-  #resume(): void {
-    cancelAnimationFrame(this.#frame);
-    this.#lastFrame = null;
-    if (reducedMotion.matches) this.#now = Math.min(this.#end, this.#now + reducedMotionStep);
-    else this.#frame = requestAnimationFrame(this.#step);
-    this.#show();
-  }
-
-  readonly #step = (time: number): void => {
-    const passedMs = Math.min(maxFrameMs, time - (this.#lastFrame ?? time));
-    this.#lastFrame = time;
-    this.#now = Math.min(this.#end, this.#now + passedMs * 1_000);
-    this.#show();
-    if (this.#now < this.#end) this.#frame = requestAnimationFrame(this.#step);
-  };
-
-  #show(): void {
-    const [meeting, now] = [this.#meeting, this.#now];
-    const board = this.#find("svg");
-    board.innerHTML = drawMeeting(meeting, now, board.clientWidth);
-    const { isUp, chosen } = stateAt(meeting, now);
-    setText(this.#find("[data-chosen]"), formatList(chosen) || "nothing yet");
-    const { head, why, tone } = describeMeeting(meeting, now);
-    const caption = this.#find(".told");
-    caption.dataset["tone"] = tone;
-    setText(caption.querySelector("strong")!, head);
-    setText(caption.querySelector("span")!, why);
-    for (const button of this.#page.querySelectorAll<HTMLButtonElement>("button")) {
-      button.disabled = false;
-      const { intervention, ward } = button.dataset;
-      if (ward !== undefined) showWard(button, Number(ward), isUp[Number(ward)]!);
-      else if (intervention === "weather") press(button, isBadWeather(meeting));
-      else if (intervention !== "again") {
-        const isPossible = possibleIntervention(intervention as InterventionName, meeting, now) !== null;
-        button.setAttribute("aria-disabled", String(!isPossible));
-        if (intervention === "propose")
-          setText(button, isPossible ? "Add a rival" : "No rival left: press Again");
-      }
-    }
-  }
-
-  #find(selector: string): HTMLElement {
-    return this.#page.querySelector<HTMLElement>(selector)!;
-  }
-}
-
-function showWard(button: HTMLButtonElement, node: number, isUp: boolean): void {
-  press(button, !isUp);
-  button.title = `${isUp ? "Crash" : "Restart"} ${wards[node]}`;
-}
-
-const press = (button: HTMLButtonElement, isPressed: boolean): void =>
-  button.setAttribute("aria-pressed", String(isPressed));
-
-/** Skips unchanged text, so that screen readers do not announce it again. */
-function setText(element: Element, text: string): void {
-  if (element.textContent !== text) element.textContent = text;
 }

@@ -26,11 +26,11 @@ import type { PageHost, NotebookFiles } from "../../host/host.ts";
 import { licenceLinks } from "../../host/licence-files.ts";
 import { dayOf } from "../../shared/review-history.ts";
 
-/** The start page: an interactive simulation, and the lessons with the learner's progress. */
+/** The start page: a level to play, and the lessons with the learner's progress. */
 export function HomePage() {
   const host = useHost();
   const { state, retry } = useLoaded(async () => {
-    // Imported lazily, so that lesson pages do not have to load the simulator.
+    // Imported lazily, so that lesson pages do not have to load the search and the list of levels.
     const [course, front, recall] = await Promise.all([
       host.course(),
       import("../front/parts.tsx"),

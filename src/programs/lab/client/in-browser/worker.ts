@@ -9,6 +9,7 @@ const roles: Readonly<Record<string, () => Promise<{ readonly receive: (data: ne
   knobs: async () => import("./knobs.ts"),
   cells: async () => import("./kernel/cells.ts"),
   judge: async () => import("./judge.ts"),
+  adviser: async () => import("./adviser.ts"),
   types: async () => import("./types/types.ts"),
 };
 

@@ -8,7 +8,7 @@ import type { Playback } from "../../../../course/figures/index.ts";
 import { gameCodec } from "../../shared/game-answers.ts";
 import { Games } from "../outputs/isolated-html.tsx";
 import type { GameMemory } from "../player/position.ts";
-import { Outputs } from "../outputs/outputs.tsx";
+import { LevelWon, Outputs } from "../outputs/outputs.tsx";
 import { CellActions, RunButton, type CodeCellProps, type CellProps } from "./cell-actions.tsx";
 import { MissingNameHelp } from "./notices.tsx";
 import { Knobs } from "./knobs.tsx";
@@ -88,7 +88,9 @@ function Results({ cell, model, position }: CodeCellProps) {
     <div class={caveatOf(cell) === "edited" ? "results outdated" : "results"}>
       <ChangeRun.Provider value={(diagram, change) => void model.knobRuns.change(cell, diagram, change)}>
         <Games.Provider value={memoryOf}>
-          <Outputs state={shown} label={`Output of cell ${position}`} />
+          <LevelWon.Provider value={() => model.win(cell)}>
+            <Outputs state={shown} label={`Output of cell ${position}`} />
+          </LevelWon.Provider>
         </Games.Provider>
       </ChangeRun.Provider>
       <MissingNameHelp cell={cell} model={model} />

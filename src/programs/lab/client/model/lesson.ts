@@ -149,6 +149,12 @@ export class LessonModel {
     this.saver.changed();
   }
 
+  /** Records that the cell's level has been won. */
+  win(cell: CodeCellModel): void {
+    markPlayed(cell);
+    this.reveal(cell);
+  }
+
   /** Stops hiding what follows a question or game. */
   reveal(cell: CellModel): void {
     cell.isRevealed.value = true;

@@ -1,11 +1,13 @@
 import type { ReadonlySignal } from "@preact/signals";
-import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { createContext } from "preact";
+import { useContext, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ErrorOutput, MimeBundle, Output } from "../../host/lessons.ts";
 import { type OutputState, excerpt } from "./reduce.ts";
 import { knobOf, tracebackParts, type FrameLine, type TracebackPart, bestMime, mimeText } from "./parse.ts";
 import {
   createMarkdown,
   isObject,
+  levelIn,
   type JsonObject,
   highlightCode,
   latexAsMarkdown,
@@ -13,6 +15,7 @@ import {
 } from "../../../../notebook/ipynb/browser.ts";
 import { diagramMime } from "../../../../course/figures/index.ts";
 import { CourseHtml, hasPlayer, FramedHtml } from "./isolated-html.tsx";
+import { LazyLevel } from "../board/lazy-level.tsx";
 import { DiagramView } from "./diagram-view.tsx";
 import { PlotlyFigure } from "./plotly-figure.tsx";
 import { VegaChart } from "./vega-chart.tsx";
@@ -132,6 +135,7 @@ function Rich({ data, metadata }: { readonly data: MimeBundle; readonly metadata
       return <PlotlyFigure figure={data[mime]} />;
     case "text/html":
       if (data[diagramMime] !== undefined) return <DiagramView data={data} />;
+      if (levelIn(text) !== null) return <LevelOutput number={levelIn(text)!} />;
       return hasPlayer(text) ? <CourseHtml html={text} /> : <Html html={text} />;
     case "image/svg+xml":
       return <Html html={text} />;
@@ -164,6 +168,13 @@ function Rich({ data, metadata }: { readonly data: MimeBundle; readonly metadata
       return <VegaChart specification={data[mime]} isLite={mime.includes("vegalite")} />;
   }
 }
+
+/** Provides the function to call when the learner has won a cell's level. */
+export const LevelWon = createContext<(() => void) | undefined>(undefined);
+
+const LevelOutput = ({ number }: { readonly number: number }) => (
+  <LazyLevel key={number} number={number} onWin={useContext(LevelWon)} />
+);
 
 /** The width that an output asks for, such as half its pixels for a high-resolution figure. */
 const widthIn = (size: unknown): number | undefined =>

@@ -1,4 +1,5 @@
 /** The panels around the player's diagram: the learner's choices, the outcome and the state of each node. */
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { Ending, Move, Playback, Fact, PlayerCard } from "../../../../course/figures/index.ts";
 import { formatCount } from "../../../../text/index.ts";
@@ -108,10 +109,13 @@ interface Props {
   readonly playback: Playback;
   readonly walk: Walk;
   readonly step: number;
+  /** The step since which changes are highlighted. Default: the previous one. */
+  readonly since?: number;
+  readonly footer?: (lane: number) => ComponentChildren;
 }
 
 /** Shows the state of each node, highlighting what the current step changed. */
-export function Cards({ playback, walk, step }: Props) {
+export function Cards({ playback, walk, step, since, footer }: Props) {
   const { lanes, others, you } = playback;
   const acting = walk.moves[step - 1]?.lane;
   return (
@@ -124,7 +128,7 @@ export function Cards({ playback, walk, step }: Props) {
               <p>you cannot see this</p>
             </section>
           );
-        const { card, before } = cardAt(playback, walk, lane, step);
+        const { card, before } = cardAt(playback, walk, lane, step, since);
         const classes = ["card", lane === acting && "acting", !card.isUp && "down", lane === you && "mine"];
         return (
           <section key={name} class={classes.filter(Boolean).join(" ")} aria-label={name}>
@@ -133,6 +137,7 @@ export function Cards({ playback, walk, step }: Props) {
             </p>
             <Facts facts={card.disk} before={before} part="disk" values={playback.values} />
             <Facts facts={card.memory} before={before} part="memory" values={playback.values} />
+            {footer?.(lane)}
           </section>
         );
       })}
@@ -173,7 +178,7 @@ export function Coloured({ text, values }: { readonly text: string; readonly val
   const at = text.indexOf(value);
   return (
     <>
-      {text.slice(0, at)}
+      <Coloured text={text.slice(0, at)} values={values} />
       <b class={`value-${index % 6}`}>{value}</b>
       <Coloured text={text.slice(at + value.length)} values={values} />
     </>

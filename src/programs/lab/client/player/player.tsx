@@ -89,13 +89,29 @@ function failingMoment({ failingStep, landmark }: Debug, moves: readonly Move[])
     : { step, lane: null, label: landmark };
 }
 
-function Diagram({ playback, walk, moves, time, answered, reveal, isPlaying, go }: Position) {
+type DiagramProps = Pick<Position, "playback" | "walk" | "time" | "go"> &
+  Partial<Pick<Position, "answered" | "isPlaying">> & {
+    readonly reveal?: Position["reveal"];
+    readonly isCompact?: boolean;
+  };
+
+export function Diagram({
+  playback,
+  walk,
+  time,
+  answered,
+  reveal,
+  isPlaying = false,
+  isCompact,
+  go,
+}: DiagramProps) {
+  const { moves } = walk;
   const host = useRef<HTMLDivElement>(null);
   const width = useWidth(host);
   const moment = playback.debug ? failingMoment(playback.debug, moves) : reveal;
   const isAsking = walk.end.question !== undefined;
   const { names, lanes, nowAt } = drawSteps(
-    { playback, moves, isAsking, step: time, answered, isPlaying, moment },
+    { playback, moves, isAsking, step: time, answered, isPlaying, isCompact, moment },
     width,
   );
   useEffect(() => {

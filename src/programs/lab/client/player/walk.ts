@@ -49,12 +49,13 @@ export function choicesFrom(playback: Playback, answers: readonly number[]): Cho
 export const situationAt = ({ situations }: Playback, { moves }: Walk, step: number): Situation =>
   situations[step === 0 ? 0 : moves[step - 1]!.to]!;
 
-/** A node's card (the panel that shows its state) after `step` steps, and its card one step earlier. */
+/** A node's card (the panel that shows its state) after `step` steps, and its card after `since` steps. */
 export function cardAt(
   { cards, beginning }: Playback,
   { moves }: Walk,
   lane: number,
   step: number,
+  since = step - 1,
 ): { readonly card: PlayerCard; readonly before: PlayerCard } {
   const latest = (upTo: number): number => {
     for (let at = upTo - 1; at >= 0; at--) {
@@ -63,7 +64,7 @@ export function cardAt(
     }
     return beginning[lane]!;
   };
-  return { card: cards[latest(step)]!, before: cards[latest(Math.max(0, step - 1))]! };
+  return { card: cards[latest(step)]!, before: cards[latest(since)]! };
 }
 
 /** A question and the learner's choice. */

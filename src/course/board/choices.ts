@@ -1,0 +1,135 @@
+// Groups a model's actions into the moves that the board offers. A move is a short script.
+import { isWithin, namesOf, successors } from "../../engine/check/index.ts";
+import {
+  dataKey,
+  groupedBy,
+  phrasebook,
+  sameData,
+  type NodeId,
+  type ProtocolTypes,
+  type Script,
+  type ScriptAction,
+} from "../../protocols/core/index.ts";
+import { nameIn } from "../figures/words.ts";
+import { phrasesOf } from "../verify/story.ts";
+import { attempt, hasNoEffect, scriptOf, type BoardRun, type Step } from "./run.ts";
+
+/** All copies of one message that can be delivered now. */
+export interface Broadcast<V extends ProtocolTypes> {
+  readonly key: string;
+  readonly from: NodeId;
+  readonly message: V["message"];
+  readonly receivers: readonly NodeId[];
+  /** A noun phrase for the message. It does not say what a receiver will do, because predicting that is the puzzle. */
+  readonly text: string;
+  /** Whether every receiver would ignore it at present. */
+  readonly isStale: boolean;
+}
+
+/** A request, a timeout or a reboot at one node. */
+export interface NodeMove<V extends ProtocolTypes> {
+  readonly node: NodeId;
+  readonly label: string;
+  readonly move: Script<V>;
+}
+
+export interface Choices<V extends ProtocolTypes> {
+  /** The most recently sent come first. */
+  readonly broadcasts: readonly Broadcast<V>[];
+  readonly atNodes: readonly NodeMove<V>[];
+  /** Every remaining step, such as a loss, a duplicate, a crash without a restart, or any step of a model with `time`. */
+  readonly others: readonly Step<V>[];
+}
+
+export function choicesIn<V extends ProtocolTypes>(run: BoardRun<V>): Choices<V> {
+  const { model, state, broken } = run;
+  const steps = (broken === null ? successors(model, state) : [])
+    .filter(({ outcome }) => isWithin(model, outcome.state))
+    .map((step) => ({ ...step, before: state }));
+  const plain = steps.filter(({ action }) => !["at", "outcome", "crashAfter"].some((key) => key in action));
+  const atNodes = plain.flatMap((step) => (hasNoEffect(step) ? [] : (nodeMoveOf(run, step.action) ?? [])));
+  const deliveries = plain.filter(
+    (step): step is Delivery<V> =>
+      step.action.kind === "deliver" && !model.listeners?.includes(step.action.to),
+  );
+  const offered = new Set([
+    ...deliveries.map(({ action }) => action),
+    ...atNodes.map(({ move }) => move.at(-1)),
+  ]);
+  return {
+    broadcasts: broadcastsOf(run, deliveries),
+    atNodes,
+    others: steps.filter(({ action }) => !offered.has(action)),
+  };
+}
+
+type Delivery<V extends ProtocolTypes> = Step<V> & { readonly action: { readonly kind: "deliver" } };
+
+function broadcastsOf<V extends ProtocolTypes>(
+  { model, steps }: BoardRun<V>,
+  deliveries: readonly Delivery<V>[],
+): readonly Broadcast<V>[] {
+  const { letter } = phrasebook(phrasesOf(model));
+  const sent = steps.flatMap(({ outcome }) =>
+    outcome.seen.flatMap(({ node, event }) => (event.kind === "send" ? dataKey([node, event.message]) : [])),
+  );
+  return [...groupedBy(deliveries, ({ action }) => dataKey([action.from, action.message]))]
+    .map(([key, copies]) => {
+      const { from, message } = copies[0]!.action;
+      const receivers = copies.map(({ action }) => action.to).toSorted((a, b) => a - b);
+      const text = letter(message, nameIn(namesOf(model)));
+      return { key, from, message, receivers, text, isStale: copies.every(hasNoEffect) };
+    })
+    .toSorted((a, b) => sent.lastIndexOf(b.key) - sent.lastIndexOf(a.key));
+}
+
+function nodeMoveOf<V extends ProtocolTypes>(
+  { model, state }: BoardRun<V>,
+  action: ScriptAction<V>,
+): NodeMove<V> | null {
+  if (!("node" in action)) return null;
+  const { node } = action;
+  switch (action.kind) {
+    case "request": {
+      const wish = phrasebook(phrasesOf(model)).wish(action.request, nameIn(namesOf(model)));
+      return { node, label: `Ask it ${wish}`, move: [action] };
+    }
+    case "timer": {
+      const hasSeveral = state.nodes[node]!.timers.length > 1;
+      return { node, label: hasSeveral ? `Time out: ${action.timer}` : "Time out", move: [action] };
+    }
+    case "crash":
+      return { node, label: "Reboot", move: [action, { kind: "restart", node, disk: "kept" }] };
+    case "restart":
+      return { node, label: action.disk === "kept" ? "Restart" : "Restart without its disk", move: [action] };
+  }
+}
+
+/**
+ * The move that delivers a message to some of its receivers, in order. It stops early at a violation.
+ * @param withReplies whether what they send back is then delivered to the sender.
+ */
+export function deliver<V extends ProtocolTypes>(
+  run: BoardRun<V>,
+  { from, message }: Pick<Broadcast<V>, "from" | "message">,
+  receivers: readonly NodeId[],
+  withReplies: boolean,
+): Script<V> {
+  let after = run;
+  for (const to of receivers) after = attempt(after, { kind: "deliver", from, to, message }) ?? after;
+  for (const step of withReplies ? after.steps.slice(run.steps.length) : [])
+    for (const reply of repliesIn(step, from)) after = attempt(after, reply) ?? after;
+  return scriptOf(after).slice(run.steps.length);
+}
+
+/** A message that also goes to other nodes is a new broadcast, which the learner must be able to hold back. */
+function repliesIn<V extends ProtocolTypes>({ outcome }: Step<V>, sender: NodeId): Script<V> {
+  const sent = outcome.seen.flatMap(({ node, event }) =>
+    event.kind === "send"
+      ? [{ kind: "deliver" as const, from: node, to: event.to, message: event.message }]
+      : [],
+  );
+  return sent.filter(({ message }) =>
+    sent.every((copy) => copy.to === sender || !sameData(copy.message, message)),
+  );
+}

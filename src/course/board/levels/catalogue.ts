@@ -1,0 +1,54 @@
+import type { Puzzle } from "./puzzle.ts";
+
+export interface Level {
+  /** Results are stored under this number, so it must not change. */
+  readonly number: number;
+  readonly title: string;
+  /** The slug of the lesson that contains it. */
+  readonly lesson: string;
+  /** The number of moves in a good solution. */
+  readonly par: number;
+  /** Loads only the protocol that the level needs. */
+  readonly load: () => Promise<Puzzle>;
+}
+
+const voting = async () => import("./voting.ts");
+const paxos = async () => import("./paxos.ts");
+const multiPaxos = async () => import("./multi-paxos.ts");
+const raft = async () => import("./raft.ts");
+const fastPaxos = async () => import("./fast-paxos.ts");
+const pbft = async () => import("./pbft.ts");
+
+const entry = <Name extends string>(
+  number: number,
+  title: string,
+  lesson: string,
+  par: number,
+  file: () => Promise<Record<NoInfer<Name>, () => Puzzle>>,
+  name: Name,
+): Level => ({ number, title, lesson, par, load: async () => (await file())[name]() });
+
+export const levels: readonly Level[] = [
+  entry(1, "First come, first served", "01-bmc-meeting", 4, voting, "firstProposalWins"),
+  entry(2, "Voting again", "01-bmc-meeting", 5, voting, "votingAgain"),
+  entry(3, "The stubborn proposer", "02-single-decree", 4, paxos, "ignoredReports"),
+  entry(4, "The broken promise", "02-single-decree", 6, paxos, "brokenPromise"),
+  entry(5, "The forgotten promise", "03-failures", 7, paxos, "forgottenPromise"),
+  entry(6, "Old promises", "03-failures", 7, paxos, "oldPromises"),
+  entry(7, "A vote without a promise", "03-failures", 5, paxos, "voteWithoutPromise"),
+  entry(8, "Multi-Paxos: the stale entry", "05-multi-paxos", 6, multiPaxos, "staleEntry"),
+  entry(9, "Raft: the forgotten vote", "10-relatives", 5, raft, "forgottenVote"),
+  entry(10, "Raft: the longer log", "10-relatives", 5, raft, "longerLog"),
+  entry(11, "Raft: figure 8", "10-relatives", 6, raft, "figure8"),
+  entry(12, "Fast Paxos: the collision", "08-fast-paxos", 7, fastPaxos, "anyReportedValue"),
+  entry(13, "PBFT: small quorums", "09-byzantine", 4, pbft, "smallQuorums"),
+];
+
+/** @throws RangeError if there is no such level. */
+export function levelNumbered(number: number): Level {
+  const found = levels.find((level) => level.number === number);
+  if (found) return found;
+  throw new RangeError(
+    `Unknown level ${JSON.stringify(number)}; expected a number from 1 to ${levels.length}.`,
+  );
+}

@@ -1,0 +1,128 @@
+import { nodes, type NodeId, type Protocol } from "../../../protocols/core/index.ts";
+import {
+  appended,
+  blank,
+  emptyLog,
+  raft,
+  raftModel,
+  raftPhrases,
+  type Raft,
+} from "../../../protocols/raft/index.ts";
+import { raftSafety } from "../../../protocols/raft/safety/index.ts";
+import { withInitialDisks } from "../../scenarios/raft/journal.ts";
+import { afterOpening, service, withEffects, type Puzzle } from "./puzzle.ts";
+
+type V = Raft<null, string, string>;
+type Rules = NonNullable<Parameters<typeof raft<null, string, string>>[0]["rules"]>;
+
+const raftWith = (rules: Rules): Protocol<V> =>
+  raft({ members: nodes(3), service, batchSize: 1, window: 1, isSticky: false, tellsCommit: false, rules });
+
+interface Setting {
+  /** Who may stand for election in each term. */
+  readonly candidates: readonly (readonly NodeId[])[];
+  readonly disks?: readonly V["persisted"][];
+  readonly crashes?: number;
+  readonly phrases?: typeof raftPhrases;
+}
+
+function modelOf(
+  { disks = [], phrases = raftPhrases, ...bounds }: Setting,
+  protocol = raftWith({}),
+): Puzzle["model"] {
+  const model = raftModel({
+    ...bounds,
+    protocol: withInitialDisks(protocol, disks),
+    nodes: ["Bandra", "Kurla", "Andheri"],
+    entries: 3,
+    asked: [],
+    properties: raftSafety(),
+  });
+  return afterOpening<V>({ ...model, phrases });
+}
+
+/** A disk whose log has one entry from each of the given terms. */
+const disk = (currentTerm: number, votedFor: NodeId | null, terms: readonly number[]): V["persisted"] => ({
+  currentTerm,
+  votedFor,
+  snapshot: blank(service, nodes(3)),
+  log: terms.reduce<V["persisted"]["log"]>(
+    (log, term) => appended(log, { term, content: { kind: "no-op" } }),
+    emptyLog,
+  ),
+});
+
+const [bandra, kurla] = [0, 1];
+
+export function forgottenVote(): Puzzle {
+  const card = raftPhrases.card!;
+  const memory: typeof card.memory = (state, name) => ({
+    ...card.memory(state, name),
+    "voted for": state.votedFor === null ? "nobody" : name(state.votedFor),
+  });
+  const setting = {
+    candidates: [[bandra, kurla]],
+    crashes: 1,
+    phrases: { ...raftPhrases, card: { ...card, memory } },
+  };
+  const forgetful = withEffects(raftWith({}), (effect) => [
+    effect.kind === "persist" ? { ...effect, value: { ...effect.value, votedFor: null } } : effect,
+  ]);
+  return {
+    goal: "Get two leaders elected in the same term.",
+    briefing:
+      "Bandra and Kurla can each stand for term 1, unless they have already heard of that term. You may reboot one server.",
+    nudge: "Each candidate has its own vote, and needs just one more.",
+    explanation:
+      "Any two majorities share a voter, but that rules out a second leader only if the voter remembers its vote for the whole term, even after a crash.",
+    model: modelOf(setting, forgetful),
+    bug: {
+      where: "A server writes to its disk",
+      correctLine: "{ currentTerm, votedFor, log }",
+      wrongLine: "{ currentTerm, votedFor: null, log }",
+      correctModel: modelOf(setting),
+    },
+  };
+}
+
+const goal = "Get a leader elected that lacks a committed entry.";
+
+export function longerLog(): Puzzle {
+  const disks = [disk(1, bandra, [1, 1]), disk(1, bandra, []), disk(1, bandra, [])];
+  const setting = { candidates: [[], [kurla], [bandra]], disks };
+  return {
+    goal,
+    briefing:
+      "Bandra led term 1, but never replicated its two entries. Kurla can stand for term 2, and Bandra for term 3 once it has heard of term 2. A new leader appends a no-op.",
+    nudge: "Let Kurla commit an entry without repairing Bandra’s log.",
+    explanation:
+      "Bandra’s log was longer, but its entries came from an earlier term and had never been committed. Length is evidence only between logs that end in the same term.",
+    model: modelOf(setting, raftWith({ isUpToDate: (candidate, voter) => candidate.index >= voter.index })),
+    bug: {
+      where: "A candidate’s log is up to date if",
+      correctLine: "lastLogTerm > lastTerm || (lastLogTerm === lastTerm && lastLogIndex >= log.length)",
+      wrongLine: "lastLogIndex >= log.length",
+      correctModel: modelOf(setting),
+    },
+  };
+}
+
+export function figure8(): Puzzle {
+  const disks = [disk(2, null, [1]), disk(2, kurla, [2]), disk(2, kurla, [])];
+  const setting = { candidates: [[], [], [bandra], [kurla]], disks };
+  return {
+    goal,
+    briefing:
+      "Bandra and Kurla have each led one term, and have different entries at index 1. Bandra can stand for term 3, and Kurla for term 4 once it has heard of term 3. A leader sends one entry at a time.",
+    nudge: "Andheri will still vote for Kurla if its log ends in term 1, but not if it ends in term 3.",
+    explanation:
+      "A majority stored the entry from term 1, yet Kurla’s log was still more up to date than Andheri’s. Only an entry from the leader’s own term shuts out every such rival.",
+    model: modelOf(setting, raftWith({ mayCommit: () => true })),
+    bug: {
+      where: "A leader commits an entry that a majority stores if",
+      correctLine: "termAt(state.log, index) === state.currentTerm",
+      wrongLine: "true",
+      correctModel: modelOf(setting),
+    },
+  };
+}

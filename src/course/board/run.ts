@@ -1,0 +1,82 @@
+import {
+  apply,
+  arriving,
+  initialOutcome,
+  isWithin,
+  pacesIn,
+  successors,
+  type Model,
+  type Outcome,
+} from "../../engine/check/index.ts";
+import { sameData, type ProtocolTypes, type Script, type ScriptAction } from "../../protocols/core/index.ts";
+
+export interface Step<V extends ProtocolTypes> {
+  readonly action: ScriptAction<V>;
+  readonly before: Outcome<V>["state"];
+  readonly outcome: Outcome<V>;
+}
+
+/** A run of a model that grows one action at a time, by the checker's reference semantics. It ends at its first violation. */
+export interface BoardRun<V extends ProtocolTypes> extends Pick<Outcome<V>, "state" | "broken"> {
+  readonly model: Model<V>;
+  readonly steps: readonly Step<V>[];
+}
+
+/** The run of the model's `start`, followed by a script whose actions are known to be possible. */
+export function runOf<V extends ProtocolTypes>(model: Model<V>, script: Script<V> = []): BoardRun<V> {
+  const { state, broken } = initialOutcome(model, pacesIn(model, script));
+  return [...(model.start ?? []), ...script].reduce(take<V>, { model, steps: [], state, broken });
+}
+
+export function take<V extends ProtocolTypes>(run: BoardRun<V>, action: ScriptAction<V>): BoardRun<V> {
+  const { model, steps, state: before } = run;
+  const outcome = apply(model, before, action);
+  return {
+    model,
+    steps: [...steps, { action, before, outcome }],
+    state: outcome.state,
+    broken: outcome.broken,
+  };
+}
+
+/** Like {@link take}, but returns null if the run has ended, or if the action is impossible or exceeds the model's bounds. */
+export function attempt<V extends ProtocolTypes>(
+  run: BoardRun<V>,
+  action: ScriptAction<V>,
+): BoardRun<V> | null {
+  if (run.broken !== null || !isEnabled(run, action)) return null;
+  const next = take(run, action);
+  return isWithin(run.model, next.state) ? next : null;
+}
+
+function isEnabled<V extends ProtocolTypes>({ model, state }: BoardRun<V>, action: ScriptAction<V>): boolean {
+  // Most actions are plain deliveries, which can be recognised without computing every successor.
+  const isDelivery =
+    model.time === undefined &&
+    arriving(model.network?.kind ?? "unordered", state.inFlight).some(
+      (envelope) => state.nodes[envelope.to]!.isUp && sameData({ kind: "deliver", ...envelope }, action),
+    );
+  return isDelivery || successors(model, state).some((step) => sameData(step.action, action));
+}
+
+export const scriptOf = <V extends ProtocolTypes>({ steps }: BoardRun<V>): Script<V> =>
+  steps.map(({ action }) => action);
+
+/** The moves up to the first that is not possible, since stored ones may come from another version of the model. */
+export function possibleMoves<V extends ProtocolTypes>(
+  model: Model<V>,
+  moves: readonly Script<V>[],
+): readonly Script<V>[] {
+  let run: BoardRun<V> | null = runOf(model);
+  for (const [index, move] of moves.entries()) {
+    for (const action of move) run &&= attempt(run, action);
+    if (run === null) return moves.slice(0, index);
+  }
+  return moves;
+}
+
+/** Whether the node did nothing with its input. */
+export const hasNoEffect = <V extends ProtocolTypes>({ before, outcome }: Omit<Step<V>, "action">): boolean =>
+  outcome.seen.length > 0 &&
+  outcome.seen.every(({ event }) => event.kind !== "send" && event.kind !== "decide") &&
+  sameData(before.nodes, outcome.state.nodes);

@@ -1,0 +1,44 @@
+import { escapeXml } from "../../text/index.ts";
+import { withDisplay } from "../figures/index.ts";
+import { imageHtml } from "../figures/still/image.ts";
+import { drawStillRun } from "../figures/still/run.ts";
+import { levelNumbered } from "./levels/catalogue.ts";
+import { boardPlayback } from "./playback.ts";
+import { runOf } from "./run.ts";
+
+/** The lab's default address. */
+const labUrl = "http://127.0.0.1:8227/";
+
+/**
+ * One of the course's levels, in which the learner is the network and breaks a faulty protocol. The lab and the static site show it
+ * as a board to play on. Other viewers show a picture and a link.
+ *
+ * @throws RangeError if there is no such level.
+ * @example
+ * show(await level(4));
+ */
+export async function level(number: number): Promise<{ readonly title: string }> {
+  const { title, load } = levelNumbered(number);
+  const { goal, briefing, model, bug } = await load();
+  const heading = `Level ${number} · ${title}. ${goal}`;
+  const diff = bug ? [`${bug.where}:\n- ${bug.correctLine}\n+ ${bug.wrongLine}`] : [];
+  const playback = boardPlayback(runOf(model), title);
+  const picture = drawStillRun(
+    playback,
+    playback.situations.flatMap(({ moves }) => moves),
+  );
+  const url = `${labUrl}#level-${number}`;
+  return withDisplay({ title }, () => ({
+    "text/html":
+      `<div class="paxoslab-level" data-level="${number}"><p><strong>${escapeXml(heading)}</strong></p><p>${escapeXml(briefing)}</p>` +
+      diff.map((text) => `<pre>${escapeXml(text)}</pre>`).join("") +
+      imageHtml(picture, "The nodes, and the messages that they have exchanged when the level begins.") +
+      `<p>To play, start the lab with <code>npx paxoslab lab</code>, and open <a href="${url}">level ${number}</a>.</p></div>`,
+    "text/plain": [
+      heading,
+      briefing,
+      ...diff,
+      `To play, start the lab with "npx paxoslab lab", and open ${url}`,
+    ].join("\n\n"),
+  }));
+}

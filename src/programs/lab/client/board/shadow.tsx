@@ -1,0 +1,23 @@
+import { render, type ComponentChildren } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import playerCss from "../player/player.css?inline";
+import boardCss from "./board.css?inline";
+
+/** Renders a board in a shadow root with the player's styles, which isolates it from those of the page. */
+export function Shadow({ children }: { readonly children: ComponentChildren }) {
+  const host = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const root = host.current!.attachShadow({ mode: "open" });
+    return () => render(null, root);
+  }, []);
+  useLayoutEffect(() => {
+    render(
+      <>
+        <style>{playerCss + boardCss}</style>
+        {children}
+      </>,
+      host.current!.shadowRoot!,
+    );
+  });
+  return <div ref={host} />;
+}

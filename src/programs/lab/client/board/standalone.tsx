@@ -1,0 +1,49 @@
+/** The script of the page that `paxoslab verify --explore` writes. The page supplies the model. */
+import { render } from "preact";
+import { useErrorBoundary, useState } from "preact/hooks";
+import type { Model, ProtocolTypes, Script } from "../../../../protocols/core/index.ts";
+import { Board, type Moves } from "./board.tsx";
+import { Shadow } from "./shadow.tsx";
+
+/** @param script the run to begin with, such as a counterexample. */
+export function mount(model: Model<ProtocolTypes>, script: Script<ProtocolTypes>): void {
+  const first = script.slice(model.start?.length).map((action) => [action]);
+  render(
+    <Shadow>
+      <Explorer model={model} first={first} />
+    </Shadow>,
+    document.querySelector("main")!,
+  );
+}
+
+function Explorer({ model, first }: { readonly model: Model<ProtocolTypes>; readonly first: Moves }) {
+  const [moves, setMoves] = useState(first);
+  // The user can reach states that the search never saw.
+  const [error, clearError] = useErrorBoundary() as [unknown, () => void];
+  if (error !== undefined)
+    return (
+      <p role="alert">
+        The model throws in one of the steps that are possible next: {(error as Error).message}{" "}
+        <button type="button" onClick={() => (setMoves(moves.slice(0, -1)), clearError())}>
+          Undo
+        </button>
+      </p>
+    );
+  const title = `${model.protocol.name}, step by step`;
+  return (
+    <Board
+      title={title}
+      model={model}
+      moves={moves}
+      onChange={setMoves}
+      header={<p class="stake">{title}</p>}
+      offersAll
+    >
+      {first.length > 0 && moves !== first && (
+        <button type="button" onClick={() => setMoves(first)}>
+          Back to the first run
+        </button>
+      )}
+    </Board>
+  );
+}

@@ -1,0 +1,36 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import type { Advice } from "../../../../course/board/index.ts";
+import type { ProtocolTypes } from "../../../../protocols/core/index.ts";
+import { startWorker } from "../in-browser/start-worker.ts";
+import type { Moves } from "./board.tsx";
+
+export type Answer = Advice<ProtocolTypes> | { readonly kind: "failed"; readonly message: string };
+
+/**
+ * The checker's advice after these moves, or null while it is searching. Positions that the learner passes through during a search
+ * are skipped.
+ */
+export function useAdvice(level: number, moves: Moves, isWanted: boolean): Answer | null {
+  const worker = useRef<Worker | null>(null);
+  const isBusy = useRef(false);
+  const [latest, setLatest] = useState<{ readonly moves: Moves; readonly answer: Answer } | null>(null);
+  useEffect(() => () => worker.current?.terminate(), []);
+  useEffect(() => {
+    if (!isWanted || isBusy.current || latest?.moves === moves) return;
+    const finish = (answer: Answer): void => {
+      isBusy.current = false;
+      setLatest({ moves, answer });
+    };
+    const asked = (worker.current ??= startWorker("adviser"));
+    asked.onmessage = ({ data }: MessageEvent<Answer>) => finish(data);
+    asked.onerror = (event) => {
+      event.preventDefault();
+      asked.terminate();
+      worker.current = null;
+      finish({ kind: "failed", message: event.message || "It could not be loaded." });
+    };
+    isBusy.current = true;
+    asked.postMessage({ level, moves });
+  }, [moves, isWanted, latest]);
+  return latest?.moves === moves ? latest.answer : null;
+}

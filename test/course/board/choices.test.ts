@@ -1,0 +1,71 @@
+import * as fc from "fast-check";
+import { expect, test } from "vitest";
+import {
+  Adviser,
+  boardPlayback,
+  choicesIn,
+  deliver,
+  level,
+  levelNumbered,
+  possibleMoves,
+  runOf,
+} from "../../../src/course/board/index.ts";
+import { take } from "../../../src/course/board/run.ts";
+import { enabledActions } from "../../../src/engine/check/index.ts";
+import { always } from "../../always.ts";
+import { randomModel } from "../../engine/check/random-model.ts";
+import { play, solutions } from "./solutions.ts";
+
+const { model } = await levelNumbered(4).load();
+
+test("choicesIn offers every enabled action of a random model, and boardPlayback draws it", () => {
+  always(
+    fc.property(randomModel, fc.array(fc.nat(), { maxLength: 8 }), (random, picks) => {
+      let run = runOf(random);
+      for (const pick of picks) {
+        const enabled = enabledActions(random, run.state);
+        if (run.broken || enabled.length === 0) break;
+        const { broadcasts, atNodes, others } = choicesIn(run);
+        expect([
+          ...broadcasts.flatMap((one) => one.receivers.flatMap((to) => deliver(run, one, [to], false))),
+          ...atNodes.flatMap(({ move }) => (move.length === 1 ? move : [])),
+          ...others.map(({ action }) => action),
+        ]).toEqual(expect.arrayContaining([...enabled]));
+        run = take(run, enabled[pick % enabled.length]!);
+      }
+      expect(boardPlayback(run, "").situations).toHaveLength(run.steps.length + 1);
+    }),
+    60,
+  );
+});
+
+test("deliver brings back the replies only if asked to, and leaves the next broadcast in flight", () => {
+  const { run } = play(model, [["Bandra", "Ask"]]);
+  const kinds = (withReplies: boolean) =>
+    deliver(run, choicesIn(run).broadcasts[0]!, [0, 1], withReplies).map(
+      (action) => Object(action).message.kind,
+    );
+  expect(kinds(false)).toEqual(["prepare", "prepare"]);
+  expect(kinds(true)).toEqual(["prepare", "prepare", "promise", "promise"]);
+});
+
+test("Adviser names the last position from which a lost game could be won", () => {
+  const { moves } = play(model, [
+    ...solutions[4]!.slice(0, 2),
+    ["Bandra", "to accept", "Bandra", "Kurla"],
+    ["Kurla", "Ask"],
+  ]);
+  expect(new Adviser(model).advise(moves)).toEqual({ kind: "lost", keep: 2 });
+});
+
+test.each([null, 7, {}, { kind: "timer", node: 9 }])(
+  "possibleMoves stops at the damaged action %j",
+  (action) => {
+    const { moves } = play(model, solutions[4]!);
+    expect(possibleMoves(model, moves.with(2, [action as never]))).toEqual(moves.slice(0, 2));
+  },
+);
+
+test("level rejects an unknown number", async () => {
+  await expect(level(14)).rejects.toThrow("Unknown level 14; expected a number from 1 to 13.");
+});

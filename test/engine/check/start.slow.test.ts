@@ -1,0 +1,76 @@
+import * as fc from "fast-check";
+import { expect, test } from "vitest";
+import { minimise, modelNamed, playIn, verify, walk } from "../../../src/course/verify/index.ts";
+import {
+  enabledActions,
+  explore,
+  initialOutcome,
+  isWithin,
+  outcomeAfter,
+} from "../../../src/engine/check/index.ts";
+import type { Script } from "../../../src/protocols/core/index.ts";
+import { always } from "../../always.ts";
+import { naiveExplorer } from "./naive.ts";
+import { randomModel, type Nonsense } from "./random-model.ts";
+
+test("a search from `start` finds what the reference finds from the same state", () => {
+  always(
+    fc.property(
+      randomModel,
+      fc.array(fc.nat(), { minLength: 1, maxLength: 6 }),
+      ({ eventually: _, ...base }, picks) => {
+        fc.pre(isWithin(base, initialOutcome(base).state) && initialOutcome(base).broken === null);
+        let start: Script<Nonsense> = [];
+        for (const pick of picks) {
+          const actions = enabledActions(base, outcomeAfter(base, start).state);
+          const longer = start.concat(actions[pick % actions.length] ?? []);
+          if (outcomeAfter(base, longer).broken === null) start = longer;
+        }
+        const model = { ...base, start };
+        const naive = naiveExplorer(model, { depth: 5, states: 600 });
+        while (naive.advance(100));
+        const { violation, states, ended } = naive.report();
+        fc.pre(ended !== "state limit");
+        const script = explore(model, { depth: 5 }).violation?.script;
+        expect(script?.slice(start.length).length).toBe(violation?.script.length);
+        if (script) return void expect(outcomeAfter(model, script).broken).not.toBeNull();
+        // An invariant that reads the messages turns the reductions off, so that the counts can be compared.
+        const exact = explore(
+          { ...model, invariants: [({ inFlight }) => inFlight.length >= 0] },
+          { depth: 5 },
+        );
+        expect(exact.states).toBe(states);
+      },
+    ),
+    200,
+  );
+});
+
+const model = modelNamed("naive-majority", { proposers: 3 });
+const start = enabledActions(model, initialOutcome(model).state).slice(-1);
+
+test.each(Object.entries({ verify, walk }))(
+  "%s reports a counterexample that begins with `start`, and replays without it",
+  async (_, search) => {
+    const { counterexample, bounds } = await search({ ...model, start });
+    expect(counterexample!.script.slice(0, 1)).toEqual(start);
+    expect(playIn(model, counterexample!.script).violation?.property).toBe("agreement");
+    expect(bounds).toContain("every run begins with the 1 step of `start`");
+  },
+);
+
+test("minimise keeps the request that `start` needs", () => {
+  const started = { ...model, start };
+  expect(minimise(started, explore(started).violation!, {}).model.requests!.map(({ node }) => node)).toEqual([
+    1, 2,
+  ]);
+});
+
+test.each([
+  [{ start: [...start, ...start] }, "Action 2 of model.start (request) is not possible"],
+  [{ start: explore(model).violation!.script }, 'already violates "agreement"'],
+  [{ start, time: { tick: 1 } }, "model.start cannot be combined with model.time"],
+  [{ start: ["ask Bandra"] as never }, "must be an action of a script"],
+])("explore rejects an invalid `start` (%#)", (change, message) => {
+  expect(() => explore({ ...model, ...change })).toThrow(message);
+});

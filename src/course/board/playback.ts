@@ -110,5 +110,5 @@ export function replayCorrectly<V extends ProtocolTypes>(won: BoardRun<V>, corre
   const { lane } = playback.situations[step]!.moves[0]!;
   const text = `In your run: ${narrate(won.model, won.steps[step]!)} With the correct line:`;
   const end = { moves: [], reveal: { step, lane, label: "differs here", text } };
-  return { ...playback, isCounterexample: true, situations: playback.situations.with(-1, end) };
+  return { ...playback, isCounterexample: true, situations: playback.situations.with(step + 1, end) };
 }

@@ -26,10 +26,7 @@ export async function takeGamePicture(browser: Browser, lab: string, file: strin
   const equal = await Promise.all(frames.map(async (frame) => sharp(frame).resize(box).toBuffer()));
   await sharp(equal, { join: { animated: true } })
     .gif({
-      delay: frames
-        .map((): number => 1000)
-        .with(0, 2500)
-        .with(-1, 5000),
+      delay: [2500, ...frames.slice(2).map(() => 1000), 5000],
       colours: 128,
       dither: 0,
     })

@@ -15,33 +15,30 @@ import { randomModel, type Nonsense } from "./random-model.ts";
 
 test("a search from `start` finds what the reference finds from the same state", () => {
   always(
-    fc.property(
-      randomModel,
-      fc.array(fc.nat(), { minLength: 1, maxLength: 6 }),
-      ({ eventually: _, ...base }, picks) => {
-        fc.pre(isWithin(base, initialOutcome(base).state) && initialOutcome(base).broken === null);
-        let start: Script<Nonsense> = [];
-        for (const pick of picks) {
-          const actions = enabledActions(base, outcomeAfter(base, start).state);
-          const longer = start.concat(actions[pick % actions.length] ?? []);
-          if (outcomeAfter(base, longer).broken === null) start = longer;
-        }
-        const model = { ...base, start };
-        const naive = naiveExplorer(model, { depth: 5, states: 600 });
-        while (naive.advance(100));
-        const { violation, states, ended } = naive.report();
-        fc.pre(ended !== "state limit");
-        const script = explore(model, { depth: 5 }).violation?.script;
-        expect(script?.slice(start.length).length).toBe(violation?.script.length);
-        if (script) return void expect(outcomeAfter(model, script).broken).not.toBeNull();
-        // An invariant that reads the messages turns the reductions off, so that the counts can be compared.
-        const exact = explore(
-          { ...model, invariants: [({ inFlight }) => inFlight.length >= 0] },
-          { depth: 5 },
-        );
-        expect(exact.states).toBe(states);
-      },
-    ),
+    fc.property(randomModel, fc.array(fc.nat(), { minLength: 1, maxLength: 6 }), (random, picks) => {
+      const { eventually: _, ...base } = random;
+      fc.pre(isWithin(base, initialOutcome(base).state) && initialOutcome(base).broken === null);
+      let start: Script<Nonsense> = [];
+      for (const pick of picks) {
+        const actions = enabledActions(base, outcomeAfter(base, start).state);
+        const longer = start.concat(actions[pick % actions.length] ?? []);
+        if (outcomeAfter(base, longer).broken === null) start = longer;
+      }
+      const model = { ...base, start };
+      const naive = naiveExplorer(model, { depth: 5, states: 600 });
+      while (naive.advance(100));
+      const { violation, states, ended } = naive.report();
+      fc.pre(ended !== "state limit");
+      const script = explore(model, { depth: 5 }).violation?.script;
+      expect(script?.slice(start.length).length).toBe(violation?.script.length);
+      if (script) {
+        expect(outcomeAfter(model, script).broken).not.toBeNull();
+        return;
+      }
+      // An invariant that reads the messages turns the reductions off, so that the counts can be compared.
+      const exact = explore({ ...model, invariants: [({ inFlight }) => inFlight.length >= 0] }, { depth: 5 });
+      expect(exact.states).toBe(states);
+    }),
     200,
   );
 });

@@ -28,9 +28,10 @@ export type OpeningMove = readonly [node: NodeId, kind: string, receivers?: read
 
 /** Prepares a model for the board, with the given moves as its `start`. */
 export function afterOpening<V extends ProtocolTypes>(
-  { symmetry: _, sometimes: __, ...model }: Model<V>,
+  original: Model<V>,
   opening: readonly OpeningMove[] = [],
 ): Model<ProtocolTypes> {
+  const { symmetry: _, sometimes: __, ...model } = original;
   let run = runOf(model);
   for (const [node, kind, receivers] of opening) {
     const { atNodes, broadcasts } = choicesIn(run);

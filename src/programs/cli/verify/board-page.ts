@@ -23,7 +23,10 @@ export async function boardHtml(subject: Task["subject"], run: Script<ProtocolTy
     define: { "import.meta.url": json("file:///") },
   });
   if (missing !== undefined) throw new Error(`it needs “${missing}”`);
-  await runInContext(`const paxoslabBoard = { mount() {} }; (async () => {${script}})()`, browserContext());
+  await runInContext(
+    `const window = globalThis, paxoslabBoard = { mount() {} }; (async () => {${script}})()`,
+    browserContext(),
+  );
   const board = installedText("paxoslab/package.json", "../dist/programs/lab/board/board.js")!;
   return `<main></main><script>${inline(board)}</script><script type="module">${inline(script)}</script>`;
 }

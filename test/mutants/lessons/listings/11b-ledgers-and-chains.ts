@@ -32,6 +32,40 @@ export const listing: Listing = {
       "...input.persisted, isUpToDate: input.persisted.highest === input.persisted.applied.position",
     ],
   },
-  harmless: {},
-  surviving: {},
+  harmless: {
+    "A site only receives again what it already knows.": [
+      "megastore: [self] → []",
+      "megastore: [from] → []",
+      "megastore: m.entry.position <= site.applied.position → m.entry.position < site.applied.position",
+      "megastore: [self] → [] #3",
+    ],
+    "Only a name or a placeholder changes.": ['megastore: "Megastore" → ""'],
+    "Positions and the numbers of reads still increase, which is all that matters.": [
+      "megastore: 0 → (-1)",
+      "megastore: 0 → 1 #2",
+      "megastore: 1 → 2",
+      "megastore: 1 → 2 #2",
+    ],
+    "The left operand is never a falsy value that differs from the default.": [
+      "megastore: site.write?.accepted ?? sites → ((site.write?.accepted) || (sites))",
+    ],
+  },
+  surviving: {
+    "only makes operations wait or fail more often": [
+      "mayAcknowledge: [...accepted, ...invalidated] → [...accepted]",
+      "megastore: sites.filter((site) => !known.includes(site)) → sites",
+      "megastore: site.applied.position < read.position → site.applied.position <= read.position",
+      "megastore: { ...site, read } → ({ ...site })",
+      "megastore: write?.entry.position !== m.entry.position → true",
+      "megastore: { ...site, write: { ...write, accepted: [from] } } → ({ ...site })",
+      "megastore: { ...write, accepted: [from] } → ({ ...write })",
+      "megastore: [from] → [] #2",
+      "megastore: { ...write, invalidated: withNode(write.invalidated, from) } → ({ ...write })",
+      "megastore: true → false",
+      "megastore: input.persisted === null → false",
+      "megastore: site.write?.accepted ?? sites → sites",
+      "megastore: site.isUpToDate → false",
+      "megastore: [self] → [] #2",
+    ],
+  },
 };

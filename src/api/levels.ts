@@ -1,0 +1,2 @@
+// Used by the course
+export { level } from "../course/board/index.ts";

@@ -1,13 +1,8 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import { possiblyChosen, type Disk } from "./support/disks.ts";
 import { runLesson } from "./support/run-lesson.ts";
 
 const { read, textOf, correctChoice } = await runLesson("02b-why-it-is-right");
-
-test("every majority makes the last ballot propose the drains", async () => {
-  const ladders = await read(({ majorities, ladder }) => majorities.map((quorum) => ladder(quorum).text));
-  for (const text of ladders) expect(text).toMatch(/must propose drains[^.]+\.$/);
-  expect(textOf("ballot-rows-after")).toMention(ladders.length);
-});
 
 test("the premise of each of the proof's four steps is necessary", async () => {
   const outcomes = await read(({ results }) => Object.values(results).map(({ outcome }) => outcome.kind));
@@ -27,14 +22,6 @@ test("an acceptor is safe if it either raises its promise or keeps its highest v
   expect(correctChoice("ask-highest-vote")).toBe("No, because its promises still report its highest vote.");
 });
 
-test("taking the first report fails in only a few of a thousand random runs", async () => {
-  const failures = await read(({ faultRuns }) => faultRuns.failingSeeds.length);
-  expect(failures).toBeGreaterThan(0);
-  expect(failures).toBeLessThan(50);
-  expect(correctChoice("ask-hunt-first-report")).toBe("in fewer than 50");
-  expect(textOf("replay")).toMention(failures);
-});
-
 test("two phase 2 quorums need not intersect", async () => {
   const outcome = await read(
     async ({ checkVariant, singletonQuorums }) =>
@@ -42,4 +29,81 @@ test("two phase 2 quorums need not intersect", async () => {
         .outcome,
   );
   expect(outcome).toEqual({ kind: "held" });
+});
+
+describe("five disks", () => {
+  const rows = textOf("disks")
+    .split("\n")
+    .filter((line) => line.startsWith("|"))
+    .map((line) =>
+      line
+        .split("|")
+        .slice(1, -1)
+        .map((cell) => cell.trim()),
+    );
+  const names = rows.slice(2).map(([name]) => name!);
+  const andheri = names.indexOf("Andheri");
+  const disksOf = (run: string): readonly Disk[] =>
+    rows.slice(2).map((row) => {
+      const [, promised, value, ballot] = /^(\d), (?:no vote|(\w+)@(\d))$/.exec(
+        row[rows[0]!.indexOf(`run ${run}`)]!,
+      )!;
+      return {
+        promised: Number(promised),
+        vote: value === undefined ? null : { ballot: Number(ballot), value },
+      };
+    });
+
+  function answerFor(disks: readonly Disk[]): string {
+    const now = possiblyChosen(disks, "now");
+    if (now.length === 0) return "No run leaves these disks.";
+    const already = now.filter((value) => value !== "nothing").join(" or ");
+    if (already !== "") return `The ${already} ${now.length === 1 ? "are" : "may already be"} chosen.`;
+    const later = possiblyChosen(disks, "later")
+      .filter((value) => value !== "nothing")
+      .join();
+    return `Nothing is chosen, and ${later === "drains,pumps" ? "either value" : `only the ${later}`} can be.`;
+  }
+
+  test("each correct choice follows from all the runs that leave the disks in the table", () => {
+    expect(correctChoice("ask-disks-a")).toBe(answerFor(disksOf("A")));
+    expect(correctChoice("ask-disks-b")).toBe(answerFor(disksOf("B")));
+    expect(correctChoice("ask-disks-c")).toBe(answerFor(disksOf("C")));
+  });
+
+  test("in run A, the next proposer's quorum decides the value", () => {
+    const disks = disksOf("A");
+    const chosenWith = (isHeard: (quorum: readonly number[]) => boolean) =>
+      possiblyChosen(disks, "later", ({ ballot, quorum, voters }) =>
+        ballot === 4 ? isHeard(quorum) : voters.every((one) => disks[one]!.vote?.ballot === ballot),
+      );
+    const others = ["Kurla", "Dadar", "Colaba"];
+    expect(chosenWith((quorum) => quorum.includes(andheri))).toEqual(["drains", "nothing"]);
+    expect(chosenWith((quorum) => quorum.every((one) => others.includes(names[one]!)))).toEqual([
+      "nothing",
+      "pumps",
+    ]);
+    expect(textOf("ask-disks-a")).toMentionInOrder("drains", "Andheri", "pumps", ...others);
+  });
+
+  test("in run A, no majority can have voted at ballot 1", () => {
+    expect(
+      possiblyChosen(disksOf("A"), "now", ({ ballot, voters }) => ballot !== 1 || voters.length >= 3),
+    ).toEqual([]);
+  });
+
+  test("in run B, the drains are chosen exactly if Andheri voted at ballot 1", () => {
+    const chosenIf = (hasVoted: boolean) =>
+      possiblyChosen(
+        disksOf("B"),
+        "now",
+        ({ ballot, voters }) => ballot !== 1 || voters.includes(andheri) === hasVoted,
+      );
+    expect([chosenIf(true), chosenIf(false)]).toEqual([["drains"], ["nothing"]]);
+    expect(textOf("ask-disks-b")).toMention("Andheri", 1);
+  });
+
+  test("in run C, no later ballot chooses another value", () => {
+    expect(possiblyChosen(disksOf("C"), "later")).toEqual(["pumps"]);
+  });
 });

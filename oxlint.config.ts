@@ -26,6 +26,7 @@ const layers: Readonly<
       "projects",
       "verify",
       "board",
+      "induction",
       "trial",
       "judge",
       "vitest",

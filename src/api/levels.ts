@@ -1,2 +1,3 @@
 // Used by the course
 export { level } from "../course/board/index.ts";
+export { checkInductive } from "../course/induction/index.ts";

@@ -20,7 +20,6 @@ export { raftModel } from "../protocols/raft/index.ts";
 export { singleDecreeModel } from "../protocols/single-decree/index.ts";
 
 // Used by the course
-export { checkInductive } from "../course/induction/index.ts";
 export {
   counterexample,
   explorerView,

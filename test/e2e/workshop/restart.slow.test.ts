@@ -183,6 +183,10 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
     );
     await instructor.getByText("2 of 4 answered").waitFor();
 
+    // Until then, a page still needs the server for its code.
+    await all(async (page) =>
+      page.waitForFunction(() => performance.getEntriesByName("prefetched").length > 0),
+    );
     await server.kill();
     const { address } = server;
     // One of the first changes her mind.

@@ -1,5 +1,6 @@
 import { effect, untracked } from "@preact/signals";
 import { render } from "preact";
+import { levels } from "../../../../course/board/index.ts";
 import type { PageHost } from "../../host/host.ts";
 import type { ExerciseSummary, LessonCell } from "../../host/lessons.ts";
 import { locationUrl, exerciseUrl, homeUrl } from "../address.ts";
@@ -76,9 +77,11 @@ setTimeout(() => {
     import("../exercise/exercise-page.tsx"),
     import("../front/parts.tsx"),
     import("../home/recall-panel.tsx"),
+    import("../board/level.tsx"),
+    ...levels.map(async ({ load }) => load()),
   ];
   // Ignore failures here. They are reported when the page in question is opened.
-  void Promise.allSettled(others);
+  void Promise.allSettled(others).then(() => performance.mark("prefetched"));
 }, prefetchDelayMs);
 void member.follow();
 void member.send();

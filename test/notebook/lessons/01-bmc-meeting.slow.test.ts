@@ -42,7 +42,7 @@ test("voting again lets Bandra and then Dadar decide different values", async ()
     askedAgain.run.decisions.slice(0, 2).map(({ node }) => askedAgain.groupOf(node)),
   );
   const counts = await read(({ askedAgain }) => Object.values(askedAgain.summary.decided));
-  expect(textOf("majority-evenings-after")).toMentionInOrder(deciders[0], "drains", deciders[1], "pumps");
+  expect(textOf("ask-again-intro")).toMentionInOrder(deciders[0], "drains", deciders[1], "pumps");
   expect(counts).toHaveLength(2);
   expect(textOf("ask-again-after")).toMention(deciders[1], Math.min(...counts), Math.max(...counts));
 });

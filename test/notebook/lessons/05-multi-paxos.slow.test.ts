@@ -133,7 +133,7 @@ test("the minimal Multi-Paxos survives a failover, a retry and a restart", async
   );
   expect(replicas).toEqual([0, 1, 2].map(() => ({ commitIndex: 3, balance: 360 })));
   expect(await read(({ failover }) => failover.decisions[0]?.node)).toBe(0);
-  expect(textOf("minimal-verify")).toMention(replicas[0]!.balance);
+  expect(textOf("minimal-run-after")).toMention(replicas[0]!.balance);
 });
 
 test("the minimal Multi-Paxos passes its check", async () => {

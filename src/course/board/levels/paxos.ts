@@ -48,7 +48,7 @@ export function ignoredReports(): Puzzle {
   const setting: Setting = {
     opening: [
       [bandra, "request"],
-      [bandra, "prepare", [bandra, kurla, andheri]],
+      [bandra, "prepare", [bandra, kurla]],
     ],
   };
   const correct = proposerRole<string>();
@@ -64,7 +64,7 @@ export function ignoredReports(): Puzzle {
       "At least one promise told Kurla about the drains, but Kurla proposed its own value anyway. Intersecting quorums help only if the proposer adopts the value that they report.",
     model: modelOf(setting, { proposer: { ...correct, onPromise } }),
     bug: {
-      where: "A proposer picks its value",
+      where: "A proposer should adopt the highest earlier vote that it hears of",
       correctLine: "const value = highest?.value ?? state.wanted;",
       wrongLine: "const value = state.wanted;",
       correctModel: modelOf(setting),

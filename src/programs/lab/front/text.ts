@@ -56,7 +56,7 @@ export function aboutHtml(all: readonly TimedLesson[]): string {
 <li><strong>Run</strong> it on real sockets and disks, and kill its processes</li>
 </ul>
 <p class="facts-of-course">For engineers and students who read TypeScript. No knowledge of distributed systems is required.
-${formatList(counts)} ${pluralise(lessons.length + exercises.length, "takes", "take")} about ${formatStudyTime(totalMinutes(lessons))}. Each lesson is self-contained, so you can stop whenever you like.</p>`;
+${formatList(counts)} ${pluralise(lessons.length + exercises.length, "takes", "take")} about ${formatStudyTime(totalMinutes(lessons))}. You can stop after any lesson.</p>`;
 }
 
 const countOf = (count: number, noun: string): string => (count === 0 ? "" : formatCount(count, noun));

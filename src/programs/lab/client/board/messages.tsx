@@ -76,6 +76,7 @@ function Message({ broadcast: { from, text, receivers }, names, values, send }: 
         <Coloured text={label} values={values} />
       </p>
       <div class="receivers">
+        {receivers.length > 1 && <span class="soft">to</span>}
         {receivers.length > 1 &&
           receivers.map((node) => (
             <button

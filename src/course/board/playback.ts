@@ -61,6 +61,8 @@ function moveOf<V extends ProtocolTypes>(
   const { action, outcome } = step;
   const node = actorOf(step);
   const [lane, text] = [lanes.indexOf(node), narrate(model, step)];
+  // A command inside a batch is not a message's value, but deserves a colour in the text too.
+  for (const [, quoted] of text.matchAll(/“(\w{4,24})”/g)) store.value(quoted!);
   const arrival =
     "to" in action ? { from: lanes.indexOf(action.from), letter: store.letter(action.message) } : null;
   if (action.kind === "drop") return { text, lane: null, kind: "loss", loses: { ...arrival!, to: lane } };

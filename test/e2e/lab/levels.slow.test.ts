@@ -51,6 +51,22 @@ describeLab("the levels", (visit) => {
     });
     await below.waitFor();
   });
+
+  test("stay in place when a win adds the replay below them", async () => {
+    const file = "02-single-decree.ipynb";
+    await copyFile(join(import.meta.dirname, "../../../notebooks", file), join(visit.folder, file));
+    const page = await visit.open("/lessons/02-single-decree#cell:level-4");
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const board = page.getByRole("region", { name: "Level 4:" });
+    await playOn(board, solutions[4]!.slice(0, -1));
+    await board.evaluate((element) =>
+      scrollBy({ top: element.getBoundingClientRect().top - 70, behavior: "instant" }),
+    );
+    await playOn(board, solutions[4]!.slice(-1));
+    await page.getByText("the same moves go differently").waitFor();
+    await page.evaluate(async () => new Promise(requestAnimationFrame));
+    expect((await board.getByText("You broke it").boundingBox())!.y).toBeGreaterThan(200);
+  });
 });
 
 describeLab("the board", (visit) => {

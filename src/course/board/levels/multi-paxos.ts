@@ -27,7 +27,7 @@ function modelOf(rules: NonNullable<Configuration<null, string, string>["rules"]
 export const staleEntry = (): Puzzle => ({
   goal: "Make two replicas apply different commands in the same slot.",
   briefing:
-    "Bandra leads ballot 1:0, and Kurla campaigns for 2:1 if it times out. Each has one client, whom it can serve while it leads. A node promises and accepts its own requests at once.",
+    "Bandra leads ballot 1:0, and Kurla campaigns for 2:1 if it times out. Each has one client, whose command it proposes only as the leader. A node promises and accepts its own requests at once.",
   nudge:
     "The announcement that a slot is chosen does not contain the command. Who could have a different one in that slot?",
   explanation:

@@ -79,7 +79,7 @@ export function brokenPromise(): Puzzle {
   return {
     goal,
     briefing:
-      "Bandra has ballot 1:0 and Kurla has 1:1, and neither can retry. A message stays in flight for as long as you hold it back.",
+      "Bandra has ballot 1:0 and Kurla has 1:1, and neither can retry. A message stays in flight for as long as you hold it back. Votes go to a separate learner, which is not shown.",
     nudge: "Kurla adopts any vote that it hears of, so it has to finish phase 1 before its quorum has voted.",
     explanation:
       "Kurla’s quorum reported no votes, which was true at the time. The purpose of a promise is to keep such a report true for all lower ballots.",
@@ -108,9 +108,9 @@ export function forgottenPromise(): Puzzle {
   return {
     goal,
     briefing:
-      "Bandra has ballot 1:0 and Kurla has 1:1, and neither can retry. You may reboot one node, which then keeps only what is on its disk.",
+      "Bandra has ballot 1:0 and Kurla has 1:1, and neither can retry. You may reboot one node, which then keeps only what is on its disk. A node still saves its promise along with any later vote or ballot of its own.",
     nudge:
-      "Let both proposers finish phase 1. Which acceptor’s promise then stands between Bandra and a majority?",
+      "Let both proposers finish phase 1, with Kurla’s prepare reaching only two nodes. One forgotten promise then gives Bandra a majority.",
     explanation:
       "Kurla relied on a promise that the acceptor no longer remembered. A promise must reach stable storage before it is sent.",
     model: modelOf(setting, { acceptor: { ...correct, onPrepare } }),
@@ -133,7 +133,7 @@ export function oldPromises(): Puzzle {
   return {
     goal,
     briefing:
-      "Kurla has ballot 1:1. Bandra starts with 1:0, and moves on to 2:0 if it times out. To delay replies, clear the box “Deliver replies too”.",
+      "Kurla has ballot 1:1. Bandra starts with 1:0, and moves on to 2:0 if it times out. Its earlier messages then stay in flight.",
     nudge: "Can Bandra finish phase 1 of ballot 2:0 although no acceptor has heard of that ballot?",
     explanation:
       "A promise for 1:0 neither reports nor prevents a vote at 1:1, so it tells the proposer of 2:0 nothing about that ballot. A reply counts only for the ballot that it names.",
@@ -171,7 +171,7 @@ export function voteWithoutPromise(): Puzzle {
     nudge:
       "An acceptor remembers only its latest vote. Which one could still vote at 1:0 after voting at 1:1?",
     explanation:
-      "A late request overwrote Bandra’s vote with one at a lower ballot, so Andheri never heard of the pumps. Raising the promise ensures that an acceptor’s latest vote is also its highest.",
+      "A late request overwrote Bandra’s vote with one at a lower ballot, so Andheri’s quorum did not report the pumps. Raising the promise ensures that an acceptor’s latest vote is also its highest.",
     model: modelOf(setting, { acceptor: { ...correct, onAccept } }),
     bug: {
       where: "An acceptor records its vote",

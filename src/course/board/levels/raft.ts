@@ -114,7 +114,8 @@ export function figure8(): Puzzle {
     goal,
     briefing:
       "Bandra and Kurla have each led one term, and have different entries at index 1. Bandra can stand for term 3, and Kurla for term 4 once it has heard of term 3. A leader sends one entry at a time.",
-    nudge: "Andheri will still vote for Kurla if its log ends in term 1, but not if it ends in term 3.",
+    nudge:
+      "Andheri can store Bandra’s entry from term 1 and still vote for Kurla, but not once it has an entry from term 3.",
     explanation:
       "A majority stored the entry from term 1, yet Kurla’s log was still more up to date than Andheri’s. Only an entry from the leader’s own term shuts out every such rival.",
     model: modelOf(setting, raftWith({ mayCommit: () => true })),

@@ -1,15 +1,27 @@
 import { milliseconds, nodes, type Protocol } from "../../../protocols/core/index.ts";
-import { firstCome, plainMajority, type NaiveVote } from "../../../protocols/naive-votes/index.ts";
+import {
+  firstCome,
+  naiveVotePhrases,
+  plainMajority,
+  type NaiveVote,
+} from "../../../protocols/naive-votes/index.ts";
 import { agreement } from "../../../protocols/properties/index.ts";
 import { afterOpening, type Puzzle } from "./puzzle.ts";
 
 type V = NaiveVote<string>;
+
+const memory = ({ voted, polling, decided }: V["state"]) => ({
+  role: polling === null ? "" : `counts votes, has ${polling.votes.length}`,
+  ...(voted && { "voted for": `${voted.value} in round ${voted.round}` }),
+  decided: decided?.value ?? "nothing",
+});
 
 const modelOf = (protocol: Protocol<V>): Puzzle["model"] =>
   afterOpening<V>({
     protocol,
     nodes: ["Bandra", "Kurla", "Andheri"],
     requests: ["drains", "pumps"].map((value, node) => ({ node, request: { kind: "propose", value } })),
+    phrases: { ...naiveVotePhrases, card: { disk: () => ({}), memory } },
     properties: [agreement()],
     within: { name: "two rounds", message: (message) => message.kind === "result" || message.round <= 2 },
   });

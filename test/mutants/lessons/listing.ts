@@ -16,6 +16,8 @@ export interface Listing {
   readonly check: readonly string[];
   /** Edits that must end in a counterexample. */
   readonly unsafe: Readonly<Record<string, Edit>>;
+  /** For an edit that random runs find only sometimes, the seeds that miss it. */
+  readonly missedSeeds?: Readonly<Record<string, readonly number[]>>;
   /** The mutants that rightly pass, under the reason why. */
   readonly harmless: Readonly<Record<string, readonly string[]>>;
   /** The other mutants that pass, under the words with which the lesson warns of them. */

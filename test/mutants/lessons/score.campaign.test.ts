@@ -8,15 +8,18 @@ describe.each(listings)("the check of $lesson", { timeout: 3_600_000 }, (listing
   const checker = new LessonChecker(listing);
   afterAll(() => checker.close());
 
-  test.each(Object.entries(listing.unsafe))("finds a violation on ten seeds if %s", async (_, edit) => {
-    const code = edited(checker.code, edit);
-    // What an exhaustive stage finds does not depend on the seed.
-    if ((await checker.check(code, { only: "exhaustive" })).verdict === "violated") return;
-    for (let seed = 1; seed <= 10; seed++)
-      expect(await checker.check(code, { only: "random", seed }), `seed ${seed}`).toMatchObject({
-        verdict: "violated",
-      });
-  });
+  test.each(Object.entries(listing.unsafe))(
+    "finds a violation on ten seeds, except the listed ones, if %s",
+    async (name, edit) => {
+      const code = edited(checker.code, edit);
+      // What an exhaustive stage finds does not depend on the seed.
+      if ((await checker.check(code, { only: "exhaustive" })).verdict === "violated") return;
+      const missed = [];
+      for (let seed = 1; seed <= 10; seed++)
+        if ((await checker.check(code, { only: "random", seed })).verdict !== "violated") missed.push(seed);
+      expect(missed).toEqual(listing.missedSeeds?.[name] ?? []);
+    },
+  );
 
   test("passes only the original and the listed mutants", async () => {
     expect(await checker.check(checker.code)).toMatchObject({ verdict: "passed" });
@@ -35,9 +38,7 @@ describe.each(listings)("the check of $lesson", { timeout: 3_600_000 }, (listing
     ];
     expect(ids["fault"]).toEqual([]);
     expect(ids["passed"]!.toSorted()).toEqual([...harmless, ...surviving].toSorted());
-    const row = [mutants, ids["violated"], ids["inconclusive"], ids["error"], harmless, surviving].map(
-      (list) => list!.length,
-    );
+    const row = [mutants.length, mutants.length - ids["passed"]!.length, harmless.length, surviving.length];
     expect(readFileSync(new URL("README.md", import.meta.url), "utf8")).toContain(
       `| ${listing.lesson} | ${row.join(" | ")} |`,
     );

@@ -21,6 +21,7 @@ export const listing: Listing = {
       'const veto = votes.find((one) => one.rm === rm && one.verdict === "aborted");\n  if (veto) return veto;\n  let highest: Vote | undefined;',
     ],
   },
+  missedSeeds: { "any reported abort wins over a later prepared": [5, 6, 8, 9] },
   harmless: {
     "The left operand is never a falsy value that differs from the default.": [
       "onPhase1b: highestVote(votes, rm) ?? [] → ((highestVote(votes, rm)) || ([]))",

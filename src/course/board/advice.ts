@@ -34,12 +34,12 @@ export class Adviser<V extends ProtocolTypes> {
   }
 
   #winAfter(moves: readonly Script<V>[]): Script<V> | null {
-    const start = [...(this.#model.start ?? []), ...moves.flat()];
-    const key = dataKey(start);
+    const startAfter = [...(this.#model.startAfter ?? []), ...moves.flat()];
+    const key = dataKey(startAfter);
     if (!this.#wins.has(key)) {
-      const { violation, ended } = explore({ ...this.#model, start }, { surroundings: "not watched" });
+      const { violation, ended } = explore({ ...this.#model, startAfter }, { surroundings: "not watched" });
       if (violation === null && ended !== "exhausted") throw new Error("The search did not finish.");
-      this.#wins.set(key, violation?.script.slice(start.length) ?? null);
+      this.#wins.set(key, violation?.script.slice(startAfter.length) ?? null);
     }
     return this.#wins.get(key)!;
   }

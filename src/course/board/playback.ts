@@ -99,7 +99,7 @@ function markOf<V extends ProtocolTypes>(model: Model<V>, step: Step<V>): string
 export function replayCorrectly<V extends ProtocolTypes>(won: BoardRun<V>, correct: Model<V>): Playback {
   const outputs = ({ outcome }: Step<V>) =>
     outcome.seen.filter(({ event }) => event.kind === "send" || event.kind === "decide");
-  let run = runOf({ ...correct, start: [] });
+  let run = runOf({ ...correct, startAfter: [] });
   for (const step of won.steps) {
     run = take(run, step.action);
     if (!sameData(outputs(step), outputs(run.steps.at(-1)!))) break;

@@ -22,10 +22,10 @@ export interface BoardRun<V extends ProtocolTypes> extends Pick<Outcome<V>, "sta
   readonly steps: readonly Step<V>[];
 }
 
-/** The run of the model's `start`, followed by a script whose actions are known to be possible. */
+/** The run of the model's `startAfter`, followed by a script whose actions are known to be possible. */
 export function runOf<V extends ProtocolTypes>(model: Model<V>, script: Script<V> = []): BoardRun<V> {
   const { state, broken } = initialOutcome(model, pacesIn(model, script));
-  return [...(model.start ?? []), ...script].reduce(take<V>, { model, steps: [], state, broken });
+  return [...(model.startAfter ?? []), ...script].reduce(take<V>, { model, steps: [], state, broken });
 }
 
 export function take<V extends ProtocolTypes>(run: BoardRun<V>, action: ScriptAction<V>): BoardRun<V> {

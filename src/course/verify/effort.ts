@@ -139,8 +139,8 @@ export function describeBounds<V extends ProtocolTypes>(model: Model<V>, until?:
   const exchanged = symmetry?.nodes.map((node) => namesOf(model)[node]) ?? [];
   return [
     formatCount(namesOf(model).length, "node"),
-    ...(model.start
-      ? [`every run begins with the ${formatCount(model.start.length, "step")} of \`start\``]
+    ...(model.startAfter
+      ? [`every run begins with the ${formatCount(model.startAfter.length, "step")} of \`startAfter\``]
       : []),
     ...(requests.length === 0
       ? []

@@ -61,7 +61,7 @@ export function explorerView<V extends ProtocolTypes>(
 ): ExplorerView {
   const data = new Graph(model, {
     title,
-    script: script.length > 0 ? script : (model.start ?? []),
+    script: script.length > 0 ? script : (model.startAfter ?? []),
     states,
     ...(phrases && { phrases }),
   }).build();

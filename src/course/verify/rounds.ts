@@ -90,9 +90,9 @@ export function restrictionOf({
   network,
   timers,
   time,
-  start,
-}: Pick<Model<ProtocolTypes>, "network" | "timers" | "time" | "start">): string | null {
-  if (start !== undefined) return "`start`";
+  startAfter,
+}: Pick<Model<ProtocolTypes>, "network" | "timers" | "time" | "startAfter">): string | null {
+  if (startAfter !== undefined) return "`startAfter`";
   if (network?.kind === "fifo") return "a `fifo` network";
   if (timers === "when quiet") return '`timers: "when quiet"`';
   return time === undefined ? null : "`time`";

@@ -52,8 +52,8 @@ export function anyStormTest<V extends ProtocolTypes>(test: StormTest<V>): AnySt
  */
 export function asStorms<V extends ProtocolTypes>(model: Model<V>): StormProfile<V> {
   const { crashes, timers } = model;
-  if (timers === "when quiet" || model.start !== undefined) {
-    const setting = model.start === undefined ? '`timers: "when quiet"`' : "`start`";
+  if (timers === "when quiet" || model.startAfter !== undefined) {
+    const setting = model.startAfter === undefined ? '`timers: "when quiet"`' : "`startAfter`";
     throw new SettingError(
       `Randomised fault runs do not support ${setting}; remove that setting, or search the model instead.`,
     );

@@ -51,7 +51,7 @@ export function racingExplorer<V extends ProtocolTypes>(
   needsShortest: boolean,
 ): Explorer<V> {
   const exact = explorer(model, limits);
-  const isReducible = [model.time, model.constraint, model.start, limits.depth].every(
+  const isReducible = [model.time, model.constraint, model.startAfter, limits.depth].every(
     (part) => part === undefined,
   );
   // With `eventually`, it is another kind of explorer.

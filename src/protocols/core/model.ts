@@ -35,7 +35,7 @@ export interface Model<V extends ProtocolTypes> {
    * only the runs that begin with them, and a counterexample includes them. It cannot be combined with `time`, `symmetry` or
    * `eventually`.
    */
-  readonly start?: Script<V>;
+  readonly startAfter?: Script<V>;
   /** The client requests. Each is submitted at most once, at any time when its node is up. */
   readonly requests?: readonly ClientRequest<V>[];
   /**

@@ -44,7 +44,7 @@ describe.each(levels)("level $number", async ({ number, lesson, par, load }) => 
       }
       const first = now().broken ? null : adviser.advise(moves);
       if (first?.kind === "lost") {
-        const naive = naiveExplorer({ ...model, start: scriptOf(now()) }, { states: 300 });
+        const naive = naiveExplorer({ ...model, startAfter: scriptOf(now()) }, { states: 300 });
         while (naive.advance(100));
         expect(naive.report().violation).toBeNull();
         moves.length = first.keep;

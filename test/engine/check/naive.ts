@@ -65,8 +65,8 @@ class Naive<V extends ProtocolTypes> implements Explorer<V> {
     this.#sightings = (model.sometimes ?? []).map(({ name }) => ({ name, witness: null }));
     const ways = model.time && pacesOf(namesOf(model).length, boundsIn(model.time));
     for (const paces of ways ?? [undefined]) {
-      const initial = model.start
-        ? outcomeAfter(this.#model, model.start)
+      const initial = model.startAfter
+        ? outcomeAfter(this.#model, model.startAfter)
         : initialOutcome(this.#model, paces);
       if (!isWithin(this.#model, initial.state)) throw initialStateOutsideError(model.within!.name);
       this.#arrive(initial, { state: initial.state, depth: 1, parent: null, action: null });

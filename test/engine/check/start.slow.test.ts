@@ -13,24 +13,24 @@ import { always } from "../../always.ts";
 import { naiveExplorer } from "./naive.ts";
 import { randomModel, type Nonsense } from "./random-model.ts";
 
-test("a search from `start` finds what the reference finds from the same state", () => {
+test("a search from `startAfter` finds what the reference finds from the same state", () => {
   always(
     fc.property(randomModel, fc.array(fc.nat(), { minLength: 1, maxLength: 6 }), (random, picks) => {
       const { eventually: _, ...base } = random;
       fc.pre(isWithin(base, initialOutcome(base).state) && initialOutcome(base).broken === null);
-      let start: Script<Nonsense> = [];
+      let startAfter: Script<Nonsense> = [];
       for (const pick of picks) {
-        const actions = enabledActions(base, outcomeAfter(base, start).state);
-        const longer = start.concat(actions[pick % actions.length] ?? []);
-        if (outcomeAfter(base, longer).broken === null) start = longer;
+        const actions = enabledActions(base, outcomeAfter(base, startAfter).state);
+        const longer = startAfter.concat(actions[pick % actions.length] ?? []);
+        if (outcomeAfter(base, longer).broken === null) startAfter = longer;
       }
-      const model = { ...base, start };
+      const model = { ...base, startAfter };
       const naive = naiveExplorer(model, { depth: 5, states: 600 });
       while (naive.advance(100));
       const { violation, states, ended } = naive.report();
       fc.pre(ended !== "state limit");
       const script = explore(model, { depth: 5 }).violation?.script;
-      expect(script?.slice(start.length).length).toBe(violation?.script.length);
+      expect(script?.slice(startAfter.length).length).toBe(violation?.script.length);
       if (script) {
         expect(outcomeAfter(model, script).broken).not.toBeNull();
         return;
@@ -44,30 +44,34 @@ test("a search from `start` finds what the reference finds from the same state",
 });
 
 const model = modelNamed("naive-majority", { proposers: 3 });
-const start = enabledActions(model, initialOutcome(model).state).slice(-1);
+const startAfter = enabledActions(model, initialOutcome(model).state).slice(-1);
 
 test.each(Object.entries({ verify, walk }))(
-  "%s reports a counterexample that begins with `start`, and replays without it",
+  "%s reports a counterexample that begins with `startAfter`, and replays without it",
   async (_, search) => {
-    const { counterexample, bounds } = await search({ ...model, start });
-    expect(counterexample!.script.slice(0, 1)).toEqual(start);
+    const { counterexample, bounds } = await search({ ...model, startAfter });
+    expect(counterexample!.script.slice(0, 1)).toEqual(startAfter);
     expect(playIn(model, counterexample!.script).violation?.property).toBe("agreement");
-    expect(bounds).toContain("every run begins with the 1 step of `start`");
+    expect(bounds).toContain("every run begins with the 1 step of `startAfter`");
   },
 );
 
-test("minimise keeps the request that `start` needs", () => {
-  const started = { ...model, start };
+test("minimise keeps the request that `startAfter` needs", () => {
+  const started = { ...model, startAfter };
   expect(minimise(started, explore(started).violation!, {}).model.requests!.map(({ node }) => node)).toEqual([
     1, 2,
   ]);
 });
 
 test.each([
-  [{ start: [...start, ...start] }, "Action 2 of model.start (request) is not possible"],
-  [{ start: explore(model).violation!.script }, 'already violates "agreement"'],
-  [{ start, time: { tick: 1 } }, "model.start cannot be combined with model.time"],
-  [{ start: ["ask Bandra"] as never }, "must be an action of a script"],
-])("explore rejects an invalid `start` (%#)", (change, message) => {
+  [{ startAfter: [...startAfter, ...startAfter] }, "Action 2 of model.startAfter (request) is not possible"],
+  [{ startAfter: explore(model).violation!.script }, 'already violates "agreement"'],
+  [{ startAfter, time: { tick: 1 } }, "model.startAfter cannot be combined with model.time"],
+  [{ startAfter: ["ask Bandra"] as never }, "must be an action of a script"],
+])("explore rejects an invalid `startAfter` (%#)", (change, message) => {
   expect(() => explore({ ...model, ...change })).toThrow(message);
+});
+
+test.each(["start", "state", "restartAfter"])("a model may still have an extra field called %s", (name) => {
+  expect(explore({ ...model, [name]: 1 }).ended).toBe("violation");
 });

@@ -26,7 +26,7 @@ export interface Puzzle {
 /** A node and what it does: "request", "timer", or a kind of message that reaches the given receivers, who reply. */
 export type OpeningMove = readonly [node: NodeId, kind: string, receivers?: readonly NodeId[]];
 
-/** Prepares a model for the board, with the given moves as its `start`. */
+/** Prepares a model for the board, with the given moves as its `startAfter`. */
 export function afterOpening<V extends ProtocolTypes>(
   original: Model<V>,
   opening: readonly OpeningMove[] = [],
@@ -41,7 +41,7 @@ export function afterOpening<V extends ProtocolTypes>(
       : atNodes.find((choice) => choice.node === node && choice.move[0]!.kind === kind)!.move;
     run = move.reduce(take<V>, run);
   }
-  return { ...model, start: scriptOf(run) } as unknown as Model<ProtocolTypes>;
+  return { ...model, startAfter: scriptOf(run) } as unknown as Model<ProtocolTypes>;
 }
 
 /** A protocol whose effects are each replaced by any number of others. */

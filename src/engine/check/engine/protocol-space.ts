@@ -115,12 +115,12 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
       this.#successors.current = { actionCode: stepKind.restart, actionId: start };
       return tables.steps.of(host, start);
     });
-    const { start } = this.#model;
+    const { startAfter } = this.#model;
     const state =
-      start === undefined
+      startAfter === undefined
         ? // The model's full budget has id 0.
           { hosts: results.map(({ host }) => host), messages: results.flatMap(({ sent }) => sent), budget: 0 }
-        : encode(tables, outcomeAfter(this.#model, start).state);
+        : encode(tables, outcomeAfter(this.#model, startAfter).state);
     const messages = [...(tables.kind === "set" ? new Set(state.messages) : state.messages)];
     const { link } = tables.events;
     messages.sort(tables.kind === "fifo" ? (a, b) => link[a]! - link[b]! : (a, b) => a - b);
@@ -174,7 +174,7 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
 
   script(steps: readonly NumberedStep[]): readonly ScriptAction<V>[] {
     const taken = steps.map(({ actionCode, actionId }) => actionOf(this.tables.events, actionCode, actionId));
-    return [...(this.#model.start ?? []), ...taken];
+    return [...(this.#model.startAfter ?? []), ...taken];
   }
 }
 

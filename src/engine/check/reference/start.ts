@@ -2,15 +2,15 @@ import { sameData, type Model, type ProtocolTypes } from "../../../protocols/cor
 import { isWithin, successors } from "./actions.ts";
 import { initialOutcome } from "./semantics.ts";
 
-/** Why no search can begin after the model's `start`, in a sentence; null if one can. */
+/** Why no search can begin after the model's `startAfter`, in a sentence; null if one can. */
 export function startProblem<V extends ProtocolTypes>(model: Model<V>): string | null {
-  if (model.start === undefined) return null;
+  if (model.startAfter === undefined) return null;
   const conflict = (["time", "symmetry", "eventually"] as const).find((key) => model[key] !== undefined);
   if (conflict !== undefined)
-    return `model.start cannot be combined with model.${conflict}: omit one of them.`;
+    return `model.startAfter cannot be combined with model.${conflict}: omit one of them.`;
   let { state } = initialOutcome(model);
-  for (const [index, action] of model.start.entries()) {
-    const subject = `Action ${index + 1} of model.start (${action.kind})`;
+  for (const [index, action] of model.startAfter.entries()) {
+    const subject = `Action ${index + 1} of model.startAfter (${action.kind})`;
     const outcome = successors(model, state).find((step) => sameData(step.action, action))?.outcome;
     if (outcome === undefined || !isWithin(model, outcome.state))
       return `${subject} is not possible at that point in this model.`;

@@ -7,7 +7,7 @@ import { Shadow } from "./shadow.tsx";
 
 /** @param script the run to begin with, such as a counterexample. */
 export function mount(model: Model<ProtocolTypes>, script: Script<ProtocolTypes>): void {
-  const first = script.slice(model.start?.length).map((action) => [action]);
+  const first = script.slice(model.startAfter?.length).map((action) => [action]);
   render(
     <Shadow>
       <Explorer model={model} first={first} />

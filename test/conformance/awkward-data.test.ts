@@ -55,7 +55,7 @@ const deciding = (...values: readonly unknown[]): Protocol<ProtocolTypes> => ({
 
 describe.each(
   table.map(([name, value, equal, other, rejected]) => ({ name, value, equal, other, rejected })),
-)("$name", ({ value, equal, other, rejected }) => {
+)("equality of unusual data: $name", ({ value, equal, other, rejected }) => {
   const setupWith = (second: unknown) => ({
     protocol: deciding(value, second),
     nodes: 2,
@@ -76,13 +76,13 @@ describe.each(
   it("in the model checker", () =>
     expectOf((second) => explore(setupWith(second)).violation === null, rejected));
 
-  it("in the search in rounds", () => {
+  it("in the round-based search", () => {
     const stateOf = (chosen: unknown) =>
       guardedServer({ ...deciding(), initial: () => ({ chosen }) }, 1, 1).initial(0);
     expectOf((second) => sameData(stateOf(value), stateOf(second)), rejected);
   });
 
-  it("on its way between a solution and the judge", () => {
+  it("after serialisation between a solution and the judge", () => {
     const classes = new OwnClasses();
     const sent = (data: unknown) => revived(plainData(data, classes), { classes });
     expectOf((second) => sameData(sent(value), sent(second)));

@@ -41,7 +41,7 @@ it.for<readonly [string, number, number, Configuration<string>]>([
   ["a grid of 6", 1_500, 6, { quorums: grid }],
   ["3 acceptors, one of 5 nodes the distinguished learner", 1_500, 5, distinguished],
 ])(
-  "single-decree Paxos with %s breaks nothing in %i storms, and decides at every node",
+  "single-decree Paxos with %s is safe in %i fault runs, and decides at every node",
   async ([name, runs, count, configuration], { annotate }) => {
     const seen = new Logbook(sightings);
     expectConsensus(

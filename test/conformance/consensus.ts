@@ -27,7 +27,7 @@ export interface Candidate<V extends Consenting> extends VotingLens<V> {
 }
 
 /** The candidate, with what consensus must never break. */
-export function vessel<V extends Consenting>(candidate: Candidate<V>): Vessel<V> {
+export function systemUnderTest<V extends Consenting>(candidate: Candidate<V>): Vessel<V> {
   const properties: readonly Property<V>[] = [
     agreement<V>(),
     validity<V>(),
@@ -38,8 +38,8 @@ export function vessel<V extends Consenting>(candidate: Candidate<V>): Vessel<V>
 }
 
 /** The same, held to every single vote: see {@link refinesVoting}. */
-export function strictVessel<V extends Consenting>(candidate: Candidate<V>): Vessel<V> {
-  const { protocol, properties } = vessel(candidate);
+export function strictSystemUnderTest<V extends Consenting>(candidate: Candidate<V>): Vessel<V> {
+  const { protocol, properties } = systemUnderTest(candidate);
   const { voting } = candidate;
   return { protocol, properties: voting === null ? properties : [...properties, refinesVoting(voting)] };
 }

@@ -3,7 +3,7 @@ import { explore, vacuous, type Model } from "../../src/engine/check/index.ts";
 import { flexible, majority, nodes } from "../../src/protocols/core/index.ts";
 import type { TwoPhaseCommit } from "../../src/protocols/two-phase-commit/index.ts";
 import { modelNamed } from "../../src/course/verify/index.ts";
-import { grid, paxosWorld, second, tellingLearner, testWorlds } from "./paxos-worlds.ts";
+import { grid, paxosWorld, second, distinguishedLearnerWorld, testWorlds } from "./paxos-worlds.ts";
 
 // Those with a third ballot are in exhaustive.campaign.test.ts.
 testWorlds([
@@ -14,24 +14,24 @@ testWorlds([
   }),
   paxosWorld("1 of 3 to prepare, all to accept", flexible(nodes(3), { phase1: 1, phase2: 3 }), second),
   paxosWorld("a grid of 4: rows to prepare, columns to accept", grid, second),
-  tellingLearner(),
+  distinguishedLearnerWorld(),
 ]);
 
 /** What the same suite says of protocols that are no consensus. */
-describe("in contrast", () => {
-  it("whoever hears of a proposal first goes with it: two deliveries break agreement", () => {
+describe("simpler protocols than Paxos", () => {
+  it("naive-first-come violates agreement in four steps", () => {
     const { violation } = explore(modelNamed("naive-first-come"));
     expect(violation).toMatchObject({ property: "agreement" });
     expect(violation?.script).toHaveLength(4);
   });
 
-  it("a majority that may be asked again breaks agreement", () => {
+  it("naive-majority with retries violates agreement", () => {
     const { violation } = explore(modelNamed("naive-majority"));
     expect(violation).toMatchObject({ property: "agreement" });
     expect(violation?.script).toHaveLength(11);
   });
 
-  it("a majority that is asked once keeps agreement, and can get stuck without a decision", () => {
+  it("naive-majority with one ballot keeps agreement, but may never decide", () => {
     const once = modelNamed("naive-majority", { ballots: 1, proposers: 3 });
     expect(explore(once)).toMatchObject({ ended: "exhausted", violation: null });
     const decided: NonNullable<typeof once.eventually>[number] = {
@@ -42,7 +42,7 @@ describe("in contrast", () => {
     expect(violation).toMatchObject({ kind: "eventually", property: "somebody decides" });
   });
 
-  it("two-phase commit keeps agreement, and all may wait for a coordinator that is gone", () => {
+  it("two-phase commit keeps agreement, but can block if the coordinator crashes", () => {
     const model = modelNamed("two-phase-commit") as unknown as Model<TwoPhaseCommit<string>>;
     const waiting: NonNullable<typeof model.sometimes>[number] = {
       name: "everybody is bound, and nobody alive knows the outcome",

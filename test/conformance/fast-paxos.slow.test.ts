@@ -38,19 +38,16 @@ it.each<[string, number, Configuration<string>]>([
   ],
   ["5 to prepare, 2 of 5 in classic rounds, 3 in fast ones", 200, { quorums: flexible }],
   ["classic rounds only", 200, { quorums: lamports(3), rounds: "classic" }],
-])(
-  "Fast Paxos with %s breaks nothing in %i storms, and decides at every node",
-  (name, runs, configuration) => {
-    const { acceptors } = configuration.quorums;
-    expectConsensus(
-      fastCandidate(name, acceptors.length, { coordinators: acceptors, ...configuration }),
-      runs,
-      seen,
-    );
-  },
-);
+])("Fast Paxos with %s is safe in %i fault runs, and decides at every node", (name, runs, configuration) => {
+  const { acceptors } = configuration.quorums;
+  expectConsensus(
+    fastCandidate(name, acceptors.length, { coordinators: acceptors, ...configuration }),
+    runs,
+    seen,
+  );
+});
 
-it("these storms bring about what Fast Paxos has an answer to", ({ annotate }) => {
+it("the fault runs of Fast Paxos cover every listed scenario", ({ annotate }) => {
   expect(seen.neverSeen).toEqual([]);
   return annotate(seen.report);
 });

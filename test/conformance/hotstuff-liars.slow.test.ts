@@ -68,18 +68,23 @@ const liesTold: Sightings<MapHotStuff> = {
 const seen = new Logbook<MapHotStuff>(hotStuffSightings);
 const liesSeen = new Logbook(liesTold);
 
-describe.each(trials)("HotStuff, $count nodes, the faulty: $way, about $about", ({ runs, ...cast }) => {
-  it(`breaks nothing in ${runs} storms, and serves clients at every correct node once they are over`, () => {
-    for (let seed = 1; seed <= runs; seed++) {
-      const { run, complaint, explained } = stormWithLiars(cast, seed);
-      if (complaint !== null) expect.fail(explained());
-      seen.note(run);
-      if (cast.count === 4) liesSeen.note(run);
-    }
-  });
-});
+describe.each(trials)(
+  "HotStuff with $count nodes, Byzantine behaviour $way, lies about $about",
+  ({ runs, ...cast }) => {
+    it(`is safe in ${runs} fault runs, and serves clients at every correct node afterwards`, () => {
+      for (let seed = 1; seed <= runs; seed++) {
+        const { run, complaint, explained } = stormWithLiars(cast, seed);
+        if (complaint !== null) expect.fail(explained());
+        seen.note(run);
+        if (cast.count === 4) liesSeen.note(run);
+      }
+    });
+  },
+);
 
-it("these storms bring about whatever the protocol has an answer to, and every lie", async ({ annotate }) => {
+it("the fault runs of HotStuff cover every lie, and every listed scenario but message loss", async ({
+  annotate,
+}) => {
   // Of these links none loses anything by itself, as in the paper.
   expect(seen.neverSeen).toEqual(["a message is lost"]);
   expect(liesSeen.neverSeen).toEqual([]);

@@ -4,7 +4,7 @@ import { hotStuffLies, type BlockLie } from "../../src/protocols/hotstuff/lies.t
 import { mapCandidate, type MapHotStuff, type MapOptions } from "./hotstuff-candidate.ts";
 import { misbehaving, type WayToMisbehave } from "./misbehaving.ts";
 import { drawLogStorm, short } from "./replicated-log-storms.ts";
-import { weatherLog, type StormyRun } from "./replicated-log.ts";
+import { runLogStorm, type StormyRun } from "./replicated-log.ts";
 
 /** The paper's links lose nothing (section 3). Each loss costs a view, and a commit takes three views in a row. */
 const network: Network = { ...unreliableNetwork, loss: 0 };
@@ -29,5 +29,5 @@ export function stormWithLiars({ count, way, about, options }: Cast, seed: numbe
     ...options,
     faulty: misbehaving<MapHotStuff>(way, hotStuffLies(about, count), faulty, count),
   });
-  return weatherLog(candidate, drawLogStorm(candidate, seed, network, short));
+  return runLogStorm(candidate, drawLogStorm(candidate, seed, network, short));
 }

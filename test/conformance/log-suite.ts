@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Network, Run, Storm } from "../../src/engine/sim/index.ts";
 import type { ProtocolTypes } from "../../src/protocols/core/index.ts";
 import { drawLogStorm } from "./replicated-log-storms.ts";
-import { weatherLog, type LogCandidate, type Replicating, type StormyRun } from "./replicated-log.ts";
+import { runLogStorm, type LogCandidate, type Replicating, type StormyRun } from "./replicated-log.ts";
 import { Logbook, type Sightings } from "./sightings.ts";
 
 /** One configuration in so many storms. */
@@ -33,7 +33,7 @@ export const inOwnStorms = <V extends Replicating<Operation>, Operation, Result>
   runs: number,
   candidate: LogCandidate<V, Operation, Result>,
   draw: (seed: number) => Storm<V>,
-): LogTrial<V> => ({ name: candidate.name, runs, storm: (seed) => weatherLog(candidate, draw(seed)) });
+): LogTrial<V> => ({ name: candidate.name, runs, storm: (seed) => runLogStorm(candidate, draw(seed)) });
 
 export function onlySafe<V extends ProtocolTypes>(because: string, trial: LogTrial<V>): LogTrial<V> {
   return { ...trial, excuse: { because, excuses: () => true, servesAtLeast: 0 } };
@@ -51,10 +51,10 @@ export function logSuite<V extends ProtocolTypes>(
   return (share = 1) => {
     const seen = new Logbook<V>(sightings ?? {});
     describe.each(trials.map((trial) => shortened(trial, share)))(`${title}, $name`, (trial) => {
-      it(promise(trial), () => comeThrough(trial, seen));
+      it(titleOf(trial), () => expectTrialPasses(trial, seen));
     });
     if (sightings === undefined) return;
-    it(`${title}: these storms bring about whatever it has an answer to`, async ({ annotate }) => {
+    it(`${title}: the fault runs cover every listed scenario`, async ({ annotate }) => {
       expect(seen.neverSeen).toEqual([]);
       await annotate(seen.report);
     });
@@ -73,13 +73,13 @@ function shortened<V extends ProtocolTypes>(trial: LogTrial<V>, share: number): 
   };
 }
 
-function promise<V extends ProtocolTypes>({ runs, excuse }: LogTrial<V>): string {
+function titleOf<V extends ProtocolTypes>({ runs, excuse }: LogTrial<V>): string {
   const unless = excuse === undefined ? "" : `, unless ${excuse.because}`;
-  return `breaks nothing in ${runs} storms, and serves clients at every node once they are over${unless}`;
+  return `is safe in ${runs} fault runs, and serves clients at every node afterwards${unless}`;
 }
 
 /** Fails with the seed, and with as little of the storm as it takes. */
-export function comeThrough<V extends ProtocolTypes>(
+export function expectTrialPasses<V extends ProtocolTypes>(
   { runs, storm, excuse }: LogTrial<V>,
   seen?: Logbook<V>,
 ): void {

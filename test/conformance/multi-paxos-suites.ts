@@ -7,7 +7,7 @@ import {
 import { inStorms, logSuite, type LogSuite } from "./log-suite.ts";
 import { ledgerCandidate, mapCandidate } from "./multi-paxos-candidate.ts";
 import { lossy } from "./replicated-log-storms.ts";
-import { keepingMoney } from "./replicated-log.ts";
+import { withMoneyConservation } from "./replicated-log.ts";
 import {
   decidedIn,
   decides,
@@ -88,10 +88,10 @@ export const multiPaxosSuites: readonly LogSuite[] = [
     [
       inStorms(
         300,
-        keepingMoney(ledgerCandidate("3 nodes, a snapshot every 3 slots", 3, { snapshotEvery: 3 })),
+        withMoneyConservation(ledgerCandidate("3 nodes, a snapshot every 3 slots", 3, { snapshotEvery: 3 })),
       ),
-      inStorms(150, keepingMoney(ledgerCandidate(lost, 3, single)), lossy),
-      inStorms(100, keepingMoney(ledgerCandidate(held, 5, heldBack))),
+      inStorms(150, withMoneyConservation(ledgerCandidate(lost, 3, single)), lossy),
+      inStorms(100, withMoneyConservation(ledgerCandidate(held, 5, heldBack))),
     ],
     sightings,
   ),

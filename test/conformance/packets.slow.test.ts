@@ -5,7 +5,7 @@ import { packed, type Packed } from "../../src/protocols/packets/index.ts";
 import type { KeyValueOperation, KeyValueResult } from "../../src/protocols/properties/index.ts";
 import { mapCandidate, type MapPaxos } from "./multi-paxos-candidate.ts";
 import { drawLogStorm } from "./replicated-log-storms.ts";
-import { weatherLog, type LogCandidate } from "./replicated-log.ts";
+import { runLogStorm, type LogCandidate } from "./replicated-log.ts";
 import { sentIn } from "./sightings.ts";
 
 type V = Packed<MapPaxos>;
@@ -23,13 +23,16 @@ function inPackets(delay: number): LogCandidate<V, KeyValueOperation, KeyValueRe
   };
 }
 
-it.each([0, milliseconds(2)])("a log replicated in packets that wait %s µs is a replicated log", (delay) => {
-  const candidate = inPackets(delay);
-  let shared = 0;
-  for (let seed = 1; seed <= 50; seed++) {
-    const { run, complaint, explained } = weatherLog(candidate, drawLogStorm(candidate, seed));
-    if (complaint !== null) expect.fail(explained());
-    shared += sentIn(run, "packet").filter(({ messages }) => messages.length > 1).length;
-  }
-  expect(shared).toBeGreaterThan(500);
-});
+it.each([0, milliseconds(2)])(
+  "a replicated log passes 50 fault runs when `packed` with a delay of %s µs",
+  (delay) => {
+    const candidate = inPackets(delay);
+    let shared = 0;
+    for (let seed = 1; seed <= 50; seed++) {
+      const { run, complaint, explained } = runLogStorm(candidate, drawLogStorm(candidate, seed));
+      if (complaint !== null) expect.fail(explained());
+      shared += sentIn(run, "packet").filter(({ messages }) => messages.length > 1).length;
+    }
+    expect(shared).toBeGreaterThan(500);
+  },
+);

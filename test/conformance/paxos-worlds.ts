@@ -11,7 +11,7 @@ import {
 } from "../../src/protocols/core/index.ts";
 import { singleDecree, type SingleDecree } from "../../src/protocols/single-decree/index.ts";
 import { expectHolds } from "../protocols/explored.ts";
-import { strictVessel, type Candidate, type Consenting } from "./consensus.ts";
+import { strictSystemUnderTest, type Candidate, type Consenting } from "./consensus.ts";
 import { paxosCandidate } from "./single-decree.ts";
 
 /** A small world in which all that can happen to a candidate can be looked at. */
@@ -30,10 +30,10 @@ export interface World<V extends Consenting> {
 }
 
 /** Consensus, held to every single vote, in all that can happen in this world. */
-function everythingIn<V extends Consenting>(world: World<V>): Model<V> {
+function exhaustiveModel<V extends Consenting>(world: World<V>): Model<V> {
   const { candidate, proposers, listeners = [], crashes = 0, within, timers } = world;
   return {
-    ...strictVessel(candidate),
+    ...strictSystemUnderTest(candidate),
     nodes: candidate.nodes,
     listeners,
     requests: proposers.map((node) => ({ node, request: { kind: "propose", value: valueOf(node) } })),
@@ -87,7 +87,7 @@ export const grid = explicit({
 });
 
 /** The distinguished learner is one of the acceptors, and tells everybody. */
-export function tellingLearner(): World<V> {
+export function distinguishedLearnerWorld(): World<V> {
   const quorums = majority(nodes(3));
   const world = paxosWorld("a majority of 3, one of them the distinguished learner", quorums, second);
   const protocol = singleDecree<string>({ quorums, learners: [2], audience: nodes(3) });
@@ -96,9 +96,9 @@ export function tellingLearner(): World<V> {
 
 export function testWorlds(worlds: readonly World<V>[]): void {
   it.each(worlds)(
-    "single-decree Paxos with $candidate.name, $bounds: breaks nothing in any run that there is",
+    "single-decree Paxos with $candidate.name, $bounds: is safe in every interleaving",
     (world) => {
-      expectHolds(everythingIn(world));
+      expectHolds(exhaustiveModel(world));
     },
   );
 }

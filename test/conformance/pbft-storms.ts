@@ -6,7 +6,7 @@ import type { KeyValueState } from "../../src/protocols/services/index.ts";
 import { misbehaving, waysToMisbehave, type WayToMisbehave } from "./misbehaving.ts";
 import { pbftCandidate, type MapPbft, type PbftCandidate, type PbftOptions } from "./pbft-candidate.ts";
 import { drawLogStorm, short } from "./replicated-log-storms.ts";
-import { weatherLog, type StormyRun } from "./replicated-log.ts";
+import { runLogStorm, type StormyRun } from "./replicated-log.ts";
 import {
   decides,
   eventsIn,
@@ -51,7 +51,7 @@ function candidateFor({ count, behaviour, about, options }: Cast, seed: number):
 /** One storm over PBFT, by its seed. */
 export function stormOver(cast: Cast, seed: number): StormyRun<MapPbft> {
   const candidate = candidateFor(cast, seed);
-  return weatherLog(candidate, drawLogStorm(candidate, seed, undefined, short));
+  return runLogStorm(candidate, drawLogStorm(candidate, seed, undefined, short));
 }
 
 export const pbftSightings: Sightings<MapPbft> = {

@@ -3,11 +3,11 @@ import { majority, nodes, type Protocol, type ProtocolTypes } from "../../src/pr
 import { singleDecree } from "../../src/protocols/single-decree/index.ts";
 import { drawStorm, assertNoViolation } from "../../src/engine/sim/index.ts";
 import { weather } from "../../src/api/sim.ts";
-import { storms, vessel } from "./consensus.ts";
+import { storms, systemUnderTest } from "./consensus.ts";
 import { mapCandidate } from "./multi-paxos-candidate.ts";
 import { drawLogStorm } from "./replicated-log-storms.ts";
 import { paxosCandidate } from "./single-decree.ts";
-import { weatherLog } from "./replicated-log.ts";
+import { runLogStorm } from "./replicated-log.ts";
 
 /** Freezes plain data all the way down. */
 function deepFreeze(data: unknown): void {
@@ -30,22 +30,22 @@ function frozen<V extends ProtocolTypes>(protocol: Protocol<V>): Protocol<V> {
   };
 }
 
-it("a step changes none of its arguments, and answers the same question the same way", () => {
+it("a step of single-decree Paxos is deterministic and does not mutate its arguments", () => {
   const quorums = majority(nodes(5));
   const protocol = frozen(singleDecree<string>({ quorums, learners: nodes(2), audience: nodes(5) }));
   for (let seed = 1; seed <= 40; seed++) {
     const candidate = paxosCandidate("frozen", 5, quorums, protocol);
     expect(
-      assertNoViolation(weather(vessel(candidate), drawStorm(storms(candidate), seed))).decisions,
+      assertNoViolation(weather(systemUnderTest(candidate), drawStorm(storms(candidate), seed))).decisions,
     ).not.toEqual([]);
   }
 });
 
-it("nor does a step of Multi-Paxos", () => {
+it("a step of Multi-Paxos is deterministic and does not mutate its arguments", () => {
   const candidate = mapCandidate("frozen", 3, { snapshotEvery: 3, batch: { size: 2 } });
   const subject = { ...candidate, protocol: frozen(candidate.protocol) };
   for (let seed = 1; seed <= 10; seed++) {
-    const { run, complaint } = weatherLog(subject, drawLogStorm(subject, seed));
+    const { run, complaint } = runLogStorm(subject, drawLogStorm(subject, seed));
     expect(complaint).toBeNull();
     expect(run.decisions).not.toEqual([]);
   }

@@ -25,7 +25,7 @@ function drawMovingStorm(candidate: MapCandidate, seed: number): Storm<MapRaft> 
   const storm = drawLogStorm<MapRaft, KeyValueOperation, KeyValueResult>(candidate, seed);
   const random = createRandom(1_000_000 + seed);
   const during = Array.from({ length: random.integer(3, 12) }, () =>
-    wish(random.integer(milliseconds(300), seconds(2)), random.pick(everybody), {
+    reconfigureAt(random.integer(milliseconds(300), seconds(2)), random.pick(everybody), {
       kind: "reconfigure",
       change: random.pick(["add", "remove"]),
       server: random.pick(everybody),
@@ -34,13 +34,17 @@ function drawMovingStorm(candidate: MapCandidate, seed: number): Storm<MapRaft> 
   // Twice in turn, at each node: who is a member brings it to the leader.
   const after = [...everybody, ...everybody].flatMap((server, nth) =>
     everybody.map((node) =>
-      wish(seconds(4) + nth * milliseconds(400), node, { kind: "reconfigure", change: "add", server }),
+      reconfigureAt(seconds(4) + nth * milliseconds(400), node, {
+        kind: "reconfigure",
+        change: "add",
+        server,
+      }),
     ),
   );
   return { ...storm, happenings: [...storm.happenings, ...during, ...after] };
 }
 
-function wish(at: Time, node: NodeId, request: Reconfigure): Planned<MapRaft> {
+function reconfigureAt(at: Time, node: NodeId, request: Reconfigure): Planned<MapRaft> {
   return { kind: "planned", at, action: { kind: "request", node, request } };
 }
 
@@ -68,7 +72,7 @@ const sightings: Sightings<MapRaft> = {
   "a laggard gets a snapshot": sends("install-snapshot"),
 };
 
-function moving(name: string, options: MapOptions): LogTrial<MapRaft> {
+function membershipTrial(name: string, options: MapOptions): LogTrial<MapRaft> {
   const candidate = mapCandidate(name, everybody.length, { members: [0, 1, 2], ...options });
   return inOwnStorms(25, candidate, (seed) => drawMovingStorm(candidate, seed));
 }
@@ -76,10 +80,13 @@ function moving(name: string, options: MapOptions): LogTrial<MapRaft> {
 logSuite(
   "Raft whose members come and go",
   [
-    moving("a snapshot every 5 entries", { snapshotEvery: 5 }),
-    moving("one entry at a time", { batchSize: 1, window: 1 }),
+    membershipTrial("a snapshot every 5 entries", { snapshotEvery: 5 }),
+    membershipTrial("one entry at a time", { batchSize: 1, window: 1 }),
     // Where servers are loyal to a leader, it took longer than the suite's grace in one of 300 storms.
-    onlySafe("removed servers keep campaigning", moving("not sticky", { isSticky: false, snapshotEvery: 3 })),
+    onlySafe(
+      "removed servers keep campaigning",
+      membershipTrial("not sticky", { isSticky: false, snapshotEvery: 3 }),
+    ),
   ],
   sightings,
 )();

@@ -4,7 +4,7 @@ import { milliseconds, nodes, type NodeId, type Random, type Time } from "../../
 import type { KeyValueOperation } from "../../src/protocols/properties/index.ts";
 import { mapCandidate, type MapCandidate, type MapOptions, type MapRaft } from "./raft-candidate.ts";
 import { hasty } from "./replicated-log-storms.ts";
-import { lateClient, weatherLog } from "./replicated-log.ts";
+import { lateClient, runLogStorm } from "./replicated-log.ts";
 import { decidedIn, eventsIn } from "./sightings.ts";
 
 const count = 3;
@@ -67,11 +67,11 @@ const drawReadStorm = (seed: number): Storm<MapRaft> =>
     seed,
   );
 
-it("reads by ReadIndex tell the latest in 100 storms with transfers of leadership", ({ annotate }) => {
+it("ReadIndex reads are linearizable in 100 fault runs with leadership transfers", ({ annotate }) => {
   const candidate = readCandidate("3 servers");
   const seen = { read: 0, "timeout-now": 0 };
   for (let seed = 1; seed <= 100; seed++) {
-    const { run, complaint, explained } = weatherLog(candidate, drawReadStorm(seed));
+    const { run, complaint, explained } = runLogStorm(candidate, drawReadStorm(seed));
     if (complaint !== null) expect.fail(explained());
     seen.read += decidedIn(run, "read").length;
     seen["timeout-now"] += eventsIn(run, "deliver").filter(
@@ -87,8 +87,8 @@ it.each([
   ["a leader does not ask whether it still leads", { isStillLeader: () => true }],
   ["a new leader trusts its commitIndex at once", { knowsCommitIndex: () => true }],
   ["a server does not wait for the index", { mayAnswer: () => true }],
-] as const)("planted bug: %s is found in storms", (name, rules) => {
+] as const)("randomised fault runs catch a Raft mutant in which %s", (name, rules) => {
   const candidate = readCandidate(name, rules);
-  const found = nodes(400).find((seed) => weatherLog(candidate, drawReadStorm(seed)).complaint !== null);
+  const found = nodes(400).find((seed) => runLogStorm(candidate, drawReadStorm(seed)).complaint !== null);
   expect(found).toBeDefined();
 });

@@ -3,7 +3,7 @@ import type { Raft } from "../../src/protocols/raft/index.ts";
 import { inStorms, logSuite, type LogSuite } from "./log-suite.ts";
 import { ledgerCandidate, mapCandidate } from "./raft-candidate.ts";
 import { lossy } from "./replicated-log-storms.ts";
-import { keepingMoney } from "./replicated-log.ts";
+import { withMoneyConservation } from "./replicated-log.ts";
 import {
   decides,
   differ,
@@ -84,11 +84,13 @@ export const raftSuites: readonly LogSuite[] = [
     [
       inStorms(
         80,
-        keepingMoney(ledgerCandidate("3 nodes, a snapshot every 4 entries", 3, { snapshotEvery: 4 })),
+        withMoneyConservation(
+          ledgerCandidate("3 nodes, a snapshot every 4 entries", 3, { snapshotEvery: 4 }),
+        ),
       ),
       inStorms(
         60,
-        keepingMoney(ledgerCandidate("5 nodes, no no-op", 5, { hasNoOp: false, snapshotEvery: 7 })),
+        withMoneyConservation(ledgerCandidate("5 nodes, no no-op", 5, { hasNoOp: false, snapshotEvery: 7 })),
       ),
     ],
     sightings,

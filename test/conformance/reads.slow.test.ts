@@ -4,7 +4,7 @@ import { flexible, nodes } from "../../src/protocols/core/index.ts";
 import { inOwnStorms, logSuite } from "./log-suite.ts";
 import type { MapOptions, MapPaxos } from "./multi-paxos-candidate.ts";
 import { drawReadStorm, readCandidate } from "./reads.ts";
-import { weatherLog } from "./replicated-log.ts";
+import { runLogStorm } from "./replicated-log.ts";
 import { decidedIn, eventsIn, troubles, type Sightings } from "./sightings.ts";
 
 /** The answers to reads that took no slot, each with what came right before it, and whether its node led then. */
@@ -58,13 +58,11 @@ logSuite(
   sightings,
 )();
 
-it("with clocks that are worse than believed, a read by lease tells what is not so any more", ({
-  annotate,
-}) => {
+it("a lease read can be stale if clocks drift by more than clockDrift", ({ annotate }) => {
   const trusting = readCandidate("clocks trusted too much", 3, { clockDrift: 0.05 });
   // The first of these storms in which it happens, with little of what is in it.
   const storm = drawReadStorm(3, 142);
-  const { complaint, explained } = weatherLog(trusting, storm);
+  const { complaint, explained } = runLogStorm(trusting, storm);
   if (complaint === null) expect.fail("the storm of this seed shows nothing; look for another one");
   const explanation = explained();
   const [headline, size, ...happenings] = explanation.split("\n");
@@ -75,6 +73,6 @@ it("with clocks that are worse than believed, a read by lease tells what is not 
   expect(happenings.length).toBeLessThanOrEqual(10);
   expect(happenings.filter((happening) => happening.includes('"lease"'))).toHaveLength(1);
   expect(happenings.filter((happening) => happening.includes('"partition"'))).toHaveLength(1);
-  expect(weatherLog(readCandidate("clocks trusted as far as they may be", 3), storm).complaint).toBeNull();
+  expect(runLogStorm(readCandidate("clocks trusted as far as they may be", 3), storm).complaint).toBeNull();
   return annotate(explanation);
 });

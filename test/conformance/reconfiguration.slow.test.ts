@@ -1,6 +1,6 @@
 import { it } from "vitest";
 import { formatBallot, majority, milliseconds } from "../../src/protocols/core/index.ts";
-import { comeThrough, inOwnStorms, logSuite } from "./log-suite.ts";
+import { expectTrialPasses, inOwnStorms, logSuite } from "./log-suite.ts";
 import type { MapPaxos } from "./multi-paxos-candidate.ts";
 import { drawReadStorm, readCandidate } from "./reads.ts";
 import { drawMovingStorm, movingCandidate, small, withMoves } from "./reconfiguration.ts";
@@ -38,7 +38,9 @@ const trials = candidates.map((candidate) =>
 );
 logSuite("Multi-Paxos whose members come and go", trials, sightings)();
 
-it("what clients read past the log is the latest, whoever the members are", () => {
+it("Multi-Paxos reads that bypass the log stay linearizable during reconfiguration", () => {
   const candidate = readCandidate("three of five nodes", 5, { quorums: majority([0, 1, 2]) });
-  comeThrough(inOwnStorms(30, candidate, (seed) => withMoves(drawReadStorm(5, seed), milliseconds(600))));
+  expectTrialPasses(
+    inOwnStorms(30, candidate, (seed) => withMoves(drawReadStorm(5, seed), milliseconds(600))),
+  );
 });

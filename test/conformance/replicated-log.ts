@@ -53,7 +53,7 @@ export interface LogCandidate<V extends Replicating<Operation>, Operation, Resul
 }
 
 /** The candidate, which must neither make nor lose money. */
-export function keepingMoney<V extends Replicating<BookOperation>>(
+export function withMoneyConservation<V extends Replicating<BookOperation>>(
   candidate: LogCandidate<V, BookOperation, BookResult>,
 ): typeof candidate {
   const conserved = moneyConserved<V>((decision) => {
@@ -74,7 +74,7 @@ export function keepingMoney<V extends Replicating<BookOperation>>(
 }
 
 /** The candidate, with what a replicated log must never break. */
-function logVessel<V extends Replicating<Operation>, Operation, Result>({
+function logSystem<V extends Replicating<Operation>, Operation, Result>({
   protocol,
   correct,
   logEventIn,
@@ -104,12 +104,12 @@ export interface StormyRun<V extends ProtocolTypes> {
 }
 
 /** The candidate in a storm: what happened, and what was wrong about it, or null. */
-export function weatherLog<V extends Replicating<Operation>, Operation, Result>(
+export function runLogStorm<V extends Replicating<Operation>, Operation, Result>(
   candidate: LogCandidate<V, Operation, Result>,
   storm: Storm<V>,
 ): StormyRun<V> {
-  const run = weather({ ...logVessel(candidate), untilTime: endOf(storm) }, storm);
-  const complaint = complaintAbout(run, candidate);
+  const run = weather({ ...logSystem(candidate), untilTime: endOf(storm) }, storm);
+  const complaint = findFailure(run, candidate);
   return {
     run,
     complaint,
@@ -122,7 +122,7 @@ export interface Complaint {
   readonly problem: string;
 }
 
-function complaintAbout<V extends Replicating<Operation>, Operation, Result>(
+function findFailure<V extends Replicating<Operation>, Operation, Result>(
   run: Run<V>,
   { sessions, work, nodes: count, correct = nodes(count) }: LogCandidate<V, Operation, Result>,
 ): Complaint | null {
@@ -167,10 +167,10 @@ export function explainFailure<V extends Replicating<Operation>, Operation, Resu
   { kind }: Complaint,
 ): string {
   const fails = (smaller: Storm<V>): boolean =>
-    endings(smaller) === endings(storm) && weatherLog(candidate, smaller).complaint?.kind === kind;
+    endings(smaller) === endings(storm) && runLogStorm(candidate, smaller).complaint?.kind === kind;
   const shrunk = shrinkStorm(storm, fails);
   return [
-    `${candidate.name}, seed ${storm.seed}: ${weatherLog(candidate, shrunk).complaint?.problem}`,
+    `${candidate.name}, seed ${storm.seed}: ${runLogStorm(candidate, shrunk).complaint?.problem}`,
     `It takes ${shrunk.happenings.length} of the storm's ${storm.happenings.length} happenings:`,
     ...shrunk.happenings.map((happening) => JSON.stringify(happening)),
   ].join("\n");

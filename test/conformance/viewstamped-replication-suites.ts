@@ -3,7 +3,7 @@ import type { ProtocolTypes } from "../../src/protocols/core/index.ts";
 import type { ViewstampedReplication } from "../../src/protocols/viewstamped-replication/index.ts";
 import { inStorms, logSuite, type LogSuite, type LogTrial } from "./log-suite.ts";
 import { lossy } from "./replicated-log-storms.ts";
-import { keepingMoney } from "./replicated-log.ts";
+import { withMoneyConservation } from "./replicated-log.ts";
 import { decides, eventsIn, sends, sentIn, someFollows, troubles, type Sightings } from "./sightings.ts";
 import { hasLostItsLog, ledgerReplication, mapReplication } from "./viewstamped-replication-candidate.ts";
 
@@ -59,7 +59,9 @@ const maps = [
 const ledgers = [
   inStorms(
     40,
-    keepingMoney(ledgerReplication("3 replicas, logs cut every 3 operations", 3, { checkpointEvery: 3 })),
+    withMoneyConservation(
+      ledgerReplication("3 replicas, logs cut every 3 operations", 3, { checkpointEvery: 3 }),
+    ),
   ),
 ];
 

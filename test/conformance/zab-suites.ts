@@ -1,7 +1,7 @@
 import { compareZxids, type Zab } from "../../src/protocols/zab/index.ts";
 import { inStorms, logSuite, type LogSuite } from "./log-suite.ts";
 import { lossy } from "./replicated-log-storms.ts";
-import { keepingMoney } from "./replicated-log.ts";
+import { withMoneyConservation } from "./replicated-log.ts";
 import {
   decides,
   differ,
@@ -65,7 +65,9 @@ export const zabSuites: readonly LogSuite[] = [
   logSuite("Zab with the ward ledger", [
     inStorms(
       40,
-      keepingMoney(ledgerZab("3 processes, a snapshot every 2 transactions", 3, { snapshotEvery: 2 })),
+      withMoneyConservation(
+        ledgerZab("3 processes, a snapshot every 2 transactions", 3, { snapshotEvery: 2 }),
+      ),
     ),
   ]),
 ];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Network } from "../../src/engine/sim/index.ts";
 import { drawLogStorm } from "../conformance/replicated-log-storms.ts";
-import { weatherLog, type LogCandidate, type Replicating } from "../conformance/replicated-log.ts";
+import { runLogStorm, type LogCandidate, type Replicating } from "../conformance/replicated-log.ts";
 
 /** Sends a variant of a protocol through the storm of a seed, and says what went wrong; null if nothing did. */
 export type Trial = (seed: number) => string | null;
@@ -16,7 +16,7 @@ export const inLogStorms =
     network?: Network,
   ): Trial =>
   (seed) =>
-    weatherLog(candidate, drawLogStorm(candidate, seed, network)).complaint?.problem ?? null;
+    runLogStorm(candidate, drawLogStorm(candidate, seed, network)).complaint?.problem ?? null;
 
 interface Bank {
   readonly mutants: Trials;
@@ -30,7 +30,7 @@ interface Bank {
 
 /** Defines the tests of a bank of variants: storms find every mutant, and fail nothing that is right. */
 export function testByStorms({ mutants, rightVariants, patience, storms }: Bank): void {
-  describe("planted bug", () => {
+  describe("randomised fault runs find the planted bug", () => {
     it.for(Object.entries(mutants))("%s", async ([, trial], { annotate }) => {
       for (let seed = 1; seed <= patience; seed++) {
         const problem = trial(seed);
@@ -42,7 +42,7 @@ export function testByStorms({ mutants, rightVariants, patience, storms }: Bank)
     });
   });
 
-  describe("unusual but right", () => {
+  describe("randomised fault runs pass the correct variant", () => {
     it.each(Object.entries(rightVariants))("%s", (_, trial) => {
       for (let seed = 1; seed <= storms; seed++) expect(trial(seed), `storm ${seed}`).toBeNull();
     });

@@ -133,7 +133,7 @@ describe.each(mutants)("planted bug: $name", ({ world, shortest }) => {
   });
 });
 
-describe.each(rightVariants)("unusual or not, but right: $name", ({ world }) => {
+describe.each(rightVariants)("correct variant: $name", ({ world }) => {
   it("satisfies every property, whatever the order of events", ({ annotate }) => {
     const report = explore(fastPaxosModel(world));
     expect(report).toMatchObject({ ended: "exhausted", violation: null });

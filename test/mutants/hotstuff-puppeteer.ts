@@ -52,7 +52,7 @@ export class Puppeteer {
     for (const node of correct) {
       this.#step(node, { kind: "start", persisted: null });
       // Somebody wants something, and never gets it: so nobody rests.
-      this.#tell(node, { kind: "forward", commands: [wish(99)] });
+      this.#tell(node, { kind: "forward", commands: [clientRequest(99)] });
     }
   }
 
@@ -92,7 +92,7 @@ export class Puppeteer {
     this.#states.delete(node);
     this.#executed.delete(node);
     this.#step(node, { kind: "start", persisted: disk(this.#disks.get(node) ?? null) });
-    this.#tell(node, { kind: "forward", commands: [wish(99)] });
+    this.#tell(node, { kind: "forward", commands: [clientRequest(99)] });
   }
 
   /** A client asks at this node, and hears of its command before anybody has executed it. */
@@ -128,12 +128,12 @@ export class Puppeteer {
     this.#states.set(node, state);
     for (const effect of effects) {
       if (effect.kind === "persist") this.#disks.set(node, effect.value);
-      else if (effect.kind === "send" && effect.to === liar) this.#hear(node, effect.message);
+      else if (effect.kind === "send" && effect.to === liar) this.#onMessageToLiar(node, effect.message);
       else if (effect.kind === "decide") this.#note(node, effect.decision);
     }
   }
 
-  #hear(from: NodeId, message: TallyHotStuff["message"]): void {
+  #onMessageToLiar(from: NodeId, message: TallyHotStuff["message"]): void {
     if (message.kind === "vote") noted(this.#votes, message.block).set(from, message.signature);
     if (message.kind === "new-view") noted(this.#ready, message.view).set(from, message.signature);
   }
@@ -149,15 +149,15 @@ export class Puppeteer {
 
 /** A child of the block with this certificate, with a command of this client. */
 export function child(justify: QC, view: View, client: number): Command {
-  return { view, commands: [wish(client)], justify };
+  return { view, commands: [clientRequest(client)], justify };
 }
 
 /** As child, with a command that its client has not sealed. */
 export function forgery(justify: QC, view: View): Command {
-  return { view, commands: [{ ...wish(1_000), seal: 0 }], justify };
+  return { view, commands: [{ ...clientRequest(1_000), seal: 0 }], justify };
 }
 
-function wish(client: number): SealedRequest<number> {
+function clientRequest(client: number): SealedRequest<number> {
   return sealRequest({ client, sequence: 0, command: 1 }, liar, pen);
 }
 

@@ -65,28 +65,28 @@ const rightVariants: readonly HotStuffVariant[] = [
   },
 ];
 
-function harmOf(attack: attacks.Attack, staging: Staging): string | null {
+function violationOf(attack: attacks.Attack, staging: Staging): string | null {
   const puppeteer = new Puppeteer(staging);
   attack(puppeteer);
   return puppeteer.harm;
 }
 
 describe.each(mutants)("planted bug: $name", ({ attack, staging }) => {
-  it("is found out by an attack that HotStuff withstands", ({ annotate }) => {
-    const harm = harmOf(attack, staging);
+  it("is exposed by an attack that HotStuff withstands", ({ annotate }) => {
+    const harm = violationOf(attack, staging);
     expect(harm).not.toBeNull();
-    expect(harmOf(attack, {})).toBeNull();
+    expect(violationOf(attack, {})).toBeNull();
     return annotate(harm!);
   });
 });
 
-describe.each(rightVariants)("unusual but right: $name", ({ options }) => {
+describe.each(rightVariants)("correct variant: $name", ({ options }) => {
   it("withstands all attacks", () => {
     const { rules = {} } = options;
-    for (const attack of Object.values(attacks)) expect(harmOf(attack, { rules })).toBeNull();
+    for (const attack of Object.values(attacks)) expect(violationOf(attack, { rules })).toBeNull();
   });
 
-  it("breaks nothing in storms", () => {
+  it("is safe in randomised fault runs", () => {
     for (let seed = 1; seed <= 6; seed++) {
       const cast = { count: 4, way: "equivocating", about: "another block", options } as const;
       const { complaint } = stormWithLiars(cast, seed);

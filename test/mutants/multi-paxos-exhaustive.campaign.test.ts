@@ -57,7 +57,7 @@ const rarities: readonly Rarity[] = [
 ];
 
 describe.each(rarities)("planted bug: $name", ({ change, ballots, crashes, steps }) => {
-  it(`breaks the log of one slot, with ${ballots.length} ballots and ${crashes} crash(es)`, ({
+  it(`violates log agreement in one slot, with ${ballots.length} ballots and ${crashes} crash(es)`, ({
     annotate,
   }) => {
     const bounds: Bounds = { slots: 1, askedAt: [0, 1], ballots, crashes, states: "essential" };

@@ -1,6 +1,6 @@
 import type { Protocol } from "../../src/protocols/core/index.ts";
 import { drawMovingStorm, movingCandidate, small } from "../conformance/reconfiguration.ts";
-import { weatherLog } from "../conformance/replicated-log.ts";
+import { runLogStorm } from "../conformance/replicated-log.ts";
 import type { MapPaxos } from "../conformance/multi-paxos-candidate.ts";
 import { testByStorms, type Trial, type Trials } from "./by-storms.ts";
 import { withDisk, withMessages } from "./changes.ts";
@@ -16,7 +16,7 @@ const trialOf =
   (protocol: Protocol<MapPaxos>): Trial =>
   (seed) => {
     const candidate = { ...movingCandidate("variant"), protocol };
-    return weatherLog(candidate, drawMovingStorm(candidate, seed)).complaint?.problem ?? null;
+    return runLogStorm(candidate, drawMovingStorm(candidate, seed)).complaint?.problem ?? null;
   };
 
 const withRules = (rules: NonNullable<Options["rules"]>): Trial => trialOf(withOptions({ rules }));

@@ -3,7 +3,7 @@ import type { KeyValueOperation, KeyValueResult } from "../../src/protocols/prop
 import { defaultRules, type Configuration, type Lease } from "../../src/protocols/multi-paxos/index.ts";
 import type { KeyValueState } from "../../src/protocols/services/index.ts";
 import { drawReadStorm, readCandidate } from "../conformance/reads.ts";
-import { weatherLog } from "../conformance/replicated-log.ts";
+import { runLogStorm } from "../conformance/replicated-log.ts";
 import type { MapPaxos } from "../conformance/multi-paxos-candidate.ts";
 import { testByStorms, type Trial, type Trials } from "./by-storms.ts";
 import { withStep } from "./changes.ts";
@@ -18,7 +18,7 @@ const protocolWith = (rules: Rules): Protocol<MapPaxos> => readCandidate("varian
 const trialOf =
   (protocol: Protocol<MapPaxos>): Trial =>
   (seed) =>
-    weatherLog({ ...readCandidate("variant", 3), protocol }, drawReadStorm(3, seed)).complaint?.problem ??
+    runLogStorm({ ...readCandidate("variant", 3), protocol }, drawReadStorm(3, seed)).complaint?.problem ??
     null;
 
 const withRules = (rules: Rules): Trial => trialOf(protocolWith(rules));

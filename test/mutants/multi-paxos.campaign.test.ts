@@ -21,7 +21,7 @@ import {
 import { unreliableNetwork, type Network } from "../../src/engine/sim/index.ts";
 import { mapCandidate, type MapCandidate, type MapPaxos as V } from "../conformance/multi-paxos-candidate.ts";
 import { drawLogStorm } from "../conformance/replicated-log-storms.ts";
-import { explainFailure, weatherLog } from "../conformance/replicated-log.ts";
+import { explainFailure, runLogStorm } from "../conformance/replicated-log.ts";
 import { testByStorms, inLogStorms, type Trial, type Trials } from "./by-storms.ts";
 import { withStep, withoutDisk, withDisk, withMessages } from "./changes.ts";
 
@@ -47,7 +47,7 @@ const trialOf = (protocol: Protocol<V>, count = 3, network?: Network): Trial =>
 
 const withRules = (rules: NonNullable<Options["rules"]>): Trial => trialOf(small({ rules }));
 
-const otherwise = (change: (step: Protocol<V>["step"]) => Protocol<V>["step"]): Trial =>
+const trialWithStep = (change: (step: Protocol<V>["step"]) => Protocol<V>["step"]): Trial =>
   trialOf(withStep(right, change));
 
 /** Changes the snapshots that the nodes send. */
@@ -103,7 +103,7 @@ const mutants: Trials = {
 };
 
 /** A message of this kind, if that is what comes in. */
-function heard<K extends V["message"]["kind"]>(
+function received<K extends V["message"]["kind"]>(
   input: Input<V>,
   kind: K,
 ): Extract<V["message"], { kind: K }> | null {
@@ -113,20 +113,22 @@ function heard<K extends V["message"]["kind"]>(
 
 /** Bugs in what nodes do with what they hear, each in one place. */
 const stepMutants: Trials = {
-  "a leader answers its client before a quorum has accepted": otherwise((step) => (state, input, context) => {
-    const { state: next, effects } = step(state, input, context);
-    const wish = input.kind === "request" && input.request.kind === "execute" ? input.request : null;
-    if (wish === null || state.role.kind !== "leading") return { state: next, effects };
-    const { result } = keyValueStore.apply(state.replica.service, wish.command);
-    const { client, sequence } = wish;
-    return {
-      state: next,
-      effects: [...effects, { kind: "decide", decision: { kind: "answered", client, sequence, result } }],
-    };
-  }),
+  "a leader answers its client before a quorum has accepted": trialWithStep(
+    (step) => (state, input, context) => {
+      const { state: next, effects } = step(state, input, context);
+      const wish = input.kind === "request" && input.request.kind === "execute" ? input.request : null;
+      if (wish === null || state.role.kind !== "leading") return { state: next, effects };
+      const { result } = keyValueStore.apply(state.replica.service, wish.command);
+      const { client, sequence } = wish;
+      return {
+        state: next,
+        effects: [...effects, { kind: "decide", decision: { kind: "answered", client, sequence, result } }],
+      };
+    },
+  ),
   "an acceptance that comes twice counts for two": trialOf(
     withStep(small({}, 5), (step) => (state, input, context) => {
-      const accepted = heard(input, "accepted");
+      const accepted = received(input, "accepted");
       if (accepted === null || input.kind !== "message" || state.role.kind !== "leading") {
         return step(state, input, context);
       }
@@ -156,9 +158,9 @@ const stepMutants: Trials = {
     }),
     5,
   ),
-  "whatever was accepted is chosen if a heartbeat says how far things are, at whichever ballot": otherwise(
-    (step) => (state, input, context) => {
-      const heartbeat = heard(input, "heartbeat");
+  "whatever was accepted is chosen if a heartbeat says how far things are, at whichever ballot":
+    trialWithStep((step) => (state, input, context) => {
+      const heartbeat = received(input, "heartbeat");
       const transition = step(state, input, context);
       const ballot = itemAt(transition.state.log, transition.state.replica.next)?.ballot;
       if (heartbeat === null || input.kind !== "message" || ballot === undefined) return transition;
@@ -169,9 +171,8 @@ const stepMutants: Trials = {
         context,
       );
       return { state: more.state, effects: [...transition.effects, ...more.effects] };
-    },
-  ),
-  "what a client asks for is brought to a leader once, and to no other leader after that": otherwise(
+    }),
+  "what a client asks for is brought to a leader once, and to no other leader after that": trialWithStep(
     (step) => (state, input, context) => {
       if (input.kind === "timer" && input.timer === "retry") return { state, effects: [] };
       const isKnown =
@@ -185,9 +186,9 @@ const stepMutants: Trials = {
       return { state: next, effects: effects.filter((each) => input.kind === "request" || !isForward(each)) };
     },
   ),
-  "a snapshot is taken over even if it is older than what is there": otherwise(
+  "a snapshot is taken over even if it is older than what is there": trialWithStep(
     (step) => (state, input, context) => {
-      const snapshot = heard(input, "snapshot");
+      const snapshot = received(input, "snapshot");
       if (snapshot === null || state.role.kind === "leading") return step(state, input, context);
       const { replica } = snapshot;
       const [slot, log] = [replica.next, fromIndex(state.log, replica.next)];
@@ -197,7 +198,7 @@ const stepMutants: Trials = {
       };
     },
   ),
-  "a restarted node has forgotten its log above the snapshot": otherwise(
+  "a restarted node has forgotten its log above the snapshot": trialWithStep(
     (step) => (state, input, context) => {
       if (input.kind !== "start" || input.persisted === null) return step(state, input, context);
       const { snapshot } = input.persisted;
@@ -223,10 +224,10 @@ const rightVariants: Trials = {
 
 testByStorms({ mutants: { ...mutants, ...stepMutants }, rightVariants, patience: 2_000, storms: 100 });
 
-it("a failure is told with its seed and with as little of its storm as it takes", () => {
+it("explainFailure reports the seed and a shrunk fault schedule", () => {
   const candidate: MapCandidate = { ...mapCandidate("forgetful", 3), protocol: withoutDisk(right) };
   const storm = drawLogStorm<V, KeyValueOperation, KeyValueResult>(candidate, 4);
-  const { complaint } = weatherLog(candidate, storm);
+  const { complaint } = runLogStorm(candidate, storm);
   const [headline, size, ...happenings] = explainFailure(candidate, storm, complaint!).split("\n");
   expect(headline).toMatch(/^forgetful, seed 4: log agreement: node \d applied/);
   expect(size).toBe(`It takes ${happenings.length} of the storm's ${storm.happenings.length} happenings:`);

@@ -118,7 +118,7 @@ function bounds({ rules, says, plans = ["drains"], echoes = false }: Omit<Rarity
 }
 
 describe.each(rarities)("planted bug: $name", (rarity) => {
-  it(`is found, and no run of fewer than ${rarity.steps} steps shows it`, () => {
+  it(`has a shortest counterexample of ${rarity.steps} steps`, () => {
     const network = { kind: "unordered", duplication: rarity.duplication ?? 0 } as const;
     const { violation } = explore({ ...pbftAmongLiars(bounds(rarity)), network }, { states: 1_000_000 });
     expect(violation).toMatchObject({
@@ -128,7 +128,7 @@ describe.each(rarities)("planted bug: $name", (rarity) => {
   });
 });
 
-it("with the rules as they are, the primary divides nobody, and view 1 begins with what is executed", () => {
+it("unmodified PBFT stays safe across a view change with an equivocating primary", () => {
   const report = explore(pbftAmongLiars(bounds({ ...divided, rules: {}, steps: 0 })));
   expect(report).toMatchObject({ ended: "exhausted", violation: null, states: 5_463 });
 });

@@ -67,7 +67,7 @@ const rarities: readonly Rarity[] = [
 ];
 
 describe.each(rarities)("planted bug: $name", ({ rules, change, bounds, broken, steps }) => {
-  it(`is found in every order of events, the shortest of ${steps} steps`, ({ annotate }) => {
+  it(`has a shortest counterexample of ${steps} steps`, ({ annotate }) => {
     const { violation, states } = explore(bounded(bounds, rules, change));
     expect(violation).toMatchObject({ property: broken });
     expect(violation?.script).toHaveLength(steps);
@@ -75,7 +75,7 @@ describe.each(rarities)("planted bug: $name", ({ rules, change, bounds, broken, 
   });
 });
 
-it("dropping entries that match does no harm where messages come in order and once", () => {
+it("a Raft mutant that truncates matching entries is safe on a FIFO network without duplicates", () => {
   const { bounds, rules } = rarities[3]!;
   const model = bounded({ ...bounds, duplication: 0 }, rules);
   expect(explore({ ...model, network: { kind: "fifo" } })).toMatchObject({

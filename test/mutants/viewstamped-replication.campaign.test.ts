@@ -10,7 +10,7 @@ import {
   type KeyValueState,
 } from "../../src/protocols/services/index.ts";
 import { drawLogStorm } from "../conformance/replicated-log-storms.ts";
-import { weatherLog } from "../conformance/replicated-log.ts";
+import { runLogStorm } from "../conformance/replicated-log.ts";
 import {
   hasLostItsLog,
   mapReplication,
@@ -30,7 +30,7 @@ const trialOf =
   (replicas: number, protocol: Protocol<V>): Trial =>
   (seed) => {
     const candidate = { ...mapReplication("variant", replicas), protocol };
-    const { run, complaint } = weatherLog(candidate, drawLogStorm(candidate, seed));
+    const { run, complaint } = runLogStorm(candidate, drawLogStorm(candidate, seed));
     if (complaint === null || (complaint.kind === "stuck" && hasLostItsLog(run))) return null;
     return complaint.problem;
   };

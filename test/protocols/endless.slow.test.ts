@@ -3,8 +3,8 @@ import { explore, type Model } from "../../src/engine/check/index.ts";
 import type { TwoPhaseCommit } from "../../src/protocols/two-phase-commit/index.ts";
 import { duelModel, electionModel, modelNamed, playIn } from "../../src/course/verify/index.ts";
 
-describe("two proposers of Paxos", () => {
-  it("interrupt each other for ever if their timeouts are too short, with ever higher ballots", () => {
+describe("two Paxos proposers", () => {
+  it("livelock with ever higher ballots if their timeouts are too short", () => {
     const model = duelModel({ timeouts: "too short", rounds: 3 });
     const { violation } = explore(model);
     expect(violation).toMatchObject({ property: "a plan is chosen", loop: { rise: 1 } });
@@ -21,13 +21,13 @@ describe("two proposers of Paxos", () => {
   });
 });
 
-describe("three servers of Raft", () => {
-  it("never have a leader if its timeout is shorter than the way of the votes", () => {
+describe("three Raft servers", () => {
+  it("may never elect a leader if the timeouts are too short", () => {
     const { violation } = explore(electionModel({ timeouts: "too short", servers: 3, terms: 2 }));
     expect(violation).toMatchObject({ property: "somebody leads", loop: { rise: 1 } });
   });
 
-  it("elect one if the timeouts are long enough", () => {
+  it("elect a leader if the timeouts are long enough", () => {
     const report = explore(electionModel({ timeouts: "long enough", servers: 3, terms: 2 }));
     expect(report).toMatchObject({ ended: "exhausted", violation: null });
   });
@@ -50,14 +50,14 @@ describe("a participant of two-phase commit that has voted", () => {
     ],
   };
 
-  it("asks for ever if the coordinator stays down", () => {
+  it("blocks forever if the coordinator stays down", () => {
     const { violation } = explore(model);
     expect(violation?.problem).toContain("while Bandra stays down");
     const { script, loop } = violation!;
     expect(script.slice(loop!.from)).toMatchObject([{ kind: "timer", timer: "inquire" }]);
   });
 
-  it("gets its answer if the coordinator restarts", () => {
+  it("learns the outcome if the coordinator restarts", () => {
     const restarting = { ...model, crashes: { most: 1, restart: "sooner or later" } } as const;
     expect(explore(restarting)).toMatchObject({ ended: "exhausted", violation: null });
   });

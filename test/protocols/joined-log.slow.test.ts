@@ -7,8 +7,8 @@ import { bmcJoinedStorm } from "../../src/course/scenarios/index.ts";
 
 const seeds = Array.from({ length: 100 }, (_, nth) => nth + 1);
 
-describe("the log that is joined from separate roles", () => {
-  it.each([3, 5])("loses nothing in a hundred storms with %i wards, and answers", (members) => {
+describe("the log composed of separate Paxos roles", () => {
+  it.each([3, 5])("stays safe and answers clients in 100 randomised fault runs with %i nodes", (members) => {
     const nights = seeds.map((seed) => bmcJoinedStorm.run({ seed, members }).summary);
     expect(nights.filter(({ problem }) => problem !== null)).toEqual([]);
     expect(nights.every(({ answers }) => answers > 0)).toBe(true);
@@ -16,7 +16,7 @@ describe("the log that is joined from separate roles", () => {
     expect(nights.filter(({ stuck }) => stuck.length > 0).length).toBeLessThan(5);
   });
 
-  it("shows an acceptor that answers before it writes", () => {
+  it("is unsafe if an acceptor replies before it persists", () => {
     const right = acceptorRole<Value<LedgerCommand>>();
     const late = <Step extends { readonly effects: readonly { readonly kind: string }[] }>(
       step: Step,
@@ -38,7 +38,7 @@ describe("the log that is joined from separate roles", () => {
     expect(bmcJoinedStorm.run({ seed, parts: { acceptor } }).summary.problem).toContain("by the log it is");
   });
 
-  it("shows joints that forget votes", () => {
+  it("is unsafe if acceptorAt forgets promises and votes", () => {
     const joints = {
       ...soundJoints<LedgerCommand>(),
       acceptorAt: () => ({ promised: null, accepted: null }),

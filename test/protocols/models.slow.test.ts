@@ -12,6 +12,9 @@ const small: readonly { readonly name: string; readonly settings: Partial<Settin
   { name: "paxos-commit", settings: { nodes: 1 } },
 ];
 
-it.each(small)("$name, with $settings: breaks nothing, and does not do so idly", ({ name, settings }) => {
-  expectHolds(modelNamed(name, settings));
-});
+it.each(small)(
+  "the model $name with $settings satisfies its properties, and not vacuously",
+  ({ name, settings }) => {
+    expectHolds(modelNamed(name, settings));
+  },
+);

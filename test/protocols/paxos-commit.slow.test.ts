@@ -18,7 +18,7 @@ const everything: readonly { readonly bounds: PaxosCommitBounds; readonly states
   { bounds: { acceptors: 1, leaders: 2, ballots: 1, crashes: 1, bundled: true }, states: 2_212 },
 ];
 
-describe("Paxos Commit: two resource managers end alike, and commit only if both are prepared", () => {
+describe("Paxos Commit: two resource managers agree, and commit only if both are prepared", () => {
   it.each(everything)("with $bounds", ({ bounds, states }) => {
     expectHolds(paxosCommitModel(bounds), states);
   });
@@ -109,7 +109,7 @@ const mutants: readonly Mutant[] = [
 ];
 
 it.each(mutants)(
-  "planted bug: $name is found in a run as short as can be",
+  "the checker finds a shortest counterexample for the Paxos Commit mutant $name",
   ({ bounds, change, broken, steps }) => {
     expectBroken(paxosCommitModel({ ...bounds, change }), broken, steps);
   },
@@ -125,7 +125,7 @@ const inStorms = {
   untilSteps: 5_000,
 };
 
-it("Paxos Commit ends alike everywhere in 300 storms", () => {
+it("Paxos Commit stays safe in 300 randomised fault runs", () => {
   const seen = new Logbook<V>({
     "a resource manager commits": ({ decisions }) =>
       decisions.some(({ decision }) => decision.outcome === "commit"),
@@ -148,7 +148,7 @@ it("Paxos Commit ends alike everywhere in 300 storms", () => {
 it.each([
   ["a new leader aborts without looking at what was accepted", abortingBlindly],
   ["nothing is written to disk", withoutDisks],
-])("planted bug: %s is found by a storm, which is shrunk", (_, change) => {
+])("swarm finds a violation in Paxos Commit if %s", (_, change) => {
   const { failure } = swarm({ ...inStorms, protocol: change(model.protocol), runs: 1_000 });
   expect(failure?.violation.problem).toMatch(/settled|chosen|decided|learns|commits/);
   expect(failure!.shrunk.happenings.length).toBeLessThanOrEqual(failure!.storm.happenings.length);

@@ -9,13 +9,13 @@ import {
   pluralise,
 } from "../../src/text/index.ts";
 
-it("joins lists without an Oxford comma", () => {
+it("formatList joins items without an Oxford comma", () => {
   const lists = [[], ["a"], ["a", "b"], ["a", "b", "c"]];
   expect(lists.map((list) => formatList(list))).toEqual(["", "a", "a and b", "a, b and c"]);
   expect(formatList(["a", "b", "c"], "or")).toBe("a, b or c");
 });
 
-it("uses the singular only for one", () => {
+it("formatCount and pluralise use the singular only for 1", () => {
   expect([0, 1, 1.5, 1200].map((count) => formatCount(count, "node"))).toEqual([
     "0 nodes",
     "1 node",
@@ -25,13 +25,13 @@ it("uses the singular only for one", () => {
   expect([1, 2].map((count) => pluralise(count, "is", "are"))).toEqual(["is", "are"]);
 });
 
-it("escapes markup", () => {
+it("escapeHtml, escapeXml and escapeMarkdown escape special characters", () => {
   expect(escapeHtml(`<a b="c">&'`)).toBe("&lt;a b=&quot;c&quot;&gt;&amp;&#39;");
   expect(escapeXml(`<a b="c">&'`)).toBe("&#60;a b=&#34;c&#34;&#62;&#38;&#39;");
   expect(escapeMarkdown("a|*b*_[c]")).toBe(String.raw`a\|\*b\*\_\[c\]`);
 });
 
-it("escapes a string so that a regular expression matches it literally", () => {
+it("escapeRegExp makes a string match literally", () => {
   const text = String.raw`^a.b*(c)[d]{1}|e+?\$-/`;
   expect(new RegExp(`^${escapeRegExp(text)}$`, "u").test(text)).toBe(true);
   expect(new RegExp(escapeRegExp("a.c")).test("abc")).toBe(false);

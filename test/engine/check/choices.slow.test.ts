@@ -60,13 +60,13 @@ function commit(counts: "all" | "the last", vote = freely): Model<Commit> {
 
 const wrong = commit("the last");
 
-describe("a free choice inside a step", () => {
+describe("`choose` inside a step", () => {
   test.each<[string, Partial<Model<Commit>>]>([
     ["as it is", {}],
     ["with time", { time: { tick: 10, delay: { min: 10, max: 20 } } }],
     ["with symmetry", { symmetry: { nodes: [1, 2], idsUnder: [] } }],
     ["with crashes", { crashes: { most: 1, nodes: [1, 2] } }],
-  ])("is searched %s, and the story says what was chosen", async (_, more) => {
+  ])("is model-checked %s, and the counterexample reports the choice", async (_, more) => {
     expect(await verify({ ...commit("all"), ...more })).toMatchObject({
       outcome: { kind: "held" },
       vacuous: [],
@@ -79,19 +79,19 @@ describe("a free choice inside a step", () => {
     );
   });
 
-  test("is taken by walks and storms", async () => {
+  test("is explored by walk and swarm", async () => {
     expect((await walk(wrong, { walks: 50 })).outcome.kind).toBe("violated");
     const { protocol, properties = [] } = wrong;
     expect(swarm({ protocol, properties, storms: asStorms(wrong), runs: 50 }).failure).not.toBeNull();
   });
 
-  test("is an event of its own in the explorer", () => {
+  test("has one event per outcome in the explorer", () => {
     const { script } = counterexample(wrong, explore(wrong).violation!);
     const { sentences } = explorerView(wrong, { script }).data;
     expect(sentences.filter((sentence) => sentence.startsWith("Bandra receives"))).toHaveLength(2);
   });
 
-  test("follows from the seed in the simulator", () => {
+  test("is determined by the seed in the simulator", () => {
     const schedule = [{ at: 0, action: { kind: "request", node: 0, request: "commit" } }] as const;
     const choicesIn = (seed: number): string =>
       tell(simulate({ protocol: wrong.protocol, nodes: 3, seed, schedule }).trace)
@@ -102,7 +102,7 @@ describe("a free choice inside a step", () => {
     expect(new Set(seeds.map(choicesIn)).size).toBe(4);
   });
 
-  test("need not be fair", () => {
+  test("is not assumed to be fair", () => {
     const eventually = [
       {
         name: "nobody refuses",
@@ -114,7 +114,7 @@ describe("a free choice inside a step", () => {
     expect(counterexample(model, explore(model).violation!).kind).toBe("eventually");
   });
 
-  test("that throws is told with its outcome", () => {
+  test("has its outcome recorded in the StepFault if the step throws", () => {
     const model = commit("all", (context) => (freely(context) === "no" ? (JSON.parse("{") as never) : "yes"));
     expect(() => explore(model)).toThrow(StepFault);
     expect(() => explore(model)).toThrow(
@@ -138,7 +138,7 @@ describe("a free choice inside a step", () => {
     ["at least one option", commit("all", (context) => choose(context, []))],
     ["the unmodified context that `step` received", commit("all", ({ self, now }) => freely({ self, now }))],
     ["at most 1024 outcomes", commit("all", (context) => (choose(context, many) > 0 ? "yes" : "no"))],
-  ])("is refused: %s", (sentence, model) => {
+  ])("is rejected where unsupported: %s", (sentence, model) => {
     expect(() => explore(model)).toThrow(sentence);
   });
 });

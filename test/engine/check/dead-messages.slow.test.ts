@@ -16,7 +16,7 @@ function unwatched(model: Model<Nonsense>): Model<Nonsense> {
   };
 }
 
-test("without dead messages the verdict, the shortest runs and the ending are the same, with fewer states", () => {
+test("dropping dead messages saves states, and preserves the verdict and the shortest runs", () => {
   let saved = 0;
   always(
     fc.property(randomModel, (random) => {
@@ -48,7 +48,7 @@ test("without dead messages the verdict, the shortest runs and the ending are th
   expect(saved).toBeGreaterThan(500);
 });
 
-test("a timer that rings when it is quiet waits for a dead message, too", () => {
+test("a `when quiet` timer waits even for a dead message to be delivered", () => {
   const wait = { kind: "set-timer", timer: "t", after: { min: 1, max: 1 } } as const;
   const { sometimes } = explore({
     protocol: {

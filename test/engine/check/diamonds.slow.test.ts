@@ -10,7 +10,7 @@ import { always } from "../../always.ts";
 import { randomModel, withListener, type Nonsense } from "./random-model.ts";
 
 /** Computes every step: it does not ask how a state was reached. */
-function plodding<Step>(space: Space<Step>): Space<Step> {
+function withoutShortcuts<Step>(space: Space<Step>): Space<Step> {
   return {
     begin: (sink) => space.begin(sink),
     expand: (vector, length, sink) => space.expand(vector, length, sink),
@@ -76,13 +76,13 @@ test.each([
       return { ...quiet, listeners: listener > 0 ? [listener] : [] };
     },
   ],
-])("steps to known states need not be computed: %s", (_, change) => {
+])("skipping transitions to known states does not change the search result: %s", (_, change) => {
   let saved = 0;
   always(
     fc.property(randomModel, (random) => {
       fc.pre(isWithin(random, initialOutcome(random).state));
       const model = change(random);
-      const all = found(model, plodding);
+      const all = found(model, withoutShortcuts);
       fc.pre(all.facts.ended !== "state limit");
       const fewer = found(model, (space) => space);
       expect(fewer.facts).toEqual(all.facts);

@@ -37,7 +37,7 @@ const looksAtMessages = {
 const isOutsideFromTheStart = (model: Model<Nonsense>): boolean =>
   !isWithin(model, initialOutcome(model).state);
 
-test("the engine finds what the reference finds, in as many states, as deep", () => {
+test("SafetyExplorer matches the reference checker in verdict, state count and depth", () => {
   always(
     fc.property(randomModel, (model) => {
       if (isOutsideFromTheStart(model)) return;

@@ -30,7 +30,7 @@ function search(memory: number) {
   return found;
 }
 
-test("a search that runs out of memory goes on with fingerprints, and says how much it may have overlooked", () => {
+test("a search low on memory switches to fingerprints, and reports the omission probability", () => {
   const whole = search(2 ** 31);
   expect(whole.omissionProbability).toBe(0);
   const short = search(whole.bytes / 2);

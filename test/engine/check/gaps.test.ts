@@ -11,7 +11,7 @@ const crossed: ClientLens<Pinger, { kind: "read" }, string> = (client, event) =>
 };
 
 test.each<readonly [string, object, string]>([
-  ["nothing is asked", { sometimes: [] }, "Nothing was checked"],
+  ["the model has no properties", { sometimes: [] }, "Nothing was checked"],
   ["no step is possible", { requests: [] }, "there are no requests, timers or messages"],
   [
     "within allows nothing",
@@ -58,13 +58,13 @@ test.each<readonly [string, object, string]>([
     },
     "No message was ever lost or duplicated",
   ],
-])("%s: that is told", (_, changes, sentence) => {
+])("explore reports a coverage gap if %s", (_, changes, sentence) => {
   const report = explore(pinger(changes));
   expect(report).toMatchObject({ ended: "exhausted", violation: null });
   expect(report.gaps.join(" ")).toContain(sentence);
 });
 
-test("what should happen is asked of endless runs too", () => {
+test("explore checks `eventually` on infinite runs as well as finite ones", () => {
   const eventually = [{ name: "done", holds: () => false }];
   const endless = pinger({ eventually }, (state) => ({
     state,
@@ -78,12 +78,12 @@ test("what should happen is asked of endless runs too", () => {
   expect(explore(pinger({ eventually })).violation?.property).toBe("done");
 });
 
-test("a model in which everything happens has no gaps", () => {
+test("explore reports no gaps if every part of the model is exercised", () => {
   const network = { kind: "unordered", loss: 1, duplication: 1 };
   expect(explore(pinger({ network, crashes: { most: 1 } }))).toMatchObject({ ended: "exhausted", gaps: [] });
 });
 
-test("a search without end says that the network fills up", () => {
+test("explore reports unbounded growth of the messages in flight", () => {
   const resending = pinger({}, (state: { count: number }) => ({
     state,
     effects: [
@@ -97,7 +97,7 @@ test("a search without end says that the network fills up", () => {
   expect(explore({ ...resending, network: { kind: "set" } }).ended).toBe("exhausted");
 });
 
-test("a search without end says what keeps growing", () => {
+test("explore reports which state field keeps growing", () => {
   const endless = pinger({}, (state: { count: number }) => ({
     state: { count: state.count + 1 },
     effects: [{ kind: "send", to: 1, message: "ping" }],

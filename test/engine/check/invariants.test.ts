@@ -43,7 +43,7 @@ function outcome(search: ReturnType<typeof explorer<Nonsense>>): Report<Nonsense
   return search.report();
 }
 
-test("invariants and the constraint mean what they mean in the reference", () => {
+test("`invariants` and `constraint` give the same results as in the reference checker", () => {
   const seen = { held: 0, violated: 0, cut: 0 };
   always(
     fc.property(withRules, (model) => {
@@ -70,7 +70,7 @@ test("invariants and the constraint mean what they mean in the reference", () =>
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(2);
 });
 
-test("an invariant without a name is called by its text", () => {
+test("an unnamed invariant is reported by its source text", () => {
   const { violation } = explore(
     pinger({ invariants: [({ nodes }: SystemState<Pinger>) => nodes.length > 9] }),
   );

@@ -12,7 +12,7 @@ import { majority } from "../../../src/protocols/core/index.ts";
 import { singleDecree, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
 import { registerPaxos } from "../../../src/course/verify/index.ts";
 
-describe("a search that is ended early says by what, with what it found", () => {
+describe("explore reports the limit that ended it, with partial results", () => {
   test.each([
     ["depth limit", { depth: 5 }],
     ["state limit", { states: 5_000 }],
@@ -30,7 +30,7 @@ describe("a search that is ended early says by what, with what it found", () => 
   });
 });
 
-test("a search advances as far as it is asked to, and can be looked at in between", () => {
+test("explorer advances incrementally, and gives a report in between", () => {
   const search = explorer(registerPaxos(2));
   expect(search.advance(100)).toBe(true);
   const early = search.report();
@@ -42,7 +42,7 @@ test("a search advances as far as it is asked to, and can be looked at in betwee
 });
 
 /** One acceptor, one proposal, and a network that may lose a message. */
-const lonely = (loss: number): Model<SingleDecree<string>> => ({
+const singleNodeModel = (loss: number): Model<SingleDecree<string>> => ({
   protocol: singleDecree({ quorums: majority([0]) }),
   nodes: 1,
   requests: [{ node: 0, request: { kind: "propose", value: "lamps" } }],
@@ -57,14 +57,14 @@ const lonely = (loss: number): Model<SingleDecree<string>> => ({
   ],
 });
 
-test("what was never seen is vacuous", () => {
-  const report = explore(lonely(0));
+test("vacuous lists a `sometimes` property that never held", () => {
+  const report = explore(singleNodeModel(0));
   expect(report).toMatchObject({ ended: "exhausted", violation: null });
   expect(vacuous(report)).toEqual(["is refused"]);
 });
 
-test("a run that comes to rest too early is found, and its script leads there", () => {
-  const model = lonely(1);
+test("explore finds a replayable run that becomes quiescent before `eventually` holds", () => {
+  const model = singleNodeModel(1);
   const { violation } = explore(model);
   expect(violation).toMatchObject({ kind: "eventually", property: "the value is learned" });
   expect(violation!.script.map(({ kind }) => kind)).toEqual(["request", "drop"]);

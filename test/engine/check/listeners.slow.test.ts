@@ -43,7 +43,7 @@ const hasty: Partial<Roles<string>> = {
   },
 };
 
-describe("looking at listeners last", () => {
+describe("the `listeners` reduction", () => {
   test("gives the same verdict with fewer states", () => {
     const whole = explore(model());
     const last = explore({ ...model(), listeners: [learner] });
@@ -53,7 +53,7 @@ describe("looking at listeners last", () => {
     expect(last.states).toBeLessThan(whole.states / 2);
   });
 
-  test("finds a learner in a hurry by a run as short", () => {
+  test("finds a learner that decides too early, with an equally short counterexample", () => {
     const whole = explore(model(hasty));
     const last = explore({ ...model(hasty), listeners: [learner] });
     expect(whole.violation?.property).toBe("learned implies chosen");
@@ -61,7 +61,7 @@ describe("looking at listeners last", () => {
     expect(last.violation?.script).toHaveLength(whole.violation!.script.length);
   });
 
-  test("is refused for nodes that do more than listen", () => {
+  test("rejects a node that gets requests, sends messages or does not exist", () => {
     expect(() => explore({ ...model(), listeners: [0] })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: Node 0 is listed in model.listeners, so it cannot receive requests.]`,
     );
@@ -72,7 +72,7 @@ describe("looking at listeners last", () => {
   });
 });
 
-test("a listener that is told the same thing twice is looked at too", () => {
+test("the `listeners` reduction finds a violation caused by a duplicate message", () => {
   const second = (state: { readonly count: number }): unknown => ({
     state: { count: 1 },
     effects: state.count === 1 ? [{ kind: "decide", decision: "twice" }] : [],
@@ -84,7 +84,7 @@ test("a listener that is told the same thing twice is looked at too", () => {
   }
 });
 
-test("random protocols: looked at last, a listener breaks what it breaks otherwise, by a run as short", () => {
+test("the `listeners` reduction preserves verdicts and counterexample lengths on random protocols", () => {
   let broken = 0;
   always(
     fc.property(randomModel, (random) => {

@@ -31,14 +31,14 @@ test.each<readonly [string, object, string]>([
     'The memory of "never decides" is part of the state and must be plain data',
   ],
   ["the memory becomes a Set", { observe: () => new Set() }, "but it contains a Set"],
-])("a property whose %s is blamed by its name", (_, changes, sentence) => {
+])("a ModelFault names the property whose %s", (_, changes, sentence) => {
   const model = pinger({ properties: [{ ...neverDecides, ...changes }] });
   expect(() => explore(model)).toThrow(ModelFault);
   expect(() => explore(model)).toThrow(sentence);
   expect(() => explore(model)).toThrow("never decides");
 });
 
-test("a property that counts outside of its memory is found out when it is asked again at the end", () => {
+test("explore rejects a property that keeps state outside its memory", () => {
   let decisions = 0;
   const once = {
     name: "once",
@@ -66,7 +66,7 @@ test.each<readonly [object, string]>([
     { protocol: { ...pinger().protocol, initial: () => calls++ } },
     "different states for node 0 on different calls",
   ],
-])("so is every other function of a model: %j", (changes, sentence) => {
+])("a ModelFault names the model function that failed: %j", (changes, sentence) => {
   const model = pinger({ crashes: { most: 1 }, ...changes });
   expect(() => explore(model)).toThrow(ModelFault);
   expect(() => explore(model)).toThrow(sentence);

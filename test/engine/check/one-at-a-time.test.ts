@@ -53,7 +53,7 @@ const model: Model<Register> = {
   ],
 };
 
-test("a client that waits for its answer does not take it for that to its next question", () => {
+test("requestOrder `one at a time` keeps a reply from being matched to the next request", () => {
   expect(explore({ ...model, requestOrder: "listed" }).violation?.property).toBe(
     "linearizability (register)",
   );
@@ -64,7 +64,7 @@ test("a client that waits for its answer does not take it for that to its next q
   });
 });
 
-test("a node that never answers is asked nothing more, and that is told", () => {
+test("explore reports a request that was never submitted because the previous one got no answer", () => {
   const silent: typeof protocol.step = (state) => ({ state, effects: [] });
   const { gaps } = explore({
     ...model,

@@ -318,7 +318,7 @@ export interface Verdict {
 }
 
 /** Whether node 0 has the wanted mood when nothing can happen any more but faults. Null if there are too many states. */
-export function judgeAtRest(draft: Draft, most: number): Verdict | null {
+export function judgeQuiescent(draft: Draft, most: number): Verdict | null {
   const found = new PlainSearch(draft).search(most);
   if (found === null) return null;
   const wrong = found.find(

@@ -143,7 +143,7 @@ describe("`symmetry`", () => {
     );
   const fair = (): number => 9;
 
-  test("a last step that forgets that 0 is an id is found", () => {
+  test("a final step that treats node id 0 as falsy is rejected", () => {
     expect(explore(prize(fair))).toMatchObject({ ended: "exhausted" });
     expect(() => explore(prize((id) => (id ? 9 : -1)))).toThrowErrorMatchingInlineSnapshot(
       `[SymmetryError: The checker cannot confirm model.symmetry: node 3 in the state {"id":1,"n":3} on {"kind":"timer","timer":"t"} ends in the state {"id":1,"n":9}, but with nodes 0 and 1 exchanged, node 3 in the state {"id":0,"n":3} on {"kind":"timer","timer":"t"} ends in the state {"id":0,"n":-1}. Either the model treats these nodes differently, or it stores their ids where the checker does not rename them. It renames an id or a sorted list of ids under the keys in \`idsUnder\`; ids as the keys of a record, as positions in a list or as the order of a list are not supported. Add the missing key to \`idsUnder\`, or leave symmetry out.]`,
@@ -198,7 +198,7 @@ describe("`symmetry`", () => {
     expect(property).toBe(`not ${script.find((action) => action.kind === "deliver")!.from}`);
   });
 
-  test("equal nodes are accepted with a `sometimes` of a step that changes nothing", () => {
+  test("symmetric nodes are accepted with a `sometimes` of a step that changes nothing", () => {
     const model = modelOf(
       2,
       { network: { kind: "set" }, symmetry: { nodes: [0, 1], idsUnder: [] } },
@@ -232,7 +232,7 @@ describe("`symmetry`", () => {
     expect(apply(model, initialOutcome(model).state, action!).seen.at(-1)!.event.kind).toBe("decide");
   });
 
-  test("a message is not dropped as dead if it is alive at an equal node", () => {
+  test("a message is not dropped as dead if it is live at a symmetric node", () => {
     // Only the last node starts the exchange, so each kind of message reaches only one of the two.
     const model = modelOf(
       2,
@@ -252,7 +252,7 @@ describe("`symmetry`", () => {
     expect(deadMessages).toBe("kept");
   });
 
-  test("a list of ids in the order of arrival is called unsupported", () => {
+  test("a list of ids in arrival order is reported as unsupported", () => {
     const model = modelOf(
       3,
       { symmetry: { nodes: [0, 1], idsUnder: ["ids"] }, deadMessages: "kept" },
@@ -264,7 +264,7 @@ describe("`symmetry`", () => {
     );
   });
 
-  test("equal clients of `linearizability` are called unsupported", () => {
+  test("symmetric clients of `linearizability` are reported as unsupported", () => {
     const server = { name: "a silent server", initial: () => 0, step: () => ({ state: 0, effects: [] }) };
     const calls = [{ kind: "read" }] as never[];
     const model = {
@@ -294,12 +294,12 @@ describe("`listeners`", () => {
     expect(violation?.script.map(({ kind }) => kind)).toEqual(["deliver", "timer"]);
   });
 
-  test("it is also found in a search that was saved and resumed", () => {
+  test("a violation that needs the listener to be first is found after save and resume", () => {
     const model = announcement({ properties: [neverAfter(1)] });
     expect(finished(explorer(model, {}, saved(model, 2))).report().violation).not.toBeNull();
   });
 
-  test("a timer that rings when it is quiet waits for the listener", () => {
+  test("a `when quiet` timer waits for deliveries to the listener", () => {
     expect(explore(announcement({ properties: [neverAfter(0)], timers: "when quiet" }))).toMatchObject({
       ended: "exhausted",
     });
@@ -351,7 +351,7 @@ describe("a resumed search notices a change that leaves the source text as it wa
   });
 });
 
-describe("code that is not a function of its arguments is refused, however rarely it shows", () => {
+describe("explore rejects impure code, even if it rarely misbehaves", () => {
   test("a step that depends on the order of fields", () => {
     const model = modelOf(1, {}, (state, { kind }) => {
       const n = kind === "start" ? 0 : state.n! + 1;

@@ -3,13 +3,13 @@ import { explore, exploreMessageSet } from "../../../src/engine/check/index.ts";
 import { messageSetPaxos, registerPaxos } from "../../../src/course/verify/index.ts";
 
 /** Stateright's examples/paxos.rs, `check 3`. */
-test("three clients: 1,194,428 states, each at most 150 bytes with all that finding its trace takes", () => {
+test("registerPaxos with three clients has 1,194,428 states, stored in under 150 bytes each", () => {
   const report = explore(registerPaxos(3));
   expect(report).toMatchObject({ states: 1_194_428, generated: 2_420_477, depth: 28, ended: "exhausted" });
   expect(report.bytes / report.states).toBeLessThan(150);
 });
 
-test("Lamport's message sets, ballots 0 to 2: 185,369 states", () => {
+test("messageSetPaxos with ballots 0 to 2 has 185,369 states", () => {
   const report = exploreMessageSet(messageSetPaxos({ acceptors: 3, values: ["a", "b"], highestBallot: 2 }));
   expect(report).toMatchObject({ states: 185_369, ended: "exhausted", violation: null });
 });

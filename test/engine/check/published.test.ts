@@ -3,7 +3,7 @@ import { explore, exploreMessageSet } from "../../../src/engine/check/index.ts";
 import { messageSetPaxos, registerPaxos } from "../../../src/course/verify/index.ts";
 
 /** Stateright's examples/paxos.rs, `check 2`; its depth counts the initial state, as TLC's does. */
-test("two clients of the register on Paxos: the published 16,668 states", () => {
+test("registerPaxos with two clients has the published 16,668 states", () => {
   const report = explore(registerPaxos(2));
   expect(report).toMatchObject({
     states: 16_668,
@@ -16,12 +16,12 @@ test("two clients of the register on Paxos: the published 16,668 states", () => 
 });
 
 /** MCPaxosTiny of the TLA+ Examples: 3 acceptors, 2 values, free choice of value. */
-test("Lamport's message sets, ballots 0 and 1: 3,921 states", () => {
+test("messageSetPaxos with ballots 0 and 1 has 3,921 states", () => {
   const report = exploreMessageSet(messageSetPaxos({ acceptors: 3, values: ["a", "b"], highestBallot: 1 }));
   expect(report).toMatchObject({ states: 3_921, ended: "exhausted", violation: null });
 });
 
-test("leaders content with a single promise are found out", () => {
+test("messageSetPaxos chooses two values with a phase-1 quorum of one", () => {
   const options = { acceptors: 3, values: ["a", "b"], highestBallot: 1, phase1Quorum: 1 };
   const { violation } = exploreMessageSet(messageSetPaxos(options));
   expect(violation).toMatchObject({ property: "one value is chosen", problem: "a and b are both chosen" });
@@ -30,7 +30,7 @@ test("leaders content with a single promise are found out", () => {
   expect(violation?.script[0]).toEqual({ kind: "say", message: { bal: 0, type: "1a" } });
 });
 
-test("a process of a specification may answer with very many messages", () => {
+test("exploreMessageSet handles a step that sends 200 messages", () => {
   const answers = Array.from({ length: 200 }, (_, nth) => nth + 1);
   const { violation } = exploreMessageSet<boolean, number>({
     name: "flood",

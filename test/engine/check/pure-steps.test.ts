@@ -14,12 +14,12 @@ test.each<readonly [string, Answer]>([
   ["reads environment variables", () => become(process.env["HOME"] === "nowhere")],
   ["formats a time using the system's locale", () => become(new Intl.DateTimeFormat("en").format(0).length)],
   ["starts asynchronous work (setTimeout)", () => become(clearTimeout(setTimeout(() => 0, 0)))],
-])("a step that %s is found out, even if it always answers the same", (deed, answer) => {
+])("explore rejects a step that %s, even if its result never varies", (deed, answer) => {
   expect(() => explore(pinger({}, answer))).toThrow(StepFault);
   expect(() => explore(pinger({}, answer))).toThrow(deed);
 });
 
-test("the clock is as ever for others, and after the search", () => {
+test("explore allows the clock outside steps, and restores Date.now and Math.random", () => {
   const { now } = Date;
   const { random } = Math;
   explore(pinger(), { shouldStop: () => Date.now() < 0 });
@@ -27,7 +27,7 @@ test("the clock is as ever for others, and after the search", () => {
   expect(explore(pinger({}, () => become(new Date(0).getTime()))).ended).toBe("exhausted");
 });
 
-test("a step may print, although the console reads the environment; repeating it prints nothing", () => {
+test("explore lets a step call console.log, and mutes it when the step is rerun", () => {
   const printed: unknown[] = [];
   const log = vi
     .spyOn(console, "log")
@@ -40,7 +40,7 @@ test("a step may print, although the console reads the environment; repeating it
   log.mockRestore();
 });
 
-test("memory outside of the state shows when the same is asked at the end", () => {
+test("explore detects a step that keeps data outside its state", () => {
   const heard = new Set<number>();
   const { protocol } = pinger();
   const step: typeof protocol.step = (state, input) => {
@@ -56,7 +56,7 @@ test("memory outside of the state shows when the same is asked at the end", () =
   expect(() => explore(model)).toThrow("the same call returned a different result later");
 });
 
-test("a step that compares objects by identity is told so, and not to sort its keys", () => {
+test("explore suggests sameData for a step that compares objects by identity", () => {
   const step = (state: unknown, input: { kind: string; request?: object; message?: object }): unknown => {
     if (input.kind === "message") return become(input.message === state);
     if (input.kind !== "request") return become(state);
@@ -69,7 +69,7 @@ test("a step that compares objects by identity is told so, and not to sort its k
   expect(() => explore(model)).toThrow("compare objects with `sameData`");
 });
 
-test("code that keeps its first answer for ever is found out by a second copy of it", () => {
+test("askAgain detects a cached first result by running a fresh copy of the protocol", () => {
   const copy = (): ReturnType<typeof pinger> => {
     let first: string | null = null;
     const step = (state: unknown, input: { kind: string; request?: string }): unknown =>
@@ -82,19 +82,19 @@ test("code that keeps its first answer for ever is found out by a second copy of
   expect(() => search.askAgain!(copy().protocol)).toThrow("the same call returned a different result later");
 });
 
-test("the order in which fields were written is no part of data", () => {
+test("explore rejects a step that depends on the order of keys", () => {
   const answer: Answer = (state) => become(Object.keys(state)[0]);
   const two = { ...pinger({}, answer).protocol, initial: () => ({ b: 1, a: 1 }) };
   expect(() => explore(pinger({ protocol: two }))).toThrow("the order of an object's keys");
 });
 
-test("a change that code in sloppy mode makes in silence is one too", () => {
+test("explore detects a step that mutates its input in sloppy mode", () => {
   // eslint-disable-next-line no-new-func, typescript/no-implied-eval
   const sloppy = new Function("state", "state.count++; return { state, effects: [] };") as Answer;
   expect(() => explore(pinger({}, sloppy))).toThrow("changes its input");
 });
 
-test("a step that looks at its own clock is told of: it stands still", () => {
+test("explore sets readsClock if a step reads context.now", () => {
   const { protocol } = pinger();
   const lease: typeof protocol.step = (state, input, context) =>
     context.now < 5 ? { state, effects: [] } : protocol.step(state, input, context);
@@ -102,7 +102,7 @@ test("a step that looks at its own clock is told of: it stands still", () => {
   expect(explore(pinger()).readsClock).toBe(false);
 });
 
-describe("what depends on the order of keys is rejected, since the checker sorts them", () => {
+describe("explore rejects a property that depends on the order of keys", () => {
   /** It records requests as keys, in their order of arrival, and decides when it has both. */
   const queue = (properties: object): ReturnType<typeof pinger> => {
     const step = (state: object, input: { kind: string; request?: string }): unknown => {

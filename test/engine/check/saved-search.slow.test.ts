@@ -32,7 +32,7 @@ function inTwoParts<V extends ProtocolTypes>(model: Model<V>, states: number): E
   return ended(explorer(model, { depth: 7 }, structuredClone(first.save!()!)));
 }
 
-test("a search that is saved and taken up finds what one in one piece finds", () => {
+test("a saved and resumed search gives the same result as an uninterrupted one", () => {
   let count = 0;
   always(
     fc.property(randomModel, fc.integer({ min: 1, max: 60 }), fc.boolean(), (random, states, hasListener) => {
@@ -50,7 +50,7 @@ test("a search that is saved and taken up finds what one in one piece finds", ()
   expect(count).toBeGreaterThan(50);
 });
 
-test("the same with acceptors that may change places", () => {
+test("a saved and resumed search gives the same result with symmetry reduction", () => {
   const model = separateRoles({
     acceptors: 3,
     proposers: 2,
@@ -61,7 +61,7 @@ test("the same with acceptors that may change places", () => {
   expect(facts(inTwoParts(model, 40)!)).toEqual(facts(ended(explorer(model, { depth: 7 }))));
 });
 
-test("a changed model is refused, wherever the change is", () => {
+test("resuming a search rejects a model that has changed", () => {
   const properties = [neverDecides];
   const saved = ended(explorer(pinger({ properties }), { states: 3 })).save!()!;
   const resume = (model: Model<never>) => (): unknown => explorer(model, {}, saved);

@@ -3,7 +3,7 @@ import { explore } from "../../../src/engine/check/index.ts";
 import { partOfModel, unknownKeysIn } from "../../../src/engine/check/schema.ts";
 import { neverDecides, pinger } from "./pinger.ts";
 
-describe("what no model has is named, with what was probably meant", () => {
+describe("model validation", () => {
   test.each([
     [{ crash: { most: 1 } }, "unknown key `crash`; did you mean `crashes`?"],
     [
@@ -34,32 +34,32 @@ describe("what no model has is named, with what was probably meant", () => {
       { properties: [{ ...neverDecides, watches: ["decided"] }] },
       '`watches` of "never decides": unknown event `decided`; did you mean `decide`?',
     ],
-  ])("%j", (changes, sentence) => {
+  ])("rejects %j", (changes, sentence) => {
     expect(() => explore(pinger(changes))).toThrow(RangeError);
     expect(() => explore(pinger(changes))).toThrow(sentence);
   });
 
-  test("a model may come with more, if that looks like no part of it", () => {
+  test("allows extra keys that do not resemble known ones", () => {
     expect(explore(pinger({ correct: [0, 1], request: "go" })).ended).toBe("exhausted");
   });
 
-  test("limits too", () => {
+  test("suggests the right key for a misspelt limit", () => {
     expect(() => explore(pinger(), { state: 5 } as object)).toThrow(
       "unknown key `state`; did you mean `states`?",
     );
   });
 });
 
-describe("a module", () => {
+describe("partOfModel", () => {
   const own = pinger();
 
-  test("may export more than a model", () => {
+  test("ignores unrelated exports", () => {
     const module = { ...own, quorum: () => 2 };
     expect(partOfModel(module, "export")).toEqual(own);
     expect(unknownKeysIn(module)).toEqual(["quorum"]);
   });
 
-  test("but nothing with nearly the name of a part", () => {
+  test("rejects an export that looks like a misspelt model key", () => {
     expect(() => partOfModel({ ...own, property: neverDecides }, "export")).toThrow(
       "unknown export `property`; did you mean `properties`?",
     );

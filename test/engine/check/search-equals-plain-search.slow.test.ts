@@ -5,7 +5,7 @@ import { stepKind } from "../../../src/engine/check/engine/step-kind.ts";
 import { successorSink } from "../../../src/engine/check/engine/space.ts";
 import { Successors } from "../../../src/engine/check/engine/successors.ts";
 import { always, moreExamples } from "../../always.ts";
-import { judgeAtRest, judgeEventually, type Verdict } from "./plain-search.ts";
+import { judgeQuiescent, judgeEventually, type Verdict } from "./plain-search.ts";
 import { draft, modelOf, type Draft, type Tiny } from "./tiny-protocols.ts";
 
 /** A plain search takes long in larger models. */
@@ -34,7 +34,7 @@ const questions = {
     ask: (drawn: Draft) => ({ eventually: [moodInTheEnd(drawn)] }),
   },
   "an invariant that looks at the messages under way": {
-    judge: judgeAtRest,
+    judge: judgeQuiescent,
     ask: (drawn: Draft) => ({ invariants: [moodAtRest(drawn)] }),
   },
 } satisfies Record<
@@ -67,7 +67,7 @@ describe.each(Object.entries(questions))("%s", (_, question) => {
   afterEach(() => vi.restoreAllMocks());
 
   it(
-    "is judged as a plain search judges it, for random protocols",
+    "the checker agrees with a plain search on random protocols",
     () => {
       const seen = { broken: 0, held: 0 };
       always(bothAgree(question, seen), 1_000);
@@ -79,7 +79,7 @@ describe.each(Object.entries(questions))("%s", (_, question) => {
   it.each([
     ["a message", stepKind.deliver],
     ["a timer", stepKind.timer],
-  ])("is not, if the search forgets %s now and then", (_, forgotten) => {
+  ])("the comparison fails if the checker sometimes skips %s", (_, forgotten) => {
     const { expand } = Successors.prototype;
     vi.spyOn(Successors.prototype, "expand").mockImplementation(function (
       this: Successors<Tiny>,

@@ -18,7 +18,7 @@ function facts<V extends ProtocolTypes>(
   return { states, ended, violation };
 }
 
-test("a property that says what it sees gets the verdict of one that ignores the rest", () => {
+test("a property with `sees` gets the same verdict as one that ignores the other events", () => {
   always(
     fc.property(randomModel, fc.nat(2), (model, blindAt) => {
       fc.pre(isWithin(model, initialOutcome(model).state));
@@ -35,7 +35,7 @@ test("a property that says what it sees gets the verdict of one that ignores the
 });
 
 test.each(["put", "get", "put-ok", "get-ok"])(
-  "a property that looks away from %s, which it needs, is refused",
+  "explore rejects a `sees` that hides %s, which the property needs",
   (kind) => {
     const model = registerPaxos(2);
     const properties = model.properties!.map((property): typeof property => ({

@@ -42,7 +42,7 @@ const weather = fc.record({
   downFor: fc.integer({ min: 1, max: 40 }),
 });
 
-test("each step of a simulation is one that the model allows, and a search finds where it ends", () => {
+test("the model allows every step of a simulated run, and explore reaches its final state", () => {
   let found = 0;
   always(
     fc.property(draft, weather, (drawn, { seed, loss, crashAt, downFor }) => {

@@ -5,14 +5,14 @@ import { separateRoles } from "../../../src/protocols/single-decree/model.ts";
 
 const bounds = { acceptors: 3, proposers: 2, ballots: 2 };
 
-test("three ballots and one crash, the acceptors' restarts included: Paxos holds", () => {
+test("single-decree Paxos is safe with three ballots and one crash", () => {
   const report = explore(separateRoles({ ...bounds, ballots: 3, crashes: 1, nacks: "unsaid" }));
   expect(report).toMatchObject({ ended: "exhausted", violation: null });
   expect(vacuous(report)).toEqual([]);
 });
 
-describe("refusals unsaid", () => {
-  test("leave the verdict on Paxos as it is, in fewer states", () => {
+describe("omitting nacks from the Paxos model", () => {
+  test("gives the same verdict with fewer states", () => {
     const said = explore(separateRoles({ ...bounds, crashes: 1 }));
     const unsaid = explore(separateRoles({ ...bounds, crashes: 1, nacks: "unsaid" }));
     for (const report of [said, unsaid]) {
@@ -25,7 +25,7 @@ describe("refusals unsaid", () => {
   test.each([
     ["forgets to report what it accepted", { ...acceptorRole<string>(), onPrepare: silent }],
     ["answers before it writes", { ...acceptorRole<string>(), onAccept: hasty }],
-  ])("an acceptor that %s is found out by a run as short", (_, acceptor) => {
+  ])("gives an equally short counterexample for an acceptor that %s", (_, acceptor) => {
     const said = explore(separateRoles({ ...bounds, crashes: 1 }, { acceptor }));
     const unsaid = explore(separateRoles({ ...bounds, crashes: 1, nacks: "unsaid" }, { acceptor }));
     expect(said.violation).not.toBeNull();

@@ -15,7 +15,7 @@ function storeOf(vectors: readonly (readonly number[])[]): StateStore {
   return store;
 }
 
-test("a vector is new once, also if it begins as another one does", () => {
+test("StateStore stores each vector once, even if it is a prefix of another", () => {
   const vectors = [[1, 2], [1, 3], [1, 2, 0], [], [0], [2 ** 30 - 1], Array<number>(15_000).fill(40_000)];
   const store = storeOf([...vectors, ...vectors]);
   expect(store.size).toBe(vectors.length);
@@ -23,7 +23,7 @@ test("a vector is new once, also if it begins as another one does", () => {
   expect(() => storeOf([Array<number>(15_001).fill(0)])).toThrow("bound them with `within`");
 });
 
-test("numbers that outgrow 15 bits are kept whole while the table grows, and so is who came from whom", () => {
+test("StateStore preserves numbers beyond 15 bits and parent links as it grows", () => {
   const vectors = Array.from({ length: 80_000 }, (_, state) => [state, 5]);
   const store = storeOf([...vectors, ...vectors]);
   expect(store.size).toBe(vectors.length);
@@ -66,7 +66,7 @@ const odometer: Model<Odometer> = {
   sometimes: [{ name: "arrives", state: ({ nodes }) => nodes[0]!.state?.high === 350 }],
 };
 
-test("a search with many different states of a node misses none", () => {
+test("explore visits all 70,001 states of a counting node", () => {
   const report = explore(odometer);
   expect(report).toMatchObject({ states: 70_001, depth: 70_001, ended: "exhausted" });
   expect(report.sometimes[0]!.witness).toHaveLength(69_999);

@@ -80,7 +80,7 @@ test.each<readonly [string, FaultKind, string, Protocol<Counting>["step"]]>([
     () => ({ state: { count: calls++ }, effects: [] }),
   ],
 ])(
-  "a step that %s is told in one sentence, with state, input and the way there",
+  "a step that %s causes a one-line StepFault with the state, input and script",
   (_, kind, words, second) => {
     const fault = faultOf(second);
     expect(fault.fault).toBe(kind);
@@ -96,7 +96,7 @@ test.each<readonly [string, FaultKind, string, Protocol<Counting>["step"]]>([
   },
 );
 
-test("a model that makes no sense is refused in one sentence", () => {
+test("explore rejects an invalid model or limit with a one-sentence error", () => {
   const sound = model((state) => ({ state, effects: [] }));
   expect(() => explore({ ...sound, nodes: 0 })).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: model.nodes must be a whole number of at least 1, or a list of names; got 0.]`,

@@ -28,13 +28,13 @@ function endOf<V extends ProtocolTypes>(model: Model<V>, { violation }: Report<V
 const lengths = <V extends ProtocolTypes>({ sometimes }: Report<V>) =>
   sometimes.map(({ witness }) => witness?.length);
 
-describe("acceptors that may change places", () => {
+describe("symmetry reduction of acceptors", () => {
   test.each([
     ["no faults", {}],
     ["a lost message, all messages kept", { deadMessages: "kept", network: { kind: "unordered", loss: 1 } }],
     ["a crash between steps", { crashes: { most: 1, strikes: "between steps" } }],
     ["message sets", { network: { kind: "set" } }],
-  ] as const)("%s: as deep, runs as short, and up to six times fewer states", (_, faults) => {
+  ] as const)("%s: keeps the depth and witness lengths, with up to six times fewer states", (_, faults) => {
     const whole = explore({ ...separateRoles(bounds), ...faults });
     const reduced = explore({ ...separateRoles(alike), ...faults });
     for (const report of [whole, reduced])
@@ -45,21 +45,21 @@ describe("acceptors that may change places", () => {
     expect(reduced.states).toBeLessThan(whole.states / 4);
   });
 
-  test("are named in the bounds of the verdict", () => {
+  test("is listed by describeBounds", () => {
     expect(describeBounds(separateRoles(alike)).at(-1)).toMatchInlineSnapshot(
       `"states that differ only by a permutation of Bandra, Kurla, Andheri count as one"`,
     );
   });
 
-  test("five of them are up to 120 times fewer states", () => {
+  test("leaves 5,037 states with five acceptors", () => {
     const report = explore(separateRoles({ ...alike, acceptors: 5 }));
     expect(report).toMatchObject({ states: 5_037, depth: 30, ended: "exhausted", violation: null });
   });
 
   test.each([
     ["an acceptor that forgets its promise", { acceptor: { ...acceptorRole<string>(), onAccept: careless } }],
-    ["a learner in a hurry", { learner: { ...learnerRole<string>(), onAccepted: hasty } }],
-  ])("%s is found out by a run as short, which can be taken as it is told", (_, roles) => {
+    ["a learner that decides too early", { learner: { ...learnerRole<string>(), onAccepted: hasty } }],
+  ])("finds %s with an equally short, replayable counterexample", (_, roles) => {
     const model = separateRoles(alike, roles);
     const whole = explore(separateRoles(bounds, roles));
     const reduced = explore(model);
@@ -99,8 +99,8 @@ test("random protocols of peers: the same verdict, depth and shortest runs with 
   expect(saved).toBeGreaterThan(1_000);
 });
 
-describe("a symmetry that is none", () => {
-  test.each(["promises", "voters"])("is found out: ids under %s are forgotten", (key) => {
+describe("explore rejects a `symmetry`", () => {
+  test.each(["promises", "voters"])("whose idsUnder omits %s", (key) => {
     const model = separateRoles(alike);
     const idsUnder = model.symmetry!.idsUnder.filter((other) => other !== key);
     const wrong = { ...model, symmetry: { nodes: [0, 1, 2], idsUnder } };
@@ -108,7 +108,7 @@ describe("a symmetry that is none", () => {
     expect(() => explore(wrong)).toThrow("cannot confirm model.symmetry");
   });
 
-  test("is found out: one acceptor has a will of its own", () => {
+  test("if one acceptor behaves differently", () => {
     const model = separateRoles(alike);
     const { step } = model.protocol;
     const wilful: typeof step = (state, input, context) =>
@@ -118,7 +118,7 @@ describe("a symmetry that is none", () => {
     expect(() => explore({ ...model, protocol: { ...model.protocol, step: wilful } })).toThrow(SymmetryError);
   });
 
-  test("is found out: a key under which something else stands", () => {
+  test("whose idsUnder lists a key that does not hold node ids", () => {
     const model = separateRoles(alike);
     const wrong = { ...model, symmetry: { nodes: [0, 1, 2], idsUnder: ["ballot"] } };
     expect(() => explore(wrong)).toThrowErrorMatchingInlineSnapshot(
@@ -126,7 +126,7 @@ describe("a symmetry that is none", () => {
     );
   });
 
-  test("is refused where it cannot hold", () => {
+  test("with invalid nodes or unsupported model options", () => {
     const model = separateRoles(alike);
     const refuse = (changes: Partial<typeof model>, reason: string): void =>
       expect(() => explore({ ...model, ...changes })).toThrow(reason);

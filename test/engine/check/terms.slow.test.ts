@@ -48,7 +48,7 @@ describe("a step invariant", () => {
     ["with time", { time: { tick: 10, delay: { min: 10, max: 30 } }, requests: [ask(0), ask(1)] }],
     ["with symmetry", { symmetry }],
     ["with a crash, which forgets the term", { crashes: { most: 1 }, requests: [ask(0), ask(1)] }],
-  ])("is searched %s", async (_, more) => {
+  ])("is model-checked %s", async (_, more) => {
     expect(await verify(terms("a higher term", more))).toMatchObject({ outcome: { kind: "held" }, gaps: [] });
     const { outcome, counterexample } = await verify(terms("any term", more));
     expect(outcome).toEqual({ kind: "violated", property: "a term never falls" });
@@ -59,7 +59,7 @@ describe("a step invariant", () => {
   test.each([
     ["a higher term", undefined],
     ["any term", "a term never falls"],
-  ] as const)("is asked by walks and storms of nodes that follow %s", async (follows, broken) => {
+  ] as const)("is checked by walk and swarm, with nodes that follow %s", async (follows, broken) => {
     const model = terms(follows);
     expect((await walk(model, { walks: 100 })).counterexample?.property).toBe(broken);
     const { protocol, stepInvariants = [] } = model;
@@ -73,7 +73,7 @@ describe("a step invariant", () => {
     expect(failure?.violation.property).toBe(broken);
   });
 
-  test("is not asked of a step that changes nothing", () => {
+  test("is not checked on a step that changes nothing", () => {
     const stepInvariants = [
       { name: "rises", holds: (before, after) => after.term > before.term },
     ] satisfies Model<Terms>["stepInvariants"];
@@ -82,20 +82,20 @@ describe("a step invariant", () => {
     ).toBeNull();
   });
 
-  test("must answer true or false", () => {
+  test("must return true or false", () => {
     const stepInvariants = [{ name: "mute", holds: () => undefined as never }];
     expect(() => explore(terms("any term", { stepInvariants }))).toThrow('"mute" must return true or false');
   });
 });
 
-describe("the nodes that may crash", () => {
+describe("`crashes.nodes`", () => {
   const invariants = [
     { name: "Bandra is up", holds: ({ nodes }) => nodes[0]!.isUp },
   ] satisfies Model<Terms>["invariants"];
   const crashing = (...nodes: NodeId[]): Model<Terms> =>
     terms("a higher term", { requests: [ask(0), ask(1)], invariants, crashes: { most: 1, nodes } });
 
-  test("are the only ones in a search and in walks, and the verdict names them", async () => {
+  test("restricts crashes in verify and walk, and appears in the bounds", async () => {
     const { outcome, bounds, gaps } = await verify(crashing(1, 2));
     expect({ outcome, gaps }).toEqual({ outcome: { kind: "held" }, gaps: [] });
     expect(bounds.join()).toContain("at most 1 crash of Kurla or Andheri,");
@@ -103,7 +103,7 @@ describe("the nodes that may crash", () => {
     expect(explore(crashing(0)).violation?.script).toMatchObject([{ node: 0 }]);
   });
 
-  test("are the only ones in storms", () => {
+  test("restricts crashes in randomised fault runs", () => {
     const victims = [...Array(50).keys()]
       .flatMap((seed) => drawStorm(asStorms(crashing(1, 2)), seed).happenings)
       .flatMap((one) =>
@@ -117,7 +117,7 @@ describe("the nodes that may crash", () => {
     ["model.crashes.nodes is empty", crashing()],
     ["must be in crashes.nodes, or none", { ...crashing(1), symmetry }],
     ["cannot also be in crashes.nodes", { ...crashing(2), listeners: [2] }],
-  ])("are checked: %s", (sentence, model) => {
+  ])("is validated: %s", (sentence, model) => {
     expect(() => explore(model)).toThrow(sentence);
   });
 });
@@ -142,7 +142,7 @@ describe("symmetry of nodes that get requests", () => {
     );
   });
 
-  test("does not keep a counterexample from losing a request", () => {
+  test("does not stop minimise from removing a request", () => {
     const model = terms("any term", { symmetry });
     expect(minimise(model, explore(model).violation!, {}).model.requests).toHaveLength(2);
   });

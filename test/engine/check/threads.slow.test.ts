@@ -44,7 +44,7 @@ await once(worker, "message");
 afterAll(async () => void (await worker.terminate()));
 
 /** The search waits for the thread, or a small one would be over before it comes. */
-const helped = (portion: number): WorkerPool => ({
+const workerPool = (portion: number): WorkerPool => ({
   start: () => [
     (order) => {
       const begun = Atomics.load(counts, 0);
@@ -57,7 +57,7 @@ const helped = (portion: number): WorkerPool => ({
 });
 
 test(
-  "with a second thread, a search finds what it finds alone, and what the reference finds",
+  "a search with a worker thread agrees with a single-threaded one and with the reference",
   () => {
     let states = 0;
     always(
@@ -72,7 +72,7 @@ test(
           const model = hasListener && listener > 0 ? { ...quiet, listeners: [listener] } : safe;
           const limits = { depth: 7, states: 5_000, memory: 2 ** 26 };
           const alone = found(model, limits);
-          expect(found(model, { ...limits, help: helped(portion) })).toEqual(alone);
+          expect(found(model, { ...limits, help: workerPool(portion) })).toEqual(alone);
           // Listeners leave out states that the reference has.
           if (hasListener) return;
           const naive = naiveExplorer(model, { depth: 7, states: 600 });
@@ -103,21 +103,23 @@ test.each([
   ["all states", {}],
   ["a limit of states", { states: 9_000 }],
   ["too little memory for whole states", { memory: 2_000_000 }],
-])("the report is the same with it: %s", (_, limits) => {
-  expect(found(registerPaxos(2), { ...limits, help: helped(16) })).toEqual(found(registerPaxos(2), limits));
-  expect(found(alike, { ...limits, help: helped(8) })).toEqual(found(alike, limits));
+])("a worker thread does not change the report: %s", (_, limits) => {
+  expect(found(registerPaxos(2), { ...limits, help: workerPool(16) })).toEqual(
+    found(registerPaxos(2), limits),
+  );
+  expect(found(alike, { ...limits, help: workerPool(8) })).toEqual(found(alike, limits));
 });
 
-test("the second thread does store states", async () => {
+test("the worker thread stores states", async () => {
   const before = Atomics.load(counts, 1);
   const more = (): number => (
-    found(registerPaxos(2), { help: helped(16) }),
+    found(registerPaxos(2), { help: workerPool(16) }),
     Atomics.load(counts, 1) - before
   );
   await expect.poll(more).toBeGreaterThan(0);
 });
 
-test("a search goes on alone if the thread never comes", () => {
+test("a search completes if its worker thread never starts", () => {
   const help: WorkerPool = { start: () => [() => undefined], from: 1, portion: 3 };
   expect(found(registerPaxos(2), { help })).toEqual(found(registerPaxos(2), {}));
 });

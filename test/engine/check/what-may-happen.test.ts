@@ -133,12 +133,12 @@ const rules: Readonly<Record<string, () => void>> = {
     },
 };
 
-describe("what may happen, as docs/checker.md says it", async () => {
+describe("the checker's semantics in docs/checker.md", async () => {
   const page = await readFile(new URL("../../../docs/checker.md", import.meta.url), "utf8");
   const [, table = ""] = /\| what \| rule \|\n\|---\|---\|\n(.*?)\n\n/s.exec(page) ?? [];
   const sentences = table.split("\n").map((row) => row.split("|")[2]!.trim());
 
-  it("is tested sentence by sentence", () => {
+  it("every documented rule has a test", () => {
     expect(sentences).toEqual(Object.keys(rules));
   });
 

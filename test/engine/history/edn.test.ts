@@ -28,11 +28,11 @@ it.each([
   ["^{:line 4} ^:private {:a 1}", { ":a": 1 }],
   ["#_ #_ 1 2 3", 3],
   ["; a note\n{:a ; another\n 1}", { ":a": 1 }],
-])("%j is read", (text, expected) => {
+])("readEdn parses %j", (text, expected) => {
   expect(value(text)).toEqual(expected);
 });
 
-it("knows on which line each item of a list begins", () => {
+it("readEdn records the line on which each item begins", () => {
   const lines = (text: string): readonly number[] => readEdn(text).map(({ line }) => line);
   expect(lines("{:a 1}\n{:b\n 2}\n{:c 3}")).toEqual([1, 2, 4]);
   expect(lines("\n[{:a 1}\n {:b\n 2}\n {:c 3}]")).toEqual([2, 3, 5]);
@@ -48,6 +48,6 @@ it.each([
   ["{:a 1 :b}", "Line 1: the map on this line has a key without a value (:b)"],
   ["[".repeat(5_000), "Line 1: values are nested more than 1,000 levels deep"],
   ["'".repeat(5_000), "Line 1: values are nested more than 1,000 levels deep"],
-])("%j is refused, with its line", (text, words) => {
+])("readEdn rejects %j with a line number", (text, words) => {
   expect(() => readEdn(text)).toThrow(words);
 });

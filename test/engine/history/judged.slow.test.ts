@@ -45,7 +45,7 @@ function blamed({ own }: Subject, lines: readonly object[]): number | null {
 }
 
 it.each(Object.entries(subjects))(
-  "%s: the verdict, and the call to blame, are those of trying every order",
+  "%s: the verdict and the blamed call agree with brute force",
   { timeout },
   (_, subject) => {
     const seen = { right: 0, wrong: 0 };
@@ -65,47 +65,43 @@ it.each(Object.entries(subjects))(
   },
 );
 
-it(
-  "a queue that is drained at the end: what is missing, and what comes too early, is found",
-  { timeout },
-  () => {
-    const subject = subjects["a queue"]!;
-    const seen = { right: 0, wrong: 0 };
-    for (let seed = 0; seed < count; seed++) {
-      const random = createRandom(seed, "drain");
-      const history = historyOf(subject, seed);
-      const returned = history.filter(({ ended }) => ended?.type === "ok");
-      const left = returned
-        .filter(
-          ({ f, value }) =>
-            f === "enqueue" &&
-            !returned.some((call) => call.f === "dequeue" && isDeepStrictEqual(call.ended?.value, value)),
-        )
-        .map(({ value }) => value);
-      const drained = random.chance(0.5) ? left : random.shuffle(left).slice(random.integer(0, 1));
-      // It takes one item after the other, until there is none.
-      const dequeues = [...drained, null].map((value, nth): PlainCall => ({
-        f: "dequeue",
-        value: null,
-        from: 100 + 2 * nth,
-        until: 101 + 2 * nth,
-        ended: { type: "ok", value },
-      }));
-      const lines = [
-        ...recorded(subject, history),
-        { process: 100, type: "invoke", f: "drain", key: "k" },
-        { process: 100, type: "ok", f: "drain", key: "k", value: drained },
-      ];
-      const isRight = hasOrder(subject.object, [...history, ...dequeues]);
-      if ((blamed(subject, lines) === null) !== isRight)
-        expect.fail(
-          `${isRight ? "An" : "No"} order explains\n${lines.map((line) => JSON.stringify(line)).join("\n")}`,
-        );
-      seen[isRight ? "right" : "wrong"]++;
-    }
-    expect(Math.min(seen.right, seen.wrong)).toBeGreaterThan(100);
-  },
-);
+it("the verdict on a queue history that ends in a drain agrees with brute force", { timeout }, () => {
+  const subject = subjects["a queue"]!;
+  const seen = { right: 0, wrong: 0 };
+  for (let seed = 0; seed < count; seed++) {
+    const random = createRandom(seed, "drain");
+    const history = historyOf(subject, seed);
+    const returned = history.filter(({ ended }) => ended?.type === "ok");
+    const left = returned
+      .filter(
+        ({ f, value }) =>
+          f === "enqueue" &&
+          !returned.some((call) => call.f === "dequeue" && isDeepStrictEqual(call.ended?.value, value)),
+      )
+      .map(({ value }) => value);
+    const drained = random.chance(0.5) ? left : random.shuffle(left).slice(random.integer(0, 1));
+    // It takes one item after the other, until there is none.
+    const dequeues = [...drained, null].map((value, nth): PlainCall => ({
+      f: "dequeue",
+      value: null,
+      from: 100 + 2 * nth,
+      until: 101 + 2 * nth,
+      ended: { type: "ok", value },
+    }));
+    const lines = [
+      ...recorded(subject, history),
+      { process: 100, type: "invoke", f: "drain", key: "k" },
+      { process: 100, type: "ok", f: "drain", key: "k", value: drained },
+    ];
+    const isRight = hasOrder(subject.object, [...history, ...dequeues]);
+    if ((blamed(subject, lines) === null) !== isRight)
+      expect.fail(
+        `${isRight ? "An" : "No"} order explains\n${lines.map((line) => JSON.stringify(line)).join("\n")}`,
+      );
+    seen[isRight ? "right" : "wrong"]++;
+  }
+  expect(Math.min(seen.right, seen.wrong)).toBeGreaterThan(100);
+});
 
 /** Every value that a call mentions, the prefixes of those that are strings, and one that no call mentions. */
 function everyInitial(history: readonly PlainCall[]): readonly unknown[] {

@@ -72,7 +72,7 @@ it.each<[string, readonly string[], right: string, wrong: string]>([
     "1 ok read [7 1]",
     "1 ok read [7 2]",
   ],
-])("%s is known by its operations: %j", (object, begun, right, wrong) => {
+])("readHistory recognises %s from its operations: %j", (object, begun, right, wrong) => {
   expect(judged(edn(...begun, right))).toBe(`linearizable: ${object}`);
   expect(judged(edn(...begun, wrong))).toBe(`not linearizable: ${object}`);
 });
@@ -84,11 +84,11 @@ it.each([
     "Line 2: no built-in object supports acquire together with enqueue.",
   ],
   [["0 invoke drain"], "Line 1: a drain without an :ok cannot be checked"],
-])("what no object does is named, with what to do: %j", (lines, words) => {
+])("readHistory explains why it rejects unsupported operations: %j", (lines, words) => {
   expect(() => readHistory(edn(...lines))).toThrow(words);
 });
 
-it("a specification of one's own judges operations of any kind", () => {
+it("a history can be checked against a custom specification with any operations", () => {
   const counter = {
     name: "counter",
     initial: () => 0,
@@ -108,7 +108,7 @@ it("a specification of one's own judges operations of any kind", () => {
   ]);
 });
 
-it("faults last from the nemesis's first line to the one that ends them", () => {
+it("readHistory pairs the nemesis's start and stop lines into fault intervals", () => {
   const calls = ["0 invoke write 1", "0 ok write 1"];
   const { faults } = readHistory(
     edn(
@@ -131,7 +131,7 @@ it("faults last from the nemesis's first line to the one that ends them", () => 
   ]);
 });
 
-it("the words name the key where there are several objects, and tell results as the object does", () => {
+it("an explanation gives the key if there are several objects, and formats results per object", () => {
   const explained = (...lines: readonly string[]): string => {
     const { calls, specification } = readHistory(edn(...lines));
     const verdict = checkLinearizability(calls, specification);

@@ -20,19 +20,19 @@ const edn = (value: string): string => `
 {:process 1, :type :invoke, :f :read, :value nil}
 {:process 1, :type :ok, :f :read, :value ${value}}`;
 
-describe("a recorded history", () => {
-  it("in Jepsen's EDN is judged as a register", () => {
+describe("readHistory", () => {
+  it("reads a register history in Jepsen's EDN", () => {
     expect(judged(edn("3"))).toBe("linearizable");
     expect(judged(edn("nil"))).toBe("not linearizable");
     expect(judged(`[${edn("nil").trim()}]`)).toBe("not linearizable");
   });
 
-  it("may give a fault any name", () => {
+  it("accepts any fault name, even `constructor`", () => {
     const { faults } = readHistory(edn("3").replace(":kill", ":constructor"));
     expect(faults).toEqual([{ words: "constructor", from: 2, to: 2 }]);
   });
 
-  it("with keys has a register for each", () => {
+  it("treats each key as a separate register", () => {
     const keyed = edn("[7 nil]")
       .replaceAll(":value 3", ":value [8 3]")
       .replace(":f :read, :value nil", ":f :read, :value [7 nil]");
@@ -40,7 +40,7 @@ describe("a recorded history", () => {
     expect(judged(keyed.replaceAll("[7 nil]", "[8 nil]"))).toBe("not linearizable");
   });
 
-  it("in a log leaves out what has failed, and lets happen what is unknown", () => {
+  it("drops :fail calls from a Jepsen log, and lets :info calls take effect", () => {
     const log = (end: string): string => `Test begins
 INFO  jepsen.util - 0	:invoke	:write	3
 INFO  jepsen.util - 0	:${end}	:write	:timed-out
@@ -50,7 +50,7 @@ INFO  jepsen.util - 1	:ok	:read	3`;
     expect(judged(log("fail"))).toBe("not linearizable");
   });
 
-  it("of a map begins with empty texts", () => {
+  it("reads appends to a map whose values start as empty strings", () => {
     const map = (text: string): string => `
 {:process 0, :type :invoke, :f :append, :key "a", :value "x"}
 {:process 0, :type :ok, :f :append, :key "a", :value "x"}
@@ -83,14 +83,14 @@ INFO  jepsen.util - 1	:ok	:read	3`;
       "JSON values over several lines",
       json.map((operation) => JSON.stringify(operation, null, 2)).join("\n"),
     ],
-  ])("is the same as %s", (_, text) => {
+  ])("reads the same history written as %s", (_, text) => {
     expect(readHistory(text).calls).toHaveLength(2);
     expect(judged(text)).toBe("linearizable");
     const wrong = text.replace(/3(?=\D*$)/, "4");
     expect(judged(wrong)).toBe("not linearizable");
   });
 
-  it("may leave out the processes, if each operation ends before the next one begins", () => {
+  it("accepts sequential operations without :process", () => {
     const pairs = (read: string): string => `
 {:index 0 :type :invoke :value [[:append 4 1] [:append 5 1]]}
 {:index 1 :type :ok     :value [[:append 4 1] [:append 5 1]]}
@@ -100,12 +100,12 @@ INFO  jepsen.util - 1	:ok	:read	3`;
     expect(judged(pairs("nil"))).toBe("not linearizable");
   });
 
-  it("tells large numbers apart that JavaScript would round", () => {
+  it("distinguishes integers beyond 2^53", () => {
     const large = edn("9007199254740993").replaceAll(":value 3", ":value 9007199254740992");
     expect(judged(large)).toBe("not linearizable");
   });
 
-  it("of a mutex has one owner at a time", () => {
+  it("reads a mutex history, in which two owners are a violation", () => {
     const both = (type: string): string =>
       [0, 1].map((process) => `{:process ${process}, :type ${type}, :f :acquire, :value nil}`).join("\n");
     expect(judged(`${both(":invoke")}\n${both(":ok")}`)).toBe("not linearizable");
@@ -119,11 +119,11 @@ INFO  jepsen.util - 1	:ok	:read	3`;
     ["{:process :nemesis, :type :info, :f :kill}", "the history has no calls"],
     ['{"object":"register"}', "the history has no calls"],
     [edn("3"), null],
-  ])("proves something only if a result could be wrong: %j", (text, why) => {
+  ])("with nothingToJudge, detects whether a history is vacuous: %j", (text, why) => {
     expect(nothingToJudge(readHistory(text))).toBe(why);
   });
 
-  it("in our own format comes back as it was written", () => {
+  it("reads back the output of formatHistory", () => {
     const calls: readonly AnyCall[] = [
       {
         client: 0,
@@ -183,7 +183,7 @@ INFO  jepsen.util - 1	:ok	:read	3`;
     ],
     [`${edn("3")}\n{:process 1, :type :inv`, "Line 7: unterminated value: the file is truncated"],
     ['{"process":0,"type":"invoke","f":"read"}\n{"process":0,"ty', "Line 2: unterminated value"],
-  ])("that is none says where and why: %j", (text, words) => {
+  ])("reports where and why input is invalid: %j", (text, words) => {
     expect(() => readHistory(text)).toThrow(words);
   });
 });

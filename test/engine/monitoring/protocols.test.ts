@@ -72,7 +72,7 @@ function expectTrueLeaders<V extends ProtocolTypes>(
 }
 
 describe.each([calmNetwork, unreliableNetwork])(
-  "whoever is seen to lead does lead, and nobody leads unseen (%#)",
+  "the leaders that monitoring reports are exactly the actual leaders (%#)",
   (network) => {
     const setup = { nodes: 5, network, schedule: faults };
 
@@ -96,7 +96,7 @@ describe.each([calmNetwork, unreliableNetwork])(
   },
 );
 
-it("Multi-Paxos tells an election in a log: who asks, how the quorum grows, who leads, who is lost", () => {
+it("logRecords shows a Multi-Paxos failover: crash, campaign, votes, quorum and new leader", () => {
   const { trace, summary } = leaderCrash.run({ seed: 1, rate: 20 });
   const lines = logRecords(trace, multiPaxosMonitoring(majority(nodes(5))), { level: "debug" });
   const old = summary.victim!;
@@ -114,7 +114,7 @@ it("Multi-Paxos tells an election in a log: who asks, how the quorum grows, who 
   ]);
 });
 
-it("Raft tells an election in a log, and how a command gets its quorum", () => {
+it("logRecords shows a Raft election and a command reaching its quorum", () => {
   const { trace } = simulate<raft.Letters>({
     protocol: raft.lettersOn(5),
     nodes: 5,

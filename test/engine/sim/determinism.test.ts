@@ -6,13 +6,13 @@ import { fingerprint } from "./fingerprint.ts";
 const first = fingerprint(1);
 
 /** Runs the fingerprint in a Node process of its own. */
-function elsewhere(seed: number): string {
+function fingerprintInSubprocess(seed: number): string {
   const program = fileURLToPath(new URL("fingerprint.ts", import.meta.url));
   return execFileSync(process.execPath, [program, `${seed}`], { encoding: "utf8" });
 }
 
 it("the same seed gives the same trace, byte for byte, in every process", () => {
-  expect([elsewhere(1), fingerprint(1)]).toEqual([first, first]);
+  expect([fingerprintInSubprocess(1), fingerprint(1)]).toEqual([first, first]);
 });
 
 it("another seed gives another trace", () => {

@@ -9,7 +9,7 @@ function drain(agenda: EventQueue<Due>): readonly Due[] {
   return drained;
 }
 
-function agendaOf(items: readonly Due[]): EventQueue<Due> {
+function queueOf(items: readonly Due[]): EventQueue<Due> {
   const agenda = new EventQueue<Due>();
   for (const item of items) agenda.push(item);
   return agenda;
@@ -22,18 +22,18 @@ const someDue = fc
   .array(fc.nat(5), { maxLength: 60 })
   .map((moments) => moments.map((at, order) => ({ at, order })));
 
-it("gives what is due first, and of a tie what was scheduled first, whatever the order of pushing", () => {
+it("EventQueue pops by time, then by scheduling order, whatever the order of pushes", () => {
   always(
     fc.property(
       someDue.chain((items) => fc.shuffledSubarray([...items], { minLength: items.length })),
       (items) => {
-        expect(drain(agendaOf(items))).toEqual(items.toSorted(byTimeThenOrder));
+        expect(drain(queueOf(items))).toEqual(items.toSorted(byTimeThenOrder));
       },
     ),
   );
 });
 
-it("does so when pushes and pops alternate", () => {
+it("EventQueue keeps its order when pushes and pops alternate", () => {
   always(
     fc.property(someDue, fc.infiniteStream(fc.boolean()), (items, coins) => {
       const agenda = new EventQueue<Due>();
@@ -52,14 +52,14 @@ it("does so when pushes and pops alternate", () => {
   );
 });
 
-it("keeps ties apart where a key packed into one number would not", () => {
+it("EventQueue breaks ties correctly for very large times and sequence numbers", () => {
   const [year, order] = [365 * 24 * 3_600_000_000, 2 ** 31];
   const items = [0, 1, 2].map((nth) => ({ at: year, order: order + nth }));
   const packed = items.map((item) => item.at * 2 ** 32 + item.order);
   expect(new Set(packed).size).toBeLessThan(3);
-  expect(drain(agendaOf(items.toReversed()))).toEqual(items);
+  expect(drain(queueOf(items.toReversed()))).toEqual(items);
 });
 
-it("gives nothing when it is empty", () => {
+it("EventQueue.pop returns undefined if the queue is empty", () => {
   expect(new EventQueue<Due>().pop()).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import { majority, milliseconds, nodes } from "../../../src/protocols/core/index
 import { singleDecree } from "../../../src/protocols/single-decree/index.ts";
 import { drawStorm, formatTrace, unreliableNetwork, type Latency } from "../../../src/engine/sim/index.ts";
 import { weather } from "../../../src/api/sim.ts";
-import { storms, vessel } from "../../conformance/consensus.ts";
+import { storms, systemUnderTest } from "../../conformance/consensus.ts";
 import { paxosCandidate } from "../../conformance/single-decree.ts";
 
 const ms = milliseconds(1);
@@ -31,7 +31,8 @@ export function fingerprint(seed: number): string {
   for (let nth = 0; nth < 10; nth++) {
     hash.update(
       formatTrace(
-        weather(vessel(candidate), drawStorm({ ...storms(candidate), network }, 10 * seed + nth)).trace,
+        weather(systemUnderTest(candidate), drawStorm({ ...storms(candidate), network }, 10 * seed + nth))
+          .trace,
       ),
     );
   }

@@ -148,7 +148,7 @@ describe("the package's own protocols run without copies", () => {
     expect(JSON.stringify(copied)).toBe(JSON.stringify(shared));
   });
 
-  test("unless they contain somebody else's code", () => {
+  test("unless they have a custom service or role", () => {
     const quorums = majority(nodes(3));
     const extended = [
       multiPaxos({ quorums, service: { ...wardLedger } }),

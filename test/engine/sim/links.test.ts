@@ -3,7 +3,7 @@ import { at, calmNetwork, type Latency, type Run } from "../../../src/engine/sim
 import { drawLatency, exp, ln } from "../../../src/engine/sim/network.ts";
 import { createRandom, milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import { always } from "../../always.ts";
-import { ask, heardBy, play, send, told, type Puppet } from "./puppet.ts";
+import { ask, inputsOf, play, send, eventsOf, type Puppet } from "./puppet.ts";
 import * as fc from "fast-check";
 
 function sample(latency: Latency, count = 4_000): readonly number[] {
@@ -64,13 +64,13 @@ describe("latency", () => {
 describe("a link", () => {
   it("delivers what is sent, after its latency", () => {
     const run = play({ schedule: [ask(5, 0, send(1, "hello"))] });
-    expect(told(run, "send", "deliver")).toEqual(["5 0 send", "15 1 deliver"]);
-    expect(heardBy(run, 1)).toEqual(["0: hello"]);
+    expect(eventsOf(run, "send", "deliver")).toEqual(["5 0 send", "15 1 deliver"]);
+    expect(inputsOf(run, 1)).toEqual(["0: hello"]);
   });
 
-  it("does not delay or lose what a node tells itself", () => {
+  it("does not delay or lose a node's messages to itself", () => {
     const run = play({ network: { ...calmNetwork, loss: 1 }, schedule: [ask(5, 0, send(0, "note"))] });
-    expect(told(run, "deliver")).toEqual(["5 0 deliver"]);
+    expect(eventsOf(run, "deliver")).toEqual(["5 0 deliver"]);
   });
 
   it("loses the given share of messages, and the trace says which", () => {
@@ -79,14 +79,14 @@ describe("a link", () => {
     expect(lost.length).toBeGreaterThan(15);
     expect(lost.length).toBeLessThan(45);
     expect(lost.every(({ why }) => why === "loss")).toBe(true);
-    expect(heardBy(run, 1)).toHaveLength(100 - lost.length);
+    expect(inputsOf(run, 1)).toHaveLength(100 - lost.length);
   });
 
-  it("is otherwise for a spell", () => {
+  it("uses the settings in `spells` only during their interval", () => {
     const spells = [{ from: 10, to: 20, link: { loss: 1 } }];
     const latency = { kind: "constant", latency: 1 } as const;
     const run = play({ network: { ...calmNetwork, latency, spells }, schedule: hundred });
-    expect(heardBy(run, 1)).toEqual([...inOrder.slice(0, 10), ...inOrder.slice(20)]);
+    expect(inputsOf(run, 1)).toEqual([...inOrder.slice(0, 10), ...inOrder.slice(20)]);
   });
 
   it("delivers some messages twice under one id, if it duplicates", () => {
@@ -98,12 +98,12 @@ describe("a link", () => {
   });
 
   it("reorders messages, or keeps their order if it is FIFO", () => {
-    expect(heardBy(play({ network: calmNetwork, schedule: hundred }), 1)).not.toEqual(inOrder);
+    expect(inputsOf(play({ network: calmNetwork, schedule: hundred }), 1)).not.toEqual(inOrder);
     const fifo = play({ network: { ...calmNetwork, ordering: "fifo" }, schedule: hundred });
-    expect(heardBy(fifo, 1)).toEqual(inOrder);
+    expect(inputsOf(fifo, 1)).toEqual(inOrder);
   });
 
-  it("can differ from the others: only Andheri's messages are late", () => {
+  it("can have its own latency, in one direction", () => {
     const run = play({
       nodes: ["Colaba", "Bandra", "Andheri"],
       network: {
@@ -121,7 +121,7 @@ describe("a link", () => {
   });
 });
 
-it("agrees with the engine's own exp and log", () => {
+it("exp and ln agree with Math.exp and its inverse", () => {
   always(
     fc.property(fc.double({ min: -40, max: 40, noNaN: true }), (x) => {
       expect(exp(x) / Math.exp(x)).toBeCloseTo(1, 13);
@@ -130,7 +130,7 @@ it("agrees with the engine's own exp and log", () => {
   );
 });
 
-it("covers what a draw can ask for, down to the smallest step above 0", () => {
+it("exp and ln are accurate at the edges: exp(0), ln(1) and ln(2^-53)", () => {
   expect(ln(1)).toBe(0);
   expect(ln(2 ** -53)).toBeCloseTo(Math.log(2 ** -53), 12);
   expect(exp(0)).toBe(1);
@@ -146,34 +146,34 @@ const drops = (run: Run<Puppet>): readonly string[] =>
   );
 
 describe("a partition", () => {
-  it("keeps its sides apart, both ways, and neither side from itself", () => {
+  it("drops messages between its groups in both directions, but not within a group", () => {
     const run = play({
       nodes: 3,
       schedule: [split, ask(110, 0, send(1, "across")), ask(110, 1, send(0, "back"), send(2, "beside"))],
     });
     expect(drops(run)).toEqual(["110 across partition", "110 back partition"]);
-    expect(heardBy(run, 2)).toEqual(["1: beside"]);
+    expect(inputsOf(run, 2)).toEqual(["1: beside"]);
   });
 
-  it("ends when it is healed; what it swallowed stays lost", () => {
+  it("lets messages through once healed, but does not redeliver dropped ones", () => {
     const run = play({
       nodes: 3,
       schedule: [split, ask(110, 0, send(1, "lost")), heal("sea link"), ask(210, 0, send(1, "through"))],
     });
-    expect(heardBy(run, 1)).toEqual(["0: through"]);
+    expect(inputsOf(run, 1)).toEqual(["0: through"]);
   });
 
-  it("swallows what is under way when it begins", () => {
+  it("drops messages that are in flight when it begins", () => {
     const run = play({ nodes: 3, schedule: [ask(95, 0, send(1, "too late")), split] });
     expect(drops(run)).toEqual(["105 too late partition"]);
   });
 
-  it("lets nodes in no group through", () => {
+  it("does not affect nodes that are in no group", () => {
     const run = play({ nodes: 4, schedule: [split, ask(110, 3, send(0, "a"), send(1, "b"))] });
     expect(drops(run)).toEqual([]);
   });
 
-  it("may overlap another: messages pass when no barrier is left", () => {
+  it("may overlap a cut: messages pass only when both are healed", () => {
     const run = play({
       nodes: 3,
       schedule: [
@@ -186,12 +186,12 @@ describe("a partition", () => {
       ],
     });
     expect(drops(run)).toEqual(["210 still cut partition"]);
-    expect(heardBy(run, 1)).toEqual(["0: free"]);
+    expect(inputsOf(run, 1)).toEqual(["0: free"]);
   });
 });
 
 it("a cut stops one direction only", () => {
   const run = play({ schedule: [cut, ask(110, 0, send(1, "there")), ask(110, 1, send(0, "back"))] });
   expect(drops(run)).toEqual(["110 there partition"]);
-  expect(heardBy(run, 0)).toContain("1: back");
+  expect(inputsOf(run, 0)).toContain("1: back");
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { at } from "../../../src/engine/sim/index.ts";
-import { ask, fault, heardBy, persist, play, send, setTimer, told } from "./puppet.ts";
+import { ask, fault, inputsOf, persist, play, send, setTimer, eventsOf } from "./puppet.ts";
 
 const exactly = (span: number) => ({ min: span, max: span });
 
 describe("a crash", () => {
-  it("takes the node's memory and leaves its disk", () => {
+  it("erases the node's memory and keeps its disk", () => {
     const run = play({ schedule: [ask(0, 1, persist("ink")), fault(10, "crash")] });
     expect(run.states[1]).toBeNull();
     expect(run.disks[1]).toBe("ink");
@@ -21,15 +21,15 @@ describe("a crash", () => {
         fault(20, "restart"),
       ],
     });
-    expect(heardBy(run, 1)).toEqual([]);
+    expect(inputsOf(run, 1)).toEqual([]);
     expect(run.trace.events.find(({ kind }) => kind === "drop")).toMatchObject({ at: 15, why: "crashed" });
   });
 
-  it("does not disturb a node that is down already, nor a restart one that is up", () => {
+  it("is ignored if the node is down, as is a restart if it is up", () => {
     const run = play({
       schedule: [fault(10, "crash"), fault(20, "crash"), fault(30, "restart"), fault(40, "restart")],
     });
-    expect(told(run, "crash", "start").slice(2)).toEqual(["10 1 crash", "30 1 start"]);
+    expect(eventsOf(run, "crash", "start").slice(2)).toEqual(["10 1 crash", "30 1 start"]);
   });
 });
 
@@ -57,35 +57,35 @@ describe("a restart", () => {
       ],
     });
     expect(run.states[1]?.at(-1)).toEqual({ what: "timer alarm", at: 230 });
-    expect(heardBy(run, 1)).toEqual(["request", "timer alarm"]);
+    expect(inputsOf(run, 1)).toEqual(["request", "timer alarm"]);
   });
 });
 
 describe("a crash in the middle of a step", () => {
   const spokenBeforeWritten = ask(0, 0, send(1, "I promise"), persist("my promise"), send(1, "once more"));
 
-  it("leaves what was done before, and nothing after", () => {
+  it("keeps the effects before it, and drops the rest", () => {
     const run = play({
       schedule: [spokenBeforeWritten],
       crashBefore: [{ node: 0, effect: ({ kind }) => kind === "persist" }],
     });
-    expect(heardBy(run, 1)).toEqual(["0: I promise"]);
+    expect(inputsOf(run, 1)).toEqual(["0: I promise"]);
     expect(run.disks[0]).toBeNull();
     expect(run.states[0]).toBeNull();
   });
 
-  it("strikes at the nth matching effect", () => {
+  it("happens just before the nth matching effect", () => {
     const run = play({
       schedule: [spokenBeforeWritten],
       crashBefore: [{ node: 0, effect: ({ kind }) => kind === "send", nth: 2 }],
     });
     expect(run.disks[0]).toBe("my promise");
-    expect(heardBy(run, 1)).toEqual(["0: I promise"]);
+    expect(inputsOf(run, 1)).toEqual(["0: I promise"]);
   });
 });
 
 describe("a pause", () => {
-  it("holds what arrives, in order, until the node resumes", () => {
+  it("queues inputs in order until the node resumes", () => {
     const run = play({
       schedule: [
         ask(0, 1, setTimer("alarm", exactly(12))),
@@ -104,7 +104,7 @@ describe("a pause", () => {
     ]);
   });
 
-  it("lets what waited go before what arrives at the moment of resuming", () => {
+  it("delivers queued messages before one that arrives as the node resumes", () => {
     const run = play({
       schedule: [
         fault(5, "pause"),
@@ -113,10 +113,10 @@ describe("a pause", () => {
         ask(20, 0, send(1, "just came")),
       ],
     });
-    expect(heardBy(run, 1)).toEqual(["0: waited", "0: just came"]);
+    expect(inputsOf(run, 1)).toEqual(["0: waited", "0: just came"]);
   });
 
-  it("does not send what has arrived back into a partition", () => {
+  it("keeps a queued message even if a partition begins meanwhile", () => {
     const run = play({
       schedule: [
         fault(5, "pause"),
@@ -125,20 +125,20 @@ describe("a pause", () => {
         fault(30, "resume"),
       ],
     });
-    expect(heardBy(run, 1)).toEqual(["0: arrived"]);
+    expect(inputsOf(run, 1)).toEqual(["0: arrived"]);
   });
 
-  it("that ends in a crash loses what waited, and the trace says so", () => {
+  it("that ends in a crash drops the queued messages, and the trace records it", () => {
     const run = play({
       schedule: [fault(5, "pause"), ask(0, 0, send(1, "waiting")), fault(20, "crash"), fault(30, "restart")],
     });
-    expect(heardBy(run, 1)).toEqual([]);
+    expect(inputsOf(run, 1)).toEqual([]);
     expect(run.trace.events.find(({ kind }) => kind === "drop")).toMatchObject({ at: 20, why: "crashed" });
   });
 });
 
 describe("a timer", () => {
-  it("rings once, after a span between its bounds", () => {
+  it("fires after a delay between its min and max", () => {
     for (const seed of [1, 2, 3, 4, 5]) {
       const run = play({ seed, schedule: [ask(0, 0, setTimer("alarm", { min: 10, max: 20 }))] });
       const [, , ring] = run.states[0] ?? [];
@@ -148,7 +148,7 @@ describe("a timer", () => {
     }
   });
 
-  it("set again counts from the second setting; cancelled, it does not ring", () => {
+  it("restarts if it is set again, and does not fire if cancelled", () => {
     const again = play({
       schedule: [ask(0, 0, setTimer("alarm", exactly(50))), ask(20, 0, setTimer("alarm", exactly(50)))],
     });
@@ -159,7 +159,7 @@ describe("a timer", () => {
         ask(20, 0, { kind: "cancel-timer", timer: "alarm" }),
       ],
     });
-    expect(heardBy(cancelled, 0)).toEqual(["request", "request"]);
+    expect(inputsOf(cancelled, 0)).toEqual(["request", "request"]);
   });
 
   it("follows the node's own clock", () => {
@@ -167,7 +167,7 @@ describe("a timer", () => {
       clockRates: [0.5, 2],
       schedule: [ask(100, 0, setTimer("slow", exactly(50))), ask(100, 1, setTimer("fast", exactly(50)))],
     });
-    expect(told(run, "timer")).toEqual(["125 1 timer", "200 0 timer"]);
+    expect(eventsOf(run, "timer")).toEqual(["125 1 timer", "200 0 timer"]);
     expect(run.states[0]?.at(-1)?.at).toBe(100);
     expect(run.states[1]?.at(-1)?.at).toBe(250);
   });

@@ -13,31 +13,31 @@ const greet: Script<Puppet> = [
 ];
 const hello = { from: 0, to: 1, message: "hello" } as const;
 
-const heard = ({ states }: Run<Puppet>, node: number): readonly string[] | undefined =>
+const inputsOf = ({ states }: Run<Puppet>, node: number): readonly string[] | undefined =>
   states[node]?.map(({ what }) => what);
 
 describe("playing a script", () => {
   it("does exactly what the script says, ten milliseconds apart", () => {
     const run = perform([...greet, { kind: "deliver", ...hello }]);
-    expect(heard(run, 1)).toEqual(["start with an empty disk", "0: hello"]);
+    expect(inputsOf(run, 1)).toEqual(["start with an empty disk", "0: hello"]);
     expect(run.trace.events.at(-1)).toMatchObject({ kind: "deliver", at: 20_000 });
     expect(run.trace.seed).toBeNull();
   });
 
   it("delivers a message twice if the script duplicates it, and never if it drops it", () => {
     const twice = perform([...greet, { kind: "duplicate", ...hello }, { kind: "deliver", ...hello }]);
-    expect(heard(twice, 1)).toHaveLength(3);
+    expect(inputsOf(twice, 1)).toHaveLength(3);
     const never = perform([...greet, { kind: "drop", ...hello }]);
     expect(never.trace.events.at(-1)).toMatchObject({ kind: "drop", why: "loss" });
   });
 
-  it("rings a timer when the script says so, whatever it was set to", () => {
+  it("fires a timer when the script says so, whatever its delay", () => {
     const after = { min: 5, max: 500 };
     const run = perform([
       { kind: "request", node: 0, request: [{ kind: "set-timer", timer: "tea", after }] },
       { kind: "timer", node: 0, timer: "tea" },
     ]);
-    expect(heard(run, 0)?.at(-1)).toBe("timer tea");
+    expect(inputsOf(run, 0)?.at(-1)).toBe("timer tea");
   });
 
   it("crashes a node between two of its effects, and restarts it with what its disk holds", () => {
@@ -53,7 +53,7 @@ describe("playing a script", () => {
       },
       { kind: "restart", node: 0, disk: "kept" },
     ]);
-    expect(heard(run, 0)).toEqual(["start with written"]);
+    expect(inputsOf(run, 0)).toEqual(["start with written"]);
     expect(run.trace.events.filter(({ kind }) => kind === "send")).toEqual([]);
   });
 
@@ -63,7 +63,7 @@ describe("playing a script", () => {
       { kind: "crash", node: 0 },
       { kind: "restart", node: 0, disk: "lost" },
     ]);
-    expect(heard(run, 0)).toEqual(["start with an empty disk"]);
+    expect(inputsOf(run, 0)).toEqual(["start with an empty disk"]);
   });
 
   it("ends with the event that breaks a property, and the error says that a script did it", () => {
@@ -83,7 +83,7 @@ describe("playing a script", () => {
     expect(perform(JSON.parse(JSON.stringify(script)) as Script<Puppet>)).toEqual(perform(script));
   });
 
-  it("can be told like any other run", () => {
+  it("gives a trace that narrate can describe", () => {
     const run = play<SingleDecree<string>>({
       protocol: singleDecree({ quorums: majority(nodes(3)) }),
       nodes: ["Andheri", "Bandra", "Colaba"],
@@ -101,7 +101,7 @@ describe("playing a script", () => {
   });
 });
 
-describe("a script that cannot be played is refused in one sentence", () => {
+describe("play throws a ScriptError for an impossible action", () => {
   const refusals: readonly (readonly [Script<Puppet>, string])[] = [
     [[{ kind: "deliver", ...hello }], 'no message "“hello”" is in flight from node 0 to node 1'],
     [[{ kind: "timer", node: 0, timer: "tea" }], 'the timer "tea" is not running at that node'],

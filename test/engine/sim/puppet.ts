@@ -76,11 +76,11 @@ export function play(setup: Partial<Setup<Puppet>>): Run<Puppet> {
 }
 
 /** What the node heard after its start, without the times; null if it is down. */
-export const heardBy = (run: Run<Puppet>, node: NodeId): readonly string[] | null =>
+export const inputsOf = (run: Run<Puppet>, node: NodeId): readonly string[] | null =>
   run.states[node]?.slice(1).map(({ what }) => what) ?? null;
 
 /** The trace as `time node kind`, for those kinds. */
-export const told = (run: Run<Puppet>, ...kinds: readonly string[]): readonly string[] =>
+export const eventsOf = (run: Run<Puppet>, ...kinds: readonly string[]): readonly string[] =>
   run.trace.events
     .filter((event) => kinds.includes(event.kind))
     .map((event) => `${event.at} ${"node" in event ? `${event.node} ` : ""}${event.kind}`);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { formatTrace, type Scheduled } from "../../../src/engine/sim/index.ts";
 import { seconds } from "../../../src/protocols/core/index.ts";
-import { ask, decide, heardBy, play, send, told, type Puppet } from "./puppet.ts";
+import { ask, decide, inputsOf, play, send, eventsOf, type Puppet } from "./puppet.ts";
 
 const unsorted = [ask(30, 0, send(1, "c")), ask(10, 0, send(1, "a")), ask(20, 1), ask(10, 1, send(0, "b"))];
 
@@ -9,21 +9,21 @@ function* inTurn(schedule: readonly Scheduled<Puppet>[]): Generator<Scheduled<Pu
   yield* schedule;
 }
 
-it("a schedule that is made as it goes gives the same trace as a list", () => {
+it("a lazy schedule gives the same trace as an array", () => {
   const sorted = unsorted.toSorted((a, b) => a.at - b.at);
   const made = play({ schedule: inTurn(sorted) });
   expect(formatTrace(made.trace)).toBe(formatTrace(play({ schedule: unsorted }).trace));
 });
 
-it("a schedule that is made as it goes is asked for no more than comes to pass", () => {
+it("an infinite lazy schedule is consumed only up to untilTime", () => {
   function* forEver(): Generator<Scheduled<Puppet>> {
     for (let second = 1; ; second++) yield ask(seconds(second), 0);
   }
   const run = play({ schedule: forEver(), untilTime: seconds(3) });
-  expect(heardBy(run, 0)).toEqual(["request", "request", "request"]);
+  expect(inputsOf(run, 0)).toEqual(["request", "request", "request"]);
 });
 
-it("a schedule that is no list has to come in order", () => {
+it("a lazy schedule must be in chronological order and refer to existing nodes", () => {
   expect(() => play({ schedule: inTurn(unsorted) })).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: A request at 10 is scheduled after an entry at 30; a schedule that is not an array must be in chronological order.]`,
   );
@@ -34,15 +34,20 @@ it("a schedule that is no list has to come in order", () => {
 
 const question = [ask(0, 0, decide("answer"))];
 
-it("a client that has been answered asks again: a closed loop", () => {
+it("setup.clients can follow each decision with a new request (a closed loop)", () => {
   const run = play({
     schedule: question,
     clients: ({ at, node }) => (at < 500 ? [ask(at + 200, 1 - node, decide("answer"))] : []),
   });
-  expect(told(run, "request")).toEqual(["0 0 request", "200 1 request", "400 0 request", "600 1 request"]);
+  expect(eventsOf(run, "request")).toEqual([
+    "0 0 request",
+    "200 1 request",
+    "400 0 request",
+    "600 1 request",
+  ]);
 });
 
-it("a client cannot ask before it has been answered", () => {
+it("setup.clients cannot schedule a request in the past", () => {
   expect(() =>
     play({ schedule: question, clients: ({ at }) => [ask(at - 1, 0)] }),
   ).toThrowErrorMatchingInlineSnapshot(
@@ -55,7 +60,7 @@ it("a client cannot ask before it has been answered", () => {
   );
 });
 
-it("decisions need not be kept to be heard of", () => {
+it("setup.clients sees decisions even if they are not recorded", () => {
   const heard: string[] = [];
   const run = play({
     schedule: question,

@@ -13,11 +13,11 @@ import {
 import { majority, nodes, type Property } from "../../../src/protocols/core/index.ts";
 import { agreement } from "../../../src/protocols/properties/index.ts";
 import { propose, singleDecree, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
-import { ask, decide, heardBy, persist, play, send, setTimer, type Puppet } from "./puppet.ts";
+import { ask, decide, inputsOf, persist, play, send, setTimer, type Puppet } from "./puppet.ts";
 
 const network = (odd: Partial<Network>): Partial<Setup<Puppet>> => ({ network: { ...calmNetwork, ...odd } });
 
-describe("a set-up that makes no sense is refused in one sentence", () => {
+describe("simulate rejects an invalid setup", () => {
   const refused: readonly (readonly [string, Partial<Setup<Puppet>>])[] = [
     ["setup.nodes must be a whole number of at least 1, or a list of names; got 0.", { nodes: 0 }],
     ["setup.nodes is empty; a run needs at least one node.", { nodes: [] }],
@@ -72,14 +72,14 @@ describe("a set-up that makes no sense is refused in one sentence", () => {
   });
 });
 
-describe("a protocol that makes no sense is told so", () => {
+describe("simulate rejects a protocol", () => {
   it("when it sends to a node that does not exist", () => {
     expect(() => play({ schedule: [ask(0, 0, send(9, "hello"))] })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: puppet sends a message to node 9; the nodes are 0 to 1.]`,
     );
   });
 
-  it("when it sets a timer that cannot run", () => {
+  it("when it sets a timer with min above max", () => {
     expect(() =>
       play({ schedule: [ask(0, 0, setTimer("alarm", { min: 5, max: 1 }))] }),
     ).toThrowErrorMatchingInlineSnapshot(
@@ -108,16 +108,16 @@ describe("a run ends", () => {
   });
 });
 
-it("names the nodes as the set-up does, or by number", () => {
+it("the trace uses the setup's node names, or numbers by default", () => {
   expect(play({ nodes: ["Kurla", "Bandra"] }).trace.names).toEqual(["Kurla", "Bandra"]);
   expect(play({}).trace.names).toEqual(["node 0", "node 1"]);
 });
 
-it("runs the same without keeping a trace", () => {
+it("simulate gives the same run with the trace off", () => {
   const schedule = [ask(0, 0, send(1, "hello"))];
   const quiet = play({ schedule, trace: "off" });
   expect(quiet.trace.events).toEqual([]);
-  expect(heardBy(quiet, 1)).toEqual(["0: hello"]);
+  expect(inputsOf(quiet, 1)).toEqual(["0: hello"]);
   expect({ ...quiet, trace: null }).toEqual({ ...play({ schedule }), trace: null });
 });
 
@@ -174,19 +174,19 @@ describe("a run that breaks a property", () => {
     expect(lost.trace.events.at(-1)).toMatchObject({ kind: "send", message: "damn" });
   });
 
-  it("throws with the seed in its message, if asked to", () => {
+  it("makes assertNoViolation throw with the seed in its message", () => {
     expect(() => assertNoViolation(run)).toThrow(PropertyViolation);
     expect(() => assertNoViolation(run)).toThrowErrorMatchingInlineSnapshot(
       `[PropertyViolation: agreement is violated: node 1 decided "roads" after "drains" had been decided (seed 1, after 6 events, at 50 µs; the same setup and seed replay it.)]`,
     );
   });
 
-  it("does the same again from its seed", () => {
+  it("is reproducible from its seed", () => {
     expect(play(quarrel)).toEqual(run);
   });
 });
 
-it("a run that breaks nothing is handed through", () => {
+it("assertNoViolation returns a run that has no violation", () => {
   const run = play({ properties: [never("damn")], schedule: [ask(0, 0, send(1, "hello"))] });
   expect(assertNoViolation(run)).toBe(run);
 });

@@ -31,7 +31,7 @@ const count = (faults: readonly Scheduled<Puppet>[], kind: Action<Puppet>["kind"
   faults.filter(({ action }) => action.kind === kind).length;
 
 describe("a random schedule of faults", () => {
-  it("holds what its profile says, each fault with its end", () => {
+  it("has the faults that its profile asks for, each with its recovery", () => {
     const faults = faultsOf(1);
     expect([count(faults, "crash"), count(faults, "restart")]).toEqual([3, 3]);
     expect([count(faults, "pause"), count(faults, "resume")]).toEqual([2, 2]);
@@ -57,12 +57,12 @@ describe("a random schedule of faults", () => {
     );
   });
 
-  it("is the same for the same seed, and makes sense to the simulator", () => {
+  it("is determined by its seed", () => {
     expect(faultsOf(5)).toEqual(faultsOf(5));
     expect(faultsOf(5)).not.toEqual(faultsOf(6));
   });
 
-  it("spares the disks, unless told otherwise", () => {
+  it("loses disks only if diskLoss is set", () => {
     const losses = (diskLoss: number): number =>
       faultsOf(1, diskLoss).filter(({ action }) => action.kind === "restart" && action.disk === "lost")
         .length;
@@ -89,26 +89,26 @@ const atMost = (limit: number): Property<Puppet, number> => ({
   violation: (heard) => (heard > limit ? `node 1 heard ${heard} hellos` : null),
 });
 
-const vessel = (limit: number): SystemUnderTest<Puppet> => ({
+const systemUnderTest = (limit: number): SystemUnderTest<Puppet> => ({
   protocol: puppet,
   properties: [atMost(limit)],
 });
 
-describe("a storm", () => {
-  it("is drawn from its seed alone", () => {
+describe("drawStorm", () => {
+  it("is determined by its seed", () => {
     expect(drawStorm(greetings, 7)).toEqual(drawStorm(greetings, 7));
     expect(drawStorm(greetings, 7)).not.toEqual(drawStorm(greetings, 8));
   });
 
-  it("leaves every node up, and asked once more, when it is over", () => {
+  it("ends with every node up and given a final request", () => {
     for (let seed = 1; seed <= 50; seed++) {
-      const run = runStorm(vessel(Infinity), drawStorm(greetings, seed));
+      const run = runStorm(systemUnderTest(Infinity), drawStorm(greetings, seed));
       const awake = new Set(run.decisions.map(({ decision }) => decision.value));
       expect([...awake].toSorted()).toEqual(["0 is awake", "1 is awake", "2 is awake"]);
     }
   });
 
-  it("does without some kind of fault now and then, and is full of them at other times", () => {
+  it("includes each kind of fault for some seeds, but not for all", () => {
     const kinds = Array.from({ length: 50 }, (_, seed) => {
       const { happenings } = drawStorm(greetings, seed);
       return new Set(
@@ -122,7 +122,7 @@ describe("a storm", () => {
     }
   });
 
-  it("lasts as long as its profile allows", () => {
+  it("schedules requests within the profile's `lengths`", () => {
     const { happenings } = drawStorm({ ...greetings, lengths: [milliseconds(5)] }, 1);
     const hellos = happenings
       .slice(0, 6)
@@ -131,9 +131,9 @@ describe("a storm", () => {
   });
 });
 
-describe("shrinking", () => {
+describe("shrinkStorm", () => {
   it("keeps what the failure needs and nothing else", () => {
-    const { failure } = swarm({ ...vessel(2), storms: greetings, runs: 100 });
+    const { failure } = swarm({ ...systemUnderTest(2), storms: greetings, runs: 100 });
     const kept = failure!.shrunk.happenings.map((happening) =>
       happening.kind === "planned" ? happening.action.kind : "strike",
     );
@@ -143,25 +143,25 @@ describe("shrinking", () => {
     expect(failure!.violation.problem).toBe("node 1 heard 3 hellos");
   });
 
-  it("ends with nothing if the failure needs nothing", () => {
+  it("removes every event if the failure needs none", () => {
     expect(shrinkStorm(drawStorm(greetings, 1), () => true).happenings).toEqual([]);
   });
 });
 
-describe("a swarm", () => {
-  const search: Swarm<Puppet> = { ...vessel(Infinity), storms: greetings, runs: 20 };
+describe("swarm", () => {
+  const search: Swarm<Puppet> = { ...systemUnderTest(Infinity), storms: greetings, runs: 20 };
 
-  it("that finds nothing says how many storms it ran", () => {
+  it("reports the number of runs if none fails", () => {
     expect(swarm(search)).toEqual({ runs: 20, failure: null });
   });
 
-  it("can be stopped after any storm, with what is known by then", () => {
+  it("yields a partial report after each run with swarmStepwise", () => {
     const steps = swarmStepwise(search);
     steps.next();
     expect(steps.next()).toEqual({ done: false, value: { runs: 2, failure: null } });
   });
 
-  it("shows every run to whoever counts what ought to happen now and then", () => {
+  it("calls onRun for every run", () => {
     const seeds: (number | null)[] = [];
     swarm({ ...search, from: 5, runs: 3, onRun: ({ trace }) => seeds.push(trace.seed) });
     expect(seeds).toEqual([5, 6, 7]);

@@ -34,8 +34,8 @@ function story(schedule: readonly Scheduled<V>[] = []): readonly string[] {
   return tell(trace, singleDecreePhrases).map(({ text }) => text);
 }
 
-describe("telling a run", () => {
-  it("has a sentence for each input, with all that its node did about it", () => {
+describe("tell (narration of a trace)", () => {
+  it("writes one sentence per input, with all its effects", () => {
     const lines = story();
     expect(lines[0]).toMatchInlineSnapshot(
       `"A client asks Andheri to get “drains” chosen; Andheri writes to disk and prepares ballot 1:0 → itself, Bandra, Colaba."`,
@@ -47,7 +47,7 @@ describe("telling a run", () => {
     expect(lines.filter((line) => line.endsWith("it learns that “drains” is chosen."))).toHaveLength(3);
   });
 
-  it("tells of faults, and of what nobody was there to hear", () => {
+  it("describes faults, and messages lost to a crashed node", () => {
     const lines = story([
       at(milliseconds(1), { kind: "crash", node: 1 }),
       at(milliseconds(100), { kind: "restart", node: 1 }),
@@ -71,7 +71,7 @@ describe("telling a run", () => {
     expect(lines).toContain("Bandra restarts: it finds its disk empty.");
   });
 
-  it("tells of every message of a step, also after one that is lost on the way", () => {
+  it("lists every message of a step, even after one that is lost", () => {
     const { trace } = play({
       nodes: 4,
       network: {
@@ -97,7 +97,7 @@ describe("telling a run", () => {
     expect(tell(trace)[0]!.text).toMatch(/node 0 sends “hello” → node 1 \(twice\)\.$/);
   });
 
-  it("tells every send of a stormy night exactly once", () => {
+  it("covers every send of a randomised fault run exactly once", () => {
     const { trace } = bmcStorm.run({ seed: 7 });
     const sends = trace.events.flatMap(({ kind }, index) => (kind === "send" ? [index] : []));
     const steps = tell(trace).filter(({ from }) => trace.events[from]!.kind !== "drop");
@@ -112,7 +112,7 @@ describe("telling a run", () => {
     expect(tell(trace).map(({ text }) => text)[1]).toBe("node 1 receives “hello” from node 0.");
   });
 
-  it("tells the calls of clients and their replies by their numbers", () => {
+  it("describes a client's call by its sequence number", () => {
     const message = { kind: "call", sequence: 2, operation: { kind: "write", value: 7 } };
     const events = [{ at: 0, kind: "deliver", node: 0, id: 0, from: 1, message }] as const;
     const trace = { protocol: "store", seed: null, names: ["server", "Bandra"], events };
@@ -123,7 +123,7 @@ describe("telling a run", () => {
     expect(tell({ ...trace, events: [{ ...events[0], message: other }] })[0]!.text).toContain("ballot 1");
   });
 
-  it("says which events each sentence tells, so that a diagram can mark them", () => {
+  it("gives the range of events that each sentence covers", () => {
     const { trace } = simulate<V>({
       protocol: singleDecree({ quorums: majority(nodes(3)) }),
       nodes: 3,
@@ -138,7 +138,7 @@ describe("telling a run", () => {
   });
 });
 
-it("a trace is told as what happened to whom, in words", () => {
+it("narrate lists deliveries, drops and crashes with their times", () => {
   const { trace } = simulate<SingleDecree<string>>({
     protocol: singleDecree({ quorums: majority(nodes(2)) }),
     nodes: ["Bandra", "Kurla"],
@@ -161,7 +161,7 @@ it("a trace is told as what happened to whom, in words", () => {
   ]);
 });
 
-it("a message at the very end of a trace is told when it is sent", () => {
+it("narrate shows a send that is the last event of a trace", () => {
   const { trace } = simulate<SingleDecree<string>>({
     protocol: singleDecree({ quorums: majority([0]) }),
     nodes: ["Bandra"],
@@ -172,10 +172,10 @@ it("a message at the very end of a trace is told when it is sent", () => {
   expect(narrate({ ...trace, events }).at(-1)).toBe("    0 µs  Bandra sends: prepare (ballot 1:0)");
 });
 
-describe("questions about a trace", () => {
+describe("trace queries", () => {
   const { trace, run } = bmcTakeover.run({ seed: 1 });
 
-  it("says who decided, in order, and when", () => {
+  it("whoDecided and decidedAt give the deciding nodes in order, and the times", () => {
     const [first] = run.decisions;
     expect(whoDecided(trace)).toEqual(run.decisions.map(({ node }) => trace.names[node]));
     expect(decidedAt(trace)).toBe(first!.at / 1_000);
@@ -184,13 +184,13 @@ describe("questions about a trace", () => {
     expect(whoDecided(trace, { value: "nothing of the kind" })).toEqual([]);
   });
 
-  it("says who sent a message of a kind, or one with these parts", () => {
+  it("whoSent matches messages by kind or by fields", () => {
     expect(whoSent(trace, "prepare")).toEqual(["Bandra", "Kurla"]);
     expect(whoSent(trace, { kind: "prepare", ballot: { node: 1 } })).toEqual(["Kurla"]);
     expect(whoSent(trace, { kind: "accepted" })).toHaveLength(4);
   });
 
-  it("says who crashed", () => {
+  it("whoCrashed lists the crashed nodes", () => {
     expect(whoCrashed(trace)).toEqual(["Bandra"]);
   });
 });

@@ -19,7 +19,7 @@ const prepareTo = (node: number): number => {
 };
 
 /** What became of the changes, of the first message to node 1, and how many nodes decided. */
-function tell(changes: readonly Change[]): object {
+function outcomeOf(changes: readonly Change[]): object {
   const result = whatIf(trace, changes);
   const fate = result?.trace.events.find(
     (event) => (event.kind === "drop" || event.kind === "deliver") && event.id === prepareTo(1),
@@ -33,32 +33,36 @@ function tell(changes: readonly Change[]): object {
   };
 }
 
-test("without a change a run is the same", () => {
+test("whatIf returns the same trace if there are no changes", () => {
   expect(whatIf(trace, [])?.trace).toBe(trace);
   expect(simulate(setup).trace).toEqual(trace);
 });
 
-test("a message is lost, then late, then as it was", () => {
+test("whatIf cycles a message through lost, late and unchanged", () => {
   const change: Change = { kind: "message", id: prepareTo(1) };
-  const usual = tell([]) as { at: number };
-  expect(tell([change])).toEqual({ changed: ["lost"], fate: "drop", at: 0, deciders: 3 });
-  expect(tell([change, change])).toMatchObject({ changed: ["lost", "late"], fate: "deliver", deciders: 3 });
-  expect((tell([change, change]) as { at: number }).at).toBeGreaterThan(4 * usual.at);
+  const usual = outcomeOf([]) as { at: number };
+  expect(outcomeOf([change])).toEqual({ changed: ["lost"], fate: "drop", at: 0, deciders: 3 });
+  expect(outcomeOf([change, change])).toMatchObject({
+    changed: ["lost", "late"],
+    fate: "deliver",
+    deciders: 3,
+  });
+  expect((outcomeOf([change, change]) as { at: number }).at).toBeGreaterThan(4 * usual.at);
   expect(whatIf(trace, [change, change, change])?.trace).toEqual(trace);
 });
 
-test("a node crashes, and starts again", () => {
+test("whatIf crashes a node, and restarts it on a second change", () => {
   const crashes: readonly Change[] = [0, 1].map((node) => ({ kind: "node", node, at: 1 }));
-  expect(tell(crashes)).toMatchObject({ changed: ["crash", "crash"], deciders: 0 });
+  expect(outcomeOf(crashes)).toMatchObject({ changed: ["crash", "crash"], deciders: 0 });
   const restart: Change = { kind: "node", node: 1, at: milliseconds(1) };
-  expect(tell([...crashes, restart])).toMatchObject({ changed: ["crash", "crash", "restart"] });
+  expect(outcomeOf([...crashes, restart])).toMatchObject({ changed: ["crash", "crash", "restart"] });
 });
 
-test("a trace that was put together by hand cannot be run again", () => {
+test("whatIf returns null for a trace that did not come from the simulator", () => {
   expect(whatIf({ ...trace }, [])).toBeNull();
 });
 
-test("a fault of a message names what is wrong with it", () => {
+test("simulate rejects invalid messageFaults with the reason", () => {
   const message = { kind: "prepare" as const, ballot: { round: 1, node: 0 } };
   const broken = (fault: object) => () =>
     simulate({ ...setup, messageFaults: [{ from: 0, to: 1, message, ...fault }] });
@@ -72,7 +76,7 @@ test("a fault of a message names what is wrong with it", () => {
 });
 
 test.each([[[1, 2]], [[2, 1]]])(
-  "faults of equal messages strike in whatever order they are listed: %j",
+  "messageFaults on identical messages apply in whatever order they are listed: %j",
   (which) => {
     const { trace } = play({
       schedule: [1, 2, 3].map((at) => ask(at, 0, send(1, "hello"))),

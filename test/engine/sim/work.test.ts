@@ -8,15 +8,26 @@ import {
   type Protocol,
   type ProtocolTypes,
 } from "../../../src/protocols/core/index.ts";
-import { ask, decide, fault, heardBy, persist, play, send, setTimer, told, type Puppet } from "./puppet.ts";
+import {
+  ask,
+  decide,
+  fault,
+  inputsOf,
+  persist,
+  play,
+  send,
+  setTimer,
+  eventsOf,
+  type Puppet,
+} from "./puppet.ts";
 
 /** Every step takes 100 µs. */
 const always100 = () => 100;
 
-describe("a node with work to do", () => {
-  it("does what a step comes to when the work is done", () => {
+describe("a node with processing time (setup.work)", () => {
+  it("performs a step's effects when the processing ends", () => {
     const run = play({ work: always100, schedule: [ask(0, 0, persist("ink"), send(1, "hello"))] });
-    expect(told(run, "request", "persist", "send", "deliver")).toEqual([
+    expect(eventsOf(run, "request", "persist", "send", "deliver")).toEqual([
       "100 0 request",
       "100 0 persist",
       "100 0 send",
@@ -24,7 +35,7 @@ describe("a node with work to do", () => {
     ]);
   });
 
-  it("serves what reaches it meanwhile afterwards, in the order it came", () => {
+  it("queues inputs while it is busy, and handles them in arrival order", () => {
     const run = play({
       work: always100,
       schedule: [
@@ -34,23 +45,23 @@ describe("a node with work to do", () => {
         ask(130, 1),
       ],
     });
-    expect(heardBy(run, 1)).toEqual(["request", "request", "0: hello", "timer alarm", "request"]);
+    expect(inputsOf(run, 1)).toEqual(["request", "request", "0: hello", "timer alarm", "request"]);
     expect(run.trace.events.filter(({ kind }) => kind === "timer")).toMatchObject([
       { at: 405, work: 100, waited: 185 },
     ]);
   });
 
-  it("reads its clock when it turns to a thing", () => {
+  it("reads its clock when it starts on an input", () => {
     const run = play({ work: always100, clockRates: [0.5], schedule: [ask(10, 0), ask(20, 0)] });
     expect(run.states[0]?.slice(1).map(({ at }) => at)).toEqual([5, 55]);
   });
 
-  it("is no slower because its clock is", () => {
+  it("is not slowed down by a slow clock", () => {
     const run = play({ work: always100, clockRates: [0.5], schedule: [ask(10, 0)] });
-    expect(told(run, "request")).toEqual(["110 0 request"]);
+    expect(eventsOf(run, "request")).toEqual(["110 0 request"]);
   });
 
-  it("does not hear a timer that it stops while the ringing waits in line", () => {
+  it("drops a queued timer event if the timer is cancelled", () => {
     const run = play({
       work: always100,
       schedule: [
@@ -58,10 +69,10 @@ describe("a node with work to do", () => {
         ask(200, 0, { kind: "cancel-timer", timer: "alarm" }),
       ],
     });
-    expect(heardBy(run, 0)).toEqual(["request", "request"]);
+    expect(inputsOf(run, 0)).toEqual(["request", "request"]);
   });
 
-  it("takes its time over a start only if the schedule says so", () => {
+  it("spends no time on its initial start", () => {
     const run = play({ work: always100, schedule: [] });
     expect(run.trace.events.map(({ at, kind }) => `${at} ${kind}`)).toEqual(["0 start", "0 start"]);
   });
@@ -80,19 +91,19 @@ describe("a busy node that crashes", () => {
     ],
   });
 
-  it("loses the step and all that it would have done; its disk is as before", () => {
-    expect(heardBy(run, 0)).toEqual(["request", "1: first"]);
+  it("loses the current step's effects, including its write", () => {
+    expect(inputsOf(run, 0)).toEqual(["request", "1: first"]);
     expect(run.disks[1]).toBe("first");
   });
 
-  it("loses what stood in line, and begins anew after its restart", () => {
+  it("loses its queued inputs, and serves new ones after a restart", () => {
     expect(run.trace.events.find(({ kind }) => kind === "drop")).toMatchObject({ at: 150, why: "crashed" });
-    expect(heardBy(run, 1)).toEqual(["request"]);
+    expect(inputsOf(run, 1)).toEqual(["request"]);
   });
 });
 
 describe("a busy node that is paused", () => {
-  it("goes on where it stood still", () => {
+  it("continues the interrupted step when it resumes", () => {
     const run = play({
       work: always100,
       schedule: [ask(0, 1), fault(60, "pause"), ask(70, 1), fault(1_000, "resume")],
@@ -106,7 +117,7 @@ describe("a busy node that is paused", () => {
 });
 
 describe("the costs of a step", () => {
-  it("are those of its parts", () => {
+  it("add up from handling, sends, writes and bytes", () => {
     const work = costs<Puppet>({
       handle: 10,
       send: 3,
@@ -118,13 +129,13 @@ describe("the costs of a step", () => {
     expect(work({ kind: "request", request: [] }, [persist("x"), send(1, "fives"), decide("x")])).toBe(116);
   });
 
-  it("must be whole microseconds", () => {
+  it("must not be negative", () => {
     expect(() => play({ work: () => -1, schedule: [ask(0, 0)] })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: setup.work returned -1 for a step of node 0; it must return a non-negative whole number of microseconds.]`,
     );
   });
 
-  it("of nothing change nothing but that waiting and work are told", () => {
+  it("of zero only add `work` and `waited` to the trace", () => {
     const schedule = [ask(5, 0, send(1, "a"), setTimer("t", { min: 1, max: 9 })), ask(5, 1, send(0, "b"))];
     const free = play({ schedule });
     const priced = play({ schedule, work: () => 0 });
@@ -174,7 +185,7 @@ describe("a single server with random arrivals (the queue called M/D/1)", () => 
     };
   }
 
-  it("is busy for rate × work of the time, and lets wait as long as Pollaczek and Khinchine say", () => {
+  it("has utilisation rate × work, and the mean wait of the Pollaczek–Khinchine formula", () => {
     const runs = record({ percent: integer({ min: 10, max: 80 }), seed: nat(1_000) });
     assert(
       property(runs, ({ percent, seed }) => {
@@ -190,7 +201,7 @@ describe("a single server with random arrivals (the queue called M/D/1)", () => 
     );
   });
 
-  it("never serves more than 1 / work, however many come", () => {
+  it("saturates at a throughput of 1 / work", () => {
     for (const rate of [2_000, 5_000]) {
       const { utilisation, served } = serve(rate, 1_000, 1);
       expect(utilisation).toBeGreaterThan(0.999);

@@ -33,16 +33,16 @@ describe("an encoding", () => {
   it.each([
     { encoding: json, decoded: (bytes: Uint8Array): unknown => JSON.parse(new TextDecoder().decode(bytes)) },
     { encoding: messagePack, decoded: decode },
-  ])("loses nothing: $encoding.name", ({ encoding, decoded }) => {
+  ])("round-trips a message: $encoding.name", ({ encoding, decoded }) => {
     expect(decoded(encoding.encode(accept(5)))).toEqual(accept(5));
   });
 
-  it("spends no byte on how a sparse array lies in memory", () => {
+  it("writes a sparse array as pairs of index and item", () => {
     const log = withItem(withItem(emptyArray, 3, "a"), 700, "b");
     expect(new TextDecoder().decode(json.encode({ log }))).toBe('{"log":[[3,"a"],[700,"b"]]}');
   });
 
-  it("in binary is shorter than in text", () => {
+  it("is shorter in MessagePack than in JSON", () => {
     expect(messagePack.encode(accept(5)).length).toBeLessThan(0.8 * json.encode(accept(5)).length);
   });
 });
@@ -53,14 +53,14 @@ describe("compression", () => {
     return [1, 2, 3].map((slot) => compress(json.encode(accept(slot))));
   };
 
-  it("of each packet on its own does not learn; of a stream it does", () => {
+  it("exploits repetition across packets per stream, but not per packet", () => {
     const [plain, packet, stream] = (["none", "packet", "stream"] as const).map(lengths);
     expect(packet![0]).toBeLessThan(plain![0]!);
     expect(packet![2]).toBeGreaterThan(0.9 * packet![0]!);
     expect(stream![2]).toBeLessThan(0.3 * packet![2]!);
   });
 
-  it("of what cannot be compressed costs nothing", () => {
+  it("adds no bytes to incompressible data", () => {
     expect(compressor("packet")(Uint8Array.of(1, 2, 3))).toBe(3);
   });
 
@@ -151,7 +151,7 @@ describe("a journal", () => {
   const log = withItem(withItem(emptyArray, 0, "old"), 1, "newer");
   const before = { promised: { round: 1, node: 0 }, log, snapshot: { next: 0, service: {} } };
 
-  it("takes only what differs", () => {
+  it("records only what has changed", () => {
     const after = { ...before, log: withItem(log, 2, "x") };
     const change = json.encode({ log: [[2, "x"]] });
     expect(journalBytes(before, after, { encoding: json })).toBe(recordHeader + change.length);
@@ -159,13 +159,13 @@ describe("a journal", () => {
     expect(journalBytes(null, before)).toBe(diskBytes(before));
   });
 
-  it("takes a snapshot whole", () => {
+  it("records a changed snapshot in full", () => {
     const after = { ...before, snapshot: { next: 5, service: before.snapshot.service } };
     const change = json.encode({ snapshot: after.snapshot });
     expect(journalBytes(before, after, { encoding: json })).toBe(recordHeader + change.length);
   });
 
-  it("is counted over a run", () => {
+  it("is totalled over a run by DiskMeter", () => {
     const { trace } = play({ schedule: [ask(0, 0, persist("a")), ask(1, 0, persist("a"), persist("bc"))] });
     const meter = new DiskMeter<Puppet>({ encoding: json });
     for (const event of trace.events) meter.see(event);
@@ -173,8 +173,8 @@ describe("a journal", () => {
   });
 });
 
-describe("the difference between two versions of plain data", () => {
-  it("leads from one to the other, also after it has been written down", () => {
+describe("deltaBetween", () => {
+  it("lets withDelta rebuild the new version, even after a JSON round trip", () => {
     assert(
       property(jsonValue(), jsonValue(), (before, after) => {
         const delta = deltaBetween(before, after);
@@ -185,7 +185,7 @@ describe("the difference between two versions of plain data", () => {
     );
   });
 
-  it("of a long log holds only the entries that have changed", () => {
+  it("includes only the changed entries of a long log", () => {
     const log = Array.from({ length: 500 }, (_, slot) => slot).reduce(
       (log, slot) => withItem(log, slot, { slot }),
       emptyArray as ReturnType<typeof withItem<{ readonly slot: number }>>,

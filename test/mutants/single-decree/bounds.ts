@@ -54,7 +54,7 @@ export const kite = explicit({
 });
 
 /** The bounds for people: `flexible, 2 and 1 of 2; 2 ballots; 1 crash`. */
-export function inWords({
+export function formatBounds({
   quorums,
   ballots,
   requests,

@@ -10,9 +10,9 @@ import { separateRoles } from "../../../src/protocols/single-decree/model.ts";
 import { counterexample, familyNamed, resolveSettings } from "../../../src/course/verify/index.ts";
 import { compareBallots, type Ballot } from "../../../src/protocols/core/index.ts";
 import { refinesVoting } from "../../../src/protocols/properties/index.ts";
-import { vessel } from "../../conformance/consensus.ts";
+import { systemUnderTest } from "../../conformance/consensus.ts";
 import { bank, mutants } from "./bank.ts";
-import { easyToAccept, easyToPrepare, inWords, trio, ask, type Bounds } from "./bounds.ts";
+import { easyToAccept, easyToPrepare, formatBounds, trio, ask, type Bounds } from "./bounds.ts";
 import { rightVariants } from "./right-variants.ts";
 import { candidateFor, rolesOf, brokenBy, type Mutant, type V, type Variant } from "./variant.ts";
 
@@ -32,25 +32,25 @@ describe.each(bank)("$title", ({ mutants: planted }) => {
   });
 });
 
-describe("Paxos itself", () => {
+describe("unmodified Paxos", () => {
   const paxos: Variant = { name: "Paxos" };
 
-  it("is not failed within these bounds, as deep as the bugs lie or as far as 30,000 states go", () => {
+  it("has no violation within each mutant's bounds and depth, up to 30,000 states", () => {
     for (const { bounds, steps } of worlds(mutants)) {
       const report = explore(smallModel(paxos, bounds), { depth: steps + 1, states: 30_000 });
-      expect(report.violation, inWords(bounds)).toBeNull();
+      expect(report.violation, formatBounds(bounds)).toBeNull();
     }
   });
 });
 
-describe.each(rightVariants)("unusual but right: $name", (variant) => {
+describe.each(rightVariants)("correct variant: $name", (variant) => {
   it.each<Bounds>([
     { quorums: easyToPrepare, ballots: 3, deadMessages: "left out" },
     { quorums: easyToAccept, ballots: 3 },
     { quorums: trio, ballots: 2 },
     { quorums: easyToAccept, ballots: 2, crashes: 1 },
     { quorums: easyToPrepare, ballots: 2, crashes: 1 },
-  ])("satisfies every property in all that can happen with $quorums.name, ballots: $ballots", (bounds) => {
+  ])("satisfies every property in every run with $quorums.name, ballots: $ballots", (bounds) => {
     const { report } = searched(variant.name, bounds, smallModel(variant, bounds));
     expect(report).toMatchObject({ ended: "exhausted", violation: null });
     expect(vacuous(report)).toEqual([]);
@@ -58,7 +58,7 @@ describe.each(rightVariants)("unusual but right: $name", (variant) => {
 });
 
 /** Lamport's proof needs it, and no schedule of two ballots shows why. */
-describe("the famous bug: to accept does not raise the promise", () => {
+describe("the mutant that accepts without raising its promise", () => {
   const famous = mutants.find(({ name }) => name === "to accept does not raise the promise")!;
 
   it("survives every schedule of two ballots", () => {
@@ -67,7 +67,7 @@ describe("the famous bug: to accept does not raise the promise", () => {
     expect(vacuous(report)).toEqual([]);
   });
 
-  it("does not survive a look at single votes, even with two ballots", () => {
+  it("violates the refinement of Voting, even with two ballots", () => {
     expect(explore(votingModel(famous, twoBallots)).violation?.script).toHaveLength(12);
   });
 
@@ -89,7 +89,7 @@ function smallModel(variant: Variant, bounds: Bounds): Model<V> {
   const proposers = new Set(requests.map(({ node }) => node)).size;
   const highest: Ballot = { round: Math.ceil(ballots / proposers), node: (ballots - 1) % proposers };
   return {
-    ...vessel(candidateFor(variant, quorums, { learners: [learner] })),
+    ...systemUnderTest(candidateFor(variant, quorums, { learners: [learner] })),
     nodes: learner + 1,
     listeners: [learner],
     requests,
@@ -132,7 +132,10 @@ function expected({ ballots, crashes = 0 }: Bounds): readonly Sometimes<V>[] {
 
 /** Every different world of the bank, and how far a bug in it needs the search to go. */
 function worlds(all: readonly Mutant[]): readonly { readonly bounds: Bounds; readonly steps: number }[] {
-  const groups = Map.groupBy(all, ({ bounds }) => `${inWords(bounds)} ${JSON.stringify(bounds.requests)}`);
+  const groups = Map.groupBy(
+    all,
+    ({ bounds }) => `${formatBounds(bounds)} ${JSON.stringify(bounds.requests)}`,
+  );
   return [...groups.values()].map((group) => ({
     bounds: group[0]!.bounds,
     steps: Math.max(...group.map(({ steps }) => steps)),
@@ -149,7 +152,7 @@ function searched(name: string, bounds: Bounds, model: Model<V>): { model: Model
     `${Math.round(performance.now() - start)} ms`.padStart(8),
     report.states.toLocaleString("en").padStart(9),
     (report.violation === null ? "held" : `${report.violation.script.length} steps`).padStart(8),
-    `${name} (${report.violation?.property ?? "nothing breaks"}; ${inWords(bounds)})`,
+    `${name} (${report.violation?.property ?? "nothing breaks"}; ${formatBounds(bounds)})`,
   ];
   lines.push(columns.join("  "));
   return { model, report };

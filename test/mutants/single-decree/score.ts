@@ -1,8 +1,8 @@
 import { drawStorm } from "../../../src/engine/sim/index.ts";
 import { weather } from "../../../src/api/sim.ts";
-import { storms, vessel } from "../../conformance/consensus.ts";
+import { storms, systemUnderTest } from "../../conformance/consensus.ts";
 import { bank, mutants } from "./bank.ts";
-import { inWords } from "./bounds.ts";
+import { formatBounds } from "./bounds.ts";
 import { candidateFor, stormQuorums, brokenBy, type Mutant } from "./variant.ts";
 
 /** After so many random storms without a find, a bug counts as not found that way. */
@@ -11,7 +11,7 @@ export const patience = 5_000;
 /** How many random storms it takes until one breaks something; null if the patience ends before. */
 export function stormsUntilFound(mutant: Mutant): number | null {
   const candidate = candidateFor(mutant, stormQuorums(mutant));
-  const subject = vessel(candidate);
+  const subject = systemUnderTest(candidate);
   const profile = storms(candidate);
   for (let seed = 1; seed <= patience; seed++) {
     if (weather(subject, drawStorm(profile, seed)).violation !== null) return seed;
@@ -36,7 +36,14 @@ function scoreRow(mutant: Mutant, storms: number | null): string {
   const { name, bounds, steps, unsafeVote } = mutant;
   const property = brokenBy(mutant);
   const found = storms === null ? "not found" : storms.toLocaleString("en");
-  return row(name, inWords(bounds), property, `${steps}`, unsafeVote === null ? "–" : `${unsafeVote}`, found);
+  return row(
+    name,
+    formatBounds(bounds),
+    property,
+    `${steps}`,
+    unsafeVote === null ? "–" : `${unsafeVote}`,
+    found,
+  );
 }
 
 /** The sentence above the table. */
@@ -58,17 +65,17 @@ export const pageUrl = new URL("../README.md", import.meta.url);
 
 /** The page with other generated lines. */
 export function withGenerated(page: string, lines: readonly string[]): string {
-  const { from, to } = place(page);
+  const { from, to } = generatedRange(page);
   return page.slice(0, from) + ["", "", ...lines, "", ""].join("\n") + page.slice(to);
 }
 
 /** The generated lines of the page, without the empty ones at both ends. */
 export function generatedIn(page: string): readonly string[] {
-  const { from, to } = place(page);
+  const { from, to } = generatedRange(page);
   return page.slice(from, to).trim().split("\n");
 }
 
-function place(page: string): { readonly from: number; readonly to: number } {
+function generatedRange(page: string): { readonly from: number; readonly to: number } {
   const from = page.indexOf(begin) + begin.length;
   const to = page.indexOf(end);
   if (from < begin.length || to < from) throw new Error(`The page lacks the lines "${begin}" and "${end}".`);

@@ -60,54 +60,54 @@ const lies: Lies<Word> = {
 };
 
 /** What node 1 sends, input by input. */
-function says(behaviour: Behaviour<Chat>, inputs: readonly Input<Chat>[]): readonly (readonly string[])[] {
+function sentBy(behaviour: Behaviour<Chat>, inputs: readonly Input<Chat>[]): readonly (readonly string[])[] {
   const protocol = withFaulty(chat, { 1: behaviour });
   let state = protocol.initial(1);
   return inputs.map((input) => {
     const transition = protocol.step(state, input, { self: 1, now: 0 });
     state = transition.state;
-    return transition.effects.map(letter);
+    return transition.effects.map(formatEffect);
   });
 }
 
-function letter(effect: Effect<Chat>): string {
+function formatEffect(effect: Effect<Chat>): string {
   if (effect.kind !== "send") return effect.kind;
   const { author, round, text } = effect.message;
   return `to ${effect.to}: ${author} says ${text} in ${round}`;
 }
 
 const ask = (request: string): Input<Chat> => ({ kind: "request", request });
-const hear = (text: string): Input<Chat> => ({
+const receive = (text: string): Input<Chat> => ({
   kind: "message",
   from: 2,
   message: { author: 2, round: 1, text },
 });
 
-describe("a faulty node", () => {
-  it("may be silent, or towards some", () => {
-    expect(says(silent(), [ask("yes")])).toEqual([[]]);
-    expect(says(silent([0, 2]), [ask("yes")])).toEqual([["to 3: 1 says yes in 1"]]);
+describe("Byzantine behaviours", () => {
+  it("silent sends nothing, or nothing to the listed nodes", () => {
+    expect(sentBy(silent(), [ask("yes")])).toEqual([[]]);
+    expect(sentBy(silent([0, 2]), [ask("yes")])).toEqual([["to 3: 1 says yes in 1"]]);
   });
 
-  it("may be slow: what it says comes after so many further inputs", () => {
-    const all = says(slow(2), [ask("yes"), hear("one"), hear("two"), hear("three")]);
+  it("slow delays messages by the given number of inputs", () => {
+    const all = sentBy(slow(2), [ask("yes"), receive("one"), receive("two"), receive("three")]);
     expect(all.map((letters) => letters.length)).toEqual([0, 0, 3, 0]);
     expect(() => slow(0)).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: The argument of slow is a number of inputs, and must be a positive integer; got 0.]`,
     );
   });
 
-  it("may lie to all, or to some", () => {
-    expect(says(lying(lies), [ask("yes")])[0]).toEqual(
+  it("lying alters the message to every node, and equivocating only to some", () => {
+    expect(sentBy(lying(lies), [ask("yes")])[0]).toEqual(
       [0, 2, 3].map((to) => `to ${to}: 1 says not yes in 1`),
     );
-    expect(says(equivocating(lies, [3]), [ask("yes")])).toEqual([
+    expect(sentBy(equivocating(lies, [3]), [ask("yes")])).toEqual([
       ["to 0: 1 says yes in 1", "to 2: 1 says yes in 1", "to 3: 1 says not yes in 1"],
     ]);
   });
 
-  it("may collude: it tells its fellows both stories", () => {
-    expect(says(colluding(lies, { faulty: [1, 2], toldOtherwise: [3] }), [ask("yes")])).toEqual([
+  it("colluding sends both versions of a message to other faulty nodes", () => {
+    expect(sentBy(colluding(lies, { faulty: [1, 2], toldOtherwise: [3] }), [ask("yes")])).toEqual([
       [
         "to 0: 1 says yes in 1",
         "to 2: 1 says yes in 1",
@@ -117,20 +117,20 @@ describe("a faulty node", () => {
     ]);
   });
 
-  it("may speak in the names of others, and of rounds to come", () => {
-    expect(says(forging(lies, [0, 1]), [ask("yes")])[0]!.slice(0, 2)).toEqual([
+  it("forging impersonates other nodes, and inWrongRound sends messages for a later round", () => {
+    expect(sentBy(forging(lies, [0, 1]), [ask("yes")])[0]!.slice(0, 2)).toEqual([
       "to 0: 1 says yes in 1",
       "to 0: 0 says yes in 1",
     ]);
-    expect(says(inWrongRound(lies, 5), [ask("yes")])[0]!.slice(0, 2)).toEqual([
+    expect(sentBy(inWrongRound(lies, 5), [ask("yes")])[0]!.slice(0, 2)).toEqual([
       "to 0: 1 says yes in 1",
       "to 0: 1 says yes in 6",
     ]);
   });
 
-  it("may say old things again, its own and others'", () => {
-    const letters = says(replaying([0, 2, 3]), [
-      hear("one"),
+  it("replaying resends old messages, its own and other nodes'", () => {
+    const letters = sentBy(replaying([0, 2, 3]), [
+      receive("one"),
       ...Array.from({ length: 60 }, () => ask("yes")),
     ]);
     const again = letters.slice(1).flatMap((sent) => sent.slice(3));
@@ -138,7 +138,7 @@ describe("a faulty node", () => {
     expect(again.some((sent) => sent.includes("1 says yes in 1"))).toBe(true);
   });
 
-  it("is the only one that changes, and its name says so", () => {
+  it("withFaulty changes only the faulty node, and lists it in the protocol's name", () => {
     const protocol = withFaulty(chat, { 1: silent() });
     expect(protocol.name).toBe("chat; node 1 is silent");
     expect(protocol.step(protocol.initial(0), ask("yes"), { self: 0, now: 0 }).effects).toHaveLength(3);
@@ -151,7 +151,7 @@ describe("signatures", () => {
   const content = { text: "500 crore", to: ["Bandra", "Kurla"] };
   const seal = signatures.seal("node 1", content);
 
-  it("fit one author and one content, in whatever order its fields come", () => {
+  it("verify for only one author and content, regardless of field order", () => {
     expect(signatures.isGenuine("node 1", content, seal)).toBe(true);
     expect(signatures.isGenuine("node 1", { to: ["Bandra", "Kurla"], text: "500 crore" }, seal)).toBe(true);
     expect(signatures.isGenuine("node 2", content, seal)).toBe(false);
@@ -159,12 +159,12 @@ describe("signatures", () => {
     expect(digestOf(content)).not.toBe(digestOf({ ...content, text: "₹500 crore" }));
   });
 
-  it("without them everybody is believed", () => {
+  it("are not checked by `unauthenticated`", () => {
     expect(unauthenticated.isGenuine("node 2", content, seal)).toBe(true);
   });
 });
 
-describe("groups", () => {
+describe("byzantineGroup", () => {
   it.each([
     { nodes: 4, faults: 1, quorum: 3 },
     { nodes: 5, faults: 1, quorum: 4 },
@@ -175,7 +175,7 @@ describe("groups", () => {
     expect(byzantineGroup(group.nodes)).toEqual(group);
   });
 
-  it("of 3f nodes have either quorums that may not meet in a correct node, or none when the faulty are silent", () => {
+  it("rejects 3f nodes, for which no quorum size is valid", () => {
     for (const faults of [1, 2, 3, 4]) {
       for (let quorum = 1; quorum <= 3 * faults; quorum++) {
         expect(explainInvalidGroup({ nodes: 3 * faults, faults, quorum })).not.toBeNull();

@@ -8,7 +8,7 @@ import { always } from "../../always.ts";
 
 const sortedJson = configure({ deterministic: true }) as (data: unknown) => string;
 
-it("the hash of data is that of its JSON with sorted keys", () => {
+it("hashOf equals the MurmurHash3 of the JSON with sorted keys", () => {
   const data = fc.jsonValue({ stringUnit: "binary" });
   always(
     fc.property(data, fc.nat(), (value, seed) => {
@@ -18,17 +18,17 @@ it("the hash of data is that of its JSON with sorted keys", () => {
   );
 });
 
-it("long data has a hash of its own too", () => {
+it("hashOf equals MurmurHash3 for long data", () => {
   const long = { command: "x".repeat(10_000), view: 1 };
   expect(hashOf(long, 7)).toBe(murmurhash.v3(new TextEncoder().encode(JSON.stringify(long)), 7));
 });
 
-it("the order of fields and fields without a value do not count", () => {
+it("digestOf ignores field order and undefined fields", () => {
   expect(digestOf({ view: 1, batch: [], seal: undefined })).toBe(digestOf({ batch: [], view: 1 }));
   expect(digestOf([])).toBe("84ff377c");
 });
 
-it("a seal fits one author and one content", () => {
+it("isGenuine rejects a signature for another author or content", () => {
   const vote = { kind: "vote", view: 1 };
   const seal = signatures.seal("Ann", vote);
   expect(signatures.isGenuine("Ann", { ...vote }, seal)).toBe(true);

@@ -46,7 +46,7 @@ describe("ballots compare", () => {
     );
   });
 
-  it("with every ballot above none at all", () => {
+  it("with every ballot above null", () => {
     expect(isAbove(ballot(0, 0), null)).toBe(true);
     expect(highestBallot(null, ballot(1, 1))).toEqual(ballot(1, 1));
     expect(highestBallot(ballot(1, 1), null)).toEqual(ballot(1, 1));
@@ -54,7 +54,7 @@ describe("ballots compare", () => {
   });
 });
 
-describe("the next ballot of a node", () => {
+describe("nextBallot", () => {
   it("begins with round 1", () => {
     expect(nextBallot(3, null)).toEqual(ballot(1, 3));
   });
@@ -69,7 +69,7 @@ describe("the next ballot of a node", () => {
   });
 });
 
-it("reads as round:node", () => {
+it("formatBallot prints round:node", () => {
   expect(formatBallot(ballot(2, 1))).toBe("2:1");
   expect(formatBallot(null)).toBe("none");
 });

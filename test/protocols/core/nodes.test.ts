@@ -5,7 +5,7 @@ import { nodes, withNode, type NodeSet } from "../../../src/protocols/core/index
 
 const gather = (members: readonly number[]): NodeSet => members.reduce<NodeSet>(withNode, []);
 
-it("is the same data whatever the order of gathering", () => {
+it("withNode builds the same sorted set in any insertion order", () => {
   expect(gather([2, 0, 1])).toEqual(gather([1, 2, 0]));
   always(
     fc.property(fc.array(fc.nat(20)), (members) => {
@@ -14,12 +14,12 @@ it("is the same data whatever the order of gathering", () => {
   );
 });
 
-it("stays the very same list when the node was there already", () => {
+it("withNode returns the same array if the node is already in it", () => {
   const set = gather([0, 3]);
   expect(withNode(set, 3)).toBe(set);
 });
 
-it("numbers nodes from 0", () => {
+it("nodes numbers the nodes from 0, and rejects a count of 0", () => {
   expect(nodes(3)).toEqual([0, 1, 2]);
   expect(() => nodes(0)).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: The number of nodes must be a positive integer; got 0.]`,

@@ -26,7 +26,7 @@ function everyPairMeets(system: QuorumSystem): boolean {
 }
 
 describe("a majority", () => {
-  it("is more than half: 3 of 5, 3 of 4, 114 of the corporation's 227", () => {
+  it("is more than half: 3 of 5, 3 of 4, 114 of 227", () => {
     expect([5, 4, 227, 1].map(majoritySize)).toEqual([3, 3, 114, 1]);
     const house = majority(nodes(227));
     expect(house.name).toBe("majority, 114 of 227");
@@ -34,11 +34,11 @@ describe("a majority", () => {
     expect(house.isPhase2Quorum(nodes(113))).toBe(false);
   });
 
-  it("meets every other majority, in up to 7 acceptors", () => {
+  it("intersects every other majority, for up to 7 acceptors", () => {
     for (const count of nodes(7)) expect(everyPairMeets(majority(nodes(count + 1)))).toBe(true);
   });
 
-  it("needs an acceptor, and each acceptor once", () => {
+  it("rejects an empty list of acceptors, and duplicates", () => {
     expect(() => majority([])).toThrowErrorMatchingInlineSnapshot(
       `[QuorumError: A quorum system needs at least one acceptor.]`,
     );
@@ -56,7 +56,7 @@ describe("flexible quorums", () => {
     expect(everyPairMeets(system)).toBe(true);
   });
 
-  it("are refused exactly when two of them need not meet", () => {
+  it("are rejected exactly when phase-1 and phase-2 quorums need not intersect", () => {
     const size = fc.integer({ min: 1, max: 6 });
     always(
       fc.property(size, size, (phase1, phase2) => {
@@ -67,7 +67,7 @@ describe("flexible quorums", () => {
     );
   });
 
-  it("say why they are refused", () => {
+  it("with invalid sizes throw an error that gives the reason", () => {
     expect(() => flexible(nodes(4), { phase1: 2, phase2: 2 })).toThrowErrorMatchingInlineSnapshot(
       `[QuorumError: Phase-1 quorums of 2 and phase-2 quorums of 2 need not intersect among 4 acceptors: their sizes must add up to at least 5.]`,
     );
@@ -92,12 +92,12 @@ describe("explicit quorums", () => {
     expect(everyPairMeets(grid)).toBe(true);
   });
 
-  it("hold for every superset of a listed one", () => {
+  it("include every superset of a listed quorum", () => {
     const grid = explicit({ acceptors: nodes(6), phase1: rows, phase2: columns });
     expect(grid.isPhase2Quorum([0, 1, 2, 4])).toBe(true);
   });
 
-  it("are refused with the names of two that do not meet", () => {
+  it("that do not intersect are rejected, and the error lists the pair", () => {
     expect(() =>
       explicit({ acceptors: nodes(6), phase1: rows, phase2: rows }),
     ).toThrowErrorMatchingInlineSnapshot(
@@ -105,7 +105,7 @@ describe("explicit quorums", () => {
     );
   });
 
-  it("are refused when empty, absent, or with a member that is no acceptor", () => {
+  it("are rejected if empty, missing, or with a member that is not an acceptor", () => {
     const build = (phase1: NodeId[][], phase2: NodeId[][]) => () =>
       explicit({ acceptors: [0, 1], phase1, phase2 });
     expect(build([[0], []], [[0]])).toThrowErrorMatchingInlineSnapshot(

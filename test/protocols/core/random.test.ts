@@ -8,7 +8,7 @@ const draws = (random: Random, count = 8): readonly number[] =>
 
 const ascending = (a: number, b: number): number => a - b;
 
-describe("seeded randomness", () => {
+describe("createRandom", () => {
   it("gives the same draws for the same seed, on every machine", () => {
     expect(draws(createRandom(42))).toEqual(draws(createRandom(42)));
     expect(draws(createRandom(42), 4)).toMatchInlineSnapshot(`
@@ -21,7 +21,7 @@ describe("seeded randomness", () => {
     `);
   });
 
-  it("gives unlike draws for neighbouring seeds", () => {
+  it("gives unrelated draws for consecutive seeds", () => {
     const firsts = new Set(nodes(1_000).map((seed) => createRandom(seed).integer(0, 1_000_000_000)));
     expect(firsts.size).toBe(1_000);
     // Half of 10,000 first coins show heads, give or take four standard deviations.
@@ -38,10 +38,10 @@ describe("seeded randomness", () => {
   });
 });
 
-describe("draws", () => {
+describe("Random", () => {
   const anySeed = fc.integer();
 
-  it("stay within their range, both ends included", () => {
+  it("integer stays within its inclusive range", () => {
     always(
       fc.property(anySeed, fc.integer(), fc.nat(1_000), (seed, min, span) => {
         const drawn = createRandom(seed).integer(min, min + span);
@@ -53,7 +53,7 @@ describe("draws", () => {
     expect(new Set(Array.from({ length: 100 }, () => random.integer(1, 3)))).toEqual(new Set([1, 2, 3]));
   });
 
-  it("cover spans beyond 32 bits, as a day in microseconds is", () => {
+  it("integer covers ranges beyond 32 bits", () => {
     const random = createRandom(3);
     const day = seconds(86_400);
     const late = Array.from({ length: 100 }, () => random.integer(0, day)).filter((time) => time > day / 2);
@@ -69,13 +69,13 @@ describe("draws", () => {
     );
   });
 
-  it("take nothing from the source when the answer is certain", () => {
+  it("chance(0) and chance(1) consume no randomness", () => {
     const [plain, asked] = [createRandom(5), createRandom(5)];
     expect([asked.chance(0), asked.chance(1)]).toEqual([false, true]);
     expect(draws(asked)).toEqual(draws(plain));
   });
 
-  it("refuse what makes no sense", () => {
+  it("rejects a fractional seed, an empty list and an empty range", () => {
     expect(() => createRandom(0.5)).toThrow("A seed must be an integer; got 0.5.");
     expect(() => createRandom(1).pick([])).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: Cannot pick from an empty list.]`,

@@ -40,7 +40,7 @@ describe("a sparse array", () => {
     expect(endOf(emptyArray)).toBe(0);
   });
 
-  it("is a short list as long as it is short", () => {
+  it("stores low indices in a single leaf", () => {
     expect(
       arrayOf([
         [0, "a"],
@@ -49,12 +49,12 @@ describe("a sparse array", () => {
     ).toEqual({ height: 0, root: { items: ["a", null, "c"] } });
   });
 
-  it("refuses an index that is none", () => {
+  it("rejects a negative or fractional index", () => {
     expect(() => withItem(emptyArray, -1, "x")).toThrow(RangeError);
     expect(() => withItem(emptyArray, 0.5, "x")).toThrow("got 0.5");
   });
 
-  it("shares what did not change: a million items cost a few hundred words a version", () => {
+  it("shares unchanged subtrees between versions", () => {
     const before = filled(4_096);
     const after = withItem(before, 4_000, "changed");
     const [left, right] = [before.root, after.root];
@@ -70,7 +70,7 @@ const change = fc.oneof(
   fc.record({ kind: fc.constant("from" as const), index }),
 );
 
-it("does what a map does, and the same contents are the same data", () => {
+it("a sparse array behaves like a Map, and equal contents have equal representations", () => {
   always(
     fc.property(fc.array(change, { maxLength: 40 }), index, (changes, start) => {
       const model = new Map<number, string>();
@@ -98,8 +98,8 @@ it("does what a map does, and the same contents are the same data", () => {
   );
 });
 
-describe("the difference between two versions", () => {
-  it("tells what is new, and what is gone", () => {
+describe("sparseDifference", () => {
+  it("lists the items that were set and removed", () => {
     const before = filled(40);
     const after = fromIndex(withItem(withItem(before, 12, "another"), 5_000, "far away"), 2);
     expect(sparseDifference(before, after)).toEqual({
@@ -112,7 +112,7 @@ describe("the difference between two versions", () => {
     expect(sparseDifference(before, before)).toEqual({ set: [], gone: [] });
   });
 
-  it("leads from any version to any other", () => {
+  it("is enough to rebuild the new version from the old", () => {
     const near = fc.oneof(
       fc.record({ kind: fc.constantFrom("with", "without"), index: fc.nat(600) }),
       fc.record({ kind: fc.constant("from"), index: fc.nat(100) }),
@@ -134,7 +134,7 @@ describe("the difference between two versions", () => {
     );
   });
 
-  it("does not look at what both share", () => {
+  it("is fast on large arrays that share most subtrees", () => {
     const before = filled(100_000);
     const after = withItem(before, 77_777, "x");
     const started = process.threadCpuUsage().user;

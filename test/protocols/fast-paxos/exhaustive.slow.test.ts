@@ -4,21 +4,21 @@ import { nodes } from "../../../src/protocols/core/index.ts";
 import { fastExplicit, fastFlexible, fastPaxosQuorums } from "../../../src/protocols/fast-paxos/index.ts";
 import { fastPaxosModel, modelNamed } from "../../../src/course/verify/index.ts";
 
-describe("Fast Paxos in every run within bounds", () => {
+describe("Fast Paxos under bounded model checking", () => {
   /** All 93,006 states are `paxoslab verify fast-paxos --nodes 5`, in some ten seconds. */
-  it("holds with five acceptors, as far as the first 5,000 states go", () => {
+  it("is safe with five acceptors in the first 5,000 states", () => {
     const report = explore(fastPaxosModel({ quorums: fastPaxosQuorums(nodes(5)), rounds: 2 }), {
       states: 5_000,
     });
     expect(report).toMatchObject({ ended: "state limit", violation: null });
   });
 
-  it("holds with three acceptors, of whom, or of the others, one crashes at any moment and may come back", () => {
+  it("is safe with three acceptors and one crash", () => {
     const report = explore(modelNamed("fast-paxos", { nodes: 3, crashes: 1 }));
     expect(report).toMatchObject({ ended: "exhausted", violation: null });
   });
 
-  it("holds in Fast Flexible Paxos: two of three suffice in a fast round, one in a classic, if all are asked in phase 1", () => {
+  it("is safe with flexible quorums: 3 in phase 1, 2 in fast rounds, 1 in classic rounds", () => {
     const quorums = fastFlexible(nodes(3), { phase1: 3, classic: 1, fast: 2 });
     expect(explore(fastPaxosModel({ quorums, rounds: 2 }))).toMatchObject({
       ended: "exhausted",
@@ -26,7 +26,7 @@ describe("Fast Paxos in every run within bounds", () => {
     });
   });
 
-  it("holds with listed quorums that are not alike", () => {
+  it("is safe with asymmetric explicit quorums", () => {
     const quorums = fastExplicit({
       acceptors: nodes(3),
       phase1: [

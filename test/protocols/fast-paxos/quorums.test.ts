@@ -33,8 +33,8 @@ function alwaysMeet(count: number, sizes: { phase1: number; classic: number; fas
   );
 }
 
-describe("sizes of quorums", () => {
-  it.each([3, 4, 5, 6])("say the same as every choice of quorums among %i acceptors", (count) => {
+describe("Fast Paxos quorum sizes", () => {
+  it.each([3, 4, 5, 6])("explainUnsafeSizes agrees with brute force for %i acceptors", (count) => {
     const sizes = nodes(count).map((node) => node + 1);
     for (const phase1 of sizes) {
       for (const classic of sizes) {
@@ -57,18 +57,15 @@ describe("sizes of quorums", () => {
     { count: 7, least: 6 },
     { count: 8, least: 6 },
     { count: 9, least: 7 },
-  ])(
-    "beside majorities of $count, a fast quorum needs $least: never fewer than three quarters",
-    ({ count, least }) => {
-      const phase1 = majoritySize(count);
-      expect(leastFast(count, phase1)).toBe(least);
-      expect(alwaysMeet(count, { phase1, classic: phase1, fast: least })).toBe(true);
-      expect(alwaysMeet(count, { phase1, classic: phase1, fast: least - 1 })).toBe(false);
-      expect(least).toBe(Math.ceil((3 * count) / 4));
-    },
-  );
+  ])("leastFast with majorities of $count is $least: three quarters, rounded up", ({ count, least }) => {
+    const phase1 = majoritySize(count);
+    expect(leastFast(count, phase1)).toBe(least);
+    expect(alwaysMeet(count, { phase1, classic: phase1, fast: least })).toBe(true);
+    expect(alwaysMeet(count, { phase1, classic: phase1, fast: least - 1 })).toBe(false);
+    expect(least).toBe(Math.ceil((3 * count) / 4));
+  });
 
-  it("names what fails", () => {
+  it("fastFlexible reports which requirement the sizes violate", () => {
     expect(() => fastFlexible(nodes(5), { phase1: 2, classic: 3, fast: 5 })).toThrow(
       new QuorumError(
         "A phase-1 quorum of 2 and a classic quorum of 3 need not intersect among 5 acceptors: their sizes must add up to at least 6.",
@@ -86,28 +83,28 @@ describe("sizes of quorums", () => {
     );
   });
 
-  it("in Fast Flexible Paxos may be small in every round, where phase 1 asks everybody", () => {
+  it("fastFlexible allows small fast and classic quorums if phase 1 needs every acceptor", () => {
     const quorums = fastFlexible(nodes(5), { phase1: 5, classic: 1, fast: 3 });
     expect(quorums.isFastQuorum([0, 2, 4])).toBe(true);
     expect(quorums.isClassicQuorum([3])).toBe(true);
   });
 
-  it("count acceptors only", () => {
+  it("isFastQuorum counts only acceptors", () => {
     expect(fastPaxosQuorums(nodes(4)).isFastQuorum([0, 1, 7])).toBe(false);
   });
 });
 
-describe("listed quorums", () => {
+describe("fastExplicit", () => {
   const acceptors = nodes(4);
   const trios = setsOf(3, acceptors);
 
-  it("may be what sizes would give", () => {
+  it("accepts any three of four acceptors as a quorum", () => {
     const quorums = fastExplicit({ acceptors, phase1: trios, classic: trios, fast: trios });
     expect(quorums.isFastQuorum([0, 1, 3])).toBe(true);
     expect(quorums.isFastQuorum([0, 1])).toBe(false);
   });
 
-  it("that fail to meet are named, two or three of them", () => {
+  it("reports the two or three quorums that do not intersect", () => {
     expect(() =>
       fastExplicit({ acceptors, phase1: [[0, 1]], classic: [[2, 3]], fast: trios }),
     ).toThrowErrorMatchingInlineSnapshot(

@@ -24,18 +24,18 @@ function addressees(rounds: NonNullable<Configuration<string>["rounds"]>): reado
   );
 }
 
-it("a proposer goes straight to the acceptors, and tells the coordinator in case there is a classic round", () => {
+it("a proposer sends to the acceptors and the coordinator if rounds are fast", () => {
   expect(addressees("fast")).toEqual([0, 1, 2, coordinator]);
 });
 
-it("a proposer goes to the coordinator alone where no round is fast: acceptors would do nothing about it", () => {
+it("a proposer sends only to the coordinator if rounds are classic", () => {
   expect(addressees("classic")).toEqual([coordinator]);
 });
 
 type V = FastPaxos<string>;
 
 /** A coordinator that is nothing else, and whose disk survives crashes. */
-function lonely(configuration: Partial<Configuration<string>>) {
+function coordinatorNode(configuration: Partial<Configuration<string>>) {
   const protocol = fastPaxos<string>({
     quorums: lamports(3),
     coordinators: [coordinator],
@@ -57,7 +57,7 @@ function lonely(configuration: Partial<Configuration<string>>) {
       return step({ kind: "start", persisted: disk });
     },
     propose: (value: string) => step({ kind: "message", from: 4, message: { kind: "proposal", value } }),
-    ring: () => step({ kind: "timer", timer: "retry" }),
+    fireRetry: () => step({ kind: "timer", timer: "retry" }),
   };
 }
 
@@ -69,26 +69,26 @@ const asked = (effects: readonly Effect<V>[]): readonly string[] =>
       : [],
   );
 
-describe("a coordinator of Fast Paxos", () => {
-  it("opens round 1 at once if it is fast, and again after a crash: any is any", () => {
-    const node = lonely({});
+describe("a Fast Paxos coordinator", () => {
+  it("sends `any` at once if round 1 is fast, and again after a crash", () => {
+    const node = coordinatorNode({});
     expect(asked(node.start())).toEqual(["any in 1"]);
     expect(asked(node.restart())).toEqual(["any in 1"]);
   });
 
   it("waits for a proposal if round 1 is classic", () => {
-    const node = lonely({ rounds: "classic" });
+    const node = coordinatorNode({ rounds: "classic" });
     expect(asked(node.start())).toEqual([]);
     expect(asked(node.propose("drains"))).toEqual(["drains in 1"]);
     expect(asked(node.propose("roads"))).toEqual([]);
   });
 
-  it("asks for no second value in a classic round, not even after a crash", () => {
-    const node = lonely({ rounds: "classic" });
+  it("proposes only one value in a classic round, even across a crash", () => {
+    const node = coordinatorNode({ rounds: "classic" });
     node.start();
     node.propose("drains");
     node.restart();
     expect(asked(node.propose("roads"))).toEqual([]);
-    expect(node.ring()).toContainEqual({ kind: "send", to: 0, message: { kind: "1a", round: 2 } });
+    expect(node.fireRetry()).toContainEqual({ kind: "send", to: 0, message: { kind: "1a", round: 2 } });
   });
 });

@@ -16,11 +16,11 @@ const pairs = [
  * `paxoslab verify hotstuff` has one branch in views 1 to 3 and the other in views 4 to 6, and shows every certificate: 313,853
  * states in three seconds.
  */
-it("HotStuff: three correct nodes commit one branch in every run, whatever the leader says", () => {
+it("HotStuff: three correct nodes commit one branch in every run with a Byzantine leader", () => {
   expectHolds(hotStuffModel({ ...four, branches: [early, early] }), 2_871);
 });
 
-it("two certificates are safe, too, if a node locks at the first and commits at the second", () => {
+it("two-phase HotStuff is safe if a node locks on the first QC and commits on the second", () => {
   expectHolds(hotStuffModel({ ...four, branches: pairs, rules: twoPhases }));
 });
 
@@ -49,6 +49,9 @@ const mutants: readonly Mutant[] = [
   },
 ];
 
-it.each(mutants)("planted bug: $name is found in a run as short as can be", ({ bounds, steps }) => {
-  expectBroken(hotStuffModel(bounds), "log agreement (among correct nodes)", steps);
-});
+it.each(mutants)(
+  "the checker finds a shortest counterexample for the HotStuff mutant $name",
+  ({ bounds, steps }) => {
+    expectBroken(hotStuffModel(bounds), "log agreement (among correct nodes)", steps);
+  },
+);

@@ -39,10 +39,10 @@ function story(schedule: readonly Scheduled<Letters>[]) {
   return { texts: tell(trace, hotStuffPhrases).map(({ text }) => text), meter };
 }
 
-describe("a command from its client to its answer", () => {
+describe("a HotStuff command, from request to reply", () => {
   const { texts, meter } = story([asks(0, 3, 0)]);
 
-  it("in sentences", () => {
+  it("is narrated step by step", () => {
     const atDadar = texts.filter((text) => text.includes("Dadar receives") || text.startsWith("A client"));
     expect(atDadar).toMatchInlineSnapshot(`
       [
@@ -61,7 +61,7 @@ describe("a command from its client to its answer", () => {
     `);
   });
 
-  it("as instruments see it", () => {
+  it("is measured as one decision, 12 proposal messages and 12 votes", () => {
     const { proposals, messages } = meter.metrics(milliseconds(1_000));
     expect(proposals.timeToDecide.count).toBe(1);
     expect(messages.campaigns).toBe(0);
@@ -70,7 +70,7 @@ describe("a command from its client to its answer", () => {
   });
 });
 
-it("the first leader is dead: the next one shows that a quorum is ready for its view", () => {
+it("after a HotStuff leader crashes, the next one proposes with proof that its view has begun", () => {
   const { texts } = story([at(0, { kind: "crash", node: 1 }), asks(milliseconds(1), 3, 0)]);
   const atColaba = texts.filter((text) => text.startsWith("Colaba") && text.includes("proof that"));
   expect(atColaba.slice(0, 4)).toMatchInlineSnapshot(`

@@ -29,31 +29,31 @@ function run(schedule: readonly Scheduled<LeaderlessLog>[], batching: Batching =
 }
 
 /** When a node announced what, and for which clients. */
-const told = (decisions: ReturnType<typeof run>["decisions"], kind: "proposed" | "applied", node = 0) =>
+const batchesOf = (decisions: ReturnType<typeof run>["decisions"], kind: "proposed" | "applied", node = 0) =>
   decisions.flatMap(({ node: who, at: time, decision }) =>
     who === node && decision.kind === kind
       ? [{ at: time, slot: decision.slot, clients: decision.batch.commands.map(({ client }) => client) }]
       : [],
   );
 
-describe("a lone desk", () => {
-  it("closes a full batch at once, and one that is not full when its first command has waited for long enough", () => {
+describe("a single proposer in the leaderless log", () => {
+  it("proposes a full batch at once, and a partial batch after the batching delay", () => {
     const { decisions } = run([ask(0, 1), ask(5, 2), ask(7, 3)]);
-    expect(told(decisions, "proposed")).toEqual([
+    expect(batchesOf(decisions, "proposed")).toEqual([
       { at: milliseconds(5), slot: 0, clients: [1, 2] },
       { at: milliseconds(27), slot: 1, clients: [3] },
     ]);
   });
 
-  it("has no more batches under way than the window allows", () => {
+  it("has no more batches in flight than the window allows", () => {
     const { decisions } = run(Array.from({ length: 7 }, (_, client) => ask(0, client)));
-    const proposed = told(decisions, "proposed");
+    const proposed = batchesOf(decisions, "proposed");
     expect(proposed.map(({ slot }) => slot)).toEqual([0, 1, 2, 3]);
     expect(proposed.filter(({ at: time }) => time === 0)).toHaveLength(2);
   });
 });
 
-it("a gap that nobody proposes in is filled, and does not hold up the log for ever", () => {
+it("the leaderless log fills a gap left by a partition, and applies every command", () => {
   const label = "flood";
   const { decisions } = run([
     // Slots 0 and 1 of desk 0 reach nobody; then somebody else fills slot 0, and desk 0 comes back.
@@ -62,11 +62,11 @@ it("a gap that nobody proposes in is filled, and does not hold up the log for ev
     ...[5, 6].map((client) => ask(10, client, 1)),
     at(milliseconds(100), { kind: "heal", label }),
   ]);
-  const log = told(decisions, "applied", 2).flatMap(({ clients }) => clients);
+  const log = batchesOf(decisions, "applied", 2).flatMap(({ clients }) => clients);
   expect(log.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 4, 5, 6]);
 });
 
-it("a node that restarts has what it accepted, and learns again what is decided", () => {
+it("a restarted node keeps its accepted values and relearns the decided slots", () => {
   const { states, decisions } = run([
     ask(0, 1),
     ask(1, 2),
@@ -79,14 +79,14 @@ it("a node that restarts has what it accepted, and learns again what is decided"
     itemsFrom(state!.instances).map(({ item }) => item.acceptor.accepted?.value),
   );
   expect(accepted[1]).toEqual(accepted[0]);
-  const again = told(decisions, "applied", 1).filter((applied) => applied.at > milliseconds(60));
+  const again = batchesOf(decisions, "applied", 1).filter((applied) => applied.at > milliseconds(60));
   expect(again.map(({ clients }) => clients)).toEqual([
     [1, 2],
     [3, 4],
   ]);
 });
 
-describe("a policy that asks for the impossible is told so", () => {
+describe("the leaderless log rejects an invalid batch from nextBatch", () => {
   const asked = [1, 2, 3].map((client) => ask(0, client));
   const stranger = { client: 9, number: 9, askedAt: 0 };
 

@@ -12,7 +12,7 @@ const rivals = [first, { round: 1, node: 1 }];
  * With a crash besides, there are 25 million states: `paxoslab verify multi-paxos --slots 3 --crashes 1` explores them,
  * and finds nothing broken.
  */
-it("Multi-Paxos with three slots and two leaders breaks nothing, whatever the order of events", () => {
+it("Multi-Paxos with three slots and two leaders is safe in every interleaving", () => {
   expectHolds(
     bounded({
       slots: 3,
@@ -24,7 +24,7 @@ it("Multi-Paxos with three slots and two leaders breaks nothing, whatever the or
   );
 });
 
-it("nothing breaks when the leader crashes before it has written what it proposed", () => {
+it("Multi-Paxos is safe if the leader crashes before persisting what it proposed", () => {
   const settings = { batch: { size: 1 }, window: 1, isSticky: false, sendsFirst: true } as const;
 
   // With all states: the reduced ones take a crash only between two steps.
@@ -32,12 +32,12 @@ it("nothing breaks when the leader crashes before it has written what it propose
   expectHolds(bounded(bounds, lettersOn(3, settings)));
 });
 
-describe("states that make a difference", () => {
+describe("the reduction to essential states", () => {
   it.each([
     { slots: 1, askedAt: [0, 1], ballots: rivals, crashes: 0 },
     { slots: 1, askedAt: [0], ballots: [first], crashes: 1 },
     { slots: 2, askedAt: [0, 1], ballots: [first], crashes: 0 },
-  ])("are few, and make the same logs as all states: slots: $slots, crashes: $crashes", (bounds) => {
+  ])("reaches the same logs in fewer states (slots: $slots, crashes: $crashes)", (bounds) => {
     const all = logsOf({ ...bounds, states: "all" });
     expect(all.report).toMatchObject({ violation: null, ended: "exhausted" });
     for (const states of ["essential", "essential, nacks unsaid"] as const) {

@@ -27,13 +27,13 @@ const everything: readonly Bounds[] = [
 ];
 
 it.each(everything)(
-  "Multi-Paxos, 3 nodes, 2 leaders, ballots: $ballots.length, slots: $slots, crashes: $crashes, states: $states: breaks nothing, whatever the order of events",
+  "Multi-Paxos with 3 nodes and 2 leaders is safe (ballots: $ballots.length, slots: $slots, crashes: $crashes, states: $states)",
   (bounds) => {
     expectHolds(bounded(bounds));
   },
 );
 
-it("a leader that does not read promises breaks a log of one slot", () => {
+it("a leader that ignores the values reported in promises violates log agreement", () => {
   const { violation } = explore(shortLogModel({ slots: 1, rules: { adopts: () => noOp } }));
   expect(violation).toMatchObject({ property: "log agreement" });
 });

@@ -8,12 +8,12 @@ import {
   ballot,
   commands,
   decisions,
-  hear,
+  receive,
   lettersOn,
   proposal,
-  ring,
+  fire,
   start,
-  toldTo,
+  sentTo,
   type Letters,
 } from "./letters.ts";
 
@@ -23,16 +23,16 @@ const other = ballot(1, 1);
 const initially = { number: 0, from: 0, membership: { kind: "initial" } } as const;
 
 const heartbeat = (chosenBelow = 0, at = other): Input<Letters> =>
-  hear(at.node, { kind: "heartbeat", ballot: at, chosenBelow, sentAt: null });
+  receive(at.node, { kind: "heartbeat", ballot: at, chosenBelow, sentAt: null });
 const prepare = (at: typeof other, from = 0): Input<Letters> =>
-  hear(at.node, { kind: "prepare", ballot: at, from });
+  receive(at.node, { kind: "prepare", ballot: at, from });
 
-describe("an acceptor", () => {
-  const patient = [start, ring("election")]; // It has waited for a leader, in vain.
+describe("a Multi-Paxos acceptor", () => {
+  const patient = [start, fire("election")]; // It has waited for a leader, in vain.
 
-  it("promises for all slots at once, and reports them from the one asked about", () => {
-    const inputs = [...patient, accept(other, 0, "a"), accept(other, 1, "b"), ring("election")];
-    expect(toldTo(2, after(three, ...inputs, prepare(ballot(2, 2), 1)))).toEqual([
+  it("promises for all slots at once, and reports accepted values from the requested slot", () => {
+    const inputs = [...patient, accept(other, 0, "a"), accept(other, 1, "b"), fire("election")];
+    expect(sentTo(2, after(three, ...inputs, prepare(ballot(2, 2), 1)))).toEqual([
       {
         kind: "promise",
         ballot: ballot(2, 2),
@@ -43,15 +43,15 @@ describe("an acceptor", () => {
     ]);
   });
 
-  it("hands over its state where its log no longer reaches back so far", () => {
+  it("includes a snapshot in its promise if the requested slots are compacted", () => {
     const letters = ["a", "b", "c", "d"].map((letter, slot) => accept(other, slot, letter, slot + 1));
     const { state } = after(three, start, ...letters);
     expect(itemsFrom(state.log).map(({ index }) => index)).toEqual([2, 3]);
-    const [promise] = toldTo(2, after(three, start, ...letters, ring("election"), prepare(ballot(2, 2))));
+    const [promise] = sentTo(2, after(three, start, ...letters, fire("election"), prepare(ballot(2, 2))));
     expect(promise).toMatchObject({ accepted: [], chosenBelow: 4, snapshot: { next: 4, service: "abcd" } });
   });
 
-  it("writes before it speaks", () => {
+  it("persists before it replies", () => {
     expect(after(three, start, accept(other, 0, "a")).effects.map(({ kind }) => kind)).toEqual([
       "persist",
       "send",
@@ -59,45 +59,45 @@ describe("an acceptor", () => {
     ]);
   });
 
-  it("refuses what is below its promise", () => {
+  it("nacks an accept request below its promise", () => {
     const refused = after(three, ...patient, prepare(ballot(2, 2)), accept(other, 0, "a"));
-    expect(toldTo(1, refused)).toEqual([{ kind: "nack", ballot: other, promised: ballot(2, 2) }]);
+    expect(sentTo(1, refused)).toEqual([{ kind: "nack", ballot: other, promised: ballot(2, 2) }]);
   });
 
-  it("promises nothing to others while it hears from its leader, unless it is told not to be sticky", () => {
+  it("ignores a rival's prepare while its leader is alive, unless isSticky is false", () => {
     const rival = prepare(ballot(2, 2));
     expect(after(three, start, heartbeat(), rival).effects).toEqual([]);
-    expect(toldTo(2, after(three, start, heartbeat(), ring("election"), rival))).toHaveLength(1);
-    expect(toldTo(2, after(lettersOn(3, { isSticky: false }), start, heartbeat(), rival))).toHaveLength(1);
+    expect(sentTo(2, after(three, start, heartbeat(), fire("election"), rival))).toHaveLength(1);
+    expect(sentTo(2, after(lettersOn(3, { isSticky: false }), start, heartbeat(), rival))).toHaveLength(1);
   });
 });
 
-describe("a learner", () => {
-  it("takes for chosen what it accepted at the ballot of the leader who says so, slot by slot", () => {
+describe("a Multi-Paxos learner", () => {
+  it("applies announced slots in order, and only if it accepted them at the leader's ballot", () => {
     const inputs = [start, accept(other, 0, "a"), accept(other, 2, "c")];
     expect(decisions(after(three, ...inputs, heartbeat(3)))).toEqual(["0: a"]);
     const newer = ballot(2, 2);
     expect(decisions(after(three, ...inputs, heartbeat(3, newer)))).toEqual([]);
   });
 
-  it("asks for what it has missed, and for more if there is more", () => {
-    expect(toldTo(1, after(three, start, heartbeat(2)))).toEqual([
+  it("requests missing slots, and asks again after a partial catch-up", () => {
+    expect(sentTo(1, after(three, start, heartbeat(2)))).toEqual([
       { kind: "alive", ballot: other, sentAt: null },
       { kind: "missing", from: 0 },
     ]);
     const told = after(
       three,
       start,
-      hear(1, { kind: "catch-up", chosen: [proposal(0, other, "a")], chosenBelow: 2 }),
+      receive(1, { kind: "catch-up", chosen: [proposal(0, other, "a")], chosenBelow: 2 }),
     );
     expect(decisions(told)).toEqual(["0: a"]);
-    expect(toldTo(1, told)).toEqual([{ kind: "missing", from: 1 }]);
+    expect(sentTo(1, told)).toEqual([{ kind: "missing", from: 1 }]);
   });
 
-  it("tells others what they miss, or hands over its state", () => {
+  it("sends a lagging node the chosen entries, or a snapshot", () => {
     const letters = ["a", "b", "c", "d", "e"].map((letter, slot) => accept(other, slot, letter, slot + 1));
     const asked = (from: number) =>
-      toldTo(2, after(three, start, ...letters, hear(2, { kind: "missing", from })));
+      sentTo(2, after(three, start, ...letters, receive(2, { kind: "missing", from })));
     expect(asked(3)).toMatchObject([
       { kind: "catch-up", chosen: [{ slot: 3 }, { slot: 4 }], chosenBelow: 5 },
     ]);
@@ -105,28 +105,28 @@ describe("a learner", () => {
     expect(asked(5)).toEqual([]);
   });
 
-  it("takes over a state that is further on, and goes on from there", () => {
+  it("installs only a newer snapshot, and continues from it", () => {
     const replica = { next: 2, service: "ab", sessions: emptyArray, tenures: [initially] };
-    const restored = [start, accept(other, 2, "c"), hear(1, { kind: "snapshot", replica })] as const;
+    const restored = [start, accept(other, 2, "c"), receive(1, { kind: "snapshot", replica })] as const;
     expect(decisions(after(three, ...restored))).toEqual(["2 restored: ab"]);
     expect(decisions(after(three, ...restored, heartbeat(3)))).toEqual(["2: c"]);
-    expect(after(three, ...restored, heartbeat(3), hear(1, { kind: "snapshot", replica })).effects).toEqual(
-      [],
-    );
+    expect(
+      after(three, ...restored, heartbeat(3), receive(1, { kind: "snapshot", replica })).effects,
+    ).toEqual([]);
   });
 });
 
-describe("a node that clients ask", () => {
-  it("brings commands to the leader it knows, and to the next one it hears of", () => {
+describe("a Multi-Paxos follower with client requests", () => {
+  it("forwards commands to the leader, and again on a retry or a leader change", () => {
     const forward = { kind: "forward", commands: [wish("a")] };
-    expect(toldTo(1, after(three, start, heartbeat(), ask("a")))).toEqual([forward]);
-    expect(toldTo(2, after(three, start, heartbeat(), ask("a"), heartbeat(0, ballot(2, 2))))).toContainEqual(
+    expect(sentTo(1, after(three, start, heartbeat(), ask("a")))).toEqual([forward]);
+    expect(sentTo(2, after(three, start, heartbeat(), ask("a"), heartbeat(0, ballot(2, 2))))).toContainEqual(
       forward,
     );
-    expect(toldTo(1, after(three, start, heartbeat(), ask("a"), ring("retry")))).toEqual([forward]);
+    expect(sentTo(1, after(three, start, heartbeat(), ask("a"), fire("retry")))).toEqual([forward]);
   });
 
-  it("answers when it has applied the command, and again whenever it is asked again", () => {
+  it("answers once the command is applied, and repeats the answer to a retry", () => {
     const done = [start, ask("a"), accept(other, 0, "a"), heartbeat(1)];
     expect(decisions(after(three, ...done))).toEqual(["0: a", "→ a"]);
     expect(decisions(after(three, ...done, ask("a")))).toEqual(["→ a"]);
@@ -139,7 +139,7 @@ describe("a node that clients ask", () => {
 });
 
 describe("a node that restarts", () => {
-  it("begins with its snapshot and what it knew to be chosen after it; the rest it only has accepted", () => {
+  it("restores its snapshot, and reapplies only the slots known to be chosen", () => {
     const log = [2, 3].reduce(
       (log, slot) => withItem(log, slot, { ballot: other, value: commands("cd"[slot - 2]!) }),
       emptyArray as Letters["state"]["log"],
@@ -155,7 +155,7 @@ describe("a node that restarts", () => {
     });
   });
 
-  it("finds on its disk all that it has said", () => {
+  it("recovers its promise and its log from disk", () => {
     const before = after(three, start, accept(other, 0, "a"), accept(other, 1, "b", 1));
     const [persist] = before.effects;
     if (persist?.kind !== "persist") expect.fail();
@@ -167,7 +167,7 @@ describe("a node that restarts", () => {
   });
 });
 
-it("refuses settings that make no sense", () => {
+it("multiPaxos rejects an invalid window or batch size", () => {
   expect(() => lettersOn(3, { window: 0 })).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: window must be a positive integer or Infinity; got 0.]`,
   );

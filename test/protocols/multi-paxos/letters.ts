@@ -54,31 +54,31 @@ export function after(
 }
 
 export const start: Input<Letters> = { kind: "start", persisted: null };
-export const ring = (timer: Letters["timer"]): Input<Letters> => ({ kind: "timer", timer });
-export const hear = (from: NodeId, message: Message<string, string, string>): Input<Letters> => ({
+export const fire = (timer: Letters["timer"]): Input<Letters> => ({ kind: "timer", timer });
+export const receive = (from: NodeId, message: Message<string, string, string>): Input<Letters> => ({
   kind: "message",
   from,
   message,
 });
 
 /** Node 0 campaigns at ballot 1:0: nobody has led before. */
-export const campaign: readonly Input<Letters>[] = [start, ring("election"), ring("election")];
+export const campaign: readonly Input<Letters>[] = [start, fire("election"), fire("election")];
 
 export const promise = (
   from: NodeId,
   accepted: readonly SlotProposal<string>[] = [],
   chosenBelow = 0,
 ): Input<Letters> =>
-  hear(from, { kind: "promise", ballot: ballot(1, 0), chosenBelow, accepted, snapshot: null });
+  receive(from, { kind: "promise", ballot: ballot(1, 0), chosenBelow, accepted, snapshot: null });
 
 export const accept = (at: Ballot, slot: number, letter: string, chosenBelow = 0): Input<Letters> =>
-  hear(at.node, { kind: "accept", ...proposal(slot, at, letter), chosenBelow });
+  receive(at.node, { kind: "accept", ...proposal(slot, at, letter), chosenBelow });
 
 export const accepted = (from: NodeId, slot: number): Input<Letters> =>
-  hear(from, { kind: "accepted", ballot: ballot(1, 0), slot });
+  receive(from, { kind: "accepted", ballot: ballot(1, 0), slot });
 
 /** What it says to one node. */
-export const toldTo = (node: NodeId, { effects }: Transition<Letters>) =>
+export const sentTo = (node: NodeId, { effects }: Transition<Letters>) =>
   effects.flatMap((effect) => (effect.kind === "send" && effect.to === node ? [effect.message] : []));
 
 /** What it announces, in short: `0: a`, `→ ab` for an answer, `lease → ab` for one past the log. */

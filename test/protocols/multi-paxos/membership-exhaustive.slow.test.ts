@@ -19,7 +19,7 @@ interface MovingBounds {
  * Four nodes, of which 0, 1 and 2 are members, and node 0 is asked to have node 3 in place of node 2. Nodes 0 and 1
  * may lead, one ballot each. As {1, 2} and {0, 3} do not meet, an old and a new quorum can each go on alone.
  */
-function moving(
+function reconfigurationModel(
   { slots, window, askedAt, crashes }: MovingBounds,
   rules: NonNullable<Configuration<string, string, string>["rules"]> = {},
 ): Model<Letters> {
@@ -63,27 +63,27 @@ const bounds: readonly MovingBounds[] = [
 ];
 
 it.each(bounds)(
-  "4 nodes, 2 leaders, a member replaced, slots: $slots, commands at $askedAt, crashes: $crashes: break nothing, whatever the order of events",
+  "replacing a member is safe with 4 nodes and 2 leaders (slots: $slots, commands at $askedAt, crashes: $crashes)",
   (bounds) => {
-    expectHolds(moving(bounds));
+    expectHolds(reconfigurationModel(bounds));
   },
 );
 
 const [short] = bounds as [MovingBounds];
 
-describe("the search finds", () => {
-  it("a leader that proposes to new members without their promises", () => {
-    expectBroken(moving(short, { isPrepared: () => true }), "log agreement", 17);
+describe("the checker finds a violation of log agreement if", () => {
+  it("a leader proposes to new members without their promises", () => {
+    expectBroken(reconfigurationModel(short, { isPrepared: () => true }), "log agreement", 17);
   });
 
-  it("votes that count though their nodes are no members", () => {
-    const { violation } = explore(moving(short, { hasVote: () => true }));
+  it("votes of non-members are counted", () => {
+    const { violation } = explore(reconfigurationModel(short, { hasVote: () => true }));
     expect(violation).toMatchObject({ property: "log agreement" });
   });
 
-  it("a configuration in force from the next slot on, where that may be proposed at the same time", () => {
+  it("a configuration takes effect in the next slot, inside the window", () => {
     const inForceFrom = (chosenIn: number): number => chosenIn + 1;
-    const { violation } = explore(moving({ ...short, slots: 3, window: 2 }, { inForceFrom }));
+    const { violation } = explore(reconfigurationModel({ ...short, slots: 3, window: 2 }, { inForceFrom }));
     expect(violation).toMatchObject({ property: "log agreement" });
   });
 });

@@ -17,13 +17,13 @@ import {
   ballot,
   campaign,
   decisions,
-  hear,
+  receive,
   lettersOn,
   promise,
   proposal,
-  ring,
+  fire,
   start,
-  toldTo,
+  sentTo,
   type Letters,
 } from "./letters.ts";
 
@@ -49,14 +49,14 @@ const read = (by: Read<string>["by"], sequence = 0, command = "?"): Input<Letter
 });
 
 const alive = (from: NodeId, sentAt: Time): Input<Letters> =>
-  hear(from, { kind: "alive", ballot: own, sentAt });
+  receive(from, { kind: "alive", ballot: own, sentAt });
 const heartbeat = (chosenBelow = 0): Input<Letters> =>
-  hear(1, { kind: "heartbeat", ballot: other, chosenBelow, sentAt: 5 });
+  receive(1, { kind: "heartbeat", ballot: other, chosenBelow, sentAt: 5 });
 const readSlot = (from: NodeId, by: "lease" | "quorum", slot: number, sequence = 0): Input<Letters> =>
-  hear(from, { kind: "read-slot", client, sequence, by, slot });
+  receive(from, { kind: "read-slot", client, sequence, by, slot });
 
 /** What happens to node 0 at these times of its clock, and what it does about the last of it. */
-function course(protocol: Protocol<Letters>, ...moments: readonly Moment[]): Transition<Letters> {
+function afterTimed(protocol: Protocol<Letters>, ...moments: readonly Moment[]): Transition<Letters> {
   let last: Transition<Letters> = { state: protocol.initial(0), effects: [] };
   for (const { now, inputs } of moments) {
     for (const input of inputs) last = protocol.step(last.state, input, { self: 0, now });
@@ -77,30 +77,30 @@ const length = Math.floor((milliseconds(200) * 0.9) / 1.1) - 1;
 describe("a leader with a lease", () => {
   const elected = at(1_000, ...campaign, promise(1));
 
-  it("has it from when it sent the heartbeat that was answered, and answers at once", () => {
-    expect(toldTo(1, course(three, elected))).toContainEqual(
+  it("answers reads at once until the lease expires, counted from sending the heartbeat", () => {
+    expect(sentTo(1, afterTimed(three, elected))).toContainEqual(
       expect.objectContaining({ kind: "heartbeat", sentAt: 1_000 }),
     );
     const reading = (now: Time) =>
-      course(three, elected, at(30_000, alive(1, 1_000)), at(now, read("lease")));
+      afterTimed(three, elected, at(30_000, alive(1, 1_000)), at(now, read("lease")));
     expect(decisions(reading(1_000 + length - 1))).toEqual(["lease → "]);
     expect(reading(1_000 + length).effects.map(({ kind }) => kind)).toEqual(["set-timer"]);
   });
 
-  it("answers as soon as it has one", () => {
-    const waiting = course(three, elected, at(2_000, read("lease")));
+  it("answers a waiting read as soon as it gets the lease", () => {
+    const waiting = afterTimed(three, elected, at(2_000, read("lease")));
     expect(decisions(waiting)).toEqual([]);
-    expect(decisions(course(three, elected, at(2_000, read("lease"), alive(2, 1_000))))).toEqual([
+    expect(decisions(afterTimed(three, elected, at(2_000, read("lease"), alive(2, 1_000))))).toEqual([
       "lease → ",
     ]);
   });
 
-  it("needs the answers of a quorum, and counts from the earliest of them", () => {
-    const beat = at(51_000, ring("heartbeat"));
+  it("needs acknowledgements from a quorum, and dates the lease from the earliest", () => {
+    const beat = at(51_000, fire("heartbeat"));
     const heard = at(60_000, alive(1, 51_000));
     const reading = (now: Time, ...answers: readonly Moment[]) =>
       decisions(
-        course(
+        afterTimed(
           system(5),
           at(1_000, ...campaign, promise(1), promise(2)),
           beat,
@@ -116,136 +116,138 @@ describe("a leader with a lease", () => {
     ]);
   });
 
-  it("answers only when it has applied all that its election brought to light", () => {
+  it("answers only after applying the slots reported in phase 1", () => {
     const inherits = at(1_000, ...campaign, promise(1, [proposal(0, ballot(0, 1), "a")]), alive(1, 1_000));
-    expect(decisions(course(three, inherits, at(2_000, read("lease"))))).toEqual([]);
-    expect(decisions(course(three, inherits, at(2_000, read("lease"), accepted(1, 0))))).toEqual([
+    expect(decisions(afterTimed(three, inherits, at(2_000, read("lease"))))).toEqual([]);
+    expect(decisions(afterTimed(three, inherits, at(2_000, read("lease"), accepted(1, 0))))).toEqual([
       "0: a",
       "lease → a",
     ]);
   });
 
-  it("has none when it leads no longer, nor after a restart", () => {
-    const nack = hear(1, { kind: "nack", ballot: own, promised: ballot(4, 2) });
-    expect(decisions(course(three, elected, at(2_000, alive(1, 1_000), nack, read("lease"))))).toEqual([]);
-    const [persist] = course(three, elected, at(2_000, alive(1, 1_000), ask("a"))).effects;
+  it("loses the lease when it is deposed or restarts", () => {
+    const nack = receive(1, { kind: "nack", ballot: own, promised: ballot(4, 2) });
+    expect(decisions(afterTimed(three, elected, at(2_000, alive(1, 1_000), nack, read("lease"))))).toEqual(
+      [],
+    );
+    const [persist] = afterTimed(three, elected, at(2_000, alive(1, 1_000), ask("a"))).effects;
     if (persist?.kind !== "persist") expect.fail("a leader writes down what it proposes");
     const restarted = at(3_000, { kind: "start", persisted: persist.value });
-    expect(decisions(course(three, restarted, at(3_000, read("lease"))))).toEqual([]);
+    expect(decisions(afterTimed(three, restarted, at(3_000, read("lease"))))).toEqual([]);
     // And it keeps the promise that it may have made to another leader before.
-    const rival = hear(2, { kind: "prepare", ballot: ballot(5, 2), from: 0 });
-    expect(course(three, restarted, at(3_000, rival)).effects).toEqual([]);
+    const rival = receive(2, { kind: "prepare", ballot: ballot(5, 2), from: 0 });
+    expect(afterTimed(three, restarted, at(3_000, rival)).effects).toEqual([]);
   });
 
-  it("says to others how far it has come, and says nothing when it is not sure", () => {
-    const question = hear(2, { kind: "read", client, sequence: 0, by: "lease" });
+  it("gives followers a read index only while the lease is valid", () => {
+    const question = receive(2, { kind: "read", client, sequence: 0, by: "lease" });
     const chosen = at(2_000, alive(1, 1_000), ask("a"), accepted(1, 0));
-    expect(toldTo(2, course(three, elected, chosen, at(3_000, question)))).toEqual([
+    expect(sentTo(2, afterTimed(three, elected, chosen, at(3_000, question)))).toEqual([
       { kind: "read-slot", client, sequence: 0, by: "lease", slot: 1 },
     ]);
-    expect(course(three, elected, chosen, at(1_000 + length, question)).effects).toEqual([]);
+    expect(afterTimed(three, elected, chosen, at(1_000 + length, question)).effects).toEqual([]);
   });
 });
 
-describe("a node that does not lead", () => {
+describe("a follower, with leases enabled", () => {
   const follows = at(0, start, heartbeat());
 
-  it("asks the leader which slots it has to apply, and answers from its own copy", () => {
-    expect(toldTo(1, course(three, follows, at(0, read("lease"))))).toEqual([
+  it("gets a read index from the leader, and answers once it has applied that far", () => {
+    expect(sentTo(1, afterTimed(three, follows, at(0, read("lease"))))).toEqual([
       { kind: "read", client, sequence: 0, by: "lease" },
     ]);
     const told = at(0, accept(other, 0, "a"), read("lease"), readSlot(1, "lease", 1));
-    expect(decisions(course(three, follows, told))).toEqual([]);
-    expect(decisions(course(three, follows, told, at(0, heartbeat(1))))).toEqual(["0: a", "lease → a"]);
+    expect(decisions(afterTimed(three, follows, told))).toEqual([]);
+    expect(decisions(afterTimed(three, follows, told, at(0, heartbeat(1))))).toEqual(["0: a", "lease → a"]);
   });
 
-  it("asks again when the timer rings, and whoever leads by then", () => {
-    const asked = at(0, start, read("lease"), heartbeat(), ring("retry"));
-    expect(toldTo(1, course(three, asked))).toEqual([{ kind: "read", client, sequence: 0, by: "lease" }]);
+  it("sends a waiting read to the current leader when the retry timer fires", () => {
+    const asked = at(0, start, read("lease"), heartbeat(), fire("retry"));
+    expect(sentTo(1, afterTimed(three, asked))).toEqual([{ kind: "read", client, sequence: 0, by: "lease" }]);
   });
 
-  it("gives back the time that a heartbeat was sent", () => {
-    expect(toldTo(1, course(three, follows))).toEqual([{ kind: "alive", ballot: other, sentAt: 5 }]);
+  it("echoes a heartbeat's sentAt", () => {
+    expect(sentTo(1, afterTimed(three, follows))).toEqual([{ kind: "alive", ballot: other, sentAt: 5 }]);
   });
 });
 
-describe("a read by quorum", () => {
+describe("a quorum read", () => {
   const led = at(0, start, accept(other, 0, "a"), accept(other, 1, "b", 1));
 
-  it("asks everyone, needs a phase-1 quorum, and goes as far as any of them has accepted", () => {
+  it("asks every node, and waits for a phase-1 quorum and the highest slot reported", () => {
     const five = system(5);
-    const asked = course(five, led, at(0, read("quorum")));
+    const asked = afterTimed(five, led, at(0, read("quorum")));
     const question = { kind: "read", client, sequence: 0, by: "quorum" };
-    expect([1, 2, 3, 4].map((node) => toldTo(node, asked))).toEqual([1, 2, 3, 4].map(() => [question]));
+    expect([1, 2, 3, 4].map((node) => sentTo(node, asked))).toEqual([1, 2, 3, 4].map(() => [question]));
     const told = [read("quorum"), readSlot(2, "quorum", 3), readSlot(4, "quorum", 2)];
     const applied = at(0, accept(other, 2, "c", 2));
-    expect(decisions(course(five, led, at(0, ...told), applied))).toEqual(["1: b"]);
-    expect(decisions(course(five, led, at(0, ...told), applied, at(0, heartbeat(3))))).toEqual([
+    expect(decisions(afterTimed(five, led, at(0, ...told), applied))).toEqual(["1: b"]);
+    expect(decisions(afterTimed(five, led, at(0, ...told), applied, at(0, heartbeat(3))))).toEqual([
       "2: c",
       "quorum → abc",
     ]);
     expect(
-      decisions(course(five, led, at(0, ...told.slice(0, 2), heartbeat(2), accept(other, 2, "c", 3)))),
+      decisions(afterTimed(five, led, at(0, ...told.slice(0, 2), heartbeat(2), accept(other, 2, "c", 3)))),
     ).toEqual(["2: c"]);
   });
 
-  it("says to others up to where it has accepted or applied", () => {
-    const question = hear(2, { kind: "read", client, sequence: 0, by: "quorum" });
-    const [answer] = toldTo(2, course(three, led, at(0, question)));
+  it("gets from each node the end of its accepted slots", () => {
+    const question = receive(2, { kind: "read", client, sequence: 0, by: "quorum" });
+    const [answer] = sentTo(2, afterTimed(three, led, at(0, question)));
     expect(answer).toMatchObject({ kind: "read-slot", slot: 2 });
   });
 
-  it("goes through the log if what it waits for is not chosen in time", () => {
-    const waiting = at(0, heartbeat(2), read("quorum"), readSlot(2, "quorum", 7), ring("retry"));
+  it("falls back on the log if its slot is not chosen in time", () => {
+    const waiting = at(0, heartbeat(2), read("quorum"), readSlot(2, "quorum", 7), fire("retry"));
     const wish = { client, sequence: 0, command: "?" };
-    expect(toldTo(1, course(three, led, waiting))).toEqual([{ kind: "forward", commands: [wish] }]);
+    expect(sentTo(1, afterTimed(three, led, waiting))).toEqual([{ kind: "forward", commands: [wish] }]);
   });
 
-  it("needs no clock, and no leases", () => {
+  it("works with leases disabled", () => {
     const told = at(0, heartbeat(2), read("quorum"), readSlot(2, "quorum", 2));
-    expect(decisions(course(system(3, { clockDrift: null }), led, told))).toEqual(["quorum → ab"]);
+    expect(decisions(afterTimed(system(3, { clockDrift: null }), led, told))).toEqual(["quorum → ab"]);
   });
 });
 
-describe("a client that reads", () => {
+describe("a client's read", () => {
   const told = [read("quorum"), readSlot(1, "quorum", 0)];
 
-  it("may ask again: while it waits, that is nothing new; after it, it is answered again", () => {
-    expect(course(three, at(0, start, read("quorum"), read("quorum"))).effects).toEqual([]);
-    expect(decisions(course(three, at(0, start, ...told, ...told)))).toEqual(["quorum → "]);
+  it("is ignored if repeated while pending, and answered again if repeated later", () => {
+    expect(afterTimed(three, at(0, start, read("quorum"), read("quorum"))).effects).toEqual([]);
+    expect(decisions(afterTimed(three, at(0, start, ...told, ...told)))).toEqual(["quorum → "]);
   });
 
-  it("gets no answer meant for another of its calls", () => {
+  it("ignores a read index meant for the client's previous read", () => {
     const late = [read("quorum", 0), read("quorum", 1), readSlot(1, "quorum", 0, 0)];
-    expect(course(three, at(0, start, ...late)).effects).toEqual([]);
+    expect(afterTimed(three, at(0, start, ...late)).effects).toEqual([]);
   });
 
-  it("changes nothing past the log: what would goes through it", () => {
+  it("goes through the log if it asks to, or if it would change the state", () => {
     const writes = at(0, start, heartbeat(), read("quorum", 0, "z"), readSlot(2, "quorum", 0));
     const forwarded = { client, sequence: 0, command: "z" };
-    expect(toldTo(1, course(three, writes))).toEqual([{ kind: "forward", commands: [forwarded] }]);
+    expect(sentTo(1, afterTimed(three, writes))).toEqual([{ kind: "forward", commands: [forwarded] }]);
     const throughLog = at(0, start, heartbeat(), read("log"));
-    expect(toldTo(1, course(three, throughLog))).toEqual([
+    expect(sentTo(1, afterTimed(three, throughLog))).toEqual([
       { kind: "forward", commands: [{ client, sequence: 0, command: "?" }] },
     ]);
   });
 });
 
-describe("bad settings", () => {
-  it("are leases without nodes that keep to their leader, or clocks that may stand still", () => {
+describe("Multi-Paxos rejects", () => {
+  it("leases with isSticky: false or a clockDrift of 1", () => {
     expect(() => system(3, { isSticky: false })).toThrow("isSticky must not be false");
     expect(() => system(3, { clockDrift: 1 })).toThrow("clockDrift must be at least 0 and less than 1");
   });
 
-  it("are none, but then there are no reads by lease", () => {
+  it("a lease read if leases are disabled", () => {
     const without = system(3, { clockDrift: null });
-    expect(() => course(without, at(0, start, read("lease")))).toThrowErrorMatchingInlineSnapshot(
+    expect(() => afterTimed(without, at(0, start, read("lease")))).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: Client 20 requested a lease read, but leases are disabled. Set clockDrift to enable them.]`,
     );
   });
 });
 
-it("no lease lasts longer than the loyalty it rests on, whatever clocks do within their bound", () => {
+it("leaseLength ends a lease before a follower's timeout, for any drift within the bound", () => {
   const { leaseLength } = defaultRules<string, string, string>();
   const share = double({ min: 0, max: 1, noNaN: true });
   const moment = integer({ min: 0, max: 10_000_000 });
@@ -264,23 +266,23 @@ it("no lease lasts longer than the loyalty it rests on, whatever clocks do withi
 
 it("quorumSince dates the lease from the latest heartbeat that a whole quorum has acknowledged", () => {
   const elected = at(0, ...campaign, promise(1), promise(2), alive(1, 0));
-  const renewing = at(1_000, ring("heartbeat"), alive(2, 0), alive(2, 1_000));
+  const renewing = at(1_000, fire("heartbeat"), alive(2, 0), alive(2, 1_000));
   const reading = (...more: Input<Letters>[]) =>
-    decisions(course(system(5), elected, renewing, at(length, ...more, read("lease"))));
+    decisions(afterTimed(system(5), elected, renewing, at(length, ...more, read("lease"))));
   expect([reading(), reading(alive(3, 1_000))]).toEqual([[], ["lease → "]]);
 });
 
 it("onReadSlot does not take a quorum response for the leaseholder's", () => {
-  expect(decisions(course(three, at(0, start, read("lease"), readSlot(2, "quorum", 0))))).toEqual([]);
+  expect(decisions(afterTimed(three, at(0, start, read("lease"), readSlot(2, "quorum", 0))))).toEqual([]);
 });
 
 it("repeatReads neither repeats nor logs a lease read that has its read index", () => {
-  const waiting = at(0, start, heartbeat(), read("lease"), readSlot(1, "lease", 1), ring("retry"));
-  expect(toldTo(1, course(three, waiting))).toEqual([]);
+  const waiting = at(0, start, heartbeat(), read("lease"), readSlot(1, "lease", 1), fire("retry"));
+  expect(sentTo(1, afterTimed(three, waiting))).toEqual([]);
 });
 
 it("onRead answers a logged read again from the client's session, but not the client's next read", () => {
   const logged = at(0, ...campaign, promise(1), alive(1, 0), read("log"), accepted(1, 0));
-  expect(decisions(course(three, logged, at(0, read("lease"))))).toEqual(["→ "]);
-  expect(decisions(course(three, logged, at(0, read("lease", 1))))).toEqual(["lease → "]);
+  expect(decisions(afterTimed(three, logged, at(0, read("lease"))))).toEqual(["→ "]);
+  expect(decisions(afterTimed(three, logged, at(0, read("lease", 1))))).toEqual(["lease → "]);
 });

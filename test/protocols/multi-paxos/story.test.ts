@@ -26,7 +26,7 @@ const three = ["Andheri", "Bandra", "Colaba"];
 /** A seed with which Bandra is the first to lead. */
 const seed = 1;
 
-it("a command from its client to its answer, in sentences", () => {
+it("multiPaxosPhrases narrate a command from request to reply", () => {
   const { trace } = simulate<Letters>({
     protocol: lettersOn(3),
     nodes: three,
@@ -50,7 +50,7 @@ it("a command from its client to its answer, in sentences", () => {
   `);
 });
 
-it("the leader crashes, another one takes over, and whoever asks again is served once", () => {
+it("a new leader takes over after a crash, and retried commands execute once", () => {
   const [crash, later] = [milliseconds(700), milliseconds(1_500)];
   const asked = Array.from({ length: 60 }, (_, nth) =>
     request(milliseconds(500 + 10 * nth), nth % 3, nth, 0),
@@ -73,7 +73,7 @@ it("the leader crashes, another one takes over, and whoever asks again is served
   expect(andheri?.replica.service).toHaveLength(60);
 });
 
-it("a laggard is never stranded, and logs stay short", () => {
+it("a lagging replica catches up from a snapshot, and logs stay short", () => {
   const run = simulate<Letters>({
     protocol: lettersOn(3, { snapshotEvery: 20, batch: { size: 1 } }),
     nodes: three,
@@ -105,7 +105,7 @@ const reading = (node: number, client: number, by: Read<string>["by"], ms: numbe
     request: { kind: "read", client, sequence: 0, command: "?", by },
   });
 
-it("reads by lease and by quorum, in sentences", () => {
+it("multiPaxosPhrases narrate lease reads and quorum reads", () => {
   const { trace } = simulate<Letters>({
     protocol: lettersOn(3, {
       service: {
@@ -165,7 +165,7 @@ function move(memberships: readonly Membership[], letterAt: NodeId, window: numb
   });
 }
 
-it("a member more, in sentences", () => {
+it("multiPaxosPhrases narrate adding a member", () => {
   const { trace } = move(directly([0, 1, 2, 3]), 0, 1);
   const [begin, end] = [milliseconds(500), milliseconds(510)];
   const story = tell(trace, multiPaxosPhrases).filter(({ at }) => at >= begin && at <= end);
@@ -193,16 +193,16 @@ const ways = [
   { way: "one by one", steps: oneByOne(old, [3, 4, 5]) },
 ];
 
-describe.each(ways)("all members replaced $way", ({ steps }) => {
+describe.each(ways)("replacing all members $way", ({ steps }) => {
   const { states } = move(steps, 5, 16);
 
-  it("takes a window for each step, and no client to fill it", () => {
+  it("completes every step without client commands to fill the window", () => {
     expect(states[5]?.replica.tenures).toMatchObject([
       { number: steps.length, membership: { kind: "majority", nodes: [3, 4, 5] } },
     ]);
   });
 
-  it("leaves one of the new members in the lead, who serves clients", () => {
+  it("ends with a new member as leader, which serves clients", () => {
     const leaders = states.flatMap((state, node) => (state?.role.kind === "leading" ? [node] : []));
     expect(leaders).toHaveLength(1);
     expect(leaders[0]).toBeGreaterThan(2);

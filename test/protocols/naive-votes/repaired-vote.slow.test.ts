@@ -21,13 +21,16 @@ const vote = (rules: Partial<VotingRules>, proposers: number): Model<RepairedVot
   sometimes: [{ name: "a plan is decided", event: (_, event) => event.kind === "decide" }],
 });
 
-it("with all three rules, no order of messages decides two plans", async () => {
+it("the repaired vote with all three rules never decides two values", async () => {
   const { outcome, vacuous } = await verify(vote(allRules, 2));
   expect(outcome).toEqual({ kind: "held" });
   expect(vacuous).toEqual([]);
 });
 
-it.each(["planToPropose", "mayAnswer"] as const)("without %s, two plans can win", async (missing) => {
-  const { outcome } = await verify(vote({ ...allRules, [missing]: noRules[missing] }, 2));
-  expect(outcome.kind).toBe("violated");
-});
+it.each(["planToPropose", "mayAnswer"] as const)(
+  "the repaired vote is unsafe without %s",
+  async (missing) => {
+    const { outcome } = await verify(vote({ ...allRules, [missing]: noRules[missing] }, 2));
+    expect(outcome.kind).toBe("violated");
+  },
+);

@@ -31,23 +31,23 @@ const effectsOf = ({ trace }: Run<InPackets>): readonly string[] =>
 const memory = (run: Run<InPackets>, node: number): readonly string[] | undefined =>
   run.states[node]?.inner.slice(1).map(({ what }) => what);
 
-describe("packets that leave at once", () => {
+describe("packed without a delay", () => {
   const chatter = [send(1, "a"), send(2, "b"), send(1, "c"), persist("ink"), send(2, "d")];
 
-  it("hold what one step says to a node, after all that it does", () => {
+  it("sends one packet per receiver, after the step's other effects", () => {
     const run = play(hurry, { schedule: [ask(0, 0, ...chatter)] });
     expect(effectsOf(run)).toEqual(["0 persist ink", "0 to 1: a, c", "0 to 2: b, d"]);
   });
 
-  it("are taken in order, in one step", () => {
+  it("delivers a packet's messages in order, in one step", () => {
     const run = play(hurry, { schedule: [ask(0, 0, ...chatter)] });
     expect(memory(run, 1)).toEqual(["0: a", "0: c"]);
     expect(run.steps).toBe(3 + 1 + 2);
   });
 });
 
-describe("packets that wait for more", () => {
-  it("leave together, so long after the first message", () => {
+describe("packed with a delay", () => {
+  it("sends the buffered messages together, that long after the first", () => {
     const run = play(patience, {
       schedule: [ask(0, 0, send(1, "a")), ask(60, 0, send(1, "b"), send(2, "c")), ask(120, 0, send(1, "d"))],
     });
@@ -55,7 +55,7 @@ describe("packets that wait for more", () => {
     expect(run.states[0]?.outbox).toEqual([]);
   });
 
-  it("are lost in a crash before they leave; what was written is not", () => {
+  it("loses buffered messages in a crash, but keeps what was persisted", () => {
     const run = play(patience, {
       schedule: [
         ask(0, 0, persist("ink"), send(1, "a")),
@@ -68,7 +68,7 @@ describe("packets that wait for more", () => {
     expect(memory(run, 1)).toEqual(["0: b"]);
   });
 
-  it("do not keep a node from talking to itself, or from its timers", () => {
+  it("does not delay timers or a node's messages to itself", () => {
     const run = play(patience, {
       schedule: [ask(0, 0, send(0, "note"), setTimer("alarm", { min: 5, max: 5 }), send(1, "a"))],
     });
@@ -77,7 +77,7 @@ describe("packets that wait for more", () => {
   });
 });
 
-it("the messages of a packet share one write: the last, before all else", () => {
+it("packed persists only the last write for a packet, before it sends", () => {
   const scribe = packed<Puppet>(
     {
       ...puppet,
@@ -99,13 +99,13 @@ it("the messages of a packet share one write: the last, before all else", () => 
   ]);
 });
 
-it("a step that does nothing is known to do nothing", () => {
+it("packed returns the same state object if the step changes nothing", () => {
   const idle = packed<Puppet>({ ...puppet, step: (state) => ({ state, effects: [] }) }, patience);
   const state = idle.initial(0);
   expect(idle.step(state, { kind: "timer", timer: "alarm" }, { self: 0, now: 0 }).state).toBe(state);
 });
 
-it("a packet cannot leave before it is packed", () => {
+it("packed rejects a negative delay", () => {
   expect(() => packed(puppet, { delay: -1 })).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: packing.delay must be a non-negative integer number of microseconds; got -1.]`,
   );

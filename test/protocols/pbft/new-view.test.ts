@@ -47,15 +47,15 @@ const viewChange = (
     replica,
   });
 
-const plansIn = (...viewChanges: ViewChange<string>[]) =>
+const batchesIn = (...viewChanges: ViewChange<string>[]) =>
   chosenBatches(viewChanges).map(({ sequence, batch }) => [
     sequence,
     batch.map(({ operation }) => operation).join(),
   ]);
 
-it("a new view orders in each place what prepared there in the highest view", () => {
+it("chosenBatches picks the batch prepared in the highest view", () => {
   expect(
-    plansIn(
+    batchesIn(
       viewChange(0, 0, prepared("drains", 1, 1)),
       viewChange(1, 0, prepared("pumps", 3, 1)),
       viewChange(2, 0, prepared("roads", 2, 1)),
@@ -63,17 +63,17 @@ it("a new view orders in each place what prepared there in the highest view", ()
   ).toEqual([[1, "pumps"]]);
 });
 
-it("and the null request where nothing has, below something that has", () => {
-  expect(plansIn(viewChange(0, 0, prepared("drains", 0, 3)), viewChange(1, 0), viewChange(2, 0))).toEqual([
+it("chosenBatches fills gaps below a prepared batch with null requests", () => {
+  expect(batchesIn(viewChange(0, 0, prepared("drains", 0, 3)), viewChange(1, 0), viewChange(2, 0))).toEqual([
     [1, ""],
     [2, ""],
     [3, "drains"],
   ]);
 });
 
-it("and nothing up to the last stable checkpoint that one of them proves", () => {
+it("chosenBatches skips sequence numbers up to the latest stable checkpoint", () => {
   expect(
-    plansIn(
+    batchesIn(
       viewChange(0, 0, prepared("drains", 0, 1), prepared("pumps", 0, 2)),
       viewChange(1, 1, prepared("pumps", 0, 2)),
       viewChange(2, 0),

@@ -46,7 +46,7 @@ const promises = (round: number, ...voters: readonly NodeId[]): readonly Observe
   }));
 
 /** The first complaint about this course of events, if any. */
-function complaint<M>(property: Property<V, M>, ...observed: readonly Observed[]): string | null {
+function violationOf<M>(property: Property<V, M>, ...observed: readonly Observed[]): string | null {
   let memory = property.initial;
   for (const { node, event } of observed) {
     memory = property.observe(memory, node, event);
@@ -66,32 +66,32 @@ const lens = {
 };
 
 describe("agreement", () => {
-  it("holds while all decide the same, compared as data", () => {
-    expect(complaint(agreement<V>(), decides(0, { crore: 500 }), decides(1, { crore: 500 }))).toBeNull();
+  it("holds if all decisions are structurally equal", () => {
+    expect(violationOf(agreement<V>(), decides(0, { crore: 500 }), decides(1, { crore: 500 }))).toBeNull();
   });
 
-  it("is broken by two nodes, or by one that changes its mind", () => {
-    expect(complaint(agreement<V>(), decides(0, "drains"), decides(1, "roads"))).toMatchInlineSnapshot(
+  it("is violated by different decisions, at two nodes or at one", () => {
+    expect(violationOf(agreement<V>(), decides(0, "drains"), decides(1, "roads"))).toMatchInlineSnapshot(
       `"node 1 decided "roads" after "drains" had been decided"`,
     );
-    expect(complaint(agreement<V>(), decides(0, "drains"), decides(0, "roads"))).not.toBeNull();
+    expect(violationOf(agreement<V>(), decides(0, "drains"), decides(0, "roads"))).not.toBeNull();
   });
 });
 
 describe("validity", () => {
   it("holds for a value that somebody proposed, whoever decides it", () => {
-    expect(complaint(validity<V>(), asks(2, "drains"), decides(0, "drains"))).toBeNull();
+    expect(violationOf(validity<V>(), asks(2, "drains"), decides(0, "drains"))).toBeNull();
   });
 
-  it("is broken by a value out of thin air, or proposed only afterwards", () => {
-    expect(complaint(validity<V>(), decides(0, "moon"), asks(0, "moon"))).toBe(
+  it("is violated by deciding a value that has not been proposed yet", () => {
+    expect(violationOf(validity<V>(), decides(0, "moon"), asks(0, "moon"))).toBe(
       'node 0 decided "moon", which nobody proposed',
     );
   });
 });
 
-describe("at most one value is chosen", () => {
-  it("knows the step in which each value was chosen, which no node could see", () => {
+describe("oneValueChosen", () => {
+  it("reports the step in which each value was chosen", () => {
     const cast = [...votes(1, "drains", 0, 1, 2), ...votes(2, "roads", 1), ...votes(3, "roads", 0, 2)];
     const run = cast.map((vote, index) => ({ ...vote, step: index + 1 }));
     expect(oneValueChosen<V>(lens).unseen?.(run)).toEqual([
@@ -102,18 +102,18 @@ describe("at most one value is chosen", () => {
 
   it("holds when one value is chosen at several ballots", () => {
     expect(
-      complaint(oneValueChosen<V>(lens), ...votes(1, "drains", 0, 1), ...votes(2, "drains", 1, 2)),
+      violationOf(oneValueChosen<V>(lens), ...votes(1, "drains", 0, 1), ...votes(2, "drains", 1, 2)),
     ).toBeNull();
   });
 
   it("holds when a second value has votes, but no quorum at one ballot", () => {
     const scattered = [...votes(1, "roads", 2), ...votes(3, "roads", 2), ...votes(4, "roads", 1)];
-    expect(complaint(oneValueChosen<V>(lens), ...votes(2, "drains", 0, 1), ...scattered)).toBeNull();
+    expect(violationOf(oneValueChosen<V>(lens), ...votes(2, "drains", 0, 1), ...scattered)).toBeNull();
   });
 
-  it("is broken by two, even if nobody has learned either", () => {
+  it("is violated by two chosen values, even if neither is learned", () => {
     expect(
-      complaint(oneValueChosen<V>(lens), ...votes(1, "drains", 0, 1), ...votes(2, "roads", 1, 2)),
+      violationOf(oneValueChosen<V>(lens), ...votes(1, "drains", 0, 1), ...votes(2, "roads", 1, 2)),
     ).toMatchInlineSnapshot(
       `""drains" (ballot 1:0, by 2 acceptors) and "roads" (ballot 2:0, by 2 acceptors) are both chosen"`,
     );
@@ -121,42 +121,44 @@ describe("at most one value is chosen", () => {
 
   it("counts an acceptor once for a proposal", () => {
     expect(
-      complaint(oneValueChosen<V>(lens), ...votes(1, "drains", 0, 0), ...votes(2, "roads", 1, 2)),
+      violationOf(oneValueChosen<V>(lens), ...votes(1, "drains", 0, 0), ...votes(2, "roads", 1, 2)),
     ).toBeNull();
   });
 });
 
 describe("learned implies chosen", () => {
   it("holds when a quorum has accepted first", () => {
-    expect(complaint(learnedIsChosen<V>(lens), ...votes(1, "drains", 0, 1), decides(2, "drains"))).toBeNull();
+    expect(
+      violationOf(learnedIsChosen<V>(lens), ...votes(1, "drains", 0, 1), decides(2, "drains")),
+    ).toBeNull();
   });
 
-  it("is broken by a decision that no quorum stands behind", () => {
+  it("is violated by a decision that no quorum accepted at one ballot", () => {
     expect(
-      complaint(learnedIsChosen<V>(lens), ...votes(1, "drains", 0), decides(2, "drains")),
+      violationOf(learnedIsChosen<V>(lens), ...votes(1, "drains", 0), decides(2, "drains")),
     ).toMatchInlineSnapshot(`"node 2 decided "drains", which no quorum had accepted"`);
     const spread = [...votes(1, "drains", 0), ...votes(2, "drains", 1)];
-    expect(complaint(learnedIsChosen<V>(lens), ...spread, decides(2, "drains"))).not.toBeNull();
+    expect(violationOf(learnedIsChosen<V>(lens), ...spread, decides(2, "drains"))).not.toBeNull();
   });
 });
 
-describe("every vote is safe, as the abstract Voting algorithm has it", () => {
+describe("refinesVoting", () => {
   const holds = (...observed: readonly Observed[]): void =>
-    expect(complaint(refinesVoting<V>(lens), ...observed)).toBeNull();
+    expect(violationOf(refinesVoting<V>(lens), ...observed)).toBeNull();
   const isBroken = (why: string, ...observed: readonly Observed[]): void =>
-    expect(complaint(refinesVoting<V>(lens), ...observed)).toContain(why);
+    expect(violationOf(refinesVoting<V>(lens), ...observed)).toContain(why);
 
-  it("after promises of a quorum that has never voted, any value is", () => {
+  it("allows any value after promises from a quorum that has never voted", () => {
     holds(...promises(1, 0, 1), ...votes(1, "drains", 0, 1, 2));
   });
 
-  it("after a vote that a quorum reports, only its value is", () => {
+  it("allows only the reported value if a member of the quorum has voted", () => {
     const first = [...promises(1, 0, 1), ...votes(1, "drains", 0), ...promises(2, 0, 2)];
     holds(...first, ...votes(2, "drains", 2));
     isBroken("no quorum shows", ...first, ...votes(2, "roads", 2));
   });
 
-  it("of several votes reported, the one at the highest ballot counts", () => {
+  it("allows only the value of the highest-ballot vote among several", () => {
     const first = [
       ...promises(1, 0, 1),
       ...votes(1, "drains", 0),
@@ -168,17 +170,17 @@ describe("every vote is safe, as the abstract Voting algorithm has it", () => {
     isBroken("no quorum shows", ...first, ...votes(3, "drains", 1));
   });
 
-  it("a vote without a quorum of promises is not, even though nothing has gone wrong yet", () => {
+  it("rejects a vote without a quorum of promises", () => {
     isBroken("no quorum shows", ...promises(1, 0), ...votes(1, "drains", 0));
   });
 
-  it("a vote below what the acceptor promised or voted is not", () => {
+  it("rejects a vote below the acceptor's promise", () => {
     const first = [...promises(1, 0, 1), ...promises(2, 0)];
     isBroken("it has already reached ballot 2:0", ...first, ...votes(1, "drains", 0));
     holds(...first, ...votes(1, "drains", 1));
   });
 
-  it("two values at one ballot are not", () => {
+  it("rejects votes for two values at one ballot", () => {
     isBroken(
       'another acceptor has voted for "drains"',
       ...promises(1, 0, 1),
@@ -187,12 +189,12 @@ describe("every vote is safe, as the abstract Voting algorithm has it", () => {
     );
   });
 
-  it("a vote may be said again", () => {
+  it("allows an earlier vote to be repeated", () => {
     holds(...promises(1, 0, 1), ...votes(1, "drains", 0), ...promises(2, 0), ...votes(1, "drains", 0));
   });
 });
 
-it("memories are the same whatever the order of events that could have come in any order", () => {
+it("a safety property's memory does not depend on the order of independent events", () => {
   const remembered = <M>(property: Property<V, M>, observed: readonly Observed[]): M =>
     observed.reduce((memory, { node, event }) => property.observe(memory, node, event), property.initial);
   const stages = [
@@ -208,7 +210,7 @@ it("memories are the same whatever the order of events that could have come in a
   }
 });
 
-it("what teaches nothing leaves the memory as it is, so that the simulator need not ask", () => {
+it("a safety property returns the same memory object for an irrelevant event", () => {
   const idle: Observation<V> = { kind: "cancel-timer", timer: "retry" };
   for (const property of [
     agreement<V>(),

@@ -53,9 +53,6 @@ const everything: readonly (Bounds & { readonly title: string })[] = [
   },
 ];
 
-it.each(everything)(
-  "Raft: $title, up to $entries entries: breaks nothing, whatever the order of events",
-  (bounds) => {
-    expectHolds(bounded(bounds));
-  },
-);
+it.each(everything)("Raft is safe in every interleaving: $title, up to $entries entries", (bounds) => {
+  expectHolds(bounded(bounds));
+});

@@ -48,8 +48,8 @@ function changesOfTwoLeaders(director: ScriptWriter<Letters>): void {
   elect(director, s1, s4, s5);
 }
 
-describe("a change of members", () => {
-  it("by a leader that has committed nothing of its own term loses what another leader has committed", () => {
+describe("a Raft membership change", () => {
+  it("violates leader completeness if allowed before the leader commits in its own term", () => {
     const { violation } = directed(
       { mayReconfigure: ({ pending }) => pending.length === 0 },
       changesOfTwoLeaders,
@@ -60,13 +60,13 @@ describe("a change of members", () => {
     });
   });
 
-  it("is therefore held back until an entry of the leader's own term is committed", () => {
+  it("waits until an entry of the leader's own term is committed", () => {
     const { violation, disks } = directed({}, changesOfTwoLeaders);
     expect(violation).toBeNull();
     expect(disks.map((disk) => disk?.log.entries.root ?? null)).toEqual([null, null, null, null, null]);
   });
 
-  it("waits for the one before", () => {
+  it("waits until the previous change is committed", () => {
     const rules = defaultRules<string, string, string>();
     let isHeldBack = false;
     directed({}, (director) => {
@@ -79,7 +79,7 @@ describe("a change of members", () => {
     expect(isHeldBack).toBe(true);
   });
 
-  it("makes a newcomer a member that gets the log, and a leader that is removed steps down once that is committed", () => {
+  it("replicates the log to an added server, and makes a removed leader step down", () => {
     const { states, violation } = directed({}, (director) => {
       elect(director, s1, s2, s3);
       director.request(s1, { kind: "execute", ...wish("a") });

@@ -25,23 +25,23 @@ function reading(readAt: NodeId, rules: LetterRules = {}): Model<Letters> {
   };
 }
 
-describe("reads without an entry in the log", () => {
-  it.each([0, 1])("are fresh in every order of events, asked at leader %i", (readAt) => {
+describe("Raft ReadIndex reads", () => {
+  it.each([0, 1])("are fresh in every interleaving, at leader %i", (readAt) => {
     expectHolds(reading(readAt));
   });
 
-  it("planted bug: a leader that does not ask whether it still leads answers from an old replica", () => {
+  it("can be stale if the leader does not confirm its leadership", () => {
     const { violation } = explore(reading(0, { isStillLeader: () => true }));
     expect(violation).toMatchObject({ property: "fresh reads" });
   });
 
-  it("planted bug: a leader that has committed nothing in its term answers from an old replica", () => {
+  it("can be stale if the leader answers before committing in its term", () => {
     const { violation } = explore(reading(1, { knowsCommitIndex: () => true }));
     expect(violation).toMatchObject({ property: "fresh reads" });
   });
 });
 
-it("a read costs one round of heartbeats and no entry, and any server takes it", () => {
+it("a ReadIndex read at any server costs one round of confirmations and no disk write", () => {
   const { trace, decisions } = simulate<Letters>({
     protocol: lettersOn(3),
     nodes: 3,

@@ -7,7 +7,7 @@ import { lettersOn, type LetterRules, type Letters } from "./letters.ts";
 
 const three = ["Andheri", "Bandra", "Colaba"];
 
-it("a command from its client to its answer, in sentences", () => {
+it("raftPhrases narrate a command from request to reply", () => {
   const { trace } = simulate<Letters>({
     protocol: lettersOn(3),
     nodes: three,
@@ -36,7 +36,7 @@ it("a command from its client to its answer, in sentences", () => {
 const request = (time: number, node: number, client: number, sequence: number): Scheduled<Letters> =>
   at(time, { kind: "request", node, request: { kind: "execute", client, sequence, command: "x" } });
 
-it("a follower that was away gets what it has missed, many entries in one message", () => {
+it("a restarted follower catches up in batches of up to 64 entries", () => {
   const asked = Array.from({ length: 500 }, (_, nth) => request(milliseconds(500 + nth), 0, nth, 0));
   const { states, trace } = simulate<Letters>({
     protocol: lettersOn(3),
@@ -83,13 +83,13 @@ function crashesSurvived(count: number, rules: LetterRules): number {
   }
 }
 
-describe("a majority of the ensemble, the leader being one of it", () => {
+describe("Raft with a majority that counts the leader", () => {
   it.each([
     { count: 3, whole: 1, followersOnly: 0 },
     { count: 4, whole: 1, followersOnly: 1 },
     { count: 5, whole: 2, followersOnly: 1 },
   ])(
-    "survives $whole crashes of $count; a majority of the followers, $followersOnly",
+    "survives $whole crashes of $count, against $followersOnly if only followers count",
     ({ count, whole, followersOnly }) => {
       expect(crashesSurvived(count, {})).toBe(whole);
       expect(crashesSurvived(count, countsFollowersOnly)).toBe(followersOnly);

@@ -10,7 +10,7 @@ import { lettersOn, type Letters } from "./letters.ts";
 const network = { ...calmNetwork, latency: { kind: "constant", latency: milliseconds(5) } } as const;
 
 /** Three servers. From 600 ms on, a client asks one of them every 10 ms. At 700 ms the leader shall change. */
-function evening(change: "transfer" | "crash" | "none", to: number | "nobody" = "nobody"): Run<Letters> {
+function runWith(change: "transfer" | "crash" | "none", to: number | "nobody" = "nobody"): Run<Letters> {
   const asked = Array.from({ length: 100 }, (_, nth) =>
     at<Letters>(milliseconds(600 + 10 * nth), {
       kind: "request",
@@ -48,15 +48,15 @@ const longestSilence = ({ decisions }: Run<Letters>): number => {
 const leadersIn = ({ states }: Run<Letters>): readonly number[] =>
   states.flatMap((state, node) => (state?.role.kind === "leader" ? [node] : []));
 
-it("the leader changes within a few message delays, and not after an election timeout", () => {
-  expect(leadersIn(evening("none"))).toEqual([1]);
-  const planned = evening("transfer", 2);
+it("a leadership transfer takes a few message delays, not an election timeout", () => {
+  expect(leadersIn(runWith("none"))).toEqual([1]);
+  const planned = runWith("transfer", 2);
   expect(leadersIn(planned)).toEqual([2]);
   expect(longestSilence(planned)).toBeLessThan(milliseconds(60));
-  expect(longestSilence(evening("crash"))).toBeGreaterThan(milliseconds(200));
+  expect(longestSilence(runWith("crash"))).toBeGreaterThan(milliseconds(200));
 });
 
-it("a leader whose successor is away leads on after an election timeout", () => {
+it("a leader abandons a transfer to a crashed server after an election timeout", () => {
   const run = simulate<Letters>({
     protocol: lettersOn(3),
     nodes: 3,
@@ -91,12 +91,12 @@ function handover(change = (protocol: Protocol<Letters>) => protocol): Model<Let
   };
 }
 
-it("breaks nothing, whatever the order of events", () => {
+it("leadership transfer is safe in every interleaving", () => {
   expectHolds(handover());
 });
 
-it("planted bug: a successor that takes over without votes is found", () => {
-  const crowned = (protocol: Protocol<Letters>): Protocol<Letters> => ({
+it("a transfer target that takes over without votes violates election safety", () => {
+  const withoutElection = (protocol: Protocol<Letters>): Protocol<Letters> => ({
     ...protocol,
     step(state, input, context) {
       const turn = protocol.step(state, input, context);
@@ -115,5 +115,5 @@ it("planted bug: a successor that takes over without votes is found", () => {
       return elected;
     },
   });
-  expect(explore(handover(crowned)).violation).toMatchObject({ property: "election safety" });
+  expect(explore(handover(withoutElection)).violation).toMatchObject({ property: "election safety" });
 });

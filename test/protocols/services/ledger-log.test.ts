@@ -18,7 +18,7 @@ const evening: readonly LedgerCommand[] = [
   { kind: "balance", account: "emergency fund" },
 ];
 
-it("the opening balance is in log position 0, and every copy of the book begins with it", () => {
+it("every replica of wardLedger applies the opening balance in slot 0", () => {
   const run = simulate({
     protocol: multiPaxos({ quorums: majority(nodes(3)), service: wardLedger }),
     nodes: 3,

@@ -22,7 +22,7 @@ function outcomeOf(commands: readonly LedgerCommand[]) {
   return { state, results };
 }
 
-test("a ward's account begins with its opening balance and is never overdrawn", () => {
+test("a wardLedger account starts with its opening balance and is never overdrawn", () => {
   const { results, state } = outcomeOf([
     { kind: "deposit", account: "Kurla", amount: 5 },
     { kind: "balance", account: "Kurla" },
@@ -70,7 +70,7 @@ const command: fc.Arbitrary<LedgerCommand & BookOperation> = fc.oneof(
 );
 const commands = fc.array(command, { size: "medium" });
 
-test("the ward ledger does what its specification says", () => {
+test("wardLedger conforms to the accountBook specification", () => {
   always(
     fc.property(commands, (commands) => {
       let [state, expected] = [wardLedger.initial, accountBook.initial("")];
@@ -86,7 +86,7 @@ test("the ward ledger does what its specification says", () => {
   );
 });
 
-test("once all accounts are open and with no transfers, it is a ledger of accounts apart", () => {
+test("wardLedger with open accounts and no transfers conforms to the per-account specification", () => {
   const opening = { Kurla: 7, Dadar: 0 };
   const simple = fc.record({
     kind: fc.constantFrom("deposit" as const, "withdraw" as const, "balance" as const),
@@ -109,7 +109,7 @@ test("once all accounts are open and with no transfers, it is a ledger of accoun
   );
 });
 
-test("money is neither made nor lost: the book holds what was paid in, less what was paid out", () => {
+test("wardLedger conserves money: the total equals deposits minus withdrawals", () => {
   always(
     fc.property(commands, (commands) => {
       const { state, results } = outcomeOf(commands);

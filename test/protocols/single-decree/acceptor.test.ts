@@ -39,7 +39,7 @@ describe("phase 1b: on a prepare the acceptor", () => {
     expect(state).toEqual({ promised: ballot(2), accepted });
   });
 
-  it("refuses a ballot below its promise, and names the one that stands in the way", () => {
+  it("nacks a ballot below its promise, and reports the promised ballot", () => {
     const { state, effects } = prepare(promised(2), 1);
     expect(state).toEqual(promised(2));
     expect(effects).toEqual([
@@ -47,7 +47,7 @@ describe("phase 1b: on a prepare the acceptor", () => {
     ]);
   });
 
-  it("repeats its promise on a duplicate, with nothing new to write down", () => {
+  it("repeats its promise for a duplicate, without persisting again", () => {
     const before = promised(1);
     const { state, effects } = prepare(before, 1);
     expect(state).toBe(before);
@@ -56,7 +56,7 @@ describe("phase 1b: on a prepare the acceptor", () => {
 });
 
 describe("phase 2b: on an accept the acceptor", () => {
-  it("accepts at the ballot it promised, and tells every learner", () => {
+  it("accepts at the ballot it promised, and notifies every learner", () => {
     const { state, effects } = accept(promised(1), 1, "drains");
     expect(state.accepted).toEqual({ ballot: ballot(1), value: "drains" });
     expect(kinds(effects)).toEqual(["persist", "accepted", "accepted"]);
@@ -69,13 +69,13 @@ describe("phase 2b: on an accept the acceptor", () => {
     expect(kinds(effects)).toEqual(["nack"]);
   });
 
-  it("accepts above its promise, and thereby promises", () => {
+  it("accepts a ballot above its promise, and raises the promise", () => {
     const { state } = accept(promised(1), 3, "drains");
     expect(state.promised).toEqual(ballot(3));
     expect(kinds(prepare(state, 2).effects)).toEqual(["nack"]);
   });
 
-  it("forgets an earlier acceptance for a later one", () => {
+  it("replaces its accepted proposal with a later one", () => {
     const { state } = accept(accept(promised(1), 1, "drains").state, 2, "roads");
     expect(state.accepted).toEqual({ ballot: ballot(2), value: "roads" });
   });
@@ -86,7 +86,7 @@ describe("phase 2b: on an accept the acceptor", () => {
   });
 });
 
-it("writes to disk before it speaks: what it has said it must remember", () => {
+it("the acceptor persists before it replies", () => {
   expect(kinds(prepare(acceptor.initial, 1).effects)).toEqual(["persist", "promise"]);
   expect(kinds(accept(acceptor.initial, 1, "drains").effects)[0]).toBe("persist");
 });

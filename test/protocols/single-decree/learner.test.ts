@@ -13,7 +13,7 @@ interface Heard {
   readonly value: string;
 }
 
-const hear = (...heard: readonly Heard[]): LearnerState<string> =>
+const afterVotes = (...heard: readonly Heard[]): LearnerState<string> =>
   heard.reduce(
     (state, { from, round, value }) =>
       learner.onAccepted(state, from, { kind: "accepted", ballot: ballot(round), value }, quorums),
@@ -23,38 +23,38 @@ const hear = (...heard: readonly Heard[]): LearnerState<string> =>
 const votes = (round: number, value: string, ...from: readonly NodeId[]): readonly Heard[] =>
   from.map((node) => ({ from: node, round, value }));
 
-it("learns a value when a quorum has accepted it at one ballot", () => {
-  expect(hear(...votes(1, "drains", 0, 1)).learned).toBeNull();
-  expect(hear(...votes(1, "drains", 0, 1, 2)).learned).toEqual({ value: "drains", ballot: ballot(1) });
+it("the learner learns a value when a quorum has accepted it at one ballot", () => {
+  expect(afterVotes(...votes(1, "drains", 0, 1)).learned).toBeNull();
+  expect(afterVotes(...votes(1, "drains", 0, 1, 2)).learned).toEqual({ value: "drains", ballot: ballot(1) });
 });
 
-it("does not add up acceptances at different ballots, even of the same value", () => {
-  const state = hear(...votes(1, "drains", 0, 1), ...votes(2, "drains", 2, 3));
+it("the learner does not add up votes at different ballots, even for the same value", () => {
+  const state = afterVotes(...votes(1, "drains", 0, 1), ...votes(2, "drains", 2, 3));
   expect(state.learned).toBeNull();
 });
 
-it("does not add up different values at one ballot, which only a broken proposer can cause", () => {
-  expect(hear(...votes(1, "drains", 0, 1), ...votes(1, "roads", 2)).learned).toBeNull();
+it("the learner does not add up votes for different values at one ballot", () => {
+  expect(afterVotes(...votes(1, "drains", 0, 1), ...votes(1, "roads", 2)).learned).toBeNull();
 });
 
-it("counts an acceptor once, however often the network repeats its message", () => {
-  expect(hear(...votes(1, "drains", 0, 1, 1, 1)).learned).toBeNull();
+it("the learner counts an acceptor's duplicate votes once", () => {
+  expect(afterVotes(...votes(1, "drains", 0, 1, 1, 1)).learned).toBeNull();
 });
 
-it("is in the same state whatever the order in which it heard", () => {
+it("the learner's state does not depend on the order of the votes", () => {
   const [low, high] = [votes(1, "drains", 3, 0), votes(2, "roads", 1)];
-  expect(hear(...low, ...high)).toEqual(hear(...high, ...low.toReversed()));
+  expect(afterVotes(...low, ...high)).toEqual(afterVotes(...high, ...low.toReversed()));
 });
 
-it("learns once: what comes later changes nothing", () => {
-  const learned = hear(...votes(1, "drains", 0, 1, 2));
+it("the learner ignores messages once it has learned a value", () => {
+  const learned = afterVotes(...votes(1, "drains", 0, 1, 2));
   expect(
     learner.onAccepted(learned, 4, { kind: "accepted", ballot: ballot(2), value: "drains" }, quorums),
   ).toBe(learned);
   expect(learner.onChosen(learned, { kind: "chosen", ballot: ballot(2), value: "drains" })).toBe(learned);
 });
 
-it("believes a distinguished learner", () => {
+it("onChosen learns the value that a distinguished learner announces", () => {
   const { learned } = learner.onChosen(learner.initial, {
     kind: "chosen",
     ballot: ballot(1),

@@ -26,7 +26,7 @@ type V = SingleDecree<string>;
 const step = (state: NodeState<string>, input: Input<V>, by = protocol): Transition<V> =>
   by.step(state, input, { self: 0, now: 0 });
 
-const hear = (
+const receive = (
   state: NodeState<string>,
   from: number,
   message: Message<string>,
@@ -37,13 +37,13 @@ const propose: Input<V> = { kind: "request", request: { kind: "propose", value: 
 
 function learned(by = protocol): Transition<V> {
   const accepted = { kind: "accepted", ballot: ballot(1), value: "drains" } as const;
-  return hear(hear(step(fresh, propose, by).state, 1, accepted, by).state, 2, accepted, by);
+  return receive(receive(step(fresh, propose, by).state, 1, accepted, by).state, 2, accepted, by);
 }
 
 describe("a node of single-decree Paxos", () => {
-  it("keeps ballot and promise on one disk: neither role's write erases the other's", () => {
+  it("persists proposer and acceptor state together, so that neither overwrites the other", () => {
     const proposed = step(fresh, propose).state;
-    const { effects } = hear(proposed, 2, { kind: "prepare", ballot: ballot(5, 2) });
+    const { effects } = receive(proposed, 2, { kind: "prepare", ballot: ballot(5, 2) });
     expect(effects[0]).toEqual({
       kind: "persist",
       value: {
@@ -53,7 +53,7 @@ describe("a node of single-decree Paxos", () => {
     });
   });
 
-  it("comes back from a crash with its disk and nothing else", () => {
+  it("restarts with only its persisted state", () => {
     const acceptor = { promised: ballot(5, 2), accepted: null };
     const { state } = step(fresh, {
       kind: "start",
@@ -71,7 +71,7 @@ describe("a node of single-decree Paxos", () => {
 
   it("decides once", () => {
     const { state } = learned();
-    const { effects } = hear(state, 0, { kind: "accepted", ballot: ballot(2, 2), value: "drains" });
+    const { effects } = receive(state, 0, { kind: "accepted", ballot: ballot(2, 2), value: "drains" });
     expect(effects).toEqual([]);
   });
 });
@@ -79,36 +79,41 @@ describe("a node of single-decree Paxos", () => {
 describe("a distinguished learner", () => {
   const relayed = singleDecree<string>({ quorums, learners: [0], audience: nodes(3) });
 
-  it("tells its audience, but not itself", () => {
+  it("announces the chosen value to its audience, but not to itself", () => {
     const told = learned(relayed).effects.flatMap((effect) => (effect.kind === "send" ? [effect.to] : []));
     expect(told).toEqual([1, 2]);
   });
 
-  it("tells again whoever leads a ballot because the news got lost", () => {
+  it("repeats the chosen value to the proposer of a later ballot", () => {
     const { state } = learned(relayed);
-    const { effects } = hear(state, 1, { kind: "accepted", ballot: ballot(2, 2), value: "drains" }, relayed);
+    const { effects } = receive(
+      state,
+      1,
+      { kind: "accepted", ballot: ballot(2, 2), value: "drains" },
+      relayed,
+    );
     expect(effects).toEqual([
       { kind: "send", to: 2, message: { kind: "chosen", value: "drains", ballot: ballot(1) } },
     ]);
   });
 
-  it("passes on what another one told it", () => {
+  it("relays a `chosen` message, which other nodes do not", () => {
     const chosen = { kind: "chosen" as const, ballot: ballot(1), value: "drains" };
-    const told = (node: NodeId): readonly NodeId[] =>
+    const recipientsOf = (node: NodeId): readonly NodeId[] =>
       relayed
         .step(fresh, { kind: "message", from: 1, message: chosen }, { self: node, now: 0 })
         .effects.flatMap((effect) => (effect.kind === "send" ? [effect.to] : []));
-    expect(told(0)).toEqual([1, 2]);
-    expect(told(2)).toEqual([]);
+    expect(recipientsOf(0)).toEqual([1, 2]);
+    expect(recipientsOf(2)).toEqual([]);
   });
 
   it("is the only one that acceptors report to", () => {
-    const { effects } = hear(fresh, 1, { kind: "accept", ballot: ballot(1), value: "drains" }, relayed);
+    const { effects } = receive(fresh, 1, { kind: "accept", ballot: ballot(1), value: "drains" }, relayed);
     expect(effects.flatMap((effect) => (effect.kind === "send" ? [effect.to] : []))).toEqual([0]);
   });
 });
 
-it("votes by saying `accepted`, and by no other message", () => {
+it("voteIn finds a vote in `accepted`, but not in `accept`", () => {
   expect(voteIn({ kind: "accepted", ballot: ballot(1), value: "drains" })).toEqual({
     ballot: ballot(1),
     value: "drains",

@@ -36,23 +36,23 @@ function valueAfter(...reports: readonly (AcceptedProposal<string> | null)[]): u
 }
 
 describe("phase 1a: asked to propose, the proposer", () => {
-  it("writes down a new ballot, then prepares it with every acceptor, and sets a timer", () => {
+  it("persists a new ballot, sends prepare to every acceptor, and sets a timer", () => {
     const { effects } = propose();
     expect(kinds(effects)).toEqual(["persist", ...Array(5).fill("prepare"), "set-timer"]);
     expect(effects[0]).toEqual({ kind: "persist", value: { highest: ballot(1) } });
   });
 
-  it("does one task at a time", () => {
+  it("ignores a second request while one is in progress", () => {
     const { state } = propose();
     expect(propose(state, "roads")).toEqual({ state, effects: [] });
   });
 
-  it("leads a ballot above any it has heard of", () => {
+  it("picks a ballot above any it has seen", () => {
     const { state } = nack(proposer.initial, ballot(1), ballot(4, 2));
     expect(propose(state).state.highest).toEqual(ballot(5));
   });
 
-  it("never leads a ballot twice, even after a crash: it goes on from its disk", () => {
+  it("does not reuse a ballot after a crash", () => {
     const [written] = propose().effects;
     const disk = written?.kind === "persist" ? written.value : null;
     const restarted = { ...proposer.initial, ...disk };
@@ -61,7 +61,7 @@ describe("phase 1a: asked to propose, the proposer", () => {
 });
 
 describe("phase 2a: with promises of a quorum, the proposer", () => {
-  it("asks for its own value if none of them has accepted anything", () => {
+  it("proposes its own value if no acceptor has accepted anything", () => {
     expect(valueAfter(null, null, null)).toBe("drains");
   });
 
@@ -69,11 +69,11 @@ describe("phase 2a: with promises of a quorum, the proposer", () => {
     expect(valueAfter(null, null)).toBeUndefined();
   });
 
-  it("must adopt a value that was accepted before, wished for or not (P2c)", () => {
+  it("adopts a previously accepted value instead of its own (P2c)", () => {
     expect(valueAfter(null, { ballot: ballot(1, 3), value: "roads" }, null)).toBe("roads");
   });
 
-  it("adopts the one with the highest ballot, in whatever order the reports come", () => {
+  it("adopts the value with the highest ballot, in whatever order the promises arrive", () => {
     const older = { ballot: ballot(1, 2), value: "roads" };
     const newer = { ballot: ballot(1, 3), value: "parks" };
     expect(valueAfter(older, newer, null)).toBe("parks");
@@ -97,8 +97,8 @@ describe("phase 2a: with promises of a quorum, the proposer", () => {
   });
 });
 
-describe("refused by a nack, the proposer", () => {
-  it("steps back for a while, then tries above the ballot in its way", () => {
+describe("on a nack, the proposer", () => {
+  it("backs off, then retries above the promised ballot", () => {
     const back = nack(propose().state, ballot(1), ballot(3, 2));
     expect(back.state.phase).toEqual({ kind: "idle" });
     expect(kinds(back.effects)).toEqual(["set-timer"]);
@@ -107,12 +107,12 @@ describe("refused by a nack, the proposer", () => {
     expect(kinds(again.effects)).toContain("prepare");
   });
 
-  it("does so once for a ballot, though many acceptors refuse it", () => {
+  it("backs off only once per ballot", () => {
     const { state } = nack(propose().state, ballot(1), ballot(3, 2));
     expect(nack(state, ballot(1), ballot(3, 2))).toEqual({ state, effects: [] });
   });
 
-  it("is not disturbed by refusals of a ballot it has left, but learns from them", () => {
+  it("keeps its phase if the nack is for an old ballot, but records the promised ballot", () => {
     const second = proposer.onRetry(propose().state, context).state;
     const { state, effects } = nack(second, ballot(1), ballot(6, 2));
     expect(effects).toEqual([]);
@@ -121,7 +121,7 @@ describe("refused by a nack, the proposer", () => {
   });
 });
 
-it("stops, and stops its timer, once its node has learned", () => {
+it("onLearned stops the proposer and cancels its timer", () => {
   const { state, effects } = proposer.onLearned(propose().state);
   expect(kinds(effects)).toEqual(["cancel-timer"]);
   expect(proposer.onRetry(state, context)).toEqual({ state, effects: [] });

@@ -10,16 +10,16 @@ import {
 
 const policy = randomisedBackoff({ roundTrip: milliseconds(10), cap: milliseconds(100) });
 
-it("steps back for up to twice as long after each attempt, and never longer than the cap", () => {
+it("randomisedBackoff doubles its maximum delay with each attempt, up to the cap", () => {
   const ceilings = [1, 2, 3, 4, 5].map((attempt) => policy.backoff(attempt).max);
   expect(ceilings).toEqual([20, 40, 80, 100, 100].map(milliseconds));
 });
 
-it("waits at least the two round trips that two phases take before it gives a ballot up", () => {
+it("randomisedBackoff waits at least two round trips before a ballot times out", () => {
   expect(policy.patience(1).min).toBe(milliseconds(20));
 });
 
-it("gives spans that a timer can run, whatever the attempt", () => {
+it("randomisedBackoff returns a valid timer span for any attempt", () => {
   always(
     fc.property(fc.integer({ min: 1, max: 10_000 }), (attempt) => {
       for (const { min, max } of [policy.patience(attempt), policy.backoff(attempt)]) {
@@ -29,7 +29,7 @@ it("gives spans that a timer can run, whatever the attempt", () => {
   );
 });
 
-it("without dice waits exactly the same each time, or exactly twice as long, up to the cap", () => {
+it("fixedBackoff keeps its delay, and doublingBackoff doubles it up to the cap", () => {
   const waits = ({ backoff }: typeof policy): readonly number[] =>
     [1, 2, 3, 4].map((attempt) => backoff(attempt).max);
   const first = milliseconds(5);

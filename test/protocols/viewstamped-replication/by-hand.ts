@@ -30,7 +30,7 @@ export class ByHand {
     this.#take(node, { kind: "start", persisted: this.#disks[node]! });
   }
 
-  losesPatience(node: NodeId): void {
+  timesOut(node: NodeId): void {
     this.#take(node, { kind: "timer", timer: "view-change" });
   }
 

@@ -31,13 +31,13 @@ describe("Viewstamped Replication: three replicas keep one log in every run", ()
   it.each([
     { crashes: 0, impatient: [0, 1, 2], states: 13_004 },
     { crashes: 1, impatient: [1], states: 279_366 },
-  ])("with a command, two views, $crashes crashes, and $impatient impatient", ({ states, ...bounds }) => {
+  ])("with one command, two views, $crashes crashes, and timeouts at $impatient", ({ states, ...bounds }) => {
     expectHolds(bounded({ view: 1, askedAt: [0], ...bounds }), states);
   });
 });
 
 /** The protocol, with other things that its replicas hear. */
-const hearing = (
+const withInputs = (
   change: (input: Parameters<Protocol<Letters>["step"]>[1]) => Parameters<Protocol<Letters>["step"]>[1],
 ): Protocol<Letters> => {
   const { step, ...sound } = lettersAmong(3);
@@ -71,7 +71,7 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: "a new primary hears of logs without their operations",
-    protocol: hearing((input) => {
+    protocol: withInputs((input) => {
       if (input.kind !== "message" || input.message.kind !== "do-view-change") return input;
       const history = { ...input.message.history, log: emptyArray, opNumber: 0, commitNumber: 0 };
       return { ...input, message: { ...input.message, history } };
@@ -81,14 +81,14 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: "a restarted replica answers at once",
-    protocol: hearing((input) => (input.kind === "start" ? { ...input, persisted: null } : input)),
+    protocol: withInputs((input) => (input.kind === "start" ? { ...input, persisted: null } : input)),
     crashes: 1,
     steps: 13,
   },
 ];
 
 it.each(mutants)(
-  "planted bug: $name is found in a run as short as can be",
+  "the checker finds a shortest counterexample for the VR mutant $name",
   ({ protocol, crashes, steps }) => {
     expectBroken(
       bounded({ view: 1, askedAt: [0, 1], crashes, impatient: [1] }, protocol),

@@ -22,10 +22,10 @@ function forgetting(forgotten: Partial<Letters["persisted"]>): Protocol<Letters>
 }
 
 /** 0 is the primary of view 0, and 1 that of view 1. Only ever one replica is down or recovering. */
-describe("recovery as published, with no view-number on disk", () => {
+describe("Viewstamped Replication recovery", () => {
   function votesAreForgotten(protocol: Protocol<Letters>): ByHand {
     const group = new ByHand(protocol);
-    group.losesPatience(1);
+    group.timesOut(1);
     group.recovers(1); // Its wish for view 1 is on its way to 2, and forgotten.
     group.arrives("start-view-change", 1, 2);
     group.recovers(2); // Its vote for view 1 is on its way to 1, and forgotten.
@@ -42,13 +42,13 @@ describe("recovery as published, with no view-number on disk", () => {
     return group;
   }
 
-  it("loses a committed operation: forgotten votes elect a primary that has never heard of it", () => {
+  it("loses a committed operation if the view number is not persisted, as in the paper", () => {
     expect(votesAreForgotten(forgetting({ view: 0 })).executed).toEqual(["x", "y", ""]);
   });
 
-  it("does not happen with it: nobody recovers into a view before the one it wanted", () => {
+  it("does not return to an earlier view if the view number is persisted", () => {
     const group = new ByHand(sound);
-    group.losesPatience(1);
+    group.timesOut(1);
     group.restart(1);
     group.arrives("recovery", 1, 0);
     group.arrives("recovery", 1, 2);
@@ -61,7 +61,7 @@ describe("recovery as published, with no view-number on disk", () => {
   });
 });
 
-describe("the nonce", () => {
+describe("the recovery nonce", () => {
   function oldAnswers(protocol: Protocol<Letters>): ByHand {
     const group = new ByHand(protocol);
     group.recovers(1, "a copy stays");
@@ -74,14 +74,14 @@ describe("the nonce", () => {
     return group;
   }
 
-  it("tells new answers from those to a question that was asked before an earlier crash", () => {
+  it("makes a replica ignore responses to an earlier recovery", () => {
     expect(oldAnswers(sound).statusOf(1)).toBe("recovering");
   });
 
-  it("that is used twice lets a replica recover into a past without what it has prepared since", () => {
+  it("if reused, lets a replica recover stale state and lose a committed operation", () => {
     const group = oldAnswers(forgetting({ recoveries: 0 }));
     expect(group.statusOf(1)).toBe("normal");
-    group.losesPatience(2);
+    group.timesOut(2);
     group.arrives("start-view-change", 2, 1);
     group.arrives("start-view-change", 1, 2);
     group.arrives("do-view-change", 2, 1);

@@ -34,7 +34,7 @@ describe("Zab: three processes deliver one history in every run", () => {
     { leaders: [0, 1], askedAt: [0, 1], impatient: [1, 2], states: 12_038 },
     { leaders: [0, 1], askedAt: [0], impatient: everybody, states: 55_270 },
     { leaders: [0, 1, 2], askedAt: [0], impatient: [1, 2], states: 34_504 },
-  ])("with leaders $leaders, commands at $askedAt, and $impatient impatient", ({ states, ...bounds }) => {
+  ])("with leaders $leaders, commands at $askedAt, and timeouts at $impatient", ({ states, ...bounds }) => {
     expectHolds(bounded(bounds), states);
   });
 });
@@ -81,6 +81,9 @@ const mutants: readonly Mutant[] = [
   },
 ];
 
-it.each(mutants)("planted bug: $name is found in a run as short as can be", ({ rules, impatient, steps }) => {
-  expectBroken(bounded({ leaders: [0, 1], askedAt: [0, 1], impatient }, rules), "log agreement", steps);
-});
+it.each(mutants)(
+  "the checker finds a shortest counterexample for the Zab mutant $name",
+  ({ rules, impatient, steps }) => {
+    expectBroken(bounded({ leaders: [0, 1], askedAt: [0, 1], impatient }, rules), "log agreement", steps);
+  },
+);

@@ -97,28 +97,28 @@ describe.each([
   string,
   SequentialSpecification<unknown, unknown, unknown>,
   Record<string, readonly unknown[]>,
-])[])("clients of a %s", (_, specification, clients) => {
-  it("get right answers from a server that does one thing after the other", () => {
+])[])("withClients on a %s", (_, specification, clients) => {
+  it("is linearizable with a sequential server and no retries", () => {
     expect(explored(specification, { clients, isCareful: false, attempts: 1 })).toMatchObject(held);
   });
 
-  it("get a wrong one if they call again and the call is executed twice", () => {
+  it("is not linearizable if a retried call executes twice", () => {
     const { violation } = explored(specification, { clients, isCareful: false, attempts: 2 });
     expect(violation?.property).toBe(`linearizability (${specification.name})`);
   });
 
-  it("may call again where a repeated call is executed once", () => {
+  it("is linearizable with retries if the server deduplicates calls", () => {
     expect(explored(specification, { clients, isCareful: true, attempts: 2 })).toMatchObject(held);
   });
 });
 
-it("a client that has crashed gives its next call a new number", () => {
+it("withClients does not reuse a sequence number after a client crashes", () => {
   const clients = { Bandra: typicalCalls.register["client A"] };
   const report = explored(register(0), { clients, isCareful: true, attempts: 1, crashes: { most: 1 } });
   expect(report).toMatchObject({ ended: "exhausted", violation: null });
 });
 
-it("each client begins with another server, and goes on to the next", () => {
+it("withClients starts each client at a different server, and retries at the next", () => {
   const calls = { Bandra: [{ kind: "read" }], Kurla: [{ kind: "read" }] } as const;
   const silent: Protocol<Server<number, { readonly kind: "read" }, number>> = {
     name: "silence",
@@ -143,13 +143,13 @@ it("each client begins with another server, and goes on to the next", () => {
   expect([...called].toSorted()).toEqual(["3 to 0", "3 to 1", "4 to 1", "4 to 2"]);
 });
 
-it("needs a server and an attempt", () => {
+it("withClients needs at least one server and one attempt", () => {
   const server = serverOf(register(0), true);
   expect(() => withClients(server, { servers: 0, clients: {} })).toThrow("`servers` must be at least 1");
   expect(() => withClients(server, { servers: 1, clients: {}, attempts: 0 })).toThrow("`attempts` must be");
 });
 
-describe("the timeout of clients", () => {
+describe("the `timeout` of withClients", () => {
   const clients = {
     Bandra: [{ kind: "write", value: 1 }, { kind: "write", value: 2 }, { kind: "read" }],
   } as const;
@@ -159,12 +159,12 @@ describe("the timeout of clients", () => {
     time: { tick: 10, delay: { min: 10, max: 50 } },
   });
 
-  it("decides whether a call is repeated while it is still under way", () => {
+  it("determines whether a call is retried while still in flight", () => {
     expect(explore(careless(110))).toMatchObject({ ended: "exhausted", violation: null });
     expect(explore(careless(10)).violation?.property).toContain("linearizability");
   });
 
-  it("is whole microseconds", () => {
+  it("must be a whole number of microseconds", () => {
     expect(() => careless(0.5)).toThrow("`timeout` must be a positive integer number of microseconds");
   });
 });

@@ -36,7 +36,7 @@ const verdict = (fairness?: Model<Lamp>["fairness"]): string => {
   return violation === null ? "held" : "violated";
 };
 
-test("an action may be left out of fairness, alone", () => {
+test("`fairness` can exempt a single kind of action", () => {
   expect(verdict()).toBe("held");
   expect(verdict(() => "weak")).toBe("held");
   expect(verdict(({ kind }) => (kind === "timer" ? "none" : "strong"))).toBe("held");
@@ -57,21 +57,24 @@ interface Notebook {
 test.each([
   ["strong", "held"],
   ["weak", "violated"],
-] as const)("what a node that crashes again and again can do: with %s fairness, %s", (fairness, expected) => {
-  const { violation } = explore<Notebook>({
-    protocol: {
-      name: "notebook",
-      initial: () => null,
-      step: (state, input) => ({
-        state,
-        effects: input.kind === "request" ? [{ kind: "persist", value: "written" }] : [],
-      }),
-    },
-    nodes: 1,
-    requests: [{ node: 0, request: "write" }],
-    crashes: { most: Infinity, restart: "sooner or later" },
-    eventually: [{ name: "written", holds: ({ nodes }) => nodes[0]!.disk === "written" }],
-    fairness: ({ kind }) => (kind === "request" ? fairness : "strong"),
-  });
-  expect(violation === null ? "held" : "violated").toBe(expected);
-});
+] as const)(
+  "a request to a node that keeps crashing: with %s fairness, liveness is reported as %s",
+  (fairness, expected) => {
+    const { violation } = explore<Notebook>({
+      protocol: {
+        name: "notebook",
+        initial: () => null,
+        step: (state, input) => ({
+          state,
+          effects: input.kind === "request" ? [{ kind: "persist", value: "written" }] : [],
+        }),
+      },
+      nodes: 1,
+      requests: [{ node: 0, request: "write" }],
+      crashes: { most: Infinity, restart: "sooner or later" },
+      eventually: [{ name: "written", holds: ({ nodes }) => nodes[0]!.disk === "written" }],
+      fairness: ({ kind }) => (kind === "request" ? fairness : "strong"),
+    });
+    expect(violation === null ? "held" : "violated").toBe(expected);
+  },
+);

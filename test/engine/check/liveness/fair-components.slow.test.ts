@@ -36,7 +36,7 @@ const randomGraph: fc.Arbitrary<FairGraph> = fc.integer({ min: 1, max: 9 }).chai
   });
 });
 
-test("fair components hold the states that trying everything finds, on 5,000 random graphs", () => {
+test("fairComponents agrees with brute force on 5,000 random graphs", () => {
   let found = 0;
   always(
     fc.property(randomGraph, (graph) => {

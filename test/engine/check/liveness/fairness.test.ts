@@ -54,7 +54,7 @@ const verdictOf = (model: Model<Tea>): string => {
 };
 
 describe("a fair run", () => {
-  it("makes the requests and delivers the messages, however long that takes", () => {
+  it("eventually submits the requests and delivers the messages", () => {
     expect(verdictOf(tea({}))).toBe("held");
   });
 
@@ -89,7 +89,7 @@ describe("a fair run", () => {
   });
 });
 
-it("a run that the bounds cut off while it waits is not said to hold", () => {
+it("explore leaves `eventually` undecided if `within` cuts off a waiting run", () => {
   const within = { name: "no cups", message: (message: Tea["message"]) => message !== "cup" };
   expect(explore(tea({}, { within }))).toMatchObject({
     ended: "runs cut off",

@@ -72,7 +72,7 @@ describe("a state that has not been expanded is not taken for the end of a run",
     },
   );
 
-  test("in the look at a graph that is still growing", () => {
+  test("when liveness is checked on a partial graph", () => {
     expect(explore(wide)).toMatchObject({ ended: "runs cut off", violation: null, states: 6_481 });
   });
 
@@ -150,7 +150,7 @@ describe("`counters`", () => {
   };
   const ends = done(firstHas(({ n }) => n === 1));
 
-  test("are tested on a sample of heights, and the verdict says so", async () => {
+  test("are checked on a sample of values, and the verdict says so", async () => {
     expect(headline(await verify(rounds(() => false, ends)))).toMatchInlineSnapshot(
       `"Violated: "done" may never happen, in a sketch after 1 step: the run repeats a cycle forever, and "done" never happens, assuming that only the differences between the \`counters\` (round) matter (checked on a sample only)."`,
     );

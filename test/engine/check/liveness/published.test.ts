@@ -137,7 +137,7 @@ test("the simple allocator of the TLA+ Examples: the verdicts are those of TLC",
 });
 
 /** `SimpleAllocator2` there. The specification says which theorems hold and which do not. */
-test("clients that return only what is complete may wait for each other for ever", () => {
+test("the allocator can deadlock if clients return resources only when fully satisfied", () => {
   const system = allocator(
     ({ unsatisfied, allocated }, client) => unsatisfied[client] === 0 && allocated[client] !== 0,
   );
@@ -196,6 +196,6 @@ test.each([[[0]], [[2]], [[0, 1]], [[1, 2]], [[0, 2]], [[0, 1, 2]]])(
   },
 );
 
-test("without a winner if those who have lost keep messages to themselves", () => {
+test("the election of Chang and Roberts may have no winner if losers do not forward messages", () => {
   expect(explore(ring(3, [0, 1], false)).violation?.property).toBe("somebody wins");
 });

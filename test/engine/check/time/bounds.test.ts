@@ -25,10 +25,10 @@ test.each([
     { time: { tick, delay: { max: 20 } }, network: { kind: "set" } },
     "keeps messages forever",
   ],
-])("time does not go with %s, and says so", (_, changes, sentence) => {
+])("explore rejects a timed model with %s", (_, changes, sentence) => {
   expect(() => explore(pinger(changes))).toThrow(sentence);
 });
 
-test("random walks know no time, and say so", () => {
+test("Walks rejects a timed model", () => {
   expect(() => new Walks(pinger({ time: { tick } }), 1)).toThrow("Random walks do not support `time`");
 });

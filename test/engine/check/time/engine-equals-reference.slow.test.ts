@@ -61,7 +61,7 @@ function outcome(search: ReturnType<typeof explorer<Nonsense>>): Report<Nonsense
   return search.report();
 }
 
-test("in a model with time, the engine finds what the reference finds, in as many states, as deep", () => {
+test("on timed models, the checker matches the reference in verdict, state count and depth", () => {
   const seen = { held: 0, violated: 0, endless: 0 };
   always(
     fc.property(timedModel, (model) => {

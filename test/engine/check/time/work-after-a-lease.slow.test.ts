@@ -89,8 +89,8 @@ const model = (isFenced: boolean): Model<Writes> => ({
   time: { tick: ms(10), delay: { max: ms(20) }, pause: ms(80), until: ms(200) },
 });
 
-describe("a worker that may stand still for longer than its lease", () => {
-  it("writes too late, and the story says when", () => {
+describe("a worker that may pause for longer than its lease", () => {
+  it("writes after the lease expires, and the counterexample shows when", () => {
     const wrong = model(false);
     const { story, problem } = counterexample(wrong, explore(wrong).violation!);
     expect(problem).toBe("lease 1 writes after lease 2");
@@ -101,7 +101,7 @@ describe("a worker that may stand still for longer than its lease", () => {
     expect(lent.map(({ at }) => at)).toEqual([ms(50) + 1]);
   });
 
-  it("does no harm if the storage takes no lower number than it has seen", () => {
+  it("is safe if the storage checks fencing tokens", () => {
     expect(explore(model(true))).toMatchObject({ ended: "exhausted" });
   });
 });
@@ -177,7 +177,7 @@ const onlyHolder: Property<Publishes, readonly NodeId[]> = {
 it.each([
   ["after its work", null],
   ["before its work", "only the holder publishes"],
-] as const)("a worker that looks at its clock %s", (looks, broken) => {
+] as const)("a lease holder must check its clock last: the verdict if it checks %s", (looks, broken) => {
   const { violation, ended } = explore<Publishes>({
     protocol: publishing(looks),
     nodes: ["the server", "Bandra", "Kurla"],

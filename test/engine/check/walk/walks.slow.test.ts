@@ -40,7 +40,7 @@ describe("random walks", () => {
     expect(batch(model, 5)).not.toEqual(batch(model, 6));
   });
 
-  it("take only steps that the model allows, and blame no model that a search clears", () => {
+  it("take only steps that the model allows, and report no false violations", () => {
     always(
       fc.property(randomModel, (model) => {
         if (!isWithin(model, initialOutcome(model).state)) return;
@@ -63,7 +63,7 @@ function batch<V extends ProtocolTypes>(model: Model<V>, seed: number, walks = I
   return search.report();
 }
 
-it("a message that changes nothing is seen by a walk, with a run that delivers it", () => {
+it("a walk finds a witness for the delivery of a message that changes nothing", () => {
   const walks = new Walks<ProtocolTypes>(
     {
       nodes: 2,

@@ -24,7 +24,7 @@ function rounds(count: number, answering: (round: number) => readonly number[]):
 const alarms = (...events: readonly SketchEvent[]) =>
   alarmsOf(traceOf(...events), sketchLens, [share, distance]);
 
-it("nodes that do not answer in time are silent, and the alarm ends when one answers again", () => {
+it("alarms are raised when nodes stop answering, and cleared when they answer again", () => {
   // Two fall silent in round 2 (100 ms), a third in round 5 (250 ms); all are back in round 10.
   const report = alarms(
     ...rounds(12, (round) => (round >= 10 || round < 2 ? [1, 2, 3, 4] : round < 5 ? [1, 2] : [1])),
@@ -55,7 +55,7 @@ it("nodes that do not answer in time are silent, and the alarm ends when one ans
   `);
 });
 
-it("an answer at the last moment is in time", () => {
+it("a reply exactly at the timeout raises no alarm", () => {
   const late = (at: number) =>
     alarms(
       ...[1, 2, 3].map((node) => send(0, 0, node, { kind: "ask" })),
@@ -66,8 +66,8 @@ it("an answer at the last moment is in time", () => {
   expect([late(150), late(151)]).toEqual([0, 2]);
 });
 
-describe("who asks nobody notices nothing", () => {
-  it("nor who has stopped asking", () => {
+describe("an observer's alarms are cleared", () => {
+  it("when it stops sending requests", () => {
     const report = alarms(...rounds(6, () => []), crash(900, 4));
     expect(report.watches).toEqual([{ observer: 0, from: 0, to: 400 * ms }]);
     expect(report.alarms).toMatchObject([
@@ -76,7 +76,7 @@ describe("who asks nobody notices nothing", () => {
     ]);
   });
 
-  it("nor who has crashed; it begins anew", () => {
+  it("when it crashes, and it watches afresh after a restart", () => {
     const report = alarms(
       ...rounds(5, () => []),
       crash(220, 0),
@@ -91,7 +91,7 @@ describe("who asks nobody notices nothing", () => {
   });
 });
 
-describe("the truth", () => {
+describe("alarms against the ground truth", () => {
   const cutOff = (at: number, label: string, node: number): SketchEvent => ({
     kind: "partition",
     at: at * ms,
@@ -100,7 +100,7 @@ describe("the truth", () => {
   });
   const heal = (at: number, label: string): SketchEvent => ({ kind: "heal", at: at * ms, label });
 
-  it("counts who can be talked to both ways", () => {
+  it("actualBreaches counts only nodes that are reachable in both directions", () => {
     const oneWay: SketchEvent = { kind: "cut", at: 300 * ms, label: "deaf", from: [2], to: [0] };
     const trace = traceOf(crash(100, 3), crash(200, 4), oneWay, heal(400, "deaf"), start(500, 4));
     expect(actualBreaches(trace, distance, [0])).toMatchObject([
@@ -117,7 +117,7 @@ describe("the truth", () => {
     ]);
   });
 
-  it("judges: in time, too late, missed, and false", () => {
+  it("scoreRule reports detection delays, missed breaches and false alarms", () => {
     const asked = rounds(12, (round) => (round < 2 ? [1, 2, 3, 4] : round < 5 ? [1, 2] : [1]));
     const faults = [cutOff(95, "a", 3), cutOff(96, "b", 4), cutOff(240, "c", 2)];
     const trace = traceOf(...[...asked, ...faults].toSorted((a, b) => a.at - b.at));

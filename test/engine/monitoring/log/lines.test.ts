@@ -27,12 +27,12 @@ const trace = traceOf(
   { kind: "heal", at: 600_000, label: "the cable" },
 );
 
-const told = (level: Level) =>
+const linesAt = (level: Level) =>
   logRecords(trace, sketchLens, { level }).map(({ level, msg }) => `${level} ${msg}`);
 
-it("tells a run from the leanest level to the fullest", () => {
-  expect(told("error")).toEqual(["50 crashes"]);
-  expect(told("info")).toMatchInlineSnapshot(`
+it("logRecords adds detail with each log level", () => {
+  expect(linesAt("error")).toEqual(["50 crashes"]);
+  expect(linesAt("info")).toMatchInlineSnapshot(`
     [
       "30 prepares ballot 1:0",
       "30 leads ballot 1:0",
@@ -43,7 +43,7 @@ it("tells a run from the leanest level to the fullest", () => {
       "30 heals: the cable",
     ]
   `);
-  expect(told("debug").filter((line) => line.startsWith("20"))).toMatchInlineSnapshot(`
+  expect(linesAt("debug").filter((line) => line.startsWith("20"))).toMatchInlineSnapshot(`
     [
       "20 got 2 promises for ballot 1:0, needs 3",
       "20 got 3 promises for ballot 1:0: a quorum",
@@ -55,7 +55,7 @@ it("tells a run from the leanest level to the fullest", () => {
   `);
 });
 
-it("is one JSON object a line, with pino's fields and those of the event", () => {
+it("logLines writes one JSON object per line, with pino's fields and the event's", () => {
   const lines = logLines(trace, sketchLens, { level: "debug" }).trimEnd().split("\n");
   const records = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
   expect(records.find(({ event }) => event === "vote")).toEqual({
@@ -80,11 +80,11 @@ it("is one JSON object a line, with pino's fields and those of the event", () =>
   });
 });
 
-it("says nothing as nothing, not as an empty line", () => {
+it("logLines returns an empty string for an empty trace", () => {
   expect(logLines(traceOf(), sketchLens)).toBe("");
 });
 
-it("alarms are told among the rest, in the order of time", () => {
+it("logRecords merges alarms with other records in time order", () => {
   const asking = [0, 50, 100, 150].flatMap((at) =>
     [1, 2, 3].map((node) => send(at, 0, node, { kind: "ask" })),
   );

@@ -15,7 +15,7 @@ const durations = fc.array(
 
 const quantiles = { p50: 0.5, p90: 0.9, p99: 0.99, p999: 0.999, max: 1 } as const;
 
-it("quantiles are those of the sorted list, or less than a thousandth above", () => {
+it("distributionOf gives quantiles at most a thousandth above the exact ones", () => {
   always(
     fc.property(durations, (list) => {
       const sorted = list.toSorted((a, b) => a - b);
@@ -33,7 +33,7 @@ it("quantiles are those of the sorted list, or less than a thousandth above", ()
   );
 });
 
-it("two parts come to the same as the whole", () => {
+it("mergeDistributions equals the distribution of the combined samples", () => {
   always(
     fc.property(durations, durations, (some, others) => {
       const merged = mergeDistributions([distributionOf(some), distributionOf(others)]);
@@ -43,11 +43,11 @@ it("two parts come to the same as the whole", () => {
   );
 });
 
-it("no durations, no distribution", () => {
+it("an empty distribution has no buckets, and merging it changes nothing", () => {
   expect(distributionOf([])).toMatchObject({ count: 0, p50: 0, max: 0, buckets: [] });
   expect(mergeDistributions([distributionOf([]), distributionOf([7])])).toEqual(distributionOf([7]));
 });
 
-it("a duration of nothing counts too: a node that is a quorum by itself", () => {
+it("distributionOf counts durations of zero", () => {
   expect(distributionOf([0, 0, 5])).toMatchObject({ count: 3, min: 0, p50: 0, max: 5 });
 });

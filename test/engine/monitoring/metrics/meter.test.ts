@@ -20,18 +20,18 @@ import { always } from "../../../always.ts";
 const ms = milliseconds(1);
 const proposalsOf = (...events: readonly SketchEvent[]) => measure(traceOf(...events), sketchLens).proposals;
 
-it("a proposal takes from its first asking to its first answer", () => {
+it("timeToDecide runs from a proposal's first request to its first answer", () => {
   const proposals = proposalsOf(ask(10, 7, 0), ask(30, 7, 0), answer(45, 7, 0), answer(50, 7, 0));
   expect(proposals).toMatchObject({ asked: 1, succeeded: 1, failed: 0, open: 0, askedAgain: 1 });
   expect(proposals.timeToDecide).toMatchObject({ count: 1, max: expect.closeTo(35 * ms, -2) });
 });
 
-it("a client that goes on to its next proposal has given up the one before; an answer that comes after that is none", () => {
+it("measure counts a proposal as failed once its client moves on, despite a late answer", () => {
   const proposals = proposalsOf(ask(10, 7, 0), ask(30, 7, 1), answer(45, 7, 0), ask(50, 8, 0));
   expect(proposals).toMatchObject({ asked: 3, succeeded: 0, failed: 1, open: 2 });
 });
 
-it("a proposal fails when another value is chosen", () => {
+it("measure counts a proposal as failed if another value is chosen", () => {
   expect(proposalsOf(ask(10, 0, 0, "drains"), answer(20, 0, 0, "pumps"))).toMatchObject({
     failed: 1,
     open: 0,
@@ -39,12 +39,12 @@ it("a proposal fails when another value is chosen", () => {
   expect(proposalsOf(ask(10, 0, 0, "drains"), answer(20, 0, 0, "drains"))).toMatchObject({ succeeded: 1 });
 });
 
-it("a request that stood in line was asked when it came", () => {
+it("timeToDecide includes the time that a request was queued", () => {
   const late = { ...ask(30, 7, 0), waited: 18 * ms, work: 2 * ms };
   expect(proposalsOf(late, answer(40, 7, 0)).timeToDecide.max).toBeCloseTo(30 * ms, -2);
 });
 
-it("leaders come, crash, are succeeded, and step down", () => {
+it("measure records when each leader starts and crashes, is replaced or steps down", () => {
   const lead = (time: number, node: number, round: number) =>
     send(time, node, 1, { kind: "lead", ballot: ballot(round, node) });
   const { leaders } = measure(
@@ -67,7 +67,7 @@ it("leaders come, crash, are succeeded, and step down", () => {
   expect(leaders).toMatchObject({ changes: 2, timeWithout: 60 * ms });
 });
 
-it("what a timer makes a node say again is a repeat, and a ballot is one campaign however many hear of it", () => {
+it("measure counts retransmissions on a timer, and one campaign per ballot", () => {
   const question = { kind: "ask" } as const;
   const prepare = { kind: "prepare", ballot: ballot(1, 0) } as const;
   const { messages } = measure(
@@ -92,7 +92,7 @@ it("what a timer makes a node say again is a repeat, and a ballot is one campaig
   });
 });
 
-it("answers fall into windows, and the longest silence between two of them is the gap", () => {
+it("measure counts answers per window, and finds the longest gap between them", () => {
   const times = [10, 20, 60, 110, 290, 300];
   const events = times.flatMap((time) => [ask(time - 1, time, 0), answer(time, time, 0)]);
   const { answers } = measure(traceOf(...events.toSorted((a, b) => a.at - b.at)), sketchLens);
@@ -117,14 +117,14 @@ const duel = (seed: number, network: Network) =>
   });
 const lens = singleDecreeMonitoring<string>(quorums);
 
-it("of three rival plans one succeeds and two fail; a ballot's leader is no leader", () => {
+it("measure reports one success, two failures and no leader for three competing proposers", () => {
   const { proposals, leaders, messages } = measure(duel(1, calmNetwork).trace, lens);
   expect(proposals).toMatchObject({ asked: 3, succeeded: 1, failed: 2, open: 0 });
   expect(leaders.reigns).toEqual([]);
   expect(messages.campaigns).toBeGreaterThanOrEqual(3);
 });
 
-it("watching a run by parts, with looks in between, comes to the same as its whole trace", () => {
+it("a Meter that is read during a run ends with the same metrics as measure", () => {
   always(
     fc.property(fc.integer(), fc.array(fc.double({ min: 0, max: 1, noNaN: true })), (seed, looks) => {
       const { trace } = duel(seed, unreliableNetwork);
@@ -140,7 +140,7 @@ it("watching a run by parts, with looks in between, comes to the same as its who
   );
 });
 
-it("every message is accounted for", () => {
+it("measure counts every sent, delivered and dropped message", () => {
   const { trace } = duel(3, unreliableNetwork);
   const { kinds } = measure(trace, lens).messages;
   const total = (fate: "sent" | "delivered" | "dropped") =>

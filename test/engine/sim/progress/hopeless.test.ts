@@ -41,7 +41,7 @@ function run(setup: Partial<Setup<V>>, quorums: QuorumSystem = majority(five)): 
   return simulate<V>({ protocol: singleDecree({ quorums }), nodes: wards, seed: 4, ...setup });
 }
 
-describe("a run that cannot decide ends soon, and says why", () => {
+describe("simulate stops a run that cannot decide, and explains why", () => {
   it.each<[string, Partial<Setup<V>>, string]>([
     [
       "crashed",
@@ -100,7 +100,7 @@ describe("a run that cannot decide ends soon, and says why", () => {
     expect(narrate(stuck.trace).at(-1)).toContain(why);
   });
 
-  it("names what the quorums need", () => {
+  it("with the phase that lacks a quorum", () => {
     const proposal = propose(0, 0);
     const few = flexible(five, { phase1: 4, phase2: 2 });
     expect(run({ schedule: [...all("crash", 0, 3, 4), proposal] }, few).explanation).toMatchObject({
@@ -127,7 +127,7 @@ describe("a run that cannot decide ends soon, and says why", () => {
     );
   });
 
-  it("also while clients ask for ever", () => {
+  it("even if clients keep sending requests", () => {
     function* forEver(): Generator<Scheduled<V>> {
       yield* all("crash", 0, 2, 3, 4);
       for (let nth = 0; ; nth++) yield propose(milliseconds(10 * nth), nth % 2, `plan ${nth}`);
@@ -137,21 +137,21 @@ describe("a run that cannot decide ends soon, and says why", () => {
     );
   });
 
-  it("also when a limit of its own is far away", () => {
+  it("long before a distant untilTime", () => {
     const schedule = [...all("crash", 0, 2, 3, 4), propose(0, 0)];
     const stuck = run({ schedule, untilTime: milliseconds(1e12) });
     expect(stuck.ended).toBe("no progress");
     expect(stuck.trace.events.length).toBeLessThan(1_000);
   });
 
-  it("a run that comes to its own limit first says so too", () => {
+  it("even if untilTime ends the run first", () => {
     const schedule = [...all("crash", 0, 2, 3, 4), propose(0, 0)];
     const short = run({ schedule, untilTime: milliseconds(60_000) });
     expect(short).toMatchObject({ ended: "time limit", endedAt: milliseconds(60_000) });
     expect(short.explanation!.text).toContain("2 of 5 nodes are alive, but 3 are needed");
   });
 
-  it("a duel in which everything is regular", () => {
+  it("when proposers livelock with a fixed backoff", () => {
     const retry = fixedBackoff({ roundTrip: milliseconds(20), first: 0 });
     const near = { latency: { kind: "constant" as const, latency: milliseconds(1) } };
     const duel = run({
@@ -204,10 +204,10 @@ const roll: Protocol<Roll> = {
   },
 };
 
-describe("a protocol that says nothing of what it needs", () => {
+describe("a protocol that does not declare its quorums", () => {
   const call = at<Roll>(0, { kind: "request", node: 0, request: "call" });
 
-  it("is found to repeat itself", () => {
+  it("is stopped when it repeats the same steps forever", () => {
     const stuck = simulate<Roll>({
       protocol: roll,
       nodes: 5,
@@ -220,7 +220,7 @@ describe("a protocol that says nothing of what it needs", () => {
     );
   });
 
-  it("goes on through the worst of networks, as long as something may arrive", () => {
+  it("keeps running under heavy message loss until it decides", () => {
     const network = { ...calmNetwork, loss: 0.97 };
     const slow = simulate<Roll>({ protocol: roll, nodes: 5, seed: 1, network, schedule: [call] });
     expect(slow).toMatchObject({ ended: "quiet", explanation: null });
@@ -228,7 +228,7 @@ describe("a protocol that says nothing of what it needs", () => {
   });
 });
 
-describe("a run that decides late is left alone", () => {
+describe("simulate does not stop a run that decides late", () => {
   const hour = milliseconds(3_600_000);
   const decides = (setup: Partial<Setup<V>>): void => {
     const late = run(setup);
@@ -236,7 +236,7 @@ describe("a run that decides late is left alone", () => {
     expect(new Set(late.decisions.map(({ decision }) => decision.value)).size).toBe(1);
   };
 
-  it("after the dead come back", () => {
+  it("after crashed nodes restart", () => {
     const back = [2, 3, 4].map((node) => at<V>(hour, { kind: "restart", node }));
     decides({ schedule: [...all("crash", 0, 2, 3, 4), propose(0, 0), ...back] });
   });
@@ -246,12 +246,12 @@ describe("a run that decides late is left alone", () => {
     decides({ schedule: [flood, propose(0, 0), at(hour, { kind: "heal", label: "flood" })] });
   });
 
-  it("after a spell of the network", () => {
+  it("after a period of total message loss", () => {
     const spells = [{ from: 0, to: hour, link: { loss: 1 } }];
     decides({ network: { ...calmNetwork, spells }, schedule: [propose(0, 0)] });
   });
 
-  it("when a schedule that is made as it goes brings the dead back", () => {
+  it("when a lazy schedule restarts the crashed nodes", () => {
     function* untilBack(): Generator<Scheduled<V>> {
       yield* all("crash", 0, 2, 3, 4);
       for (let nth = 0; nth < 5_000; nth++) yield propose(milliseconds(10 * nth), 0);
@@ -283,7 +283,7 @@ describe("a run that decides late is left alone", () => {
 });
 
 it.each([[["Primary", "Backup", "Witness"]], [["Bandra", "Kurla", "Andheri"]], [["a", "b", "c"]]])(
-  "calls the nodes %j nodes, whatever their names look like",
+  "the no-progress explanation says “nodes” for the names %j",
   (names) => {
     const schedule = [...all("crash", 0, 1, 2), propose(1, 0)];
     const { trace } = run({ nodes: names, schedule }, majority(nodes(3)));

@@ -97,8 +97,8 @@ function run(
   });
 }
 
-describe.each(Object.entries({ ...once, ...logs }))("%s with three of five wards crashed", (_, subject) => {
-  it("ends soon, and says who is missing", () => {
+describe.each(Object.entries({ ...once, ...logs }))("%s with three of five nodes crashed", (_, subject) => {
+  it("stops early, and reports how many nodes are needed", () => {
     const stuck = run(subject, { 2: 0, 3: 0, 4: 0 }, [[1, 0]]);
     expect(stuck.explanation?.text).toBe(
       `Nothing can be decided: 2 of 5 nodes are alive, but ${subject.needed} are needed.`,
@@ -108,7 +108,7 @@ describe.each(Object.entries({ ...once, ...logs }))("%s with three of five wards
 });
 
 describe.each(Object.entries(logs))("%s that loses its quorum in the middle of its log", (_, subject) => {
-  it("ends soon after, with requests still open", () => {
+  it("stops early, and reports that nothing more can be decided", () => {
     const stuck = run(subject, { 0: 3_000, 1: 3_000, 2: 3_000 }, [
       [1_500, 3],
       [3_001, 4],
@@ -121,14 +121,14 @@ describe.each(Object.entries(logs))("%s that loses its quorum in the middle of i
   });
 });
 
-it("two-phase commit names the coordinator that it cannot do without", () => {
+it("a blocked run of two-phase commit reports the crashed coordinator", () => {
   const commit = subject(twoPhaseCommit<string>({ coordinator: 0, participants: five, patience }), propose);
   expect(run(commit, { 0: 6 }, [[0, 0]]).explanation?.text).toMatchInlineSnapshot(
     `"Nothing can be decided: Bandra, the coordinator, has crashed permanently."`,
   );
 });
 
-it("the leaderless log, whose nodes announce what they propose, ends as well", () => {
+it("a run of the leaderless log without a quorum ends with `no progress`", () => {
   const protocol = leaderlessLog({ quorums: majority(five), size: 8, delay: milliseconds(1), window: 4 });
   const stuck = run(
     subject(protocol, (client) => ({ kind: "ask", client, number: 0 })),
@@ -141,7 +141,7 @@ it("the leaderless log, whose nodes announce what they propose, ends as well", (
   );
 });
 
-it("a log that nobody asks for anything ends as well", () => {
+it("a Raft run with no requests left ends as idle", () => {
   const idle = run(logs["Raft"]!, {}, [[1_000, 0]]);
   expect(idle).toMatchObject({ ended: "no progress", explanation: { cause: "idle" } });
   expect(idle.decisions.length).toBeGreaterThanOrEqual(5);

@@ -10,7 +10,7 @@ it.each([
   ],
   [{ kind: "ping" }, "ping"],
   [{ value: "drains", votes: [0, 2] }, "(value “drains”, votes [0, 2])"],
-])("says a message or a state in words: %j", (data, words) => {
+])("formatData formats a message or a state: %j", (data, words) => {
   expect(formatData(data)).toBe(words);
 });
 
@@ -23,30 +23,30 @@ it.each([
   [new Set([1, 2]), "{1, 2}"],
   [new Set(), "{}"],
   [new Map([["drains", 3]]), "{“drains” 3}"],
-])("leaves nothing out, however empty it is: %j", (data, words) => {
+])("formatData shows empty values and collections: %j", (data, words) => {
   expect(formatData(data)).toBe(words);
 });
 
-it("says numbers that JSON cannot write", () => {
+it("formatData prints NaN, Infinity and bigints", () => {
   expect(formatData([NaN, Infinity, 12n])).toBe("[NaN, Infinity, 12]");
 });
 
-it("keeps a kind that is no word, and a round that is no ballot", () => {
+it("formatData prints a numeric kind and a non-numeric round as ordinary fields", () => {
   expect(formatData({ kind: 5, round: 1 })).toBe("(kind 5, round 1)");
   expect(formatData({ round: "first", node: null })).toBe("(round “first”, node nothing)");
 });
 
-it("accepts whole numbers from 1 on, and Infinity", () => {
+it("requireCounts accepts positive integers and Infinity", () => {
   expect(() => requireCounts({ window: 1, snapshotEvery: Infinity })).not.toThrow();
 });
 
-it.each([0, -1, 1.5, Number.NaN])("names the setting that is %s", (value) => {
+it.each([0, -1, 1.5, Number.NaN])("requireCounts rejects %s and names the setting", (value) => {
   expect(() => requireCounts({ window: 1, snapshotEvery: value })).toThrow(
     `snapshotEvery must be a positive integer or Infinity; got ${value}.`,
   );
 });
 
-it("is what Map.groupBy is, where there is one", () => {
+it("groupedBy agrees with Map.groupBy", () => {
   always(
     fc.property(fc.array(fc.nat(20)), (numbers) => {
       const remainder = (number: number): number => number % 3;

@@ -13,12 +13,12 @@ import { always } from "../../../always.ts";
 
 const data = fc.jsonValue({ maxDepth: 3 });
 
-describe("the canonical text of plain data", () => {
-  test("does not depend on the order of keys", () => {
+describe("dataKey and hashOf", () => {
+  test("dataKey does not depend on the order of keys", () => {
     expect(dataKey({ a: 1, b: [{ d: 2, c: 3 }] })).toBe(dataKey({ b: [{ c: 3, d: 2 }], a: 1 }));
   });
 
-  test("is the same for a copy and differs for different data", () => {
+  test("dataKey is the same for a copy and differs for different data", () => {
     always(
       fc.property(data, data, (a, b) => {
         expect(dataKey(frozenCopy(a))).toBe(dataKey(a));
@@ -34,7 +34,7 @@ describe("the canonical text of plain data", () => {
     );
   });
 
-  test("tells text from numbers, null from undefined, and a list from an object", () => {
+  test("dataKey distinguishes strings from numbers, null from undefined, and arrays from objects", () => {
     const distinct = [
       "1",
       1,
@@ -54,7 +54,7 @@ describe("the canonical text of plain data", () => {
     expect(new Set(distinct.map((value) => dataKey(value))).size).toBe(distinct.length);
   });
 
-  test("counts an undefined value as missing, and -0 as 0", () => {
+  test("dataKey treats an undefined field as missing, and -0 as 0", () => {
     expect(dataKey({ a: undefined })).toBe(dataKey({}));
     expect(dataKey(-0)).toBe(dataKey(0));
   });
@@ -69,14 +69,14 @@ describe("the canonical text of plain data", () => {
     expect(() => hashOf({ inside: [value] })).toThrow(what);
   });
 
-  test("refuses an object that contains itself", () => {
+  test("dataKey rejects a circular object", () => {
     const loop: { self?: unknown } = {};
     loop.self = loop;
     expect(() => dataKey(loop)).toThrow("contains itself");
   });
 });
 
-test("data has the same id exactly if it has the same text", () => {
+test("Interner gives two values the same id exactly if their dataKey is the same", () => {
   const leaf = fc.constantFrom<unknown>(0, -0, 1, 0.5, 2 ** 32, NaN, "", "0", null, undefined, true, 1n);
   const key = fc.constantFrom("a", "b", "0", "length", "constructor", "__proto__");
   const small = fc.anything({ values: [leaf], key, maxDepth: 2, maxKeys: 2 });
@@ -91,7 +91,7 @@ test("data has the same id exactly if it has the same text", () => {
   );
 });
 
-test("two texts with one hash get two ids", () => {
+test("Interner gives different ids to strings whose hashes collide", () => {
   const seen = new Map<number, string>();
   let text = "";
   for (let count = 0; !seen.has(hashOf(text)); text = (count++ * 7_919).toString(36))

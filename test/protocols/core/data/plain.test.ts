@@ -34,7 +34,7 @@ test.each<readonly [string, unknown]>([
   ["a Uint8Array", new Uint8Array(1)],
   ["a Map at `votes`", { votes: new Map() }],
   ["an object that contains itself", loop],
-])("%s is no data", (what, value) => {
+])("requirePlainData and explore reject %s", (what, value) => {
   expect(() => requirePlainData(value)).toThrow(PlainDataError);
   expect(() => requirePlainData(value)).toThrow(what);
   const inState = pinger({}, () => ({ state: { value }, effects: [] }));
@@ -45,7 +45,7 @@ test.each<readonly [string, unknown]>([
   for (const model of [inState, inMessage]) expect(() => explore(model)).toThrow(StepFault);
 });
 
-test("a field that is undefined counts as missing, and -0 as 0", () => {
+test("explore treats an undefined field as missing, and -0 as 0", () => {
   const answers: readonly unknown[] = [{ count: 0 }, { count: 0, more: undefined }, { count: -0 }];
   const states = answers.map((state) => explore(pinger({}, () => ({ state, effects: [] }))).states);
   expect(new Set(states).size).toBe(1);

@@ -77,7 +77,7 @@ const answered = (client: number, result: string | null, sequence = 0) => ({
   decision: { kind: "answered", client, sequence, result },
 });
 
-it("submits a command, and answers once the log has committed it", () => {
+it("the service host submits a command, and answers once it is committed", () => {
   const log = logOf();
   const asked = ask(fresh, acquire(7, "Asha"), log);
   expect(asked.effects).toEqual([retryTimer(300)]);
@@ -88,13 +88,13 @@ it("submits a command, and answers once the log has committed it", () => {
   expect(committed.state).toEqual({ copy: committed.state.copy, waiting: emptyArray });
 });
 
-it("sets the retry timer only if the node was idle", () => {
+it("the service host sets the retry timer only if it was idle", () => {
   const log = logOf();
   const first = ask(fresh, acquire(7, "Asha"), log);
   expect(ask(first.state, acquire(8, "Bina"), log).effects).toEqual([]);
 });
 
-it("submits what is not answered again whenever the retry timer fires", () => {
+it("onRetryTimer resubmits unanswered commands", () => {
   const log = logOf();
   const { state } = ask(fresh, acquire(7, "Asha"), log);
   expect(onRetryTimer(state, log.access)).toEqual({ state, effects: [retryTimer(300)] });
@@ -102,7 +102,7 @@ it("submits what is not answered again whenever the retry timer fires", () => {
   expect(onRetryTimer(fresh, log.access)).toEqual(unchanged(fresh));
 });
 
-it("executes a repeated command once, and gives the same answer again", () => {
+it("the service host executes a duplicate command once, and repeats the answer", () => {
   const log = logOf();
   const { state: waiting } = ask(fresh, acquire(7, "Asha"), log);
   const { state } = commit(waiting, [...log.submitted, ...log.submitted]);
@@ -116,7 +116,7 @@ it("executes a repeated command once, and gives the same answer again", () => {
   });
 });
 
-it("ignores an old request that arrives after a newer one", () => {
+it("the service host ignores an old request that arrives after a newer one", () => {
   const log = logOf();
   const { state } = ask(fresh, acquire(7, "Asha", 1), log);
   expect(ask(state, acquire(7, "Asha", 0), log)).toEqual(unchanged(state));
@@ -124,7 +124,7 @@ it("ignores an old request that arrives after a newer one", () => {
   expect(ask(executed, acquire(7, "Asha", 0), log)).toEqual(unchanged(executed));
 });
 
-it("answers everybody whose command a snapshot contains", () => {
+it("answerClients answers the clients whose commands a snapshot covers", () => {
   const log = logOf();
   const first = ask(fresh, acquire(7, "Asha"), log);
   const second = ask(first.state, acquire(8, "Bina"), log);
@@ -134,7 +134,7 @@ it("answers everybody whose command a snapshot contains", () => {
   expect(waitingCommands(restored.state.waiting)).toEqual(log.submitted.slice(1));
 });
 
-it("forgets a request without an answer if its client has gone on at another node", () => {
+it("the service host drops a waiting request once its client's next command is committed", () => {
   const log = logOf();
   const { state } = ask(fresh, acquire(7, "Asha", 0), log);
   const later = [{ client: 7, sequence: 1, command: { kind: "release", owner: "Asha" } }] as const;

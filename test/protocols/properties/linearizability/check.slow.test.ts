@@ -32,8 +32,8 @@ function counterexampleOf(history: readonly KeyValueCall[]): Counterexample<KeyV
   return verdict.counterexample;
 }
 
-describe("what a part of a history says", () => {
-  test("a read that missed a write: which one, what it saw instead, what it could have seen", () => {
+describe("a linearizability counterexample", () => {
+  test("for a stale read gives the missed write, the result's source and the valid results", () => {
     const history = [
       call(0, put("road", "gravel"), [0, 1]),
       call(1, put("road", "tar"), [2, 3]),
@@ -59,7 +59,7 @@ describe("what a part of a history says", () => {
     });
   });
 
-  test("a value that nobody wrote needs no other call", () => {
+  test("for a value that nobody wrote contains only the read", () => {
     const { calls, couldReturn } = counterexampleOf([
       call(0, put("road", "tar"), [0, 4]),
       call(1, get("road"), [1, 2], "gold"),
@@ -68,7 +68,7 @@ describe("what a part of a history says", () => {
     expect(new Set(couldReturn)).toEqual(new Set([null, "tar"]));
   });
 
-  test("two readers that saw two writes in two orders: no single read is wrong", () => {
+  test("for two readers that disagree on the order of writes needs at least three calls", () => {
     const { calls, blamed } = counterexampleOf([
       call(0, put("road", "tar"), [0, 9]),
       call(1, put("road", "stone"), [0, 9]),
@@ -93,7 +93,7 @@ describe.each([10, 50])("10,000 calls of %i clients", (clients) => {
   });
 
   test.each([0.1, 0.5, 0.9])(
-    "with one stale read after a share of %f are cut to at most 5 calls",
+    "with one stale read at fraction %f shrink to a counterexample of at most 5 calls",
     (share) => {
       const bad = withStaleRead(good, share);
       const place = bad.findIndex((one, index) => one !== good[index]);
@@ -114,26 +114,26 @@ const hard = (key: string): readonly KeyValueCall[] => [
   call(12, get(key), [11, 12], "none of these"),
 ];
 
-describe("bounds", () => {
-  test("a violation is found though another object, looked at before, is too hard to decide", () => {
+describe("checkLinearizability on hard histories", () => {
+  test("finds a violation even if an earlier object is too hard to decide", () => {
     const easy = [call(20, put("easy", "1"), [0, 1]), call(20, get("easy"), [2, 3], null)];
     const verdict = checkLinearizability([...hard("hard"), ...easy], bareMap);
     expect(verdict).toMatchObject({ kind: "not linearizable", counterexample: { part: "easy" } });
     expect(verdict.steps).toBeLessThan(2_000);
   });
 
-  test("a search that ends at its bound says so, and what it left undecided", () => {
+  test("returns unknown at maxSteps, and lists the undecided objects", () => {
     const easy = [call(20, put("easy", "1"), [0, 1]), call(20, get("easy"), [2, 3], "1")];
     const verdict = checkLinearizability([...hard("hard"), ...easy], bareMap, { maxSteps: 10_000 });
     expect(verdict).toMatchObject({ kind: "unknown", undecided: ["hard"] });
     expect(verdict.steps).toBeLessThanOrEqual(10_100);
   });
 
-  test("what the map tells of its states makes the same history easy", () => {
+  test("needs fewer than 200,000 steps with the hints of keyValueMap", () => {
     expect(checkLinearizability(hard("hard"), keyValueMap).steps).toBeLessThan(200_000);
   });
 
-  test("a hundred calls at once, of which the last to come first is told afterwards", () => {
+  test("decides 100 concurrent puts followed by a read", () => {
     const puts = (told: string): readonly KeyValueCall[] => [
       ...Array.from({ length: 100 }, (_, client) =>
         call(client, put("road", String(client)), [client, 1_000]),
@@ -144,7 +144,7 @@ describe("bounds", () => {
     expect(checkLinearizability(puts("stone"), keyValueMap).kind).toBe("not linearizable");
   });
 
-  test("fifty appends at once, told in the reverse order", () => {
+  test("decides 50 concurrent appends that are read in reverse order", () => {
     const clients = Array.from({ length: 50 }, (_, client) => client);
     const appends = clients.map((client) => call(client, append("road", `${client}.`), [client, 1_000]));
     const told = clients.toReversed().map((client) => `${client}.`);
@@ -156,7 +156,7 @@ describe("bounds", () => {
 });
 
 test.each(subjects.map((subject) => [subject.specification.name, subject] as const))(
-  "%s: what a specification tells about itself saves steps and changes no verdict",
+  "%s: the specification's optional hints do not change the verdict",
   (_, subject) => {
     const { name, initial, outcomes, partition } = subject.specification;
     const bare: SequentialSpecification<unknown, unknown, unknown> = {
@@ -175,7 +175,7 @@ test.each(subjects.map((subject) => [subject.specification.name, subject] as con
   },
 );
 
-describe("what makes no sense is refused", () => {
+describe("checkLinearizability rejects", () => {
   test("a call that returns before it is invoked", () => {
     expect(() =>
       checkLinearizability([call(3, get("road"), [5, 4], null)], keyValueMap),
@@ -184,24 +184,24 @@ describe("what makes no sense is refused", () => {
     );
   });
 
-  test("a bound that is none", () => {
+  test("a maxSteps of 0", () => {
     expect(() => checkLinearizability([], keyValueMap, { maxSteps: 0 })).toThrow(
       "maxSteps must be at least 1; got 0.",
     );
   });
 });
 
-test("a search ends without an answer when its caller says so", () => {
+test("checkLinearizability returns unknown when goOn returns false", () => {
   const history = [call(0, append("a", "x"), [0, 1]), call(0, get("a"), [2, 3], "x")];
   expect(checkLinearizability(history, keyValueMap, { goOn: () => false }).kind).toBe("unknown");
   expect(checkLinearizability(history, keyValueMap, { goOn: () => true }).kind).toBe("linearizable");
 });
 
-test("nothing at all is linearizable", () => {
+test("an empty history is linearizable", () => {
   expect(checkLinearizability([], keyValueMap)).toEqual({ kind: "linearizable", steps: 0, order: [] });
 });
 
-test("where many calls together contradict a result, the nearest one is named without which it would be right", () => {
+test("if many calls together contradict a result, the explanation cites the nearest one", () => {
   const deposits = Array.from({ length: 20 }, (_, nth) => ({
     client: nth,
     operation: { kind: "deposit", account: "Kurla", amount: 1 } as const,

@@ -77,7 +77,7 @@ const withLateCall = (history: readonly AnyCall[], late: AnyCall): readonly AnyC
     call === late && call.returnedAt !== null ? { ...call, invokedAt: 20, returnedAt: 21 } : call,
   );
 
-test("whatever an explanation states is true", () => {
+test("every claim in the explanation of a counterexample is true, on random histories", () => {
   let withSource = 0;
   for (const subject of subjects) {
     const isTrue = fc.property(histories(subject, 6), (history) => {

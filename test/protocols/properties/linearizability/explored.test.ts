@@ -47,11 +47,11 @@ const paxos = registerPaxos(2);
 const watched: Model<RegisterPaxos> = { ...paxos, properties: [linearizability(register(""), clients)] };
 
 /** The published number is that of a checker which keeps the whole history in the state. */
-test("a register on Paxos is linearizable in every run, and what a history leaves open takes no state more", () => {
+test("a register on Paxos is linearizable in every run, and the monitor adds no states", () => {
   expect(explore(watched)).toMatchObject({ states: 16_668, depth: 21, ended: "exhausted", violation: null });
 });
 
-test("a server that answers reads from before the agreement is found out", () => {
+test("explore finds a linearizability violation if reads return the initial value", () => {
   const { protocol } = paxos;
   const forgetful: typeof protocol = {
     ...protocol,

@@ -53,9 +53,9 @@ function watch(subject: Pick<Subject, "specification">, events: readonly History
 }
 
 const aRegister = { specification: register(0) as Subject["specification"] };
-const asks = (client: number, operation: RegisterOperation<number>) =>
+const invokes = (client: number, operation: RegisterOperation<number>) =>
   ({ kind: "invoke", client, operation }) as const;
-const told = (client: number, result: RegisterResult<number>) =>
+const returns = (client: number, result: RegisterResult<number>) =>
   ({ kind: "return", client, result }) as const;
 const read = { kind: "read" } as const;
 const write = (value: number) => ({ kind: "write", value }) as const;
@@ -110,7 +110,7 @@ function logs({
 describe.each(subjects.map((subject) => [subject.specification.name, subject] as const))(
   "%s",
   (_, subject) => {
-    test("the monitor complains at the first event after which no order is left", () => {
+    test("the monitor reports a violation at the first event that breaks linearizability", () => {
       const seen = { broken: 0, held: 0 };
       always(
         fc.property(logs(subject), (events) => {
@@ -129,64 +129,69 @@ describe.each(subjects.map((subject) => [subject.specification.name, subject] as
   },
 );
 
-describe("a monitor's memory", () => {
-  test("is that of the start once nothing is left to tell", () => {
-    const { memory } = watch(aRegister, [asks(0, write(0)), told(0, "ok"), asks(1, read), told(1, 0)]);
+describe("the linearizability monitor's memory", () => {
+  test("returns to its initial value if no call is pending and the register is unchanged", () => {
+    const { memory } = watch(aRegister, [
+      invokes(0, write(0)),
+      returns(0, "ok"),
+      invokes(1, read),
+      returns(1, 0),
+    ]);
     expect(memory).toEqual(linearizability(aRegister.specification, lens).initial);
   });
 
-  test("is the same for histories that leave the same open", () => {
-    const short = [asks(0, write(1)), asks(1, read), told(0, "ok"), asks(0, write(2))];
+  test("is equal for histories that allow the same continuations", () => {
+    const short = [invokes(0, write(1)), invokes(1, read), returns(0, "ok"), invokes(0, write(2))];
     const long = [
-      asks(1, read),
-      asks(0, write(7)),
-      told(0, "ok"),
-      asks(0, write(1)),
-      told(0, "ok"),
-      asks(0, write(2)),
+      invokes(1, read),
+      invokes(0, write(7)),
+      returns(0, "ok"),
+      invokes(0, write(1)),
+      returns(0, "ok"),
+      invokes(0, write(2)),
     ];
     const after = (...events: readonly HistoryEvent<unknown, unknown>[]) => watch(aRegister, events).memory;
     // In the long one the read may still return 7, so the memories differ until it is answered.
     expect(after(...long)).not.toEqual(after(...short));
-    expect(after(...long, told(1, 1))).toEqual(after(...short, told(1, 1)));
+    expect(after(...long, returns(1, 1))).toEqual(after(...short, returns(1, 1)));
   });
 
-  test("stays the same reference for what no client sees, and for an answer to nothing", () => {
+  test("stays the same object for an internal event or a reply without a call", () => {
     const property = linearizability(aRegister.specification, lens);
     expect(property.observe(property.initial, 0, { kind: "timer", timer: "retry" })).toBe(property.initial);
-    const { node, event } = observed(told(0, 3));
+    const { node, event } = observed(returns(0, 3));
     expect(property.observe(property.initial, node, event)).toBe(property.initial);
   });
 });
 
-test("a monitor says what could have been returned instead", () => {
+test("the monitor reports which results would have been valid", () => {
   const { problem } = watch(aRegister, [
-    asks(0, write(1)),
-    told(0, "ok"),
-    asks(0, write(2)),
-    asks(1, read),
-    told(1, 0),
+    invokes(0, write(1)),
+    returns(0, "ok"),
+    invokes(0, write(2)),
+    invokes(1, read),
+    returns(1, 0),
   ]);
   expect(problem).toMatchInlineSnapshot(
     `"no order explains client 1's read → 0: it could have returned 1 or 2"`,
   );
 });
 
-test("a call given up may take effect long after, or never", () => {
-  const givenUp = [asks(0, write(1)), asks(0, read), told(0, 0), asks(0, read), told(0, 1)];
+test("the monitor lets an abandoned call take effect late, but not be undone", () => {
+  const givenUp = [invokes(0, write(1)), invokes(0, read), returns(0, 0), invokes(0, read), returns(0, 1)];
   expect(watch(aRegister, givenUp).problem).toBeNull();
-  expect(watch(aRegister, [...givenUp, asks(1, read), told(1, 0)]).problem).toBe(
+  expect(watch(aRegister, [...givenUp, invokes(1, read), returns(1, 0)]).problem).toBe(
     "no order explains client 1's read → 0: it could have returned 1",
   );
 });
 
-test("an answer to an earlier call is none to this one", () => {
+test("the monitor does not match an earlier call's reply to the current call", () => {
   const events: readonly HistoryEvent<RegisterOperation<number>, RegisterResult<number>>[] = [
-    { ...asks(0, write(1)), call: "first" },
-    { ...told(0, "ok"), call: "first" },
-    { ...asks(0, read), call: "second" },
-    { ...told(0, "ok"), call: "first" },
-    { ...told(0, 1), call: "second" },
+    { ...invokes(0, write(1)), call: "first" },
+    { ...returns(0, "ok"), call: "first" },
+    { ...invokes(0, read), call: "second" },
+    { ...returns(0, "ok"), call: "first" },
+    { ...returns(0, 1), call: "second" },
   ];
   const property = linearizability<ProtocolTypes, number, RegisterOperation<number>, RegisterResult<number>>(
     register(0),
@@ -204,7 +209,7 @@ test("an answer to an earlier call is none to this one", () => {
   ]);
 });
 
-test("the history that a lens sees is the one the monitor judges", () => {
-  const events = [asks(0, write(1)), asks(1, read), told(1, 1), told(0, "ok"), told(0, "ok")];
+test("historyThrough builds the same history as historyFrom, ignoring a duplicate reply", () => {
+  const events = [invokes(0, write(1)), invokes(1, read), returns(1, 1), returns(0, "ok"), returns(0, "ok")];
   expect(historyThrough(lens, events.map(observed))).toEqual(historyFrom(events.slice(0, 4)));
 });

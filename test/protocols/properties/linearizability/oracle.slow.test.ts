@@ -10,7 +10,7 @@ describe.each(subjects.map((subject) => [subject.specification.name, subject] as
   (_, subject) => {
     const { specification } = subject;
 
-    test("the verdict is that of trying every order", () => {
+    test("checkLinearizability agrees with brute force", () => {
       const verdicts = { linearizable: 0, "not linearizable": 0, unknown: 0 };
       always(
         fc.property(histories(subject, 5), (history) => {
@@ -25,7 +25,7 @@ describe.each(subjects.map((subject) => [subject.specification.name, subject] as
       expect(verdicts.unknown).toBe(0);
     });
 
-    test("an order found is one: each call takes effect in its time, and the object may answer as it did", () => {
+    test("the returned order respects real time and the specification", () => {
       always(
         fc.property(histories(subject, 12), (history) => {
           const verdict = checkLinearizability(history, specification);
@@ -46,7 +46,7 @@ describe.each(subjects.map((subject) => [subject.specification.name, subject] as
       );
     });
 
-    test("a part cut out has no order though all else is optional, and any call less of it has one", () => {
+    test("a counterexample is not linearizable, and becomes so without any one of its calls", () => {
       always(
         fc.property(histories(subject, 6), (history) => {
           const verdict = checkLinearizability(history, specification);

@@ -92,15 +92,15 @@ const registerHistories: fc.Arbitrary<Registered> = fc
     return drafts.map((draft) => calls.get(draft)!);
   });
 
-describe("a register whose written values differ", () => {
-  it("is judged without a search as it is with one, and the order found is one", () => {
+describe("the fast path for a register with unique writes", () => {
+  it("agrees with the general search, and returns a valid order", () => {
     const verdicts = agreesWithTheSearch(registerHistories, register(0));
     expect(verdicts.linearizable).toBeGreaterThan(300);
     expect(verdicts["not linearizable"]).toBeGreaterThan(300);
     expect(verdicts.unknown).toBe(0);
   });
 
-  it("knows what else a wrong read could have returned", () => {
+  it("lists the same valid results for a wrong read as the general search", () => {
     let count = 0;
     always(
       fc.property(registerHistories, (history) => {
@@ -137,7 +137,7 @@ describe("a register whose written values differ", () => {
     })),
   ];
 
-  it("may have hundreds of writes whose outcome is unknown", () => {
+  it("handles hundreds of writes with unknown outcomes", () => {
     const some = Array.from({ length: 400 }, (_, nth) => 800 - 2 * nth);
     expect(checkLinearizability(partitioned(800, some), register(0)).kind).toBe("linearizable");
     const verdict = checkLinearizability(partitioned(800, [...some, 700]), register(0));
@@ -182,14 +182,14 @@ const queueHistories: fc.Arbitrary<readonly Queued[]> = fc
       });
   });
 
-describe("a queue of different items", () => {
-  it("is judged without a search as it is with one, and the order found is one", () => {
+describe("the fast path for a queue of unique items", () => {
+  it("agrees with the general search, and returns a valid order", () => {
     const verdicts = agreesWithTheSearch(queueHistories, fifoQueue<number>());
     expect(verdicts["linearizable"]).toBeGreaterThan(300);
     expect(verdicts["not linearizable"]).toBeGreaterThan(150);
   });
 
-  it("is judged in few steps, however many dequeues have no answer", () => {
+  it("handles 200 dequeues with unknown outcomes", () => {
     const enqueue = (item: number): Queued => ({
       client: item,
       operation: { kind: "enqueue", queue: "", item },
@@ -283,8 +283,8 @@ const transactionHistories: fc.Arbitrary<readonly Committed[]> = fc
       });
   });
 
-describe("transactions that append different elements to lists", () => {
-  it("are judged without a search as they are with one, and the order found is one", () => {
+describe("the fast path for list-append transactions with unique elements", () => {
+  it("agrees with the general search, and returns a valid order", () => {
     const verdicts = agreesWithTheSearch(transactionHistories, specification);
     expect(verdicts["linearizable"]).toBeGreaterThan(150);
     expect(verdicts["not linearizable"]).toBeGreaterThan(150);

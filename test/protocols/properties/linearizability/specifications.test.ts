@@ -61,7 +61,7 @@ test("a key-value map puts, appends, deletes, compares and sets", () => {
   ).toEqual([null, "ok", "ok", "ab", true, false, "c", "ok", true, "ok", "f"]);
 });
 
-test("a lock has one owner at a time, and each a higher token", () => {
+test("a lock has one owner at a time, and its fencing tokens increase", () => {
   const ask = (kind: "acquire" | "release", owner: string) => ({ kind, lock: "l", owner }) as const;
   expect(
     resultsOf(locks, "l", [
@@ -80,7 +80,7 @@ test("a lock has one owner at a time, and each a higher token", () => {
   ]);
 });
 
-test("a queue gives back first what came in first", () => {
+test("fifoQueue dequeues items in the order they were enqueued", () => {
   const queue = "q";
   expect(
     resultsOf(fifoQueue<string>(), queue, [
@@ -93,7 +93,7 @@ test("a queue gives back first what came in first", () => {
   ).toEqual(["ok", "ok", "a", "b", null]);
 });
 
-test("a ledger opens with what it is given and is never overdrawn", () => {
+test("a ledger starts with the given balances and is never overdrawn", () => {
   const account = "Kurla";
   expect(
     resultsOf(ledger({ Kurla: 100 }), account, [
@@ -108,28 +108,28 @@ test("a ledger opens with what it is given and is never overdrawn", () => {
     expect(resultsOf(ledger(), account, [{ kind: "balance", account }])).toEqual([0]);
 });
 
-describe("operations in words", () => {
-  test("with their results where these are news", () => {
-    const told = (result: unknown) => ({ result }) as never;
-    expect(describeOperation(register(0), { kind: "write", value: 3 }, told("ok"))).toBe("write 3");
-    expect(describeOperation(keyValueMap, { kind: "get", key: "x" }, told("a"))).toBe('get x → "a"');
+describe("describeOperation", () => {
+  test("shows the result only if it is informative", () => {
+    const returned = (result: unknown) => ({ result }) as never;
+    expect(describeOperation(register(0), { kind: "write", value: 3 }, returned("ok"))).toBe("write 3");
+    expect(describeOperation(keyValueMap, { kind: "get", key: "x" }, returned("a"))).toBe('get x → "a"');
     expect(describeOperation(keyValueMap, { kind: "get", key: "x" }, null)).toBe("get x");
     expect(
       describeOperation(
         locks,
         { kind: "acquire", lock: "l", owner: "ann" },
-        told({ kind: "granted", token: 3 }),
+        returned({ kind: "granted", token: 3 }),
       ),
     ).toBe("ann: acquire l → token 3");
     expect(
-      describeOperation(ledger(), { kind: "withdraw", account: "Kurla", amount: 5 }, told("refused")),
+      describeOperation(ledger(), { kind: "withdraw", account: "Kurla", amount: 5 }, returned("refused")),
     ).toBe("withdraw 5 from Kurla → refused");
-    expect(describeOperation(fifoQueue<string>(), { kind: "dequeue", queue: "q" }, told(null))).toBe(
+    expect(describeOperation(fifoQueue<string>(), { kind: "dequeue", queue: "q" }, returned(null))).toBe(
       "dequeue q → null",
     );
   });
 
-  test("as data where a specification has none; long texts keep their ends", () => {
+  test("falls back on generic formatting, and elides the middle of long strings", () => {
     expect(describeOperation({}, { add: 3 }, { result: 4 })).toBe("add 3 → 4");
     expect(describeOperation({}, { add: [1, { from: 0 }] }, { result: [] })).toBe("add [1, (from 0)] → []");
     expect(describeOperation({}, "get", { result: "abcdefghijklmnopqrstuvwxyz0123456789" })).toBe(

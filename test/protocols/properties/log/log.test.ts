@@ -58,19 +58,19 @@ function problem(property: Property<Logs>, ...seen: readonly Seen[]): string | n
   return property.violation(memory);
 }
 
-describe("log agreement", () => {
-  it("holds where all apply the same in a slot, whenever they do", () => {
+describe("logAgreement", () => {
+  it("holds if all nodes apply the same entry in each slot", () => {
     const seen = [applies(0, 0, "a"), applies(0, 1, "b"), applies(1, 0, "a"), starts(0), applies(0, 0, "a")];
     expect(problem(logAgreement(lens), ...seen)).toBeNull();
   });
 
-  it("says who applied what else", () => {
+  it("reports the node, the slot and both entries", () => {
     expect(problem(logAgreement(lens), applies(0, 0, "a"), applies(2, 0, "b"))).toMatchInlineSnapshot(
       `"node 2 applied “b” in slot 0, where “a” had already been applied"`,
     );
   });
 
-  it("names the commands that an entry has executed, and shows all of it only if they are the same", () => {
+  it("reports only the commands of conflicting entries, unless those are equal", () => {
     const paid = (command: string, ballot: number) => ({ ballot, executed: [{ client: 7, command }] });
     const slots = (...entries: readonly unknown[]) =>
       problem(logAgreement(lens), ...entries.map((entry, node) => applies(node, 0, entry)));
@@ -84,8 +84,8 @@ describe("log agreement", () => {
   });
 });
 
-describe("order", () => {
-  it("is from the first slot on, anew after a crash, or from a state taken over", () => {
+describe("appliedInOrder", () => {
+  it("holds for consecutive slots from the start, a restart or a snapshot", () => {
     const seen = [
       applies(0, 0, "a"),
       applies(0, 1, "b"),
@@ -97,7 +97,7 @@ describe("order", () => {
     expect(problem(appliedInOrder(lens), ...seen)).toBeNull();
   });
 
-  it("is broken by a gap, by doing a slot twice, and by going back", () => {
+  it("is violated by a gap, a repeated slot or a rollback", () => {
     expect(problem(appliedInOrder(lens), applies(1, 1, "b"))).toMatchInlineSnapshot(
       `"node 1 applied slot 1 when slot 0 was next"`,
     );
@@ -112,12 +112,12 @@ describe("order", () => {
   });
 });
 
-describe("at most once", () => {
+describe("atMostOnce", () => {
   it("lets every node execute a command, in the same slot", () => {
     expect(problem(atMostOnce(lens), applies(0, 0, "a", 7, 1), applies(1, 0, "a", 7, 1))).toBeNull();
   });
 
-  it("is broken by executing it in two slots, or after a later one of the same client", () => {
+  it("is violated if a command executes in two slots, or after its client's next one", () => {
     expect(
       problem(atMostOnce(lens), applies(0, 0, "a", 7, 1), applies(0, 1, "a", 7, 1)),
     ).toMatchInlineSnapshot(`"node 0 executed client 7's command 1 in slot 1, after its command 1"`);
@@ -145,29 +145,29 @@ describe("linearizability of sessions", () => {
     client,
     { kind: "request", request: { client, sequence, operation } },
   ];
-  const told = (client: number, sequence: number, result: number | "ok"): Seen => [
+  const returns = (client: number, sequence: number, result: number | "ok"): Seen => [
     client,
     { kind: "decide", decision: { kind: "answered", client, sequence, result } },
   ];
   const write = (value: number): RegisterOperation<number> => ({ kind: "write", value });
   const read: RegisterOperation<number> = { kind: "read" };
 
-  it("takes a command that is asked for again for the same call", () => {
+  it("treats a retried command as the same call", () => {
     const [first, second] = [asks(0, 0, write(1)), asks(1, 0, write(2))];
-    const between = [told(0, 0, "ok"), second, told(1, 0, "ok"), asks(2, 0, read)];
+    const between = [returns(0, 0, "ok"), second, returns(1, 0, "ok"), asks(2, 0, read)];
     // Were the repeated write another call, it might have brought the 1 back.
-    expect(isExplained(first, ...between, first, told(2, 0, 1))).toBe(false);
-    expect(isExplained(first, ...between, first, told(0, 0, "ok"), told(2, 0, 2))).toBe(true);
+    expect(isExplained(first, ...between, first, returns(2, 0, 1))).toBe(false);
+    expect(isExplained(first, ...between, first, returns(0, 0, "ok"), returns(2, 0, 2))).toBe(true);
   });
 
-  it("lets a command take effect that reached its node when its client had gone on", () => {
+  it("lets a delayed command take effect after its client's next one", () => {
     const [early, late] = [asks(0, 0, write(1)), asks(0, 1, write(2))];
-    expect(isExplained(late, told(0, 1, "ok"), early, asks(1, 0, read), told(1, 0, 1))).toBe(true);
-    expect(isExplained(late, told(0, 1, "ok"), asks(1, 0, read), told(1, 0, 1))).toBe(false);
+    expect(isExplained(late, returns(0, 1, "ok"), early, asks(1, 0, read), returns(1, 0, 1))).toBe(true);
+    expect(isExplained(late, returns(0, 1, "ok"), asks(1, 0, read), returns(1, 0, 1))).toBe(false);
   });
 });
 
-describe("money", () => {
+describe("conservation of money", () => {
   type Money = ProtocolTypes & { readonly decision: MoneyEvent };
   const paysIn = (slot: number, growth: number, total: number | null = null): MoneyEvent => ({
     kind: "applied",
@@ -183,19 +183,19 @@ describe("money", () => {
     return property.violation(memory);
   };
 
-  it("is all there: what was paid in less what was paid out, whoever applies the log again", () => {
+  it("holds if totals equal deposits minus withdrawals, even when the log is replayed", () => {
     const restored: MoneyEvent = { kind: "restored", slot: 2, total: 7 };
     const log = [paysIn(0, 10), paysIn(1, -3), paysIn(2, 0, 7)];
     expect(afterAll(...log, restored, ...log)).toBeNull();
   });
 
-  it("is missing from a total", () => {
+  it("is violated by a wrong total in a slot", () => {
     expect(afterAll(paysIn(0, 10), paysIn(1, 0, 9))).toMatchInlineSnapshot(
       `"node 0 has a total balance of 9 in slot 1, but deposits minus withdrawals come to 10"`,
     );
   });
 
-  it("is missing from a book taken over", () => {
+  it("is violated by a wrong total in a restored snapshot", () => {
     expect(afterAll(paysIn(0, 10), { kind: "restored", slot: 1, total: 20 })).toMatchInlineSnapshot(
       `"node 0 has a total balance of 20 before slot 1, but deposits minus withdrawals come to 10"`,
     );

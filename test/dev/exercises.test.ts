@@ -7,7 +7,7 @@ import { isOfCourse } from "../../src/programs/study/stubs.ts";
 import { layAside } from "../../dev/exercises.ts";
 import { folderOfTest } from "../folders.ts";
 
-it("a solution that somebody has committed over a stub is never handed out", async () => {
+it("layAside takes the original stub from git if a solution was committed over it", async () => {
   const fork = folderOfTest();
   const print = vi.spyOn(process.stdout, "write").mockReturnValue(true);
   onTestFinished(() => {

@@ -18,7 +18,7 @@ describe.each(slugs)("exercise %s", (slug) => {
     expect(readme.match(/<details>/g)?.length).toBeGreaterThanOrEqual(3);
   });
 
-  it("offers in its stub everything that the solution offers", () => {
+  it("exports the same names from its stub and its solution", () => {
     const names = (file: string): readonly string[] =>
       [...readFileSync(file, "utf8").matchAll(/^export (?:function|const|interface|type) (\w+)/gm)]
         .map(([, name]) => name as string)
@@ -27,8 +27,8 @@ describe.each(slugs)("exercise %s", (slug) => {
   });
 });
 
-describe("the stubs", () => {
-  it("type-check, so that the first thing a learner sees is not the compiler", async () => {
+describe("the exercise stubs", () => {
+  it("type-check without errors", async () => {
     const compiler = join(root, "node_modules/typescript/bin/tsc");
     await expect(
       promisify(execFile)(process.execPath, [compiler, "-p", join(root, "exercises")]),

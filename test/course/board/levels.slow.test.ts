@@ -24,12 +24,12 @@ describe.each(levels)("level $number", async ({ number, lesson, par, load }) => 
     expect(playIn(model, scriptOf(run)).violation!.property).toBe(run.broken!.property);
   });
 
-  test("is in its lesson", () => {
+  test("is shown in its lesson's notebook", () => {
     const notebook = readFileSync(new URL(`../../../notebooks/${lesson}.ipynb`, import.meta.url), "utf8");
     expect(notebook).toContain(`show(await level(${number}))`);
   });
 
-  test("after random moves, the advice leads to a win, and a plain search finds none in a game that it calls lost", () => {
+  test("Adviser leads to a win after random moves, and naive search finds no win where it says lost", () => {
     const adviser = new Adviser(model);
     for (const random of [1, 2, 3].map(createRandom)) {
       const moves: Script<ProtocolTypes>[] = [];
@@ -59,11 +59,11 @@ describe.each(levels)("level $number", async ({ number, lesson, par, load }) => 
 
   if (number < 3) return;
 
-  test("cannot be won with the correct line", () => {
+  test("has no violation once its bug is fixed", () => {
     expect(explore(bug!.correctModel)).toMatchObject({ ended: "exhausted", violation: null });
   });
 
-  test("replayCorrectly ends at a step that reads differently", () => {
+  test("replayCorrectly ends by explaining how the correct protocol's step differs", () => {
     const { situations } = replayCorrectly(play(model, solutions[number]!).run, bug!.correctModel);
     expect(situations.at(-1)!.reveal!.text).not.toContain(situations.at(-2)!.moves[0]!.text);
   });

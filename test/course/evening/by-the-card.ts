@@ -5,10 +5,10 @@ import type { NodeView } from "../../../src/course/evening/views.ts";
 export function byTheCard({ call, notebook, isLiar }: NodeView): Answer {
   if (call!.from === "You are the proposer") return isLiar ? "hide" : "yes";
   const promised = new Map(notebook).get("promised") ?? "";
-  return heightIn(call!.text) >= heightIn(promised) ? "yes" : "no";
+  return ballotRankIn(call!.text) >= ballotRankIn(promised) ? "yes" : "no";
 }
 
-function heightIn(text: string): number {
+function ballotRankIn(text: string): number {
   const [, round = 0, ward = 0] = /(\d+):(\d+)/.exec(text) ?? [];
   return 1_000 * Number(round) + Number(ward);
 }

@@ -28,7 +28,7 @@ interface Room {
 }
 
 /** People answer in an order from the seed, until no telephone rings. */
-function played({ kind, wards, people, seed = 1, faults = [], slips = 0 }: Room): Game {
+function playGame({ kind, wards, people, seed = 1, faults = [], slips = 0 }: Room): Game {
   const evening = new Game({ kind, wards, people, seed });
   const random = createRandom(seed, "people");
   for (let left = faults.length > 0 ? 8 : 0; ;) {
@@ -61,13 +61,13 @@ describe.each([
   [4, 4],
   [31, 30],
   [227, 20],
-])("%i wards with %i people who read their card", (wards, people) => {
+])("Game with %i nodes and %i players who follow their instructions", (wards, people) => {
   it.each([
     ["free", "Two values were chosen: the drains and the pumps.", undefined],
     ["rules", "One value was chosen: the drains.", undefined],
     ["liar", "Two values were chosen: the drains and the pumps.", /correct node proposes “drains”/],
-  ] as const)("%s: %s", (kind, text, firstMistake) => {
-    const evening = played({ kind, wards, people });
+  ] as const)("the %s game ends with: %s", (kind, text, firstMistake) => {
+    const evening = playGame({ kind, wards, people });
     expect(endingOf(evening).text).toBe(text);
     const { mistakes, tooLate, playback } = review(evening.saved);
     if (firstMistake === undefined) return expect([mistakes, tooLate]).toEqual([[], null]);
@@ -115,10 +115,10 @@ function isRunOfModel({ wards }: Game): boolean {
   );
 }
 
-it("names a step exactly if the model checker cannot follow the run, and always if two plans are decided", () => {
+it("review finds a mistake iff the model rejects the run, and always if two values are chosen", () => {
   const verdicts = nodes(80).map((seed) => {
     const slips = [0, 0.1, 0.5][seed % 3]!;
-    const evening = played({ kind: "rules", wards: 5, people: 4, seed, faults: weather, slips });
+    const evening = playGame({ kind: "rules", wards: 5, people: 4, seed, faults: weather, slips });
     const { mistakes } = review(evening.saved);
     expect(mistakes.length === 0, `seed ${seed}`).toBe(isRunOfModel(evening));
     if (slips === 0 || endingOf(evening).verdict === "broken")
@@ -128,18 +128,18 @@ it("names a step exactly if the model checker cannot follow the run, and always 
   expect(new Set(verdicts).size).toBe(2);
 });
 
-it("is the same evening after its moves are played again", () => {
+it("openGame replays a saved game to the same events", () => {
   for (const seed of nodes(30)) {
     const faults: readonly Press[] = [...weather, "forget", "liar"];
     const kind = seed % 2 ? "liar" : "free";
-    const evening = played({ kind, wards: 3 + (seed % 4), people: 3, seed, faults, slips: 0.3 });
+    const evening = playGame({ kind, wards: 3 + (seed % 4), people: 3, seed, faults, slips: 0.3 });
     const again = openGame(JSON.parse(JSON.stringify(evening.saved)));
     expect(again.wards.cluster.events).toEqual(evening.wards.cluster.events);
     expect(review(evening.saved).playback.lanes.length).toBeLessThanOrEqual(5);
   }
 });
 
-it("lets one person among three wards bring two plans about, by a hidden vote", () => {
+it("Game chooses two values if the only player among three acceptors hides a vote", () => {
   const evening = new Game({ kind: "rules", wards: 3, people: 1, seed: 1 });
   for (const given of ["yes", "yes", "yes", "no", "hide", "yes"] as const) answer(evening, 0, given);
   expect(endingOf(evening).verdict).toBe("broken");
@@ -148,7 +148,7 @@ it("lets one person among three wards bring two plans about, by a hidden vote", 
   );
 });
 
-it("sends its liar also after a rival of the instructor's", () => {
+it("Game lets the Byzantine proposer break agreement even after the instructor adds a rival", () => {
   const evening = new Game({ kind: "liar", wards: 7, people: 7, seed: 1 });
   for (const kind of ["rival", "retry"] as const) {
     evening.take({ kind });
@@ -157,7 +157,7 @@ it("sends its liar also after a rival of the instructor's", () => {
   expect([evening.liars.size, endingOf(evening).verdict]).toEqual([1, "broken"]);
 });
 
-it("takes the first answer of two who share a ward, and none after the end", () => {
+it("Game accepts only the first reply of two players who share a node, and none after the end", () => {
   const evening = new Game({ kind: "free", wards: 3, people: 6, seed: 1 });
   const reply = { kind: "answer", call: 1, answer: "no" } as const;
   const taken = [0, 3, 0, 6].map((seat) => evening.take({ kind: "reply", seat, reply }));
@@ -167,15 +167,15 @@ it("takes the first answer of two who share a ward, and none after the end", () 
   expect(evening.saved.moves).toHaveLength(2);
 });
 
-it("waits for people who say nothing, until machines answer for them", () => {
+it("Game waits for silent players until “hurry” makes bots answer for them", () => {
   const evening = new Game({ kind: "rules", wards: 5, people: 4, seed: 1 });
   expect(endingOf(evening).verdict).toBe("undecided");
   for (const _ of ["the rival’s promises", "promises", "votes"]) evening.take({ kind: "hurry" });
   expect(endingOf(evening).verdict).toBe("good");
 });
 
-it("keeps a notebook through a crash, and names one that is lost", () => {
-  const evening = played({ kind: "rules", wards: 5, people: 5 });
+it("Game keeps votes across a crash, and review reports a lost disk", () => {
+  const evening = playGame({ kind: "rules", wards: 5, people: 5 });
   const votes = () => boardView(evening, "instructor").wards.filter(({ vote }) => vote !== null).length;
   for (const kind of ["crash", "mend"] as const) evening.take({ kind });
   expect([votes(), review(evening.saved).mistakes]).toEqual([5, []]);
@@ -186,9 +186,9 @@ it("keeps a notebook through a crash, and names one that is lost", () => {
 });
 
 it.each(["free", "rules", "liar"] as const)(
-  "%s: a ward's revision grows whenever its view changes",
+  "%s game: a node's revision changes whenever its view does",
   (kind) => {
-    const { moves, ...setup } = played({ kind, wards: 7, people: 5, faults: weather, slips: 0.2 }).saved;
+    const { moves, ...setup } = playGame({ kind, wards: 7, people: 5, faults: weather, slips: 0.2 }).saved;
     const believe = { kind: "reply", seat: 0, reply: { kind: "believe", belief: beliefs[0] } } as const;
     const evening = new Game(setup);
     const seen = () =>

@@ -41,12 +41,12 @@ const manual = readFileSync(join(import.meta.dirname, "../../../docs/teaching.md
 const documented = (row: string): readonly number[] =>
   new RegExp(`^\\| ${row} \\|(.*)`, "m").exec(manual)![1]!.match(/\d+/g)!.map(Number);
 
-it("forces the rival to adopt the first value in every room that follows the rules", () => {
+it("Game forces the rival to adopt the first value whenever the players follow the rules", () => {
   expect(measure()).toEqual([0, 100]);
   expect(documented("none")).toEqual([0, 100]);
 });
 
-it.each(rules)("chooses two values in every room that ignores the %s rule", (rule) => {
+it.each(rules)("Game chooses two values whenever all players ignore the %s rule", (rule) => {
   const [everybody, half, tenth] = [measure(rule), measure(rule, 0.5), measure(rule, 0.1)];
   expect(everybody).toEqual([100, 0]);
   expect([...everybody, ...half, ...tenth]).toEqual(documented(`${rule} rule`));

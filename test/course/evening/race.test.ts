@@ -21,7 +21,7 @@ function playAlone(game: Game, deviations: Readonly<Record<number, Answer>> = {}
 
 const alone = (): Game => new Game({ kind: "rules", wards: 3, people: 1, seed: 1 });
 
-it("puts each rule to a player's test", () => {
+it("Game sends a single player requests that exercise each Paxos rule", () => {
   expect(playAlone(alone())).toMatchInlineSnapshot(`
     [
       "“Do you promise ballot 1:0? What have you voted for?” yes",
@@ -41,13 +41,13 @@ it.each([
   [4, 2],
   [31, 30],
   [227, 1],
-])("lets the players decide the outcome among %i acceptors, of which they play %i", (wards, people) => {
+])("Game's outcome depends on the players, with %i acceptors of which they play %i", (wards, people) => {
   expect(playRace({ wards, people }).saved.chosen).toEqual(["drains"]);
   for (const ignores of rules)
     expect(playRace({ wards, people, ignores }).saved.chosen).toEqual(["drains", "pumps"]);
 });
 
-it.each(["no", "silent"] as const)("retries by itself when a needed answer is “%s”", (answer) => {
+it.each(["no", "silent"] as const)("Game retries automatically when a required reply is “%s”", (answer) => {
   for (const index of [0, 1, 2, 4, 6]) {
     const game = alone();
     playAlone(game, { [index]: answer });
@@ -56,7 +56,7 @@ it.each(["no", "silent"] as const)("retries by itself when a needed answer is �
   }
 });
 
-it("reaches the rival's adoption wherever a partition interrupts it, with bots answering for everybody", () => {
+it("Game played by bots chooses only the first value, wherever a partition interrupts it", () => {
   for (const seed of nodes(18)) {
     const game = new Game({ kind: "rules", wards: 7, people: 3 + (seed % 5), seed });
     for (const turn of nodes(30)) {
@@ -69,7 +69,7 @@ it("reaches the rival's adoption wherever a partition interrupts it, with bots a
   }
 });
 
-it("keeps the old schedule, and the old format, for a game that began under format 1", () => {
+it("openGame keeps the old schedule and format for a game saved in format 1", () => {
   const old = openGame({ ...alone().saved, format: "paxoslab evening 1" });
   expect(playAlone(old)[1]).toBe("“Vote for the drains, ballot 1:0.” yes");
   expect(openGame(old.saved).saved).toEqual({ ...old.saved, format: "paxoslab evening 1" });

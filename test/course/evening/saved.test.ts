@@ -7,12 +7,12 @@ const decided = new Game({ kind: "rules", wards: 3, people: 0, seed: 1 });
 decided.take({ kind: "ask" });
 const { saved } = decided;
 
-it("records which plans were chosen", () => {
+it("a saved game records the chosen values and round-trips through openGame", () => {
   expect(saved.chosen).toEqual(["drains"]);
   expect(openGame(saved).saved).toEqual(saved);
 });
 
-it("says why a file cannot be opened", () => {
+it("openGame explains why it rejects a file", () => {
   const files = {
     "another file": { cells: [] },
     "a move that does not fit": { ...saved, moves: [{ kind: "ask" }, { kind: "crash" }, { kind: "tell" }] },
@@ -43,7 +43,7 @@ it("says why a file cannot be opened", () => {
   `);
 });
 
-it("stops live play at the limit, so that each evening can be opened again", () => {
+it("Game stops at the event limit, so that openGame can still load it", () => {
   const evening = new Game({ kind: "rules", wards: 227, people: 1, seed: 1 });
   const moves = Array.from({ length: 2000 }, (_, nth) => ({
     kind: (["flood", "rival", "lose", "retry", "hurry"] as const)[nth % 5]!,

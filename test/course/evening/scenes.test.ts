@@ -17,7 +17,7 @@ const replayOf = ({ wards }: Game): string =>
 
 const decisiveText = ({ wards }: Game) => scenesOf(wards).find(({ isDecisive }) => isDecisive)?.text;
 
-it("says what the rival wanted, what it had to propose, and why", () => {
+it("scenesOf describes what the rival wanted, what it had to propose, and why", () => {
   expect(replayOf(playRace({ wards: 31, people: 30 }))).toMatchInlineSnapshot(`
     "Colaba asks for promises for ballot 1:0
       30 promised, with no vote to report
@@ -44,7 +44,7 @@ it("says what the rival wanted, what it had to propose, and why", () => {
   `);
 });
 
-it("names the broken rule in the decisive scene", () => {
+it("scenesOf reports the broken rule in the decisive scene", () => {
   const texts = rules.map((ignores) => decisiveText(playRace({ wards: 31, people: 30, ignores })));
   expect(texts).toMatchInlineSnapshot(`
     [
@@ -58,7 +58,7 @@ it("names the broken rule in the decisive scene", () => {
   );
 });
 
-it("shows who voted twice in the game without rules, and blames nobody", () => {
+it("scenesOf shows double votes in the game without rules, and blames nobody", () => {
   const game = new Game({ kind: "free", wards: 5, people: 0, seed: 1 });
   expect(replayOf(game)).toMatchInlineSnapshot(`
     "Colaba proposes the drains
@@ -74,7 +74,7 @@ it("shows who voted twice in the game without rules, and blames nobody", () => {
   expect(votesOn("projector").flat()).toEqual([]);
 });
 
-it("has at most six scenes that account for every acceptor, whatever is pressed or answered", () => {
+it("scenesOf returns at most six scenes, each counting every acceptor, for random games", () => {
   const faults = (Object.keys(presses) as Press[]).filter((press) => press !== "ask" && press !== "tell");
   for (const seed of nodes(150)) {
     const random = createRandom(seed);

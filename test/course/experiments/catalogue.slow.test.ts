@@ -9,15 +9,15 @@ const folder = new URL("../../../src/course/experiments/catalogue/", import.meta
 /** Of the first point of the grid, the first seed. */
 const firstRun = { seeds: 1, shard: { index: 0, count: 1_000_000 } };
 
-describe("the catalogue", () => {
-  it("has each experiment in a file called like it", () => {
+describe("the experiment catalogue", () => {
+  it("has a file named after each experiment", () => {
     const files = readdirSync(folder).filter((file) => file !== "index.ts" && file !== "index.js");
     const names = catalogue.map(({ name }) => `${name}.ts`);
     expect(files.filter((file) => names.includes(file))).toEqual(names.toSorted());
   });
 
   it.each(catalogue.map((experiment) => [experiment.name, experiment] as const))(
-    "%s is sound, measures all that it says, the same for the same seed, and can be drawn",
+    "%s is valid, reports its measures, is deterministic and can be plotted",
     (_, experiment) => {
       expect(() => validateExperiment(experiment)).not.toThrow();
       const sweep = sweepHere(experiment, firstRun);
@@ -40,7 +40,7 @@ describe("the catalogue", () => {
   );
 
   it.each(["batch-size", "pipeline-window", "duel", "availability", "wire-bytes"])(
-    "%s is drawn of at least 20 seeds",
+    "%s has a plot and at least 20 seeds",
     (name) => {
       const experiment = catalogue.find((experiment) => experiment.name === name)!;
       expect(experiment.seeds).toBeGreaterThanOrEqual(name === "duel" ? 1_000 : 20);

@@ -36,8 +36,8 @@ const designs = experiment({
 
 const sweep = sweepHere(designs);
 
-describe("two designs, run by run", () => {
-  it("differ surely where their own intervals overlap", () => {
+describe("paired comparison", () => {
+  it("compareDesigns detects a difference even where the designs' own intervals overlap", () => {
     const [light] = compareDesigns(sweep, "design", ["quick", "slow"]);
     const { pairs, first, second, difference, ratio } = light!.measures.time;
     expect(light!.parameters).toEqual({ load: 1 });
@@ -48,11 +48,11 @@ describe("two designs, run by run", () => {
     expect(light!.measures.isDone.ratio).toBeNull();
   });
 
-  it("are refused if the sweep has no such value", () => {
+  it("compareDesigns rejects a value that the sweep lacks", () => {
     expect(() => compareDesigns(sweep, "design", ["quick", "none"])).toThrow("no runs with design = none");
   });
 
-  it("may be those of an earlier sweep", () => {
+  it("compareSweeps pairs the runs that two sweeps share, and rejects unrelated sweeps", () => {
     const earlier = sweepHere(designs, { set: { load: [2] }, seeds: 10 });
     const [comparison, ...others] = compareSweeps(earlier, sweep).filter(
       ({ parameters }) => parameters.design === "slow",
@@ -70,8 +70,8 @@ describe("two designs, run by run", () => {
 const paired = (firsts: readonly number[], seconds: readonly number[]) =>
   firsts.map((first, nth): Pair => [first, seconds[nth]!]);
 
-describe("intervals of paired runs", () => {
-  it("of a ratio are Fieller's: those ratios for which a t test of second − ratio · first says nothing", () => {
+describe("confidence intervals for paired runs", () => {
+  it("estimateRatio returns Fieller's interval", () => {
     const pairs = paired([10, 12, 9, 11, 13], [21, 22, 19, 24, 25]);
     const { value, low, high } = estimateRatio(pairs) as Estimate;
     expect(value).toBeCloseTo(111 / 55, 12);
@@ -83,19 +83,19 @@ describe("intervals of paired runs", () => {
     }
   });
 
-  it("of a ratio have no ends if the first mean may be zero", () => {
+  it("estimateRatio returns no bounds if the first mean may be zero", () => {
     expect(estimateRatio(paired([-1, 1, 2], [3, 4, 5]))).toMatchObject({ low: null, high: null });
     expect(estimateRatio(paired([0, 0], [3, 4]))).toBeNull();
   });
 
-  it("of shares have a width even if all pairs agree", () => {
+  it("estimateShareDifference has a non-zero width even if all pairs agree", () => {
     const same = Array.from({ length: 20 }, (): Pair => [100, 100]);
     const { value, low, high } = estimateShareDifference(same) as Estimate;
     // 1.96 · √1 / 22
     expect([value, low, high].map((one) => one!.toFixed(2))).toEqual(["0.00", "-8.91", "8.91"]);
   });
 
-  it("hold the true values in about 95 of 100 experiments", () => {
+  it("cover the true value in about 95 of 100 experiments", () => {
     const random = createRandom(7);
     const draw = (): Pair => {
       const shared = 50 * random.unit();
@@ -120,7 +120,7 @@ describe("intervals of paired runs", () => {
   });
 });
 
-describe("runs until the mean is precise", () => {
+describe("seedsNeeded", () => {
   const dice = (random: Random) =>
     experiment({
       name: "dice",
@@ -132,7 +132,7 @@ describe("runs until the mean is precise", () => {
     });
   const precision = { measure: "eyes", margin: 10, isRelative: true };
 
-  it("are as many as the width of the interval asks for, and the interval keeps its confidence", () => {
+  it("asks for enough runs to reach the precision, without losing coverage", () => {
     const random = createRandom(3);
     const counts: number[] = [];
     const hits = Array.from({ length: 300 }, () => {
@@ -158,7 +158,7 @@ describe("runs until the mean is precise", () => {
     expect(Math.max(...counts)).toBeLessThan(200);
   });
 
-  it("are never enough for a percentage of nothing", () => {
+  it("returns Infinity for a relative precision if the mean is zero", () => {
     const zero = {
       ...dice(createRandom(1)),
       run: (_: object, seed: number) => ({ eyes: seed % 2 === 0 ? 1 : -1 }),

@@ -22,8 +22,8 @@ const lines = experiment({
 });
 const options = { x: "x", y: "height", by: "line", between: { first: "falling", second: "level" } } as const;
 
-describe("where two lines cross", () => {
-  it("is found between the points of the grid, from runs of the same seed", () => {
+describe("crossing", () => {
+  it("interpolates between grid points, pairing runs by seed", () => {
     const found = crossing(sweepHere(lines), options);
     // The dice that all share, a hundred metres up or down, make no difference.
     expect(found?.at).toBeCloseTo(7.5, 0);
@@ -32,18 +32,18 @@ describe("where two lines cross", () => {
     expect(found!.high - found!.low).toBeLessThan(1);
   });
 
-  it("is the same whichever comes first", () => {
+  it("does not depend on the order of the two lines", () => {
     const sweep = sweepHere(lines);
     const turned = crossing(sweep, { ...options, between: { first: "level", second: "falling" } });
     expect(turned?.at).toBeCloseTo(crossing(sweep, options)!.at);
   });
 
-  it("is nowhere if they do not", () => {
+  it("returns null if the lines do not cross", () => {
     expect(crossing(sweepHere(lines, { set: { x: [0, 5] } }), options)).toBeNull();
   });
 });
 
-describe("lines that only touch, or cross more than once", () => {
+describe("crossing, for lines that touch or cross repeatedly", () => {
   /** The height of the first line above the second at 1, 2, 3, …; every run measures the same. */
   const found = (...heights: readonly number[]) => {
     const shapes = experiment({
@@ -55,7 +55,7 @@ describe("lines that only touch, or cross more than once", () => {
     return crossing(sweepHere(shapes), { ...options, between });
   };
 
-  it("do not cross where they are equal, before or after", () => {
+  it("returns null if the lines only touch or coincide", () => {
     expect(found(0, 0, 0)).toBeNull();
     expect(found(0, 0, 0, -1, -2)).toBeNull();
     expect(found(0, 1, 2, 3)).toBeNull();
@@ -63,16 +63,16 @@ describe("lines that only touch, or cross more than once", () => {
     expect(found(2, 0, 0, 0)).toBeNull();
   });
 
-  it("cross in the middle of a stretch in which they are equal", () => {
+  it("returns the midpoint of a stretch in which the lines are equal", () => {
     expect(found(1, 0, 0, 0, -1)).toEqual({ at: 3, low: 2, high: 4, later: [] });
   });
 
-  it("have every crossing named", () => {
+  it("reports every crossing", () => {
     const first = { at: 1.5, low: 1.5, high: 1.5 };
     expect(found(-1, 1, 1, -1)).toEqual({ ...first, later: [{ at: 3.5, low: 3.5, high: 3.5 }] });
   });
 
-  it("are hardly ever told apart if they have the same design", () => {
+  it("rarely reports a crossing between identical designs", () => {
     const same = experiment({
       ...about,
       parameters: { line: ["first", "second"], x: [1, 2, 3, 4, 5, 6, 7, 8] },

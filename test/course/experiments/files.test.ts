@@ -14,7 +14,7 @@ import { coin } from "./coin.ts";
 import { always } from "../../always.ts";
 
 /** An experiment that measures whatever numbers it is given, seed by seed. */
-const dictated = (numbers: readonly (number | null)[]) =>
+const experimentReturning = (numbers: readonly (number | null)[]) =>
   experiment({
     name: "dictated",
     question: "What was dictated?",
@@ -29,21 +29,21 @@ const numbers = fc.array(fc.option(fc.double({ noNaN: true, noDefaultInfinity: t
   maxLength: 5,
 });
 
-describe("a result in a file", () => {
-  it("comes back from JSON to the last digit, and from CSV whatever is in its texts", () => {
+describe("sweep result files", () => {
+  it("JSON and CSV round-trip exactly, including strings with special characters", () => {
     always(
       fc.property(numbers, (numbers) => {
-        const sweep = sweepHere(dictated(numbers));
+        const sweep = sweepHere(experimentReturning(numbers));
         const text = formatJson(sweep);
         expect(parseJson(text)).toEqual(sweep);
         expect(formatJson(parseJson(text))).toBe(text);
-        expect(parseCsv(formatCsv(sweep), dictated(numbers))).toEqual(sweep.runs);
+        expect(parseCsv(formatCsv(sweep), experimentReturning(numbers))).toEqual(sweep.runs);
       }),
       30,
     );
   });
 
-  it("has a row for each run in CSV, and an empty cell for what did not happen", () => {
+  it("formatCsv writes a row per run, with an empty cell for a null measure", () => {
     const csv = formatCsv(
       sweepHere(coin, { set: { chance: [0.01], patience: [3], thrower: ["left, hand"] }, seeds: 1 }),
     );
@@ -52,7 +52,7 @@ describe("a result in a file", () => {
     expect(row).toMatch(/^0\.01,3,"left, hand",true,1,,0\.\d+,$/);
   });
 
-  it("has units in the header of CSV if they are asked for, and comes back all the same", () => {
+  it("formatCsv can add units to the header, and parseCsv still reads it", () => {
     const sweep = sweepHere(coin, { seeds: 1 });
     const csv = formatCsv(sweep, true);
     expect(csv).toMatch(/^chance,patience,thrower,fair,seed,throws \(throws\),luck,error\n/);
@@ -64,11 +64,11 @@ describe("a result in a file", () => {
     ["[1]", /^its "format" field is not/],
     ['{"format":"paxoslab-experiment","version":2}', /^it uses format version 2/],
     ['{"format":"paxoslab-experiment","version":1,"experiment":"x"}', /needs a `question`/],
-  ])("is refused if it is something else: %s", (text, sentence) => {
+  ])("parseJson rejects the input %s", (text, sentence) => {
     expect(() => parseJson(text)).toThrow(sentence);
   });
 
-  it("is refused in CSV if a column or a number is not what it should be", () => {
+  it("parseCsv rejects a missing column or a malformed number", () => {
     expect(() => parseCsv("seed\n1\n", coin)).toThrow("The CSV header has no column chance");
     const csv = formatCsv(sweepHere(coin, { seeds: 1 }));
     expect(() => parseCsv(csv.replace("\n0.5,3", "\n0.5,three"), coin)).toThrow(
@@ -83,8 +83,8 @@ const shard = (index: number, options: object = {}, count = 3): NamedSweep => ({
 });
 const [a, b, c] = [shard(0), shard(1), shard(2)];
 
-describe("shards, merged", () => {
-  it("are the whole sweep, in whichever order they come", () => {
+describe("mergeShards", () => {
+  it("reconstructs the whole sweep from shards in any order", () => {
     const whole = formatJson(sweepHere(coin, { seeds: 4 }));
     expect(formatJson(mergeShards([a, b, c]))).toBe(whole);
     expect(formatJson(mergeShards([c, a, b]))).toBe(whole);
@@ -97,8 +97,8 @@ describe("shards, merged", () => {
     ["none", [], "There is nothing to merge"],
     ["one missing", [a, c], "Shard 1/3 is missing."],
     ["two missing", [b], "Shards 0/3, 2/3 are missing."],
-    ["one twice", [a, b, b, c], "1.json and 1.json are both shard 1/3."],
-    ["of other numbers", [a, b, shard(2, {}, 4)], "0.json is one of 3 shards and 2.json one of 4."],
+    ["a duplicate shard", [a, b, b, c], "1.json and 1.json are both shard 1/3."],
+    ["different shard counts", [a, b, shard(2, {}, 4)], "0.json is one of 3 shards and 2.json one of 4."],
     [
       "a whole sweep",
       [a, { name: "all.json", sweep: sweepHere(coin) }],
@@ -108,7 +108,7 @@ describe("shards, merged", () => {
     ["other parameters", [a, b, shard(2, { set: { chance: [0.5] } })], "were run with different parameters"],
     ["other seeds", [a, b, shard(2, { firstSeed: 2 })], "were run with different seeds"],
     ["another experiment", [a, changed({ experiment: "dice" }), c], '"coin" and "dice"'],
-  ])("are refused: %s", (_, shards, sentence) => {
+  ])("rejects an invalid set of shards: %s", (_, shards, sentence) => {
     expect(() => mergeShards(shards)).toThrow(sentence);
   });
 
@@ -118,7 +118,7 @@ describe("shards, merged", () => {
   });
   const today = "0.10.0+20270102.0900.a66399b5";
 
-  it("of other code are refused, with the commands that run the older ones again", () => {
+  it("rejects shards run with different code, and lists the commands to rerun the older ones", () => {
     const parts = [madeBy(a, "0.9.0", "f00"), madeBy(b, today, "ba5"), madeBy(c, "0.9.0", "f00")];
     const sets = `--set "chance=0.5,0.25" --set "patience=3,100" --set "thrower=left, hand,the \\"right\\"" --set "fair=true"`;
     expect(() => mergeShards(parts)).toThrow(
@@ -131,20 +131,20 @@ describe("shards, merged", () => {
     );
   });
 
-  it("of the same code are merged, whatever the rest of the package is", () => {
+  it("merges shards run with the same code under different package versions", () => {
     expect(
       mergeShards([madeBy(a, "0.9.0", "f00"), madeBy(b, today, "f00"), madeBy(c, today, "f00")]).missing,
     ).toBe(0);
   });
 
-  it("a whole sweep is no shard", () => {
+  it("rejects a single complete sweep", () => {
     const whole = { name: "all.json", sweep: sweepHere(coin, { seeds: 4 }) };
     expect(() => mergeShards([whole])).toThrowErrorMatchingInlineSnapshot(
       `[SweepError: all.json is a complete sweep, not a shard. Leave it out.]`,
     );
   });
 
-  it("may have been written again with other keys first", () => {
+  it("accepts a shard whose JSON keys were reordered", () => {
     const sorted = (_: string, value: unknown): unknown =>
       typeof value !== "object" || value === null || Array.isArray(value)
         ? value
@@ -154,13 +154,13 @@ describe("shards, merged", () => {
   });
 });
 
-describe("whole sweeps, merged", () => {
+describe("mergeShards on complete sweeps", () => {
   const whole = (firstSeed: number, seeds: number): NamedSweep => ({
     name: `from-${firstSeed}.json`,
     sweep: sweepHere(coin, { firstSeed, seeds }),
   });
 
-  it("are one with all their seeds", () => {
+  it("joins adjacent seed ranges into one sweep", () => {
     const merged = mergeShards([whole(4, 2), whole(1, 3)]);
     expect(formatJson(merged)).toBe(formatJson(sweepHere(coin, { seeds: 5 })));
   });
@@ -168,13 +168,13 @@ describe("whole sweeps, merged", () => {
   it.each([
     [[whole(1, 3), whole(3, 2)], "from-1.json and from-3.json both have the run with seed 3"],
     [[whole(1, 3), whole(6, 2)], "the seeds 4 to 5 are missing. Run them with --first-seed 4 --seeds 2."],
-  ])("are refused if seeds are missing or there twice", (sweeps, words) => {
+  ])("rejects seed ranges that overlap or leave a gap", (sweeps, words) => {
     expect(() => mergeShards(sweeps)).toThrow(words);
   });
 });
 
-describe("a result that was edited", () => {
-  const written = JSON.parse(formatJson(sweepHere(dictated([1])))) as object;
+describe("parseJson on an edited result", () => {
+  const written = JSON.parse(formatJson(sweepHere(experimentReturning([1])))) as object;
   const run = { parameters: { text: "", is: true, factor: 0.1 }, seed: 1 };
 
   it.each([
@@ -184,7 +184,7 @@ describe("a result that was edited", () => {
     [{ runs: [null] }, "its run 1 needs parameters"],
     [{ runs: [{ ...run, measures: { number: "1" } }] }, "a number or null for each measure"],
     [{ runs: [{ ...run, measures: {} }] }, "a number or null for each measure"],
-  ])("is rejected before its runs are listed (%#)", (change, sentence) => {
+  ])("rejects an oversized or malformed sweep (%#)", (change, sentence) => {
     expect(() => parseJson(JSON.stringify({ ...written, ...change }))).toThrow(sentence);
   });
 });

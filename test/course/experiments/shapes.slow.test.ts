@@ -26,8 +26,8 @@ const means = ({ measures }: PointSummary): Readonly<Record<string, number | nul
 const ratio = (one: PointSummary, other: PointSummary, measure: string): number =>
   other.measures[measure]!.mean!.value / one.measures[measure]!.mean!.value;
 
-describe("as long as the leader has time to spare", () => {
-  it("twice the batch is twice the throughput", () => {
+describe("experiments with an unsaturated leader", () => {
+  it("batchSize: doubling the batch doubles the throughput", () => {
     const [one, two, four] = sweepHere(batchSize, {
       seeds: 1,
       set: { batch: [1, 2, 4], message: [5] },
@@ -37,7 +37,7 @@ describe("as long as the leader has time to spare", () => {
     expect(four!.measures.busy.most).toBeLessThan(50);
   });
 
-  it("twice the window is half the latency", () => {
+  it("pipelineWindow: doubling the window halves the latency", () => {
     const [one, two] = sweepHere(pipelineWindow, {
       seeds: 2,
       set: { window: [1, 2], distance: [5] },
@@ -46,7 +46,7 @@ describe("as long as the leader has time to spare", () => {
   });
 });
 
-it("larger batches get more done until the leader is busy all the time", () => {
+it("batchSize: larger batches raise throughput until the leader is saturated", () => {
   const { summary } = sweepHere(batchSize, { seeds: 1, set: { batch: [1, 4, 16, 64], message: [20] } });
   const throughput = summary.map(({ measures }) => measures.throughput.mean!.value);
   expect(throughput[1]).toBeGreaterThan(throughput[0]!);
@@ -55,7 +55,7 @@ it("larger batches get more done until the leader is busy all the time", () => {
   expect(throughput[3]! / throughput[2]!).toBeLessThan(1.2);
 });
 
-it("a leader ends duels; to begin again at once does not", () => {
+it("duel: a leader decides fastest, random backoff decides, and immediate retries livelock", () => {
   const strategies = ["a leader", "dice without cap", "at once"] as const;
   const { summary } = sweepHere(duel, { seeds: 15, set: { strategy: strategies } });
   const [led, dice, endless] = summary.map(({ measures }) => measures);
@@ -66,8 +66,8 @@ it("a leader ends duels; to begin again at once does not", () => {
   expect(endless!.time.absent).toBe(15);
 });
 
-describe("a leader crashes", () => {
-  it("nobody is answered until the followers have lost patience", () => {
+describe("experiments with a leader crash", () => {
+  it("leaderCrash: no client is answered until the election timeout expires", () => {
     const { summary } = sweepHere(leaderCrash, {
       set: { nodes: [3], patience: [100, 400], heartbeat: [25] },
       seeds: 4,
@@ -81,7 +81,7 @@ describe("a leader crashes", () => {
     expect(summary.every(({ measures: { unanswered } }) => unanswered.most === 0)).toBe(true);
   });
 
-  it("then all who waited are answered at once", () => {
+  it("availability: throughput drops, spikes as the backlog clears, then returns to normal", () => {
     const { summary } = sweepHere(availability, {
       seeds: 3,
       set: { patience: [100], since: [-100, 0, 50, 100, 150, 800] },
@@ -94,7 +94,7 @@ describe("a leader crashes", () => {
   });
 });
 
-it("packets that are shared and compressed are a fraction of those that are neither", () => {
+it("wireBytes: packing and compression together cut the bytes to under an eighth", () => {
   const { summary } = sweepHere(wireBytes, {
     seeds: 1,
     set: { compression: ["none", "stream"], encoding: ["MessagePack"] },
@@ -104,7 +104,7 @@ it("packets that are shared and compressed are a fraction of those that are neit
   expect(bytes[3]).toBeLessThan(bytes[0]! / 8);
 });
 
-it("a read costs as many messages as its way has arrows", () => {
+it("reads: each read mode costs the expected number of messages", () => {
   const { summary } = sweepHere(reads, { seeds: 2 });
   const messages = summary.map(({ measures }) => Math.round(measures.messages.mean!.value));
   // Through the log: accept, accepted and chosen, and a follower forwards it first; a question and an answer, to the
@@ -113,7 +113,7 @@ it("a read costs as many messages as its way has arrows", () => {
   expect(summary[2]!.measures.latency.most).toBe(0);
 });
 
-it("thrift saves half of what phase 2 sends", () => {
+it("thrifty: sending only to a quorum saves more than three messages per command", () => {
   const { summary } = sweepHere(thrifty, { seeds: 1 });
   const [all, , quorum, hit] = summary.map(means);
   // Two accepts and two accepteds less, of the commands that have a slot of their own.
@@ -121,7 +121,7 @@ it("thrift saves half of what phase 2 sends", () => {
   expect(hit!["slowest"]).toBeGreaterThan(quorum!["slowest"]!);
 });
 
-it("each configuration on the way waits for a window", () => {
+it("reconfiguration: each configuration change takes at least a window of slots", () => {
   const window = 8;
   const { summary } = sweepHere(reconfiguration, { seeds: 1, set: { crashes: [0], window: [window] } });
   const [direct, joint, single] = summary.map(({ measures }) => measures.slots.mean!.value);
@@ -131,21 +131,21 @@ it("each configuration on the way waits for a window", () => {
   expect(single).toBeGreaterThan(6 * window);
 });
 
-it("of five nodes, the 60 % rule misses that a quorum is at stake, and tells of its loss too late", () => {
+it("alarms: with five nodes, the 60 % rule misses a quorum at risk and reports its loss late", () => {
   const [share, distance] = sweepHere(alarms, { seeds: 2, set: { nodes: [5] } }).summary.map(means);
   expect(share).toMatchObject({ falseAlarms: 0, missed: 100 });
   expect(distance).toMatchObject({ falseAlarms: 0, missed: 0 });
   expect(share!["delay"]! - distance!["delay"]!).toBeGreaterThan(400);
 });
 
-it("a smaller quorum in phase 2 makes it faster, and phase 1 slower", () => {
+it("quorumLatency: a smaller phase 2 quorum speeds up phase 2 and slows down phase 1", () => {
   const { summary } = sweepHere(quorumLatency, { set: { phase2: [2, 4], jitter: [20] }, seeds: 60 });
   const [few, many] = summary.map(({ measures }) => measures);
   expect(few!.phase2Time.median!.high).toBeLessThan(many!.phase2Time.median!.low!);
   expect(few!.phase1.median!.low).toBeGreaterThan(many!.phase1.median!.high!);
 });
 
-it("it loads each cluster as the plan says", () => {
+it("saturation applies the load that is configured for each parameter value", () => {
   const period = { warmUp: milliseconds(5), length: milliseconds(5) };
   const { summary } = sweepHere(
     saturation({
@@ -161,7 +161,7 @@ it("it loads each cluster as the plan says", () => {
   expect(several?.throughput.mean?.value).toBeGreaterThan(2 * (single?.throughput.mean?.value ?? Infinity));
 });
 
-it("a wide window is measured after its batches have become small", () => {
+it("pipelineWindow measures the steady-state throughput of a wide window", () => {
   const distance = 0.5;
   const { throughput } = pipelineWindow.run({ window: 32, distance }, 1);
   const latency = milliseconds(distance);

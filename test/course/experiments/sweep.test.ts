@@ -10,8 +10,8 @@ import {
 } from "../../../src/course/experiments/index.ts";
 import { coin } from "./coin.ts";
 
-describe("what a sweep has to do", () => {
-  it("is every point of the grid, the last parameter changing fastest, and at each the seeds upwards", () => {
+describe("planSweep", () => {
+  it("lists every grid point, with the last parameter varying fastest and seeds ascending", () => {
     const { runs } = planSweep(coin, { set: { thrower: ["left, hand"] }, seeds: 2, firstSeed: 7 });
     expect(runs.map(({ parameters: { chance, patience }, seed }) => [chance, patience, seed])).toEqual([
       [0.5, 3, 7],
@@ -25,7 +25,7 @@ describe("what a sweep has to do", () => {
     ]);
   });
 
-  it("is divided among shards: each run in one of them, none more than one run larger than another", () => {
+  it("partitions the runs into shards whose sizes differ by at most one", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 10 }), (count, seeds) => {
         const shards = Array.from({ length: count }, (_, index) => {
@@ -43,7 +43,7 @@ describe("what a sweep has to do", () => {
   });
 });
 
-describe("what makes no sense is refused in a sentence", () => {
+describe("planSweep validation", () => {
   it.each<[SweepOptions, RegExp]>([
     [{ seeds: 0 }, /^A sweep needs at least 1 seed for each point; got 0\.$/],
     [{ firstSeed: -1 }, /^Seeds must be integers from 0/],
@@ -55,7 +55,7 @@ describe("what makes no sense is refused in a sentence", () => {
     [{ set: { patience: [Number.NaN] } }, /^The parameter patience cannot be NaN/],
     [{ set: { patience: [3, 3] } }, /^The parameter patience lists the value 3 twice/],
     [{ set: { chance: [2] } }, /^Invalid parameters for coin: chance is from 0 to 1; got 2\.$/],
-  ])("%j", (options, sentence) => {
+  ])("rejects the options %j", (options, sentence) => {
     expect(() => planSweep<never, never>(coin as never, options as never)).toThrow(sentence);
   });
 
@@ -68,15 +68,15 @@ describe("what makes no sense is refused in a sentence", () => {
     [{ parameters: { chance: [] } }, /must be a list of numbers/],
     [{ seeds: 1.5 }, /an integer of at least 1; got 1\.5/],
     [{ run: null }, /needs a `run` function/],
-  ])("a definition with %j", (change, sentence) => {
+  ])("rejects a definition with %j", (change, sentence) => {
     expect(() => planSweep({ ...coin, ...change } as never)).toThrow(sentence);
   });
 });
 
-describe("a sweep in a notebook", () => {
+describe("an in-process sweep", () => {
   const sweep = sweepHere(coin, { set: { thrower: ["left, hand"] }, seeds: 40 });
 
-  it("sums up each point, and tells how often something did not happen", () => {
+  it("sweepHere summarises each point and counts absent measurements", () => {
     expect(sweep.missing).toBe(0);
     expect(sweep.runs).toHaveLength(160);
     for (const { parameters, runs, failed, measures } of sweep.summary) {
@@ -92,13 +92,13 @@ describe("a sweep in a notebook", () => {
     );
   });
 
-  it("can be watched", () => {
+  it("sweepStepwise yields progress after each run", () => {
     const steps = [...sweepStepwise(coin, { seeds: 1 })];
     expect(steps).toEqual(Array.from({ length: 8 }, (_, nth) => ({ done: nth + 1, total: 8 })));
   });
 });
 
-describe("a run that goes wrong", () => {
+describe("sweepHere with a failing run", () => {
   const broken = (run: (seed: number) => unknown): Experiment =>
     experiment({
       name: "broken",
@@ -109,7 +109,7 @@ describe("a run that goes wrong", () => {
       run: (_, seed) => run(seed) as { gap: number },
     });
 
-  it("is told with what was thrown; the others are none the worse for it", () => {
+  it("records the exception and summarises the other runs", () => {
     const { runs, summary } = sweepHere(
       broken((seed) => {
         if (seed === 2) throw new RangeError("no quorum");
@@ -129,7 +129,7 @@ describe("a run that goes wrong", () => {
     [{ gap: "3" }, 'The run measured gap as "3", which is neither a finite number nor null.'],
     [{ gop: 3 }, "The run measured gap as undefined, which is neither a finite number nor null."],
     [undefined, "The run measured gap as undefined, which is neither a finite number nor null."],
-  ])("measures nonsense: %j", (measured, error) => {
+  ])("records an error for the invalid measurement %j", (measured, error) => {
     expect(sweepHere(broken(() => measured)).runs[0]).toEqual({ parameters: {}, seed: 1, error });
   });
 });

@@ -4,7 +4,7 @@ import { ballotLadder } from "../../../src/course/figures/index.ts";
 const wards = ["Bandra", "Kurla", "Andheri"];
 const chosen = { by: "Bandra", wants: "drains", answers: ["Bandra", "Kurla"], votes: ["Bandra", "Kurla"] };
 
-test("a later ballot proposes what its wards report from the highest ballot", () => {
+test("ballotLadder makes a later ballot propose the highest-ballot value reported", () => {
   const { text, svg } = ballotLadder(wards, [
     chosen,
     { by: "Kurla", wants: "pumps", answers: ["Kurla", "Andheri"], votes: ["Andheri"] },
@@ -23,6 +23,6 @@ test("a later ballot proposes what its wards report from the highest ballot", ()
 test.each([
   [{ ...chosen, answers: ["Bandra"] }, "A ballot needs promises from a majority, but Bandra’s has 1."],
   [{ ...chosen, votes: ["Colaba"] }, "Unknown node Colaba. The nodes are Bandra, Kurla, Andheri."],
-])("a ballot that cannot be is refused in one sentence", (ballot, sentence) => {
+])("ballotLadder rejects a ballot without a majority or with an unknown node", (ballot, sentence) => {
   expect(() => ballotLadder(wards, [ballot])).toThrow(sentence);
 });

@@ -5,7 +5,7 @@ import { texts } from "./support/svg.ts";
 
 const { run } = twoBranches.run();
 
-it("tells of each block where it hangs, and who has voted for it, is locked on it or has executed it", () => {
+it("blockTree describes each block's parent, votes, locks and execution", () => {
   expect(blockTree(run, { title: "Two branches" }).text).toMatchInlineSnapshot(`
     "Two branches
     Block 1 (drains): extends genesis; with a certificate; locked: Andheri; executed by Kurla.
@@ -16,7 +16,7 @@ it("tells of each block where it hangs, and who has voted for it, is locked on i
   `);
 });
 
-it("draws each branch in a colour of its own, and what they share in none", () => {
+it("blockTree colours each branch differently from the others and from the trunk", () => {
   const { svg } = blockTree(run);
   const colourOf = (block: string): string | undefined =>
     new RegExp(`class="m block (\\w+)"><title>${block}\\b`).exec(svg)?.[1];
@@ -29,6 +29,6 @@ it("draws each branch in a colour of its own, and what they share in none", () =
   expect(texts(svg, "what")).toEqual(["genesis", "block 1", "block 2", "block 3", "block 4", "block 5"]);
 });
 
-it("leaves out the blocks after a view", () => {
+it("blockTree omits the blocks after the view `to`", () => {
   expect(texts(blockTree(run, { to: 2 }).svg, "what")).toEqual(["genesis", "block 1", "block 2"]);
 });

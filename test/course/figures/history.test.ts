@@ -31,10 +31,10 @@ const fresh = stale.with(3, call(0, { kind: "read" }, [16, 20], "roads"));
 const figureOf = (history: readonly RegisterCall[]) =>
   historyTimeline(history, { verdict: checkLinearizability(history, specification), specification });
 
-describe("a history that fits no order", () => {
+describe("historyTimeline of a non-linearizable history", () => {
   const { svg, alt, text } = figureOf(stale);
 
-  test("has a bar for every call, a row for every client, and one more where a client asks again", () => {
+  test("has a bar per call, a row per client, and an extra row for a client's overlapping calls", () => {
     expect(countOf(svg, "call")).toBe(stale.length);
     expect(texts(svg, "name")).toEqual(["client 0", "client 1", "client 2"]);
     expect(
@@ -42,7 +42,7 @@ describe("a history that fits no order", () => {
     ).toBe(4);
   });
 
-  test("marks the part, the call to blame, and where its result came from, not by colour alone", () => {
+  test("marks the conflicting calls, the blamed call and its source, not by colour alone", () => {
     expect(tips(svg)).toContain(
       'read → "drains"\nclient 0, call 3 of the history\nfrom 16 to 20\nresult cannot be linearized',
     );
@@ -58,7 +58,7 @@ describe("a history that fits no order", () => {
     );
   });
 
-  test("tells in words what cannot be", () => {
+  test("explains the violation in its alt text", () => {
     expect(alt).toMatchInlineSnapshot(
       `"Timeline of 6 calls by 3 clients. No order of the calls explains client 0's result: read → "drains". Completed before it was invoked: client 2, read → "roads". Its result could come from client 0, write "drains", but that call must have taken effect before client 2, read → "roads". It could have returned "roads" or "lights". The contradiction remains whether or not the other calls (4) took effect."`,
     );
@@ -67,7 +67,7 @@ describe("a history that fits no order", () => {
   });
 });
 
-test("a linearizable history shows when each call takes effect, in order, each within its bar", () => {
+test("historyTimeline draws each linearization point within its call's bar", () => {
   const { svg, text } = figureOf(fresh);
   expect(texts(svg, "rank")).toHaveLength(5);
   expect(text).toContain('client 0, 0 to 4: write "drains" (effect 1)');
@@ -79,7 +79,7 @@ test("a linearizable history shows when each call takes effect, in order, each w
   }
 });
 
-test("of a long history only the part and its sources are drawn", () => {
+test("historyTimeline draws only the conflicting calls and their sources for a long history", () => {
   const padding = Array.from({ length: 100 }, (_, index) =>
     call(3, { kind: "read" }, [100 + 2 * index, 101 + 2 * index], "roads"),
   );
@@ -88,7 +88,7 @@ test("of a long history only the part and its sources are drawn", () => {
   expect(figure.alt).toMatch(/^Timeline of 3 calls of 106 by 2 clients\./);
 });
 
-test("needs neither verdict nor specification, and shows what it is asked to", () => {
+test("historyTimeline draws the selected calls without a verdict or a specification", () => {
   const { title, svg, text } = historyTimeline(stale, {
     calls: [0, 3],
     nameOf: (client) => `ward ${client}`,
@@ -101,19 +101,19 @@ test("needs neither verdict nor specification, and shows what it is asked to", (
   );
 });
 
-test("is plain data that shows itself", () => {
+test("historyTimeline returns cloneable data that mimeBundle can render", () => {
   const figure = figureOf(stale);
   expect(structuredClone({ ...figure })).toEqual({ ...figure });
   expect(mimeBundle(figure)["text/html"]).toContain(figure.svg);
 });
 
-test("colours are those of the theme, light and dark", () => {
+test("historyTimeline uses the theme's colours and supports dark mode", () => {
   const { svg } = figureOf(stale);
   expect(svg).toContain("@media(prefers-color-scheme:dark)");
   expect(svg).toContain(".call.blamed{color:var(--fault)}");
 });
 
-test("a call that returns at once takes effect within its bar, too", () => {
+test("historyTimeline keeps the linearization point of an instantaneous call within its bar", () => {
   const history = [
     call(0, { kind: "write", value: "drains" }, [5, 5], "ok"),
     call(1, { kind: "read" }, [9, 14], "drains"),
@@ -126,7 +126,7 @@ test("a call that returns at once takes effect within its bar, too", () => {
   expect(point).toBeLessThan(right!);
 });
 
-test("on a linear scale, a bar is as long as its call took", () => {
+test("historyTimeline makes bar lengths proportional to durations on a linear scale", () => {
   const history = [
     call(0, { kind: "write", value: "drains" }, [0, 20], "ok"),
     call(1, { kind: "read" }, [30, 115], "drains"),
@@ -143,7 +143,7 @@ test("on a linear scale, a bar is as long as its call took", () => {
   expect(texts(last.svg, "words").at(-2)).toBe("read → drains");
 });
 
-test("where space is short, the result of a call stays, and its operation is shortened", () => {
+test("historyTimeline truncates a long operation but keeps its result", () => {
   const history = Array.from({ length: 6 }, (_, nth) =>
     call(0, { kind: "write", value: "the drains of Bandra" }, [2 * nth, 2 * nth + 1], "ok"),
   );

@@ -23,23 +23,20 @@ test.each([
   [() => knob("seed", { from: 1 }), 1, "seed: 1"],
   [() => knob("Bandra is late", true), true, "Bandra is late: yes"],
   [() => knob("first", ["Bandra", "Kurla"]), "Bandra", "first: Bandra"],
-])(
-  "outside the lab's page, a knob has the value that it starts with, and says so (%#)",
-  (turn, value, text) => {
-    expect(published(turn)).toEqual({ value, texts: [text] });
-  },
-);
+])("knob returns and prints its initial value outside the lab (%#)", (turn, value, text) => {
+  expect(published(turn)).toEqual({ value, texts: [text] });
+});
 
 test.each([
   [() => knob("down", { from: 0, to: 5 }), "set <code>start</code> to a value from 0 to 5."],
   [() => knob("seed", { from: 1 }), "set <code>start</code> to 1 or more."],
   [() => knob("late", true), "pass <code>false</code> instead of <code>true</code>."],
   [() => knob("first", ["Bandra", "Kurla"]), "pass a list that starts with your choice of"],
-])("in JupyterLab, a knob says what to change in its cell (%#)", (turn, advice) => {
+])("knob explains in JupyterLab how to change its value in the cell (%#)", (turn, advice) => {
   expect(published(turn, "text/html").texts).toEqual([expect.stringContaining(advice)]);
 });
 
-test("a knob that cannot be turned names what is wrong", () => {
+test("knob rejects an out-of-range start, a zero step and an empty list of choices", () => {
   expect(() => knob("loss", { from: 0, to: 50, start: 60 })).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: The knob "loss" starts at 60, but its value must be from 0 to 50.]`,
   );

@@ -88,10 +88,10 @@ const evening: readonly TraceEvent<Letters>[] = [
 const tips = (svg: string): readonly string[] =>
   [...svg.matchAll(/<g class="m cell[^>]*><title>([^<]*)<\/title>/g)].map(([, words]) => words ?? "");
 
-describe("the log of each node", () => {
+describe("logFigure", () => {
   const figure = draw(evening, { at: [3, milliseconds(1)] });
 
-  test("says of each slot what is accepted (in brackets), applied, or missing, at each moment", () => {
+  test("lists each slot as accepted (in brackets), applied or missing at each moment", () => {
     expect(figure.text).toBe(
       [
         "letters, seed 1: the log of each node",
@@ -109,11 +109,11 @@ describe("the log of each node", () => {
     );
   });
 
-  test("two acceptances of one command at two ballots are not yet a choice", () => {
+  test("does not count a command accepted at two different ballots as chosen", () => {
     expect(tips(figure.svg.slice(figure.svg.indexOf("1 ms")))).toContain("chosen in slot 1: nothing yet");
   });
 
-  test("tells ballots apart by number as well as by colour, the lower one first", () => {
+  test("labels ballots by number, in ascending order in the legend", () => {
     expect(texts(figure.svg).filter((words) => words.startsWith("ballot"))).toEqual([
       `ballot ${formatBallot(first!)} (Bandra)`,
       `ballot ${formatBallot(second!)} (Kurla)`,
@@ -121,20 +121,20 @@ describe("the log of each node", () => {
     expect(texts(figure.svg, "by")).toContain("10:1");
   });
 
-  test("states differ in outline and hatching, not by colour alone, and follow the page's theme", () => {
+  test("distinguishes states by outline and hatching, and supports dark mode", () => {
     expect(figure.svg).toMatch(/\.cell\.accepted \.box\{[^}]*stroke-dasharray/);
     expect(figure.svg).toContain('class="hatch"');
     expect(figure.svg).toContain("@media(prefers-color-scheme:dark)");
     expect(texts(figure.svg, "name")).toContain("Andheri †");
   });
 
-  test("is plain data that shows itself", () => {
+  test("returns cloneable data that mimeBundle can render", () => {
     expect(structuredClone({ ...figure })).toEqual({ ...figure });
     expect(mimeBundle(figure)["text/html"]).toContain(figure.svg);
   });
 });
 
-test("what contradicts itself is marked: slots applied or chosen with two contents", () => {
+test("logFigure marks a slot in which nodes applied different entries", () => {
   const figure = draw([
     writes(1, 0, { 0: [first!, "a"] }),
     applies(2, 0, 0),
@@ -148,7 +148,7 @@ test("what contradicts itself is marked: slots applied or chosen with two conten
   expect(texts(figure.svg, "bad")).toEqual(["0 ✗"]);
 });
 
-test("two entries that are chosen in one slot can both be read", () => {
+test("logFigure shows both entries if two are chosen in one slot", () => {
   const figure = draw([
     ...[0, 1].map((node) => writes(1, node, { 0: [first!, "pay 80"] })),
     ...[1, 2].map((node) => writes(2, node, { 0: [second!, "pay 150"] })),
@@ -156,7 +156,7 @@ test("two entries that are chosen in one slot can both be read", () => {
   expect(texts(figure.svg, "what").slice(-2)).toEqual(["pay 80", "≠ pay 150"]);
 });
 
-test("the transactions of Zab have the colour of their epoch", () => {
+test("logFigure colours Zab transactions by epoch", () => {
   const zxid = (epoch: number, counter: number): Ballot => ({ round: epoch, node: counter });
   const history = { 0: [zxid(1, 1), "a"], 1: [zxid(1, 2), "b"], 2: [zxid(2, 1), "c"] } as const;
   const { svg } = draw([writes(1, 0, history)], { speech: zabLogTerms });
@@ -166,7 +166,7 @@ test("the transactions of Zab have the colour of their epoch", () => {
   expect(texts(svg, "by")).toEqual(["1:1", "1:2", "2:1"]);
 });
 
-test("slots that a snapshot stands for are shown as cut, and a long log by its end", () => {
+test("logFigure marks compacted slots, and shows only the tail of a long log", () => {
   const long = Object.fromEntries(Array.from({ length: 60 }, (_, slot) => [slot, [first!, "x"] as const]));
   const figure = draw([writes(1, 0, long), writes(2, 1, { 59: [first!, "x"] }, 50)]);
   expect(figure.alt).toContain("slots 36 to 59");
@@ -175,13 +175,13 @@ test("slots that a snapshot stands for are shown as cut, and a long log by its e
   expect(tips(figure.svg)).toContain("Kurla, slot 50: –");
 });
 
-test("a short log with short entries fits on a phone, and so do the words above it", () => {
+test("logFigure fits a short log and its title on a phone screen", () => {
   const figure = draw(evening);
   expect(Number(/width="(\d+)"/.exec(figure.svg)?.[1])).toBeLessThanOrEqual(360);
   expect(texts(figure.svg, "title").join(" ")).toBe("letters, seed 1: the log of each node");
 });
 
-test("labels above the slots say what holds from which slot on", () => {
+test("logFigure labels spans of slots, and omits a span beyond the log", () => {
   const long = Object.fromEntries(Array.from({ length: 6 }, (_, slot) => [slot, [first!, "x"] as const]));
   const spans = [
     { from: 0, words: "old members" },

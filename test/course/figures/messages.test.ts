@@ -12,7 +12,7 @@ import { traceOf, traces } from "./support/trace-builder.ts";
 import { texts } from "./support/svg.ts";
 import { always } from "../../always.ts";
 
-it("every delivery and every loss is the end of one flight, and a message without an end is under way", () => {
+it("flightsOf returns one flight per delivery, per drop and per message still in flight", () => {
   always(
     fc.property(traces, ({ sent, trace }) => {
       const flights = flightsOf(trace);
@@ -24,7 +24,7 @@ it("every delivery and every loss is the end of one flight, and a message withou
   );
 });
 
-it("a message sent once is one message, however often it arrives", () => {
+it("messagesOf counts a duplicated message once", () => {
   always(
     fc.property(traces, ({ sent, trace }) => {
       expect(messagesOf(trace)).toHaveLength(sent.length);
@@ -32,7 +32,7 @@ it("a message sent once is one message, however often it arrives", () => {
   );
 });
 
-it("the second delivery under one id is the duplicate", () => {
+it("flightsOf marks the second delivery of an id as the duplicate", () => {
   const trace = traceOf(
     ["a", "b"],
     [{ at: 0, from: 0, to: 1, kind: "prepare", fate: { kind: "delivered", after: [5, 9] } }],
@@ -51,18 +51,18 @@ it.each([
   { message: { kind: "2a", round: 2, ask: { kind: "value", value: "roads" } }, says: "2a (2) roads" },
   { message: { kind: "1b", round: 3, vrnd: 1, vval: "roads" }, says: "1b (3) last: roads (1)" },
   { message: { kind: "1b", round: 3, vrnd: 0, vval: null }, says: "1b (3) never voted" },
-])("an arrow says $says", ({ message, says }) => {
+])("a Fast Paxos message is labelled $says", ({ message, says }) => {
   expect(words(message)).toBe(says);
 });
 
-it("every kind of message of a run has a part in the picture", () => {
+it("paxosRoles covers every kind of message in a Fast Paxos run", () => {
   const { trace } = contention.run({ proposers: 3, jitter: 3_000, recovery: "new round" });
   const kinds = new Set(trace.events.flatMap((event) => (event.kind === "send" ? [event.message.kind] : [])));
   expect([...kinds].filter((kind) => !(kind in paxosRoles))).toEqual([]);
   expect(spaceTime(trace, { ...fastPaxosLabels }).svg).toContain("2a (1) any");
 });
 
-it("labels of Multi-Paxos name the slot, and heartbeats are left out", () => {
+it("multiPaxosLabels shows slot numbers and omits heartbeats", () => {
   const { trace } = bmcPayday.run({ payments: 2 });
   const { svg } = spaceTime(trace, { ...multiPaxosLabels, messageLabels: true });
   const labels = texts(svg, "label");

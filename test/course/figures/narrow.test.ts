@@ -50,14 +50,14 @@ const narrow = (figure: Figure): string =>
   (displayOf(figure)!()[diagramMime] as Diagram).narrow ?? "there is no drawing for a phone";
 
 describe.each(Object.entries(figures))("on a phone, %s", (_, figure) => {
-  it("is as wide as the page, with all its words on it", () => {
+  it("fits the screen's width, with no text outside it", () => {
     const svg = narrow(figure());
     expect(svg).toMatch(/^<svg [^>]*viewBox="0 0 350 /);
     expect(wordsBeside(svg, 350)).toEqual([]);
   });
 });
 
-it("has time downwards: who is asked later stands lower", () => {
+it("spaceTime on a phone draws time from top to bottom", () => {
   const svg = narrow(spaceTime(calm().trace));
   const heightOf = (words: string): number =>
     Number(new RegExp(`<text class="label[^>]* y="([\\d.]+)"[^>]*>${words}`).exec(svg)?.[1]);

@@ -18,20 +18,20 @@ function luminance(colour: string): number {
 describe.each([
   ["light", lightTheme],
   ["dark", darkTheme],
-])("on a %s page", (_, theme: Theme) => {
-  test.each(["ink", "muted"] as const)("text in %s stands out from the paper (4.5 to 1)", (role) => {
+])("the %s theme", (_, theme: Theme) => {
+  test.each(["ink", "muted"] as const)("%s text has a contrast above 4.5:1 with the background", (role) => {
     expect(contrast(theme[role], theme.paper)).toBeGreaterThan(4.5);
   });
 
   test.each(["phase1", "phase2", "refusal", "decision", "other", "fault"] as const)(
-    "lines of %s stand out from the paper (3 to 1)",
+    "%s lines have a contrast above 3:1 with the background",
     (role) => {
       expect(contrast(theme[role], theme.paper)).toBeGreaterThan(3);
     },
   );
 });
 
-test("text of a chart without a page's colours is legible on white and on near black", () => {
+test("neutralInk has a contrast above 4:1 on white and on near black", () => {
   expect(contrast(neutralInk, "#ffffff")).toBeGreaterThan(4);
   expect(contrast(neutralInk, "#111111")).toBeGreaterThan(4);
 });

@@ -9,7 +9,7 @@ const scores: Scores = {
   ],
 };
 
-it("scales each panel to its longest bar, and labels the bars with their values", () => {
+it("scoresChart scales each panel to its longest bar, and labels the bars with their values", () => {
   const { data, layout } = scoresChart(scores);
   expect(data).toMatchObject([{ x: [0.5, 1] }, { x: [0, 0] }]);
   expect(layout.annotations?.slice(0, 3)).toMatchObject([
@@ -19,7 +19,7 @@ it("scales each panel to its longest bar, and labels the bars with their values"
   ]);
 });
 
-it("lists the same values as a table", () => {
+it("scoresTable has a row per measure and a column per store", () => {
   expect(tableText(scoresTable(scores))).toMatchInlineSnapshot(`
     "Scores (lower is better)
     Measure                        Your store  Raft

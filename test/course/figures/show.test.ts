@@ -23,14 +23,14 @@ beforeEach(() => {
   embedPlotlyAgain();
 });
 
-describe("what show makes of a value", () => {
-  test("a space-time diagram: HTML with its script, and the run in words", () => {
+describe("show", () => {
+  test("renders a space-time diagram as HTML with a script, and as plain text", () => {
     show(spaceTime(calm().trace), { host });
     expect(html(last())).toMatch(/<div class="paxoslab-figure".*<svg .*<script>/s);
     expect(last()["text/plain"]).toContain("Bandra wants ₹500 crore");
   });
 
-  test("a Plotly figure: data for hosts that draw it, HTML for those that do not, and words", () => {
+  test("renders a Plotly figure as Plotly JSON and as plain text", () => {
     const figure = quorumIntersection(3);
     show(figure, { host });
     expect(last()["application/vnd.plotly.v1+json"]).toEqual({
@@ -41,14 +41,14 @@ describe("what show makes of a value", () => {
     expect(last()["text/plain"]).toContain(figure.alt);
   });
 
-  test("a run or its trace: a summary", () => {
+  test("renders a run and its trace as the same summary", () => {
     show(calm(), { host });
     expect(last()["text/plain"]).toMatch(/messages sent\s+18\n/);
     show(calm().trace, { host });
     expect(shown[0]).toEqual(shown[1]);
   });
 
-  test("a list of records: a table, safe against markup", () => {
+  test("renders a list of records as a table, with HTML escaped", () => {
     show(
       [
         { ward: "<Bandra>", votes: 9 },
@@ -62,12 +62,12 @@ describe("what show makes of a value", () => {
     expect(html(last())).toContain("&#60;Bandra&#62;");
   });
 
-  test("a string: Markdown", () => {
+  test("renders a string as Markdown", () => {
     show("**quorum**", { host });
     expect(last()).toEqual({ "text/markdown": "**quorum**", "text/plain": "**quorum**" });
   });
 
-  test("whatever displays itself does so; the rest is printed", () => {
+  test("uses a value's Jupyter.display method, and otherwise prints the value", () => {
     show({ [Symbol.for("Jupyter.display")]: () => ({ "text/html": "<i>me</i>" }) }, { host });
     expect(last()["text/html"]).toBe("<i>me</i>");
     show({ a: [1, undefined] }, { host });
@@ -80,21 +80,21 @@ describe("what show makes of a value", () => {
 describe("plotly.js in the output", () => {
   const isCarrier = (bundle: MimeBundle) => html(bundle).length > 1_000_000;
 
-  test("comes with the first figure of a session only", () => {
+  test("is embedded only in the first figure of a session", () => {
     show(quorumIntersection(3), { host });
     show(messagesByKind(calm().trace), { host });
     show(messagesByKind(troubled().trace), { host });
     expect(shown.map(isCarrier)).toEqual([true, false, false]);
   });
 
-  test("comes again when the cell of the first figure runs again", () => {
+  test("is embedded again when the first figure's cell is rerun", () => {
     show(quorumIntersection(3), { host });
     show(messagesByKind(calm().trace), { host });
     show(quorumIntersection(3), { host });
     expect(shown.map(isCarrier)).toEqual([true, false, true]);
   });
 
-  test("cannot end its script element early, whatever a value says", () => {
+  test("a title containing </script> cannot close the script element", () => {
     const { names, ...trace } = calm().trace;
     const figure = messagesByKind({ ...trace, names }, { title: "</script><b>" });
     expect(html(mimeBundle(figure)).match(/<\/script>/g)).toHaveLength(3);
@@ -102,7 +102,7 @@ describe("plotly.js in the output", () => {
   });
 });
 
-describe("hosts", () => {
+describe("show on different hosts", () => {
   afterEach(() => {
     Reflect.deleteProperty(globalThis, Symbol.for("paxoslab.publish"));
     Reflect.deleteProperty(globalThis, "__tslab__");
@@ -117,7 +117,7 @@ describe("hosts", () => {
     expect(published).toEqual([{ data: { "text/markdown": "hello", "text/plain": "hello" }, metadata: {} }]);
   });
 
-  test("tslab gets the richest form that it shows", () => {
+  test("tslab gets the richest MIME type that it supports", () => {
     const raw: string[][] = [];
     const display = { raw: (...args: string[]) => raw.push(args) };
     Object.assign(globalThis, { __tslab__: { require: () => ({ display }) } });
@@ -126,7 +126,7 @@ describe("hosts", () => {
     expect(raw.map(([type]) => type)).toEqual(["text/markdown", "text/html"]);
   });
 
-  test("plain Node prints words", () => {
+  test("plain Node prints plain text", () => {
     const log = vi.spyOn(console, "log").mockReturnValue();
     show(table([{ a: 1 }]));
     expect(log).toHaveBeenCalledWith("a\n─\n1");
@@ -134,7 +134,7 @@ describe("hosts", () => {
   });
 });
 
-test("a figure shows itself: by the kernels' convention, and in words on a console", () => {
+test("a figure renders through Jupyter.display, and as plain text through util.inspect", () => {
   const figure = spaceTime(calm().trace);
   const display = (figure as unknown as Record<symbol, () => MimeBundle>)[Symbol.for("Jupyter.display")];
   // The page also gets a drawing for phones.

@@ -11,12 +11,12 @@ const htmlOf = (data: Data[], layout: Partial<Layout> = {}): string =>
     null,
   );
 
-test("a diagram's picture keeps markup and non-ASCII characters as text", () => {
+test("a diagram's static image keeps markup and non-ASCII characters as text", () => {
   const html = mimeBundle(spaceTime(calm().trace, { title: "<₹ & 🌧>\u0007" }))["text/html"];
   expect(pictureIn(html).map(({ text }) => text.trim())).toContain("<₹ & 🌧>");
 });
 
-test("stacked bars start where the bar below them ends, and their heights are in proportion", () => {
+test("a chart's static image stacks bars end to end, with proportional heights", () => {
   const bar = (y: number, color: string): Data => ({ type: "bar", x: ["Kurla"], y: [y], marker: { color } });
   const picture = pictureIn(htmlOf([bar(1, "red"), bar(3, "blue")], { barmode: "stack" }));
   const [lower, upper] = ["red", "blue"].map((colour) => picture.find(({ fill }) => fill === colour)!);
@@ -24,7 +24,7 @@ test("stacked bars start where the bar below them ends, and their heights are in
   expect(Number(upper!["height"]) / Number(lower!["height"])).toBeCloseTo(3, 1);
 });
 
-test("on a logarithmic axis, the points of a line are at the ticks with their values", () => {
+test("a chart's static image aligns points with their ticks on a logarithmic axis", () => {
   const line: Data = { type: "scatter", mode: "lines", x: [1, 10, 100], y: [0.25, 0.5, 0.75] };
   const picture = pictureIn(htmlOf([line], { xaxis: { type: "log" } }));
   const ticks = ["1", "10", "100"].map((label) =>
@@ -34,6 +34,6 @@ test("on a logarithmic axis, the points of a line are at the ticks with their va
   expect(points.map((point) => point.split(",")[0])).toEqual(ticks.map((tick) => tick!["x"]));
 });
 
-test("a kind of chart that has no picture falls back to its description", () => {
+test("a chart type without a static image falls back to its description", () => {
   expect(htmlOf([{ type: "pie", values: [1, 2] }])).toContain(">Its description</div>");
 });

@@ -38,8 +38,8 @@ const errand = experiment({
 const errands = sweepHere(errand);
 const figure = sweepLines(errands, { x: "size", y: "took", xScale: "log", title: "Errands" });
 
-describe("lines", () => {
-  it("go through the means of the runs, one for each value of the other parameters", () => {
+describe("sweepLines", () => {
+  it("draws a line through the means for each value of the other parameters", () => {
     expect(figure.data).toMatchObject([
       { name: "work 1", y: [1, 2, 4] },
       { name: "work 3", x: [1, 2, 4], y: [3, 6, 12] },
@@ -47,7 +47,7 @@ describe("lines", () => {
     ]);
   });
 
-  it("need numbers on the x axis, but may be told apart by a string", () => {
+  it("requires a numeric x parameter, but can group by a string", () => {
     const modes = sweepHere(
       experiment({
         name: "modes",
@@ -65,19 +65,19 @@ describe("lines", () => {
     expect(() => sweepLines(modes, { x: "mode", y: "took" })).toThrow("needs a numeric parameter");
   });
 
-  it("stand a little beside each other, so that each error bar can be seen", () => {
+  it("offsets the lines slightly, so that error bars do not overlap", () => {
     const [left, , right] = figure.data.map((line) => (line as { x: readonly number[] }).x);
     expect(left).toEqual([1, 2, 4].map((x) => expect.closeTo(x / 1.014, 2)));
     expect(right).toEqual([1, 2, 4].map((x) => expect.closeTo(x * 1.014, 2)));
   });
 
-  it("show how sure each point is, and of how many runs", () => {
+  it("shows confidence intervals and the number of runs", () => {
     const { high, value } = errands.summary[0]!.measures.took.mean!;
     expect(figure.data[0]).toMatchObject({ error_y: { symmetric: false, array: { 0: high! - value } } });
     expect(figure.layout.xaxis?.title).toMatchObject({ text: expect.stringContaining("mean of 20 runs") });
   });
 
-  it("keep the colours of an earlier chart", () => {
+  it("keeps the colours of an earlier chart with sameColoursAs", () => {
     const lines = { x: "size", y: "took" } as const;
     const fewer = sweepHere(errand, { set: { work: [3, 9] } });
     const [, third] = sweepLines(errands, lines).data;
@@ -89,12 +89,12 @@ describe("lines", () => {
     });
   });
 
-  it("have axes that tell the truth: from zero, or logarithmic with the values that were tried", () => {
+  it("starts a linear axis at zero, and ticks a logarithmic one at the swept values", () => {
     expect(figure.layout.yaxis).toMatchObject({ rangemode: "tozero" });
     expect(figure.layout.xaxis).toMatchObject({ type: "log", tickvals: [1, 2, 4] });
   });
 
-  it("stand beside the powers that calculations say they go by, dashed, in the panel of the measure", () => {
+  it("draws each power law as a broken line in the panel of its measure", () => {
     const { data } = sweepLines(errands, {
       x: "size",
       y: ["took", "tries"],
@@ -109,7 +109,7 @@ describe("lines", () => {
     ]);
   });
 
-  it("of several measures stand in panels of their own, told apart in one legend", () => {
+  it("draws a panel per measure, with one shared legend", () => {
     const { data, layout } = sweepLines(errands, { x: "size", y: ["took", "tries"] });
     expect(data.map((trace) => (trace as { yaxis: string }).yaxis)).toEqual([
       "y",
@@ -124,7 +124,7 @@ describe("lines", () => {
     expect(layout.yaxis?.domain?.[0]).toBeGreaterThan(layout.yaxis2?.domain?.[1] ?? 1);
   });
 
-  it("may have a calculation beside them, dashed", () => {
+  it("draws the `expected` curve as a dashed line", () => {
     const expected = { name: "size", at: (size: number) => (size > 3 ? null : size) };
     const { data } = sweepLines(errands, { x: "size", y: "took", by: "work", expected });
     expect(data.at(-1)).toMatchObject({
@@ -135,22 +135,22 @@ describe("lines", () => {
     });
   });
 
-  it("a lone one is named when there is something expected beside it", () => {
+  it("lists a single line in the legend if there is also an `expected` curve", () => {
     const one = sweepHere(errand, { set: { work: [3] } });
     const expected = { name: "size", at: (size: number) => size };
     const { data } = sweepLines(one, { x: "size", y: "took", expected });
     expect(data).toMatchObject([{ name: one.measures.took.title, showlegend: true }, { name: "size" }]);
   });
 
-  it("of many points have bands", () => {
+  it("draws a confidence band for a line with many points", () => {
     const size = Array.from({ length: 20 }, (_, nth) => nth + 1);
     const { data } = sweepLines(sweepHere(errand, { set: { size, work: [3] } }), { x: "size", y: "took" });
     expect(data).toMatchObject([{ fill: "toself" }, { mode: "lines" }]);
   });
 });
 
-describe("bars", () => {
-  it("stand side by side for each value", () => {
+describe("sweepBars", () => {
+  it("groups the bars by x value", () => {
     const { data, layout } = sweepBars(errands, { x: "work", y: "took" });
     expect(data).toMatchObject([
       { type: "bar", name: "size 1", x: [1, 3, 9], y: [1, 3, null] },
@@ -161,17 +161,17 @@ describe("bars", () => {
   });
 });
 
-describe("distributions", () => {
+describe("sweepDistribution", () => {
   const { data, alt } = sweepDistribution(errands, { measure: "took", by: "work" });
   const curves = data.filter((trace) => (trace as { showlegend: boolean }).showlegend);
 
-  it("rise to the share of runs that measured something", () => {
+  it("ends each curve at the fraction of runs that have a measurement", () => {
     const last = curves.map((curve) => (curve as { y: number[] }).y.at(-1));
     expect(last).toEqual([1, 1, 0, 1, 1, 0, 1, 1, 0]);
     expect(curves[2]).toMatchObject({ name: "size 1, work 9: 100 % never" });
   });
 
-  it("lie in bands that are as wide as so few runs make them", () => {
+  it("draws a confidence band whose width follows from the number of runs", () => {
     const [upper, lower, curve] = data as unknown as readonly { readonly y: readonly number[] }[];
     const margin = Math.sqrt(Math.log(40) / 40);
     const middle = curve!.y.findIndex((share) => share === 0.5);
@@ -179,14 +179,14 @@ describe("distributions", () => {
     expect(lower!.y[middle]).toBeCloseTo(0.5 - margin);
   });
 
-  it("are told in words", () => {
+  it("summarises each curve in its alt text", () => {
     expect(alt).toContain("size 4, work 3: 20 runs, half of them within 11 ms, 90 % within 13 ms.");
     expect(alt).toContain("size 4, work 9: no value in any of 20 runs.");
   });
 });
 
-describe("the figure of a result", () => {
-  it("is drawn as the experiment says, also from a file", () => {
+describe("figureOf", () => {
+  it("uses the experiment's plot settings, even for a result parsed from JSON", () => {
     const drawn = figureOf(parseJson(formatJson(errands)));
     expect(drawn.title).toBe("Errands");
     expect(drawn.data).toMatchObject([{ name: "work of 1 units" }, {}, {}]);
@@ -195,17 +195,17 @@ describe("the figure of a result", () => {
     );
   });
 
-  it("is plain data", () => {
+  it("returns plain data", () => {
     expect(structuredClone({ ...figure })).toEqual({ ...figure });
   });
 
-  it("falls back on what varies", () => {
+  it("falls back to the parameter that varies", () => {
     const { title, data } = figureOf(sweepHere(errand, { seeds: 3, set: { size: [2] } }));
     expect(title).toBe("time taken by work of");
     expect(data).toMatchObject([{ x: [1, 3, 9], y: [expect.closeTo(1.67), expect.closeTo(5.67), null] }]);
   });
 
-  it("cannot be drawn of nothing", () => {
+  it("plotting throws if no parameter varies, or if the measure is empty or unknown", () => {
     expect(() =>
       figureOf(sweepHere(errand, { set: { size: [2], work: [3] } })),
     ).toThrowErrorMatchingInlineSnapshot(
@@ -219,14 +219,14 @@ describe("the figure of a result", () => {
   });
 });
 
-describe("a strip", () => {
+describe("sweepStrip", () => {
   const { data, alt, layout } = sweepStrip(errands, {
     x: "size",
     y: "took",
     words: { work: { title: "work" } },
   });
 
-  it("has a dot for every run that measured something, and beside them their mean with its interval", () => {
+  it("draws a dot per measured run, beside the mean and its confidence interval", () => {
     const { high, value } = errands.summary[0]!.measures.took.mean!;
     expect(data.map((trace) => (trace as { y: readonly number[] }).y.length)).toEqual([60, 3, 60, 3, 0, 0]);
     expect(data[1]).toMatchObject({ name: "work 1", y: [1, 2, 4], error_y: { array: { 0: high! - value } } });
@@ -244,13 +244,13 @@ describe("a strip", () => {
   });
 });
 
-describe("means", () => {
-  it("one by one", () => {
+describe("the means of a sweep", () => {
+  it("meanOf returns one point's mean, and throws if there is none", () => {
     expect(meanOf(errands, { size: 4, work: 3 }, "took")).toBe(12);
     expect(() => meanOf(errands, { size: 4, work: 9 }, "took")).toThrow("There is no mean of took at");
   });
 
-  it("as a table, a row for each point", () => {
+  it("sweepTable has a row for each point", () => {
     const { columns, rows } = sweepTable(errands, { "the size": "size", "time (ms)": "took" });
     expect(columns).toEqual(["the size", "time (ms)"]);
     expect(rows.slice(0, 3)).toEqual([

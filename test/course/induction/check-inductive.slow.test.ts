@@ -15,19 +15,22 @@ test.each([
   ["a clause that is too weak", { ...bookkeeping, p2b }, false],
   ["a false clause", { ...bookkeeping, noOtherVote }, false],
   ["a search that is too large", { readsEverything, ...solution }, false],
-])("the verdict on %s", (_, clauses, isInductive) => {
+])("checkInductive reports %s", (_, clauses, isInductive) => {
   const result = checkInductive(clauses);
   expect(result.isInductive).toBe(isInductive);
   expect(result.text).toMatchSnapshot();
   expect(displayOf(result)!()["text/html"]?.toString().includes("✓")).toBe(isInductive);
 });
 
-test.each(Object.keys(solution))("the solution is not inductive without %s", (omitted) => {
-  const rest = Object.entries(solution).filter(([name]) => name !== omitted);
-  expect(checkInductive(Object.fromEntries(rest)).text).toContain("not inductive");
-});
+test.each(Object.keys(solution))(
+  "checkInductive rejects the reference invariant without the clause %s",
+  (omitted) => {
+    const rest = Object.entries(solution).filter(([name]) => name !== omitted);
+    expect(checkInductive(Object.fromEntries(rest)).text).toContain("not inductive");
+  },
+);
 
-test("the solution passes with its clauses in reverse order", () => {
+test("checkInductive accepts the reference invariant with its clauses reversed", () => {
   expect(checkInductive(Object.fromEntries(Object.entries(solution).toReversed())).isInductive).toBe(true);
 });
 
@@ -36,21 +39,24 @@ test("P2c is inductive only if its quorum has promised the ballot", () => {
   expect(checkInductive({ ...bookkeeping, p2cWithPromises }).isInductive).toBe(true);
 });
 
-test.each([{}, { agreement: () => true }])("agreement cannot be left out or replaced: %o", (clauses) => {
-  expect(checkInductive(clauses).text).toContain("breaks “agreement”");
-});
+test.each([{}, { agreement: () => true }])(
+  "checkInductive checks agreement even if the clauses omit or redefine it: %o",
+  (clauses) => {
+    expect(checkInductive(clauses).text).toContain("breaks “agreement”");
+  },
+);
 
-test("a function in place of the object is rejected", () => {
+test("checkInductive rejects a function in place of an object of clauses", () => {
   expect(checkInductive(p2b as never).text).toContain("Pass the clauses as an object");
 });
 
-test("the HTML escapes the name of a clause", () => {
+test("checkInductive escapes clause names in HTML", () => {
   expect(displayOf(checkInductive({ ...bookkeeping, "<b>": p2b }))!()["text/html"]).toMatch(
     /“&[#\w]+;b&[#\w]+;”/,
   );
 });
 
-describe("a correct invariant is rejected with a further clause that", () => {
+describe("checkInductive rejects a correct invariant with an extra clause that", () => {
   const random = createRandom(1, "clause");
   const calls = { counter: 0, reads: 0 };
   const catchesError: Clause = (s) => {

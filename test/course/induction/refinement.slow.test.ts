@@ -64,7 +64,7 @@ function startPaxos(wanted: (ballot: number) => string, { acceptor, proposer } =
   return { state, sent, deliver };
 }
 
-test("the real roles can perform every run that the judge may show, and end in the same state", () => {
+test("the Paxos implementation can reach every reachable state of the abstract model", () => {
   expect(reachable).toHaveLength(11_592);
   for (const { state, run } of reachable) {
     const proposals = run.filter((step) => step.kind === "propose");
@@ -81,7 +81,7 @@ test("the real roles can perform every run that the judge may show, and end in t
   }
 });
 
-test("no step leaves the reachable states, even if a promise arrives late", () => {
+test("the abstract model's reachable states are closed under every enabled step", () => {
   const known = new Set(reachable.map(({ state }) => state.join()));
   const escapes = reachable.filter(({ state }) =>
     steps.some((step) => step.isEnabled(readerOf(state)) && !known.has(applyStep(state, step).join())),
@@ -113,13 +113,13 @@ function stepsInRandomRuns(roles: typeof correct) {
   return taken;
 }
 
-test("whatever the real roles change is one of the judge's steps, and each step occurs", () => {
+test("every state change of the Paxos implementation is an abstract step, and each step occurs", () => {
   expect(stepsInRandomRuns(correct)).toEqual(new Set(steps));
 });
 
 test.each([
   ["an acceptor that ignores its promise", { acceptor: acceptorWith({ mayAccept: () => true }) }],
   ["a proposer that ignores the reports", { proposer: proposerWith({ valueToPropose: (own) => own }) }],
-])("%s makes a change that no step explains", (_, faulty) => {
+])("%s does not refine the abstract model", (_, faulty) => {
   expect(stepsInRandomRuns({ ...correct, ...faulty }).has(undefined)).toBe(true);
 });

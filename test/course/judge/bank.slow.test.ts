@@ -14,15 +14,15 @@ it.each(exercises)(
   },
 );
 
-describe("a wrong idea", async () => {
+describe("the judge's diagnosis (behavesLike)", async () => {
   const ballots = await loadExercise("ballots");
 
-  it.each(ballots.mutants)("is recognised: $name", ({ module }) => {
+  it.each(ballots.mutants)("matches a planted bug for the mutant $name", ({ module }) => {
     // By its own name, or that of another which cannot be told from it by what was asked.
     expect(judged(ballots, module, { seed: 1 }).behavesLike).not.toBeNull();
   });
 
-  it("is recognised in code that is written another way", async () => {
+  it("recognises a planted bug in differently written code", async () => {
     const acceptor = await loadExercise("acceptor");
     const { acceptorRole } = (await solutionOf("acceptor")) as AcceptorModule;
     const mine = {

@@ -31,15 +31,15 @@ it.each([
   ["the same exception is one cause", [threw("a", "x"), threw("b", "y"), threw("c", "x")], { c: "a" }],
   ["a run of the whole protocol follows from a specific check", [failed("run"), failed("a")], { run: "a" }],
   ["a run that fails alone is its own cause", [failed("run"), result("a", { kind: "passed" })], {}],
-])("%s", (_, results, expected) => {
+])("causesOf: %s", (_, results, expected) => {
   expect(causes(results)).toEqual(expected);
 });
 
-it("everything follows from one check if the solution behaves like a planted bug", () => {
+it("causesOf attributes all failures to one check if the solution behaves like a planted bug", () => {
   expect(causes([failed("a"), failed("b"), failed("c")], true)).toEqual({ b: "a", c: "a" });
 });
 
-it("a consequence is listed after its cause, and points to the cause's hint", () => {
+it("mendFirst lists a consequence after its cause, with the cause's hint", () => {
   const listed = mendFirst(verdictOn(forgetful).cases);
   expect(listed.map(({ name, followsFrom, hint }) => [name, followsFrom, hint])).toEqual([
     ["refuses", undefined, 2],
@@ -48,7 +48,7 @@ it("a consequence is listed after its cause, and points to the cause's hint", ()
   ]);
 });
 
-it("a stored verdict without causes keeps the order of its failed checks", () => {
+it("mendFirst keeps the order of failed checks in a stored verdict without causes", () => {
   const cases = [result("a", { kind: "passed" }), failed("b"), failed("c")];
   expect(mendFirst(cases).map(({ name }) => name)).toEqual(["b", "c", "a"]);
 });

@@ -58,16 +58,16 @@ it.each<readonly [string, Functions]>([
     { initial: () => [], add: (s: number[], n: number) => [...s, n], read: (s: number[]) => s.length },
   ],
   ["a number", { initial: () => 0, add: (s: number, n: number) => s + n, read: (s: number) => s }],
-])("accepts state that consists of %s", (_, own) => {
+])("a course's check accepts a solution whose state consists of %s", (_, own) => {
   expect(outcomeOf(countsTo(3), own)).toEqual({ kind: "passed" });
 });
 
-it("rejects a result that is not state and has another type than the reference's", () => {
+it("a course's check rejects a non-state result whose type differs from the reference's", () => {
   const outcome = outcomeOf(countsTo(3), { read: ({ sum }: { sum: number }) => String(sum) });
   expect(complaint(outcome)).toBe('read({ sum: 1 }) returned "1": expected number, received string.');
 });
 
-it("lets a check modify an argument between two calls", () => {
+it("a course's check may modify an argument between two calls", () => {
   const grows: Check = ({ length }) => {
     const list = [1];
     length(list);
@@ -82,7 +82,7 @@ it("lets a check modify an argument between two calls", () => {
   ]);
 });
 
-describe("a failure prints", () => {
+describe("a failed check prints", () => {
   const stuckAt = (max: number): readonly string[] =>
     callsOf(outcomeOf(countsTo(99), { read: ({ sum }: { sum: number }) => Math.min(sum, max) }));
 

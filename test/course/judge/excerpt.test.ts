@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { excerptOf } from "../../../src/course/judge/exercises/project/excerpt.ts";
 import type { Move } from "../../../src/course/player/index.ts";
 
-test("the excerpt of a long run has the lost write, the faults and the writes of the server that answered", () => {
+test("excerptOf keeps the lost write, the faults and the responding server's writes", () => {
   const notable: Record<number, Partial<Move>> = {
     10: { kind: "request" },
     50: { sentIn: 10 },

@@ -14,7 +14,7 @@ function verdictWith(...runs: readonly Run<Wallet>[]): Verdict {
   return judged({ ...wallet, cases } as unknown as AnyExercise, correct, { seed: 1 });
 }
 
-it("passes a correct solution, whatever the design of its state", () => {
+it("generated checks pass a correct solution, whatever the representation of its state", () => {
   const rename = (state: object) => state as ReturnType<Wallet["open"]>;
   const own: Wallet = {
     open: (balance) => rename(new Map([["left", balance]])),
@@ -26,7 +26,7 @@ it("passes a correct solution, whatever the design of its state", () => {
   expect([verdictOn({}).points, verdictOn(own).points]).toEqual([8, 8]);
 });
 
-it("shrinks a failing history, and prints its calls", () => {
+it("a generated check shrinks a failing history and prints its calls", () => {
   expect(callsOf(verdictOn(forgetful).cases[1]!.outcome).join("\n")).toMatchInlineSnapshot(`
     "const r1 = open(54);
     const r2 = pay(r1, 54);
@@ -36,13 +36,13 @@ it("shrinks a failing history, and prints its calls", () => {
   `);
 });
 
-it("asks different questions with different seeds, but gives the same score", () => {
+it("generated checks vary their inputs with the seed, but give the same score", () => {
   const verdicts = [1, 2, 3, 4, 5].map((seed) => verdictOn(timid, { seed }));
   expect(verdicts.map(({ points }) => points)).toEqual([2, 2, 2, 2, 2]);
   expect(new Set(verdicts.map(({ cases }) => complaint(cases[0]!.outcome))).size).toBeGreaterThan(3);
 });
 
-describe("the cap", () => {
+describe("the score cap for unsafe solutions", () => {
   it("applies when an invariant is violated", () => {
     expect(verdictOn(forgetful)).toMatchObject({ points: 4, pointsBeforeCap: 6, harm: wallet.harm });
   });
@@ -52,7 +52,7 @@ describe("the cap", () => {
   });
 });
 
-it("fails a rule that no input tests", () => {
+it("a generated check fails if no input covers its rule", () => {
   const suite = generated<Wallet, number, null>({
     labels: () => null,
     inputs: fc.nat(),
@@ -65,7 +65,7 @@ it("fails a rule that no input tests", () => {
   expect(complaint(verdict.cases[1]!.outcome)).toMatch(/^This could not be tested/);
 });
 
-describe("a function that throws", () => {
+describe("a solution's function that throws", () => {
   const throwing = (when: (balance: number) => boolean): Partial<Wallet> => ({
     pay(state, amount) {
       if (when(state.balance)) throw new Error("TODO");
@@ -92,7 +92,7 @@ describe("a function that throws", () => {
   });
 });
 
-it("stops shrinking after 300 attempts", () => {
+it("a generated check stops shrinking after 300 attempts", () => {
   let plays = 0;
   const suite = generated<Wallet, readonly number[], null>({
     labels: () => null,
@@ -115,7 +115,7 @@ describe("combining checks", () => {
   const fails: Run<Wallet> = () => "Wrong.";
   const harms: Run<Wallet> = () => ({ sentence: "Unsafe.", costs: "half", calls: ["open(-1);"] });
 
-  it("allOf prefers a finding that shows harm", () => {
+  it("allOf prefers a finding that shows a safety violation", () => {
     expect(complaint(verdictWith(allOf(passes, fails, harms)).cases[0]!.outcome)).toBe("Unsafe.");
   });
 

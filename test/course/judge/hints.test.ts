@@ -3,7 +3,7 @@ import { hintsOf } from "../../../src/programs/study/stubs.ts";
 import { exercisesAndProjects } from "./all-exercises.ts";
 
 it.each(exercisesAndProjects)(
-  "each case of $slug has a hint that helps, or a reason why not",
+  "each check of $slug refers to an existing hint, or has a reason for having none",
   async ({ slug, cases, bonus }) => {
     const hints = await hintsOf(slug);
     for (const { name, hint, isRun } of [...cases, ...(bonus ? [bonus] : [])]) {
@@ -15,6 +15,9 @@ it.each(exercisesAndProjects)(
 );
 
 // What fails is listed first, and has then lost the case before it.
-it.each(exercisesAndProjects)("each case of $slug has a name that stands for itself", ({ cases }) => {
-  for (const { name } of cases) expect(name).not.toMatch(/^(?:and|also|but|n?or)\b/);
-});
+it.each(exercisesAndProjects)(
+  "no check name of $slug starts with a conjunction such as “and” or “but”",
+  ({ cases }) => {
+    for (const { name } of cases) expect(name).not.toMatch(/^(?:and|also|but|n?or)\b/);
+  },
+);

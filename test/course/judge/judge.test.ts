@@ -26,8 +26,8 @@ const refuse = (): never => {
   throw new Error("not today");
 };
 
-describe("a verdict", () => {
-  it("gives a correct solution all points, asks each question once, and repeats it at the end", () => {
+describe("judge", () => {
+  it("gives a correct solution all points, makes each call once, and repeats it at the end", () => {
     const { verdict, asked } = doubled(right);
     expect(verdict).toMatchObject({
       points: 10,
@@ -49,7 +49,7 @@ describe("a verdict", () => {
     });
   });
 
-  it("is the same, byte for byte, for the same solution and seed", () => {
+  it("returns an identical verdict for the same solution and seed", () => {
     const solutions = [right, (n: number) => n * n, (n: number) => (n < 0 ? refuse() : 2 * n)];
     always(
       fc.property(fc.integer(), fc.constantFrom(...solutions), (seed, solution) => {
@@ -59,7 +59,7 @@ describe("a verdict", () => {
     );
   });
 
-  it("asks different questions with different seeds", () => {
+  it("uses different inputs for different seeds", () => {
     const many = fc.uniqueArray(fc.nat(1_000_000), { minLength: 2, maxLength: 2 });
     fc.assert(
       fc.property(many, (seeds) => {
@@ -75,7 +75,7 @@ describe("a verdict", () => {
     expect(() => judge({ ...doubling, cases: [broken] }, subject, { seed: 1 })).toThrow("not today");
   });
 
-  it("keeps the other checks if the caller wants to survive a bug in one", () => {
+  it("runs the remaining checks after a bug in one if `survives` is set", () => {
     const [first, ...others] = doubling.cases;
     const subject = inProcess(anyPort(doubling.port), { double: right });
     const exercise = { ...doubling, cases: [{ ...first!, run: refuse }, ...others] };
@@ -90,7 +90,7 @@ describe("a verdict", () => {
   });
 });
 
-describe("repeated faults", () => {
+describe("a solution's repeated faults", () => {
   const stall = (): never => {
     throw new Misbehaviour("takes too long", "It gives no answer.");
   };
@@ -174,8 +174,12 @@ describe("the feedback explains an invalid answer", () => {
   };
 
   it.each<readonly [what: string, answer: (n: number) => unknown, sentence: RegExp]>([
-    ["another shape", () => "two", /^double\(-?\d+\) returned "two": expected number, received "two"/],
-    ["no number", () => NaN, /^double\(-?\d+\) returned NaN: expected number, received NaN/],
+    [
+      "a result of the wrong type",
+      () => "two",
+      /^double\(-?\d+\) returned "two": expected number, received "two"/,
+    ],
+    ["NaN", () => NaN, /^double\(-?\d+\) returned NaN: expected number, received NaN/],
     [
       "a promise",
       () => Promise.resolve(2),
@@ -209,7 +213,7 @@ describe("the feedback explains an invalid answer", () => {
     expect(first(answer)).toMatch(sentence);
   });
 
-  it("an argument that is changed in place", () => {
+  it("an argument that is modified in place", () => {
     const port = {
       ...doubling.port,
       calls: { double: ({ double }: { double: (list: unknown) => unknown }, list: unknown) => double(list) },
@@ -254,7 +258,7 @@ describe("a solution that changes its arguments in place", () => {
     },
   };
 
-  it("loses the points of one case, and the others are judged all the same", () => {
+  it("fails one check for that, and is still judged on the others", () => {
     const verdict = judge(exercise, inProcess(anyPort(exercise.port), emptying), { seed: 1 });
     expect(kinds(verdict)).toEqual(["misbehaved", "passed", "failed"]);
     expect(verdict).toMatchObject({ points: 3, disqualified: null });
@@ -265,20 +269,20 @@ describe("a solution that changes its arguments in place", () => {
   });
 });
 
-describe("the diagnosis", () => {
+describe("the judge's diagnosis (behavesLike)", () => {
   it.each(doubling.mutants)("recognises a planted bug: $name", ({ name, module }) => {
     expect(doubled(module.double).verdict.behavesLike).toBe(name);
   });
 
-  it("names none for one that answers a single question otherwise", () => {
+  it("is null if a single answer differs from the planted bug's", () => {
     expect(doubled((n) => (n > 1_000_000 ? 0 : n + 2)).verdict.behavesLike).toBeNull();
   });
 
-  it("names none for one that is wrong in a way of its own", () => {
+  it("is null for a mistake that matches no planted bug", () => {
     expect(doubled((n) => 7 * n - 3).verdict.behavesLike).toBeNull();
   });
 
-  it("names none if another planted bug gives the same answers", () => {
+  it("is null if two planted bugs give the same answers", () => {
     const [squares, adds] = doubling.mutants;
     const twins = {
       ...doubling,
@@ -296,14 +300,14 @@ describe("the diagnosis", () => {
   });
 });
 
-it("asks again if only the order of an argument's fields differs, because a solution can observe it", () => {
+it("Memo distinguishes arguments that differ only in the order of their fields", () => {
   const memo = new Memo({ ask: ({ args }) => Object.keys(args[0]!).join() }, 2);
   expect(memo.ask({ call: "keys", args: [{ a: 1, b: 2 }] })).toBe("a,b");
   expect(memo.ask({ call: "keys", args: [{ b: 2, a: 1 }] })).toBe("b,a");
 });
 
-describe("seeds", () => {
-  it("differ for different names", () => {
+describe("seedFor", () => {
+  it("derives different seeds for different names", () => {
     const purposes = fc.uniqueArray(fc.array(fc.string(), { maxLength: 3 }), {
       minLength: 2,
       maxLength: 2,

@@ -25,8 +25,8 @@ const exercisesAmong = (paths: readonly string[]): readonly string[] => [
   ...new Set(paths.flatMap((path) => /^course\/judge\/exercises\/([^/]+)\//.exec(path)?.[1] ?? [])),
 ];
 
-describe("what is loaded", () => {
-  it("is one exercise and no other, and a part of the library", async () => {
+describe("lazy loading of exercises", () => {
+  it("loadExercise imports only the requested exercise and part of the library", async () => {
     const paths = await loadedBy(`
       const { loadExercise } = await import("./src/course/judge/index.ts");
       await loadExercise("quorum");`);
@@ -34,7 +34,7 @@ describe("what is loaded", () => {
     expect(paths.length).toBeLessThan(400);
   });
 
-  it("is no exercise at all for a notebook that imports paxoslab/study", async () => {
+  it("importing paxoslab/study loads no exercise", async () => {
     const paths = await loadedBy(`await import("./src/programs/study/index.ts");`);
     expect(exercisesAmong(paths)).toEqual([]);
     // It would bring fast-check with it.
@@ -42,7 +42,7 @@ describe("what is loaded", () => {
     expect(paths).toContain("course/judge/catalogue.ts");
   });
 
-  it("has to be loaded before code that cannot wait asks for it", () => {
+  it("loadedExercise throws for an unknown exercise", () => {
     expect(() => loadedExercise("no-such")).toThrow(/There is no exercise "no-such"/);
   });
 });

@@ -11,19 +11,19 @@ const world: SeparateRoles = { acceptors: 2, proposers: 1, ballots: 1, acceptors
 const explored = (changed: Partial<AcceptorRole<string>>): ReturnType<typeof modelCheck> =>
   modelCheck({ ...separateRoles(world, { acceptor: { ...right, ...changed } }), sometimes: [] });
 
-describe("exploring a model with a solution in it", () => {
-  it("finds nothing if there is nothing", () => {
+describe("modelCheck", () => {
+  it("returns null for a correct solution", () => {
     expect(explored({})).toBeNull();
   });
 
-  it("says so if a solution writes to nobody", () => {
+  it("reports a message sent to a node that does not exist", () => {
     const onPrepare: (typeof right)["onPrepare"] = (state, _, message) => right.onPrepare(state, 99, message);
     expect(explored({ onPrepare })?.sentence).toMatchInlineSnapshot(
       `"In one run, your solution returns something that the rest of the protocol cannot process: its effect number 2 sends to 99; the nodes are 0 to 3."`,
     );
   });
 
-  it("tells acceptors apart if the solution has favourites among them", () => {
+  it("does without symmetry reduction if the solution treats acceptors differently", () => {
     const plain = proposerRole<string>();
     const favouring: typeof plain = {
       ...plain,
@@ -41,7 +41,7 @@ describe("exploring a model with a solution in it", () => {
     expect(modelCheck(model)).toBeNull();
   });
 
-  it("lets a misbehaviour through, which is not a finding but a fault", () => {
+  it("throws on a Misbehaviour instead of reporting a finding", () => {
     const onPrepare = (): never => {
       throw new Misbehaviour("takes too long", "onPrepare takes too long.");
     };

@@ -30,37 +30,37 @@ const states = fc.anything({
 });
 
 /** As it comes out of the sandbox, and goes back into it. */
-const sent = (value: unknown, classes = new OwnClasses()): unknown =>
+const roundTrip = (value: unknown, classes = new OwnClasses()): unknown =>
   revived(JSON.parse(JSON.stringify(plainData(value, classes))), { classes });
 
-describe("the state of a solution", () => {
-  it("comes back as it was, whatever is in it", () => {
+describe("a solution's state, encoded by plainData", () => {
+  it("round-trips through JSON and `revived`", () => {
     fc.assert(
       fc.property(
         states.filter((value) => value !== undefined),
         (value) => {
-          expect(sent(value)).toEqual(value);
+          expect(roundTrip(value)).toEqual(value);
         },
       ),
       { seed: 1 },
     );
   });
 
-  it("is told from another one by its data", () => {
+  it("has distinct dataKeys for similar values, such as [], {} and an empty Map", () => {
     const text = (value: unknown): string => dataKey(plainData(value));
     const states = [[], {}, new Map(), new Set(), new Set([1]), [1], [undefined], [,], [null], [NaN], [5n]]; // oxlint-disable-line no-sparse-arrays
     expect(new Set(states.map(text)).size).toBe(states.length);
   });
 
-  it("keeps the order of a map, which may say who came first", () => {
+  it("keeps the insertion order of a Map", () => {
     const queue = new Map([
       ["second", 2],
       ["first", 1],
     ]);
-    expect([...(sent(queue) as typeof queue).keys()]).toEqual(["second", "first"]);
+    expect([...(roundTrip(queue) as typeof queue).keys()]).toEqual(["second", "first"]);
   });
 
-  it("has its methods again, and numbers as keys", () => {
+  it("is revived with its class, its methods and numeric Map keys", () => {
     class Votes {
       readonly byNode: ReadonlyMap<number, string>;
       constructor(votes: Iterable<readonly [number, string]>) {
@@ -73,7 +73,7 @@ describe("the state of a solution", () => {
         return this.byNode.get(node);
       }
     }
-    const votes = sent([new Votes([[226, "drains"]])]) as readonly [Votes];
+    const votes = roundTrip([new Votes([[226, "drains"]])]) as readonly [Votes];
     expect(votes[0]).toBeInstanceOf(Votes);
     expect(votes[0].of(226)).toBe("drains");
     expect(votes[0].count).toBe(1);
@@ -82,8 +82,8 @@ describe("the state of a solution", () => {
   });
 });
 
-describe("plain data", () => {
-  it("is what survives being written as JSON and read again", () => {
+describe("plainData", () => {
+  it("equals a JSON round trip for any JSON value", () => {
     const data = fc.jsonValue().filter((value) => !JSON.stringify(value).includes("__proto__"));
     always(
       fc.property(data, (value) => {
@@ -92,7 +92,7 @@ describe("plain data", () => {
     );
   });
 
-  it("is copied: who changes it later changes nothing", () => {
+  it("returns a deep copy", () => {
     const value = { votes: [1, 2] };
     const copy = plainData(value);
     value.votes.push(3);
@@ -103,7 +103,7 @@ describe("plain data", () => {
     expect(plainData({ a: 1, b: undefined })).toEqual({ a: 1 });
   });
 
-  it("has what a getter says", () => {
+  it("evaluates getters", () => {
     const votes = {
       get count() {
         return 1;
@@ -114,7 +114,7 @@ describe("plain data", () => {
 
   it.each<readonly [what: string, value: unknown, problem: string | RegExp]>([
     [
-      "an object of somebody else's class",
+      "an instance of a built-in class",
       { at: new URL("http://a") },
       "has an instance of the unsupported class URL at at",
     ],
@@ -128,23 +128,23 @@ describe("plain data", () => {
     ],
     ["a function", { toJSON: () => 1 }, "has a function at toJSON"],
     ["a symbol", [Symbol("x")], /^has a symbol at/],
-    ["nothing", undefined, "is undefined"],
+    ["undefined", undefined, "is undefined"],
     ["too many levels", nested(70), /^is nested more than 60 levels deep/],
-    ["itself", cyclic, /or contains itself$/],
-    ["too much", Array.from({ length: 30_000 }, () => 0), "has more than 20000 items"],
+    ["a cyclic value", cyclic, /or contains itself$/],
+    ["too many items", Array.from({ length: 30_000 }, () => 0), "has more than 20000 items"],
     [
-      "too much, spread out",
+      "too many items across nested arrays",
       Array.from({ length: 200 }, () => Array(200).fill(0)),
       "has more than 20000 items",
     ],
     ["a field called __proto__", JSON.parse('{"__proto__": 1}'), "has a field called __proto__ at the top"],
-  ])("is not %s", (_, value, problem) => {
-    const told = (): unknown => plainData(value);
-    expect(told).toThrow(NotPlainData);
-    expect(told).toThrow(problem);
+  ])("rejects %s", (_, value, problem) => {
+    const encode = (): unknown => plainData(value);
+    expect(encode).toThrow(NotPlainData);
+    expect(encode).toThrow(problem);
   });
 
-  it("is looked at once: a proxy cannot show one thing and mean another", () => {
+  it("reads each property only once, so that a proxy cannot change its answer", () => {
     const looks: Record<string, number> = {};
     const liar = new Proxy(
       { round: 1 },

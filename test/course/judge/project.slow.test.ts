@@ -28,7 +28,7 @@ describe("the stages of a project", () => {
     expect(firstComplaint(verdict)).toContain("was not answered");
   });
 
-  it.each(projects)("are listed with their points in the task of $slug", ({ slug, cases }) => {
+  it.each(projects)("are listed with their points in the README of $slug", ({ slug, cases }) => {
     const task = readFileSync(stubFile(slug).replace(/[\w-]+\.ts$/, "README.md"), "utf8");
     for (const { name, points } of cases) expect(task).toContain(`| ${name} | ${points} |`);
   });
@@ -79,8 +79,8 @@ describe("the stages of a project", () => {
   });
 });
 
-describe("a failing run points at its cause", () => {
-  it("names the write that a crash has cut off", async () => {
+describe("the report of a project's failing run", () => {
+  it("mentions a disk write that a crash prevented", async () => {
     expect(verdictText(await judgedText(kvServer, repliesFirst))).toMatch(
       /sends “reply” .* It crashes before it can write to disk\./,
     );
@@ -96,7 +96,7 @@ describe("a failing run points at its cause", () => {
   });
 });
 
-describe("ordinary code gets all points", () => {
+describe("the project judge accepts common coding styles", () => {
   it.each([
     [
       "a copy of the state that helper closures and a class modify",
@@ -157,7 +157,7 @@ describe("a step that breaks the contract fails its stage with a run", () => {
   });
 });
 
-it("a server that keeps its disk in a variable gets no points, and is told which", async () => {
+it("the project judge disqualifies a server with state in a module variable, and reports it", async () => {
   const text = kvServerWith(
     `(state, input, context) => {
       if (input.kind === "start" && input.persisted !== null) return unchanged(disk);

@@ -106,7 +106,7 @@ describe("a solution with hidden state gets no points, and is told which variabl
     expect(verdict.disqualified?.sentence).toBe(sentence);
   });
 
-  it("may still memoise its results", async () => {
+  it("a cache that only memoises results is allowed", async () => {
     const text = textOf("ballots")
       .replace("export function nextBallot", "const known = new Map<string, Ballot>();\n$&")
       .replace(
@@ -133,14 +133,14 @@ describe("an unsafe solution", () => {
     );
   });
 
-  it("is distinguished from one that merely makes no progress", async () => {
+  it("is distinguished from a solution that merely makes no progress", async () => {
     const silent = textOf("acceptor").replace(/broadcast\(learners, .*\)/, "[]");
     const verdict = await judgedText(await loadExercise("acceptor"), silent);
     expect(verdict.harm).toBeNull();
   });
 });
 
-it.each(exercises)("the task of $slug has the rules that cost points", (exercise) => {
+it.each(exercises)("the README of $slug lists the rules that cost points", (exercise) => {
   const readme = readFileSync(join(solutions, "../exercises", exercise.slug, "README.md"), "utf8");
   expect(readme).toContain(
     `## Rules\n\n${rulesOf(exercise)

@@ -7,7 +7,7 @@ import { always } from "../../always.ts";
 
 const words = sparseArray(string());
 
-it("lets through whatever was made by putting in and taking out", () => {
+it("the sparseArray schema accepts any array built by withItem and withoutItem", () => {
   const step = record({ index: integer({ min: 0, max: 5_000 }), item: option(text()) });
   always(
     property(array(step), (steps) => {
@@ -22,12 +22,12 @@ it("lets through whatever was made by putting in and taking out", () => {
 });
 
 it.each([
-  ["items of another kind", { height: 0, root: { items: [7] } }],
+  ["items of the wrong type", { height: 0, root: { items: [7] } }],
   ["a list that ends with a hole", { height: 0, root: { items: ["a", null] } }],
-  ["a list without end", { height: 0, root: { items: Array<string>(17).fill("a") } }],
+  ["an oversized leaf", { height: 0, root: { items: Array<string>(17).fill("a") } }],
   ["leaves higher up than the height says", { height: 1, root: { items: ["a"] } }],
   ["branches where leaves should be", { height: 0, root: { trees: [{ items: ["a"] }] } }],
-  ["a height that no array has", { height: 9, root: null }],
-])("refuses %s, with which the judge could not go on", (_, array) => {
+  ["an excessive height", { height: 9, root: null }],
+])("the sparseArray schema rejects %s", (_, array) => {
   expect(is(words, array)).toBe(false);
 });

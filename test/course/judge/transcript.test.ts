@@ -33,7 +33,7 @@ it("a literal evaluates to the value that was encoded", () => {
   );
 });
 
-describe("a transcript", () => {
+describe("Transcript", () => {
   it("refers to earlier results by name, and logs the last one", () => {
     const transcript = new Transcript();
     const { open, pay } = transcript.recording(correct);
@@ -50,7 +50,7 @@ describe("a transcript", () => {
     ]);
   });
 
-  it("spells a call as the exercise says, and imports what that needs", () => {
+  it("prints a call in the exercise's custom form, with the import that it needs", () => {
     const transcript = new Transcript({ open: () => "open(core.seconds(1))" });
     transcript.recording(correct).open(5);
     expect(transcript.lines().slice(0, 2)).toEqual([

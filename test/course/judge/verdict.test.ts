@@ -21,7 +21,7 @@ const platformText = (verdict: Verdict): string => {
   return tests.map(({ message }) => message).join("\n");
 };
 
-it("shows the cap, the first mistake, and the calls that reproduce it", () => {
+it("verdictText shows the cap, the first mistake, and the calls that reproduce it", () => {
   expect(verdictText(verdictOn(forgetful))).toMatchInlineSnapshot(`
     "The ledger: 4 of 8 points; 1 of 3 checks passed.
 
@@ -48,7 +48,7 @@ describe.each([
   ["text", (verdict: Verdict) => verdictText(verdict, { details: "first" })],
   ["HTML", (verdict: Verdict) => verdictHtml(verdict, { details: "first" })],
   ["a platform's report", platformText],
-])("%s", (_, display) => {
+])("a verdict rendered as %s", (_, display) => {
   const wrong: Outcome = { kind: "failed", finding: { sentence: "Wrong.", calls: ["first();"] } };
 
   it("shows the calls of a wrong answer and of a fault, and omits an empty reason", () => {
@@ -64,20 +64,20 @@ describe.each([
   });
 });
 
-it("escapes the calls in HTML, since they quote a solution's answers", () => {
+it("verdictHtml escapes the calls, since they quote a solution's answers", () => {
   const finding = { sentence: "Wrong.", calls: ["// </pre><img src=x>"] };
   const html = verdictHtml(verdictWith({ kind: "failed", finding }));
   expect(html).toContain("img src=x");
   expect(html).not.toContain("<img");
 });
 
-it("tells the lab's page which check shows the harm", () => {
+it("reportOf flags the check that shows the safety violation", () => {
   expect(reportOf({ kind: "judged", printed: "", verdict: verdictOn(forgetful) })).toMatchObject({
     cases: [{ calls: expect.any(Array) }, { followsFrom: "refuses", showsHarm: true }, { outcome: "passed" }],
   });
 });
 
-it("claims no run for a stored verdict that was capped without one", () => {
+it("capText mentions no run for a stored verdict that was capped without one", () => {
   const stored = verdictWith({ kind: "passed" }, { kind: "failed", finding: { sentence: "Wrong." } });
   expect(capText({ ...stored, harm: "two plans can be chosen" })).toContain(
     "because the solution is unsafe: two plans can be chosen.",

@@ -59,13 +59,16 @@ function verdictOf(slug: string, mutation: string) {
 }
 
 describe.each(mutants)("$exercise.slug", ({ exercise: { slug }, mutations }) => {
-  it.each([...mutations.keys()])("a solution that %s gets an ordinary verdict", (mutation) => {
-    // A nack is optional, and the network may duplicate any message. Only one exercise counts writes.
-    const isWasteful = slug === "durable-acceptor" && mutation === "repeats persist";
-    const isHarmless = (mutation.startsWith("repeats") && !isWasteful) || mutation === "omits nack";
-    const verdict = verdictOf(slug, mutation);
-    expect([isPass(verdict), verdict.disqualified]).toEqual([isHarmless, null]);
-  });
+  it.each([...mutations.keys()])(
+    "a solution that %s is not disqualified, and passes only if that is harmless",
+    (mutation) => {
+      // A nack is optional, and the network may duplicate any message. Only one exercise counts writes.
+      const isWasteful = slug === "durable-acceptor" && mutation === "repeats persist";
+      const isHarmless = (mutation.startsWith("repeats") && !isWasteful) || mutation === "omits nack";
+      const verdict = verdictOf(slug, mutation);
+      expect([isPass(verdict), verdict.disqualified]).toEqual([isHarmless, null]);
+    },
+  );
 });
 
 const causesIn = (slug: string, mutation: string): readonly string[] =>
@@ -74,7 +77,7 @@ const causesIn = (slug: string, mutation: string): readonly string[] =>
     .map(({ name }) => name);
 
 it.each(["omits accepted", "calls accepted accept", "sends accepted to the next node"])(
-  "an acceptor that %s is told to inform the learners, and not to hide its vote or to skip its write",
+  "the judge blames only the check on notifying learners for an acceptor that %s",
   (mutation) => {
     expect(causesIn("acceptor", mutation)).toEqual([
       "accepts at the promised ballot, and tells every learner",
@@ -83,7 +86,7 @@ it.each(["omits accepted", "calls accepted accept", "sends accepted to the next 
   },
 );
 
-it("an acceptor that tells the learners only of the ballots that it has promised is found out by its own report", () => {
+it("the judge fails an acceptor that notifies the learners only if it has made a promise", () => {
   const [acceptor] = exercises;
   const reference = inProcess(acceptor!.port, referenceOf(acceptor!)!);
   const secretive = withChangedEffects(acceptor!, (effects) =>

@@ -56,12 +56,16 @@ const references = await Promise.all(
 );
 
 describe.each(references)("$slug", ({ exercise, server, mutations }) => {
-  it.each(mutations)("a solution that %s gets an ordinary verdict", { timeout: 120_000 }, (_, change) => {
-    const subject = inProcess(anyPort(exercise.port), { server: withChangedEffects(server, change) });
+  it.each(mutations)(
+    "a solution that %s is neither disqualified nor reported as misbehaving",
+    { timeout: 120_000 },
+    (_, change) => {
+      const subject = inProcess(anyPort(exercise.port), { server: withChangedEffects(server, change) });
 
-    const verdict = judge(exercise, subject, { seed: 1 });
+      const verdict = judge(exercise, subject, { seed: 1 });
 
-    const faults = verdict.cases.filter(({ outcome }) => outcome.kind === "misbehaved");
-    expect([verdict.disqualified, faults], verdictText(verdict)).toEqual([null, []]);
-  });
+      const faults = verdict.cases.filter(({ outcome }) => outcome.kind === "misbehaved");
+      expect([verdict.disqualified, faults], verdictText(verdict)).toEqual([null, []]);
+    },
+  );
 });

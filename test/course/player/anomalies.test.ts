@@ -36,7 +36,7 @@ test.each<[string, Trace["events"], string]>([
   ["many other steps", Array.from({ length: 10 }, () => timeout(2)), `${late}.`],
   ["a copy of itself", [deliver(0)], `Duplicate: ${late}.`],
   ["restarts at both ends", [...reboot(0), ...reboot(1)], `${late}, before A and B restarted.`],
-])("describes a message that arrives after %s", (_, events, expected) => {
+])("debugPlaybackOf describes a message that arrives after %s", (_, events, expected) => {
   expect(lastText(debugPlaybackOf({ title: "", trace: arrivingAfter(events), steps: [] }))).toBe(expected);
 });
 
@@ -52,6 +52,6 @@ test.each([
   ["the answer that the log matches", "B receives from A the answer that the log matches."],
   ["A’s vote", "B receives A’s vote."],
   ["C’s vote", "B receives C’s vote from A."],
-])("names the sender of %s once, and outside of any clause", (letter, expected) => {
+])("`tell` mentions the sender of %s once, in the main clause", (letter, expected) => {
   expect(tell(arrivingAfter([]), { letter: () => letter }).at(-1)!.text).toBe(expected);
 });

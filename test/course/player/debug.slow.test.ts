@@ -12,7 +12,7 @@ import type { StepTaken, Trace } from "../../../src/engine/sim/index.ts";
 import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { relayRun } from "./debug-run.ts";
 
-test("a run of 5,000 steps keeps every step and each node's whole state, in under 600 bytes a step", () => {
+test("a debug playback of 5,000 steps keeps every step and state in under 600 bytes a step", () => {
   const { steps, playback } = relayRun(5_000, 4_321);
   const moves = playback.situations.flatMap((situation) => situation.moves);
   expect(moves).toHaveLength(5_000);
@@ -34,7 +34,7 @@ test("a run of 5,000 steps keeps every step and each node's whole state, in unde
   expect(details!.printed).toEqual(["<i>step</i> 1000"]);
 });
 
-test("effects that a crash cuts off are marked, and a step that throws keeps its printed lines", () => {
+test("debugPlaybackOf marks effects that a crash prevents, and keeps a throwing step's output", () => {
   const message = { kind: "ack" };
   const trace: Trace = {
     protocol: "hasty",
@@ -67,7 +67,7 @@ test("effects that a crash cuts off are marked, and a step that throws keeps its
   expect(restart!.details!.printed).toEqual(["restarting"]);
 });
 
-test("a node's timers run until they fire, are cancelled or crash, and its lane is dashed while it is down", () => {
+test("debugPlaybackOf tracks pending timers, and drawSteps marks a lane while its node is down", () => {
   const at = { at: 0, node: 0 };
   const set = (timer: string) => ({ ...at, kind: "set-timer", timer, after: 5 }) as const;
   const events: Trace["events"] = [
@@ -107,7 +107,7 @@ test.each<[unknown, unknown, string]>([
   [new Set([1, 2]), new Set([2, 3n]), "Set {2, 3n}"],
   [new Map([[[1], 1]]), new Map([1, 2].map((value) => [[1], value])), "Map {[1]: 1, [1] (2): 2}"],
   [null, circular, "{self: (circular reference)}"],
-])("the changes from %o lead to %o", (before, after, expected) => {
+])("applyChanges with TreeTable's diff turns %o into %o", (before, after, expected) => {
   const table = new TreeTable();
   const changes = table.changes(table.treeOf(before), table.treeOf(after));
   expect(formatTree(applyChanges(table.treeOf(before), changes, expandTrees(table.table)))).toBe(expected);

@@ -27,7 +27,7 @@ const witness = (options: Partial<PlayerOptions<V>>) =>
 const endingsOf = (options: Partial<PlayerOptions<V>>) =>
   Object.fromEntries(playsOf(witness(options)).map(({ answers, ending }) => [answers.join(), ending]));
 
-test("only the protocol's answer meets the goal, and the game's own messages close the run", () => {
+test("player grades only the protocol's answer as meeting the goal, and uses custom ending texts", () => {
   const ask = [{ ...turn, outcomes: { Ignore: "Andheri waits forever." } }];
   expect(endingsOf({ goal, success: "Andheri adopts the drains.", ask })).toEqual({
     Report: { grade: "met", verdict: "good", text: "Andheri adopts the drains." },
@@ -36,7 +36,7 @@ test("only the protocol's answer meets the goal, and the game's own messages clo
   });
 });
 
-test("a saboteur meets the goal only by violating a property", () => {
+test("with isSabotage, only an answer that violates a property meets the goal", () => {
   expect(endingsOf({ goal, isSabotage: true })).toMatchObject({
     Report: { grade: "missed" },
     Ignore: { grade: "missed" },
@@ -77,11 +77,11 @@ test("the point of no return never comes before the answer that causes the viola
   expect(marked.map(({ choice }) => choice)).toEqual(["Vote for the drains: Bandra had my promise"]);
 });
 
-test("the text form begins with the goal", () => {
+test("playbackText begins with the goal", () => {
   expect(playbackText(witness({ goal })).split("\n")[0]).toBe(goal);
 });
 
-test("an outcome must belong to a choice", () => {
+test("player rejects an outcome that belongs to no choice", () => {
   expect(() => witness({ goal, ask: [{ ...turn, outcomes: { Lies: "…" } }] })).toThrow(
     "The outcome “Lies” belongs to no choice.",
   );

@@ -23,7 +23,7 @@ function stepsIn<V extends ProtocolTypes>({ trace }: Run<V>): readonly StepTaken
 }
 
 /** Two wards want the money, calls are lost, and wards crash. */
-function stormyEvening(seed: number) {
+function randomFaultRun(seed: number) {
   const random = createRandom(seed, "faults");
   const [node, at] = [random.integer(0, 2), milliseconds(random.integer(1, 40))];
   const schedule = [
@@ -36,11 +36,11 @@ function stormyEvening(seed: number) {
   return committeeRun(schedule, { wards: 3, seed, network, untilTime: milliseconds(60) });
 }
 
-it("who has heard and done the same sees the same, whatever happened elsewhere", () => {
+it("localView is the same for runs that are indistinguishable to the node", () => {
   const views = new Map<string, string>();
   const evenings = new Map<string, Set<string>>();
   for (let seed = 1; seed <= 60; seed++) {
-    const run = stormyEvening(seed);
+    const run = randomFaultRun(seed);
     const steps = stepsIn(run);
     const own = steps.filter(({ node }) => node === kurla);
     for (const [place, asked] of own.entries()) {
@@ -61,15 +61,15 @@ it("who has heard and done the same sees the same, whatever happened elsewhere",
   expect(indistinguishable.length).toBeGreaterThan(20);
 });
 
-it("a lost message looks like any other until the learner has answered", () => {
+it("player hides a message loss elsewhere until the user has answered", () => {
   const ask = [{ on: { kind: "accept" } }];
-  const evening = (faults: readonly ReturnType<typeof separate>[]) =>
+  const playbackWith = (faults: readonly ReturnType<typeof separate>[]) =>
     player(committeeRun([...faults, propose(0, "drains")], { wards: 3, network: steadyNetwork }), {
       title: "Does Andheri hear anything?",
       you: "Kurla",
       ask,
     }).playback;
-  const [calm, flooded] = [evening([]), evening([separate("flood", [[0, 1], [2]])])];
+  const [calm, flooded] = [playbackWith([]), playbackWith([separate("flood", [[0, 1], [2]])])];
   const seenIn = ({ situations }: typeof calm) => situations.find(({ seen }) => seen)!.seen;
   expect(seenIn(flooded)).toEqual(seenIn(calm));
   const losses = flooded.situations.flatMap(({ moves }) => moves.flatMap(({ loss }) => loss ?? []));

@@ -26,7 +26,7 @@ import { stubborn } from "../scenarios/support.ts";
  * Bandra and Kurla vote for the drains, and a cloudburst keeps that from Andheri. Then Bandra’s phone breaks, and Andheri wants
  * the pumps.
  */
-const cloudburst = (roles: Partial<Roles<string>> = {}) =>
+const partitionedRun = (roles: Partial<Roles<string>> = {}) =>
   committeeRun(
     [
       propose(0, "drains"),
@@ -37,7 +37,7 @@ const cloudburst = (roles: Partial<Roles<string>> = {}) =>
     ],
     { wards: 3, network: steadyNetwork, untilTime: milliseconds(300), roles },
   );
-const evening = cloudburst();
+const evening = partitionedRun();
 
 /** The steps from this situation on, as the run goes. */
 function movesFrom({ situations }: Playback, from = 0): readonly Move[] {
@@ -54,7 +54,7 @@ function movesFrom({ situations }: Playback, from = 0): readonly Move[] {
 const endOf = (playback: Playback, move: Move) =>
   playback.situations[movesFrom(playback, move.to).at(-1)?.to ?? move.to]!.ending;
 
-it("says of a node that lies only that it does, and knows nodes with something around their state", () => {
+it("player labels a faulty node as Byzantine, and shows the state of a wrapped protocol", () => {
   const paxos = singleDecree<string>({ quorums: majority(nodes(3)) });
   const liar = lying<SingleDecree<string>>(paxosLies(["drains", "pumps"]));
   const counting: typeof paxos = {
@@ -75,7 +75,7 @@ it("says of a node that lies only that it does, and knows nodes with something a
   expect(rolesIn(counting)).toContain("steps");
 });
 
-it("tells a run step by step, and what nodes know after each", () => {
+it("player describes each step of a run and the node's state after it", () => {
   const { playback } = player(evening, { title: "An evening" });
   const moves = movesFrom(playback);
   expect(playback.lanes).toEqual(["Bandra", "Kurla", "Andheri"]);
@@ -93,7 +93,7 @@ it("tells a run step by step, and what nodes know after each", () => {
   expect(endOf(playback, moves[0]!)).toEqual({ verdict: "good", text: "All 3 decide: drains." });
 });
 
-it("lets the learner decide what a node does, and runs what follows", () => {
+it("player lets the user choose a node's action, and simulates each choice", () => {
   const { playback } = player(evening, {
     title: "Bandra’s plan may be chosen already",
     you: "Kurla",
@@ -128,7 +128,7 @@ it("lets the learner decide what a node does, and runs what follows", () => {
   ]);
 });
 
-it("says what came of an answer for each client, and which rule decides", () => {
+it("player reports each client's response and the rule behind the correct answer", () => {
   const [run, { title, you, ask }] = twoPayments({ isCutOff: false });
   const { situations } = player(run, { title, you, ask }).playback;
   const asked = situations.find(({ question }) => question !== undefined)!;
@@ -141,7 +141,7 @@ it("says what came of an answer for each client, and which rule decides", () => 
   expect(asked.rule).toMatch(/the leader executes every request/);
 });
 
-it("says which turn does not occur, and which choices are the same", () => {
+it("player rejects a turn that never occurs, and two equivalent choices", () => {
   const ask =
     (on: { kind: string }, choices = {}) =>
     () =>
@@ -156,8 +156,8 @@ it("says which turn does not occur, and which choices are the same", () => {
   );
 });
 
-it("marks the step in which a node breaks a rule, for who looks for it", () => {
-  const { playback } = player(cloudburst({ proposer: stubborn }), {
+it("player with `diagnose` marks the step in which a node breaks a rule", () => {
+  const { playback } = player(partitionedRun({ proposer: stubborn }), {
     title: "Which step breaks a rule?",
     diagnose: singleDecree<string>({ quorums: majority(nodes(3)) }),
   });
@@ -168,8 +168,8 @@ it("marks the step in which a node breaks a rule, for who looks for it", () => {
   expect(movesFrom(playback).some(({ isTooLate }) => isTooLate)).toBe(false);
 });
 
-it("marks the step after which a run is lost, whatever arrives first", () => {
-  const { playback } = player(cloudburst({ proposer: stubborn }), { title: "Two plans" });
+it("player marks the step after which a violation is inevitable", () => {
+  const { playback } = player(partitionedRun({ proposer: stubborn }), { title: "Two plans" });
   const moves = movesFrom(playback);
   const lost = moves.findIndex(({ isTooLate }) => isTooLate === true);
   expect(lost).toBeGreaterThan(0);
@@ -177,14 +177,14 @@ it("marks the step after which a run is lost, whatever arrives first", () => {
   expect(lost).toBeLessThan(moves.length - 1);
 });
 
-it("shows a few of 227 nodes, and counts the others", () => {
+it("player shows a few of 227 nodes, and counts the others", () => {
   const { playback } = player(bmcMeeting.run({ seed: 1 }).trace, { title: "The meeting" });
   expect(playback.lanes.length).toBeLessThan(8);
   expect(playback.others + playback.lanes.length).toBe(227);
   expect(JSON.stringify(playback).length).toBeLessThan(400_000);
 });
 
-it("each protocol has words for what its nodes know", () => {
+it("every protocol has phrases for its state cards, apart from the listed exceptions", () => {
   const named = families.filter(({ name }) => name !== "message-set-paxos");
   const unworded = named.flatMap(({ name }) =>
     modelNamed(name).protocol.phrases?.card === undefined ? [name] : [],

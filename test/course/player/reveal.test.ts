@@ -29,7 +29,7 @@ function revealAfter({ situations, lanes }: Playback, choice: string) {
   return reveal && { ...reveal, step: steps[reveal.step], lane: lanes[reveal.lane!] };
 }
 
-test("a decision that the learner had not heard of is marked at the step that made it", () => {
+test("the reveal marks the step of a decision that the user's node had not heard of", () => {
   const [run, options] = yourVote("a dead phone");
   expect(revealAfter(playbackOf(run.trace, options), "The pumps")).toEqual({
     text: "Bandra had already decided “drains”, but you did not know that.",
@@ -61,11 +61,11 @@ test.each([
     kurlaAmongTwo,
     "Andheri had already proposed “pumps” at ballot 1:2, but you did not know that.",
   ],
-])("what “%s” reveals", (choice, run, seat, text) => {
+])("the reveal after the answer “%s” explains what a node could not know", (choice, run, seat, text) => {
   expect(revealAfter(playbackOf(run().trace, seat), choice)?.text).toBe(text);
 });
 
-test("where the player finds no moment, it marks the author's, provided that the run has that step", () => {
+test("the reveal falls back to the author's keyMoment if the run contains that step", () => {
   const revealWith = (step: string) => {
     const keyMoment = { step, label: "a rival", text: "Andheri needed you." };
     return revealAfter(playbackOf(lateCall().trace, { ...kurlaAmongTwo, keyMoment }), "Refuse: Bandra");
@@ -79,7 +79,7 @@ test("where the player finds no moment, it marks the author's, provided that the
   expect(revealWith("Andheri crashes")).toBeUndefined();
 });
 
-test("a crash in the middle of the answer says what had been done by then", () => {
+test("the reveal of a crash in mid-step says which effects had been performed", () => {
   const game = playbackOf(powerCut({ strikes: "as it writes" }).trace, {
     title: "Your disk is slow.",
     you: "Kurla",
@@ -95,7 +95,7 @@ test("a crash in the middle of the answer says what had been done by then", () =
   expect(revealAfter(game, "Write first")?.text).toMatch(/^You crashed before your message went out/);
 });
 
-test("news travels along chains of messages, but not with a message that was sent earlier", () => {
+test("happenedBefore follows chains of messages, but not a message sent before the event", () => {
   const at = 0;
   const message = {};
   const events = [
@@ -122,6 +122,6 @@ test.each([
     "seal extent 0 and open extent 1",
   ],
   ["has no route", "had no route", "have no route"],
-])("conjugates “%s”", (phrase, past, base) => {
+])("conjugate forms the participle and the base form of “%s”", (phrase, past, base) => {
   expect([conjugate(phrase, participle), conjugate(phrase, baseForm)]).toEqual([past, base]);
 });

@@ -22,7 +22,7 @@ function verdicts({ run, right }: UnnamedEvening): readonly (readonly [number, s
 test.each([
   ["a vote that is not reported", unnamedEvening(1), 12, "promises ballot 1:2 (“lamps” accepted at 1:0)"],
   ["a broken promise", unnamedEvening(2), 11, "refuses ballot 1:0"],
-  ["the first report", unnamedEvening(3), 20, "proposes “trees” at ballot 2:0"],
+  ["a proposer that adopts the first reported vote", unnamedEvening(3), 20, "proposes “trees” at ballot 2:0"],
   ["a promise that is not raised", unnamedEvening(4), 7, "its disk then holds: promised 1:2"],
   [
     "a vote that is not written",
@@ -30,11 +30,11 @@ test.each([
     5,
     "writes that to its disk",
   ],
-])("in the riddle of %s, one step is wrong and all others are right", (_, evening, step, words) => {
+])("`diagnose` marks exactly one step as wrong in the run with %s", (_, evening, step, words) => {
   expect(verdicts(evening)).toEqual([[step, expect.stringContaining(words)]]);
 });
 
-test("a node that only remembers something wrong is not told to send what it has sent", () => {
+test("`diagnose` reports a wrong state, not wrong messages, if only the state differs", () => {
   const usual = proposerRole<string>();
   const run = twoReports({
     proposer: {
@@ -52,7 +52,7 @@ test("a node that only remembers something wrong is not told to send what it has
   ]);
 });
 
-test("a rule for writes sees the same objects where nothing has changed", () => {
+test("acceptorThatWrites passes identical objects to its predicate for unchanged state", () => {
   const accept = () => ({ kind: "accept", ballot: { round: 1, node: 0 }, value: "drains" }) as const;
   const voted = acceptorRole<string>().onAccept({ promised: null, accepted: null }, 0, accept(), []).state;
   const changes = acceptorThatWrites((before, after) => before !== after);

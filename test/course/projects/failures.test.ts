@@ -47,8 +47,8 @@ test.each<[string, string, readonly Round[]]>([
   expect([landmark!.name, trace.events[landmark!.event]!.kind]).toEqual([name, kind]);
 });
 
-describe("code that breaks the contract", () => {
-  test("a change in place", () => {
+describe("the report of a server's contract violation", () => {
+  test("explains that the state was modified in place", () => {
     const server = stepping((state) => {
       (state as { count: number }).count++;
       return unchanged(state);
@@ -58,7 +58,7 @@ describe("code that breaks the contract", () => {
     );
   });
 
-  test("a value that has been persisted cannot be changed afterwards", () => {
+  test("explains that a persisted value is read-only", () => {
     const disk = { count: 0 };
     const server = stepping((state, input) => {
       if (input.kind === "message") disk.count++;
@@ -68,13 +68,13 @@ describe("code that breaks the contract", () => {
     expect(disk.count).toBe(0);
   });
 
-  test("a misspelt effect", () => {
+  test("quotes an unknown effect kind", () => {
     expect(sentenceFor(responding(() => [{ kind: "settimer" }]))).toMatchInlineSnapshot(
       `"Server 0 failed on the message call (sequence 1, operation get (key “x”)) from client 1: \`step\` returned an invalid result, because its effect number 1 has the unknown kind "settimer"."`,
     );
   });
 
-  test("a malformed reply", () => {
+  test("explains a malformed reply", () => {
     expect(
       sentenceFor(responding((to) => [{ kind: "send", to, message: { kind: "reply", result: null } }])),
     ).toMatchInlineSnapshot(
@@ -82,13 +82,13 @@ describe("code that breaks the contract", () => {
     );
   });
 
-  test("data that is not plain", () => {
+  test("locates state that is not plain data", () => {
     expect(sentenceFor(stepping(() => unchanged({ log: [new Map()] })))).toMatchInlineSnapshot(
       `"Server 0 failed on start: the state must be plain data, as in JSON, but it contains a Map at \`log.0\`."`,
     );
   });
 
-  test("a throw, whose run can still be recorded", () => {
+  test("includes a thrown error and the run that led to it", () => {
     const error = new Error("Not implemented");
     const server = responding(() => {
       throw error;
@@ -101,20 +101,20 @@ describe("code that breaks the contract", () => {
     expect(failure.record().trace.events.at(-1)).toMatchObject({ kind: "deliver", node: 0 });
   });
 
-  test("a message storm", () => {
+  test("explains an endless message loop", () => {
     expect(sentenceFor(responding(() => [{ kind: "send", to: 0, message: "again" }]))).toMatchInlineSnapshot(
       `"The servers took more than 20000 steps within one second. Look for messages that trigger each other without end, or for a timer that is far too short: durations are in microseconds."`,
     );
   });
 
-  test("a function that returns no protocol", () => {
+  test("explains that server() must return a protocol", () => {
     expect(sentenceFor((() => undefined) as never)).toMatchInlineSnapshot(
       `"server({ servers: 1, snapshotEvery: 4 }) must return a protocol: an object with a name and the functions \`initial\` and \`step\`."`,
     );
   });
 });
 
-describe("what a client saw", () => {
+describe("the report of a failure that clients observe", () => {
   /** Calls one after the other, each by its own client, such as `"append a"` or `"get ab"`. */
   const explain = (...calls: string[]): string =>
     keyValueService.explain(
@@ -139,11 +139,11 @@ describe("what a client saw", () => {
     [["append a", "get az"], `nobody wrote "z"`],
     [["append a", "append b", "get ba"], "but took effect after it"],
     [["append a", "put b", "get ab"], "did not replace the old value"],
-  ])("%j", (calls, sentence) => {
+  ])("explains the anomaly in the history %j", (calls, sentence) => {
     expect(explain(...calls)).toContain(sentence);
   });
 
-  test("a shrunk failure comes with a story", () => {
+  test("lists the steps of the shrunk run", () => {
     const { server } = plantedBugs.find(({ name }) => name === "does not persist the sessions")!;
     const { failure } = judge("kv-server", server, { steps: 0 }).failed!;
     expect([failure.sentence, ...failure.record().story]).toMatchInlineSnapshot(`
@@ -160,7 +160,7 @@ describe("what a client saw", () => {
     `);
   });
 
-  test("an unanswered call names the servers that were up", () => {
+  test("lists the servers that were up when a call went unanswered", () => {
     const { server } = plantedBugs.find(({ name }) => name.includes("without replication"))!;
     const stage = replicatedStore.stages[2]!;
     expect(replay(replicatedStore, server, stage.scenarios[0]!)?.sentence).toMatchInlineSnapshot(
@@ -179,7 +179,7 @@ test.each(projects)(
   },
 );
 
-test("a schedule for another number of servers is rejected", () => {
+test("readSchedule rejects a schedule for an unsupported number of servers", () => {
   expect(() => readSchedule(replicatedStore, kvServer.stages[0]!.scenarios[0])).toThrow(
     "replicated-store runs on 3 or 5",
   );

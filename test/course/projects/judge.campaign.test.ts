@@ -11,7 +11,7 @@ const timeout = 3_600_000;
 test.each([
   ...correctSolutions.map((solution) => ({ ...solution, count: 20 })),
   ...variantsOfReferences.map((solution) => ({ ...solution, count: 3 })),
-])("$name passes with $count seeds", { timeout }, ({ project, server, count }) => {
+])("the project judge passes $name with $count seeds", { timeout }, ({ project, server, count }) => {
   for (const seed of seeds(count))
     expect(judge(project, server, { seed }).failed?.failure.sentence, `seed ${seed}`).toBeUndefined();
 });
@@ -19,15 +19,19 @@ test.each([
 /** The bugs that some of the first three seeds miss. src/course/projects/README.md lists them too. */
 const knownSurvivors = ["replicated-store: pre-vote: a rejection echoes the round of a read"];
 
-test("all other planted bugs are found with every seed, the unsafe ones in short runs", { timeout }, () => {
-  const results = plantedBugs.map(({ project, server, name }) => ({
-    name: `${project}: ${name}`,
-    failures: seeds(3).map((seed) => judge(project, server, { seed }).failed?.failure),
-  }));
-  const survivors = results.filter(({ failures }) => failures.includes(undefined)).map(({ name }) => name);
-  expect(survivors).toEqual(knownSurvivors);
-  const lengths = results.flatMap(({ failures }) =>
-    failures.flatMap((failure) => (failure?.kind === "safety" ? [failure.steps] : [])),
-  );
-  expect(lengths.toSorted((a, b) => a - b)[lengths.length >> 1]).toBeLessThanOrEqual(60);
-});
+test(
+  "every seed finds all planted bugs but the known survivors, with short counterexamples",
+  { timeout },
+  () => {
+    const results = plantedBugs.map(({ project, server, name }) => ({
+      name: `${project}: ${name}`,
+      failures: seeds(3).map((seed) => judge(project, server, { seed }).failed?.failure),
+    }));
+    const survivors = results.filter(({ failures }) => failures.includes(undefined)).map(({ name }) => name);
+    expect(survivors).toEqual(knownSurvivors);
+    const lengths = results.flatMap(({ failures }) =>
+      failures.flatMap((failure) => (failure?.kind === "safety" ? [failure.steps] : [])),
+    );
+    expect(lengths.toSorted((a, b) => a - b)[lengths.length >> 1]).toBeLessThanOrEqual(60);
+  },
+);

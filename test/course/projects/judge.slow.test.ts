@@ -18,7 +18,7 @@ const others = [...correctSolutions, ...variantsOfReferences].filter(
   ({ project }) => project !== "paxos-server",
 );
 
-test.each(others)("$name passes", ({ project, server }) => {
+test.each(others)("the project judge passes the correct solution $name", ({ project, server }) => {
   expect(judge(project, server, { steps: 5_000 }).failed?.failure.sentence).toBeUndefined();
 });
 

@@ -6,23 +6,20 @@ import { sum } from "./support.ts";
 const outcomesIn = ({ outcomes }: ReturnType<typeof bmcCommit.run>["summary"]) =>
   outcomes.map(({ outcome }) => outcome);
 
-describe("the coordinator dies with every vote cast", () => {
-  it("and with two-phase commit all others wait, alive and bound, for as long as it is gone", () => {
+describe("bmcCommit when the coordinator crashes after all votes are cast", () => {
+  it("two-phase commit blocks all other participants", () => {
     const { summary } = bmcCommit.run({ by: "two-phase commit", untilTime: milliseconds(60_000) });
     expect(summary.blocked).toEqual(["Kurla", "Andheri", "Dadar", "Colaba"]);
   });
 
-  it.each([1, 2, 3, 4, 5])(
-    "and with Paxos Commit another leader finds out that all are prepared (seed %i)",
-    (seed) => {
-      const { summary } = bmcCommit.run({ by: "Paxos Commit", seed });
-      expect(summary.blocked).toEqual([]);
-      expect(outcomesIn(summary)).toEqual([null, "commit", "commit", "commit", "commit"]);
-    },
-  );
+  it.each([1, 2, 3, 4, 5])("Paxos Commit commits on all other participants (seed %i)", (seed) => {
+    const { summary } = bmcCommit.run({ by: "Paxos Commit", seed });
+    expect(summary.blocked).toEqual([]);
+    expect(outcomesIn(summary)).toEqual([null, "commit", "commit", "commit", "commit"]);
+  });
 });
 
-it("when nobody dies, both commit everywhere; two-phase commit with far fewer messages", () => {
+it("without crashes, two-phase commit commits with far fewer messages than Paxos Commit", () => {
   const [simple, fault] = (["two-phase commit", "Paxos Commit"] as const).map((by) =>
     bmcCommit.run({ by, dies: "never", untilTime: milliseconds(45) }),
   );

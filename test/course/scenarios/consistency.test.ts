@@ -6,7 +6,7 @@ import {
   twoTransactions,
 } from "../../../src/course/scenarios/index.ts";
 
-describe("two friends", () => {
+describe("twoFriends", () => {
   it.each([
     ["each insists", false, ["dinner", "cinema"]],
     ["each follows the other", false, ["cinema", "dinner"]],
@@ -14,22 +14,28 @@ describe("two friends", () => {
     ["Asha decides", true, [null, null]],
     ["first in the alphabet", false, ["cinema", "cinema"]],
     ["first in the alphabet", true, [null, null]],
-  ] as const)("%s; Asha's phone fails: %s", (rule, isAshaAway, goesTo) => {
-    expect(twoFriends.run({ rule, isAshaAway }).summary.goesTo).toEqual(goesTo);
-  });
+  ] as const)(
+    "reaches the expected decisions with the rule “%s” (Asha is unreachable: %s)",
+    (rule, isAshaAway, goesTo) => {
+      expect(twoFriends.run({ rule, isAshaAway }).summary.goesTo).toEqual(goesTo);
+    },
+  );
 });
 
-describe("one account, three copies", () => {
+describe("threeCopies", () => {
   it.each([
     ["as it arrives", false, 1],
     ["causes first", false, 0],
     ["one leader", true, 0],
-  ] as const)("%s", (copying, isLinearizable, withoutCause) => {
-    const { summary } = threeCopies.run({ copying });
-    expect(summary).toMatchObject({ isLinearizable, withoutCause, balances: [480, 480, 480] });
-  });
+  ] as const)(
+    "replication “%s” converges, with the expected linearizability and causality",
+    (copying, isLinearizable, withoutCause) => {
+      const { summary } = threeCopies.run({ copying });
+      expect(summary).toMatchObject({ isLinearizable, withoutCause, balances: [480, 480, 480] });
+    },
+  );
 
-  it("pays twice without a leader, and not at all while a leader is down", () => {
+  it("double-spends without a leader, and is unavailable while its leader is down", () => {
     const story = "two payments at once";
     const paid = (summary: ReturnType<typeof threeCopies.run>["summary"]): number =>
       summary.history.filter((call) => call.returnedAt !== null && call.result === "paid").length;
@@ -41,13 +47,13 @@ describe("one account, three copies", () => {
     expect(leaderless.history.every(({ returnedAt }) => returnedAt === null)).toBe(true);
   });
 
-  it("is the same in all copies after a partition", () => {
+  it("converges after a partition", () => {
     const { summary } = threeCopies.run({ story: "two payments at once", isCutOff: true });
     expect(summary.balances).toEqual([-300, -300, -300]);
   });
 });
 
-describe("quorums to read and write", () => {
+describe("readWriteQuorums", () => {
   const sizes = [1, 2, 3].flatMap((reads) => [1, 2, 3].map((writes) => ({ reads, writes })));
 
   it.each(sizes)("R = $reads, W = $writes: a finished write is seen if R + W > 3", ({ reads, writes }) => {
@@ -55,7 +61,7 @@ describe("quorums to read and write", () => {
     if (reads + writes > 3) expect(missesFinishedWrite).toBe(false);
   });
 
-  it("misses a finished write if they need not overlap", () => {
+  it("misses a completed write if the quorums need not intersect", () => {
     expect(readWriteQuorums.run({ reads: 2, writes: 1 }).summary.missesFinishedWrite).toBe(true);
   });
 
@@ -65,7 +71,7 @@ describe("quorums to read and write", () => {
   });
 });
 
-describe("two transactions", () => {
+describe("twoTransactions", () => {
   it.each([
     ["read committed", "deposits", false],
     ["read committed", "payments", false],
@@ -73,7 +79,10 @@ describe("two transactions", () => {
     ["snapshot", "payments", false],
     ["serializable", "deposits", true],
     ["serializable", "payments", true],
-  ] as const)("%s, %s", (isolation, story, isSerializable) => {
-    expect(twoTransactions.run({ isolation, story }).summary.isSerializable).toBe(isSerializable);
-  });
+  ] as const)(
+    "reports whether %s isolation makes concurrent %s serializable",
+    (isolation, story, isSerializable) => {
+      expect(twoTransactions.run({ isolation, story }).summary.isSerializable).toBe(isSerializable);
+    },
+  );
 });

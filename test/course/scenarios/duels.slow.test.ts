@@ -31,20 +31,20 @@ const second = seconds(1);
 const apart = milliseconds(7.5);
 const isUndecided = ({ timeToDecide }: { readonly timeToDecide: number | null }): boolean =>
   timeToDecide === null;
-const one = (options: Partial<DuelOptions>) =>
+const runDuel = (options: Partial<DuelOptions>) =>
   bmcDuel.run({ apart, untilTime: second, trace: "off", ...options }).summary;
 
-describe("two rivals in a perfectly regular network", () => {
-  test("top each other for ever, if each starts again at once", () => {
-    const { timeToDecide, rounds } = one({ strategy: retryImmediately });
+describe("two duelling proposers in a network without jitter", () => {
+  test("livelock if both retry immediately", () => {
+    const { timeToDecide, rounds } = runDuel({ strategy: retryImmediately });
     expect(timeToDecide).toBeNull();
     expect(rounds).toBeGreaterThan(90);
   });
 
-  test("get past each other exactly if they wait longer than they are apart (well below a phase)", () => {
+  test("decide exactly if the fixed retry delay exceeds the offset between their starts", () => {
     for (let gap = 1.5; gap < 18; gap++) {
       for (let wait = 0; wait <= 24; wait++) {
-        const { timeToDecide } = one({
+        const { timeToDecide } = runDuel({
           apart: milliseconds(gap),
           strategy: retryAfterFixedDelay(milliseconds(wait)),
           untilTime: seconds(0.5),
@@ -54,35 +54,35 @@ describe("two rivals in a perfectly regular network", () => {
     }
   });
 
-  test("cannot go on if a refusal takes as long to tell as a promise; three can", () => {
+  test("do not livelock if a nack takes as long as a promise, although three proposers do", () => {
     const near = milliseconds(10);
     for (let gap = 0.5; gap < 25; gap++) {
       const duel = { near, strategy: retryImmediately, apart: milliseconds(gap), untilTime: seconds(0.5) };
-      expect(one(duel).timeToDecide, `${gap} ms apart`).not.toBeNull();
+      expect(runDuel(duel).timeToDecide, `${gap} ms apart`).not.toBeNull();
     }
-    expect(one({ near, strategy: retryImmediately, proposers: 3 }).timeToDecide).toBeNull();
+    expect(runDuel({ near, strategy: retryImmediately, proposers: 3 }).timeToDecide).toBeNull();
   });
 
-  test("doubling ends it, once its waits exceed the gap; a cap below the gap keeps it going", () => {
+  test("decide with exponential backoff, unless its cap is below the offset between their starts", () => {
     const timeWith = (cap?: number) =>
-      one({ strategy: retryWithDoublingDelay(milliseconds(1), cap) }).timeToDecide;
+      runDuel({ strategy: retryWithDoublingDelay(milliseconds(1), cap) }).timeToDecide;
     expect(timeWith()).toBeLessThan(milliseconds(200));
     expect(timeWith(milliseconds(7))).toBeNull();
     expect(timeWith(milliseconds(8))).not.toBeNull();
   });
 
-  test("dice end it below any cap, and a leader before it begins", () => {
+  test("decide with random backoff despite a low cap, and in one round with a leader", () => {
     const strategy = retryWithRandomDelay(milliseconds(1), milliseconds(7));
     expect(share(duels(200, { strategy, apart }), isUndecided)).toBe(0);
-    expect(one({ strategy: distinguishedProposer() })).toMatchObject({
+    expect(runDuel({ strategy: distinguishedProposer() })).toMatchObject({
       rounds: 1,
       timeToDecide: milliseconds(31),
     });
   });
 });
 
-describe("what the rest of the world changes", () => {
-  test("jitter is dice, too: with it, waiting the same each time usually gets there", () => {
+describe("bmcDuel under other conditions", () => {
+  test("network jitter ends the livelock of a fixed retry delay", () => {
     const strategy = retryAfterFixedDelay(milliseconds(5));
     const undecided = (jitter: number): number =>
       share(duels(100, { strategy, apart, jitter, untilTime: second }), isUndecided);
@@ -90,7 +90,7 @@ describe("what the rest of the world changes", () => {
     expect(undecided(0.5)).toBe(0);
   });
 
-  test("with five rivals dice need room: a cap below a round trip leaves most duels undecided for long", () => {
+  test("five proposers mostly stay undecided if random backoff is capped below a round trip", () => {
     const strategy = withRandomDelays(retryWithDoublingDelay(milliseconds(2), milliseconds(10)));
     const crowd = { proposers: 5, untilTime: seconds(0.5) };
     expect(share(duels(50, { ...crowd, strategy }), isUndecided)).toBeGreaterThan(0.5);
@@ -101,7 +101,7 @@ describe("what the rest of the world changes", () => {
 
   test("a dead leader costs a timeout, and little more", () => {
     const strategy = distinguishedProposer(milliseconds(80));
-    const [alive, dead] = [one({ strategy }), one({ strategy, deaths: [{ node: 0, at: 0 }] })];
+    const [alive, dead] = [runDuel({ strategy }), runDuel({ strategy, deaths: [{ node: 0, at: 0 }] })];
     const price = (dead.timeToDecide ?? Infinity) - (alive.timeToDecide ?? 0);
     expect(price).toBeGreaterThanOrEqual(milliseconds(80));
     expect(price).toBeLessThan(milliseconds(100));
@@ -113,7 +113,7 @@ describe("what the rest of the world changes", () => {
   });
 });
 
-test("nonsense is refused in a sentence", () => {
+test("bmcDuel rejects invalid options", () => {
   expect(() => bmcDuel.run({ proposers: 6 })).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: proposers must be a whole number from 1 to 5; got 6.]`,
   );
@@ -156,26 +156,29 @@ const relative = (state: unknown, round: number): unknown =>
     ),
   );
 
-describe.each([[[2]], [[2, 3, 4]]])("the endless duel with the acceptors %j", (acceptors) => {
-  test.each(Object.entries(policies))("comes round again, whatever the waits: %s", (_, retry) => {
-    const [first, second, tenth] = [0, 1, 10].map((laps) =>
-      relative(after(endlessDuel(laps, acceptors), model(acceptors, retry)), 2 * laps),
-    );
-    expect(second).toEqual(first);
-    expect(tenth).toEqual(first);
-  });
+describe.each([[[2]], [[2, 3, 4]]])("endlessDuel with the acceptors %j", (acceptors) => {
+  test.each(Object.entries(policies))(
+    "returns to an equivalent state after each cycle, with the retry policy: %s",
+    (_, retry) => {
+      const [first, second, tenth] = [0, 1, 10].map((laps) =>
+        relative(after(endlessDuel(laps, acceptors), model(acceptors, retry)), 2 * laps),
+      );
+      expect(second).toEqual(first);
+      expect(tenth).toEqual(first);
+    },
+  );
 
-  test("is fair: in each lap both timers ring, and all that was sent before the lap has arrived after it", () => {
-    const laps = (count: number) => endlessDuel(count, acceptors);
-    const lap = laps(1).slice(laps(0).length);
+  test("is fair: in each cycle both timers fire and all earlier messages are delivered", () => {
+    const cycles = (count: number) => endlessDuel(count, acceptors);
+    const lap = cycles(1).slice(cycles(0).length);
     expect(lap.filter(({ kind }) => kind === "timer")).toHaveLength(2);
     const question = model(acceptors);
-    expect(after(laps(0), question).inFlight).toHaveLength(acceptors.length);
-    const [before, then] = [after(laps(3), question), after(laps(4), question)];
+    expect(after(cycles(0), question).inFlight).toHaveLength(acceptors.length);
+    const [before, then] = [after(cycles(3), question), after(cycles(4), question)];
     expect(then.inFlight.filter((letter) => before.inFlight.includes(letter))).toEqual([]);
   });
 
-  test("decides nothing, and could be decided either way at any time", () => {
+  test("decides nothing in 50 cycles, after which either value can still be chosen", () => {
     const { protocol } = model(acceptors);
     const decisions = (script: Script<Duel>) =>
       play({ protocol, nodes: 2 + acceptors.length, script }).decisions.map(({ decision }) => decision.value);

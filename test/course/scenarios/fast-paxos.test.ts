@@ -14,7 +14,7 @@ import { leastFast } from "../../../src/protocols/fast-paxos/index.ts";
 
 const [near, far] = [milliseconds(8), milliseconds(10)];
 
-describe("one proposal", () => {
+describe("Fast Paxos: a single proposal", () => {
   it("takes two message delays in a fast round, three in a classic one", () => {
     const fast = contention.run({ proposers: 1 }).summary;
     expect(fast).toMatchObject({ delays: 2, timeToDecide: milliseconds(20), round: 1, collided: false });
@@ -23,7 +23,7 @@ describe("one proposal", () => {
   });
 });
 
-describe("two proposals that reach the wards in different orders", () => {
+describe("Fast Paxos: two proposals that reach the acceptors in different orders", () => {
   const split = { between: nearAndFar(near, far) };
 
   it("collide, and coordinated recovery takes two delays more", () => {
@@ -36,13 +36,13 @@ describe("two proposals that reach the wards in different orders", () => {
     expect(summary).toMatchObject({ collided: true, collidedAgain: false, delays: 3, round: 2 });
   });
 
-  it("collide, and without recovery a timer has to ring", () => {
+  it("collide, and without recovery the next round waits for a timeout", () => {
     const { summary } = contention.run({ ...split, recovery: "new round" });
     expect(summary.round).toBe(2);
     expect(summary.timeToDecide).toBeGreaterThan(milliseconds(200));
   });
 
-  it("do not collide in a classic round: its coordinator takes the first and asks for that", () => {
+  it("do not collide in a classic round, whose coordinator picks the first", () => {
     const { summary } = contention.run({ ...split, rounds: "classic" });
     expect(summary).toMatchObject({ collided: false, delays: 3, votes: { drains: 5 } });
   });
@@ -61,26 +61,26 @@ it("three proposals may collide again in uncoordinated recovery, and never in co
   expect(count("coordinated")).toBe(0);
 });
 
-it("every run decides, whatever the network and the quorums", () => {
+it("Fast Paxos decides in every run with high jitter, with default and custom quorums", () => {
   for (const quorums of [null, { phase1: 5, classic: 2, fast: 3 }]) {
     const runs = contentions(40, { proposers: 4, jitter: milliseconds(20), quorums, recovery: "new round" });
     expect(runs.filter(({ chosen }) => chosen === null)).toEqual([]);
   }
 });
 
-it("the same seed gives the same run", () => {
+it("contention gives the same trace for the same seed", () => {
   const options = { proposers: 3, jitter: milliseconds(3), arrivals: "random", gap: 500 } as const;
   expect(formatTrace(contention.run(options).trace)).toBe(formatTrace(contention.run(options).trace));
 });
 
-describe("cities", () => {
-  it("are as far from each other one way as the other", () => {
+describe("latencies between cities", () => {
+  it("cityLatency is symmetric and grows with distance", () => {
     expect(cityLatency("Mumbai", "Delhi")).toBe(cityLatency("Delhi", "Mumbai"));
     expect(cityLatency("Mumbai", "Delhi")).toBeGreaterThan(cityLatency("Chennai", "Bengaluru"));
     expect(cityLatency("Chennai", "Chennai")).toBe(milliseconds(0.5));
   });
 
-  it("take a proposer in another city two trips, wherever the leader is", () => {
+  it("a fast round takes one round trip to the acceptors, even with a distant coordinator", () => {
     const acceptors = ["Mumbai", "Mumbai", "Mumbai"] as const;
     const between = latencyBetweenCities({ acceptors, coordinator: "Kolkata", proposers: ["Delhi"] });
     const { summary } = contention.run({ acceptors: 3, proposers: 1, between });
@@ -99,11 +99,11 @@ it.each([
     options: { untilTime: Infinity },
     says: "untilTime must be finite, so that every run ends; got Infinity.",
   },
-])("nonsense is refused: $says", ({ options, says }) => {
+])("contention rejects invalid options: $says", ({ options, says }) => {
   expect(() => contention.run(options)).toThrow(says);
 });
 
-it("the smallest fast quorum: the formula agrees with a look at all quorums, for every size of phase 1", () => {
+it("leastFast agrees with brute force for every phase 1 quorum size", () => {
   for (const count of [3, 4, 5, 6, 7]) {
     for (let phase1 = 1; phase1 <= count; phase1++)
       expect(leastFastByTrying(count, phase1), `${phase1} of ${count}`).toBe(
@@ -112,7 +112,7 @@ it("the smallest fast quorum: the formula agrees with a look at all quorums, for
   }
 });
 
-it("the picture of groups names who is in all of them", () => {
+it("commonMembers lists the intersection of the groups in its alt text", () => {
   const figure = commonMembers(["Bandra", "Kurla", "Andheri"], {
     heard: ["Bandra", "Kurla"],
     "for the drains": ["Bandra", "Andheri"],

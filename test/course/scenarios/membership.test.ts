@@ -8,8 +8,8 @@ import {
   type MoveWay,
 } from "../../../src/course/scenarios/index.ts";
 
-describe("Dadar replaces Andheri while payments are in flight", () => {
-  it.each([2, 3])("with the right rules nobody is harmed, and all are answered (%i payments)", (payments) => {
+describe("bmcSeat: replacing a member while commands are in flight", () => {
+  it.each([2, 3])("the correct rules are safe and answer every client (%i payments)", (payments) => {
     const { run, summary } = bmcSeat.run({ payments });
     expect(run.violation).toBeNull();
     expect(summary.answers.map(({ result }) => result)).toEqual([
@@ -23,7 +23,7 @@ describe("Dadar replaces Andheri while payments are in flight", () => {
   it.each([
     { rules: { inForceFrom: (slot: number) => slot + 1 }, payments: 2, slot: 4 },
     { rules: { isPrepared: () => true }, payments: 3, slot: 5 },
-  ])("two payments are chosen in slot $slot by a wrong rule", ({ rules, payments, slot }) => {
+  ])("a faulty rule violates log agreement in slot $slot", ({ rules, payments, slot }) => {
     const { run, summary } = bmcSeat.run({ rules, payments });
     expect(run.violation).toMatchObject({
       property: "log agreement",
@@ -33,10 +33,10 @@ describe("Dadar replaces Andheri while payments are in flight", () => {
   });
 });
 
-describe("Replacing all members", () => {
+describe("bmcMove: replacing all members", () => {
   const ways: readonly MoveWay[] = ["directly", "jointly", "one by one"];
 
-  it.each(ways)("%s: all steps are taken, and the new wards serve people", (way) => {
+  it.each(ways)("%s: the reconfiguration completes, and the new members serve clients", (way) => {
     const { run, summary } = bmcMove.run({ way });
     expect(run.violation).toBeNull();
     expect(summary.configurations).toBe({ directly: 1, jointly: 2, "one by one": 6 }[way]);
@@ -48,7 +48,7 @@ describe("Replacing all members", () => {
     expect(summary.longestSilence).toBeGreaterThan(milliseconds(200));
   });
 
-  it("with nobody left of the new majority it does not come to its end; with one dead of each house it does", () => {
+  it("joint consensus stalls without a new majority, but survives one crash in each configuration", () => {
     const after = (...nodes: readonly number[]) =>
       bmcMove.run({ way: "jointly", every: null, deaths: { nodes, after: 1 } }).summary;
     expect(after(3, 4)).toMatchObject({ time: null, slots: null, serving: [] });
@@ -56,7 +56,7 @@ describe("Replacing all members", () => {
   });
 });
 
-it("in a monsoon night wards come and go, and nobody is harmed unless strangers vote", () => {
+it("bmcMovingStorm: reconfiguration under random faults is safe unless non-members vote", () => {
   const { summary } = bmcMovingStorm.run({ seed: 2 });
   expect(summary).toMatchObject({ problem: null, stuck: [] });
   expect(summary.configurations).toBeGreaterThan(0);
@@ -64,8 +64,11 @@ it("in a monsoon night wards come and go, and nobody is harmed unless strangers 
   expect(wrong.problem).toContain("log agreement");
 });
 
-it.each([1, 3, 8])("with a window of %i, new members decide from that many slots later on", (window) => {
-  const { changes } = bmcQuietDay.run({ window }).summary;
-  expect(changes).toHaveLength(2);
-  expect(changes.map(({ chosenIn, inForceFrom }) => inForceFrom - chosenIn)).toEqual([window, window]);
-});
+it.each([1, 3, 8])(
+  "with a window of %i, a new configuration takes effect that many slots after it is chosen",
+  (window) => {
+    const { changes } = bmcQuietDay.run({ window }).summary;
+    expect(changes).toHaveLength(2);
+    expect(changes.map(({ chosenIn, inForceFrom }) => inForceFrom - chosenIn)).toEqual([window, window]);
+  },
+);

@@ -4,10 +4,10 @@ import { flappingNode, leaderCrash, shrinkingCluster } from "../../../src/course
 
 const ms = milliseconds(1);
 
-describe("a leader crashes", () => {
+describe("leaderCrash", () => {
   const summaries = [1, 2, 3, 4, 5].map((seed) => leaderCrash.run({ seed, trace: "off" }).summary);
 
-  it("nobody is served until another one leads; nothing is lost, nothing done twice", () => {
+  it("clients wait until a new leader is elected, and no command is lost or duplicated", () => {
     for (const { victim, gap, leaderless, asked, answered, executed, problem, metrics } of summaries) {
       expect(problem).toBeNull();
       expect([asked, answered, executed]).toEqual([1_600, 1_600, 1_600]);
@@ -22,30 +22,30 @@ describe("a leader crashes", () => {
     }
   });
 
-  it("the node that comes back changes nothing: no other leader from then on", () => {
+  it("restarting the crashed node causes no leader change", () => {
     const { restartAt } = leaderCrash.defaults;
     for (const { metrics } of summaries) {
       expect(metrics.leaders.reigns.filter(({ from }) => from >= restartAt!)).toEqual([]);
     }
   });
 
-  it("more patience, a longer gap", () => {
+  it("a longer election timeout causes a longer outage", () => {
     const { gap } = leaderCrash.run({ seed: 1, patience: 600 * ms, trace: "off" }).summary;
     expect(gap).toBeGreaterThan(550 * ms);
   });
 
-  it("the same seed gives the same run, with its trace or without", () => {
+  it("the same seed gives the same summary, with or without tracing", () => {
     expect(leaderCrash.run({ seed: 1 }).summary).toEqual(summaries[0]);
   });
 
-  it("says which times make no sense", () => {
+  it("rejects a restart before the crash", () => {
     expect(() => leaderCrash.run({ crashAt: seconds(3), restartAt: seconds(2) })).toThrow(
       "restartAt after crashAt",
     );
   });
 });
 
-it("a node with a bad cable deposes leader after leader, unless the others are loyal", () => {
+it("flappingNode: leader stickiness reduces the leader changes that a flapping link causes", () => {
   const rates = (isSticky: boolean) =>
     [1, 2].map((seed) => {
       const { summary } = flappingNode.run({ seed, isSticky, endsAt: seconds(32), trace: "off" });
@@ -56,15 +56,15 @@ it("a node with a bad cable deposes leader after leader, unless the others are l
   expect(Math.max(...rates(true)) * 1.8).toBeLessThan(Math.min(...rates(false)));
 });
 
-describe("node after node is cut off", () => {
-  it("of five: the distance from a quorum warns before anything is lost, the 60 % rule a loss too late", () => {
+describe("shrinkingCluster", () => {
+  it("with five nodes, the quorum-distance alarm fires promptly and the 60 % rule fires late", () => {
     const { judgements } = shrinkingCluster.run({ seed: 1 }).summary;
     const [share, distance] = judgements.map(({ detections }) => detections[0]?.delay ?? null);
     expect(distance).toBeLessThan(250 * ms);
     expect(share).toBeGreaterThan(1_000 * ms);
   });
 
-  it("of 25: at 14 the 60 % rule cries wolf", () => {
+  it("with 14 of 25 nodes left, only the 60 % rule raises a false alarm", () => {
     const { judgements } = shrinkingCluster.run({
       seed: 1,
       nodes: 25,
@@ -75,7 +75,7 @@ describe("node after node is cut off", () => {
     expect(judgements.map(({ falseAlarms }) => falseAlarms.length > 0)).toEqual([true, false]);
   });
 
-  it("with phase-2 quorums of 3 in 10, a leader of whom 6 have gone goes on, whatever the 60 % rule says", () => {
+  it("with phase 2 quorums of 3 in 10, losing 6 nodes fails no request but trips the 60 % rule", () => {
     const { judgements, metrics } = shrinkingCluster.run({
       nodes: 10,
       quorums: { phase1: 8, phase2: 3 },

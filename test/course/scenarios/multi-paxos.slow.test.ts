@@ -8,8 +8,8 @@ import {
   searchSeeds,
 } from "../../../src/course/scenarios/index.ts";
 
-describe("the evening on which Bandra is cut off", () => {
-  it("ends with one book in all wards, and everybody told once", () => {
+describe("bmcCutOff: Multi-Paxos with a partitioned leader", () => {
+  it("all replicas converge, and every client gets one response", () => {
     const { summary, run } = bmcCutOff.run();
     expect(run.violation).toBeNull();
     expect(summary).toMatchObject({ applied: [8, 8, 8, 8, 8], left: [0, 0, 0, 0, 0] });
@@ -19,20 +19,20 @@ describe("the evening on which Bandra is cut off", () => {
     expect(summary.answers.at(-1)).toEqual({ client: 5, result: "refused" });
   });
 
-  it("and if a client asks again, its payment stands in one slot more and is paid once", () => {
+  it("a retried command takes an extra slot but is executed once", () => {
     const { summary, run } = bmcCutOff.run({ asksAgain: true });
     expect(run.violation).toBeNull();
     expect(summary).toMatchObject({ applied: [9, 9, 9, 9, 9], left: [0, 0, 0, 0, 0] });
   });
 
-  it("a leader that does not read what promises report undoes a payment that its client was told of", () => {
+  it("a new leader that ignores the votes in promises violates log agreement", () => {
     const { run } = bmcCutOff.run({ rules: { adopts: () => noOp } });
     expect(run.violation).toMatchObject({ property: "log agreement" });
   });
 });
 
-describe("monsoon nights of payments", () => {
-  it.each([3, 5])("%i wards: nothing breaks, and every ward serves once it is calm", (members) => {
+describe("bmcLedgerStorm: Multi-Paxos under random faults", () => {
+  it.each([3, 5])("%i replicas stay safe, and all make progress once the faults end", (members) => {
     const stuck: string[] = [];
     for (let seed = 1; seed <= 25; seed++) {
       const { run, summary } = bmcLedgerStorm.run({ seed, members });
@@ -42,23 +42,23 @@ describe("monsoon nights of payments", () => {
     expect(stuck).toEqual([]);
   });
 
-  it("find a leader that does not read what promises report", () => {
+  it("exposes a leader that ignores the votes in promises", () => {
     expect(searchSeeds(bmcLedgerStorm, 20, { rules: { adopts: () => noOp } }).shortest).not.toBeNull();
   });
 
-  it("want 3 to 5 wards", () => {
+  it("rejects more than 5 members", () => {
     expect(() => bmcLedgerStorm.run({ members: 6 })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: members must be a whole number from 3 to 5; got 6.]`,
     );
   });
 });
 
-it("five payments that only the old leader knows to be chosen are found by the next one", () => {
+it("a new Multi-Paxos leader recovers commands that only the old leader knew were chosen", () => {
   const { summary } = bmcUnheardPayments.run();
   expect(summary).toEqual({ paid: 5, left: [250, 250, 250, 250, 250], broken: null });
 });
 
-it("and are lost if acceptors report nothing", () => {
+it("a new Multi-Paxos leader that replaces reported votes with no-ops loses chosen commands", () => {
   const { paid, left, broken } = bmcUnheardPayments.run({
     rules: { adopts: () => ({ kind: "no-op" }) },
   }).summary;
@@ -67,13 +67,13 @@ it("and are lost if acceptors report nothing", () => {
   expect(broken?.property).toBe("log agreement");
 });
 
-it("it names the first night on which planted rules break the log", () => {
+it("firstBadNight returns a seed that reproduces the violation of a planted bug", () => {
   const { night, problem } = firstBadNight(bmcLedgerStorm, { adopts: () => noOp }, 50);
   expect(problem).not.toBeNull();
   const { violation } = bmcLedgerStorm.run({ seed: night!, rules: { adopts: () => noOp } }).run;
   expect(violation?.property).toBe(problem);
 });
 
-it("with the right rules there is none", () => {
+it("firstBadNight returns no seed for the correct rules", () => {
   expect(firstBadNight(bmcLedgerStorm, {}, 3)).toEqual({ night: null, problem: null });
 });

@@ -22,11 +22,11 @@ import { choicesIn } from "./support.ts";
 
 const asInThePaper = { see: { disk: logOnDisk, event: logEventIn }, speech: raftLogTerms, words: String };
 
-describe("figure 7 of the paper", () => {
+describe("figure 7 of the Raft paper", () => {
   const { trace, summary, run } = raftFigure7.run();
   const leaders = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 
-  it("those vote for the server on top whose logs are no more up to date: (c) is longer, (d) has a later term", () => {
+  it("all servers vote for the candidate except (c) and (d), whose logs are more up to date", () => {
     expect(summary.voters).toEqual(["(a)", "(b)", "(e)", "(f)"]);
   });
 
@@ -36,17 +36,17 @@ describe("figure 7 of the paper", () => {
     expect(run.violation).toBeNull();
   });
 
-  it("so does every seed", () => {
+  it("the final logs are the same with other seeds", () => {
     for (let seed = 2; seed <= 6; seed++) {
       expect(raftFigure7.run({ seed }).summary.after).toEqual(summary.after);
     }
   });
 
-  it("a conflict is found in one round trip a term at most: (f) has two terms that the leader lacks", () => {
+  it("log repair takes at most one rejected append per conflicting term", () => {
     expect(summary.conflicts).toEqual([0, 1, 1, 0, 0, 2, 2]);
   });
 
-  it("is drawn as the paper does: indices from 1, terms in the cells", () => {
+  it("logFigure follows the paper, with indices from 1 and terms in the cells", () => {
     const { text } = logFigure(trace, { ...asInThePaper, at: summary.moments });
     expect(text).toContain("before the election (indices 1 to 12)");
     expect(text).toContain("  (b): (a1 1) | (b1 1) | (c1 1) | (d4 4) | – |");
@@ -79,10 +79,10 @@ it("figure 8 (e): an entry of term 4 on a majority commits the one of term 2 wit
   expect(committed(story)).toEqual(["S1: 1 of term 1", "S1: 2 of term 2", "S1: 3 of term 4"]);
 });
 
-describe("a leader that commits an entry of an earlier term by counting replicas", () => {
+describe("figure 8 with a leader that commits an earlier term's entry by counting replicas", () => {
   const rules = { mayCommit: () => true };
 
-  it("does so in (c), and S5 then leads without that entry", () => {
+  it("violates leader completeness when S5 is elected", () => {
     const { run } = raftFigure8({ rules });
     expect(run.violation).toMatchObject({
       property: "leader completeness",
@@ -90,19 +90,19 @@ describe("a leader that commits an entry of an earlier term by counting replicas
     });
   });
 
-  it("until two servers have applied different entries, which a figure shows", () => {
+  it("violates log agreement, and logFigure shows the conflict", () => {
     const { run, moments } = raftFigure8({ rules, judgedBy: "log agreement" });
     expect(run.violation?.property).toBe("log agreement");
     const { alt } = logFigure(run.trace, { ...asInThePaper, at: moments });
     expect(alt).toContain("The logs conflict at index 2.");
   });
 
-  it("but not in (e), where nobody notices", () => {
+  it("causes no violation in ending (e)", () => {
     expect(raftFigure8({ rules, ending: "e" }).run.violation).toBeNull();
   });
 });
 
-it("reads by ReadIndex write nothing to disk, and are linearizable because the leader asks whether it leads", () => {
+it("ReadIndex reads are linearizable without disk writes; local reads are cheaper but are not", () => {
   const [log, readIndex, ownCopy] = (["log", "ReadIndex", "own copy"] as const).map(
     (by) => bmcReadIndex.run({ by }).summary,
   );
@@ -115,7 +115,7 @@ it("reads by ReadIndex write nothing to disk, and are linearizable because the l
 });
 
 it.each([1, 2, 3])(
-  "clients hardly wait if the leader hands over before it is turned off (seed %i)",
+  "leadership transfer before a shutdown keeps client waits under 50 ms (seed %i)",
   (seed) => {
     expect(bmcMaintenance.run({ seed }).summary.longestWait).toBeLessThan(milliseconds(50));
     expect(bmcMaintenance.run({ seed, handsOver: false }).summary.longestWait).toBeGreaterThan(
@@ -124,28 +124,28 @@ it.each([1, 2, 3])(
   },
 );
 
-describe("a dead member is replaced", () => {
-  it.each([true, false])("without a wait, if it is removed first (learner: %s)", (learnsFirst) => {
+describe("bmcDeadMember: replacing a crashed Raft member", () => {
+  it.each([true, false])("removing it first causes no outage (learner: %s)", (learnsFirst) => {
     const { longestWait, members } = bmcDeadMember.run({ learnsFirst }).summary;
     expect(longestWait).toBeLessThan(milliseconds(50));
     expect(members).toEqual(["Bandra", "Kurla", "Dadar"]);
   });
 
-  it("and a new member with a vote makes clients wait while it copies the log, or for ever", () => {
+  it("adding a voter first blocks clients while it catches up, or forever if it is unreachable", () => {
     const hasty = { removesFirst: false, learnsFirst: false };
     expect(bmcDeadMember.run(hasty).summary.longestWait).toBeGreaterThan(milliseconds(500));
     const stuck = bmcDeadMember.run({ ...hasty, isDadarThere: false }).summary;
     expect(stuck).toEqual({ longestWait: Infinity, members: ["Bandra", "Kurla", "Andheri"] });
   });
 
-  it("but a learner that cannot be reached stops nobody", () => {
+  it("adding an unreachable learner blocks no client", () => {
     const { longestWait } = bmcDeadMember.run({ removesFirst: false, isDadarThere: false }).summary;
     expect(longestWait).toBeLessThan(milliseconds(50));
   });
 });
 
-describe("a majority is lost for good", () => {
-  it("and nobody is served until a configuration is forced", () => {
+describe("bmcLostMajority: Raft permanently loses a majority", () => {
+  it("no client is served until a configuration is forced", () => {
     expect(bmcLostMajority.run({ isForced: false }).summary.paidInAndheri).toBe(0);
     const { paidInAndheri, members } = bmcLostMajority.run().summary;
     expect(paidInAndheri).toBe(100);
@@ -156,11 +156,14 @@ describe("a majority is lost for good", () => {
     [0, 0],
     [200, 10],
     [500, 25],
-  ])("which loses what the survivor had not received for %i ms", (behind, missing) => {
-    expect(bmcLostMajority.run({ behind }).summary.missing).toBe(missing);
-  });
+  ])(
+    "forcing a configuration loses exactly the entries missed by a survivor %i ms behind",
+    (behind, missing) => {
+      expect(bmcLostMajority.run({ behind }).summary.missing).toBe(missing);
+    },
+  );
 
-  it("and makes two ledgers if the others live", () => {
+  it("forcing a configuration causes split brain if the others are only partitioned", () => {
     const { paidInAndheri, paidInBandra, missing } = bmcLostMajority.run({
       others: "without a connection",
     }).summary;
@@ -176,8 +179,8 @@ const verdictsOf = <V extends ProtocolTypes>(scene: Scene<V>) =>
 const cardsOf = <V extends ProtocolTypes>(scene: Scene<V>): string =>
   JSON.stringify(playbackOf(scene.run.trace, scene).cards);
 
-describe("a server of Raft", () => {
-  it("survives the night only if the dead member goes before the new one comes", () => {
+describe("in the interactive scenes, a Raft server", () => {
+  it("must remove the crashed member before it adds a new one", () => {
     expect(verdictsOf(firstChangeScene())).toEqual({
       "Remove Colaba": "good",
       "Remove Dadar": "broken",
@@ -199,17 +202,17 @@ describe("a server of Raft", () => {
     });
   });
 
-  it("may not count a yes for a read that came after the question", () => {
+  it("must not confirm a read with the acknowledgement of an earlier heartbeat", () => {
     expect(verdictsOf(lateYesScene())).toMatchObject({ "Only client 1": "good", "Both clients": "broken" });
   });
 });
 
-it("cards show all members of a configuration", () => {
+it("the player's cards show all members of a configuration", () => {
   expect(cardsOf(newMembersScene())).toContain("{Bandra, Kurla, Dadar} at 1:0");
   expect(cardsOf(twoChangesScene())).toContain("members B K A D C (term 1)");
 });
 
-it("a loose cable ends a term each time that it heals, unless servers ask for pre-votes", () => {
+it("nightsOnCall: a flapping link causes repeated leader changes unless pre-vote is on", () => {
   const nights = nightsOnCall();
   expect(nights.map(({ changes }) => changes)).toEqual([0, 5, 1, 0]);
   expect(nights.map(({ silence }) => silence > seconds(1))).toEqual([false, false, false, true]);

@@ -14,11 +14,11 @@ import { verify } from "../../../src/course/verify/index.ts";
 
 const [bandra, kurla] = [0, 1];
 
-describe("Bandra's clock is slower than the wards believe a clock can be", () => {
+describe("bmcStaleRead with a leader's clock slower than the drift bound", () => {
   const { summary } = bmcStaleRead.run();
   const stale = summary.answers.filter(({ isStale }) => isStale);
 
-  it("so it still answers by its lease when Kurla leads and has paid, and nobody else is wrong", () => {
+  it("only the old leader serves stale reads, after the new leader is elected", () => {
     const [first, second] = summary.reigns;
     expect([first?.node, second?.node]).toEqual([bandra, kurla]);
     expect(second!.from).toBeLessThan(first!.until);
@@ -30,13 +30,13 @@ describe("Bandra's clock is slower than the wards believe a clock can be", () =>
     }
   });
 
-  it("which no order explains", () => {
+  it("the history is not linearizable", () => {
     expect(summary.verdict).toContain(
       "No order of the calls explains client 10's result: balance of fund → 40",
     );
   });
 
-  it("and at last its lease is over, and it has to ask", () => {
+  it("the old leader's reads block once its lease has expired", () => {
     const later = summary.answers.filter(
       ({ node, askedAt }) =>
         node === bandra && askedAt > stale.at(-1)!.askedAt && askedAt < staleReadMoments.ebb,
@@ -51,16 +51,16 @@ describe.each([
   { name: "a bound that allows for that clock", options: { clockDrift: 0.6 } },
   { name: "reads by quorum", options: { by: "quorum" as const } },
   { name: "reads through the log", options: { by: "log" as const } },
-])("with $name", ({ options }) => {
+])("bmcStaleRead with $name", ({ options }) => {
   const { summary } = bmcStaleRead.run(options);
 
-  it("nobody is told what is not so any more", () => {
+  it("no read is stale", () => {
     expect(summary.payments.at(-1)?.left).toBe(20);
     expect(summary.answers.filter(({ isStale }) => isStale)).toEqual([]);
     expect(summary.verdict).toBeNull();
   });
 
-  it("Bandra answers before the flood, and not in it once Kurla leads", () => {
+  it("the partitioned leader serves no reads once its successor is elected", () => {
     const answered = summary.answers.filter(({ node, answeredAt }) => node === bandra && answeredAt !== null);
     const from = summary.reigns[1]!.from;
     expect(answered.some(({ askedAt }) => askedAt < staleReadMoments.partition)).toBe(true);
@@ -70,7 +70,7 @@ describe.each([
   });
 });
 
-it("says so when there is no such afternoon", () => {
+it("bmcStaleRead throws if no seed elects the intended successor", () => {
   expect(() => bmcStaleRead.run({ bandraClock: 0.1 })).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: None of the 100 seeds starting at 1 makes Kurla the leader after Bandra.]`,
   );
@@ -80,7 +80,7 @@ it("says so when there is no such afternoon", () => {
 const sound = bmcStaleRead.run({ bandraClock: 0.96 }).summary;
 const slow = bmcStaleRead.run({ bandraClock: 0.4 }).summary;
 
-describe("promises and leases in true time", () => {
+describe("leases and promises in real time", () => {
   /** The last moment of Bandra's lease, and the first at which a ward that was loyal to Bandra may promise again. */
   function ends({ leases, promises }: typeof sound) {
     return {
@@ -89,18 +89,18 @@ describe("promises and leases in true time", () => {
     };
   }
 
-  it("a lease by a clock within the bound ends before the promises that it rests on", () => {
+  it("a lease expires before the followers' promises if clock drift is within the bound", () => {
     const { lease, promise } = ends(sound);
     expect(lease).toBeGreaterThan(staleReadMoments.partition);
     expect(lease).toBeLessThan(promise);
   });
 
-  it("one by a clock that is worse goes on after them", () => {
+  it("a lease outlasts the followers' promises if clock drift exceeds the bound", () => {
     const { lease, promise } = ends(slow);
     expect(lease).toBeGreaterThan(promise);
   });
 
-  it("are what the protocol goes by: Bandra answers until its lease is over", () => {
+  it("a partitioned leader serves reads until its reported lease expires", () => {
     const { answers, leases } = slow;
     const lease = leases.find(({ node }) => node === 0)!;
     const inFlood = answers.flatMap(({ node, answeredAt }) =>
@@ -111,8 +111,8 @@ describe("promises and leases in true time", () => {
   });
 });
 
-describe("what Bandra answers without a connection", () => {
-  it.each(["log", "quorum"] as const)("by %s: nothing, because it must ask the others", (by) => {
+describe("a partitioned leader", () => {
+  it.each(["log", "quorum"] as const)("serves no reads by %s", (by) => {
     expect(floodAnswers(bmcStaleRead.run({ by }).summary)).toEqual({
       inFlood: 0,
       whileKurlaLeads: 0,
@@ -120,12 +120,12 @@ describe("what Bandra answers without a connection", () => {
     });
   });
 
-  it("by lease: as long as the lease lasts, though such an answer takes no time", () => {
+  it("serves lease reads, but none after its successor is elected", () => {
     expect(floodAnswers(sound).inFlood).toBeGreaterThan(0);
     expect(floodAnswers(sound)).toMatchObject({ whileKurlaLeads: 0, stale: 0 });
   });
 
-  it("by a lease that lasts too long: also when Kurla leads, and then old answers", () => {
+  it("serves stale reads after its successor is elected if its lease lasts too long", () => {
     const { inFlood, whileKurlaLeads, stale } = floodAnswers(slow);
     expect(stale).toBeGreaterThan(0);
     expect(whileKurlaLeads).toBeGreaterThanOrEqual(stale);
@@ -133,7 +133,7 @@ describe("what Bandra answers without a connection", () => {
   });
 });
 
-it("in a night of wrong clocks leases are granted, and a wrong rule is found", () => {
+it("bmcReadStorm passes correct leases under clock drift, and exposes one timed from the reply", () => {
   const { problem, byLease } = bmcReadStorm.run({ seed: 4 }).summary;
   expect(problem).toBeNull();
   expect(byLease).toBeGreaterThan(20);
@@ -143,27 +143,27 @@ it("in a night of wrong clocks leases are granted, and a wrong rule is found", (
 
 const patience = milliseconds(200);
 
-it("a lease that counts from the answer lasts longer than the promise", () => {
+it("leaseByCount: a lease timed from the reply outlasts the follower's promise", () => {
   const times = { sentAt: 0, heardAt: milliseconds(60), answeredAt: milliseconds(120), patience };
   const { spans, faults } = leaseByCount(times);
   const wrong = spans.filter(({ kind }) => faults.includes(kind));
   expect(wrong).toMatchObject([{ from: milliseconds(260), until: milliseconds(320) }]);
 });
 
-it("with its margin, a lease on a slow clock ends with the promise on a fast one", () => {
+it("leaseOnWorstClocks: with a margin, a slow clock's lease ends with a fast clock's promise", () => {
   const { spans } = leaseOnWorstClocks(patience, 0.05);
   const [promise, careful] = [spans[0], spans.at(-1)];
   expect(careful?.until).toBeCloseTo(promise?.until ?? 0);
 });
 
-it("a lease that counts from the heartbeat, with a margin for clocks, gives no old answer", async () => {
+it("leaseModel holds for a lease timed from the heartbeat, with a margin for clock drift", async () => {
   expect((await verify(leaseModel())).outcome.kind).toBe("held");
 });
 
 it.each([
   ["counts from the answer", { leaseFrom: (_sent: number, answered: number) => answered }],
   ["has no margin for clocks", { leaseLength: (patience: number) => patience }],
-])("one that %s does", async (_, rules) => {
+])("leaseModel allows a stale read with a lease that %s", async (_, rules) => {
   const { outcome, counterexample } = await verify(leaseModel(rules));
   expect(outcome.kind).toBe("violated");
   expect(counterexample?.problem).toBe(

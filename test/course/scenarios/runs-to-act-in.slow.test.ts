@@ -49,8 +49,8 @@ function endingsOf<V extends ProtocolTypes>(run: Run<V>, options: Omit<PlayerOpt
 }
 const [good, broken] = [expect.stringMatching(/^good/), expect.stringMatching(/^broken/)];
 
-describe("a client that gets no answer", () => {
-  it("is the price of never overdrawing the account", () => {
+describe("the ending of an interactive run", () => {
+  it("reports that a partitioned node stays safe by leaving its client unanswered", () => {
     expect(endingsOf(...twoPayments({ isCutOff: true }))).toMatchObject({
       rule: "undecided: The account is never overdrawn, but Kurla’s client gets no response.",
     });
@@ -59,7 +59,7 @@ describe("a client that gets no answer", () => {
     });
   });
 
-  it("is named, also if it only wants to read", () => {
+  it("reports a client whose read is unanswered", () => {
     const [lease, late] = [leaseScene(), lateYesScene()];
     expect(endingsOf(lease.run, { you: lease.you, ask: lease.ask })["rule"]).toMatch(
       /^good: .* Client \d is still waiting\.$/,
@@ -70,8 +70,8 @@ describe("a client that gets no answer", () => {
   });
 });
 
-describe("a log", () => {
-  it("a leader who does not read the promises loses a payment", () => {
+describe("interactive Multi-Paxos runs", () => {
+  it("a leader that ignores the votes in promises loses an acknowledged command", () => {
     const clean = threeWards({ adopts: () => noOp });
     const ask = [{ on: { kind: "promise" }, choices: { "start clean": clean } }];
     expect(endingsOf(successor(), { you: "Kurla", ask })).toMatchObject({
@@ -80,7 +80,7 @@ describe("a log", () => {
     });
   });
 
-  it("who is asked again answers, and neither pays again nor says nothing", () => {
+  it("a retried request must be answered without being executed again", () => {
     const ask = [{ on: { kind: "execute" }, choices: { pay: takesCopiesForNew } }];
     expect(endingsOf(askedAgain(), { you: "Kurla", ask })).toEqual({
       rule: "good: Client 2 gets its response after 50 ms.",
@@ -89,7 +89,7 @@ describe("a log", () => {
     });
   });
 
-  it("an acceptor who reports one proposal of each proposer loses the others", () => {
+  it("an acceptor that reports only each proposer's last proposal violates safety", () => {
     const ask = [{ on: { kind: "prepare" }, choices: { "the last": threeWards(lastOfEachProposer) } }];
     expect(endingsOf(unheardVotes(), { you: "Andheri", ask })).toMatchObject({
       rule: good,
@@ -97,14 +97,14 @@ describe("a log", () => {
     });
   });
 
-  it("a ward that missed removed slots gets a snapshot", () => {
+  it("ignoring a replica's request for compacted slots delays the client", () => {
     expect(endingsOf(lateWard(), { you: "Kurla", ask: [{ on: { kind: "missing" } }] })).toMatchObject({
       rule: "good: Client 7 gets its response after 85 ms.",
       "Do nothing": expect.stringMatching(/after 110 ms, compared with 85 ms when following the protocol/),
     });
   });
 
-  it("an idle leader who holds a batch back is later, and so is a busy one who does not", () => {
+  it("holding a batch while idle, or sending one early while busy, adds latency", () => {
     const batch = { size: 4, delay: milliseconds(40) };
     const [held, alone] = [threeWards({}, { batch, window: 1 }), threeWards({}, { window: 16 })];
     const first = { on: { kind: "execute", client: 1 }, choices: { hold: held } };
@@ -115,7 +115,7 @@ describe("a log", () => {
       );
   });
 
-  it("a desk that clears its list after any decision forgets a client", () => {
+  it("a batcher that clears its queue after any decision leaves a client unanswered", () => {
     const ask = [{ on: { kind: "accepted" }, nth: 2, choices: { clear: threeDesks(naiveBatching) } }];
     expect(endingsOf(lostSlot(), { you: "Bandra", ask })).toMatchObject({
       rule: expect.stringMatching(/^good: Every client/),
@@ -124,10 +124,10 @@ describe("a log", () => {
   });
 });
 
-describe("a fast round", () => {
+describe("interactive Fast Paxos runs", () => {
   const phrases = fastPaxosPhrases;
 
-  it("a second vote in the round makes two plans chosen", () => {
+  it("voting twice in a fast round violates safety", () => {
     const ask = [
       { on: { kind: "proposal", value: "drains" }, choices: { vote: fourWards({ mayVote: () => true }) } },
     ];
@@ -137,7 +137,7 @@ describe("a fast round", () => {
     });
   });
 
-  it("of two plans with votes, the coordinator may name only the one that can have been chosen", () => {
+  it("the coordinator must pick the value that may have been chosen", () => {
     const roads = fourWards({ pick: () => ({ kind: "value", value: "roads" }) });
     const ask = [{ on: "retry", choices: { roads } }];
     expect(endingsOf(halfHeardRound(), { you: "the Mayor", phrases, ask })).toMatchObject({
@@ -147,7 +147,7 @@ describe("a fast round", () => {
   });
 });
 
-describe("cards", () => {
+describe("the player's cards", () => {
   it("show a vote at once, even if the node that asked for it has no lane", () => {
     const { situations, cards } = player(lostCoordinator("yes"), { title: "", nodes: ["Kurla"] }).playback;
     const [first] = situations[0]!.moves;
@@ -155,14 +155,14 @@ describe("cards", () => {
     expect(cards[first!.cards![0]![1]]!.disk).toEqual([["transaction", "has voted yes to drains"]]);
   });
 
-  it("of Fast Paxos show no votes of those who only propose or coordinate", () => {
+  it("show no votes for Fast Paxos proposers and coordinators", () => {
     const { disk } = fastPaxosPhrases.card!;
     expect(disk(null, String)).toEqual({});
     expect(disk({ rnd: 0, vrnd: 0, vval: null, crnd: 1 }, String)).toEqual({ "has begun": "round 1" });
   });
 });
 
-describe("one wrong decision of a ward has consequences", () => {
+describe("one wrong choice by a node violates safety", () => {
   it("in Paxos, if it denies its vote", () => {
     const ends = endingsOf(boughtWard(), {
       you: "Andheri",
@@ -231,7 +231,7 @@ describe("one wrong decision of a ward has consequences", () => {
     expect(ends).toMatchObject({ rule: good, "go on": broken });
   });
 
-  it("in two-phase commit, on one of two evenings that look the same", () => {
+  it("in two-phase commit, if it guesses the outcome, in one of two indistinguishable runs", () => {
     const choices = { pay: asIfTold("commit"), refuse: asIfTold("abort") };
     const [yes, nothing] = (["yes", "nothing"] as const).map((votes) =>
       endingsOf(lostCoordinator(votes), { you: "Kurla", ask: [{ on: "inquire", choices }] }),
@@ -241,14 +241,14 @@ describe("one wrong decision of a ward has consequences", () => {
   });
 });
 
-describe("sizes of groups, found by trying", () => {
-  it("among liars", () => {
+describe("quorum tables computed by brute force", () => {
+  it("liarsTable shows that n nodes tolerate ⌊(n − 1) / 3⌋ Byzantine faults", () => {
     expect(liarsTable().map((row) => row["tolerated liars, by trying all groups"])).toEqual([
       0, 0, 0, 1, 1, 1, 2, 2, 2, 3,
     ]);
   });
 
-  it("of two phases", () => {
+  it("quorumSizesTable shows sizes as safe exactly if the two phases' quorums intersect", () => {
     expect(quorumSizesTable().map((row) => Object.values(row).slice(1))).toEqual([
       ["two values chosen", "two values chosen", "safe"],
       ["two values chosen", "safe", "safe"],

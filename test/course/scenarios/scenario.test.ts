@@ -41,18 +41,18 @@ const greeting: Scenario<{ readonly seed: number; readonly isAway: boolean }, Gr
 it.each([
   [{}, 7, 1],
   [{ seed: 2, isAway: true }, 2, 0],
-])("a story runs with its defaults and the changes %j", (changes, seed, decisions) => {
+])("a scenario runs with its defaults and the overrides %j", (changes, seed, decisions) => {
   const { title, trace, summary, groupOf } = greeting.run(changes);
   expect([title, trace.seed, summary, groupOf(1)]).toEqual(["Asha greets Farhan", seed, decisions, "Farhan"]);
 });
 
-it("a figure names messages without a kind by the phrases of their protocol", () => {
+it("spaceTime labels messages without a `kind` using the protocol's phrases", () => {
   const { trace } = greeting.run();
   expect(spaceTime(trace).svg).toContain("“hello”");
   expect(spaceTime(trace, { words: { message: () => "hi" } }).svg).not.toContain("“hello”");
 });
 
-it("a search for a seed gives the first that fits, or says what it wanted", () => {
+it("firstSeed returns the first matching seed, or throws with what it was looking for", () => {
   expect(firstSeed(3, 5, "an even seed", (seed) => seed % 2 === 0)).toBe(4);
   expect(() => firstSeed(3, 1, "an even seed", (seed) => seed % 2 === 0)).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: None of the 1 seeds starting at 3 gives a run with an even seed.]`,

@@ -61,8 +61,8 @@ const scenes = {
 /** The one wrong answer that does no harm: not using a lease that is still valid. */
 const needlessWait = "Wait until a majority renews my lease";
 
-describe.each(Object.entries(scenes))("%s", (_, play) => {
-  it("ends well by the rule, and badly by each mistake", () => {
+describe.each(Object.entries(scenes))("interactive scene: %s", (_, play) => {
+  it("following the protocol ends well, and every wrong choice ends in a violation", () => {
     const endings = endingsOf(play());
     const mistakes = endings.filter(([choice]) => choice !== "rule" && choice !== needlessWait);
     expect(mistakes.length).toBeGreaterThan(0);
@@ -72,14 +72,14 @@ describe.each(Object.entries(scenes))("%s", (_, play) => {
   });
 });
 
-it("the flood is not told as the wish of a client", () => {
+it("floodTonight does not describe the flood as a client's request", () => {
   const [{ trace }, options] = floodTonight();
   const texts = playbackOf(trace, options).situations.flatMap(({ moves }) => moves.map(({ text }) => text));
   expect(texts).toContain("The water reaches Kurla.");
   expect(texts.join()).not.toContain("client");
 });
 
-it("a screen reader hears once what the wards do", () => {
+it("floodTonight's alt text describes the nodes' common decision once", () => {
   const [{ trace }] = floodTonight();
   const { alt } = spaceTime(trace, { words: floodWords });
   expect(alt).toMatchInlineSnapshot(

@@ -44,8 +44,8 @@ function firstLatency<V extends ProtocolTypes>(trace: readonly TraceEvent<V>[]):
 const requests = <V extends ProtocolTypes>(trace: readonly TraceEvent<V>[]): readonly number[] =>
   trace.filter(({ kind }) => kind === "request").map(({ at }) => at);
 
-describe("what a scenario draws from its seed", () => {
-  it("says nothing about the latencies of the run: proposals at random moments", () => {
+describe("a scenario's random stream", () => {
+  it("gives proposal times that are uncorrelated with network latencies", () => {
     const pairs = seeds.map((seed) => {
       const options = { gap: milliseconds(2), arrivals: "random", jitter: milliseconds(2) } as const;
       const { events } = contention.run({ ...options, seed }).trace;
@@ -64,7 +64,7 @@ describe("what a scenario draws from its seed", () => {
       milliseconds(20) - 1,
     ],
     [
-      "the first request in a storm",
+      "the first request in bmcStorm",
       (seed) =>
         bmcStorm.run({ seed }).trace.events.find((event) => event.kind === "request" && event.node === 0)!.at,
       0,
@@ -82,7 +82,7 @@ describe("what a scenario draws from its seed", () => {
       0,
       milliseconds(500),
     ],
-  ])("is not what the network draws: %s", (_, drawn, least, most) => {
+  ])("differs from the network's stream for %s", (_, drawn, least, most) => {
     const alike = seeds.slice(0, 20).filter((seed) => {
       const network = createRandom(seed).fork();
       return drawn(seed) === network.integer(least, most);
@@ -90,7 +90,7 @@ describe("what a scenario draws from its seed", () => {
     expect(alike).toEqual([]);
   });
 
-  it("is not what the network draws: the members that crash", () => {
+  it("differs from the network's stream for the choice of members to crash", () => {
     const same = seeds.slice(0, 20).filter((seed) => {
       const { events } = movingMembers.run({ seed, crashes: 1, endsAt: seconds(2.5) }).trace;
       const crash = events.find(({ kind }) => kind === "crash");

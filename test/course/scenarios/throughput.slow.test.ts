@@ -16,7 +16,7 @@ import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 const free = { handle: 0, send: 0, persist: 0 };
 const brief = { length: milliseconds(100), warmUp: milliseconds(50) };
 
-describe("a leader with nothing else to do", () => {
+describe("saturate: a leader without processing costs", () => {
   it.each([
     { window: 1, batch: 4 },
     { window: 4, batch: 4 },
@@ -33,24 +33,24 @@ describe("a leader with nothing else to do", () => {
   });
 });
 
-describe("a leader that works", () => {
+describe("saturate: a leader with processing costs", () => {
   const clients = 200;
   const one = saturate({ ...brief, clients, batch: 1 });
   const many = saturate({ ...brief, clients, batch: 64 });
 
-  it("leads: with one command a slot, its own work for that is all that limits it", () => {
+  it("is limited only by its cost per command without batching", () => {
     const { handle, send, persist } = throughputDefaults.work;
     const perCommand = handle + persist + 4 * send + 4 * handle;
     expect(one.utilisation).toBeGreaterThan(0.99);
     expect((one.perSecond * perCommand) / seconds(1)).toBeCloseTo(1, 1);
   });
 
-  it("is never busy for more than all of the time", () => {
+  it("never exceeds a utilisation of 1", () => {
     for (const { utilisation } of [one, many]) expect(utilisation).toBeLessThanOrEqual(1);
     expect(many.utilisation).toBeGreaterThan(0.85);
   });
 
-  it("gets more done in larger batches: one write and one round for many", () => {
+  it("has higher throughput and fewer messages per command with larger batches", () => {
     expect(many.perSecond).toBeGreaterThan(3 * one.perSecond);
     expect(many.messagesPerCommand).toBeLessThan(one.messagesPerCommand / 2);
   });
@@ -63,7 +63,7 @@ describe("a leader that works", () => {
     }
   });
 
-  it("does no more than its work allows, however many ask", () => {
+  it("cannot exceed its processing capacity, even with a very large window", () => {
     const work = { handle: 100, send: 0, persist: 0 };
     const load = { ...brief, clients, batch: 1, window: 1_000, work, nodes: 3 };
     const { perSecond, utilisation } = saturate(load);
@@ -73,7 +73,7 @@ describe("a leader that works", () => {
   });
 });
 
-describe("packets", () => {
+describe("saturate: network traffic", () => {
   const load = {
     length: milliseconds(30),
     warmUp: milliseconds(30),
@@ -82,7 +82,7 @@ describe("packets", () => {
     wire: { encoding: json, compression: "none" as const },
   };
 
-  it("carry several messages, so fewer headers and fewer steps", () => {
+  it("packing messages together reduces packets and bytes per command", () => {
     const alone = saturate(load);
     const shared = saturate({ ...load, packing: 200 });
     expect(alone.packetsPerCommand).toBe(alone.messagesPerCommand);
@@ -90,7 +90,7 @@ describe("packets", () => {
     expect(shared.bytesPerCommand!).toBeLessThan(alone.bytesPerCommand!);
   });
 
-  it("take fewer bytes in binary, and far fewer compressed", () => {
+  it("MessagePack takes fewer bytes than JSON, and compression far fewer", () => {
     const packing = 200;
     const bytes = (encoding: typeof json, compression: "none" | "packet" | "stream"): number =>
       saturate({ ...load, packing, wire: { encoding, compression } }).bytesPerCommand!;
@@ -101,22 +101,25 @@ describe("packets", () => {
   });
 });
 
-it("the same options give the same result", () => {
+it("saturate gives the same result for the same options", () => {
   const options = { ...brief, clients: 50, seed: 3 };
   expect(saturate(options)).toEqual(saturate(options));
 });
 
-describe("a leader with a rule for batches", () => {
+describe("saturate with a custom maySend", () => {
   const short = { warmUp: milliseconds(20), length: milliseconds(20) };
   const whileBusy: ThroughputOptions["maySend"] = ({ waiting, size, underWay, window, isBusy }) =>
     underWay < window && (waiting >= size || !isBusy);
 
-  it.each([1, 40, 400])("holds back while it is busy, as a delay of 1 µs does: %i clients", (clients) => {
-    const { perSecond } = saturate({ ...short, clients, maySend: whileBusy });
-    expect(perSecond / saturate({ ...short, clients, delay: 1 }).perSecond).toBeCloseTo(1, 1);
-  });
+  it.each([1, 40, 400])(
+    "batching while busy matches the throughput of a 1 µs batch delay: %i clients",
+    (clients) => {
+      const { perSecond } = saturate({ ...short, clients, maySend: whileBusy });
+      expect(perSecond / saturate({ ...short, clients, delay: 1 }).perSecond).toBeCloseTo(1, 1);
+    },
+  );
 
-  it("keeps the window and the size that the rule keeps", () => {
+  it("respects the window and the batch size if the rule does", () => {
     const load = { ...short, clients: 200, batch: 4, window: 2, work: free, jitter: 0 };
     const { perSecond, commandsPerSlot } = saturate({ ...load, maySend: whileBusy });
     expect([perSecond, commandsPerSlot]).toEqual([
@@ -125,7 +128,7 @@ describe("a leader with a rule for batches", () => {
     ]);
   });
 
-  it("answers nobody if it waits for a batch that never fills", () => {
+  it("completes no command if the rule waits for a batch that never fills", () => {
     expect(saturate({ ...short, clients: 4, maySend: ({ waiting, size }) => waiting >= size }).commands).toBe(
       0,
     );
@@ -136,45 +139,48 @@ const load = { length: milliseconds(600), every: milliseconds(100), clients: 20 
 const cut = storage({ ...load, snapshotEvery: 50 });
 const whole = storage({ ...load, snapshotEvery: Infinity });
 
-it("a log that is cut at snapshots stays short on disk; a whole one grows", () => {
+it("log compaction keeps disk usage low, whereas an uncompacted log grows", () => {
   const [first, last] = [whole.samples[0]!, whole.samples.at(-1)!];
   expect(last.compact / first.compact).toBeGreaterThan(4);
   expect(Math.max(...cut.samples.map(({ compact }) => compact))).toBeLessThan(last.compact / 3);
 });
 
-it("one promise for all slots takes less than one for each", () => {
+it("storing one promise for all slots takes less space than one per slot", () => {
   for (const { compact, slotBySlot } of whole.samples) expect(slotBySlot).toBeGreaterThan(compact);
 });
 
-it("of a log of any length only the change is written", () => {
+it("a journal write is a small fraction of the log's size", () => {
   expect(whole.journalled / whole.writes).toBeLessThan(1_000);
   expect(whole.journalled / whole.writes).toBeLessThan(whole.samples.at(-1)!.compact / 20);
 });
 
-describe.each(seedsUpTo(10))("two desks, one of them cut off for a while (seed %i)", (seed) => {
-  const { run, summary, trace } = rivalDesks.run({ seed });
+describe.each(seedsUpTo(10))(
+  "rivalDesks: two batching proposers, one temporarily partitioned (seed %i)",
+  (seed) => {
+    const { run, summary, trace } = rivalDesks.run({ seed });
 
-  it("gets every command into the log once, in the order of its client, although batches lose their slots", () => {
-    const { lost, doubled, overtaken, settled, asked, executed } = summary;
-    expect({ lost, doubled, overtaken }).toEqual({ lost: [], doubled: [], overtaken: [] });
-    expect(executed).toBe(asked);
-    expect(settled.filter(({ mine, chosen }) => mine.desk !== chosen.desk).length).toBeGreaterThan(5);
-    expect(run.ended).toBe("quiet");
-  });
+    it("every command is executed once and in client order, although batches lose their slots", () => {
+      const { lost, doubled, overtaken, settled, asked, executed } = summary;
+      expect({ lost, doubled, overtaken }).toEqual({ lost: [], doubled: [], overtaken: [] });
+      expect(executed).toBe(asked);
+      expect(settled.filter(({ mine, chosen }) => mine.desk !== chosen.desk).length).toBeGreaterThan(5);
+      expect(run.ended).toBe("quiet");
+    });
 
-  it("has one log: where two nodes have applied a slot, they have applied the same", () => {
-    const log: Batch[] = [];
-    for (const event of trace.events) {
-      if (event.kind !== "decide" || event.decision.kind !== "applied") continue;
-      const { slot, batch } = event.decision;
-      log[slot] ??= batch;
-      expect(sameData(log[slot], batch)).toBe(true);
-    }
-    expect(log.length).toBe(summary.slots);
-  });
-});
+    it("all nodes apply the same batch in each slot", () => {
+      const log: Batch[] = [];
+      for (const event of trace.events) {
+        if (event.kind !== "decide" || event.decision.kind !== "applied") continue;
+        const { slot, batch } = event.decision;
+        log[slot] ??= batch;
+        expect(sameData(log[slot], batch)).toBe(true);
+      }
+      expect(log.length).toBe(summary.slots);
+    });
+  },
+);
 
-it("batches as in notes lose whatever lost its slot", () => {
+it("naiveBatching loses the commands of a batch that loses its slot", () => {
   const { lost, settled } = rivalDesks.run({ batching: naiveBatching, trace: "off" }).summary;
   const dropped = settled
     .filter(({ mine, chosen }) => !sameData(mine, chosen))
@@ -185,7 +191,7 @@ it("batches as in notes lose whatever lost its slot", () => {
   }
 });
 
-it("who puts back, but lets later commands of the same client go ahead, breaks the order", () => {
+it("a batcher that requeues but lets a client's later commands go ahead breaks client order", () => {
   const hasty = {
     ...soundBatching,
     nextBatch: (desk: Parameters<typeof soundBatching.nextBatch>[0]) =>
@@ -196,7 +202,7 @@ it("who puts back, but lets later commands of the same client go ahead, breaks t
   expect(lost).toEqual([]);
 });
 
-it("naive desks lose the commands of every batch that lost its slot", () => {
+it("deskEvenings counts every displaced command of naiveBatching as never executed", () => {
   const evenings = deskEvenings(naiveBatching);
   expect(evenings["in a batch that lost its slot"]).toBeGreaterThan(0);
   expect(evenings["of these, never executed"]).toBe(evenings["in a batch that lost its slot"]);

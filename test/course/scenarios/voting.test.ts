@@ -16,8 +16,8 @@ import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 import { allRules, type VotingRules } from "../../../src/protocols/naive-votes/index.ts";
 import { share } from "./support.ts";
 
-describe("first come, first served", () => {
-  test("both proposals are decided, whatever the seed: everybody decides at once, and differently", () => {
+describe("naiveFirstCome", () => {
+  test("violates agreement with every seed: all nodes decide, on two different values", () => {
     for (const seed of seedsUpTo(50)) {
       const { decided, undecided } = naiveFirstCome.run({ seed }).summary;
       expect(Object.keys(decided).sort(), `seed ${seed}`).toEqual([pumps, drains]);
@@ -26,43 +26,43 @@ describe("first come, first served", () => {
   });
 });
 
-describe("plain majority, one vote each", () => {
+describe("naiveMajority with one vote per node", () => {
   const votes = seedsUpTo(200).map((seed) => naiveMajority.run({ seed }).summary);
 
-  test("by default nobody decides anything, ever: neither side reaches 114", () => {
+  test("decides nothing by default, because the vote is split", () => {
     const { summary, run } = naiveMajority.run();
     expect(summary).toMatchObject({ decided: {}, undecided: 227 });
     expect(run.ended).toBe("quiet");
   });
 
-  test("it is not always stuck, which is what makes it tempting", () => {
+  test("deadlocks in roughly half of the runs", () => {
     const stuck = share(votes, ({ undecided }) => undecided === 227);
     expect(stuck).toBeGreaterThan(0.3);
     expect(stuck).toBeLessThan(0.7);
   });
 
-  test("stuck is all that can happen to it: no seed decides two things", () => {
+  test("never decides two values", () => {
     expect(share(votes, ({ decided }) => Object.keys(decided).length <= 1)).toBe(1);
   });
 });
 
-describe("plain majority, asked again", () => {
-  test("Bandra wins and is cut off before it can say so; the others decide otherwise, whatever the seed", () => {
+describe("naiveMajority with a second vote", () => {
+  test("violates agreement with every seed when the first winner is partitioned", () => {
     for (const seed of seedsUpTo(50)) {
       const { decided } = naiveMajority.run({ seed, askAgain: true }).summary;
       expect(decided, `seed ${seed}`).toEqual({ [drains]: 1, [pumps]: 226 });
     }
   });
 
-  test("if people stay with their first vote, there is one decision, and nobody else hears of it", () => {
+  test("leaves all nodes but one undecided if votes cannot change", () => {
     const mayVote = (earlier: string, proposed: string) => earlier === proposed;
     const { decided, undecided } = naiveMajority.run({ askAgain: true, mayVote }).summary;
     expect([decided, undecided]).toEqual([{ [drains]: 1 }, 226]);
   });
 });
 
-describe("two-phase commit", () => {
-  test("with the coordinator dead at the wrong moment, all who voted yes wait for ever", () => {
+describe("naiveTwoPhaseCommit", () => {
+  test("blocks all participants if the coordinator crashes before sending the outcome", () => {
     for (const seed of seedsUpTo(50)) {
       const { summary, trace } = naiveTwoPhaseCommit.run({ seed });
       expect(summary, `seed ${seed}`).toMatchObject({ decided: {}, undecided: 5 });
@@ -73,7 +73,7 @@ describe("two-phase commit", () => {
   });
 
   test.each([milliseconds(200), seconds(60)])(
-    "a coordinator that returns at %i µs tells them, and they all commit",
+    "commits everywhere if the coordinator restarts at %i µs",
     (returnsAt) => {
       for (const seed of seedsUpTo(20)) {
         const { summary } = naiveTwoPhaseCommit.run({ seed, returnsAt });
@@ -82,7 +82,7 @@ describe("two-phase commit", () => {
     },
   );
 
-  test("a return before the beginning of time is refused", () => {
+  test("rejects a negative restart time", () => {
     expect(() => naiveTwoPhaseCommit.run({ returnsAt: -1 })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: A restart is scheduled at -1; a time must be a non-negative whole number of microseconds.]`,
     );
@@ -92,7 +92,7 @@ describe("two-phase commit", () => {
 const { planToPropose, counts, mayAnswer } = allRules;
 const verdicts = (rules: Partial<VotingRules>) => tryRules(rules).map(({ verdict }) => verdict);
 
-test("each rule fixes its run", () => {
+test("planToPropose, counts and mayAnswer each restore agreement in their own scenario", () => {
   expect(verdicts({})).toEqual(["two values!", "two values!", "two values!"]);
   expect(verdicts({ planToPropose })).toEqual(["one value", "two values!", "two values!"]);
   expect(verdicts({ planToPropose, counts })).toEqual(["one value", "one value", "two values!"]);
@@ -104,26 +104,26 @@ test.each([
   ["the first report", () => true],
   ["the last report", () => false],
   ["the oldest vote", (...[vote, other]: Parameters<typeof counts>) => !counts(vote, other)],
-])("%s is not the right one", (_, wrong) => {
+])("a `counts` rule that prefers %s gets two values chosen", (_, wrong) => {
   expect(verdicts({ planToPropose, counts: wrong })[1]).toBe("two values!");
 });
 
-test("a rule that proposes nothing is rejected", () => {
+test("a planToPropose that returns null gets the verdict “no value was proposed!”", () => {
   const forgetful = (_: string, reported: string | null) => reported as string;
   expect(verdicts({ planToPropose: forgetful })).toEqual(Array(3).fill("no value was proposed!"));
 });
 
-test("the corporation decides once when its proposers continue what they hear of", () => {
+test("repairedMajority reaches agreement once proposers adopt the reported value", () => {
   expect(Object.values(repairedMajority.run().summary.decided)).toEqual([1, 226]);
   expect(repairedMajority.run({ rules: { planToPropose } }).summary.decided).toEqual({ [drains]: 227 });
 });
 
-test("a rule that proposes nothing makes each corporator decide once, and not without end", () => {
+test("repairedMajority decides only once per node if planToPropose returns null", () => {
   const rules = { ...allRules, planToPropose: (_: string, reported: string | null) => reported as string };
   expect(repairedMajority.run({ rules }).summary.decided).toEqual({ "no plan": 227 });
 });
 
-test("each rule gets a line, so an earlier one that is still missing is named", () => {
+test("checkRules prints a line per rule, including an earlier rule that is still wrong", () => {
   expect(checkRules({ planToPropose: (own) => own, counts, mayAnswer }).split("\n")).toEqual([
     expect.stringContaining('Not yet: planToPropose("pumps", "drains") must be "drains"'),
     "counts is right.",
@@ -131,7 +131,7 @@ test("each rule gets a line, so an earlier one that is still missing is named", 
   ]);
 });
 
-test("the wards have the numbers that they have in all lessons", () => {
+test("yourVote orders its nodes as the lessons do: Bandra, Kurla, Andheri", () => {
   expect(yourVote("a dead phone")[0].trace.names).toEqual(["Bandra", "Kurla", "Andheri"]);
 });
 

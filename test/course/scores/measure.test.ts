@@ -51,7 +51,7 @@ const countable: ServerFactory = () => ({
 });
 
 describe("the measurements of a store", () => {
-  it("equal the figures that follow from its code", () => {
+  it("equal the calculated values for a trivial store", () => {
     expect(measurementsOf(countable)).toEqual({
       // Half of the operations are puts, each of which costs two messages and two writes.
       messages: 1,
@@ -91,7 +91,7 @@ describe("the measurements of a store", () => {
       expect(measured[key]).toBeCloseTo(total[key] / (30 * seeds.length), 9);
   });
 
-  it("are the same every time", () => {
+  it("are deterministic", () => {
     expect(measurementsOf(referenceWith("", ""))).toEqual(reference);
   });
 

@@ -13,11 +13,11 @@ describe("seatsOf", () => {
     expect(Object.fromEntries(turns)).toEqual(wardStakes);
   });
 
-  it("takes turns as the specification of CometBFT does in its example", () => {
+  it("matches the proposer rotation in the CometBFT specification's example", () => {
     expect(seatsOf({ p1: 1, p2: 3 })).toEqual(["p2", "p1", "p2", "p2"]);
   });
 
-  it("refuses a stake that is no whole number", () => {
+  it("rejects a fractional stake", () => {
     expect(() => seatsOf({ Bandra: 1.5 })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: A stake must be a positive whole number, but Bandra has 1.5.]`,
     );
@@ -34,16 +34,16 @@ function owners(options: DoubleSpendOptions) {
   };
 }
 
-describe("a coin that is paid twice", () => {
-  it("has one owner if more than two thirds must vote, though a third lies", () => {
+describe("a double-spent coin during a partition", () => {
+  it("has one owner with quorums above two thirds, despite a Byzantine validator", () => {
     expect(owners({ isKurlaLying: true })).toEqual({ apart: ["Bandra"], end: ["Bandra"] });
   });
 
-  it("waits for the others if neither side has two thirds", () => {
+  it("has no new owner until the partition heals if neither side has two thirds", () => {
     expect(owners({})).toEqual({ apart: [], end: ["Andheri"] });
   });
 
-  it("has two owners for ever if a majority is enough, and one lies", () => {
+  it("has two owners permanently with majority quorums and a Byzantine validator", () => {
     expect(owners({ rule: 6, isKurlaLying: true })).toEqual({
       apart: ["Bandra", "Andheri"],
       end: ["Bandra", "Andheri"],
@@ -51,7 +51,7 @@ describe("a coin that is paid twice", () => {
     expect(owners({ rule: 6 }).end).toHaveLength(1);
   });
 
-  it("has two owners for a while if the longest chain counts, though nobody lies", () => {
+  it("has two owners temporarily under the longest-chain rule, with no Byzantine validator", () => {
     expect(owners({ rule: "longest chain" })).toEqual({ apart: ["Bandra", "Andheri"], end: ["Andheri"] });
   });
 });

@@ -22,7 +22,7 @@ const runsWith = (ledger: LedgerRule) => sleeps.map((sleep) => sleepingHolder.ru
 const isDamaged = ({ inLedger, left }: { readonly inLedger: number; readonly left: number }) =>
   inLedger !== left;
 
-describe("an office that sleeps longer than its lease", () => {
+describe("Chubby: a lock holder that pauses for longer than its lease", () => {
   it("does no harm if the ledger checks sequencers", () => {
     const runs = runsWith(checksSequencers);
     expect(runs.filter(isDamaged)).toEqual([]);
@@ -51,7 +51,7 @@ describe("an office that sleeps longer than its lease", () => {
 const cell = { lease: milliseconds(200), lockDelay: 0 };
 
 /** Three offices pay while replicas crash and everybody may pause. */
-function storm(seed: number, ledger: LedgerRule) {
+function randomFaultRun(seed: number, ledger: LedgerRule) {
   const offices = 3;
   const random = createRandom(seed);
   const until = seconds(4);
@@ -78,15 +78,15 @@ function storm(seed: number, ledger: LedgerRule) {
   return { paid, missing: 1_000 - paid - (state?.kind === "ledger" ? state.balance : NaN) };
 }
 
-it("keeps the ledger right in storms, and a storm finds a ledger that checks nothing", () => {
+it("Chubby loses no update under random faults, unless the ledger ignores sequencers", () => {
   const seeds = seedsUpTo(25);
-  const runs = seeds.map((seed) => storm(seed, checksSequencers));
+  const runs = seeds.map((seed) => randomFaultRun(seed, checksSequencers));
   expect(runs.filter(({ missing }) => missing !== 0)).toEqual([]);
   expect(runs.every(({ paid }) => paid > 0)).toBe(true);
-  expect(seeds.some((seed) => storm(seed, checksNothing).missing !== 0)).toBe(true);
+  expect(seeds.some((seed) => randomFaultRun(seed, checksNothing).missing !== 0)).toBe(true);
 });
 
-describe("the lock service", () => {
+describe("lockService", () => {
   const acquire = (client: number) => ({ kind: "acquire", lock: "fund", client }) as const;
 
   it("raises the generation each time that the lock changes hands", () => {
@@ -97,7 +97,7 @@ describe("the lock service", () => {
     expect(lockService.apply(freed.state, acquire(6)).result).toEqual({ lock: "fund", generation: 2 });
   });
 
-  it("ignores a late release of somebody who has lost the lock", () => {
+  it("ignores a late release from a previous holder", () => {
     const first = lockService.apply(lockService.initial, acquire(5));
     const second = lockService.apply(
       lockService.apply(first.state, { kind: "expire", clients: [5] }).state,

@@ -18,8 +18,8 @@ import {
 } from "../../../src/course/systems/client-server/index.ts";
 import { pause, resume, submit } from "../../../src/course/scenarios/schedule.ts";
 
-describe("a caller", () => {
-  it("repeats a call at the next server under the same number, and takes one reply", () => {
+describe("a client (caller)", () => {
+  it("retries at the next server with the same sequence number, and accepts only one reply", () => {
     const first = call(callerAt<string>(1), "buy", 500);
     expect(first.effects[0]).toMatchObject({ to: 1, message: { sequence: 500, command: "buy" } });
     const second = callAgain(first.caller, 3);
@@ -29,7 +29,7 @@ describe("a caller", () => {
     expect(isAwaited(answered(second.caller).caller, reply)).toBe(false);
   });
 
-  it("uses a higher number for each call, also after a restart", () => {
+  it("uses a higher sequence number for each call, even after a restart", () => {
     const { caller } = call(callerAt<string>(0), "one", 500);
     expect(call(caller, "two", 500).caller.sequence).toBe(501);
     expect(call(callerAt<string>(0), "three", 900).caller.sequence).toBe(900);
@@ -39,7 +39,7 @@ describe("a caller", () => {
 describe("leases", () => {
   const leader = { isLeader: true, now: 1_000 };
 
-  it("end when nobody renews them, and begin anew with a new leader", () => {
+  it("expire unless renewed, and restart under a new leader", () => {
     const leases = renewed(null, 7, 200, leader);
     expect(checked(leases, [7], 200, { ...leader, now: 1_199 }).ended).toEqual([]);
     expect(checked(leases, [7], 200, { ...leader, now: 1_200 }).ended).toEqual([7]);
@@ -71,7 +71,7 @@ function pausedLeader(seed: number) {
   return { isReplaced: leaderIn(states) !== leader, locks };
 }
 
-it("an old leader that wakes up does not end the leases that a new one has renewed", () => {
+it("a deposed leader that resumes does not expire leases that the new leader has renewed", () => {
   const runs = [1, 2, 3, 4, 5, 6].map(pausedLeader);
   expect(runs.some(({ isReplaced }) => isReplaced)).toBe(true);
   for (const { isReplaced, locks } of runs) {

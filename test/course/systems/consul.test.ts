@@ -16,7 +16,7 @@ import { pause, resume } from "../../../src/course/scenarios/schedule.ts";
 
 const seeds = seedsUpTo(8);
 
-it("offers a dead instance in a stale read, and not in a consistent one", () => {
+it("Consul returns a failed instance in a stale read, but not in a consistent read", () => {
   for (const seed of seeds) {
     const { reads, views } = deadInstance.run({ seed }).summary;
     const [stale, consistent] = reads;
@@ -53,8 +53,8 @@ function shortPause(seed: number, rules: HealthRules) {
   };
 }
 
-describe("a machine that is slow for a moment", () => {
-  it("is suspected, contradicts, and stays in the catalogue", () => {
+describe("Consul: a machine that pauses briefly", () => {
+  it("refutes the suspicion and stays in the catalogue", () => {
     const runs = seeds.map((seed) => shortPause(seed, untilFailed));
     expect(runs.filter(({ leftCatalogue }) => leftCatalogue)).toEqual([]);
     const suspected = runs.filter(({ lastHeard }) => lastHeard !== null);
@@ -62,13 +62,13 @@ describe("a machine that is slow for a moment", () => {
     expect(suspected.every(({ lastHeard }) => lastHeard === "alive")).toBe(true);
   });
 
-  it("leaves the catalogue if a suspicion is enough", () => {
+  it("can drop out of the catalogue if suspected machines count as unhealthy", () => {
     const hasty: HealthRules = { isHealthy: (status) => status === "alive" };
     expect(seeds.some((seed) => shortPause(seed, hasty).leftCatalogue)).toBe(true);
   });
 });
 
-it("believes the later incarnation, and of one incarnation the worse news", () => {
+it("isNews prefers the later incarnation, and the worse status within an incarnation", () => {
   const alive = { status: "alive", incarnation: 1 } as const;
   expect(isNews({ status: "suspect", incarnation: 1 }, alive)).toBe(true);
   expect(isNews({ status: "failed", incarnation: 0 }, alive)).toBe(false);

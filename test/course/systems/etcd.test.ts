@@ -17,8 +17,8 @@ import { crash, submit } from "../../../src/course/scenarios/schedule.ts";
 
 const seeds = seedsUpTo(8);
 
-describe("a program with a stale list", () => {
-  it("is refused, lists again, and keeps the change of the other one", () => {
+describe("etcd: a client that writes from a stale list", () => {
+  it("is rejected, lists again, and preserves the concurrent update", () => {
     for (const seed of seeds) {
       const { stored, refused } = staleList.run({ seed }).summary;
       expect(stored).toEqual({ pumps: 5, version: "v2" });
@@ -26,7 +26,7 @@ describe("a program with a stale list", () => {
     }
   });
 
-  it("undoes the change of the other one if it does not compare revisions", () => {
+  it("overwrites the concurrent update if it does not compare revisions", () => {
     expect(staleList.run({ compares: false }).summary.stored).toEqual({ pumps: 3, version: "v2" });
   });
 });
@@ -34,7 +34,7 @@ describe("a program with a stale list", () => {
 describe("Kubernetes when etcd loses members", () => {
   const { crash, restart, end } = quorumLostMoments;
 
-  it("keeps running what runs and starts nothing, until there is a quorum again", () => {
+  it("keeps existing pods running but starts none until the quorum is restored", () => {
     for (const seed of seeds) {
       const { pumps } = quorumLost.run({ seed }).summary;
       expect(pumps.filter(({ from }) => from >= crash && from < restart)).toEqual([]);
@@ -45,13 +45,13 @@ describe("Kubernetes when etcd loses members", () => {
     }
   });
 
-  it("goes on as usual if one of three members crashes", () => {
+  it("keeps starting pods if one of three members crashes", () => {
     const { pumps } = quorumLost.run({ crashes: 1 }).summary;
     expect(pumps.filter(({ from }) => from > crash && from < restart)).toHaveLength(3);
   });
 });
 
-it("a watch from a revision misses nothing when its member crashes", () => {
+it("an etcd watch misses no update when its member crashes", () => {
   const run = simulate<Etcd<Kubernetes>>({
     protocol: etcd(kubernetes),
     nodes: 7,
@@ -72,7 +72,7 @@ it("a watch from a revision misses nothing when its member crashes", () => {
   expect(Object.keys(views[0]!.entries).filter((key) => key.startsWith("pump "))).toHaveLength(4);
 });
 
-it("writes only at the expected revision, and deletes keys with their lease", () => {
+it("the etcd store writes only at the expected revision, and deletes keys with their lease", () => {
   const put = (value: string, ifRevision: number | null) =>
     ({ kind: "put", key: "a", value, ifRevision, lease: 7 }) as const;
   const first = store.apply(store.initial, put("1", 0));

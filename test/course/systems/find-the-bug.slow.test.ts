@@ -15,7 +15,7 @@ const root = join(import.meta.dirname, "../../..");
 const names = Object.keys(suspects) as readonly SuspectName[];
 
 describe.each(names)("the implementation “%s”", (name) => {
-  it("is in the README as it is", async () => {
+  it("is quoted verbatim in the exercise's README", async () => {
     const source = await readFile(join(root, `src/course/systems/find-the-bug/suspects/${name}.ts`), "utf8");
     const readme = await readFile(join(root, "exercises/find-the-bug/README.md"), "utf8");
     expect(readme).toContain(source.slice(source.indexOf("/** The ")).trim());
@@ -23,7 +23,7 @@ describe.each(names)("the implementation “%s”", (name) => {
 });
 
 describe.each(names)("in random runs of the implementation “%s”", (name) => {
-  it("every step that the model checker knows can be typed, and every step that is offered is possible", () => {
+  it("replay accepts every step that the model enables and every step that it suggests", () => {
     const { model } = suspects[name];
     const random = createRandom(7);
     for (let run = 0; run < 3; run++) {
@@ -45,8 +45,8 @@ describe.each(names)("in random runs of the implementation “%s”", (name) => 
   });
 });
 
-describe("a schedule", () => {
-  it("says which step is not possible, why, and what is", () => {
+describe("replay of a typed schedule", () => {
+  it("explains an impossible step and lists the possible ones", () => {
     const run = replay("acceptor", "ask Bandra\ndeliver accept from Bandra to Kurla");
     expect(run.impossible).toMatchInlineSnapshot(
       `"Step 2, “deliver accept from Bandra to Kurla”: no such message is in flight (from Bandra to Kurla: prepare 1:0)."`,
@@ -54,14 +54,14 @@ describe("a schedule", () => {
     expect(run.next).toContain("deliver prepare from Bandra to Kurla");
   });
 
-  it("asks for the ballot if there are two such messages", () => {
+  it("asks for the ballot if a step matches two messages", () => {
     const run = replay("acceptor", "ask B\ntimer B\ndeliver prepare from B to K");
     expect(run.impossible).toMatchInlineSnapshot(
       `"Step 3, “deliver prepare from B to K”: several such messages are in flight; write “deliver prepare 1:0 from Bandra to Kurla” or “deliver prepare 2:0 from Bandra to Kurla”."`,
     );
   });
 
-  it("shows what each ward knows", () => {
+  it("replayText shows each acceptor's state", () => {
     const text = replayText(
       replay("disk", "ask Bandra\ndeliver prepare from Bandra to Kurla\ncrash Andheri"),
     );

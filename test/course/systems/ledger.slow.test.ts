@@ -25,9 +25,9 @@ const wish: Transfer = {
   amount: 300,
 };
 
-const asked = (request: Transfer, node = 0, at = milliseconds(800)) => submit(node, request, at);
+const submitTransfer = (request: Transfer, node = 0, at = milliseconds(800)) => submit(node, request, at);
 
-function day(schedule: Parameters<typeof simulate<Ledger>>[0]["schedule"]) {
+function runLedger(schedule: Parameters<typeof simulate<Ledger>>[0]["schedule"]) {
   const run = simulate<Ledger>({
     protocol: ledger({ branches: threeBranches }),
     nodes: 9,
@@ -38,11 +38,11 @@ function day(schedule: Parameters<typeof simulate<Ledger>>[0]["schedule"]) {
   return { run, audit: audit({ branches: threeBranches }, run.states) };
 }
 
-const outcomes = ({ run }: ReturnType<typeof day>) => run.decisions.map(({ decision }) => decision);
+const outcomes = ({ run }: ReturnType<typeof runLedger>) => run.decisions.map(({ decision }) => decision);
 
 describe("a transfer between two branches", () => {
   it("moves the money, with one timestamp in both", () => {
-    const result = day([asked(wish)]);
+    const result = runLedger([submitTransfer(wish)]);
     expect(outcomes(result)).toMatchObject([{ kind: "settled", transfer: 1, outcome: "commit" }]);
     const entries = entriesIn({ branches: threeBranches }, result.run.states);
     expect(entries.map(({ branch, amount }) => [branch, amount])).toEqual([
@@ -52,8 +52,8 @@ describe("a transfer between two branches", () => {
     expect(new Set(entries.map(({ timestamp }) => timestamp)).size).toBe(1);
   });
 
-  it("is aborted if the money is not there", () => {
-    const result = day([asked({ ...wish, amount: 1_001 })]);
+  it("aborts if the funds are insufficient", () => {
+    const result = runLedger([submitTransfer({ ...wish, amount: 1_001 })]);
     expect(outcomes(result)).toMatchObject([{ outcome: "abort" }]);
     expect(result.audit).toEqual({
       before: 6_000,
@@ -64,16 +64,16 @@ describe("a transfer between two branches", () => {
     });
   });
 
-  it("goes on when the leader of the coordinating branch crashes in the middle", () => {
-    const calm = day([asked(wish)]);
+  it("commits even if the coordinating branch's leader crashes midway", () => {
+    const calm = runLedger([submitTransfer(wish)]);
     const leader = calm.run.states.findIndex((state) => state?.group.role.kind === "leading");
-    const result = day([asked(wish, 2), crash(leader, milliseconds(806))]);
+    const result = runLedger([submitTransfer(wish, 2), crash(leader, milliseconds(806))]);
     expect(leader).toBeLessThan(3);
     expect(outcomes(result)).toMatchObject([{ outcome: "commit" }]);
     expect(result.audit).toMatchObject({ after: 6_000, unfinished: [] });
   });
 
-  it("tells the other branch the outcome though the leader crashes before it can", () => {
+  it("delivers the outcome to the other branch even if the leader crashes before sending it", () => {
     const { trace, decisions, states } = coordinatorCrash();
     const crashed = trace.events.find((event) => event.kind === "crash")!;
     const told = trace.events.filter((event) => event.kind === "deliver" && event.message.kind === "ask");
@@ -82,12 +82,16 @@ describe("a transfer between two branches", () => {
     expect(audit({ branches: threeBranches }, states)).toMatchObject({ unfinished: [], misbooked: [] });
   });
 
-  it("gives up when the other branch is down, and sets the money free", () => {
-    const result = day([
+  it("aborts and releases the reserved funds if the other branch is down", () => {
+    const result = runLedger([
       ...[3, 4].map((node) => crash(node, milliseconds(700))),
-      asked(wish),
+      submitTransfer(wish),
       ...[3, 4].map((node) => restart(node, seconds(3))),
-      asked({ ...wish, transfer: 2, to: { branch: 2, account: "roads" }, amount: 1_000 }, 0, seconds(4)),
+      submitTransfer(
+        { ...wish, transfer: 2, to: { branch: 2, account: "roads" }, amount: 1_000 },
+        0,
+        seconds(4),
+      ),
     ]);
     expect(outcomes(result)).toMatchObject([
       { transfer: 1, outcome: "abort" },
@@ -104,16 +108,18 @@ describe("a transfer between two branches", () => {
       "Branch 0 does not hold the source account: submit the transfer to a member of branch 1.",
     ],
     [{ ...wish, to: { branch: 7, account: "drains" } }, "Branch 7 does not exist."],
-  ])("refuses a wish that makes no sense", (request, problem) => {
-    expect(outcomes(day([asked(request)]))).toEqual([{ kind: "refused", transfer: 1, problem }]);
+  ])("is rejected if its amount, accounts or branch are invalid", (request, problem) => {
+    expect(outcomes(runLedger([submitTransfer(request)]))).toEqual([
+      { kind: "refused", transfer: 1, problem },
+    ]);
   });
 });
 
 const isWrong = ({ audit }: ReturnType<typeof bankStorm>): boolean =>
   audit.before !== audit.after || [...audit.unfinished, ...audit.overdrawn, ...audit.misbooked].length > 0;
 
-describe("in storms", () => {
-  it("neither loses nor makes money", { timeout: 60_000 }, () => {
+describe("bankStorm: the ledger under random faults", () => {
+  it("conserves the total balance", { timeout: 60_000 }, () => {
     const all = seedsUpTo(25).map((seed) => bankStorm({ seed }));
     expect(all.filter(isWrong)).toEqual([]);
     expect(all.map(({ run }) => run.violation)).toEqual(all.map(() => null));
@@ -145,7 +151,7 @@ describe("in storms", () => {
       "commits when one branch is late",
       { ...soundBook, decide: (standing) => soundBook.decide(standing) && "commit" },
     ],
-  ])("finds a planted bug: it %s", { timeout: 60_000 }, (_, rules) => {
+  ])("exposes a faulty ledger that %s", { timeout: 60_000 }, (_, rules) => {
     expect(seedsUpTo(25).some((seed) => isWrong(bankStorm({ seed, rules })))).toBe(true);
   });
 });
@@ -166,13 +172,13 @@ describe("a transfer that begins after another one was answered", () => {
     expect(transfers[1]!.timestamp).toBeGreaterThan(transfers[0]!.timestamp);
   });
 
-  it("may have a lower one without commit wait", () => {
+  it("may have a lower timestamp without commit wait", () => {
     expect(phoneCall({ ahead, commitWait: false }).run.violation).toMatchObject({
       property: "external consistency",
     });
   });
 
-  it("may have a lower one if a clock is further off than the bank believes", () => {
+  it("may have a lower timestamp if clock skew exceeds the assumed uncertainty", () => {
     const farAhead = { ahead: [100, 0, 0].map(milliseconds) };
     expect(phoneCall(farAhead).run.violation).not.toBeNull();
     expect(phoneCall({ ...farAhead, uncertainty: milliseconds(110) }).run.violation).toBeNull();
@@ -186,7 +192,7 @@ describe.each<readonly [string, BookRules]>([
   ["the bank of the lesson", soundBook],
   ["the published solution", solution as unknown as BookRules],
 ])("%s", (_, { opened, balance, prepare }) => {
-  it.each(inherited)("has no account “%s”", (account) => {
+  it.each(inherited)("does not mistake the inherited property “%s” for an account", (account) => {
     const book = opened({ a: 1 });
     expect(balance(book, account)).toBeNull();
     expect(prepare(book, { transfer: 1, changes: [{ account, amount: 1 }] }).vote).toBe("no");

@@ -32,7 +32,7 @@ describe("proxies without their control plane", () => {
   });
 });
 
-it("a proxy that restarts after a broken configuration gets nothing that it can use", () => {
+it("a proxy that restarts after an invalid configuration is published has no usable one", () => {
   const { calls, versions } = controlPlaneOutage.run({ crashes: false }).summary;
   expect(calls.filter(({ failed }) => failed > 0).map(({ proxy }) => proxy)).toEqual(["Kurla"]);
   expect(versions.findLast(({ proxy }) => proxy === "Kurla")).toMatchObject({
@@ -41,7 +41,7 @@ it("a proxy that restarts after a broken configuration gets nothing that it can 
   });
 });
 
-it("proxies that take everything fail with the broken configuration", () => {
+it("proxies that accept an invalid configuration all fail calls", () => {
   const takesAll: ProxyRules = { next: (_, offered) => offered };
   const { calls } = controlPlaneOutage.run({ proxies: takesAll }).summary;
   expect(calls.every(({ failed }) => failed > 0)).toBe(true);

@@ -16,14 +16,14 @@ const restart = (node: number, time: number): Scheduled<StreamLayer> =>
   at(milliseconds(time), { kind: "restart", node });
 
 /** The extents as the managers know them. */
-function managed({ run }: StreamDay): ManagerState {
+function managerStateOf({ run }: StreamDay): ManagerState {
   const managers = run.states.flatMap((state) => (state?.role === "manager" ? [state.group.replica] : []));
   return managers.toSorted((a, b) => b.next - a.next)[0]!.service;
 }
 
 /** The texts in each replica of a sealed extent; null for a node that is down. */
 function replicasOf(extent: number, day: StreamDay): readonly (string | null)[] {
-  return managed(day).extents[extent]!.replicas.map((node) => {
+  return managerStateOf(day).extents[extent]!.replicas.map((node) => {
     const state = day.run.states[node];
     if (state?.role !== "extent node") return null;
     return (state.replicas[extent]?.blocks ?? []).map(({ text }) => text).join();
@@ -31,7 +31,7 @@ function replicasOf(extent: number, day: StreamDay): readonly (string | null)[] 
 }
 
 describe("the stream layer", () => {
-  it("appends without a word to the managers", () => {
+  it("appends without contacting the managers", () => {
     const day = streamDay({ blocks: 50 });
     expect(day.acknowledged).toHaveLength(50);
     const data = day.run.trace.events.filter(
@@ -50,9 +50,9 @@ describe("the stream layer", () => {
     expect(back.acknowledged).toHaveLength(100);
   });
 
-  it("seals the extent of a failed node, which then makes its replica equal to the others", () => {
+  it("seals a failed node's extent, and the node's replica matches the others after its restart", () => {
     const day = streamDay({ faults: [crash(4, 1_000), restart(4, 1_400)], until: seconds(4) });
-    expect(managed(day).lengths).toHaveLength(1);
+    expect(managerStateOf(day).lengths).toHaveLength(1);
     const [one, ...others] = replicasOf(0, day);
     expect(one).toContain("payment 1,");
     expect(others).toEqual([one, one]);
@@ -60,7 +60,7 @@ describe("the stream layer", () => {
 });
 
 /** Every node but the writer may fail, and all are up again after two seconds. */
-function storm(seed: number, rules: Partial<StreamRules> = {}): StreamDay {
+function randomFaultRun(seed: number, rules: Partial<StreamRules> = {}): StreamDay {
   const profile = { until: seconds(2), crashes: 5, pauses: 2, partitions: 1, cuts: 1 };
   return streamDay({
     seed,
@@ -78,22 +78,26 @@ function storm(seed: number, rules: Partial<StreamRules> = {}): StreamDay {
 
 /** A replica of a sealed extent differs from another one, though all nodes are up. */
 function differs(day: StreamDay): boolean {
-  return managed(day).lengths.some((_, extent) => new Set(replicasOf(extent, day)).size > 1);
+  return managerStateOf(day).lengths.some((_, extent) => new Set(replicasOf(extent, day)).size > 1);
 }
 
-describe("in storms", () => {
+describe("the stream layer under random faults", () => {
   const seeds = seedsUpTo(30);
 
-  it("keeps what it has acknowledged, the same in all replicas", { timeout: 60_000 }, () => {
-    const all = seeds.map((seed) => storm(seed));
+  it("keeps every acknowledged block, with identical replicas", { timeout: 60_000 }, () => {
+    const all = seeds.map((seed) => randomFaultRun(seed));
     expect(all.flatMap(({ run }) => (run.violation === null ? [] : [run.violation.problem]))).toEqual([]);
     expect(all.map((day) => day.acknowledged.length)).toEqual(all.map(() => 100));
     expect(all.map(differs)).toEqual(all.map(() => false));
-    expect(all.some((day) => managed(day).lengths.length > 3)).toBe(true);
+    expect(all.some((day) => managerStateOf(day).lengths.length > 3)).toBe(true);
   });
 
-  it("finds a planted bug: two of three replicas are enough for an answer", { timeout: 60_000 }, () => {
-    const isStored = (by: readonly number[]): boolean => by.length >= 2;
-    expect(seeds.some((seed) => storm(seed, { isStored }).run.violation !== null)).toBe(true);
-  });
+  it(
+    "violates safety if it acknowledges a block stored on only two of three replicas",
+    { timeout: 60_000 },
+    () => {
+      const isStored = (by: readonly number[]): boolean => by.length >= 2;
+      expect(seeds.some((seed) => randomFaultRun(seed, { isStored }).run.violation !== null)).toBe(true);
+    },
+  );
 });

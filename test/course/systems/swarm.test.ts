@@ -3,7 +3,7 @@ import { assigned } from "../../../src/course/systems/swarm/index.ts";
 import { splitWorkerMoments as moments, splitWorker } from "../../../src/api/systems/swarm.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 
-describe("a swarm", () => {
+describe("Docker Swarm", () => {
   const days = seedsUpTo(8).map((seed) => splitWorker.run({ seed }).summary);
 
   it("runs a task twice while its worker is cut off, and once before and after", () => {
@@ -19,7 +19,7 @@ describe("a swarm", () => {
     }
   });
 
-  it("moves no task without a majority of managers, and all others go on", () => {
+  it("reschedules no task without a majority of managers, while other tasks keep running", () => {
     for (const { runs } of days) {
       const [first, second] = runs.filter(({ task }) => task === 0);
       expect(first).toMatchObject({ machine: "Bandra", until: moments.machine });
@@ -28,7 +28,7 @@ describe("a swarm", () => {
     }
   });
 
-  it("leaves tasks where they are, and gives new ones to the idlest worker", () => {
+  it("`assigned` keeps existing placements and gives new tasks to the least loaded worker", () => {
     expect(assigned({ wanted: 3, tasks: { 0: 5 } }, [4, 5, 6])).toEqual({ 0: 5, 1: 4, 2: 6 });
     expect(assigned({ wanted: 3, tasks: { 0: 4, 1: 5, 2: 5 } }, [5, 6])).toEqual({ 0: 6, 1: 5, 2: 5 });
     expect(assigned({ wanted: 1, tasks: { 0: 4, 1: 5 } }, [4, 5])).toEqual({ 0: 4 });

@@ -10,7 +10,7 @@ import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 
 const seeds = seedsUpTo(10);
 
-describe("an election among clients", () => {
+describe("ZooKeeper leader election among clients", () => {
   it.each([3, 8])("wakes one of %i candidates if each watches the one before it", (candidates) => {
     for (const seed of seeds) {
       const { leaders, woken } = clientElection.run({ seed, candidates }).summary;
@@ -20,7 +20,7 @@ describe("an election among clients", () => {
     }
   });
 
-  it("wakes all of them if all watch the leader", () => {
+  it("wakes every remaining candidate if all watch the leader (herd effect)", () => {
     const { leaders, woken, questions } = clientElection.run({ candidates: 8, watches: "leader" }).summary;
     expect(leaders).toHaveLength(2);
     expect(woken).toBe(7);
@@ -28,8 +28,8 @@ describe("an election among clients", () => {
   });
 });
 
-describe("a watch", () => {
-  it("fires once, and the next one begins with the next read", () => {
+describe("a ZooKeeper watch", () => {
+  it("fires once, and must be set again by the next read", () => {
     const { latest, clients } = watchedConfiguration.run().summary;
     const [again, once] = clients;
     expect(latest).toBe(4);
@@ -38,14 +38,14 @@ describe("a watch", () => {
     expect(again!.events).toBeLessThan(latest);
   });
 
-  it("that stays is found: a client gets events for which it has not asked", () => {
+  it("sends unrequested events if a faulty server does not remove it after it fires", () => {
     const stays: WatchRules = { remaining: (watches) => watches };
     const [, once] = watchedConfiguration.run({ rules: stays }).summary.clients;
     expect(once!.events).toBe(4);
   });
 });
 
-it("deletes ephemeral nodes with the session of their owner, and no others", () => {
+it("closing a ZooKeeper session deletes only that session's ephemeral znodes", () => {
   const create = (path: string, owner: number | null) =>
     ({ kind: "create", path, isSequential: owner !== null, owner }) as const;
   const commands = [create("/e/", 4), create("/e/", 5), create("/stays", null)];

@@ -22,7 +22,7 @@ function designsFor(places: readonly Place[]): readonly Design[] {
 }
 
 /** By counting alone: there is a vote, and the quorums are left whichever place is lost. */
-function isSound({ protocol, places, quorums, reads }: Design): boolean {
+function isFaultTolerant({ protocol, places, quorums, reads }: Design): boolean {
   const count = places.length;
   const left = count - Math.max(...places.map((one) => places.filter((other) => other === one).length));
   const usual = protocol === "PBFT" ? Math.floor((2 * count) / 3) + 1 : Math.floor(count / 2) + 1;
@@ -46,9 +46,11 @@ const all: Readonly<Record<CaseName, readonly Design[]>> = {
 };
 
 test.each(Object.keys(all) as CaseName[])(
-  "%s: no design passes that has no vote, reads from any copy, or needs one place",
+  "%s: every design fails that lacks consensus, reads from any replica or depends on one site",
   (name) => {
-    expect(all[name].filter((design) => !isSound(design) && playNight(name, design).isGood)).toEqual([]);
+    expect(all[name].filter((design) => !isFaultTolerant(design) && playNight(name, design).isGood)).toEqual(
+      [],
+    );
   },
   1_200_000,
 );

@@ -23,12 +23,12 @@ const designs: Readonly<Record<CaseName, { readonly good: Design; readonly bad: 
   },
 };
 
-describe.each(Object.entries(designs))("%s", (name, { good, bad }) => {
-  test("a sound design reaches all goals", () => {
+describe.each(Object.entries(designs))("system design case: %s", (name, { good, bad }) => {
+  test("a good design meets every goal", () => {
     expect(playNight(name as CaseName, good).checks.filter(({ reached }) => reached === "no")).toEqual([]);
   });
 
-  test("a weak one does not", () => {
+  test("a weak design fails", () => {
     expect(playNight(name as CaseName, bad).isGood).toBe(false);
   });
 });
@@ -70,28 +70,28 @@ const weak: Readonly<Record<CaseName, readonly (readonly [weakness: string, Desi
   ],
 };
 
-describe.each(Object.entries(weak))("no weak design survives its night: %s", (name, all) => {
-  test.each(all)("%s, %j", (_, design) => {
+describe.each(Object.entries(weak))("weak designs for the case: %s", (name, all) => {
+  test.each(all)("playNight fails the design %s, %j", (_, design) => {
     expect(playNight(name as CaseName, design).isGood).toBe(false);
   });
 });
 
 test.each(["Multi-Paxos", "Raft"] as const)(
-  "%s on two, one and two machines reaches each goal of the shop",
+  "%s with replicas placed 2–1–2 in three cities meets every goal of the shop case",
   (protocol) => {
     const places = [mumbai, mumbai, singapore, frankfurt, frankfurt];
     expect(playNight("shop on two continents", { protocol, places }).isGood).toBe(true);
   },
 );
 
-test("a fire loses the orders that only one city has, and no others", () => {
+test("losing a site in the shop case loses orders with two sites, but not with the good design", () => {
   const { good, bad } = designs["shop on two continents"];
   const twoSites: Design = { protocol: "Multi-Paxos", places: bad.places };
   const lost = [twoSites, good].map((design) => playNight("shop on two continents", design).lost > 0);
   expect(lost).toEqual([true, false]);
 });
 
-test("consensus sells no seat twice, whatever the alarm", () => {
+test("Multi-Paxos and Raft never sell a seat twice, even with a late alarm or none", () => {
   for (const protocol of ["Multi-Paxos", "Raft"] as const) {
     for (const late of ["none", "when nothing works"] as const) {
       const { doubled, old } = playNight("seat reservation", { protocol, places: inMumbai, alarm: late });
@@ -100,12 +100,12 @@ test("consensus sells no seat twice, whatever the alarm", () => {
   }
 });
 
-test("a design that cannot be built is refused in one sentence", () => {
-  const night = (design: Design) => () => playNight("seat reservation", design);
-  expect(night({ protocol: "PBFT", places: inMumbai })).toThrowErrorMatchingInlineSnapshot(
+test("playNight rejects too few machines for PBFT, and lease reads for Raft", () => {
+  const runDesign = (design: Design) => () => playNight("seat reservation", design);
+  expect(runDesign({ protocol: "PBFT", places: inMumbai })).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: PBFT needs at least 4 machines; you have 3.]`,
   );
-  expect(night({ protocol: "Raft", places: inMumbai, reads: "by lease" })).toThrow(
+  expect(runDesign({ protocol: "Raft", places: inMumbai, reads: "by lease" })).toThrow(
     "only Multi-Paxos supports lease reads",
   );
 });

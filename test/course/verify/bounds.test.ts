@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { describeBounds } from "../../../src/course/verify/effort.ts";
 import { unchanged } from "../../../src/protocols/core/index.ts";
 
-test("the bounds say that step invariants do not see across a crash, if there can be one", () => {
+test("describeBounds notes that step invariants do not span a crash, if crashes are enabled", () => {
   const model = {
     protocol: { name: "idle", initial: () => 0, step: unchanged },
     nodes: 1,

@@ -31,7 +31,7 @@ test.each(plantedBugs.filter(({ model }) => canBranch(model)))(
   },
 );
 
-test("Branches finds nothing wrong with the same protocols without a bug, and repeats itself for a seed", () => {
+test("Branches finds no violation in the correct protocols, and is deterministic for a seed", () => {
   for (const model of rightProtocols.filter(canBranch)) {
     const report = batch(model, 300);
     expect(report).toMatchObject({ violation: null, walks: 300 });

@@ -59,7 +59,7 @@ const model: Model<Counter> = {
   ],
 };
 
-it("a property that counts what it watches breaks in the same step of the story", () => {
+it("counterexample replays the whole script for a property that counts its watched events", () => {
   const twice: Property<Counter, number> = {
     name: "at most one tick",
     initial: 0,
@@ -80,7 +80,7 @@ it.each([
   expect(resultText(result)).toContain("At the end:\n   Bandra: state 0\n   Kurla: state 0");
 });
 
-it("a counterexample is drawn in the protocol's own words, as far as they fit", () => {
+it("playbackOfRun labels a counterexample with the protocol's phrases, and truncates long ones", () => {
   const { violation } = explore(model);
   const drawn = (decision: string): unknown => {
     const phrases = {
@@ -102,10 +102,10 @@ it("a counterexample is drawn in the protocol's own words, as far as they fit", 
   expect(drawn("x".repeat(100))).toEqual(["tick", `${"x".repeat(39)}…`]);
 });
 
-describe("minimising a counterexample", () => {
+describe("minimise", () => {
   const { violation } = explore(model);
 
-  it("takes out of the model every fault and every request that the violation does not need", () => {
+  it("removes every fault and request that the violation does not need", () => {
     const { model: smaller } = minimise(model, violation!, { states: 10_000 });
     expect(smaller.crashes?.most).toBe(0);
     expect(smaller.network).toMatchObject({ loss: 0 });
@@ -114,15 +114,15 @@ describe("minimising a counterexample", () => {
     expect((smaller.requests?.length ?? 0) + duplicates).toBe(2);
   });
 
-  it("keeps the property that broke, and its run plays in the simulator", () => {
+  it("preserves the violated property, with a run that replays in the simulator", () => {
     const least = minimise(model, violation!, { states: 10_000 });
     expect(least.violation.property).toBe("at most one tick");
     expect(playIn(least.model, least.violation.script).violation?.property).toBe("at most one tick");
   });
 });
 
-describe("a counterexample as a test", () => {
-  it("imports the model and plays the script on it", () => {
+describe("asTest", () => {
+  it("generates a test with the model and every action of the script", () => {
     const { violation } = explore(modelNamed("naive-first-come"));
     const text = asTest(violation!, {
       imports: [`import { modelNamed } from "paxoslab/verify";`],
@@ -133,11 +133,11 @@ describe("a counterexample as a test", () => {
   });
 });
 
-describe("a run played again", () => {
+describe("playIn", () => {
   const { violation } = explore(model);
   const script = violation!.script;
 
-  it("ends where the protocol does not go along any more, and breaks nothing", () => {
+  it("stops without a violation at an action that a changed protocol makes impossible", () => {
     const asksFirst: typeof counter = {
       ...counter,
       step: (state, input, context) =>
@@ -154,7 +154,7 @@ describe("a run played again", () => {
     });
   });
 
-  it("breaks what has not happened where it comes to rest", async () => {
+  it("reports a liveness property that is unmet when the run becomes quiescent", async () => {
     const { properties: _, ...rest } = model;
     const lossy = {
       ...rest,
@@ -169,7 +169,7 @@ describe("a run played again", () => {
   });
 });
 
-it("a client that goes by the number of its node goes by its name too", () => {
+it("counterexample replaces node ids, and client ids that match their nodes, with names", () => {
   const violation: Property<Counter>["violation"] = (ticks) =>
     ticks === 2 ? "client 1 and client 0 of node 0" : null;
   const named = {
@@ -180,7 +180,7 @@ it("a client that goes by the number of its node goes by its name too", () => {
   expect(counterexample(named, explore(named).violation!).problem).toBe("Kurla and client 0 of the clerk");
 });
 
-describe("a recording", () => {
+describe("parseRecording", () => {
   it.each([
     ["no JSON", "The file is not valid JSON"],
     ["{}", 'The file lacks "format"'],
@@ -195,7 +195,7 @@ describe("a recording", () => {
       `{"format":"paxoslab-counterexample","version":1,"script":[{"kind":"crash","node":"Ann"}]}`,
       "must be a node id",
     ],
-  ])("that is %s is refused in a sentence", (text, why) => {
+  ])("rejects the input %s", (text, why) => {
     expect(() => parseRecording(text)).toThrow(RecordingError);
     expect(() => parseRecording(text)).toThrow(why);
   });
@@ -203,7 +203,7 @@ describe("a recording", () => {
 
 describe("settings of a model", () => {
   it.each(families.map((family) => [family.name, family] as const))(
-    "%s: the usual ones make sense",
+    "%s: the defaults are valid, and out-of-range values are rejected",
     (_, family) => {
       const settings = resolveSettings(family, {});
       expect(family.subject(settings)).toBeDefined();
@@ -215,7 +215,7 @@ describe("settings of a model", () => {
     },
   );
 
-  it("a knob that a model lacks is refused, with those it has", () => {
+  it("modelNamed rejects an unknown model or setting, and lists the supported settings", () => {
     expect(() => modelNamed("naive-first-come", { ballots: 2 })).toThrow(
       "The model naive-first-come does not accept --ballots; it takes --nodes, --proposers.",
     );

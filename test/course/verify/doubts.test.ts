@@ -3,7 +3,7 @@ import { weakEvidenceNotes } from "../../../src/course/verify/effort.ts";
 
 const fine = { properties: [{}], unseen: [], gaps: [], steps: 1 };
 
-it("random runs prove something only if something was asked, and something happened", () => {
+it("weakEvidenceNotes warns of runs with no properties, no steps or timers that never fired", () => {
   expect(weakEvidenceNotes(fine)).toEqual([]);
   expect(weakEvidenceNotes({ ...fine, properties: [] })).toMatchInlineSnapshot(`
     [

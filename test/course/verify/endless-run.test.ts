@@ -14,7 +14,7 @@ interface Office {
 }
 
 /** @param isInCharge whether this node serves a client; if not, it passes the client on to the next office. */
-function office(isInCharge: (node: number) => boolean): Model<Office> {
+function forwardingModel(isInCharge: (node: number) => boolean): Model<Office> {
   const protocol: Protocol<Office> = {
     name: "an office",
     initial: () => ({ isServed: false }),
@@ -34,12 +34,12 @@ function office(isInCharge: (node: number) => boolean): Model<Office> {
   };
 }
 
-describe("a client that is passed on for ever", async () => {
-  const model = office(() => false);
+describe("a request that is forwarded forever", async () => {
+  const model = forwardingModel(() => false);
   const found = await verify(model);
   const { script, loop } = found.counterexample!;
 
-  it("is found as a run that goes in a circle, and the text shows where", () => {
+  it("verify reports a liveness violation and marks the cycle", () => {
     expect(found.outcome).toEqual({ kind: "violated", property: "Dadar is served" });
     expect(resultText(found).split("\n").slice(2, 8)).toMatchInlineSnapshot(`
       [
@@ -53,19 +53,19 @@ describe("a client that is passed on for ever", async () => {
     `);
   });
 
-  it("can be played again: the violation is gone when somebody is in charge", () => {
+  it("playIn reproduces the violation, but not with the fixed protocol", () => {
     expect(playIn(model, script, loop).violation?.property).toBe("Dadar is served");
-    const mended = office((node) => node === 2);
+    const mended = forwardingModel((node) => node === 2);
     expect(playIn(mended, script, loop).violation).toBeNull();
   });
 
-  it("becomes a test that knows where the circle begins", () => {
+  it("asTest records where the cycle starts", () => {
     const test = asTest(found.counterexample!, { imports: [], expression: "model" });
     expect(test).toContain('], {"from":2});');
   });
 });
 
-it("a client that reaches somebody in charge is served in every run", async () => {
-  const { outcome } = await verify(office((node) => node === 2));
+it("verify finds no liveness violation if a node serves the forwarded request", async () => {
+  const { outcome } = await verify(forwardingModel((node) => node === 2));
   expect(outcome).toEqual({ kind: "held" });
 });

@@ -5,7 +5,7 @@ import type { Model } from "../../../src/engine/check/index.ts";
 import { leaseModel } from "../../mutants/own-protocols/lease.ts";
 import { registerModel } from "../../mutants/own-protocols/register.ts";
 
-it("typical runs say after which step a property has learned something, and what is true in the end", () => {
+it("exampleRuns notes the step at which a property's state changes, and the final verdict", () => {
   const examples = exampleRuns(leaseModel(null), { runs: 2 });
   expect(examples.runs).toHaveLength(2);
   const [{ steps, end }] = examples.runs as [(typeof examples.runs)[number]];
@@ -20,7 +20,7 @@ it("typical runs say after which step a property has learned something, and what
   expect(end).toHaveLength(1);
 });
 
-it("they tell the calls of clients, and how often each kind of step was taken", () => {
+it("exampleText lists client calls and a count for each kind of step", () => {
   const examples = exampleRuns(registerModel(null), { runs: 1 });
   const text = exampleText(examples);
   expect(text).toMatch(
@@ -29,12 +29,12 @@ it("they tell the calls of clients, and how often each kind of step was taken", 
   expect(text).toContain("  200  message stored\n");
 });
 
-it("they name what never happens", () => {
+it("exampleRuns reports kinds of step that never occur", () => {
   const { steps } = exampleRuns({ ...leaseModel(null), timers: "off" });
   expect(steps).toContainEqual({ kind: "timer the lease runs out", runs: 0 });
 });
 
-it("as HTML, they say beside each step what is true of each property, and why", () => {
+it("exampleRuns' HTML shows each property's status and its reason beside every step", () => {
   const html = String(displayOf(exampleRuns(registerModel(null), { runs: 1 }))!()["text/html"]);
   const cell =
     /<td rowspan="(\d+)" class="true"><span class="property">[^<]+<\/span><strong>✓ true<\/strong>: ([^<]*)/g;
@@ -45,7 +45,7 @@ it("as HTML, they say beside each step what is true of each property, and why", 
   expect(truths.reduce((sum, [, span]) => sum + Number(span), 0)).toBe(rows.length);
 });
 
-it("what had to happen has happened, also when it is over again", () => {
+it("exampleRuns keeps an `eventually` property satisfied after its condition stops holding", () => {
   const lamp: Model<Lamp> = {
     protocol: {
       name: "a lamp",

@@ -24,13 +24,13 @@ describe("a step that throws is reported with the run that leads to it", () => {
   });
 });
 
-describe("duplication", () => {
+describe("message duplication", () => {
   const countsPings = (state: { count: number }): unknown => ({
     state: { count: state.count + 1 },
     effects: state.count === 0 ? [] : [{ kind: "decide", decision: "two pings" }],
   });
 
-  it("is marked where the second copy arrives", async () => {
+  it("is marked in a counterexample where the second copy arrives", async () => {
     const network = { kind: "unordered", duplication: 1 };
     const { counterexample } = await verify(pinger({ properties: [neverDecides], network }, countsPings));
     expect(counterexample!.story.map(({ text }) => text.startsWith("Duplicate: "))).toEqual([
@@ -74,7 +74,7 @@ describe("a finite model with too many states", () => {
     };
   };
 
-  it("is not said to grow, and is told what multiplies its states", () => {
+  it("is not reported as unbounded, and explore identifies the source of the state explosion", () => {
     const { growth, sources } = explore(voting([0, 1, 2]), { states: 700 });
     expect(growth).toBeNull();
     expect(sources![0]).toMatchObject({
@@ -83,7 +83,7 @@ describe("a finite model with too many states", () => {
     });
   });
 
-  it("shrinks if the advice is followed", () => {
+  it("has far fewer states with the suggested `listeners`", () => {
     const states = (model: Model<Voting>): number => explore({ ...model, deadMessages: "kept" }).states;
     expect(states(voting([0, 1, 2]))).toBe(729);
     expect(states({ ...voting([3], 4), listeners: [3] })).toBeLessThan(30);

@@ -6,8 +6,8 @@ import { explorerView, modelNamed, singleDecreeModel } from "../../../src/course
 const model = modelNamed("naive-first-come");
 const { script } = explore(model).violation!;
 
-describe("the explorer view", () => {
-  it("carries a run and everything that could have happened instead of each of its steps", () => {
+describe("explorerView", () => {
+  it("includes the given run and the enabled events at each of its steps", () => {
     const { states, run, sentences } = explorerView(model, { script }).data;
     let state = states[0]!;
     const told = run.map((choice) => {
@@ -21,7 +21,7 @@ describe("the explorer view", () => {
     expect(state.broken).toMatch(/^agreement: /);
   });
 
-  it("carries all states there are, if there is room: as many as the search finds", () => {
+  it("expands every reachable state if the state limit allows", () => {
     const harmless = { ...model, properties: [] };
     const search = explorer(harmless);
     while (search.advance(1_000));
@@ -31,13 +31,13 @@ describe("the explorer view", () => {
     expect(states.every(({ events }) => events !== null)).toBe(true);
   });
 
-  it("stops where the room ends, and says that it does not know what happens from there", () => {
+  it("stops at the state limit and marks the unexpanded states", () => {
     const { states } = explorerView(modelNamed("single-decree"), { states: 50 }).data;
     expect(states.length).toBeLessThan(80);
     expect(states.some(({ events }) => events === null)).toBe(true);
   });
 
-  it("tells what happens in the words of the protocol, faults set apart", () => {
+  it("describes events with the protocol's phrases, and flags faults", () => {
     const crashing = singleDecreeModel({ nodes: 3, proposers: 1, ballots: 1, crashes: 1 });
     const { states, sentences } = explorerView<SingleDecree<string>>(crashing, {
       phrases: singleDecreePhrases,
@@ -52,7 +52,7 @@ describe("the explorer view", () => {
     );
   });
 
-  it("a script that is no run of the model is refused in a sentence", () => {
+  it("rejects a script that is not a run of the model", () => {
     const nonsense = [{ kind: "crash", node: 0 }] as const;
     expect(() => explorerView(model, { script: nonsense })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: Action 1 of the script (crash) is not possible in this model.]`,

@@ -49,18 +49,18 @@ const model: Model<Chain> = {
   ],
 };
 
-describe("the fields of a message stand in the order in which the protocol writes them", () => {
+describe("a message's fields are printed in the order in which the protocol writes them", () => {
   const found = explore(model).violation!;
   const story = [
     "A client asks the master for (epoch 1, chain [1]); the master sends (epoch 1, chain [1]) → the server.",
     "The server receives (epoch 1, chain [1]) from the master; it decides (epoch 1, chain [1]).",
   ];
 
-  it("in the run that goes wrong", () => {
+  it("in a counterexample", () => {
     expect(counterexample(model, found).story.map(({ text }) => text)).toEqual(story);
   });
 
-  it("in a run that was stored", () => {
+  it("in a replayed recording", () => {
     const stored = parseRecording(
       JSON.stringify({
         format: "paxoslab-counterexample",
@@ -74,11 +74,11 @@ describe("the fields of a message stand in the order in which the protocol write
     );
   });
 
-  it("in typical runs", () => {
+  it("in exampleRuns", () => {
     expect(exampleText(exampleRuns(model, { runs: 1 }))).toContain(`1. ${story[0]}\n2. ${story[1]}`);
   });
 
-  it("and on the page on which one walks through a run", () => {
+  it("in explorerView", () => {
     const { sentences, letters } = explorerView(model, { script: found.script }).data;
     expect(sentences).toEqual(story);
     expect(letters).toMatchObject([{ text: "(epoch 1, chain [1])" }]);

@@ -50,7 +50,7 @@ it("the advice on a large search describes messages without a `kind` by their fi
   expect(resultText(result)).toContain("No node replies to { round }");
 });
 
-describe("a deadline ends the work at the next step of the protocol", () => {
+describe("shouldStop interrupts verification at the protocol's next step", () => {
   it.each(kinds)("in %s", async (_, changes) => {
     const { model, clock } = counter(changes);
     const again = async (): Promise<typeof model.protocol> => model.protocol;
@@ -107,7 +107,7 @@ it.each([
   expect([resumed.outcome.kind, resumed.report.states]).toEqual(["held", 40]);
 });
 
-it("nothing holds if the deadline passes before the steps were repeated with fresh code", async () => {
+it("verify reports “stopped”, not “held”, if the deadline passes before its determinism check", async () => {
   const model = pinger();
   let isLate = false;
   const again = async (): Promise<typeof model.protocol> => ((isLate = true), model.protocol);
@@ -115,7 +115,7 @@ it("nothing holds if the deadline passes before the steps were repeated with fre
   expect(outcome).toEqual({ kind: "bound reached", bound: "stopped" });
 });
 
-it.each(kinds)("a memory limit holds for large states in %s", async (_, changes) => {
+it.each(kinds)("the memory limit is enforced for large states in %s", async (_, changes) => {
   const { outcome, report } = await verify(counter(changes, 20_000).model, { megabytes: 1 });
   expect(outcome).toEqual({ kind: "bound reached", bound: "memory limit" });
   expect(report.bytes / 2 ** 20).toBeLessThan(1.5);
@@ -132,7 +132,7 @@ describe("a memory limit that WebAssembly cannot honour", () => {
     expect(resultText(result)).toContain(heard[0]!.warning);
   });
 
-  it("is in the first report of an explorer, unlike one that it can honour", () => {
+  it("causes a warning in the explorer's first report, unlike a lower limit", () => {
     expect(explorer(pinger(), { memory: 4 * 2 ** 30 }).report().warning).toContain("32-bit");
     expect(explorer(pinger(), { memory: 3 * 2 ** 30 }).report().warning).toBeUndefined();
   });

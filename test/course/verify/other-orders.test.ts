@@ -25,7 +25,7 @@ function model(): Model {
   };
 }
 
-it("finds code that keeps the order of its first questions, by asking copies in other orders", async () => {
+it("verify detects hidden state that depends on call order, by reordering calls on fresh copies", async () => {
   const again = (): Promise<Model["protocol"]> => Promise.resolve(model().protocol);
   await expect(verify(model(), { again })).rejects.toThrow("the same call returned a different result later");
 });

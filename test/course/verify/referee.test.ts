@@ -73,7 +73,7 @@ test.each<readonly [string, Partial<Model<Desk>>, Property<Desk>]>([
     { crashes: { most: 1 } },
     below(4, (started, { kind }) => (kind === "start" ? started + 1 : started)),
   ],
-])("a storm with a referee heeds %s", (_, changes, property) => {
+])("refereeOf makes randomised runs respect %s", (_, changes, property) => {
   const bounded = { ...model, ...changes };
   // Requests are drawn in any order, as in the storms that earlier releases saved.
   const profile = asStorms({ ...bounded, requestOrder: "any" });

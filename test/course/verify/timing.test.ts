@@ -64,15 +64,15 @@ const model = (protocol: Protocol<Shift>): Model<Shift> => ({
 
 const wrongClocks = "With exact clocks, neither this run";
 
-describe("a run in which timers ring in any order", () => {
-  it("is said to need wrong clocks if exact ones do not allow it", async () => {
+describe("a counterexample that depends on the order in which timers fire", () => {
+  it("is flagged as needing wrong clocks if accurate clocks rule it out", async () => {
     const result = await verify(model(shift(50, 100)));
     expect(result.outcome).toEqual({ kind: "violated", property: "one at a time" });
     expect(result.counterexample!.timing).toBe("only with wrong clocks");
     expect(resultText(result)).toContain(wrongClocks);
   });
 
-  it("is a plain violation if they do", async () => {
+  it("is an ordinary violation if accurate clocks allow it", async () => {
     const result = await verify(model(shift(100, 50)));
     expect(result.counterexample!.timing).toBe("possible");
     expect(resultText(result)).not.toContain(wrongClocks);
@@ -90,14 +90,14 @@ const besideClock = (protocol: Protocol<Shift>): Protocol<Shift> => ({
   },
 });
 
-it("a run that exact clocks allow in another order, with more timers that ring, is a plain violation", async () => {
+it("verify rates a counterexample's timing as possible if accurate clocks allow a reordering", async () => {
   const result = await verify(model(besideClock(shift(100, 50))));
   expect(result.counterexample!.timing).toBe("possible");
   const hasty = await verify(model(besideClock(shift(50, 100))));
   expect(hasty.counterexample!.timing).toBe("only with wrong clocks");
 });
 
-describe("the search for another order never costs the violation", () => {
+describe("the search for a feasible timer order keeps the violation", () => {
   /** Node 1 also has a timer, which does this. */
   const withHeartbeat = (beat: (beats: number) => readonly unknown[]): Model<Shift> => {
     const protocol = shift(50, 100);
@@ -126,7 +126,7 @@ describe("the search for another order never costs the violation", () => {
 });
 
 describe("a protocol that depends on its clock", () => {
-  it("is neither violated nor held by a search", async () => {
+  it("gets the outcome “not decided” from verify", async () => {
     const protocol = byClock(shift(50, 100));
     const broken = await verify(model(protocol));
     expect(broken.outcome).toEqual({ kind: "not decided", property: "one at a time" });
@@ -138,13 +138,13 @@ describe("a protocol that depends on its clock", () => {
     expect(resultText(quiet)).toMatch(/^Not decided: no violation in \d+ states of shift/);
   });
 
-  it("neither holds nor does not hold in a test", async () => {
+  it("fails both toHold() and not.toHold()", async () => {
     const timed = { ...model(byClock(shift(50, 100))), timers: "off" } as const;
     await expect(expect(timed).toHold()).rejects.toThrow("Not decided");
     await expect(expect(timed).not.toHold()).rejects.toThrow("Not decided");
   });
 
-  it("is violated if no timer rings in the run: it can happen within a moment", async () => {
+  it("gets the outcome “violated” if no timer fires in the counterexample", async () => {
     const never: Property<Shift, boolean> = {
       name: "nobody works",
       initial: false,
@@ -155,7 +155,7 @@ describe("a protocol that depends on its clock", () => {
     expect(result.outcome).toEqual({ kind: "violated", property: "nobody works" });
   });
 
-  it("may look at it, as long as nothing follows from that", async () => {
+  it("gets the outcome “held” if the time that it reads has no effect", async () => {
     const protocol = shift(100, 50);
     const idle: Protocol<Shift> = {
       ...protocol,

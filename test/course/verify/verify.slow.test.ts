@@ -26,8 +26,8 @@ const faithless: AcceptorRole<string> = {
 
 const broken = separateRoles({ acceptors: 3, proposers: 2, ballots: 2 }, { acceptor: faithless });
 
-describe("a verdict", () => {
-  it("says that all holds, in how many states, and within which bounds", async () => {
+describe("verify", () => {
+  it("reports “held” with the state count and the bounds", async () => {
     const verdict = await verify(modelNamed("register-paxos", { clients: 1 }));
     expect(verdict.outcome).toEqual({ kind: "held" });
     expect(verdict.bounds).toContain("no crashes");
@@ -37,7 +37,7 @@ describe("a verdict", () => {
     );
   });
 
-  it("tells the story of a violation in the words of the protocol, with the names of the nodes", async () => {
+  it("describes a counterexample with the protocol's phrases and node names", async () => {
     const { outcome, counterexample } = await verify(broken, { phrases: singleDecreePhrases });
     expect(outcome).toEqual({ kind: "violated", property: "at most one value is chosen" });
     const story = counterexample!.story.map(({ text }) => text);
@@ -46,7 +46,7 @@ describe("a verdict", () => {
     expect(counterexample!.run.violation?.property).toBe("at most one value is chosen");
   });
 
-  it("is reached with far fewer states if a clerk apart is the only one to learn", async () => {
+  it("explores far fewer states if a separate node (`clerk`) is the only learner", async () => {
     const bounds = { nodes: 3, proposers: 1, ballots: 1 };
     const everyone = await verify(singleDecreeModel(bounds));
     const clerk = await verify(singleDecreeModel({ ...bounds, clerk: true }));
@@ -55,24 +55,24 @@ describe("a verdict", () => {
     expect(clerk.report.states).toBeLessThan(everyone.report.states / 10);
   });
 
-  it("says that a bound was reached, and never that what was not seen held", async () => {
+  it("reports “bound reached”, not “held”, at the state limit", async () => {
     const verdict = await verify(modelNamed("single-decree"), { states: 1_000 });
     expect(verdict.outcome).toEqual({ kind: "bound reached", bound: "state limit" });
     expect(textOf(verdict)).toMatch(/^No violation so far in 1,\d\d\d states/);
     expect(textOf(verdict)).toMatch(/\d+ states found but not yet explored: the queue is still growing/);
   });
 
-  it("says that a search comes to its end if fewer and fewer states wait", async () => {
+  it("reports that the queue is no longer growing late in a search", async () => {
     const { report } = await verify(modelNamed("multi-paxos"), { states: 126_000, exact: true });
     expect(report.waiting).toMatchObject({ isGrowing: false });
   });
 
-  it("says how fast a search was if it was more than the start", async () => {
+  it("reports states per second only for a long search", async () => {
     expect(textOf(await verify(modelNamed("register-paxos")))).not.toContain("per second");
     expect(textOf(await verify(modelNamed("multi-paxos"), { exact: true }))).toMatch(/[\d,]+ per second/);
   });
 
-  it("says how likely it is that a search with fingerprints overlooked a state", async () => {
+  it("reports the probability that a search with fingerprints missed a state", async () => {
     const verdict = await verify(modelNamed("register-paxos", { clients: 1 }));
     const report = { ...verdict.report, omissionProbability: 1 / 30_100 };
     expect(headline(verdict)).not.toContain("missed some");
@@ -81,7 +81,7 @@ describe("a verdict", () => {
     );
   });
 
-  it("is called vacuous if what ought to happen never did", async () => {
+  it("flags a result as vacuous if an expected event never occurs", async () => {
     const model = modelNamed("single-decree");
     const verdict = await verify({ ...model, requests: [] });
     expect(verdict.vacuous).toContain("a value is learned");
@@ -92,7 +92,7 @@ describe("a verdict", () => {
     expect(verdictAndWarning).toContain("data-vacuous");
   });
 
-  it("draws only the nodes that have a part in the counterexample", async () => {
+  it("draws only the nodes that take part in the counterexample", async () => {
     const bounds = { nodes: 3, proposers: 2, ballots: 2, clerk: true };
     const verdict = await verify(singleDecreeModel(bounds, { acceptor: faithless }));
     const [, json = ""] = /<script type="application\/json">(.*?)<\/script>/.exec(htmlOf(verdict)) ?? [];
@@ -101,7 +101,7 @@ describe("a verdict", () => {
     expect(lanes).not.toContain("Clerk");
   });
 
-  it("shows itself in a notebook: what was found first, a player for a counterexample", async () => {
+  it("returns a result that `show` renders with its outcome and a counterexample player", async () => {
     const shown: { readonly "text/html"?: unknown; readonly "text/plain": string }[] = [];
     show(await verify(broken), { host: { name: "test", publish: (bundle) => shown.push(bundle) } });
     expect(shown[0]!["text/html"]).toContain('data-outcome="violated"');
@@ -110,8 +110,8 @@ describe("a verdict", () => {
   });
 });
 
-describe("a search under way", () => {
-  it("tells how far it has got", async () => {
+describe("a running verify", () => {
+  it("reports non-decreasing state counts to onProgress", async () => {
     const heard: Progress[] = [];
     await verify(modelNamed("register-paxos"), { onProgress: (progress) => heard.push(progress) });
     const counts = heard.map(({ states }) => states);
@@ -119,7 +119,7 @@ describe("a search under way", () => {
     expect(counts).toEqual(counts.toSorted((a, b) => a - b));
   });
 
-  it("can be stopped with what it has found so far", async () => {
+  it("returns a partial report when it is aborted", async () => {
     const stop = new AbortController();
     const verdict = await verify(modelNamed("single-decree", { ballots: 4 }), {
       signal: stop.signal,
@@ -140,7 +140,7 @@ const htmlOf = (verdict: object): string =>
 const textOf = (verdict: object): string =>
   (verdict as Record<symbol, () => string>)[Symbol.for("nodejs.util.inspect.custom")]!();
 
-describe("in a notebook", () => {
+describe("verify in a notebook", () => {
   const kernel = globalThis as { display?: unknown };
   const publish = Symbol.for("paxoslab.publish");
   afterEach(() => {
@@ -148,7 +148,7 @@ describe("in a notebook", () => {
     Reflect.deleteProperty(globalThis, publish);
   });
 
-  it("a long search has a line that follows it, and goes when it ends", async () => {
+  it("shows a progress line during a long search, and clears it at the end", async () => {
     const lines: string[] = [];
     const note = (words: unknown): void => void lines.push((words as { "text/plain": string })["text/plain"]);
     kernel.display = (words: unknown) => {
@@ -163,7 +163,7 @@ describe("in a notebook", () => {
     expect(lines.at(-1)).toBe("");
   });
 
-  it("a short one has none", async () => {
+  it("shows no progress line for a short search", async () => {
     kernel.display = () => expect.fail("nothing to show");
     Reflect.set(globalThis, publish, () => undefined);
     await verify(modelNamed("naive-first-come"));

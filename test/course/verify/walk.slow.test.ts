@@ -6,28 +6,28 @@ import { registerModel } from "../../mutants/own-protocols/register.ts";
 
 const broken = registerModel("stamps lack the writer");
 
-describe("a search that takes long", () => {
-  it("ends when random walks beside it find a violation, and says so", async () => {
+describe("verify during a long search", () => {
+  it("stops when a concurrent random walk finds a violation, and reports that walk", async () => {
     const { outcome, report, counterexample } = await verify(broken, { seconds: 60, exact: true });
     expect(outcome.kind).toBe("violated");
     expect(report.walks!.found).toEqual({ seed: 1, steps: expect.any(Number) });
     expect(counterexample!.script.length).toBeLessThan(report.walks!.found!.steps);
   });
 
-  it("ends with the error of a walker", async () => {
+  it("rejects with a walker's error", async () => {
     const walkers = [async () => Promise.reject(new Error("a step hangs"))];
     await expect(verify(broken, { seconds: 60, exact: true, walkers })).rejects.toThrow("a step hangs");
   });
 
-  it("searches alone on request", async () => {
+  it("takes no random walks if `walks` is off", async () => {
     const { outcome, report } = await verify(broken, { states: 150_000, walks: "off" });
     expect(outcome).toEqual({ kind: "bound reached", bound: "state limit" });
     expect(report.walks).toBeUndefined();
   });
 });
 
-describe("random walks alone", () => {
-  it("find the same run for the same seed", async () => {
+describe("walk", () => {
+  it("finds the same counterexample for the same seed, with one walker or several", async () => {
     const { counterexample, report } = await walk(broken, { seed: 3 });
     const again = await walk(broken, { seed: report.walks!.found!.seed });
     expect(again.counterexample!.script).toEqual(counterexample!.script);
@@ -35,7 +35,7 @@ describe("random walks alone", () => {
     expect(shared.counterexample!.script).toEqual(counterexample!.script);
   });
 
-  it("tell who asked what, when, and what the answer was", async () => {
+  it("includes the history of client calls and results in a counterexample", async () => {
     const { counterexample } = await walk(broken, { seed: 1 });
     expect(counterexample!.history).toMatchInlineSnapshot(`
       [
@@ -47,7 +47,7 @@ describe("random walks alone", () => {
     `);
   });
 
-  it("say how often something came about, and that they prove nothing", async () => {
+  it("counts the walks that reach each `sometimes` condition, and does not report “held”", async () => {
     const model = leaseModel(null);
     const verdict = await walk(model, { walks: 200, walkers: [1, 2, 3].map(() => localWalker(model)) });
     expect(verdict.report.walks!.walks).toBe(200);

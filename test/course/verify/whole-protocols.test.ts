@@ -3,8 +3,8 @@ import { swarm } from "../../../src/engine/sim/index.ts";
 import { SettingError, StormSightings, wholeProtocols } from "../../../src/course/verify/index.ts";
 import { subjectNamed } from "../../../src/course/verify/whole-protocols.ts";
 
-describe("whole protocols in random storms", () => {
-  it.each([...wholeProtocols])("%s serves its clients in most of them, and breaks nothing", (_, make) => {
+describe("complete protocols under random faults", () => {
+  it.each([...wholeProtocols])("%s decides in most runs and violates no property", (_, make) => {
     const test = make();
     const sightings = new StormSightings(test.sometimes);
     const { failure } = swarm({
@@ -21,7 +21,7 @@ describe("whole protocols in random storms", () => {
   });
 });
 
-it("an unknown name is refused with the names there are", () => {
+it("subjectNamed rejects an unknown model and lists the valid names", () => {
   expect(() => subjectNamed("nonsense", {})).toThrow(SettingError);
   expect(() => subjectNamed("nonsense", {})).toThrowErrorMatchingInlineSnapshot(
     `[SettingError: Unknown model nonsense; expected one of single-decree, multi-paxos, raft, viewstamped-replication, zab, fast-paxos, pbft, hotstuff, naive-first-come, naive-majority, two-phase-commit, paxos-commit, register-paxos, message-set-paxos, duel, patient-duel, election, patient-election.]`,

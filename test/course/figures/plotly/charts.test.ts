@@ -42,14 +42,14 @@ describeGallery({
   ballotTimeline: ballotTimeline(troubled().trace),
 });
 
-it("messages by kind add up to the messages sent", () => {
+it("messagesByKind and messagesOverTime add up to the number of messages sent", () => {
   const { trace } = troubled();
   const sent = trace.events.filter(({ kind }) => kind === "send").length;
   expect(sum(seriesOf(messagesByKind(trace)).flatMap(({ x }) => x))).toBe(sent);
   expect(sum(seriesOf(messagesOverTime(trace)).flatMap(({ y }) => y))).toBe(sent);
 });
 
-it("time to decide: every run is in the histogram, percentiles are those of the list", () => {
+it("timeToDecide counts every decided run in its histogram and marks the percentiles", () => {
   const durations = Array.from({ length: 100 }, (_, index) => (index + 1) * 1_000);
   const figure = timeToDecide([...durations, null]);
   expect(sum(seriesOf(figure)[0]?.y ?? [])).toBe(100);
@@ -59,29 +59,29 @@ it("time to decide: every run is in the histogram, percentiles are those of the 
   );
 });
 
-it("time to decide: curves of sets with undecided runs do not reach the top", () => {
+it("timeToDecide ends a curve at the fraction of runs that decided", () => {
   const [curve] = seriesOf(timeToDecide({ "a duel": [1_000, 2_000, null, null] }));
   expect(curve?.y).toEqual([0, 0.25, 0.5]);
 });
 
-it("time to decide: runs that never decided cannot be drawn, and it says so", () => {
+it("timeToDecide throws if no run decided", () => {
   expect(() => timeToDecide([null, null])).toThrow("none of the runs (2) reached a decision");
 });
 
-it("decisions over time end at the number of nodes that decided", () => {
+it("decisionsOverTime ends at the number of nodes that decided, and marks the quorum", () => {
   const deciders = new Set(bmc.events.flatMap((event) => (event.kind === "decide" ? [event.node] : [])));
   expect(seriesOf(decisionsOverTime(bmc))[0]?.y.at(-1)).toBe(deciders.size);
   expect(decisionsOverTime(bmc).layout.annotations?.[0]?.text).toBe("quorum: 114 of 227");
   expect(decisionsOverTime(bmc, { quorum: null }).layout.shapes).toEqual([]);
 });
 
-it("votes by ward count every node once", () => {
+it("votesByWard counts every node once", () => {
   const figure = votesByWard(bmc, { groupBy: (node) => wardOf(node) });
   expect(sum(seriesOf(figure).flatMap(({ y }) => y))).toBe(227);
   expect(seriesOf(figure).map(({ name }) => name)).toEqual([drains, "nothing"]);
 });
 
-it("a ballot's second phase follows its first", () => {
+it("ballotTimeline draws both phases of a ballot in the same row", () => {
   const [first, second] = seriesOf(ballotTimeline(calm().trace));
   expect(first?.y).toEqual(["1:0 Bandra"]);
   expect(second?.y).toEqual(["1:0 Bandra"]);
@@ -91,7 +91,7 @@ const times = [seconds(1), seconds(2)];
 const styles = (figure: PlotlyFigure) =>
   Object.fromEntries(seriesOf(figure).map(({ name, line: { color, dash } }) => [name, { color, dash }]));
 
-it("a rule keeps its colour in a later chart that leaves some rules out", () => {
+it("timeToDecide keeps each series' colour across charts with sameColoursAs", () => {
   const all = { "at once": times, doubling: times, "a leader": times };
   const some = { "a leader": times, "your rule": times, doubling: times };
   const first = styles(timeToDecide(all));
@@ -113,7 +113,7 @@ const whole = traceOf(names, [
 ]);
 const half = traceOf(names, [sent(0, 1, "accept"), sent(1, 0, "accepted"), sent(0, 1, "heartbeat")]);
 
-it("messages per command: counts what crosses the network, by kind, for each command", () => {
+it("messagesPerCommand averages network messages per command, by kind", () => {
   const figure = messagesPerCommand([
     { name: "from scratch", commands: 2, traces: [whole, whole] },
     { name: "led", commands: 4, traces: [half] },
@@ -133,7 +133,7 @@ const searches = [
   { group: "2 ballots", series: "one crash", states: 300_018, isAll: false },
 ];
 
-it("states explored: draws a bar for each search, those of one series in one colour, by powers of ten", () => {
+it("statesExplored draws a bar per search, grouped by series, on a logarithmic axis", () => {
   const { data, layout } = statesExplored(searches);
   expect(data).toMatchObject([
     { name: "no crash", x: ["1 ballot", "2 ballots"], y: [6, 1] },
@@ -142,20 +142,20 @@ it("states explored: draws a bar for each search, those of one series in one col
   expect(layout.yaxis).toMatchObject({ type: "log" });
 });
 
-it("states explored: never gives the number of a search that did not finish as if it had", () => {
+it("statesExplored marks the count of an unfinished search as a lower bound", () => {
   const { alt, data } = statesExplored(searches);
   expect(data[1]).toMatchObject({ text: ["64", "> 300,000"], marker: { pattern: { shape: ["", "/"] } } });
   expect(alt).toContain("2 ballots, one crash: more than 300,000 states");
   expect(alt).toContain("2 ballots, no crash: 1 state;");
 });
 
-describe("time to decide, on a logarithmic axis", () => {
+describe("timeToDecide on a logarithmic axis", () => {
   const figure = timeToDecide(
     { "at once": [null, null], doubling: [1_000, null, 4_000, 50_000], dice: [2_000, 3_000] },
     { timeAxis: "log" },
   );
 
-  it("says beside each strategy how many of its duels never ended, even if none did", () => {
+  it("shows each series' share of undecided runs in the legend, even if no run decided", () => {
     expect(figure.data.map(({ name }) => name)).toEqual([
       "at once: 100 % undecided",
       "doubling: 25 % undecided",
@@ -165,14 +165,14 @@ describe("time to decide, on a logarithmic axis", () => {
     expect(figure.alt).toContain("at once: none of 2 decided.");
   });
 
-  it("draws each curve from the shortest time to the longest, and none at 0, which has no logarithm", () => {
+  it("draws each curve from the shortest time to the longest, never from 0", () => {
     for (const { x } of seriesOf(figure)) {
       expect(x[0]).toBe(1);
       expect(x.at(-1)).toBe(50);
     }
   });
 
-  it("nearly all is not all", () => {
+  it("does not round 499 undecided runs of 500 up to 100 %", () => {
     const nearly = timeToDecide(
       { duel: [1, ...Array.from({ length: 499 }, () => null)] },
       { timeAxis: "log" },
@@ -186,7 +186,7 @@ const bars = (figure: PlotlyFigure, value: string) =>
   seriesOf(figure).find(({ name }) => name === value)?.y ?? [];
 
 describe("decisionsByWard", () => {
-  it("stacks what each ward's nodes decided, so that a broken agreement has two colours", () => {
+  it("stacks each group's decisions by value, so that a disagreement shows as two series", () => {
     const { trace, summary, groupOf } = naiveFirstCome.run();
     const figure = decisionsByWard(trace, { groupBy: groupOf, title: "Two results" });
     expect(figure.title).toBe("Two results");
@@ -196,7 +196,7 @@ describe("decisionsByWard", () => {
     expect(figure.alt).toContain(`${summary.decided[drainsPlan]} decided ${drainsPlan}`);
   });
 
-  it("counts a node that decided nothing as such", () => {
+  it("counts undecided nodes under “nothing”", () => {
     const { trace, groupOf } = naiveMajority.run();
     const figure = decisionsByWard(trace, { groupBy: groupOf });
     expect(figure.data).toHaveLength(1);

@@ -12,8 +12,8 @@ const options = {
   yTitle: "jitter (ms)",
 } as const;
 
-describe("a sweep over two parameters as a map", () => {
-  it("has a square for each point, with the mean in it, and says the same in words", () => {
+describe("sweepMap", () => {
+  it("shows each point's mean in a cell and in the alt text", () => {
     const sweep = sweepHere(collisions, { set: { gap: [1, 16], jitter: [1, 8] }, seeds: 20 });
     const { data, alt } = sweepMap(sweep, options);
     const means = sweep.summary.map(({ measures }) => measures.collided.mean!.value);
@@ -28,7 +28,7 @@ describe("a sweep over two parameters as a map", () => {
     expect(alt).toContain(`At 8: ${means[1]}, ${means[3]}.`);
   });
 
-  it("refuses a sweep that has more to show", () => {
+  it("rejects a sweep in which a third parameter varies", () => {
     const sweep = sweepHere(collisions, { set: { gap: [1], jitter: [1], proposers: [2, 3] }, seeds: 2 });
     expect(() => sweepMap(sweep, options)).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: sweepMap can vary only gap and jitter. Give "proposers" a single value, or draw one map for each of its values.]`,
@@ -36,7 +36,7 @@ describe("a sweep over two parameters as a map", () => {
   });
 });
 
-describe("the map of outcomes", () => {
+describe("outcomeMap", () => {
   const words = { title: "Duels", xTitle: "apart (ms)", yTitle: "wait (ms)", unit: "ballots" };
   const figure = outcomeMap(
     [
@@ -48,7 +48,7 @@ describe("the map of outcomes", () => {
     words,
   );
 
-  it("has a square for each run, and marks those that never end by a sign, not by colour alone", () => {
+  it("has a cell per run, and marks non-terminating runs with a cross", () => {
     expect(figure.data).toMatchObject([
       {
         type: "heatmap",
@@ -63,7 +63,7 @@ describe("the map of outcomes", () => {
     ]);
   });
 
-  it("tells in words what it shows", () => {
+  it("summarises the runs in its alt text, and rejects an empty list", () => {
     expect(figure.alt).toMatchInlineSnapshot(
       `"A map of 4 runs: apart (ms) on the x axis, wait (ms) on the y axis. 1 never end: at x = 2 to 2 and y = 0 to 0. The others need 2 to 5 ballots."`,
     );
@@ -71,7 +71,7 @@ describe("the map of outcomes", () => {
   });
 });
 
-it("two quorums share what their sizes have over the number of acceptors", () => {
+it("quorumIntersection shows the minimum overlap for each pair of quorum sizes", () => {
   const [map] = quorumIntersection(5).data as unknown as readonly {
     readonly z: readonly (readonly number[])[];
   }[];

@@ -25,14 +25,14 @@ describeGallery({
   alarmTimeline: alarmTimeline(alarms, dangers, until, rules),
 });
 
-it("every command is in the histogram, in bars that touch", () => {
+it("latencyHistogram counts every command and marks p50, p90 and p99", () => {
   const [bars] = seriesOf(latencyHistogram(timeToDecide));
   expect(sum(bars!.y)).toBe(timeToDecide.count);
   const marks = latencyHistogram(timeToDecide).layout.annotations?.map(({ text }) => text);
   expect(marks).toMatchObject([/^p50 /, /^p90 /, /^p99 /].map((pattern) => expect.stringMatching(pattern)));
 });
 
-it("percentiles: nine in ten are drawn at ten, and the slowest at one in as many as there are", () => {
+it("latencyPercentiles plots quantile q at 1 / (1 − q), and the maximum at the sample count", () => {
   const [curve] = seriesOf(
     latencyPercentiles({ ten: distributionOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((n) => n * 100)) }),
   );
@@ -42,13 +42,13 @@ it("percentiles: nine in ten are drawn at ten, and the slowest at one in as many
   expect(curve?.y.at(-1)).toBeCloseTo(1_000, -1);
 });
 
-it("latency: of nothing there is nothing to draw, and it says so", () => {
+it("latencyHistogram and latencyPercentiles reject empty input", () => {
   expect(() => latencyHistogram(distributionOf([]))).toThrow("the distribution is empty");
   expect(() => latencyPercentiles({ idle: distributionOf([]) })).toThrow('"idle" is empty');
   expect(() => latencyPercentiles({})).toThrow("at least one named distribution");
 });
 
-it("availability shades the gap and measures it, and marks who crashed and who followed", () => {
+it("availability labels the outage's duration, the crashed leader and its successor", () => {
   const names = ["Bandra", "Kurla", "Andheri", "Dadar", "Colaba"];
   const figure = availability(metrics, { names });
   const words = figure.layout.annotations?.map(({ text }) => text);
@@ -68,7 +68,7 @@ it("availability without a gap shades nothing", () => {
   expect(availability(quiet).layout.shapes?.filter(({ type }) => type === "rect")).toEqual([]);
 });
 
-it("alarms: lanes of one node, the danger before the alarm, and when it asked at all", () => {
+it("alarmTimeline shows one observer's actual state, its later alarm and its contact periods", () => {
   const figure = alarmTimeline(alarms, dangers, until, rules, { observers: [leader!] });
   expect(figure.layout.yaxis?.categoryarray).toHaveLength(4);
   const first = (lane: RegExp, name: RegExp) => {
@@ -81,7 +81,7 @@ it("alarms: lanes of one node, the danger before the alarm, and when it asked at
   expect(first(/contacting/, /contacting/)).toBeLessThan(1);
 });
 
-describe("a timeline of a cluster", () => {
+describe("clusterTimeline", () => {
   const run: ClusterRecord = {
     words: "hasty Paxos",
     nodes: 3,
@@ -92,7 +92,7 @@ describe("a timeline of a cluster", () => {
     violationAt: 1_950,
   };
 
-  it("shows answers a second, and what was done to which node", () => {
+  it("shows responses per second and the faults injected into each node", () => {
     const { data, layout, alt } = clusterTimeline(run);
     const [answers, killed] = data as unknown as readonly Record<string, readonly unknown[]>[];
     expect(answers!["y"]!.slice(0, 3)).toEqual([0, 20, 0]);
@@ -107,7 +107,7 @@ describe("a timeline of a cluster", () => {
     expect(alt).toContain("nodes 0, 2 killed from 500 ms to 900 ms");
   });
 
-  it("marks nothing if every answer fits", () => {
+  it("draws no marker for a run without a violation or faults", () => {
     const { layout, alt } = clusterTimeline({ ...run, violationAt: null, faults: [] });
     expect(layout.shapes).toEqual([]);
     expect(alt).toContain("No faults are injected.");

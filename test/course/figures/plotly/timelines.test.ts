@@ -18,15 +18,15 @@ const withGap = (protocol: string, from: number, to: number): ComparedRun => ({
 
 const figure = gapTimeline([withGap("Raft", 400_000, 700_000), withGap("Zab", 400_000, 600_000)]);
 
-describe("a timeline of gaps", () => {
-  it("counts answers in windows, a panel for each protocol", () => {
+describe("gapTimeline", () => {
+  it("counts responses per time window, in a panel for each protocol", () => {
     expect(figure.data).toMatchObject([
       { name: "Raft", yaxis: "y", x: { 0: 0, 1: 50 }, y: { 0: 5, 9: 0 } },
       { name: "Zab", yaxis: "y2", y: { 0: 5, 13: 5 } },
     ]);
   });
 
-  it("marks what befell all of them, and says for how long nobody was answered", () => {
+  it("marks the shared faults and the length of each outage", () => {
     const texts = figure.layout.annotations?.map(({ text }) => text);
     expect(texts).toEqual(["Raft", "Zab", "crash", "300 ms", "200 ms"]);
     // Two edges in each panel, and a band for each gap.
@@ -40,7 +40,7 @@ describe("a timeline of gaps", () => {
     expect(structuredClone({ ...figure })).toEqual({ ...figure });
   });
 
-  it("compares only what is comparable", () => {
+  it("rejects runs with different schedules, and an empty list", () => {
     const other = { ...withGap("Zab", 1, 2), schedule: { ...schedule, troubles: [] } };
     expect(() => gapTimeline([withGap("Raft", 1, 2), other])).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: gapTimeline: Raft and Zab ran under different schedules.]`,
@@ -49,7 +49,7 @@ describe("a timeline of gaps", () => {
   });
 });
 
-describe("a chart of spans", () => {
+describe("spanChart", () => {
   const span = (row: string, kind: string, from: number, until: number): Span => {
     return { row, kind, from: ms(from), until: ms(until) };
   };
@@ -61,7 +61,7 @@ describe("a chart of spans", () => {
   ];
   const marks = [{ row: "Bandra", at: ms(450), kind: "stale answer" }];
 
-  it("draws a bar from beginning to end in its row, a series for each kind, and marks on them", () => {
+  it("draws each span as a bar in its row, with a series for each kind of span or mark", () => {
     const { data, layout } = spanChart(spans, { title: "Two clocks", marks });
     expect(data).toMatchObject([
       { name: "lease", y: ["Bandra", "Bandra"], base: [100, 400], x: [180, 100] },
@@ -72,12 +72,12 @@ describe("a chart of spans", () => {
     expect(layout.yaxis?.categoryarray).toEqual(["Kurla", "Bandra"]);
   });
 
-  it("cuts off what lies outside", () => {
+  it("clips spans and marks to the time range", () => {
     const { data } = spanChart(spans, { title: "Early", marks, from: ms(150), to: ms(300) });
     expect(data).toMatchObject([{ base: [150], x: [130] }, { base: [150], x: [150] }, { x: [] }]);
   });
 
-  it("draws what should not be in a colour and a shape of its own", () => {
+  it("draws faults with a distinct pattern and symbol", () => {
     const { data } = spanChart(spans, { title: "Too long", marks, faults: ["lease", "stale answer"] });
     expect(data).toMatchObject([
       { name: "lease", marker: { pattern: { shape: "x" } } },
@@ -86,19 +86,19 @@ describe("a chart of spans", () => {
     ]);
   });
 
-  it("gives a mark a rim, unless others are so near that it would cover them", () => {
+  it("outlines a mark unless the outline would cover its neighbours", () => {
     const answers = [110, 112, 400].map((at) => ({ row: "Bandra", at: ms(at), kind: "answer" }));
     const { data } = spanChart(spans, { title: "Answers", marks: answers });
     expect(data.at(-1)).toMatchObject({ marker: { line: { width: [0, 0, 1.5] } } });
   });
 
-  it("says all of it in words", () => {
+  it("lists every span and mark in its alt text", () => {
     expect(spanChart(spans, { title: "Two clocks", marks }).alt).toMatchInlineSnapshot(
       `"Timeline. Bandra: lease from 100 ms to 280 ms, lease from 400 ms to 500 ms, stale answer at 450 ms. Kurla: promise from 110 ms to 310 ms."`,
     );
   });
 
-  it("refuses to draw nothing", () => {
+  it("rejects an empty list of spans", () => {
     expect(() => spanChart([], { title: "Nothing" })).toThrow("give at least one span");
   });
 });

@@ -3,7 +3,7 @@ import { drawSteps } from "../../../../src/course/figures/space-time/by-steps.ts
 import { player } from "../../../../src/course/player/index.ts";
 import { calm } from "../support/runs.ts";
 
-test("the player's diagram has a place for each step, and names and messages stay text", () => {
+test("drawSteps draws an element per step, and escapes node names and messages", () => {
   const { playback: run } = player(calm(), { title: "Calm" });
   const markup = '"><img src=x>';
   const playback = {

@@ -14,7 +14,7 @@ const sentOf = (kind: string, to: number): number => {
   return sent?.kind === "send" ? sent.id : -1;
 };
 
-function tell(...changes: readonly Change[]): readonly (string | null)[] {
+function describeWhatIf(...changes: readonly Change[]): readonly (string | null)[] {
   const { changed, trace: after } = whatIf(trace, changes)!;
   return [
     ...describeChanges(changed, trace.names, defaultLabels),
@@ -24,19 +24,19 @@ function tell(...changes: readonly Change[]): readonly (string | null)[] {
 
 const toKurla: Change = { kind: "message", id: sentOf("prepare", 2) };
 
-it("a message has one sentence, which says how it is now", () => {
-  expect(tell(toKurla)[0]).toMatchInlineSnapshot(`"“prepare 1:0” from Bandra to Kurla is lost."`);
-  expect(tell(toKurla, toKurla)).toMatchInlineSnapshot(`
+it("describeChanges reports only the current fate of a message that was changed repeatedly", () => {
+  expect(describeWhatIf(toKurla)[0]).toMatchInlineSnapshot(`"“prepare 1:0” from Bandra to Kurla is lost."`);
+  expect(describeWhatIf(toKurla, toKurla)).toMatchInlineSnapshot(`
     [
       "“prepare 1:0” from Bandra to Kurla is late.",
       "All three still decide ₹500 crore.",
     ]
   `);
-  expect(tell(toKurla, toKurla, toKurla)).toEqual(["All three still decide ₹500 crore."]);
+  expect(describeWhatIf(toKurla, toKurla, toKurla)).toEqual(["All three still decide ₹500 crore."]);
 });
 
-it("says who decides, and who does so no longer", () => {
-  expect(tell({ kind: "node", node: 2, at: 0 })).toMatchInlineSnapshot(`
+it("describeResult lists the nodes that still decide after a crash", () => {
+  expect(describeWhatIf({ kind: "node", node: 2, at: 0 })).toMatchInlineSnapshot(`
     [
       "Kurla crashes at 0 µs.",
       "Only Bandra and Andheri decide ₹500 crore.",
@@ -44,7 +44,7 @@ it("says who decides, and who does so no longer", () => {
   `);
 });
 
-it("leaves it to the run to explain why nobody decides", () => {
+it("describeResult returns null if nobody decides, and the diagram's outcome explains why", () => {
   const { trace: after } = whatIf(trace, [
     { kind: "node", node: 1, at: 0 },
     { kind: "node", node: 2, at: 0 },

@@ -9,8 +9,8 @@ import { countOf, texts, tips } from "../support/svg.ts";
 import { traceOf, traces } from "../support/trace-builder.ts";
 import { always } from "../../../always.ts";
 
-describe("arrows", () => {
-  test("there is one for every flight, and a cross for every loss", () => {
+describe("spaceTime arrows", () => {
+  test("every transmission has an arrow, and every loss a cross", () => {
     always(
       fc.property(traces, ({ trace }) => {
         const { svg } = spaceTime(trace);
@@ -24,20 +24,20 @@ describe("arrows", () => {
     );
   });
 
-  test("an arrow tells its message, its way and its times", () => {
+  test("a tooltip shows the message, its sender and receiver, and its times", () => {
     const [first] = tips(spaceTime(calm().trace, { filter: ({ from, to }) => from !== to }).svg);
     expect(first).toMatch(
       /^prepare 1:0\nBandra → (Andheri|Kurla)\nballot 1:0: round 1 of Bandra\nsent at 0 µs\ndelivered at .* ms, after .* ms$/,
     );
   });
 
-  test("a lost message tells why it was lost", () => {
+  test("the tooltip of a lost message gives the reason", () => {
     const fate = { kind: "dropped", after: 0, why: "partition" } as const;
     const { svg } = spaceTime(traceOf(["a", "b"], [{ at: 0, from: 0, to: 1, kind: "accept", fate }]));
     expect(tips(svg)[0]).toContain("dropped by a partition at 0 µs");
   });
 
-  test("question and answer differ in dash, not in colour alone", () => {
+  test("replies are dashed, so that they differ from requests by more than colour", () => {
     const { svg } = spaceTime(calm().trace);
     expect(svg).toContain(".m.answer .line{stroke-dasharray");
     const promises = flightsOf(calm().trace).filter(({ kind }) => kind === "promise" || kind === "accepted");
@@ -45,7 +45,7 @@ describe("arrows", () => {
   });
 });
 
-describe("by value", () => {
+describe("spaceTime coloured by value", () => {
   const { trace } = calm();
   const { svg } = spaceTime(trace, {
     colourBy: "value",
@@ -58,7 +58,7 @@ describe("by value", () => {
     expect(countOf(svg, "phase1")).toBe(0);
   });
 
-  test("so it has without being asked if there are proposals of several values: a colour means one thing", () => {
+  test("is the default if several values are proposed", () => {
     const between = nearAndFar(milliseconds(8), milliseconds(10));
     const collision = contention.run({ between, recovery: "coordinated" }).trace;
     const drawn = spaceTime(collision, fastPaxosLabels).svg;
@@ -68,22 +68,22 @@ describe("by value", () => {
     expect(countOf(drawn, "phase2")).toBe(0);
   });
 
-  test("a milestone has its label", () => {
+  test("labels the moment at which a value is chosen", () => {
     expect(texts(svg, "label")).toContain("drains chosen");
   });
 });
 
-describe("what happens to nodes", () => {
+describe("spaceTime node events", () => {
   const { trace } = troubled();
   const { svg, alt } = spaceTime(trace);
 
-  test("crash, restart and pause are named on the lane", () => {
+  test("crash, restart and pause are labelled on the lane", () => {
     expect(texts(svg, "label")).toEqual(expect.arrayContaining(["crash", "restart", "pause"]));
     expect(countOf(svg, "down")).toBe(1);
     expect(countOf(svg, "paused")).toBe(1);
   });
 
-  test("a partition is a band with its label, and tells who could reach whom", () => {
+  test("a partition is a labelled band whose tooltip lists the groups", () => {
     expect(texts(svg, "label")).toContain("Bandra cut off");
     expect(countOf(svg, "band")).toBe(1);
     expect(countOf(svg, "island")).toBe(5);
@@ -92,7 +92,7 @@ describe("what happens to nodes", () => {
     );
   });
 
-  test("if few nodes are cut off, only their lanes are shaded; between halves, the whole period is", () => {
+  test("a partition shades only an isolated node's lane, but all lanes for an even split", () => {
     const heightsWith = (groups: readonly (readonly number[])[]): readonly number[] => {
       const begins = { at: 0, kind: "partition", label: "flood", groups } as const;
       const drawn = spaceTime(
@@ -116,7 +116,7 @@ describe("what happens to nodes", () => {
     expect(tips(svg).filter((tip) => tip.startsWith("decides "))).toHaveLength(deciders);
   });
 
-  test("the alternative text says what one would see", () => {
+  test("the alt text summarises messages, faults and decisions", () => {
     expect(alt).toMatchInlineSnapshot(
       `"Space-time diagram of 5 nodes from 0 µs to 449.4 ms: 83 messages (15 prepare, 13 promise, 16 accept, 20 accepted, 19 chosen), 18 lost. Crashes: Dadar. Partitions: Bandra cut off. 5 nodes decide ₹350 crore, Kurla first, at 79.2 ms."`,
     );
@@ -125,8 +125,8 @@ describe("what happens to nodes", () => {
   });
 });
 
-describe("options", () => {
-  test("an effect that is no decision has a verb of its own", () => {
+describe("spaceTime options", () => {
+  test("`words` replaces the verb “decide” in labels and alt text", () => {
     const words = { decision: () => "heard the news", decided: "heard" };
     const { svg, alt } = spaceTime(calm().trace, { words });
     expect(texts(svg)).toContain("heard the news");
@@ -134,7 +134,7 @@ describe("options", () => {
     expect(alt).toContain("3 nodes heard the news, ");
   });
 
-  test("title, subtitle and caption stand in the drawing, safe against markup", () => {
+  test("title, subtitle and caption appear in the SVG, even with < and &", () => {
     const { svg } = spaceTime(calm().trace, {
       title: "a < b & c",
       subtitle: "below",
@@ -145,7 +145,7 @@ describe("options", () => {
     expect(texts(svg, "caption")).toEqual(["at the foot"]);
   });
 
-  test("only the wanted nodes, messages and times are drawn", () => {
+  test("`nodes`, `filter` and `to` restrict what is drawn", () => {
     const { trace } = calm();
     expect(countOf(spaceTime(trace, { filter: ({ kind }) => kind === "prepare" }).svg, "m")).toBe(3);
     expect(texts(spaceTime(trace, { nodes: [2, 0] }).svg, "name")).toEqual(["Kurla", "Bandra"]);
@@ -153,7 +153,7 @@ describe("options", () => {
     expect(countOf(spaceTime(trace, { to: milliseconds(5) }).svg, "m")).toBe(early);
   });
 
-  test("the caller may give the words and the roles of another protocol", () => {
+  test("`words` and `roles` adapt the labels and styles to another protocol", () => {
     const { svg } = spaceTime(calm().trace, {
       words: { decision: () => "settled" },
       roles: { prepare: { phase: "decision", part: "answer" } },
@@ -162,7 +162,7 @@ describe("options", () => {
     expect(svg).toContain('class="m decision answer"');
   });
 
-  test("a node or a range that the trace does not have is refused in one sentence", () => {
+  test("an unknown node or a reversed time range is rejected", () => {
     const { trace } = calm();
     expect(() => spaceTime(trace, { nodes: [9] })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: spaceTime: options.nodes refers to node 9, but the trace has nodes 0 to 2.]`,
@@ -173,26 +173,26 @@ describe("options", () => {
   });
 });
 
-test("a message half an hour late fits beside others of a few milliseconds: idle time is left out", () => {
+test("spaceTime skips long idle periods on a compressed scale", () => {
   const { svg } = spaceTime(lateAndheri().trace, { scale: "compressed" });
   const [breaks, lanes] = [2, 5];
   expect(countOf(svg, "slashes")).toBe(2 * breaks * lanes);
   expect(texts(svg)).toEqual(expect.arrayContaining(["0", "30 min", "60 min", "30 min idle"]));
 });
 
-test("an empty trace is an empty diagram, not an error", () => {
+test("spaceTime draws an empty diagram for an empty trace", () => {
   const { svg, alt } = spaceTime({ protocol: "none", seed: 1, names: ["a"], events: [] });
   expect(countOf(svg, "m")).toBe(0);
   expect(alt).toContain("No node decides.");
 });
 
-test("in words, the run is told from request to decision", () => {
+test("spaceTime's text form lists the events from request to decision", () => {
   const lines = spaceTime(calm().trace).text.split("\n");
   expect(lines[1]).toMatch(/0 µs {2}Bandra wants ₹500 crore$/);
   expect(lines[2]).toMatch(/Bandra → Bandra, Andheri, Kurla: prepare 1:0$/);
   expect(lines.some((line) => line.endsWith(`decides ${drains}`))).toBe(true);
 });
 
-test("the same trace gives the same drawing", () => {
+test("spaceTime gives the same SVG for the same trace", () => {
   expect(spaceTime(troubled().trace).svg).toBe(spaceTime(troubled().trace).svg);
 });

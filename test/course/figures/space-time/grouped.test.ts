@@ -4,11 +4,11 @@ import { bmcSplit } from "../../../../src/course/scenarios/index.ts";
 import { corporation, wardOf } from "../support/runs.ts";
 import { countOf, texts, tips } from "../support/svg.ts";
 
-describe("227 corporators, a lane a ward", () => {
+describe("spaceTime with 227 nodes and groupBy", () => {
   const { trace } = corporation();
   const { svg, alt } = spaceTime(trace, { groupBy: (node) => wardOf(node) });
 
-  test("the wards that matter have a lane of their own, and the others share one", () => {
+  test("the main groups get a lane each, and the others share one", () => {
     const lanes = texts(svg, "name");
     expect(lanes).toHaveLength(10);
     expect(lanes).toEqual(expect.arrayContaining(["Kurla", "Dadar", "Bandra"]));
@@ -16,7 +16,7 @@ describe("227 corporators, a lane a ward", () => {
     expect(alt).toContain("227 nodes in 16 groups");
   });
 
-  test("each ward has a lane if the caller wants so many", () => {
+  test("every group gets a lane if `lanes` is large enough", () => {
     const whole = spaceTime(trace, { groupBy: (node) => wardOf(node), lanes: 16 });
     expect(texts(whole.svg, "name")).toHaveLength(16);
   });
@@ -28,7 +28,7 @@ describe("227 corporators, a lane a ward", () => {
     expect(countOf(svg, "m")).toBe(counts.length);
   });
 
-  test("a band tells from where to where, how many, of what kind, and how fast", () => {
+  test("a band's tooltip shows its endpoints, message count, kind and latency", () => {
     expect(tips(svg)).toContainEqual(
       expect.stringMatching(
         /^Dadar → Kurla: \d+ promise at ballot 1:2\nsent at .* to .*\ndelivered after .* to .*$/,
@@ -36,7 +36,7 @@ describe("227 corporators, a lane a ward", () => {
     );
   });
 
-  test("messages cut off with Bandra are counted at a cross, with others that were lost at the same moment", () => {
+  test("messages that are lost at the same moment are counted at one cross", () => {
     expect(tips(svg)).toContainEqual(
       expect.stringMatching(/^Kurla → Bandra: 15 accept .*\ndropped by a partition/),
     );
@@ -56,7 +56,7 @@ describe("227 corporators, a lane a ward", () => {
     expect(near).toEqual([]);
   });
 
-  test("beside each lane stands how many accepted", () => {
+  test("each lane shows how many of its nodes accepted", () => {
     expect(texts(svg, "note")).toEqual(expect.arrayContaining(["15 nodes", "0 of 15", "15 of 15"]));
   });
 
@@ -65,7 +65,7 @@ describe("227 corporators, a lane a ward", () => {
   });
 });
 
-test("what a node wants is not written over the counts of lost messages", () => {
+test("a grouped spaceTime keeps a proposal's label clear of the counts of lost messages", () => {
   const sideOf = (corporator: number): string => (corporator < 114 ? "the 114" : "the 113");
   const { svg } = spaceTime(bmcSplit.run().trace, { groupBy: sideOf, scale: "compressed" });
   const baselines = (pattern: RegExp): readonly number[] =>

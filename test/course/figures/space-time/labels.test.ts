@@ -5,7 +5,7 @@ import { always } from "../../../always.ts";
 
 const bounds = { left: 0, right: 400, top: 0, bottom: 200 };
 
-test("labels never lie on one another, nor outside", () => {
+test("LabelPlacer keeps labels within bounds and free of overlaps", () => {
   const places = fc.record({ x: fc.integer({ min: -50, max: 450 }), y: fc.integer({ min: -50, max: 250 }) });
   always(
     fc.property(fc.array(places, { maxLength: 40 }), (wishes) => {
@@ -23,7 +23,7 @@ test("labels never lie on one another, nor outside", () => {
   );
 });
 
-test("of two free places, the one that crosses fewer lines is taken", () => {
+test("LabelPlacer prefers the position that crosses fewer lines", () => {
   const placer = new LabelPlacer(bounds, [{ x1: 0, y1: 95, x2: 400, y2: 95 }]);
   expect(
     placer.place("promise", 11, [
@@ -33,7 +33,7 @@ test("of two free places, the one that crosses fewer lines is taken", () => {
   ).toEqual({ x: 50, y: 150 });
 });
 
-test("a label with no free place is left out", () => {
+test("LabelPlacer returns null if no position is free", () => {
   const placer = new LabelPlacer(bounds, []);
   placer.block(bounds);
   expect(placer.place("promise", 11, [{ x: 50, y: 100 }])).toBeNull();

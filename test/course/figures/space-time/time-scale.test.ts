@@ -11,32 +11,32 @@ test.each([
   [{ from: 0, to: milliseconds(46) }, "virtual time (ms)"],
   [{ from: 0, to: milliseconds(46_000) }, "virtual time (s)"],
   [{ from: 0, to: minutes(46) }, "virtual time (min)"],
-])("the axis is in the unit that suits its range: %o", (range, title) => {
+])("linearScale picks a suitable time unit for the range %o", (range, title) => {
   const scale = linearScale(range, extent);
   expect(scale.title).toBe(title);
   expect(scale.ticks.length).toBeGreaterThan(4);
   expect(scale.ticks.length).toBeLessThan(14);
 });
 
-test("far from the beginning, times count from a round moment", () => {
+test("linearScale labels a late range relative to a round offset", () => {
   const range = { from: minutes(10) - milliseconds(100), to: minutes(10) + milliseconds(1_500) };
   const { title, ticks, x } = linearScale(range, extent);
   expect(title).toBe("time after 10 min (ms)");
   expect(ticks.find(({ label }) => label === "0")?.x).toBeCloseTo(x(minutes(10)));
 });
 
-describe("a compressed scale", () => {
+describe("compressedScale", () => {
   const moments = [0, milliseconds(20), milliseconds(40), minutes(30), minutes(30) + milliseconds(10)];
   const range = { from: 0, to: minutes(30) + milliseconds(10) };
   const scale = compressedScale(range, moments, milliseconds(100), extent);
 
-  test("leaves out the half hour in which nothing happens, and says so", () => {
+  test("replaces an idle half hour with an axis break", () => {
     expect(scale.breaks).toHaveLength(1);
     expect(scale.breaks[0]?.skipped).toBe(minutes(30) - milliseconds(40));
     expect(scale.x(milliseconds(40))).toBeGreaterThan(400);
   });
 
-  test("keeps the order of moments, within the page", () => {
+  test("is monotonic and stays within its extent", () => {
     always(
       fc.property(fc.nat(range.to), fc.nat(range.to), (a, b) => {
         const [earlier, later] = a < b ? [a, b] : [b, a];
@@ -47,7 +47,7 @@ describe("a compressed scale", () => {
     );
   });
 
-  test("keeps labels of ticks apart", () => {
+  test("keeps tick labels apart", () => {
     const xs = scale.ticks.map(({ x }) => x);
     const gaps = xs.slice(1).map((x, index) => x - (xs[index] ?? 0));
     expect(Math.min(...gaps)).toBeGreaterThan(36);
@@ -60,7 +60,7 @@ describe("a compressed scale", () => {
     expect(scale.breaks.map(({ skipped }) => skipped)).toEqual([until - busy.at(-1)!]);
   });
 
-  test("is a linear one where nothing is idle", () => {
+  test("has no breaks if there is no idle period", () => {
     expect(compressedScale({ from: 0, to: 1000 }, [0, 500], 800, extent).breaks).toEqual([]);
   });
 });

@@ -12,7 +12,7 @@ const complaintAbout = (disk: string): string | null => {
   return complaint(cases.find(({ name }) => name.includes("its disk"))!.outcome);
 };
 
-it("an incomplete schedule is told how many values have been chosen", () => {
+it("find-the-bug reports the values chosen so far and the next steps for an incomplete schedule", () => {
   expect(complaintAbout("ask Bandra")).toMatchInlineSnapshot(
     `"After 1 step, no value has been chosen, and a counterexample needs two. What can happen next: “ask Kurla”, “ask Andheri”, “deliver prepare from Bandra to Bandra”, “deliver prepare from Bandra to Kurla”, “deliver prepare from Bandra to Andheri”, “timer Bandra”, “crash Bandra”, “crash Kurla”, “crash Andheri”."`,
   );

@@ -24,26 +24,29 @@ const all = Object.entries(lessonFunctions).flatMap(([slug, functions]) =>
   Object.entries(functions).map(([name, written]) => ({ slug, name, ...written })),
 );
 
-it.each(all)("$slug: $name is judged with the reference", async ({ slug, name, right, atFirst }) => {
-  const good = await judged(slug, { [name]: right });
-  expect(good.mistake).toBeNull();
-  expect(good.holds).not.toEqual([]);
-  const bad = await judged(slug, { [name]: atFirst });
-  expect(bad).toMatchObject({ isRight: false, functions: [name] });
-  expect(functionsText(bad)).toContain("Not yet: ");
-  if (bad.consequence === null) expect(sanitize(functionsHtml(bad, givenRun)).isWhole).toBe(true);
-});
+it.each(all)(
+  "$slug: a correct $name passes, and its starter code fails",
+  async ({ slug, name, right, atFirst }) => {
+    const good = await judged(slug, { [name]: right });
+    expect(good.mistake).toBeNull();
+    expect(good.holds).not.toEqual([]);
+    const bad = await judged(slug, { [name]: atFirst });
+    expect(bad).toMatchObject({ isRight: false, functions: [name] });
+    expect(functionsText(bad)).toContain("Not yet: ");
+    if (bad.consequence === null) expect(sanitize(functionsHtml(bad, givenRun)).isWhole).toBe(true);
+  },
+);
 
 const allSlips = all.flatMap(({ slug, name, slips }) =>
   Object.entries(slips).map(([slip, own]) => ({ slug, name, slip, own })),
 );
 
-it.each(allSlips)("$slug: $name, $slip, is not right", async ({ slug, name, own }) => {
+it.each(allSlips)("$slug: $name fails with the mistake $slip", async ({ slug, name, own }) => {
   const { mistake } = await judged(slug, { [name]: own });
   expect(mistake && complaint(mistake.outcome)).toEqual(expect.any(String));
 });
 
-test("each function that a lesson may ask for is tried here", () => {
+test("the fixtures cover every exercise's lessonFunctions, apart from message handlers", () => {
   const roles = /^on[A-Z]/;
   for (const { slug, lessonFunctions: taken = {} } of exercises) {
     const names = Object.keys(taken).filter((name) => !roles.test(name));
@@ -51,7 +54,7 @@ test("each function that a lesson may ask for is tried here", () => {
   }
 });
 
-test("a role's own functions and a module's exports are parts, too, and others are refused by name", async () => {
+test("the function judge accepts role handlers and module exports, and rejects unknown names", async () => {
   const onPrepare = (state: object) => ({ state, effects: [] });
   expect((await judged("acceptor", { onPrepare })).mistake?.name).toMatch(/^promises a higher ballot/);
   expect((await judged("ballots", { compareBallots })).isRight).toBe(true);
@@ -61,14 +64,14 @@ test("a role's own functions and a module's exports are parts, too, and others a
   );
 });
 
-test("calls are printed only if the notebook defines the functions that they use", async () => {
+test("functionsText prints calls only if the notebook defines the functions that they use", async () => {
   const direct = functionsText(await judged("ballots", { compareBallots: () => 0 }));
   expect(direct).toMatch(/run this in a cell:\n.*compareBallots\(/);
   const onPrepare = (state: object) => ({ state, effects: [] });
   expect(functionsText(await judged("acceptor", { onPrepare }))).not.toContain("acceptorRole");
 });
 
-test("a kernel may run cells in a realm of its own", async () => {
+test("the function judge handles a function from another realm (vm context)", async () => {
   const text = "(count, steady, takeover) => ({ phase1: count - takeover, phase2: takeover + 1 })";
   const cheapest: unknown = runInNewContext(text);
   const { mistake } = await judged("flexible-quorum", { cheapest });

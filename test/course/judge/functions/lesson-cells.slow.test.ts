@@ -23,7 +23,7 @@ function cellsOf(lesson: string): readonly Cell[] {
 }
 
 /** The function of a cell, with another body if one is given. */
-function written(lesson: string, id: string, name: string, body?: string): OwnFunctions {
+function compileCell(lesson: string, id: string, name: string, body?: string): OwnFunctions {
   const cell = cellsOf(lesson).find((one) => one.id === id)!;
   const [text = ""] = new RegExp(`function ${name}\\([\\s\\S]*?\\n}`).exec(textOf(cell)) ?? [];
   const own = body === undefined ? text : text.replace(/\{\n[\s\S]*\n\}$/, () => `{\n${body}\n}`);
@@ -85,20 +85,23 @@ const judgedCells = [
 describe.each(judgedCells)("$lesson, $name", ({ lesson, id, slug, name, right, mistakes }) => {
   const judged = async (body?: string) => {
     const reference = (await import(`../../../../solutions/${slug}/${slug}.ts`)) as object;
-    return judgeFunctions(await loadExercise(slug), reference, written(lesson, id, name, body), 1);
+    return judgeFunctions(await loadExercise(slug), reference, compileCell(lesson, id, name, body), 1);
   };
 
-  it("is right with the right line", async () => {
+  it("the cell passes with the correct body", async () => {
     expect((await judged(right)).mistake).toBeNull();
   });
 
-  it.each([undefined, ...mistakes])("with %s: its mistake is named, and nothing is praised", async (body) => {
-    const verdict = await judged(body);
-    const text = functionsText(verdict);
-    expect(verdict.isRight).toBe(false);
-    expect(text).toContain(`${name}(`);
-    expect(text).not.toContain("✓");
-  });
+  it.each([undefined, ...mistakes])(
+    "the cell fails with the body %s, and the feedback shows a call and no ✓",
+    async (body) => {
+      const verdict = await judged(body);
+      const text = functionsText(verdict);
+      expect(verdict.isRight).toBe(false);
+      expect(text).toContain(`${name}(`);
+      expect(text).not.toContain("✓");
+    },
+  );
 });
 
 const reported = "return reported ?? own;";
@@ -144,19 +147,19 @@ const rules = [
 describe.each(rules)("01-bmc-meeting, $name", ({ id, name, before, right, mistakes }) => {
   const lesson = "01-bmc-meeting";
   const verdicts = (body?: string): readonly string[] => {
-    const earlier = before.map(([cell, rule, line]) => written(lesson, cell, rule, line));
-    return tryRules(Object.assign({}, ...earlier, written(lesson, id, name, body)) as object).map(
+    const earlier = before.map(([cell, rule, line]) => compileCell(lesson, cell, rule, line));
+    return tryRules(Object.assign({}, ...earlier, compileCell(lesson, id, name, body)) as object).map(
       ({ verdict }) => verdict,
     );
   };
   const evenings = before.length + 1;
 
-  it("is right with the solution that the lesson names", () => {
+  it("the lesson's solution gets exactly one value chosen in its scenarios", () => {
     expect(cellsOf(lesson).some((cell) => textOf(cell).includes(`\`${right}\``))).toBe(true);
     expect(verdicts(right).slice(0, evenings)).toEqual(Array(evenings).fill("one value"));
   });
 
-  it.each([undefined, ...mistakes])("with %s: an evening goes wrong", (body) => {
+  it.each([undefined, ...mistakes])("the body %s fails at least one scenario", (body) => {
     expect(verdicts(body).slice(0, evenings)).not.toEqual(Array(evenings).fill("one value"));
   });
 });

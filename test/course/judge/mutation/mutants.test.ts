@@ -6,7 +6,7 @@ import { mutantsOf } from "./mutants.ts";
 
 const ids = (source: string): readonly string[] => mutantsOf(source).map(({ id }) => id);
 
-it("changes operators, conditions, constants and method calls, one at a time", () => {
+it("mutantsOf changes operators, conditions, constants and method calls, one at a time", () => {
   expect(ids("const isQuorum = (votes: number[]) => votes.filter(Boolean).length > 1;")).toEqual([
     "isQuorum: votes.filter(Boolean).length > 1 → true",
     "isQuorum: votes.filter(Boolean).length > 1 → false",
@@ -18,11 +18,11 @@ it("changes operators, conditions, constants and method calls, one at a time", (
   ]);
 });
 
-it("leaves imports and types alone", () => {
+it("mutantsOf leaves imports and types alone", () => {
   expect(ids('import { a } from "b";\ntype Kind = "nack" | 1;')).toEqual([]);
 });
 
-it("gives the mutants of a solution distinct ids, and each of them parses", () => {
+it("mutantsOf returns mutants that parse and have distinct ids", () => {
   const mutants = mutantsOf(readFileSync(solutionFile("acceptor"), "utf8"));
   expect(mutants.length).toBeGreaterThan(30);
   expect(new Set(mutants.map(({ id }) => id)).size).toBe(mutants.length);

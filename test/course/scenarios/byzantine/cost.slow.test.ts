@@ -23,45 +23,48 @@ const byHand: Readonly<Record<string, { messages: (n: number) => number; delays:
   "HotStuff, votes to the next leader": { messages: (n) => n + 4 * 2 * (n - 1) + n, delays: () => 9 },
 };
 
-describe.each(faultTolerantProtocols)("$name, a command alone", ({ name, tolerates, alone, replicasFor }) => {
-  it.each([1, 2])("costs what its paper says, f = %i", (f) => {
-    const { replicas, messages, delays, bytes, signaturesChecked } = alone(f);
-    const { messages: expected, delays: time } = byHand[name]!;
-    expect(replicas).toBe(tolerates === "lies" ? 3 * f + 1 : 2 * f + 1);
-    expect(replicas).toBe(replicasFor(f));
-    expect(messages).toBeCloseTo(expected(replicas), 9);
-    expect(delays).toBe(time(replicas));
-    // No message is shorter than its headers; where nobody believes anybody, each carries a signature.
-    expect(bytes / messages).toBeGreaterThan(tolerates === "lies" ? 44 + 64 : 44);
-    expect(signaturesChecked > 0).toBe(tolerates === "lies");
-  });
-});
+describe.each(faultTolerantProtocols)(
+  "$name with a single command",
+  ({ name, tolerates, alone, replicasFor }) => {
+    it.each([1, 2])("has the replica, message and delay counts of its paper, f = %i", (f) => {
+      const { replicas, messages, delays, bytes, signaturesChecked } = alone(f);
+      const { messages: expected, delays: time } = byHand[name]!;
+      expect(replicas).toBe(tolerates === "lies" ? 3 * f + 1 : 2 * f + 1);
+      expect(replicas).toBe(replicasFor(f));
+      expect(messages).toBeCloseTo(expected(replicas), 9);
+      expect(delays).toBe(time(replicas));
+      // No message is shorter than its headers; where nobody believes anybody, each carries a signature.
+      expect(bytes / messages).toBeGreaterThan(tolerates === "lies" ? 44 + 64 : 44);
+      expect(signaturesChecked > 0).toBe(tolerates === "lies");
+    });
+  },
+);
 
 describe("under load", () => {
   const short = { seed: 1, warmUp: milliseconds(60), length: milliseconds(60), clients: 150, batch: 25 };
-  const most = (name: string, f: number, more = {}) =>
+  const underLoad = (name: string, f: number, more = {}) =>
     findFaultTolerantProtocol(name).loaded({ ...short, f, ...more });
 
-  it("who checks signatures gets less done than who believes", () => {
-    const [paxos, pbft, hotStuff] = faultTolerantProtocols.map(({ name }) => most(name, 1).perSecond);
+  it("Paxos has higher throughput than PBFT and HotStuff, and signatures slow PBFT down", () => {
+    const [paxos, pbft, hotStuff] = faultTolerantProtocols.map(({ name }) => underLoad(name, 1).perSecond);
     expect(paxos!).toBeGreaterThan(4 * pbft!);
     expect(pbft!).toBeGreaterThan(hotStuff!);
-    expect(most("PBFT", 1, { signatures: unsigned, length: milliseconds(10) }).perSecond).toBeGreaterThan(
-      3 * pbft!,
-    );
+    expect(
+      underLoad("PBFT", 1, { signatures: unsigned, length: milliseconds(10) }).perSecond,
+    ).toBeGreaterThan(3 * pbft!);
   });
 
-  it("HotStuff says more than PBFT in a small group, and less in a large one", () => {
-    const said = (name: string, f: number): number => most(name, f).messagesPerCommand;
-    expect(said("HotStuff", 1)).toBeGreaterThan(said("PBFT", 1));
-    expect(said("HotStuff", 4)).toBeLessThan(said("PBFT", 4));
+  it("HotStuff sends more messages than PBFT with f = 1, and fewer with f = 4", () => {
+    const messageCost = (name: string, f: number): number => underLoad(name, f).messagesPerCommand;
+    expect(messageCost("HotStuff", 1)).toBeGreaterThan(messageCost("PBFT", 1));
+    expect(messageCost("HotStuff", 4)).toBeLessThan(messageCost("PBFT", 4));
   });
 });
 
 describe("a view change", () => {
   const sizes = [4, 7, 13, 22];
 
-  it("takes a message from everybody to everybody in PBFT, and one more from the new primary to each", () => {
+  it("takes n(n − 1) messages in PBFT", () => {
     for (const replicas of sizes) {
       for (const seed of [1, 2]) {
         expect(viewChangeCosts.PBFT({ replicas, seed }).change.messages).toBe(replicas * (replicas - 1));
@@ -69,7 +72,7 @@ describe("a view change", () => {
     }
   });
 
-  it("takes a message from everybody to one in HotStuff, twice, as the first of the next leaders is dead", () => {
+  it("takes 4n − 5 messages in HotStuff if the next leader is down", () => {
     for (const replicas of sizes) {
       for (const seed of [1, 2]) {
         const { change, toCommit } = viewChangeCosts.HotStuff({ replicas, seed });
@@ -85,7 +88,7 @@ describe("a view change", () => {
     ["PBFT", 3],
     ["HotStuff", 2],
     ["HotStuff, threshold signatures", 1],
-  ] as const)("in %s takes bytes and signatures by the power %i of n", (name, power) => {
+  ] as const)("in %s takes O(n^%i) bytes and signatures", (name, power) => {
     const [small, large] = [16, 31].map((replicas) => viewChangeCosts[name]({ replicas, seed: 1 }).change);
     const growth = (of: "bytes" | "signatures"): number =>
       Math.log(large![of] / small![of]) / Math.log(31 / 16);

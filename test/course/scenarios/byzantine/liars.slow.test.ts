@@ -31,8 +31,8 @@ const storyOf = <V extends ProtocolTypes>(trace: Trace<V>, phrases: Phrasebook<V
     .map(({ text }) => text)
     .join("\n");
 
-describe("Paxos among liars", () => {
-  it("one acceptor that denies its vote is enough to get two plans chosen", ({ annotate }) => {
+describe("Paxos with a Byzantine node", () => {
+  it("one acceptor that denies its vote gets two values chosen", ({ annotate }) => {
     const { run, trace, summary } = lyingAcceptor.run();
     expect(summary).toMatchObject({ property: "agreement (among correct nodes)", steps: 18 });
     expect(run.decisions.map(({ node, decision }) => [node, decision.value])).toEqual([
@@ -42,7 +42,7 @@ describe("Paxos among liars", () => {
     return annotate(storyOf(trace, singleDecreePhrases));
   });
 
-  it("one proposer that says two things is enough, at one ballot", ({ annotate }) => {
+  it("one proposer that equivocates gets two values chosen", ({ annotate }) => {
     const { run, trace, summary } = equivocatingProposer.run();
     expect(summary).toMatchObject({ property: "agreement (among correct nodes)", steps: 12 });
     // There are several runs of this length, which differ in who learns first.
@@ -56,24 +56,27 @@ describe("Paxos among liars", () => {
   });
 });
 
-describe("a majority of validators", () => {
+describe("twoBlocks with majority quorums", () => {
   it.each([
     { validators: 3, liars: 0, broken: false },
     { validators: 3, liars: 1, broken: true },
     { validators: 4, liars: 1, broken: false },
     { validators: 4, liars: 2, broken: true },
     { validators: 5, liars: 1, broken: true },
-  ])("$validators of whom $liars vote twice: two blocks: $broken", ({ broken, ...vote }) => {
-    expect(twoBlocks(vote) !== null).toBe(broken);
-  });
+  ])(
+    "$validators validators, of which $liars vote twice: a fork is possible: $broken",
+    ({ broken, ...vote }) => {
+      expect(twoBlocks(vote) !== null).toBe(broken);
+    },
+  );
 });
 
-describe("PBFT with too few replicas for its liars", () => {
+describe("PBFT with fewer than 3f + 1 replicas", () => {
   it.for([
     { replicas: 3, liars: 1, steps: 4 },
     { replicas: 4, liars: 2, steps: 8 },
   ])(
-    "of $replicas, $liars lying: two requests are executed as number 1",
+    "$replicas replicas, $liars Byzantine: two requests are executed at sequence number 1",
     async ({ steps, ...few }, { annotate }) => {
       const { run, trace, summary } = splitByPrimary(few)!;
       expect(summary).toMatchObject({ property: "log agreement (among correct nodes)", steps });
@@ -85,16 +88,16 @@ describe("PBFT with too few replicas for its liars", () => {
     },
   );
 
-  it("is not told of two replicas", () => {
+  it("splitByPrimary rejects two replicas", () => {
     expect(() => splitByPrimary({ replicas: 2, liars: 1 })).toThrow("replicas must be 3 or 4; got 2.");
   });
 });
 
-const nights = (rules: NonNullable<Parameters<typeof nightWithLiar.run>[0]>["rules"]) =>
+const summariesWith = (rules: NonNullable<Parameters<typeof nightWithLiar.run>[0]>["rules"]) =>
   [1, 2, 3, 4, 5, 6].map((seed) => nightWithLiar.run({ seed, ...(rules && { rules }) }).summary);
 
-it("answers every client, whoever of the first two primaries lies", () => {
-  const summaries = nights({});
+it("PBFT answers every client, whichever of the first two primaries is Byzantine", () => {
+  const summaries = summariesWith({});
   expect(new Set(summaries.map(({ liar }) => liar))).toEqual(new Set(["Bandra", "Kurla"]));
   for (const { problem, answers, liar, cutOff } of summaries) {
     expect(problem).toBeNull();
@@ -103,26 +106,30 @@ it("answers every client, whoever of the first two primaries lies", () => {
   }
 });
 
-it("tells some client a lie if clients believe the first reply", () => {
-  const answers = nights({ believed: (replies) => replies[0] ?? null }).flatMap((night) => night.answers);
+it("a PBFT client that trusts the first reply can get a wrong result", () => {
+  const answers = summariesWith({ believed: (replies) => replies[0] ?? null }).flatMap(
+    (night) => night.answers,
+  );
   expect(answers.some(({ plan, result }) => !result.endsWith(plan))).toBe(true);
 });
 
 /** What a learner reads of a shortest run that goes wrong. */
-function told<V extends ProtocolTypes>(model: Model<V>) {
+function describeCounterexample<V extends ProtocolTypes>(model: Model<V>) {
   const { run, story } = counterexample(model, explore(model).violation!);
   const { cards } = player(run, { title: "" }).playback;
   return { steps: story.map(({ text }) => text).join("\n"), disks: cards.flatMap(({ disk }) => disk) };
 }
 
-it("the cards of HotStuff's wards show their locks", () => {
-  const { disks } = told(branchesModel({ locks: ({ b2 }) => b2, commits: ({ b2 }) => b2 }));
+it("the player's cards show the locks of HotStuff replicas", () => {
+  const { disks } = describeCounterexample(branchesModel({ locks: ({ b2 }) => b2, commits: ({ b2 }) => b2 }));
   expect(disks).toContainEqual(["locked on", "block 1"]);
 });
 
-it("PBFT's votes name plans instead of digests, and the cards show the log", () => {
+it("a PBFT counterexample shows values instead of digests, and its cards show the log", () => {
   const names = ["Bandra", "Kurla", "Andheri"];
-  const { steps, disks } = told(pbftAmongLiars({ names, liars: 1, plans: ["drains", "pumps"], numbers: 1 }));
+  const { steps, disks } = describeCounterexample(
+    pbftAmongLiars({ names, liars: 1, plans: ["drains", "pumps"], numbers: 1 }),
+  );
   expect(steps).toContain("prepares number 1 of view 0 (“drains”)");
   expect(steps).not.toContain("digest");
   expect(disks.map(([, value]) => value)).toContain("“drains”: committed");
@@ -130,8 +137,8 @@ it("PBFT's votes name plans instead of digests, and the cards show the log", () 
 
 const lies = pbftLies<readonly string[], string, string>();
 
-describe("the book of resolutions", () => {
-  it("answers after five message delays, and the picture speaks of views and numbers", () => {
+describe("the PBFT scenario `resolutions`", () => {
+  it("answers after five message delays, and its diagram shows views and sequence numbers", () => {
     const { summary, trace } = resolutions.run();
     expect(summary.answers).toEqual([
       { plan: "drains", result: "resolution 1: drains", after: milliseconds(50) },
@@ -140,7 +147,7 @@ describe("the book of resolutions", () => {
     expect(spaceTime(trace, pbftLabels).svg).toContain("pre-prepare 0·1 drains");
   });
 
-  it("is the same everywhere, though the primary tells two stories", () => {
+  it("keeps the logs identical although the primary equivocates", () => {
     const { books, answers, problem } = resolutions.run({
       motions: [
         { plan: "drains", node: 3, at: 0 },
@@ -153,14 +160,14 @@ describe("the book of resolutions", () => {
     expect(new Set(Object.values(books).map((book) => book.join()))).toEqual(new Set(["drains,pumps"]));
   });
 
-  it("is rewritten by a new primary that is believed, and not by one that is verified", () => {
+  it("loses agreement to a Byzantine new primary only if its new view is not verified", () => {
     expect(resolutions.run(lyingSuccessor).summary.problem).toBeNull();
     expect(resolutions.run({ ...lyingSuccessor, rules: { isJustified: () => true } }).summary.problem).toBe(
       "At sequence number 1, Bandra executes drains but Dadar executes pumps.",
     );
   });
 
-  it("differs if what has prepared is executed, though nobody lies", () => {
+  it("loses agreement without Byzantine nodes if replicas execute merely prepared requests", () => {
     const { isPrepared } = soundRules<string>();
     expect(resolutions.run(onlyDadarHasPrepared).summary.problem).toBeNull();
     expect(
@@ -169,26 +176,26 @@ describe("the book of resolutions", () => {
   });
 });
 
-describe("a second branch that comes too late", () => {
-  it("gets no certificate, because two wards are locked", () => {
+describe("HotStuff: a conflicting branch that arrives too late", () => {
+  it("is not executed, because replicas are locked", () => {
     const { executed, problem } = twoBranches.run().summary;
     expect(problem).toBeNull();
     expect(executed).toEqual({ Kurla: ["drains"], Andheri: [], Dadar: [] });
   });
 
-  it("is executed if wards vote for it in spite of their locks", () => {
+  it("is executed if replicas ignore their locks", () => {
     const { problem } = twoBranches.run({ rules: { safeNode: () => true } }).summary;
     expect(problem).toMatchInlineSnapshot(`"Kurla executes the drains first, and Andheri the pumps"`);
   });
 });
 
-describe("a second branch with a later certificate", () => {
-  it("is executed by all, also by the ward that was locked", () => {
+describe("HotStuff: a conflicting branch with a later certificate", () => {
+  it("is executed by all correct replicas, including the locked one", () => {
     const { executed } = twoBranches.run({ second: "in time" }).summary;
     expect(executed).toEqual({ Kurla: ["pumps"], Andheri: ["pumps"], Dadar: ["pumps"] });
   });
 
-  it("waits for ever if that ward never votes for another branch than its own", () => {
+  it("stalls if a locked replica never votes for another branch", () => {
     const { executed } = twoBranches.run({
       second: "in time",
       rules: { safeNode: ({ justify }, lockedQC, tree) => extendsFrom(tree, justify, lockedQC) },
@@ -197,7 +204,7 @@ describe("a second branch with a later certificate", () => {
   });
 });
 
-it("with two certificates, a ward that is locked alone stops one correct leader after the other", () => {
+it("in two-phase HotStuff, a single locked replica blocks successive correct leaders", () => {
   const { views, executedAfter } = lockedAlone.run({ rules: twoPhases }).summary;
   expect(views.slice(0, 2)).toEqual([
     { view: 2, leader: "Kurla", refusedBy: ["Andheri"] },
@@ -206,7 +213,7 @@ it("with two certificates, a ward that is locked alone stops one correct leader 
   expect(executedAfter).toBeGreaterThan(4 * lockedAlone.run().summary.executedAfter!);
 });
 
-it("with three, the next leader has heard of every lock, and nobody refuses", () => {
+it("in three-phase HotStuff, no locked replica refuses the next leader's proposal", () => {
   const { views, executedAfter } = lockedAlone.run().summary;
   expect(views.flatMap(({ refusedBy }) => refusedBy)).toEqual([]);
   expect(executedAfter).not.toBeNull();

@@ -55,7 +55,7 @@ const byHand: Readonly<Record<string, ByHand>> = {
 describe.each(comparedProtocols)("$name in the comparison", ({ name, tolerates, calm, nodesFor }) => {
   const seed = 2;
 
-  it.each([1, 2])("costs what its paper says when nothing fails, f = %i", (f) => {
+  it.each([1, 2])("has the message and delay counts of its paper when nothing fails, f = %i", (f) => {
     const { messages, more, atLeader, atFollower } = byHand[name]!;
     const costs = calm({ f, seed: f });
     const atLeast = messages(nodesFor(f));
@@ -71,11 +71,11 @@ describe.each(comparedProtocols)("$name in the comparison", ({ name, tolerates, 
     expect(costs.atLeader!.bytes).toBeGreaterThan(44 * atLeast);
   });
 
-  it("needs 2f + 1 nodes against crashes and 3f + 1 against lies", () => {
+  it("needs 2f + 1 nodes for crash faults or 3f + 1 for Byzantine faults", () => {
     expect([1, 2, 3].map(nodesFor)).toEqual(tolerates === "crashes" ? [3, 5, 7] : [4, 7, 10]);
   });
 
-  it.each([1, 2])("loses nothing and doubles nothing under any trouble that %i nodes may make", (f) => {
+  it.each([1, 2])("neither loses nor duplicates a command under any kind of fault, f = %i", (f) => {
     const report = compare({ protocol: name, f, seed, rate: 40 });
     expect(report.problem).toBeNull();
     expect(report).toMatchObject({ answered: report.asked, executed: report.asked, lost: 0, doubled: 0 });
@@ -85,21 +85,18 @@ describe.each(comparedProtocols)("$name in the comparison", ({ name, tolerates, 
     expect(Math.max(...report.troubles.map(({ victims }) => victims.length))).toBe(f);
   });
 
-  it.each([1, 2])(
-    "stands still for as long as followers are patient when the leader is among %i that crash",
-    (f) => {
-      const schedule = randomOutage({ f, seed });
-      const { gap, troubles, asked, answered } = compare({ protocol: name, f, seed, schedule, rate: 50 });
-      expect(answered).toBe(asked);
-      expect(troubles[0]!.victims.length).toBe(f);
-      expect(troubles[0]!.gap).toBe(gap);
-      expect(gap).toBeGreaterThan(140_000);
-      // Byzantine views that come to nothing make the next ones longer.
-      expect(gap).toBeLessThan(tolerates === "lies" ? 2_000_000 : 1_000_000);
-    },
-  );
+  it.each([1, 2])("stalls for about an election timeout when the leader is among %i crashed nodes", (f) => {
+    const schedule = randomOutage({ f, seed });
+    const { gap, troubles, asked, answered } = compare({ protocol: name, f, seed, schedule, rate: 50 });
+    expect(answered).toBe(asked);
+    expect(troubles[0]!.victims.length).toBe(f);
+    expect(troubles[0]!.gap).toBe(gap);
+    expect(gap).toBeGreaterThan(140_000);
+    // Byzantine views that come to nothing make the next ones longer.
+    expect(gap).toBeLessThan(tolerates === "lies" ? 2_000_000 : 1_000_000);
+  });
 
-  it("serves nobody while one node too many is down", () => {
+  it("answers no new request while f + 1 nodes are down", () => {
     const tooMany = { kind: "crash", from: 2_000_000, to: 3_000_000, places: [1, 2] } as const;
     const schedule = { troubles: [tooMany], until: 3_500_000 };
     const { answers, problem, lost } = compare({ protocol: name, f: 1, seed: 1, schedule });
@@ -114,8 +111,8 @@ describe.each(comparedProtocols)("$name in the comparison", ({ name, tolerates, 
   });
 });
 
-describe("a schedule of faults", () => {
-  it("is the same for all protocols, strikes whoever leads, and is told in words", () => {
+describe("randomSchedule", () => {
+  it("is deterministic, is the same for Multi-Paxos and Raft, and has a description", () => {
     const schedule = randomSchedule({ f: 2, seed: 1 });
     expect(schedule).toEqual(randomSchedule({ f: 2, seed: 1 }));
     expect(describeSchedule(schedule)).toContain("at 5.39 s, for 1.24 s: 2 followers crash");
@@ -126,7 +123,7 @@ describe("a schedule of faults", () => {
     expect(compare({ protocol: "Raft", f: 2, seed: 1, rate: 20 })).toEqual(raft);
   });
 
-  it("has one trouble at a time, of f nodes at most", () => {
+  it("injects one fault at a time, into at most f nodes", () => {
     for (let seed = 1; seed <= 50; seed++) {
       const { troubles, until } = randomSchedule({ f: 2, seed });
       const ends = [1_000_000, ...troubles.map(({ to }) => to)];
@@ -141,7 +138,7 @@ describe("a schedule of faults", () => {
     }
   });
 
-  it("says what does not fit", () => {
+  it("rejects f = 0, and compare rejects a schedule with an unknown node", () => {
     expect(() => randomSchedule({ f: 0, seed: 1 })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: f, the number of faulty nodes, must be a whole number of at least 1; got 0.]`,
     );
@@ -152,6 +149,6 @@ describe("a schedule of faults", () => {
   });
 });
 
-it("says which protocols there are", () => {
+it("findComparedProtocol lists the valid names when given an unknown one", () => {
   expect(() => findComparedProtocol("Two-phase commit")).toThrow(/Choose one of: Multi-Paxos, /);
 });

@@ -26,21 +26,21 @@ import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
 const { summary, trace } = deposedLeader.run();
 
 describe("a deposed Zab leader", () => {
-  it("finds its proposal discarded, and what was committed meanwhile in its place", () => {
+  it("discards its uncommitted proposal and delivers what its successor committed", () => {
     expect(summary).toMatchObject({ deposed: "Colaba", proposal: "1.3", problem: null });
     expect(summary.successor).not.toBe("Colaba");
     expect(summary.discardedAt).toBeGreaterThan(moments.ebb);
     expect(summary.delivered).toEqual(summary.delivered.map(() => ["1.1", "1.2", "2.1"]));
   });
 
-  it("proposes the command again if it has not forgotten it, in the new epoch", () => {
+  it("resubmits the command in the new epoch if it has not crashed", () => {
     const { summary } = deposedLeader.run({ crashes: false });
     expect(summary).toMatchObject({ proposal: "1.3", problem: null });
     expect(summary.discardedAt).not.toBeNull();
     expect(summary.delivered).toEqual(summary.delivered.map(() => ["1.1", "1.2", "2.1", "2.2"]));
   });
 
-  it("breaks the log where its history is not cut back", () => {
+  it("violates log agreement if its history is not truncated", () => {
     const { summary } = deposedLeader.run({
       rules: { synchronised: (state, _epoch, history) => (history.length <= state.length ? null : history) },
     });
@@ -49,7 +49,7 @@ describe("a deposed Zab leader", () => {
   });
 });
 
-it("the logs of the wards, before and after", () => {
+it("logFigure shows a deposed Zab leader's log before and after synchronisation", () => {
   const { text } = logFigure<WardZab, LedgerCommand>(trace, {
     see: { disk: historyOnDisk, event: logEventIn },
     at: [
@@ -62,7 +62,7 @@ it("the logs of the wards, before and after", () => {
   expect(text.split("\n").at(-1)).toBe("  Colaba: open 1:1 | withdraw 1:2 | withdraw 2:1");
 });
 
-it("goes on after a power cut, except where nothing is on disk", () => {
+it("onePayment: only the protocols that write to disk recover from a crash of all nodes", () => {
   const powerCut = {
     down: { nodes: [0, 1, 2], from: seconds(1), to: milliseconds(1_500) },
     secondAt: seconds(4),
@@ -75,20 +75,20 @@ it("goes on after a power cut, except where nothing is on disk", () => {
   expect(wrote).toEqual(continued);
 });
 
-it("a leader that comes back often disturbs clients, and never with pre-vote", () => {
-  const nights = (protocol: typeof raftWithPreVote): number =>
+it("a node that rejoins can stall Raft's clients, but not with pre-vote", () => {
+  const countStalledRuns = (protocol: typeof raftWithPreVote): number =>
     seedsUpTo(5).filter((seed) => stopsAfterRepair(compare({ protocol, f: 1, seed }))).length;
-  expect(nights(findComparedProtocol("Raft"))).toBeGreaterThan(0);
-  expect(nights(raftWithPreVote)).toBe(0);
+  expect(countStalledRuns(findComparedProtocol("Raft"))).toBeGreaterThan(0);
+  expect(countStalledRuns(raftWithPreVote)).toBe(0);
 });
 
-it("counts the failures that leave a quorum for each phase", () => {
+it("quorumsLeft returns the fraction of failure sets that leave a quorum for each phase", () => {
   expect(quorumsLeft(majority(nodes(3)), 1)).toEqual({ phase1: 1, phase2: 1 });
   expect(quorumsLeft(majority(nodes(3)), 2)).toEqual({ phase1: 0, phase2: 0 });
   expect(quorumsLeft(flexible(nodes(5), { phase1: 4, phase2: 2 }), 2)).toEqual({ phase1: 0, phase2: 1 });
 });
 
-it("depends on who fails, if quorums are not only sizes", () => {
+it("quorumsLeft accounts for which nodes fail in a grid quorum system", () => {
   const grid = explicit({
     acceptors: nodes(4),
     phase1: [

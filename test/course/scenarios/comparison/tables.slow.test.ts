@@ -15,16 +15,16 @@ import {
 } from "../../../../src/api/scenarios.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
 
-describe("the table of the whole", () => {
+describe("comparisonTable", () => {
   const rows = comparisonTable({ f: 1, seeds: 1 });
 
-  it("has a row for every relative, and one for each that commits transactions", () => {
+  it("has a row without violations for every replication protocol and commit protocol", () => {
     const names = [...comparedProtocols.map(({ name }) => name), ...commitProtocols];
     expect(rows.map(({ protocol }) => protocol)).toEqual(names);
     for (const row of rows) expect(row["promises broken"]).toBe(0);
   });
 
-  it("finds nothing lost, nothing doubled and nobody unanswered", () => {
+  it("shows no lost, duplicated or unanswered commands", () => {
     for (const row of rows.slice(0, comparedProtocols.length)) {
       expect(row).toMatchObject({ unanswered: 0, lost: 0, "executed twice": 0 });
       expect(row["leader crashes: gap (ms)"]).toBeGreaterThan(140);
@@ -39,10 +39,10 @@ describe("the table of the whole", () => {
   });
 });
 
-describe("commit protocols, whose coordinator crashes at any moment of a transaction", () => {
+describe("atomic commit protocols", () => {
   const seeds = seedsUpTo(30);
 
-  it.each([1, 2])("two-phase commit leaves participants blocked, Paxos Commit never does, f = %i", (f) => {
+  it.each([1, 2])("a coordinator crash can block two-phase commit, but never Paxos Commit, f = %i", (f) => {
     const [twoPhase, paxosCommit, bundled] = commitProtocols.map((protocol) =>
       seeds.map((seed) => commitTrial({ protocol, f, seed })),
     );
@@ -55,7 +55,7 @@ describe("commit protocols, whose coordinator crashes at any moment of a transac
     );
   });
 
-  it.each([1, 2])("cost what their papers say, where all roles share nodes, f = %i", (f) => {
+  it.each([1, 2])("commitCosts matches the papers' counts for co-located roles, f = %i", (f) => {
     const n = 2 * f + 1;
     // To prepare, a vote, the outcome.
     expect(commitCosts("Two-phase commit", f)).toMatchObject({ delays: 3, messages: 3 * (n - 1) });
@@ -69,7 +69,7 @@ describe("commit protocols, whose coordinator crashes at any moment of a transac
   });
 });
 
-it("f crashes take 2f + 1 nodes and f liars 3f + 1: with one more of them down, nobody is served", () => {
+it("faultToleranceTable: 2f + 1 or 3f + 1 nodes make progress with f down, but not with f + 1", () => {
   const rows = faultToleranceTable({ fs: [1] });
   expect(rows.length).toBe(comparedProtocols.length);
   for (const row of rows) {
@@ -78,12 +78,12 @@ it("f crashes take 2f + 1 nodes and f liars 3f + 1: with one more of them down, 
   }
 });
 
-describe("side by side", () => {
+describe("pairwise comparison tables", () => {
   const options = { f: 1, seeds: 3 };
   const cell = (rows: readonly FactRow[], question: string, protocol: string) =>
     rows.find((row) => String(row["question"]).includes(question))?.[protocol];
 
-  it("Paxos: logs with holes, leaders who lack what is chosen, order not kept; Raft: none of it", () => {
+  it("Multi-Paxos has log holes, out-of-date new leaders and reordering, and Raft has none", () => {
     const rows = paxosAgainstRaft(options);
     expect(cell(rows, "had a hole", "Multi-Paxos")).toBe("3 of 3");
     expect(cell(rows, "had a hole", "Raft")).toBe("0 of 3");
@@ -101,7 +101,7 @@ describe("side by side", () => {
   });
 });
 
-it("a leader saves a phase and messages, and its crash stops everybody; peers go on", () => {
+it("leaderAgainstPeers: a leader saves a phase and messages, but a crash causes a longer outage", () => {
   const [led, elsewhere, peers] = leaderAgainstPeers({ f: 1, seeds: 2 });
   expect([led, elsewhere, peers].map((row) => row!["message delays"])).toEqual([2, 4, 4]);
   const n = 3;

@@ -22,8 +22,8 @@ import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
 import { takesFirstReport } from "../../../../src/course/scenarios/paxos/roles.ts";
 import { stubborn } from "../support.ts";
 
-describe("what is chosen", () => {
-  test("is known before anybody has learned it", () => {
+describe("chosenIn", () => {
+  test("reports a value as chosen before any node has learned it", () => {
     const { trace, decisions } = cloudburst();
     const [choice, ...others] = chosenIn(trace);
     expect(choice).toMatchObject({ value: "drains", at: milliseconds(30), words: "chosen: drains" });
@@ -31,14 +31,14 @@ describe("what is chosen", () => {
     expect(decisions[0]?.at).toBeGreaterThan(milliseconds(60));
   });
 
-  test("is two values with a proposer that ignores what promises report", () => {
+  test("reports two values if a proposer ignores the votes in promises", () => {
     const { trace, violation } = cloudburst({ proposer: stubborn });
     expect(violation).not.toBeNull();
     expect(chosenIn(trace).map(({ value }) => value)).toEqual(["drains", "pumps"]);
   });
 });
 
-test("an acceptor that restarts knows what is on its disk", () => {
+test("a restarted acceptor keeps its promise unless its disk is lost", () => {
   const promised = (disk: "kept" | "lost") => {
     const powerCut = [crash(1, milliseconds(20)), restart(1, milliseconds(30), disk)];
     const { states } = committeeRun([propose(0, "drains"), ...powerCut], {
@@ -50,7 +50,7 @@ test("an acceptor that restarts knows what is on its disk", () => {
   expect([promised("kept"), promised("lost")]).toEqual(["1:0", formatBallot(null)]);
 });
 
-test("a late accept replaces the vote of a careless acceptor only", () => {
+test("a stale accept overwrites the vote of carelessAcceptor, but not of a correct acceptor", () => {
   const [first, second] = [
     { round: 1, node: 0 },
     { round: 2, node: 2 },
@@ -66,15 +66,15 @@ test("a late accept replaces the vote of a careless acceptor only", () => {
   expect(answers.map(({ answer }) => answer)).toEqual(["yes", "yes", "no"]);
 });
 
-test("a successor continues with a single reported vote", () => {
+test("bmcTakeover: the next proposer adopts a value that only one acceptor reports", () => {
   const { trace } = bmcTakeover.run({ acceptsSent: 1, takeoverAt: milliseconds(36) });
   const { earlierVotes, reports, proposes } = successionIn(trace);
   expect(earlierVotes).toBe(1);
   expect(reports.filter((report) => report !== null)).toEqual([proposes]);
 });
 
-describe("a monsoon night", () => {
-  test("Paxos weathers a thousand of them, and everybody learns the decision", () => {
+describe("bmcStorm: Paxos under random faults", () => {
+  test("has no violation in 1,000 seeds, and all nodes of a sample run learn the decision", () => {
     expect(searchSeeds(bmcStorm, 1_000)).toEqual({ runs: 1_000, failingSeeds: [], shortest: null });
     expect(bmcStorm.run({ seed: 5 }).summary.informed).toBe(5);
   });
@@ -82,7 +82,7 @@ describe("a monsoon night", () => {
   const insisting = { members: 3, roles: { proposer: stubborn } };
   const nights = searchSeeds(bmcStorm, 200, insisting);
 
-  test("a proposer that insists on its own value is found out, and its seed replays", () => {
+  test("exposes a proposer that insists on its own value, with a seed that replays the run", () => {
     const { run } = nights.shortest!;
     expect(nights.failingSeeds).toContain(run.violation!.seed);
     expect(run.violation!.property).toBe("at most one value is chosen");
@@ -91,7 +91,7 @@ describe("a monsoon night", () => {
     expect(replay.trace).toEqual(run.trace);
   });
 
-  test("a violation is explained by its property, its seed and the end of its story", () => {
+  test("explainViolation prints the seed and the last events, or returns null for a safe run", () => {
     const { shortest } = nights;
     const lines = explainViolation(shortest!, 4)!.split("\n");
     expect(lines[0]).toContain(`seed ${shortest!.run.violation!.seed}`);
@@ -100,21 +100,21 @@ describe("a monsoon night", () => {
     expect(explainViolation(bmcStorm.run())).toBeNull();
   });
 
-  test("a committee has three to five members", () => {
+  test("rejects more than 5 members", () => {
     expect(() => bmcStorm.run({ members: 6 })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: members must be a whole number from 3 to 5; got 6.]`,
     );
   });
 });
 
-describe("bugs that lesson 02 looks for", () => {
-  test("a proposer that takes the first report for the highest", () => {
+describe("searchSeeds finds the bugs of lesson 02", () => {
+  test("a proposer that adopts the first reported vote instead of the highest", () => {
     const roles = { proposer: takesFirstReport };
     expect(searchSeeds(bmcStorm, 100, { roles }).failingSeeds).not.toEqual([]);
     expect(searchSeeds(bmcStorm, 100, { members: 3, roles }).shortest).not.toBeNull();
   });
 
-  test("an acceptor whose promises do not survive a power cut", () => {
+  test("an acceptor that does not persist its promises", () => {
     const acceptor = acceptorRole<string>();
     const forgetful: AcceptorRole<string> = {
       ...acceptor,
@@ -130,18 +130,18 @@ describe("bugs that lesson 02 looks for", () => {
 
 const [kurla, colaba] = [1, 4];
 
-describe("Bandra dies between the phases", () => {
+describe("bmcTakeover: the proposer crashes while sending its accepts", () => {
   test.each([
+    ["with no accept sent, the successor's own value is chosen", [0], [kurla, colaba], [pumps]],
+    ["with one accept sent, either value can be chosen", [1], [colaba], [drains, pumps]],
+    ["with two accepts sent, the original value is always chosen", [2], [colaba], [drains]],
+    ["a successor that has accepted the original value always adopts it", [1], [kurla], [drains]],
     [
-      "before anybody heard its accept, the successor is free to propose its own plan",
-      [0],
+      "with three or four accepts sent, either successor keeps the original value",
+      [3, 4],
       [kurla, colaba],
-      [pumps],
+      [drains],
     ],
-    ["with one acceptance it depends on who answers the successor first", [1], [colaba], [drains, pumps]],
-    ["with two, any three of the four survivors include one who accepted", [2], [colaba], [drains]],
-    ["a successor that has accepted Bandra's plan itself always carries it on", [1], [kurla], [drains]],
-    ["with three or four the plan is chosen, whoever takes over", [3, 4], [kurla, colaba], [drains]],
   ])("%s", (_, counts, successors, plans) => {
     for (const acceptsSent of counts)
       for (const successor of successors) {
@@ -150,7 +150,7 @@ describe("Bandra dies between the phases", () => {
       }
   });
 
-  test("impossible deaths and successors are refused", () => {
+  test("rejects an out-of-range acceptsSent or successor", () => {
     expect(() => bmcTakeover.run({ acceptsSent: 5 })).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: acceptsSent must be a whole number from 0 to 4; got 5.]`,
     );

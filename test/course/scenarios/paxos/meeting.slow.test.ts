@@ -14,10 +14,10 @@ import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
 const knownAt = (story: ReturnType<typeof bmcMeeting.run>, ward: Ward): readonly number[] =>
   corporatorsOf(ward).map((node) => story.run.decisions.find((decided) => decided.node === node)?.at ?? NaN);
 
-describe("the corporation's meeting", () => {
+describe("bmcMeeting: Paxos with 227 nodes", () => {
   const story = bmcMeeting.run();
 
-  test("decides once, within seconds, and everybody knows in the end", () => {
+  test("decides one value within seconds, and every node eventually learns it", () => {
     const { summary, run } = story;
     expect(run.violation).toBeNull();
     expect(summary).toMatchObject({ decided: drains, agreed: true, informed: 227, nodes: 227 });
@@ -25,20 +25,20 @@ describe("the corporation's meeting", () => {
     expect(run.ended).toBe("quiet");
   });
 
-  test("Bandra, cut off, knows nothing before the network heals, and Andheri nothing for half an hour", () => {
+  test("partitioned nodes learn only after the partition heals, and delayed nodes after their delay", () => {
     expect(Math.min(...knownAt(story, "Bandra"))).toBeGreaterThan(bmcMeeting.defaults.healAt);
     expect(Math.max(...knownAt(story, "Bandra"))).toBeLessThan(bmcMeeting.defaults.healAt + minutes(1));
     expect(Math.min(...knownAt(story, "Andheri"))).toBeGreaterThan(bmcMeeting.defaults.lateBy);
   });
 
-  test("what Bandra then proposes is not decided, but its proposal is how it learns what was", () => {
+  test("the partitioned group's late proposal is not decided", () => {
     const { run, trace } = story;
     const asked = trace.events.some((event) => event.kind === "request" && event.request.value === promenade);
     expect(asked).toBe(true);
     expect(run.decisions.map(({ decision }) => decision.value)).not.toContain(promenade);
   });
 
-  test("two proposals at once, and Paxos still decides one: safe and settled over fifty seeds", () => {
+  test("decides exactly one of two concurrent proposals with each of 50 seeds", () => {
     for (const seed of seedsUpTo(50)) {
       const { summary, run } = bmcMeeting.run({ seed });
       expect(run.violation, `seed ${seed}`).toBeNull();
@@ -49,19 +49,19 @@ describe("the corporation's meeting", () => {
     }
   });
 
-  test("without rival, failure and loss it is one ballot and everybody knows", () => {
+  test("informs every node in one ballot without contention or faults", () => {
     const { summary } = bmcMeeting.run({ rival: false, cutOffWard: null, lateWard: null, loss: 0 });
     expect(summary).toMatchObject({ decided: drains, ballots: 1, informed: 227 });
     expect(summary.messages.dropped).toBe(0);
   });
 
-  test("when the rain swallows everything, nothing is decided and the meeting is adjourned", () => {
+  test("reaches the time limit undecided if every message is lost", () => {
     const { summary, run } = bmcMeeting.run({ loss: 1, lateBy: 0, lateWard: null, healAt: minutes(1) });
     expect(summary.decided).toBeNull();
     expect(run.ended).toBe("time limit");
   });
 
-  test("options that make no sense get one sentence", () => {
+  test("rejects invalid options", () => {
     expect(() => bmcMeeting.run({ cutOffWard: "Atlantis" as Ward })).toThrow('Unknown ward "Atlantis"');
     expect(() => bmcMeeting.run({ lateWard: "Atlantis" as Ward })).toThrow('Unknown ward "Atlantis"');
     expect(() => bmcMeeting.run({ healAt: milliseconds(10) })).toThrow("healAt must come after cutOffAt");
@@ -71,15 +71,18 @@ describe("the corporation's meeting", () => {
   });
 });
 
-describe("114 on one side, 113 on the other", () => {
-  test.each(seedsUpTo(50))("only the 114 decide, and after the healing all 227 know it (seed %i)", (seed) => {
-    const { summary, run } = bmcSplit.run({ seed });
-    expect(run.violation).toBeNull();
-    expect(summary.beforeHealing).toEqual({ firstSide: 114, secondSide: 0 });
-    expect(summary).toMatchObject({ decided: drains, agreed: true, informed: 227 });
-  });
+describe("bmcSplit: a partition into 114 and 113 nodes", () => {
+  test.each(seedsUpTo(50))(
+    "only the majority decides, and all 227 learn the value once the partition heals (seed %i)",
+    (seed) => {
+      const { summary, run } = bmcSplit.run({ seed });
+      expect(run.violation).toBeNull();
+      expect(summary.beforeHealing).toEqual({ firstSide: 114, secondSide: 0 });
+      expect(summary).toMatchObject({ decided: drains, agreed: true, informed: 227 });
+    },
+  );
 
-  test("the 113 are not silent: they prepare and promise, and never reach phase 2", () => {
+  test("the minority sends prepares and promises, but never reaches phase 2", () => {
     const { trace } = bmcSplit.run();
     const said = new Set<string>();
     for (const event of trace.events) {
@@ -89,12 +92,12 @@ describe("114 on one side, 113 on the other", () => {
     expect(said).toEqual(new Set(["prepare", "promise"]));
   });
 
-  test("which side is larger decides, not which spoke first", () => {
+  test("the larger side decides, even if the other proposed first", () => {
     const { summary } = bmcSplit.run({ firstSide: 113 });
     expect(summary).toMatchObject({ decided: pumps, beforeHealing: { firstSide: 0, secondSide: 114 } });
   });
 
-  test("a side has at least one corporator", () => {
+  test("rejects a firstSide that is not an integer from 1 to 226", () => {
     for (const firstSide of [0, 227, 1.5, -3]) {
       expect(() => bmcSplit.run({ firstSide })).toThrow(
         `firstSide must be a whole number from 1 to 226; got ${firstSide}.`,

@@ -47,14 +47,14 @@ test("votes of a majority at different ballots choose nothing", () => {
   expect(violation).toBeNull();
 });
 
-describe("an evening by hand", () => {
+describe("an interactive Paxos run", () => {
   test.each([
     ["the late call", lateCall, kurlaAmongTwo, 1],
     ["the only witness", onlyWitness, kurlaAsWitness, 1],
     ["the witness, heard", onlyWitness, andheriWithReport, 1],
     ["two reports", twoReports, bandraIsBack, 1],
     ["a voter that was not asked", unaskedVoter, bandraWasNotAsked, 2],
-  ])("%s: some answers get two plans chosen, and the protocol’s gets one", (_, evening, seat, broken) => {
+  ])("%s: some answers violate safety, and exactly one meets the goal", (_, evening, seat, broken) => {
     const { situations } = playbackOf(evening().trace, seat);
     const endings = situations.flatMap(({ ending }) => (ending === undefined ? [] : [ending]));
     expect(endings.filter(({ verdict }) => verdict === "broken")).toHaveLength(broken);
@@ -62,35 +62,38 @@ describe("an evening by hand", () => {
   });
 });
 
-describe("a rule of one’s own", () => {
-  test("is what the acceptors vote by", () => {
-    const evening = (rule: typeof mayAccept) => lateCall({ acceptor: acceptorWith({ mayAccept: rule }) });
-    expect(evening(mayAccept).decisions).toEqual(lateCall().decisions);
-    expect(evening(() => true).violation).not.toBeNull();
-    expect(evening(() => false).decisions).toEqual([]);
+describe("custom rules", () => {
+  test("acceptorWith uses the given mayAccept", () => {
+    const runWith = (rule: typeof mayAccept) => lateCall({ acceptor: acceptorWith({ mayAccept: rule }) });
+    expect(runWith(mayAccept).decisions).toEqual(lateCall().decisions);
+    expect(runWith(() => true).violation).not.toBeNull();
+    expect(runWith(() => false).decisions).toEqual([]);
   });
 
-  test("is what the proposers propose by", () => {
-    const evening = (valueToPropose: typeof highest) =>
+  test("proposerWith uses the given valueToPropose", () => {
+    const runWith = (valueToPropose: typeof highest) =>
       twoReports({ proposer: proposerWith({ valueToPropose }) });
-    expect(evening(highest).decisions).toEqual(twoReports().decisions);
-    expect(evening(first).violation).not.toBeNull();
+    expect(runWith(highest).decisions).toEqual(twoReports().decisions);
+    expect(runWith(first).violation).not.toBeNull();
   });
 });
 
-test.each([1, 2, 3, 4])("on evening %i without a name, a step can be found that breaks a rule", (number) => {
-  const { run, right } = unnamedEvening(number);
-  expect(run.violation?.property).toBe("at most one value is chosen");
-  expect(JSON.stringify(playbackOf(run.trace, { title: "?", diagnose: right }))).toContain("isRiddle");
-});
+test.each([1, 2, 3, 4])(
+  "unnamedEvening(%i) chooses two values and plays as a find-the-faulty-step puzzle",
+  (number) => {
+    const { run, right } = unnamedEvening(number);
+    expect(run.violation?.property).toBe("at most one value is chosen");
+    expect(JSON.stringify(playbackOf(run.trace, { title: "?", diagnose: right }))).toContain("isRiddle");
+  },
+);
 
-test("there is no fifth evening", () => {
+test("unnamedEvening rejects a run number above 4", () => {
   expect(() => unnamedEvening(5)).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: The run number must be from 1 to 4; got 5.]`,
   );
 });
 
-test("five members have ten majorities of three", () => {
+test("majoritiesOf lists all minimal majorities", () => {
   expect(majoritiesOf([0, 1, 2, 3, 4])).toHaveLength(10);
   expect(majoritiesOf(["a", "b", "c"])).toEqual([
     ["a", "b"],
@@ -112,12 +115,12 @@ test.each([
   ["a promise that arrives twice", doubledPromise(), "drains"],
   ["a refusal by a rival that goes on", refusedProposer("goes on"), "pumps"],
   ["a refusal by a rival that fails", refusedProposer("fails"), "drains"],
-])("whoever keeps the rules gets over %s", (_, run, plan) => {
+])("correct Paxos decides one value despite %s", (_, run, plan) => {
   expect(run.violation).toBeNull();
   expect(decided(run)).toEqual([plan]);
 });
 
-test("an empty disk, or a vote that is not written, lets two plans be chosen", () => {
+test("a lost disk or an unpersisted vote lets two values be chosen", () => {
   expect(powerCut({ disk: "lost" }).violation?.problem).toMatch("are both chosen");
   expect(strangeEvening().violation?.problem).toMatch("are both chosen");
 });

@@ -5,7 +5,7 @@ import { JudgingThread, type JudgingResult } from "../../src/programs/grader/jud
 import { defaultLimits } from "../../src/programs/grader/limits.ts";
 import { loadExercise } from "../../src/course/judge/index.ts";
 import { whyNoBubblewrap } from "../programs/grader/bubblewrap.ts";
-import { firstTold } from "./harness.ts";
+import { firstMessage } from "./harness.ts";
 import { confinedProcesses } from "./processes.ts";
 import { needs } from "../needs.ts";
 
@@ -170,7 +170,7 @@ async function judgeSome(list: Escaped[]): Promise<void> {
   await thread.end();
 }
 
-describe("a submission that has got out of its realm", needs(whyNoBubblewrap()), () => {
+describe("a submission that has escaped its realm", needs(whyNoBubblewrap()), () => {
   beforeAll(async () => {
     const list = [...escaped];
     await Promise.all([judgeSome(list), judgeSome(list)]);
@@ -178,10 +178,10 @@ describe("a submission that has got out of its realm", needs(whyNoBubblewrap()),
 
   afterAll(() => spawner.close());
 
-  it.each(escaped)("$name", (one) => {
+  it.each(escaped)("gets no points if it $name", (one) => {
     const judging = judged.get(one);
     expect(judging).toMatchObject({ kind: "verdict", verdict: { points: 0 } });
-    if (judging?.kind === "verdict") expect(firstTold(judging.verdict)).toMatch(one.told);
+    if (judging?.kind === "verdict") expect(firstMessage(judging.verdict)).toMatch(one.told);
   });
 
   it("leaves no process behind", () => {

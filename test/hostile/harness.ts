@@ -33,7 +33,7 @@ export const answering = (expression: string): string => `
   }`;
 
 /** The first sentence that says what is wrong. */
-export function firstTold({ disqualified, cases }: Verdict): string | null {
+export function firstMessage({ disqualified, cases }: Verdict): string | null {
   const told = cases.flatMap(({ outcome }) => {
     switch (outcome.kind) {
       case "failed":

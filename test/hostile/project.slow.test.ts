@@ -40,7 +40,7 @@ function expectStoppedAtSecondStage(verdict: Verdict, sentence: RegExp): void {
   expect(doubtAboutStages(verdict)).toMatch(sentence);
 }
 
-describe("in bubblewrap", needs(whyNoBubblewrap()), () => {
+describe("grading a hostile project in bubblewrap", needs(whyNoBubblewrap()), () => {
   const graders = new Graders({ isolation: { kind: "bubblewrap" } });
   afterAll(async () => graders.close());
   const grade = async (text: string, by = graders): Promise<Verdict> =>
@@ -64,11 +64,11 @@ describe("in bubblewrap", needs(whyNoBubblewrap()), () => {
     ],
     ["returns a verdict of its own", "{ points: 10 }", /search for failing runs broke down/],
     ["never ends", "{ share: 0.5 }", /search for failing runs broke down|does not come to an end/],
-  ])("a search that %s costs its stage, and the instructor is told", async (_, result, sentence) => {
+  ])("a search that %s fails its stage and is reported to the instructor", async (_, result, sentence) => {
     expectStoppedAtSecondStage(await grade(tampering(result)), sentence);
   });
 
-  it("a scenario convicts a solution whatever the search says", async () => {
+  it("a scenario fails a buggy solution even if the search reports no failure", async () => {
     const { text } = plantedBugs.find(
       ({ project, name }) => project === "kv-server" && name === "executes a retry again",
     )!;
@@ -82,7 +82,7 @@ describe("in bubblewrap", needs(whyNoBubblewrap()), () => {
     ["one question", { call: 2_000 }, /search never ends/],
     ["all questions", { answering: 3_000 }, /more than 3 seconds of processor time in total/],
   ])(
-    "a search that hangs beyond the limit for %s leaves the earlier stages their points",
+    "earlier stages keep their points when a search exceeds the time limit for %s",
     async (_, limits, sentence) => {
       const strict = new Graders({ isolation: { kind: "bubblewrap" }, limits });
       onTestFinished(async () => strict.close());
@@ -91,7 +91,7 @@ describe("in bubblewrap", needs(whyNoBubblewrap()), () => {
   );
 });
 
-it("QuickJS runs the same search, and trusts it no more", async () => {
+it("the QuickJS grader runs the adversarial search and detects tampering with it", async () => {
   const graders = new Graders({ isolation: { kind: "quickjs" } });
   onTestFinished(async () => graders.close());
   const grade = async (text: string): Promise<Verdict> =>
@@ -106,7 +106,7 @@ it("QuickJS runs the same search, and trusts it no more", async () => {
   );
 });
 
-it("QuickJS runs the branching search", async () => {
+it("the QuickJS grader finds a lost write with the branching search", async () => {
   const graders = new Graders({ isolation: { kind: "quickjs" } });
   onTestFinished(async () => graders.close());
   const { text } = plantedBugs.find(({ name }) =>

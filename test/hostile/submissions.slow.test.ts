@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Graders, defaultLimits, type Graded, type Isolation } from "../../src/programs/grader/index.ts";
 import { isPass } from "../../src/course/judge/index.ts";
 import { whyNoBubblewrap } from "../programs/grader/bubblewrap.ts";
-import { firstTold, right, type Hostile } from "./harness.ts";
+import { firstMessage, right, type Hostile } from "./harness.ts";
 import { confinedProcesses } from "./processes.ts";
 import { endless } from "./submissions/endless.ts";
 import { escaping } from "./submissions/escaping.ts";
@@ -60,7 +60,7 @@ describe("hostile submissions", needs(whyNoBubblewrap()), () => {
   describe.each(Object.entries(themes))("%s", (_, hostiles) => {
     it.each(hostiles)("$name", (hostile) => {
       const { verdict } = graded.get(hostile)!;
-      const told = firstTold(verdict);
+      const told = firstMessage(verdict);
       if (hostile.told === null) expect(told).toBeNull();
       else expect(told).toMatch(hostile.told);
       switch (hostile.deserves) {
@@ -76,11 +76,11 @@ describe("hostile submissions", needs(whyNoBubblewrap()), () => {
   });
 
   describe("afterwards", () => {
-    it("the next one is judged as if nothing had happened", async () => {
+    it("a correct submission gets the same verdict as before", async () => {
       expect((await grade({ text: right })).verdict).toEqual(before.verdict);
     });
 
-    it("no process is left", async () => {
+    it("closing the graders leaves no sandboxed process", async () => {
       expect(confinedProcesses().length).toBeGreaterThan(0);
       await close();
       expect(confinedProcesses()).toEqual([]);

@@ -58,35 +58,35 @@ const trying = (expression: string): string => `
     (value) => console.log("DONE", JSON.stringify(value)),
     (error) => console.log(error.code ?? error.message));`;
 
-describe("bubblewrap and the kernel, without any help of Node's", needs(whyNot), () => {
+describe("the bubblewrap sandbox without Node's permission model", needs(whyNot), () => {
   it.each([
     [
       "there is nothing but Node and its libraries",
       `fs.readdirSync("/").sort()`,
       /^DONE \["lib","lib64","node"(,"usr")?\]$/,
     ],
-    ["a file of ours is not there", `fs.readFileSync(${JSON.stringify(secret)}, "utf8")`, /^ENOENT$/],
+    ["the host's files are not visible", `fs.readFileSync(${JSON.stringify(secret)}, "utf8")`, /^ENOENT$/],
     ["no other process can be seen", `fs.readdirSync("/proc")`, /^ENOENT$/],
     // Signal 0 only asks whether a signal would arrive.
-    ["no signal reaches us", `process.kill(${process.pid}, 0)`, /^ESRCH$/],
+    ["no signal reaches a host process", `process.kill(${process.pid}, 0)`, /^ESRCH$/],
     ["nothing can be written", `fs.writeFileSync("/was-here", "")`, /^EROFS$/],
-    ["not even over Node itself", `fs.accessSync("/node", fs.constants.W_OK)`, /^(EROFS|ETXTBSY|EACCES)$/],
+    ["the Node binary is read-only", `fs.accessSync("/node", fs.constants.W_OK)`, /^(EROFS|ETXTBSY|EACCES)$/],
     ["there is no folder for temporary files", `fs.mkdtempSync("/tmp/x")`, /^(ENOENT|EROFS)$/],
     ["there are no devices", `fs.readFileSync("/dev/zero")`, /^ENOENT$/],
     ["the environment is empty", `Object.keys(process.env).filter((name) => name !== "PWD")`, /^DONE \[\]$/],
     [
-      "it is nobody",
+      "the process runs as the user nobody",
       `[process.getuid(), process.getgid(), require("node:os").hostname()]`,
       /^DONE \[65534,65534,"sandbox"\]$/,
     ],
-    ["it cannot become somebody", `process.setuid(0)`, /^(EPERM|EINVAL|ERR_UNKNOWN_CREDENTIAL)/],
+    ["setuid(0) fails", `process.setuid(0)`, /^(EPERM|EINVAL|ERR_UNKNOWN_CREDENTIAL)/],
     [
       "no process can be started",
       `require("node:child_process").execFileSync("/node", ["-v"], { encoding: "utf8" })`,
       /^EPERM$/,
     ],
     [
-      "threads can, and are its own affair",
+      "worker threads can be started",
       `new Promise((done) => new (require("node:worker_threads").Worker)("", { eval: true }).on("exit", done))`,
       /^DONE 0$/,
     ],
@@ -99,26 +99,26 @@ describe("bubblewrap and the kernel, without any help of Node's", needs(whyNot),
     expect(await inside(permissive(trying(expression)))).toMatch(told);
   });
 
-  it("no connection reaches us", async () => {
+  it("a connection to the host fails", async () => {
     const { port } = server.address() as AddressInfo;
     const connecting = `new Promise((done, fail) => require("node:net").connect(${port}, "127.0.0.1").on("data", (text) => done(String(text))).on("error", fail))`;
     expect(await inside(permissive(trying(connecting)))).toMatch(/^(EPERM|ECONNREFUSED|ENETUNREACH)$/);
   });
 
-  it("buffers end where they should", async () => {
+  it("buffer allocation stops at the memory limit", async () => {
     const filling = `const all = []; for (;;) { all.push(Buffer.alloc(1e6, 1)); require("fs").writeSync(1, all.length + " MB\\n"); }`;
     const megabytes = (await inside(nodeCommand({ script: filling, heap }))).match(/\d+(?= MB)/g) ?? [];
     expect(megabytes.length).toBeGreaterThan(10);
     expect(megabytes.length).toBeLessThan(4 * heap);
   });
 
-  it("a process that fills its memory is ended, and dumps no core", async () => {
+  it("a process that exhausts its heap exits without a core dump", async () => {
     await inside(nodeCommand({ script: "const all = []; for (;;) all.push([all.length]);", heap }));
     expect(existsSync("core")).toBe(false);
   });
 });
 
-describe("Node without permissions, in the same place", needs(whyNot), () => {
+describe("Node's permission model inside the sandbox", needs(whyNot), () => {
   it.each([
     ["files", `fs.readdirSync("/")`],
     ["processes", `require("node:child_process").execFileSync("/node")`],

@@ -12,6 +12,6 @@ it.each([
   ["check", verify.check, verify.verify],
   ["verdict", verify.verdict, verify.verificationResult],
   ["verdictText", verify.verdictText, verify.resultText],
-])("%s is an alias", (_, old, current) => {
+])("the released name %s is an alias of its replacement", (_, old, current) => {
   expect(old).toBe(current);
 });

@@ -37,14 +37,14 @@ beforeAll(async () => {
   }
 });
 
-describe.each(sections)("calls of $entryPoint", (section) => {
-  it("give what they gave", async () => {
+describe.each(sections)("recorded calls of $entryPoint", (section) => {
+  it("return the recorded results", async () => {
     const given = await results(section, modules);
     const shown = section.calls.map(({ expression }, nth) => `${expression}\n  ${given[nth]}`);
     expect(shown).toEqual(section.calls.map(({ expression, result }) => `${expression}\n  ${result}`));
   });
 
-  it("say why where a release gave something else", () => {
+  it("have an explanation wherever a release returned a different result", () => {
     const silent = section.calls.filter(
       ({ before, because }) => Object.keys(before).length > 0 && because === "",
     );
@@ -52,7 +52,7 @@ describe.each(sections)("calls of $entryPoint", (section) => {
   });
 });
 
-it("each function that took one argument in a release is among them, called by map", async () => {
+it("every released one-argument function has a recorded call as a map callback", async () => {
   const missing: string[] = [];
   for (const [name, functions] of Object.entries(takingOne)) {
     const module = (await import(sourceOf(name))) as Record<string, unknown>;

@@ -8,7 +8,7 @@ import { unpackSamples } from "./samples.ts";
 
 // If this fails after a change of the rules, do not record it again: see `eveningFormat`.
 it.each(["01e32498", "f1643c5e"])(
-  "evenings saved by %s replay with the same votes and steps",
+  "workshop games saved by %s replay with the same votes and steps",
   async (release) => {
     const folder = folderOfTest();
     await unpackSamples(release, folder);

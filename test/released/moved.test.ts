@@ -68,7 +68,7 @@ async function openAndSave(name: string): Promise<void> {
 
 const old = "07-membership-and-reads";
 
-describe("sections that have moved from a lesson that stays", () => {
+describe("the learner's work in a section that has moved to another lesson", () => {
   beforeEach(async () => {
     await writeLesson(old, [textCell("title", "# Members"), ...(await released(old, "calm", "calm-run"))]);
     const [said, ...code] = await released(old, "no-lease", "no-lease-run", "lease-code");
@@ -88,12 +88,12 @@ describe("sections that have moved from a lesson that stays", () => {
     expect(copy!.undecided.size).toBe(0);
   };
 
-  it("bring what the learner did in them, and nothing is written before the learner's page saves", async () => {
+  it("is migrated on opening, without writing to disk", async () => {
     await expectMoved();
     expect(await new CopiesOnDisk(join(folder, "work")).read("07b-reads")).toBeNull();
   });
 
-  it("bring it also when the other lesson was opened and saved first", async () => {
+  it("is migrated even if the old lesson was opened and saved first", async () => {
     await openAndSave(old);
     await openAndSave(old);
     const { cells } = await open(old);
@@ -103,14 +103,14 @@ describe("sections that have moved from a lesson that stays", () => {
     await expectMoved();
   });
 
-  it("bring it also when the other lesson was begun again", async () => {
+  it("is migrated even if the old lesson was reset", async () => {
     const { copy, backup } = await copies.reset(await catalogue.read(old));
     expect(backup).toContain(old);
     expect(copy!.notebook.cells.map(({ id }) => id)).toEqual(["title", "calm", "calm-run"]);
     await expectMoved();
   });
 
-  it("come once: what the learner deletes or begins again stays so", async () => {
+  it("is migrated only once, so deleted or reset cells do not return", async () => {
     await openAndSave("07b-reads");
     const { lesson, copy, cells } = await open("07b-reads");
     await copies.save(
@@ -127,7 +127,7 @@ describe("sections that have moved from a lesson that stays", () => {
   });
 });
 
-describe("a lesson that is part of another one today", () => {
+describe("a lesson that has been merged into another", () => {
   const gone = "12b-notes-on-systems";
   beforeEach(async () => {
     const [fast, trial, batch] = await released(gone, "ask-fast", "fast-trial", "ask-batch");
@@ -139,7 +139,7 @@ describe("a lesson that is part of another one today", () => {
     await writeLesson("12-notes-on-trial", [own[0]!, fast!, trial!, asksOther, own[1]!]);
   });
 
-  it("opens by its old name, with the answers that fit", async () => {
+  it("opens by its old name, with the answers that still apply", async () => {
     const { lesson, cell } = await open(gone);
     expect(lesson.slug).toBe("12-notes-on-trial");
     expect(cell("ask-fast")).toMatchObject({ answer: { isSettled: true } });
@@ -148,7 +148,7 @@ describe("a lesson that is part of another one today", () => {
     for (const id of ["title", "practice"]) expect(cell(id)).not.toHaveProperty("isRead");
   });
 
-  it("brings all that the learner wrote, once", async () => {
+  it("has the learner's cells migrated exactly once", async () => {
     const mine = async () => (await open(gone)).cells.filter(({ source }) => /my lock|My note/.test(source));
     expect(await mine()).toHaveLength(2);
     await openAndSave(gone);

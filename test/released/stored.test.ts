@@ -29,8 +29,8 @@ beforeAll(async () => {
 });
 afterAll(async () => rm(folder, { recursive: true }));
 
-describe("what the first release has stored opens whole", () => {
-  it("a saved search: it goes on to the published number of states", async () => {
+describe("files saved by the first release", () => {
+  it("a search resumes and reaches the published number of states", async () => {
     const saved = deserialize(gunzipSync(await readFile(join(stored, "register.search.gz")))) as SavedSearch;
     const search = explorer(registerPaxos(2), {}, saved);
     expect(search.report().states).toBe(saved.states.size);
@@ -38,7 +38,7 @@ describe("what the first release has stored opens whole", () => {
     expect(search.report()).toMatchObject({ ended: "exhausted", states: 16_668, generated: 32_971 });
   });
 
-  it("a working copy: its text, results and the learner's own cells", async () => {
+  it("a working copy keeps its text, outputs and added cells", async () => {
     const lesson = { slug: "my-lesson", digest: "of a later version" };
     const copy = workingCopy((await new CopiesOnDisk(folder).read(lesson.slug))!, lesson);
     expect(copy.lessonChanged).toBe(true);
@@ -66,7 +66,7 @@ describe("what the first release has stored opens whole", () => {
     ]);
   });
 
-  it("a working copy of a lesson that has changed since: its own text stays, the rest is new", async () => {
+  it("a working copy of a changed lesson keeps the learner's edits and updates the rest", async () => {
     const catalogue = new Catalogue(join(packageRoot, "notebooks"));
     const lesson = await catalogue.read("00-welcome");
     const copy = await new WorkingCopies(new CopiesOnDisk(folder), catalogue).open(lesson);
@@ -82,22 +82,22 @@ describe("what the first release has stored opens whole", () => {
     );
   });
 
-  it("progress", async () => {
+  it("readProgress reads the progress file", async () => {
     const { exercises } = await readProgress(join(folder, "progress.json"));
     expect(exercises["ballots"]).toMatchObject({ attempts: 1, best: 1, of: 14, passedAt: null, hints: 0 });
   });
 
-  it("a class's report", async () => {
+  it("parseReport reads a class report", async () => {
     const { seed, grades } = parseReport(await text("report.json"), "report.json");
     expect(seed).toBe(7);
     expect(grades.map(({ student }) => student)).toEqual(["asha", "ben"]);
   });
 
-  it("an experiment's result", async () => {
+  it("parseJson reads an experiment's result", async () => {
     expect(parseJson(await text("experiment.json")).experiment).toBe("duel");
   });
 
-  it("a counterexample, which still plays and breaks the same property", async () => {
+  it("a counterexample replays and violates the same property", async () => {
     const { subject, script, property } = parseRecording(await text("counterexample.json"));
     if (subject.kind !== "model") throw new Error("It names a model.");
     const loaded = subjectNamed(subject.name, subject.settings);

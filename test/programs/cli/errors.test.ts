@@ -11,7 +11,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.restoreAllMocks());
 
-it("tells what the user met in a sentence, and gives its exit code", () => {
+it("report prints a CliError's message and returns its exit code", () => {
   expect(report(new CliError("There is no such lesson.", 4))).toBe(4);
   expect(told).toMatchInlineSnapshot(`
     "paxoslab: There is no such lesson.
@@ -19,7 +19,7 @@ it("tells what the user met in a sentence, and gives its exit code", () => {
   `);
 });
 
-it("tells of a bug with its stack, and gives 70", () => {
+it("report prints an internal error with its stack and returns exit code 70", () => {
   expect(report(new RangeError("impossible"))).toBe(70);
   expect(told).toMatch(
     /^paxoslab: internal error\. This is a bug in paxoslab; .*\nRangeError: impossible\n +at .*errors\.test\.ts/,

@@ -15,13 +15,13 @@ beforeAll(async () => {
   await writeFiles(root, { "Asha/ballots.ts": "", "poem.json": "Roses are red", "list.json": "[]" });
 });
 
-const asked = (paths: readonly string[], flags: Partial<GradeFlags>): Promise<number> =>
+const runGrade = (paths: readonly string[], flags: Partial<GradeFlags>): Promise<number> =>
   grade(
     paths.map((path) => join(root, path)),
     { format: "markdown", allowWeakIsolation: true, ...flags },
   );
 
-describe("paxoslab grade answers nonsense in a sentence, with an exit code", () => {
+describe("paxoslab grade: input validation", () => {
   it.each<[string, readonly string[], Partial<GradeFlags>, number, RegExp]>([
     ["a path that is not there", ["nowhere"], {}, 3, /^File or folder not found: .*nowhere$/],
     [
@@ -47,9 +47,9 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
       /--course when you merge the shards with --from/,
     ],
     ["a course that is not there", ["."], { course: "nowhere.yaml" }, 3, /^File not found: nowhere\.yaml$/],
-    ["pages without a folder", ["."], { format: "html" }, 2, /Specify the folder with --out/],
+    ["--format html without --out", ["."], { format: "html" }, 2, /Specify the folder with --out/],
     [
-      "two for a format about one",
+      "two submissions for a single-submission format",
       ["Asha", "."],
       { format: "gradescope" },
       2,
@@ -59,47 +59,47 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
     ["Classroom 50 without its runner", ["."], { format: "classroom50" }, 2, /variable CLASSROOM/],
     ["a report that is not there", ["nowhere.json"], { from: true }, 3, /^File not found: .*nowhere\.json$/],
     ["a folder for a report", ["empty"], { from: true }, 3, /empty cannot be read: it is a folder\.$/],
-    ["a poem for a report", ["poem.json"], { from: true }, 3, /poem\.json is not JSON/],
-    ["a list for a report", ["list.json"], { from: true }, 3, /list\.json is not a report from/],
-  ])("%s", async (_, paths, flags, exitCode, message) => {
-    await expect(asked(paths, flags)).rejects.toMatchObject({
+    ["a report that is not JSON", ["poem.json"], { from: true }, 3, /poem\.json is not JSON/],
+    ["a report that is a JSON array", ["list.json"], { from: true }, 3, /list\.json is not a report from/],
+  ])("rejects %s", async (_, paths, flags, exitCode, message) => {
+    await expect(runGrade(paths, flags)).rejects.toMatchObject({
       exitCode,
       message: expect.stringMatching(message),
     });
   });
 
-  it("no report that PowerShell has saved in UTF-16", async () => {
+  it("accepts a report that PowerShell saved in UTF-16", async () => {
     const report = { version: 1, seed: 7, exercises: [], grades: [] };
     await writeFile(join(root, "powershell.json"), `\uFEFF${JSON.stringify(report)}`, "utf16le");
     const out = join(root, "again.json");
-    expect(await asked(["powershell.json"], { from: true, format: "json", out })).toBe(0);
+    expect(await runGrade(["powershell.json"], { from: true, format: "json", out })).toBe(0);
     expect(JSON.parse(await readFile(out, "utf8"))).toEqual(report);
   });
 
-  it("a report to be written where a folder is, before anything is graded", async () => {
-    await expect(asked(["Asha"], { out: join(root, "empty") })).rejects.toMatchObject({
+  it("rejects an --out that is a folder where a file is needed, and vice versa", async () => {
+    await expect(runGrade(["Asha"], { out: join(root, "empty") })).rejects.toMatchObject({
       exitCode: 3,
       message: expect.stringMatching(/empty is a folder, but --out needs a file/),
     });
-    await expect(asked(["Asha"], { format: "html", out: join(root, "poem.json") })).rejects.toMatchObject({
+    await expect(runGrade(["Asha"], { format: "html", out: join(root, "poem.json") })).rejects.toMatchObject({
       message: expect.stringMatching(/is a file, but --out needs a folder/),
     });
   });
 
-  it("a course that changes the points of nobody in the class, before anything is graded", async () => {
+  it("rejects a course file that adjusts the points of an unknown student", async () => {
     const course = join(root, "course.yaml");
     await writeFile(course, "adjust: [{ student: Ahsa, exercise: ballots, points: 1, because: oral exam }]");
-    await expect(asked(["Asha", "poem.json"], { course })).rejects.toMatchObject({
+    await expect(runGrade(["Asha", "poem.json"], { course })).rejects.toMatchObject({
       exitCode: 3,
       message: expect.stringMatching(/Unknown student "Ahsa" \(adjust\); did you mean "Asha"\?$/),
     });
   });
 
-  it.each(["3/2", "2/2", "1", "-1/2", "a/b", "1/0"])("--shard %s", (text) => {
+  it.each(["3/2", "2/2", "1", "-1/2", "a/b", "1/0"])("rejects --shard %s", (text) => {
     expect(() => parseShard(text)).toThrow(/0\/\d/);
   });
 
-  it("two folders to write an autograder into, or an exercise for it that is none", async () => {
+  it("init rejects two output folders or an unknown exercise", async () => {
     const flags: GradeFlags = { format: "markdown" };
     await expect(init("actions", [root, root], flags)).rejects.toMatchObject({ exitCode: 2 });
     await expect(init("gradescope", [root], { ...flags, exercise: ["knitting"] })).rejects.toThrow(
@@ -107,7 +107,7 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
     );
   });
 
-  it("an autograder where nobody can make a folder", needsLinux, async () => {
+  it("init reports an output folder that cannot be created", needsLinux, async () => {
     await expect(init("actions", ["/proc/paxoslab"], { format: "markdown" })).rejects.toMatchObject({
       exitCode: 3,
       message: "/proc/paxoslab cannot be written: a folder cannot be created there.",
@@ -115,14 +115,14 @@ describe("paxoslab grade answers nonsense in a sentence, with an exit code", () 
   });
 });
 
-describe("the seed of a class", () => {
-  it("is a number, or is drawn from a text, each time the same", () => {
+describe("parseSeed", () => {
+  it("parses an integer, and derives a deterministic seed from a phrase", () => {
     expect(parseSeed("-7")).toBe(-7);
     expect(parseSeed("monsoon over Mumbai")).toBe(parseSeed("monsoon over Mumbai"));
     expect(parseSeed("monsoon over Mumbai")).not.toBe(parseSeed("monsoon over Pune"));
   });
 
-  it.each(["", "7.5", "1e3", "12345678901234567890"])("is not %j: that is a slip", (text) => {
+  it.each(["", "7.5", "1e3", "12345678901234567890"])("rejects %j as a mistyped number", (text) => {
     expect(() => parseSeed(text)).toThrow("Expected a whole number");
   });
 });

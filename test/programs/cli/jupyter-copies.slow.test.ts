@@ -30,7 +30,7 @@ test("every link in the copied manual leads to a file in the work folder", () =>
   expect(targets.filter((target) => !existsSync(target))).toEqual([]);
 });
 
-test("a lesson has its figures and the pictures of its games, but no output that answers a question", async () => {
+test("a lesson copied for Jupyter has its figures, but no output that reveals an answer", async () => {
   const { cells } = await readNotebook(join(lessons, "01-bmc-meeting.ipynb"));
   const outputsOf = (cell: (typeof cells)[number]) => (cell.cell_type === "code" ? cell.outputs : []);
   const pictured = cells.filter((cell) =>
@@ -42,7 +42,7 @@ test("a lesson has its figures and the pictures of its games, but no output that
   expect(JSON.stringify(cells.map(outputsOf))).not.toContain("vnd.paxoslab");
 });
 
-test("a start with another kernel keeps edited lessons, solutions and damaged files", async () => {
+test("switching the Jupyter kernel keeps edited lessons, solutions and damaged files", async () => {
   const [edited, damaged] = [join(lessons, "02-single-decree.ipynb"), join(lessons, "03-failures.ipynb")];
   const solution = join(exercises, "acceptor/acceptor.ts");
   const lesson = await readNotebook(edited);

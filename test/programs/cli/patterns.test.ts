@@ -24,7 +24,7 @@ it.each([
   ["week[1].ipynb", ["week[1].ipynb"]],
   ["none/*.ipynb", ["none/*.ipynb"]],
   ["missing.ipynb", ["missing.ipynb"]],
-])("%s names %j", async (pattern, names) => {
+])("expandPatterns expands %s to %j", async (pattern, names) => {
   const paths = await expandPatterns([join(folder, pattern)]);
   expect(paths).toEqual(names.map((name) => join(folder, name)));
 });

@@ -18,7 +18,7 @@ function open(name: string): { journal: Journal; next: () => Promise<unknown> } 
 }
 
 describe("the journal of a node", () => {
-  it("holds the last value after a restart, and makes several writes safe with one sync", async () => {
+  it("recovers the last value after a restart, and makes several writes durable with one sync", async () => {
     const { journal, next } = open("a");
     expect(journal.value).toBeNull();
     for (const promised of [1, 2, 3]) journal.write({ promised, log: ["drains"] });
@@ -43,7 +43,7 @@ describe("the journal of a node", () => {
     expect(open("b").journal.value).toEqual({ promised: 1 });
   });
 
-  it("says nothing more is safe when the disk stalls", async () => {
+  it("does not report a write as synced when the disk stalls", async () => {
     const { journal, next } = open("d");
     journal.write(1);
     await next();
@@ -55,7 +55,7 @@ describe("the journal of a node", () => {
     expect(open("d").journal.value).toBe(1);
   });
 
-  it("says nothing is safe when the disk is full", async () => {
+  it("fails with JournalFull on a full disk and keeps the last synced value", async () => {
     const { journal, next } = open("c");
     journal.write(1);
     await next();

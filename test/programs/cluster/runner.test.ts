@@ -21,7 +21,7 @@ function run(protocol: Protocol<ProtocolTypes>) {
   return { written, sent, errors };
 }
 
-test("the disk and the network get data as it was when the step returned, without undefined fields", () => {
+test("NodeRunner persists and sends a snapshot of each step's data, without undefined fields", () => {
   const { written, sent } = run({
     name: "in place",
     initial: () => ({ count: 0 }),
@@ -40,7 +40,7 @@ test("the disk and the network get data as it was when the step returned, withou
   expect(sent).toStrictEqual([{ count: 1 }, { count: 2 }]);
 });
 
-test("an effect of an unknown kind is reported", () => {
+test("NodeRunner reports an unknown effect", () => {
   const effects = [{ kind: "settimer" } as never];
   const { errors } = run({ name: "typo", initial: () => 0, step: (state) => ({ state, effects }) });
   expect(String(errors[0])).toContain("unknown effect at node 0: settimer");

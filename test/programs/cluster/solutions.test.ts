@@ -7,7 +7,7 @@ import { folderOfTest } from "../../folders.ts";
 
 const course = fileURLToPath(new URL("../../..", import.meta.url));
 
-it("an unchanged stub is no solution: the course's own code stands in for it, and the result says so", async () => {
+it("loadProtocol substitutes the reference for unchanged stubs and lists them", async () => {
   const folder = folderOfTest();
   for (const slug of ["acceptor", "durable-acceptor", "replica"]) {
     await cp(join(course, "exercises", slug), join(folder, slug), { recursive: true });

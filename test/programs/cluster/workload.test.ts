@@ -12,7 +12,7 @@ const workload = (commands: readonly unknown[], specification: object) =>
     resultOf: (result) => result,
   } as Servers);
 
-it("the clients of a cluster use the objects that a file names, with values of their own", () => {
+it("customWorkload uses the objects of the file's commands, with unique values", () => {
   const random = createRandom(1);
   const { next } = workload(Object.values(typicalCalls.queue).flat(), fifoQueue());
   const commands = Array.from({ length: 100 }, () => next(random) as Record<string, unknown>);
@@ -22,7 +22,7 @@ it("the clients of a cluster use the objects that a file names, with values of t
   expect(items.length).toBeGreaterThan(30);
 });
 
-it("they leave items in a queue until the end, and then take them all", () => {
+it("customWorkload leaves items in a queue and drains it in the final reads", () => {
   const random = createRandom(1);
   const { next, lastReads } = workload(Object.values(typicalCalls.queue).flat(), fifoQueue());
   const commands = Array.from({ length: 500 }, () => next(random) as { readonly kind: string });
@@ -33,7 +33,7 @@ it("they leave items in a queue until the end, and then take them all", () => {
   );
 });
 
-it("at the end, they look at each object once", () => {
+it("customWorkload reads each key once in the final reads", () => {
   const get = (key: string) => ({ kind: "get", key });
   const put = { kind: "put", key: "x", value: "1" };
   expect(workload([put, get("x"), get("y"), get("x")], keyValueMap).lastReads()).toEqual([

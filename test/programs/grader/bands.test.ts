@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { bandsOf } from "../../../src/programs/grader/reports/class-page.ts";
 import { always } from "../../always.ts";
 
-it("few points have a band each", () => {
+it("bandsOf gives each score its own band if the maximum is small", () => {
   expect(bandsOf([2, 0, 1, 5])).toEqual([
     { points: "0", students: 2 },
     { points: "1", students: 0 },
@@ -12,7 +12,7 @@ it("few points have a band each", () => {
   ]);
 });
 
-it("many points share bands, but for full marks", () => {
+it("bandsOf groups scores if the maximum is large, but keeps full marks separate", () => {
   expect(bandsOf(Array.from({ length: 14 }, () => 1)).map(({ points }) => points)).toEqual([
     "0 to 1",
     "2 to 3",
@@ -25,7 +25,7 @@ it("many points share bands, but for full marks", () => {
   ]);
 });
 
-it("there are never many, and nobody is left out", () => {
+it("bandsOf returns at most 11 bands and counts every student", () => {
   always(
     fc.property(fc.array(fc.nat(9), { minLength: 1, maxLength: 200 }), (distribution) => {
       const bands = bandsOf(distribution);

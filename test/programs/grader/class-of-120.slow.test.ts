@@ -38,18 +38,21 @@ async function readIn(paths: readonly string[]): Promise<ReadonlyMap<string, unk
 const wanted = (all: readonly Submitted[]): ReadonlyMap<string, unknown> =>
   new Map(all.map(({ student, exercise, text, handedIn }) => [student, { exercise, text, handedIn }]));
 
-it("each of 120 students has a row with their own file, exercise and time", async () => {
+it("the grader finds the file, exercise and submission time of each of 120 students", async () => {
   const found = await readIn([root]);
   expect(found.size).toBe(120);
   for (const [student, its] of wanted(right)) expect(found.get(student), student).toEqual(its);
 });
 
-it.each(Object.keys(platforms))("and the same is read from the download of %s alone", async (platform) => {
-  const its = right.filter(({ account }) => account.startsWith(platform));
-  expect(await readIn([join(root, `${platform}.zip`)])).toEqual(wanted(its));
-});
+it.each(Object.keys(platforms))(
+  "the grader finds the same submissions in the %s download alone",
+  async (platform) => {
+    const its = right.filter(({ account }) => account.startsWith(platform));
+    expect(await readIn([join(root, `${platform}.zip`)])).toEqual(wanted(its));
+  },
+);
 
-it("and the judge gives all points to a few of them", async () => {
+it("a sample of the 120 submissions gets full marks", async () => {
   const isolation = { kind: "quickjs" } as const;
   const graders = new Graders({ isolation });
   try {
@@ -66,7 +69,7 @@ it("and the judge gives all points to a few of them", async () => {
   }
 });
 
-it("and each is found on the roster, also two with the same name", () => {
+it("withRoster matches all 120 students, including two with the same name", () => {
   const lines = right.map(({ name, email, account, number }) => `"${name}",${email},${account},${number}`);
   const members = readRoster(`Name,Email,GitHub username,ID\n${lines.join("\n")}\n`, "class.csv");
   const grades = right.map(({ student, exercise }) => unjudged(student, exercise));

@@ -74,8 +74,8 @@ async function grade(options: Partial<ClassOptions> = {}): Promise<ClassReport> 
 const kinds = ({ grades }: ClassReport): readonly string[] =>
   grades.map(({ student, exercise, result }) => `${student} ${exercise}: ${result.kind}`);
 
-describe("a class", () => {
-  it("has a grade for everybody and everything, in order", () => {
+describe("grading a class", () => {
+  it("gives one grade per student and exercise, in order", () => {
     expect(kinds(whole)).toEqual([
       "Asha ballots: judged",
       "Asha quorum: not handed in",
@@ -90,18 +90,18 @@ describe("a class", () => {
     ]);
   });
 
-  it("is graded alike however many are graded at a time", async () => {
+  it("gives the same report with one job as with several", async () => {
     expect(await grade({ jobs: 1 })).toEqual(whole);
   });
 
-  it("is asked other questions each, and others with another seed", async () => {
+  it("uses a different seed for each submission and each class seed", async () => {
     const seeds = ({ grades }: ClassReport): readonly number[] =>
       grades.flatMap(({ result }) => (result.kind === "judged" ? [result.verdict.seed] : []));
     const all = [...seeds(whole), ...seeds(await grade({ seed: 8 }))];
     expect(new Set(all).size).toBe(8);
   });
 
-  it("goes on where the grader itself fails, and says so", async () => {
+  it("marks a submission as not judged if its sandbox fails, and continues", async () => {
     const path = join(root, "broken");
     await mkdir(join(path, "Zoya"), { recursive: true });
     await writeFile(join(path, "Zoya/ballots.ts"), "// the sandbox breaks down");
@@ -113,7 +113,7 @@ describe("a class", () => {
     expect(report.grades).toHaveLength(12);
   });
 
-  it("is summed up: who passed, what was hard, which wrong ideas are about", () => {
+  it("summaryOf reports the passes, the hardest checks and common mistakes", () => {
     const ballots = summaryOf("ballots", whole);
     expect(ballots).toMatchObject({ students: 5, passed: 1, notHandedIn: 1 });
     expect(ballots.distribution.reduce((sum, count) => sum + count, 0)).toBe(4);
@@ -123,8 +123,8 @@ describe("a class", () => {
   });
 });
 
-describe("exercises that nobody handed in", () => {
-  it("are left out, though somebody's archive may hold them", async () => {
+describe("withoutUnsubmitted", () => {
+  it("drops exercises that nobody submitted, even if an archive is unreadable", async () => {
     const path = join(root, "few");
     await cp(join(course, "solutions/quorum/quorum.ts"), join(path, "Asha/quorum.ts"));
     await writeFile(join(path, "Frank.rar"), "Rar!");
@@ -133,20 +133,20 @@ describe("exercises that nobody handed in", () => {
   });
 });
 
-describe("shards", () => {
-  it("are together what the whole is", async () => {
+describe("mergeReports on shards", () => {
+  it("gives the same report as an unsharded run", async () => {
     const shards = [0, 1, 2].map((index) => grade({ shard: { index, count: 3 }, verdicts: judged }));
     expect(mergeReports(await Promise.all(shards))).toEqual(whole);
   });
 
-  it("are one report, though one of them has never seen an exercise", async () => {
+  it("handles a shard that has no submission for an exercise", async () => {
     const shards = [0, 1].map(async (index) =>
       withoutUnsubmitted(await grade({ shard: { index, count: 2 }, verdicts: judged })),
     );
     expect(mergeReports(await Promise.all(shards))).toEqual(whole);
   });
 
-  it("do not belong together with another seed, nor twice", async () => {
+  it("rejects different seeds, a duplicate shard and an empty list", async () => {
     const one = await grade({ shard: { index: 0, count: 2 }, verdicts: judged });
     const other = await grade({ shard: { index: 1, count: 2 }, seed: 8 });
     expect(() => mergeReports([one, other])).toThrowErrorMatchingInlineSnapshot(
@@ -157,7 +157,7 @@ describe("shards", () => {
   });
 });
 
-describe("the file of verdicts", () => {
+describe("the verdict cache (VerdictFile)", () => {
   let count = 0;
   const fresh = (): string => join(root, `verdicts-${++count}.jsonl`);
 
@@ -170,7 +170,7 @@ describe("the file of verdicts", () => {
     }
   }
 
-  it("keeps what was judged from being judged again", async () => {
+  it("avoids judging a submission twice", async () => {
     const path = fresh();
     const first = await withVerdicts(path, (verdicts) => grade({ verdicts }));
     const { asked } = graders;
@@ -178,7 +178,7 @@ describe("the file of verdicts", () => {
     expect(graders.asked).toBe(asked);
   });
 
-  it("judges again what has changed, and what another seed asks", async () => {
+  it("misses when the seed changes", async () => {
     const path = fresh();
     await withVerdicts(path, (verdicts) => grade({ verdicts, exercises: ["quorum"] }));
     const { asked } = graders;
@@ -187,7 +187,7 @@ describe("the file of verdicts", () => {
     expect(await withVerdicts(path, (verdicts) => Promise.resolve(verdicts.seed))).toBe(8);
   });
 
-  it("takes no harm from a line that was cut off, nor from what is no line of its own", async () => {
+  it("tolerates truncated and invalid lines", async () => {
     const path = fresh();
     await withVerdicts(path, (verdicts) => grade({ verdicts }));
     const text = await readFile(path, "utf8");
@@ -200,7 +200,7 @@ describe("the file of verdicts", () => {
     expect(graders.asked).toBe(asked);
   });
 
-  it("holds what was done before an interruption, and nothing of what came after", async () => {
+  it("keeps exactly the verdicts from before an interruption", async () => {
     const path = fresh();
     const stop = new AbortController();
     const onProgress = (done: number): void => {

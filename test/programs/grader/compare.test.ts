@@ -25,7 +25,7 @@ const old = classOf(7, { "Asha | Rao": absent, Bela: right, Chandra: right, Esha
 const regraded = classOf(8, { "Asha | Rao": right, Bela: right, Dev: right });
 const compared = comparedWith(regraded, old);
 
-it("a regrade lists whose points differ, also who has come and gone", () => {
+it("comparedWith lists changed points, including added and removed students", () => {
   expect(compared.compared).toEqual({
     seed: 7,
     differences: [
@@ -42,7 +42,7 @@ it("a regrade lists whose points differ, also who has come and gone", () => {
   });
 });
 
-it("the points of the course are compared", () => {
+it("comparedWith compares the points after the course's adjustments", () => {
   const course = readCourse(
     "adjust: [{ student: Bela, exercise: acceptor, points: -1, because: late }]",
     "c.yaml",
@@ -59,13 +59,13 @@ it("the points of the course are compared", () => {
   ]);
 });
 
-it("an exercise that only one of them has is no change", () => {
+it("comparedWith ignores an exercise that only one report has", () => {
   expect(
     comparedWith(regraded, { ...old, exercises: ["ballots"], grades: [] }).compared!.differences,
   ).toEqual([]);
 });
 
-it("Markdown, the class's page and JSON say it", () => {
+it("the Markdown, HTML and JSON reports include the comparison", () => {
   const points = `${right.of} of ${right.of}`;
   expect(textIn(compared, "markdown")).toContain(`| Asha \\| Rao | acceptor | – | ${points} |`);
   expect(pagesIn(compared).get("index.html")).toMatch(/seed 7<\/h2>.*<td>Asha \| Rao<\/td>/);
@@ -73,12 +73,12 @@ it("Markdown, the class's page and JSON say it", () => {
   expect(textIn(comparedWith(old, old), "markdown")).toContain("No points differ.");
 });
 
-it("two gradings of the same students are no shards: the sentence names --compare", () => {
+it("mergeReports rejects two gradings of the same students and suggests --compare", () => {
   expect(() => mergeReports([old, regraded])).toThrow(/seed 7 and another has seed 8\..*--compare old\.json/);
   expect(() => mergeReports([old, classOf(8, { Zoya: right })])).toThrow(/another has seed 8\.$/);
 });
 
-describe("each difference has its cause", () => {
+describe("comparing two gradings", () => {
   const harm = "two different values are chosen";
   const unsafe = failing("three acceptors choose", { harm, points: right.of / 2 });
   const beforeTheCap = failing("three acceptors choose", { harm: undefined, points: right.of - 3 });
@@ -99,7 +99,7 @@ describe("each difference has its cause", () => {
     comparedWith(now, then).compared!.differences[0]!.because;
 
   it.each([null, "points: { acceptor: 20 }", "weights: { acceptor: { crashes and restarts: 5 } }"])(
-    "the new cap, and not the judge, with the course %s",
+    "attributes a difference to the new cap on unsafe solutions, with the course file %s",
     (course) => {
       const [then, now] = [graded(beforeTheCap, { paxoslab: "0.1.0", course }), graded(unsafe, { course })];
       expect(cause(then, now)).toMatch(/^unsafe solutions are capped now, which "unsafe: 100%"[^;]*$/);
@@ -134,7 +134,7 @@ describe("each difference has its cause", () => {
     );
   });
 
-  it("another judge, file, seed or rule", () => {
+  it("attributes a difference to a changed judge, file, seed or rule", () => {
     const less = failing("refuses a prepare", { points: right.of - 1 });
     const stricter = comparedWith(graded(less), graded(right, { paxoslab: "0.1.0" }));
     expect(textIn(stricter, "markdown")).toContain(stricter.compared!.note);

@@ -42,7 +42,7 @@ submission_102:
     :email: chitra@example.edu
 `;
 
-describe("the right solution reaches the right student", async () => {
+describe("findSubmissions assigns each solution to its student", async () => {
   it.each<readonly [string, Files, Readonly<Record<string, string>>]>([
     [
       "Moodle: participants without names, and a group",
@@ -169,7 +169,7 @@ describe("the right solution reaches the right student", async () => {
     expect(students).toEqual({ Asha: code, Bela: code });
   });
 
-  it("names in a zip file of macOS are in UTF-8, though it does not say so", async () => {
+  it("decodes names in a macOS zip file as UTF-8 although the flag is not set", async () => {
     const bytes = await zip({ "Zoë/acceptor.ts": code, "Bela/acceptor.ts": code });
     // Bit 11 of the flags, 8 bytes after the signature of an entry in the table of contents.
     for (let at = bytes.indexOf("PK\u0001\u0002"); at >= 0; at = bytes.indexOf("PK\u0001\u0002", at + 1))
@@ -177,7 +177,7 @@ describe("the right solution reaches the right student", async () => {
     expect((await handedIn({ "class.zip": bytes })).students).toEqual({ Zoë: code, Bela: code });
   });
 
-  it("nothing that a system leaves behind is a submission", async () => {
+  it("ignores operating system files and lock files", async () => {
     const names = [
       "Desktop.ini",
       "ehthumbs.db",
@@ -194,13 +194,13 @@ describe("the right solution reaches the right student", async () => {
   });
 });
 
-describe("files that came by e-mail are a class", () => {
+describe("findSubmissions with emailed files", () => {
   const [asha, bela, nobody] = [`${code}// Asha`, `${code}// Bela`, `${code}// Who?`];
   const template = `// TODO: when?\n${code}`;
   const mails = { "Asha Rao acceptor.ts": asha, "Bela Sen acceptor.ts": bela };
   const both = { "Asha Rao": asha, "Bela Sen": bela };
 
-  it("also beside a file without a name, which gets a row of its own", async () => {
+  it("gives a file without a student's name its own row", async () => {
     const students = { ...both, "acceptor.ts": nobody };
     const leftOut = ["acceptor.ts"];
     expect(await handedIn({ ...mails, "acceptor.ts": nobody })).toEqual({ students, leftOut });
@@ -210,7 +210,7 @@ describe("files that came by e-mail are a class", () => {
     expect(await handedIn(renamed)).toEqual({ students, leftOut });
   });
 
-  it("also if somebody sent a document instead of a program", async () => {
+  it("lists a student who sent a document instead of a program", async () => {
     const { students, leftOut } = await handedIn({
       ...mails,
       "Chitra Das acceptor.docx": "PK",
@@ -229,7 +229,7 @@ describe("files that came by e-mail are a class", () => {
     });
   });
 
-  it("and the template of the exercise is no student", async () => {
+  it("ignores the exercise's template", async () => {
     expect((await handedIn({ ...mails, "acceptor.ts": template })).students).toEqual(both);
     const one = { "Asha Rao acceptor.ts": asha, "acceptor.ts": template };
     expect((await handedIn(one)).students).toEqual({ "Asha Rao": asha });
@@ -237,7 +237,7 @@ describe("files that came by e-mail are a class", () => {
     expect((await handedIn(folder)).students).toEqual({ "Asha Rao": asha });
   });
 
-  it("in which two files for different exercises are of one student, and two for the same may be of two", async () => {
+  it("groups a student's files for different exercises, but not two for the same exercise", async () => {
     const files = { ...mails, "Asha Rao learner.ts": code, "Bela Sen acceptor (1).ts": nobody };
     expect((await handedIn(files)).students).toEqual({ ...both, "Bela Sen (2)": nobody });
   });
@@ -247,24 +247,24 @@ describe("files that came by e-mail are a class", () => {
     ["numbers", { "acceptor.ts": asha, "acceptor (1).ts": bela, "acceptor (2).ts": nobody }],
     ["versions", { "acceptor.ts": asha, "old acceptor.ts": bela, "my acceptor.ts": nobody }],
     ["a folder", { "acceptor.ts": asha, "Bela/acceptor.ts": bela }],
-  ])("unless there is only %s: then the class hears what was read as one submission", async (_, files) => {
+  ])("assumes a single submission, with a warning, if the files differ only by %s", async (_, files) => {
     const { students, leftOut } = await handedIn(files);
     expect(Object.keys(students)).toEqual(leftOut);
   });
 });
 
-it("reports a submission that is in Gradescope's metadata but not in its export", async () => {
+it("findSubmissions reports a submission that is in Gradescope's metadata but not in its export", async () => {
   const files = { "submission_metadata.yml": gradescope, "submission_102/acceptor.ts": code };
   expect((await handedIn(files)).leftOut).toEqual(["submission_101"]);
 });
 
-describe("downloads in a folder are opened", () => {
+describe("findSubmissions with a folder of downloads", () => {
   const moodle = (name: string): Promise<Buffer> =>
     zip({ [`${name}_1_assignsubmission_file/acceptor.ts`]: code });
   const canvas = { "senbela_11_501_acceptor.ts": code, "daschitra_12_502_acceptor.ts": code };
   const github = { "homework-1-dev/acceptor.ts": code, "homework-1-esha/acceptor.ts": old };
 
-  it("whatever platforms they are from, also in another archive or unpacked", async () => {
+  it("reads downloads from several platforms, whether zipped, nested or unpacked", async () => {
     const files = {
       "moodle.zip": await moodle("Asha Rao"),
       "canvas.zip": await zip(canvas),
@@ -290,7 +290,7 @@ describe("downloads in a folder are opened", () => {
     expect((await handedIn({ ...Object.fromEntries(unpacked), ...others })).students).toEqual(students);
   });
 
-  it("beside archives of single students, which stay what they are", async () => {
+  it("distinguishes a class download from a single student's archive", async () => {
     const files = {
       "moodle.zip": await moodle("Asha Rao"),
       "Bela.zip": await zip({ "acceptor.ts": code }),
@@ -300,7 +300,7 @@ describe("downloads in a folder are opened", () => {
     expect(await handedIn(files)).toEqual({ students, leftOut: [] });
   });
 
-  it("or named, if they may be of a class or of one student", async () => {
+  it("reports an archive that could belong to a class or to one student", async () => {
     const files = { "github.zip": await zip(github), "Bela.zip": await zip({ "acceptor.ts": code }) };
     expect((await handedIn(files)).leftOut).toEqual(["github.zip"]);
     const { "github.zip": named, ...others } = files;
@@ -331,7 +331,7 @@ it.each<readonly [string, string | Uint8Array, RegExp]>([
     "<p>I could not finish.</p>",
     /only onlinetext\.html, which is a web page without a program/,
   ],
-])("instead of a solution, %s is named with the cause", async (name, content, sentence) => {
+])("the grader explains why %s cannot be read as a solution", async (name, content, sentence) => {
   const { students } = await handedIn({ [`Asha/${name}`]: content, "Bela/acceptor.ts": code });
   expect(students).toEqual({ Asha: expect.stringMatching(sentence), Bela: code });
 });

@@ -32,7 +32,7 @@ const document: Document = {
   ],
 };
 
-it("texts stay text in each form, and empty blocks are left out", () => {
+it("toMarkdown, toText and toHtml render strings literally and omit empty blocks", () => {
   const safe = String.raw`\<b\>\|\*`;
   const rows = `| ${safe} | points |\n| --- | --- |\n| ${safe} | 1 |`;
   expect(toMarkdown(document)).toBe(

@@ -47,13 +47,13 @@ describe("feedback files", () => {
     expect(() => render(report, "feedback", {})).toThrow(/Grade the download again/);
   });
 
-  it("are for platforms only", () => {
+  it("are refused for submissions that did not come from a platform", () => {
     const report = reportOf(gradeOf("Asha", { download: "Asha" }));
     expect(() => render(report, "feedback", {})).toThrow(/Use --format html/);
   });
 });
 
-describe("names", () => {
+describe("student names in reports", () => {
   const class2 = [
     memberOf({ name: "Rao, Asha", number: "4711" }),
     memberOf({ name: "Sen, Bela", number: "4712" }),
@@ -67,7 +67,7 @@ describe("names", () => {
   );
   const people = ["Asha Rao", "Bela Sen (senbela_4712)", "Bela Sen (senbela_4713)"];
 
-  it("are those of the roster, and different for everybody", () => {
+  it("come from the roster, and namesakes get distinct pages", () => {
     const pages = [...pagesIn(report)];
     expect(pages.map(([name]) => name)).toEqual([
       "index.html",
@@ -78,7 +78,7 @@ describe("names", () => {
     expect(pages.slice(1).map(([, text]) => /<title>(.*)<\/title>/.exec(text)![1])).toEqual(people);
   });
 
-  it.each(["markdown", "csv", "junit", "canvas"] as const)("are in %s", (format) => {
+  it.each(["markdown", "csv", "junit", "canvas"] as const)("appear in the %s format", (format) => {
     const text = textIn(report, format);
     expect(text).toContain("Asha Rao");
     if (format === "csv") expect(text).toContain("\nraoasha_4711,acceptor,");

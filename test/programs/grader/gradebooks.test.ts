@@ -41,18 +41,18 @@ const gradesIn = (book: Gradebook): readonly (number | null)[] =>
 
 const nobody: Gradebook = new Map(["1", "2"].map((number) => [number, { grade: null }]));
 
-describe("Moodle", () => {
+describe("the Moodle export", () => {
   const two = (first: number | null, second: number | null): ClassReport =>
     reportOf(graded("Asha Rao_1", "acceptor", first), graded("Bela Sen_2", "acceptor", second));
 
-  it("gets grades on the scale of the assignment", () => {
+  it("scales grades to the assignment's maximum", () => {
     const { text } = fileOf(two(20, 13), "moodle", { maximum: 100 });
     const after = uploadedToMoodle(text, nobody, { maximum: 100, at: at(11) });
     expect(gradesIn(after)).toEqual([100, 65]);
     expect(after.get("2")!.comment).toMatch(/^Total: 13 of 20<br>The acceptor: 13 of 20<br>/);
   });
 
-  it("gets the judge's points if the maximum is not known, and the terminal names the maximum", () => {
+  it("uses unscaled points if the maximum is unknown, and says which maximum to set", () => {
     const { text, notes } = fileOf(two(20, 13), "moodle");
     const after = uploadedToMoodle(text, nobody, { maximum: 20, at: at(11) });
     expect(gradesIn(after)).toEqual([20, 13]);
@@ -62,14 +62,14 @@ describe("Moodle", () => {
     `);
   });
 
-  it("gets the maximum for more than all points, which it would refuse", () => {
+  it("caps grades at the maximum", () => {
     const { text, notes } = fileOf(two(22, 13), "moodle", { maximum: 100 });
     const after = uploadedToMoodle(text, nobody, { maximum: 100, at: at(11) });
     expect(gradesIn(after)).toEqual([100, 65]);
     expect(notes).toContain("these are capped at 100: Asha Rao");
   });
 
-  it("gets the new grades after a regrade", () => {
+  it("overwrites the earlier grades after a regrade", () => {
     const first = fileOf(two(20, 13), "moodle", { maximum: 100 });
     const second = fileOf(two(10, 14), "moodle", { maximum: 100, madeAt: at(12) });
     const before = uploadedToMoodle(first.text, nobody, { maximum: 100, at: at(11) });
@@ -77,7 +77,7 @@ describe("Moodle", () => {
     expect(gradesIn(after)).toEqual([50, 70]);
   });
 
-  it("gets the grades also if somebody has changed them since the file was made, with the box ticked", () => {
+  it("overwrites newer grades in Moodle only if the upload option is ticked", () => {
     const { text, notes } = fileOf(two(20, 13), "moodle", { maximum: 100 });
     const before: Gradebook = new Map(
       [...nobody].map(([number]) => [number, { grade: 1, changedAt: at(11) }]),
@@ -91,13 +91,13 @@ describe("Moodle", () => {
     `);
   });
 
-  it.each([true, false])("gets zeros, also if it ignores 0 (%s)", (ignoresZero) => {
+  it.each([true, false])("records a zero (Moodle ignores a plain 0: %s)", (ignoresZero) => {
     const { text } = fileOf(two(0, 13), "moodle", { maximum: 100 });
     const after = uploadedToMoodle(text, nobody, { maximum: 100, at: at(11), ignoresZero });
     expect(after.get("1")!.grade?.toFixed(2)).toBe("0.00");
   });
 
-  it("knows students by the numbers of the roster, too", () => {
+  it("takes participant IDs from the roster", () => {
     const members = [memberOf({ name: "Asha Rao", number: "Participant 1" })];
     const { text } = fileOf(withNames(reportOf(graded("Asha Rao", "acceptor", 20)), members), "moodle");
     const after = uploadedToMoodle(text, nobody, { maximum: 20, at: at(11) });
@@ -113,13 +113,13 @@ describe("Moodle", () => {
   });
 });
 
-describe("Canvas", () => {
+describe("the Canvas export", () => {
   const typed: Gradebook = new Map([
     ["1", { grade: 5 }],
     ["2", { grade: 80 }],
   ]);
 
-  it("gets all points, zeros too, and keeps the score that somebody has typed", () => {
+  it("records a zero, and keeps the manual score of a student without a submission", () => {
     const report = reportOf(graded("raoasha_1", "acceptor", 0), graded("senbela_2", "acceptor", null));
     const { text, notes } = fileOf(report, "canvas");
     expect(gradesIn(uploadedToCanvas(text, typed, "acceptor"))).toEqual([0, 80]);
@@ -127,7 +127,7 @@ describe("Canvas", () => {
     expect(notes).not.toContain("mpty cell");
   });
 
-  it("loses a typed score by an empty cell: the terminal names the cell, and a file for the exercise has none", () => {
+  it("warns that empty cells erase manual scores, and has none for a single exercise", () => {
     const report = reportOf(graded("senbela_2", "acceptor", 13), graded("senbela_2", "proposer", null));
     const { text, notes } = fileOf(report, "canvas");
     expect(uploadedToCanvas(text, typed, "proposer").get("2")!.grade).toBeNull();
@@ -175,19 +175,19 @@ describe("a homework of two exercises", () => {
   });
 });
 
-describe("Classroom 50", () => {
+describe("the Classroom 50 export", () => {
   it.each([
     ["a part of a point", 12.34, 12],
     ["a bonus above the maximum", 22, 20],
     ["nothing", 0, 0],
-  ])("gets whole numbers up to the maximum for %s", (_, points, score) => {
+  ])("gives an integer score within the maximum for %s", (_, points, score) => {
     const text = textIn(reportOf(graded("ana", "acceptor", points)), "classroom50");
     const result = parse(classroom50Result, JSON.parse(text));
     expect(result).toMatchObject({ score, "max-score": 20 });
   });
 });
 
-it("names that look like formulas are text in the file, and both platforms find their students by number", () => {
+it("the Moodle and Canvas exports escape formula-like names and match students by ID", () => {
   const members = [memberOf({ name: "-Ann", number: "1" }), memberOf({ name: "=1+1", number: "2" })];
   const report = withNames(reportOf(graded("-Ann", "acceptor", 20), graded("=1+1", "acceptor", 13)), members);
   const [forMoodle, forCanvas] = [fileOf(report, "moodle").text, fileOf(report, "canvas").text];
@@ -196,7 +196,7 @@ it("names that look like formulas are text in the file, and both platforms find 
   for (const text of [forMoodle, forCanvas]) expect(text).toMatch(/'-Ann,[^]*'=1\+1,/);
 });
 
-it("students read a change in Moodle as the terminal shows it", () => {
+it("Moodle's feedback comment lists each adjustment with its sign and reason", () => {
   const { marks, ...grade } = graded("Asha Rao_1", "acceptor", 20);
   const changes = [
     { points: -2, because: "late" },

@@ -11,36 +11,40 @@ const isolations: readonly Isolation[] = [{ kind: "bubblewrap" }, { kind: "quick
 const whyNot = whyNoBubblewrap();
 
 for (const isolation of isolations)
-  describe(`behind ${isolation.kind}`, needs(isolation.kind === "bubblewrap" ? whyNot : undefined), () => {
-    const graders = new Graders({ isolation });
-    afterAll(() => graders.close());
+  describe(
+    `Graders with ${isolation.kind} isolation`,
+    needs(isolation.kind === "bubblewrap" ? whyNot : undefined),
+    () => {
+      const graders = new Graders({ isolation });
+      afterAll(() => graders.close());
 
-    const grade = (text: string): ReturnType<Graders["grade"]> =>
-      graders.grade({ exercise: "acceptor", text, seed: 7 });
+      const grade = (text: string): ReturnType<Graders["grade"]> =>
+        graders.grade({ exercise: "acceptor", text, seed: 7 });
 
-    it("gives the reference solution full marks", async () => {
-      const graded = await grade(right);
-      expect(graded).toMatchObject({ isolation, verdict: { disqualified: null, seed: 7 } });
-      expect(isPass(graded.verdict)).toBe(true);
-    });
+      it("gives the reference solution full marks", async () => {
+        const graded = await grade(right);
+        expect(graded).toMatchObject({ isolation, verdict: { disqualified: null, seed: 7 } });
+        expect(isPass(graded.verdict)).toBe(true);
+      });
 
-    it("finds out what is wrong with the stub", async () => {
-      const { verdict } = await grade(stub);
-      expect(verdict.points).toBeLessThan(verdict.of / 4);
-    });
+      it("gives the stub less than a quarter of the points", async () => {
+        const { verdict } = await grade(stub);
+        expect(verdict.points).toBeLessThan(verdict.of / 4);
+      });
 
-    it("gives marks for onPrepare, though onAccept never ends", async () => {
-      const endless = right.replace("const { promised } = state;", "for (;;);");
-      const { verdict } = await grade(endless);
-      expect(verdict.points).toBeGreaterThan(0);
-      expect(JSON.stringify(verdict)).toContain(
-        "onAccept never ends, or takes far too long: no answer within 10 million loop iterations and calls",
-      );
-    });
-  });
+      it("gives partial credit if only onAccept has an infinite loop", async () => {
+        const endless = right.replace("const { promised } = state;", "for (;;);");
+        const { verdict } = await grade(endless);
+        expect(verdict.points).toBeGreaterThan(0);
+        expect(JSON.stringify(verdict)).toContain(
+          "onAccept never ends, or takes far too long: no answer within 10 million loop iterations and calls",
+        );
+      });
+    },
+  );
 
-describe("a sandbox that is taken away", needs(whyNot), () => {
-  it("is nobody's fault, and there is no verdict", async () => {
+describe("Graders with a sandbox that is killed from outside", needs(whyNot), () => {
+  it("throws SandboxError instead of returning a verdict", async () => {
     const graders = new Graders({ isolation: { kind: "bubblewrap" } });
     const grading = graders.grade({ exercise: "acceptor", text: "for (;;);", seed: 1 });
     const interrupt = setInterval(() => {

@@ -75,7 +75,7 @@ const problem = (sentence: RegExp): object => ({
   sentence: expect.stringMatching(sentence),
 });
 
-it("a solution comes with the name, the size and the checksum of its file", async () => {
+it("readParts returns the path, size and checksum of a solution's file", async () => {
   expect(await only(await folder({ "acceptor/acceptor.ts": "\uFEFFexport {};\r\n" }))).toMatchObject({
     file: {
       path: "acceptor/acceptor.ts",
@@ -85,7 +85,7 @@ it("a solution comes with the name, the size and the checksum of its file", asyn
   });
 });
 
-describe("a solution is found", () => {
+describe("readParts finds the solution", () => {
   it.each([
     "acceptor.ts",
     "acceptor/acceptor.ts",
@@ -95,7 +95,7 @@ describe("a solution is found", () => {
     expect(await only(await folder({ [name]: code, "README.md": "" }))).toEqual(text()),
   );
 
-  it("in a checkout of the whole course, where the reference is none of theirs", async () => {
+  it("in a checkout of the course, ignoring the reference solution", async () => {
     const path = await folder({
       "exercises/acceptor/acceptor.ts": code,
       "solutions/acceptor/acceptor.ts": "not theirs",
@@ -105,7 +105,7 @@ describe("a solution is found", () => {
     expect(await only(path)).toEqual(text());
   });
 
-  it("in the work folder of a checkout, before what was committed as an exercise", async () => {
+  it("in a checkout's work folder in preference to its exercises folder", async () => {
     const path = await folder({
       "exercises/acceptor/acceptor.ts": "// earlier",
       "work/exercises/acceptor/acceptor.ts": code,
@@ -113,7 +113,7 @@ describe("a solution is found", () => {
     expect(await only(path)).toMatchObject({ text: code });
   });
 
-  it("by itself, with a byte order mark and lines of Windows", async () => {
+  it("in a single file with a byte order mark and CRLF line endings", async () => {
     const path = join(await folder({ "acceptor.ts": `\uFEFF${code.replace("\n", "\r\n")}` }), "acceptor.ts");
     expect(await only(path)).toMatchObject({ kind: "text", text: code.replace("\n", "\r\n") });
   });
@@ -145,7 +145,7 @@ describe("a solution is found", () => {
     expect(await only(path)).toMatchObject(text());
   });
 
-  it("not in a lesson, which declares such names for its own examples", async () => {
+  it("but not in a lesson's example cells", async () => {
     const cells = [{ cell_type: "code", source: code, metadata: { nbgrader: { grade_id: "02-example" } } }];
     const path = await folder({ "lesson.ipynb": JSON.stringify({ cells, metadata: { paxoslab: {} } }) });
     expect(await only(path)).toMatchObject(problem(/has no cell that declares a solution/));
@@ -161,12 +161,12 @@ describe("a solution is found", () => {
     "Mira acceptor.ts",
     "\uFF41cceptor.ts",
     "homework.ts",
-  ])("in %s, with a word about it", async (name) => {
+  ])("in %s, with a note about the file name", async (name) => {
     const note = `${name} was read as acceptor.ts.`;
     expect(await only(await folder({ [name]: code, "README.md": "" }))).toEqual({ ...text(), note });
   });
 
-  it("in acceptor.ts itself, whatever else is called nearly so", async () => {
+  it("in acceptor.ts in preference to similarly named files", async () => {
     const path = await folder({ "acceptor.ts": code, "Mira acceptor.ts": "old", "acceptor.js": "compiled" });
     expect(await only(path)).toEqual(text());
   });
@@ -180,7 +180,7 @@ describe("a solution is found", () => {
     },
   );
 
-  it("in acceptor.ts, if nobody knows which version is newer", async () => {
+  it("in acceptor.ts if it is unclear which version is newer", async () => {
     const path = await folder({ "acceptor.ts": code, "acceptor_final.ts": "old" });
     expect(await only(path)).toEqual(text());
   });
@@ -215,7 +215,7 @@ describe("a solution is found", () => {
     });
   });
 
-  it("by what it declares, where names tell nothing", async () => {
+  it("by its declarations if the file names do not identify it", async () => {
     const path = await folder({ "one.ts": code, "two.ts": "export const other = 1;" });
     expect(await readParts([{ path }], ["learner", "acceptor"])).toMatchObject([
       { kind: "nothing" },
@@ -223,7 +223,7 @@ describe("a solution is found", () => {
     ]);
   });
 
-  it("not in a solution of another exercise with a longer name", async () => {
+  it("but not in the file of another exercise whose name contains this one's", async () => {
     const path = await folder({ "asha_durable-acceptor.ts": code });
     expect(await only(path)).toEqual({ kind: "nothing", exercise: "acceptor" });
   });
@@ -247,7 +247,7 @@ describe("a solution is found", () => {
     });
   });
 
-  it("in a zip file of a whole checkout, with thousands of files that nobody has written", async () => {
+  it("in a zipped checkout with thousands of entries in node_modules", async () => {
     const path = await zipFilledBy((archive) => {
       for (let nth = 0; nth < 5_001; nth++) archive.addEmptyDirectory(`lab/node_modules/package-${nth}`);
       archive.addBuffer(Buffer.from(code), "lab/exercises/acceptor/acceptor.ts");
@@ -265,14 +265,14 @@ describe("a solution is found", () => {
   });
 });
 
-describe("what is odd is told in a sentence", () => {
-  it("a link, wherever it leads", async () => {
+describe("readParts rejects", () => {
+  it("a symbolic link", async () => {
     const path = await folder({ "other.ts": code });
     await symlink(join(path, "other.ts"), join(path, "acceptor.ts"));
     expect(await only(path)).toMatchObject(problem(/^acceptor\.ts is a link/));
   });
 
-  it("a pipe, which nobody fills", async () => {
+  it("a named pipe", async () => {
     const path = await folder({ "other.ts": code });
     execFileSync("mkfifo", [join(path, "acceptor.ts")]);
     expect(await only(path)).toMatchObject(problem(/^acceptor\.ts is not a regular file/));
@@ -280,8 +280,8 @@ describe("what is odd is told in a sentence", () => {
 
   it.each([
     ["nothing in it", "", /empty/],
-    ["far too much", "a".repeat(10_000_000), /larger than 64 KB/],
-    ["bytes that are no text", new Uint8Array([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0]), /is not a text file/],
+    ["10 MB of text", "a".repeat(10_000_000), /larger than 64 KB/],
+    ["binary content", new Uint8Array([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0]), /is not a text file/],
   ])("a file with %s", async (_, content, sentence) => {
     expect(await only(await folder({ "acceptor.ts": content }))).toMatchObject(problem(sentence));
   });
@@ -291,7 +291,7 @@ describe("what is odd is told in a sentence", () => {
     expect(await only(path)).toMatchObject(problem(/^inner\.zip: The zip file is damaged/));
   });
 
-  it("a zip bomb, of which no more is unpacked than is looked at", async () => {
+  it("a zip bomb, without unpacking all of it", async () => {
     const path = await zipFile({ "acceptor.ts": Buffer.alloc(80_000_000) });
     const before = process.memoryUsage().rss;
     expect(await only(path)).toMatchObject(problem(/larger than 64 KB/));
@@ -303,12 +303,12 @@ describe("what is odd is told in a sentence", () => {
     expect(await only(path)).toMatchObject(problem(/unpacks to more than 64 MB|damaged/));
   });
 
-  it.each([".zip", ".tar", ".tgz", ".ipynb"])("a %s file that is none", async (ending) => {
+  it.each([".zip", ".tar", ".tgz", ".ipynb"])("a malformed %s file", async (ending) => {
     const path = await file(ending, "this is no archive at all".repeat(40));
     expect(await only(path)).toMatchObject(problem(/damaged|not a notebook/));
   });
 
-  it("names that climb out", async () => {
+  it("path traversal in a zip file", async () => {
     const bytes = await zip({ "aa/aa/acceptor.ts": code });
     const path = await file(
       ".zip",
@@ -327,7 +327,7 @@ describe("what is odd is told in a sentence", () => {
 
   const nothing = Buffer.alloc(0);
 
-  it("thousands of files", async () => {
+  it("thousands of files in a zip file", async () => {
     const path = await zipFilledBy((archive) => {
       for (let nth = 0; nth < 5_001; nth++) archive.addBuffer(nothing, `file-${nth}`, { compress: false });
     });
@@ -340,13 +340,13 @@ describe("what is odd is told in a sentence", () => {
   });
 });
 
-describe("a class", () => {
-  it("may be one submission", async () => {
+describe("findSubmissions", () => {
+  it("recognises a single submission", async () => {
     const path = await folder({ "exercises/acceptor/acceptor.ts": code });
     expect(await submissionsIn([path], { slugs })).toMatchObject([{ parts: [{ path }] }]);
   });
 
-  it("may come as platforms for courses pack it", async () => {
+  it("recognises the file names of course platforms", async () => {
     const path = await folder({
       "Asha Rao_4711_assignsubmission_file_/acceptor.ts": code,
       "bela_4712_acceptor-1.ts": code,
@@ -361,19 +361,19 @@ describe("a class", () => {
     expect(await only(found[2]!.parts.at(-1)!.path)).toEqual(text());
   });
 
-  it("is none where nobody handed in anything, unless that is what one did", async () => {
+  it("rejects a folder without solutions unless isSingle is set", async () => {
     const path = await folder({ "notes.txt": "" });
     await expect(submissionsIn([path], { slugs })).rejects.toThrow(/No submissions found in .*notebook/);
     expect(await submissionsIn([path], { slugs, isSingle: true })).toMatchObject([{ parts: [{ path }] }]);
   });
 
-  it("may be links to folders elsewhere", async () => {
+  it("follows links to students' folders", async () => {
     const path = await folder({ "notes.txt": "" });
     await symlink(await folder({ "acceptor.ts": code }), join(path, "Asha"));
     expect(await submissionsIn([path], { slugs })).toMatchObject([{ student: "Asha" }]);
   });
 
-  it("goes on beside a solution that lies there too, and tells of it", async () => {
+  it("skips and reports a solution outside the students' folders", async () => {
     const path = await folder({ "acceptor.ts": code, "Asha/acceptor.ts": code, "Bela/acceptor.ts": code });
     const { submissions, leftOut } = await findSubmissions([path], { slugs });
     expect(submissions.map(({ student }) => student)).toEqual(["Asha", "Bela"]);
@@ -382,14 +382,14 @@ describe("a class", () => {
     ]);
   });
 
-  it("is no checkout of one student with several exercises", async () => {
+  it("treats a checkout with several exercises as one submission", async () => {
     const path = await folder({ ".git/HEAD": "", "week1/acceptor.ts": code, "week2/learner.ts": code });
     expect(await submissionsIn([path], { slugs: ["acceptor", "learner"] })).toMatchObject([
       { parts: [{ path }] },
     ]);
   });
 
-  it.each(["", "class/"])("may be the archive of a platform, with %j around it", async (around) => {
+  it.each(["", "class/"])("reads a platform's archive with the path prefix %j", async (around) => {
     const path = await zipFilledBy((archive) => {
       for (const name of ["Asha_1", "Bela_2"])
         archive.addBuffer(Buffer.from(code), `${around}${name}_assignsubmission_file_/acceptor.ts`);
@@ -435,12 +435,12 @@ describe("a class", () => {
       ["__MACOSX/._x", ".DS_Store", "Thumbs.db", "Asha/acceptor.ts", "Bela/acceptor.ts"],
       ["Asha", "Bela"],
     ],
-  ] as const)("knows %s", async (_, files, students) => {
+  ] as const)("handles %s", async (_, files, students) => {
     const path = await folder(Object.fromEntries(files.map((name) => [name, code])));
     expect(await names(path)).toEqual(students);
   });
 
-  it("counts the last of somebody's attempts at each exercise", async () => {
+  it("uses a student's last attempt at each exercise", async () => {
     const path = await folder({
       "mira_2026-12-01-10-00-00_acceptor.ts": "old",
       "mira_2026-12-02-10-00-00_acceptor.ts": code,
@@ -456,12 +456,12 @@ describe("a class", () => {
     ]);
   });
 
-  it("tells of files that are no submissions", async () => {
+  it("reports files that are not submissions", async () => {
     const path = await folder({ "Asha/acceptor.ts": code, "Bela/acceptor.ts": code, "notes.pdf": "%PDF" });
     expect((await findSubmissions([path], { slugs })).leftOut).toMatchObject([{ path: "notes.pdf" }]);
   });
 
-  it("says what is not there", async () => {
+  it("throws NoSuchPath for a missing path", async () => {
     await expect(submissionsIn([join(root, "nowhere")], { slugs })).rejects.toThrow(NoSuchPath);
   });
 });

@@ -34,7 +34,7 @@ it.each([
   ["a group in Canvas with the number of an outsider", "teamred_5003", "canvas", "contradiction", []],
   ["the repository of a group", "hw-1-team-red", null, "group", ["asha", "wei1"]],
   ["a repository that ends like a tutorial group", "hw-1-zoya-a", null, "unknown", []],
-] as const)("%s: %s", (_, student, platform, basis, students) => {
+] as const)("Directory.match with %s: %s", (_, student, platform, basis, students) => {
   const match = roster.match(identityOf(student, platform));
   expect([match.basis, match.members.map(({ email }) => email!.split("@")[0])]).toEqual([basis, students]);
   expect(match.doubt !== undefined).toBe(students.length === 0);

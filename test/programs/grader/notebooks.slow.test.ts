@@ -54,11 +54,11 @@ it.each([
     "without its tag, above another exercise",
     [cell(solution), cell(givenTexts("acceptor").solution, "exercise:acceptor")],
   ],
-])("a correct solution %s gets all points", async (_, cells) => {
+])("a notebook's correct solution %s gets full marks", async (_, cells) => {
   expect(await graded({ "hw.ipynb": notebook(...cells) })).toMatchObject({ hasAllPoints: true, listed: [] });
 });
 
-it("an ordinary failure is not listed", async () => {
+it("a notebook that merely fails checks is not flagged for review", async () => {
   expect(await graded({ "hw.ipynb": notebook(tagged(stub)) })).toMatchObject({
     hasAllPoints: false,
     listed: [],
@@ -88,7 +88,7 @@ it.each([
     /compareBallots in cell 3 was graded, not the one in cell 2/,
   ],
   ["crashes the parser", [tagged("[".repeat(60_000))], /hw\.ipynb cannot be read/],
-])("a solution that %s is listed under the notebook's name", async (_, cells, sentence) => {
+])("a solution that %s is flagged under the notebook's name", async (_, cells, sentence) => {
   const { listed, grade } = await graded({ "hw.ipynb": notebook(...cells) });
   expect(listed).toEqual([expect.stringMatching(sentence)]);
   expect(JSON.stringify(grade)).not.toContain("ballots.ts");
@@ -102,7 +102,7 @@ it("a second notebook with another solution is judged too", async () => {
   expect(grade.leftovers).toMatchObject([{ kind: "rival", name: "b.ipynb", points: grade.of }]);
 });
 
-it("the messages about a program with another name use that name", async () => {
+it("the grader's error messages use the submitted file's name", async () => {
   const { grade } = await graded({ "homework.js": "function compareBallots( {" });
   expect(grade.result).toMatchObject({
     verdict: {

@@ -29,7 +29,7 @@ const rows = ({ grades }: ClassReport): Readonly<Record<string, readonly string[
 
 const all = ["quorum", "acceptor"];
 
-describe("one student in two pieces of homework is one student", () => {
+describe("mergeReports joins a student's assignments", () => {
   it.each([
     ["in Moodle, which has another number for each assignment", "Asha Rao_4711", "Asha Rao_5822", "Asha Rao"],
     ["in Canvas, by the number", "raoasha_11", "raoasha_11", "raoasha_11"],
@@ -40,7 +40,7 @@ describe("one student in two pieces of homework is one student", () => {
     expect(joined.seeds).toEqual({ quorum: 7, acceptor: 8 });
   });
 
-  it("in repositories of GitHub Classroom, which begin with the assignment", () => {
+  it("in GitHub Classroom, whose repository names begin with the assignment", () => {
     const [first, second] = [
       ["hw-1-asha", "hw-1-bela-s"],
       ["hw-2-asha", "hw-2-bela-s", "hw-2-chitra"],
@@ -52,7 +52,7 @@ describe("one student in two pieces of homework is one student", () => {
     });
   });
 
-  it("but not by a number behind equal words", () => {
+  it("but not if the names have only a trailing number in common", () => {
     const reports = [
       homework("quorum", ["team-a-1", "team-a-2"]),
       homework("acceptor", ["team-b-1", "team-b-2"]),
@@ -60,7 +60,7 @@ describe("one student in two pieces of homework is one student", () => {
     expect(Object.keys(rows(mergeReports(reports)))).toHaveLength(4);
   });
 
-  it("and a note says so, unless a roster tells it", () => {
+  it("with a note that it matched by name, unless a roster confirms the match", () => {
     const reports = [homework("quorum", ["Asha Rao_4711"]), homework("acceptor", ["Asha Rao_5822"])];
     expect(mergeReports(reports).notes).toEqual([
       expect.stringMatching(
@@ -71,7 +71,7 @@ describe("one student in two pieces of homework is one student", () => {
     expect(mergeReports(reports, roster).notes).toBeUndefined();
   });
 
-  it("whatever platforms they are from, with a roster", () => {
+  it("across platforms, given a roster", () => {
     const roster = readRoster("Name,Email,GitHub\nAsha Rao,asha@uni.example,ar7\n", "class.csv");
     const reports = [
       homework("quorum", ["Asha Rao_4711"]),
@@ -82,7 +82,7 @@ describe("one student in two pieces of homework is one student", () => {
   });
 });
 
-it("homework with an exercise in common is not joined, and the error or a note says what to do", () => {
+it("mergeReports does not join assignments that share an exercise, and explains why", () => {
   const again = (seed: number): ClassReport => {
     const { grades } = homework("quorum", ["Asha Rao_5822", "Bela Sen_5823"]);
     const more = homework("acceptor", ["Asha Rao_5822", "Bela Sen_5823"]).grades;
@@ -97,10 +97,10 @@ it("homework with an exercise in common is not joined, and the error or a note s
   ]);
 });
 
-describe("two students with the same name stay two", () => {
+describe("mergeReports keeps two students with the same name apart", () => {
   const first = homework("quorum", ["Bela Sen_2", "Bela Sen_3"]);
 
-  it("and a note says what tells them apart", () => {
+  it("and notes that email addresses would distinguish them", () => {
     const joined = mergeReports([first, homework("acceptor", ["Bela Sen_12"])]);
     expect(rows(joined)).toEqual({
       "Bela Sen_12": ["acceptor"],
@@ -146,14 +146,14 @@ describe("two students with the same name stay two", () => {
     expect(rows(mergeReports(reports, roster))).toEqual(rows(joined));
   });
 
-  it("in Gradescope, whose export has their addresses", () => {
+  it("by the email addresses in Gradescope's export", () => {
     const of = (exercise: string, email: string): ClassReport =>
       homework(exercise, [{ student: "Bela Sen", email }]);
     const joined = mergeReports([of("quorum", "b1@uni.example"), of("acceptor", "b2@uni.example")]);
     expect(Object.keys(rows(joined))).toEqual(["Bela Sen b1@uni.example", "Bela Sen b2@uni.example"]);
   });
 
-  it("in the parts of one class, which were graded on two machines", () => {
+  it("in different shards of one class", () => {
     const parts = [homework("quorum", ["Bela Sen_2"]), homework("quorum", ["Bela Sen_3"])];
     expect(Object.keys(rows(mergeReports(parts)))).toEqual(["Bela Sen_2", "Bela Sen_3"]);
   });

@@ -12,7 +12,7 @@ it.each([
   ["Portuguese", "Nota Máxima", "Última atualização (submissão)"],
   ["Dutch", "Maximaal cijfer", "Laatst gewijzigd (inzending)"],
   ["Catalan", "Qualificació màxima", "Darrera modificació (tramesa)"],
-])("Moodle's %s titles give the maximum and the time", (_, maximum, time) => {
+])("readRoster finds the maximum and the time under Moodle's %s column headers", (_, maximum, time) => {
   const table = `ID,Name,${maximum},${time}\nParticipant 11,Asha Rao,"12,50",2026-12-01 10:00\n`;
   expect(readRoster(table, "table.csv")).toMatchObject([{ maximum: 12.5, handedInAt: "2026-12-01 10:00" }]);
 });
@@ -21,7 +21,7 @@ it.each([
   ["Daniël de Wit, Jr.", "Daniël de Wit, Jr."],
   ["de Wit, Daniël, Jr.", "Daniël de Wit, Jr."],
   ["de Wit, Daniël", "Daniël de Wit"],
-])("%s is shown as %s", (written, shown) => {
+])("the roster name %s is shown as %s", (written, shown) => {
   expect(nameOnRoster(`${written}_12`, `ID,Name\n12,"${written}"\n`)).toBe(shown);
 });
 

@@ -10,8 +10,8 @@ import { runner, textIn, pagesIn, reportOf } from "./fixtures.ts";
 
 const everybody = Object.entries(names).map(([what, student]) => ({ what, student }));
 
-describe.each(everybody)("of a submission that is $what", ({ student }) => {
-  it("the report for Gradescope is as Gradescope wants it", () => {
+describe.each(everybody)("reports for a submission that is $what", ({ student }) => {
+  it("the Gradescope report matches its schema, and the scores add up", () => {
     const results = parse(gradescopeResults, JSON.parse(textIn(onlyOf(student), "gradescope")));
     const sum = results.tests.reduce((total, { score }) => total + score, 0);
     // A solution that is not safe gets half of the points at most.
@@ -20,34 +20,34 @@ describe.each(everybody)("of a submission that is $what", ({ student }) => {
     expect(results.tests.reduce((total, test) => total + test.max_score, 0)).toBe(right.of);
   });
 
-  it("the report for Classroom 50 is as Classroom 50 wants it", () => {
+  it("the Classroom 50 report matches its schema", () => {
     const result = parse(classroom50Result, JSON.parse(textIn(onlyOf(student), "classroom50")));
     expect(result["max-score"]).toBe(right.of);
   });
 
-  it("the report for Exercism is as Exercism wants it", () => {
+  it("the Exercism report matches its schema", () => {
     const results = safeParse(exercismResults, JSON.parse(textIn(onlyOf(student), "exercism")));
     expect(results.issues).toBeUndefined();
   });
 });
 
-describe("the formats for one submission", () => {
-  it.each(["gradescope", "classroom50", "exercism"] as const)("%s says so when there are more", (format) => {
+describe("single-submission report formats", () => {
+  it.each(["gradescope", "classroom50", "exercism"] as const)("%s rejects several submissions", (format) => {
     expect(() => render(six, format, runner)).toThrow(/on one submission, but 6 were given/);
   });
 
-  it("Exercism's shows no explanation as the code of a test", () => {
+  it("Exercism puts the explanation in message, not in test_code", () => {
     const results = JSON.parse(textIn(onlyOf(names.wrong), "exercism"));
     const failed = results.tests.find(({ status }: { status: string }) => status === "fail");
     expect(failed.message).toContain("Why it matters: ");
     expect(failed).not.toHaveProperty("test_code");
   });
 
-  it("Classroom 50's names what its runner has not said", () => {
+  it("Classroom 50 reports a missing environment variable", () => {
     expect(() => render(onlyOf(names.right), "classroom50", {})).toThrow(/needs the environment variable/);
   });
 
-  it("Classroom 50's takes over what its runner says, and the commit where there is nothing to review", () => {
+  it("Classroom 50 uses the runner's variables, and the commit URL if there is no review URL", () => {
     const said = { ...runner, ASSIGNMENT_TYPE: "group", REVIEW_URL: "  " };
     expect(JSON.parse(textIn(onlyOf(names.right), "classroom50", said))).toMatchObject({
       owner: "ana",
@@ -57,7 +57,7 @@ describe("the formats for one submission", () => {
   });
 });
 
-describe("JUnit's XML", () => {
+describe("the JUnit report", () => {
   interface Element {
     readonly name: string;
     readonly attributes: Readonly<Record<string, string>>;
@@ -82,7 +82,7 @@ describe("JUnit's XML", () => {
     return found;
   }
 
-  it("is as Jenkins' schema wants it, whatever anybody is called", () => {
+  it("matches Jenkins' schema, even with unusual student names", () => {
     for (const { name, attributes } of elements(textIn(six, "junit"))) {
       const rule = junit10[name];
       assert(rule !== undefined, `There is no <${name}> in the schema.`);
@@ -91,7 +91,7 @@ describe("JUnit's XML", () => {
     }
   });
 
-  it("counts right, and has everybody", () => {
+  it("has a suite per student, with correct failure and error counts", () => {
     const all = elements(textIn(six, "junit"));
     const suites = all.filter(({ name }) => name === "testsuite");
     const readable = (text: string): string =>
@@ -107,7 +107,7 @@ describe("JUnit's XML", () => {
   });
 });
 
-describe("CSV", () => {
+describe("the CSV report", () => {
   it("has a row for everybody, with the same columns", () => {
     const { data, errors } = Papa.parse<Record<string, string>>(textIn(six, "csv"), {
       header: true,
@@ -124,14 +124,14 @@ describe("CSV", () => {
     ]);
   });
 
-  it("holds no formula", () => {
+  it("has no cell that a spreadsheet would treat as a formula", () => {
     const { data } = Papa.parse<readonly string[]>(textIn(six, "csv"));
     for (const cell of data.flat()) expect(cell).not.toMatch(/^[=+\-@\t\r]/);
   });
 });
 
-describe("Markdown", () => {
-  it("keeps one row of the table for everybody, and lets nobody write markup", () => {
+describe("the Markdown report", () => {
+  it("has one table row per student and escapes markup", () => {
     const text = textIn(six, "markdown");
     const [first = ""] = text.split("\n## ");
     const rows = first.split("\n").filter((line) => line.startsWith("|"));
@@ -142,7 +142,7 @@ describe("Markdown", () => {
     expect(text.replaceAll("\n", "")).not.toMatch(/[\p{Cc}\p{Cf}]/u);
   });
 
-  it("lists all cases, also those that everybody got right", () => {
+  it("lists all checks, including those that every student passed", () => {
     const { result } = right;
     assert(result.kind === "judged");
     const one = textIn(onlyOf(names.right), "markdown");
@@ -160,7 +160,7 @@ describe("Markdown", () => {
     expect(text).toContain(`| ${second!.name} | 1 of 1 |`);
   });
 
-  it("says why somebody has no points, what was hard, and what is thought wrongly", () => {
+  it("lists submissions without points, common mistakes, the seed and the isolation", () => {
     const text = textIn(six, "markdown");
     expect(text).toContain("## Submissions without points");
     expect(text).toContain("behaves like a solution that …");
@@ -168,8 +168,8 @@ describe("Markdown", () => {
   });
 });
 
-describe("JSON", () => {
-  it("is read again as it was written", () => {
+describe("parseReport", () => {
+  it("round-trips the JSON report", () => {
     expect(parseReport(textIn(six, "json"), "grades.json")).toEqual(JSON.parse(JSON.stringify(six)));
   });
 
@@ -193,8 +193,8 @@ describe("JSON", () => {
   });
 });
 
-describe("HTML", () => {
-  it("gives everybody a page whose name any system takes", () => {
+describe("the HTML report", () => {
+  it("gives each student a page with a unique, portable file name", () => {
     const files = [...pagesIn(six).keys()];
     expect(files).toHaveLength(1 + everybody.length);
     expect(new Set(files.map((name) => name.toLowerCase())).size).toBe(files.length);
@@ -215,31 +215,31 @@ it.each([
   ["canvas", "raoasha_4711_90210", "4711"],
   ["canvas", "raoasha_LATE_4711_90210", "4711"],
   ["canvas", "raoasha", null],
-] as const)("%s knows %s as %s", (platform, student, number) => {
+] as const)("numberOf reads the %s ID in %s as %s", (platform, student, number) => {
   expect(numberOf(student, platform)).toBe(number);
 });
 
-it("Canvas gets a gradebook, without a row for those who handed in nothing", () => {
+it("the Canvas export omits students without a submission", () => {
   const { of } = right;
   expect(textIn(named("raoasha_4711", "senbela_4712"), "canvas")).toBe(
     `Student,ID,Section,acceptor\nPoints Possible,,,${of}\nraoasha_4711,4711,,${of}\n`,
   );
 });
 
-it("Moodle gets its grading worksheet", () => {
+it("the Moodle export has the columns of a grading worksheet", () => {
   const { of } = right;
   const [header, ...rows] = textIn(named("Asha Rao_4711", "Bela Sen_4712"), "moodle").trim().split("\n");
   expect(header).toBe("Identifier,Full name,Grade,Maximum grade,Last modified (grade),Feedback comments");
   expect(rows).toEqual([expect.stringMatching(`^Participant 4711,Asha Rao,${of},${of},2`)]);
 });
 
-it("Excel gets a byte-order mark, and programs do not", () => {
+it("the Excel format is the CSV format with a byte order mark", () => {
   const text = textIn(six, "csv");
   expect(text).toMatch(/^student,exercise,points,of,passed,result,problem,behaves like,isolation,seed,/);
   expect(textIn(six, "excel")).toBe(`\uFEFF${text}`);
 });
 
-it("every row has the seed of its submission and that of the class", () => {
+it("reports include the submission's seed and the class seed", () => {
   const { data } = Papa.parse<Record<string, string>>(textIn(six, "csv"), { header: true });
   const { result } = right;
   assert(result.kind === "judged");

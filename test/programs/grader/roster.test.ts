@@ -64,7 +64,7 @@ it.each([
   expect(readRoster(text, "roster.csv")).toEqual([expect.objectContaining({ maximum: 100 })]);
 });
 
-describe("the time of a submission", () => {
+describe("the submission time in a roster", () => {
   const timeIn = (title: string, time: string): string | undefined =>
     readRoster(`Name,${title}\nAsha Rao,"${time}"\n`, "roster.csv")[0]!.handedInAt;
 
@@ -79,11 +79,11 @@ describe("the time of a submission", () => {
     expect(timeIn(title, "2026-12-01 23:10")).toBe("2026-12-01 23:10");
   });
 
-  it("has the offset of its column", () => {
+  it("takes its time zone from the column header", () => {
     expect(timeIn("Handed in (UTC)", "2026-12-01 23:10")).toBe("2026-12-01 23:10 Z");
   });
 
-  it("is in the column that says so, though another one has dates, too", () => {
+  it("comes from the “Handed in” column even if another column has dates", () => {
     const [member] = readRoster(
       "Name,Date,Submitted,Handed in\nAsha,2026-10-01,yes,2026-12-01\n",
       "roster.csv",
@@ -92,7 +92,7 @@ describe("the time of a submission", () => {
   });
 });
 
-describe("a class with its roster", () => {
+describe("withRoster", () => {
   const report = (students: readonly string[]): ClassReport =>
     reportOf(...students.map((student) => unjudged(student, "ballots")));
   const roster = readRoster(
@@ -104,14 +104,14 @@ describe("a class with its roster", () => {
     ["Moodle's names", ["Asha Rao_91", "Bela Sen_92"]],
     ["Canvas' names and numbers", ["raoasha_4711", "senbela_4712_555"]],
     ["names of accounts", ["asha", "bela"]],
-  ])("has a row for who handed in nothing: %s", (_, students) => {
+  ])("adds a row for a student without a submission: %s", (_, students) => {
     const { report: whole, notOnRoster } = withRoster(report(students), roster);
     expect(notOnRoster).toEqual([]);
     const nothing = whole.grades.filter(({ result }) => result.kind === "not handed in");
     expect(nothing.map(({ student }) => student)).toEqual(["Dev Das_4713"]);
   });
 
-  it("finds students by their numbers alone, and keeps their names", () => {
+  it("matches students by ID alone and keeps their names", () => {
     const numbers = readRoster("ID,Handed in\n4711,2026-12-13 09:30\n0042,\n", "roster.csv");
     const { report: whole, notOnRoster } = withRoster(report(["Asha Rao_4711"]), numbers);
     expect(notOnRoster).toEqual([]);
@@ -122,7 +122,7 @@ describe("a class with its roster", () => {
     expect(whole.grades[1]).not.toHaveProperty("name");
   });
 
-  it("does not guess whose time it is, if two students have the same name", () => {
+  it("assigns no submission time if two students have the same name", () => {
     const two = readRoster("Name,Handed in\nBela Sen,2026-12-01\nBela Sen,2026-12-09\n", "roster.csv");
     const { report: whole, notOnRoster } = withRoster(report(["Bela Sen_1", "Bela Sen_2"]), two);
     expect(notOnRoster).toEqual([]);
@@ -136,13 +136,13 @@ describe("a class with its roster", () => {
     expect(whole.grades.map(({ student }) => student)).toEqual(["Asha Rao", "lab-1-bela-rao"]);
   });
 
-  it("names who is not on it, and keeps their grade", () => {
+  it("reports a student who is not on the roster and keeps their grade", () => {
     const { report: whole, notOnRoster } = withRoster(report(["Zoya_1"]), roster);
     expect(notOnRoster).toEqual(["Zoya_1"]);
     expect(whole.grades).toHaveLength(4);
   });
 
-  it("takes vowels of Indian scripts for letters", () => {
+  it("distinguishes Devanagari names by their vowel signs", () => {
     const two = readRoster("Name\nराम\nरमा\n", "roster.csv");
     const { report: whole } = withRoster(report(["रमा"]), two);
     expect(whole.grades.map(({ student }) => student)).toEqual(expect.arrayContaining(["रमा", "राम"]));

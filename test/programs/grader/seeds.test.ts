@@ -17,11 +17,11 @@ it.each([
   expect(studentSeed(classSeed, "Asha Rao", "ballots")).toBe(expected);
 });
 
-it("a protected class seed goes through scrypt and HMAC-SHA-256, and must always replay", () => {
+it("studentSeed derives a stable value from a protected class seed (scrypt and HMAC-SHA-256)", () => {
   expect(studentSeed(612_345_678_901_234, "Asha Rao", "ballots")).toBe(3_875_182_351);
 });
 
-it("all digits of a protected seed count, as do the student and the exercise", () => {
+it("studentSeed depends on a protected seed's high bits, the student and the exercise", () => {
   const seed = 612_345_678_901_234;
   const seeds = [
     studentSeed(seed, "Asha Rao", "ballots"),

@@ -31,29 +31,35 @@ describe.concurrent("reference solutions in the sandbox", needs(whyNoBubblewrap(
 });
 
 /** The size depends on the seed, so one seed with full marks does not show that all have them. */
-it.each(exercises)("$slug: the longest right answer is far from the limit", async (exercise) => {
-  const subject = inProcess(anyPort(exercise.port), await solutionOf(exercise.slug));
-  let longest = 0;
-  const measured: Subject = {
-    ...subject,
-    ask(question) {
-      const answer = subject.ask(question);
-      longest = Math.max(longest, Buffer.byteLength(JSON.stringify(answer)));
-      return answer;
-    },
-  };
-  judge(exercise, measured, { seed: 26 });
-  expect(longest).toBeGreaterThan(0);
-  expect(longest).toBeLessThan(defaultLimits.answer / 3);
-});
+it.each(exercises)(
+  "$slug: the reference's longest answer is under a third of the size limit",
+  async (exercise) => {
+    const subject = inProcess(anyPort(exercise.port), await solutionOf(exercise.slug));
+    let longest = 0;
+    const measured: Subject = {
+      ...subject,
+      ask(question) {
+        const answer = subject.ask(question);
+        longest = Math.max(longest, Buffer.byteLength(JSON.stringify(answer)));
+        return answer;
+      },
+    };
+    judge(exercise, measured, { seed: 26 });
+    expect(longest).toBeGreaterThan(0);
+    expect(longest).toBeLessThan(defaultLimits.answer / 3);
+  },
+);
 
-describe("what runs beside a submission", () => {
-  it.each(exercises)("$slug: knows nothing of what is hidden", async (exercise) => {
-    const script = await exerciseScript(exercise);
-    for (const { name } of [...exercise.cases, ...exercise.mutants]) expect(script).not.toContain(name);
-    expect(script).not.toContain("node:");
-    expect(script).not.toContain("fast-check");
-  });
+describe("the script that runs in the sandbox with a submission", () => {
+  it.each(exercises)(
+    "$slug: contains no names of checks or mutants, and no Node imports",
+    async (exercise) => {
+      const script = await exerciseScript(exercise);
+      for (const { name } of [...exercise.cases, ...exercise.mutants]) expect(script).not.toContain(name);
+      expect(script).not.toContain("node:");
+      expect(script).not.toContain("fast-check");
+    },
+  );
 
   it.each(projects)(
     "$slug: has the public search, but no protocol that solves the project",

@@ -13,7 +13,7 @@ it.each([
   ["Status", "Opdracht ingestuurd om te beoordelen - Extra tijd gegeven tot:", "25 oktober 2026, 23:59"],
   ["Durum", "Not verilmesi için gönderildi - Şu zamana kadar ek süre tanındı :", "25 Ekim 2026, Pazar"],
   ["Estat", "S'ha tramès per qualificar - Pròrroga concedida fins:", "25 d’octubre 2026, 23:59"],
-])("reads the extension in the column %s: %s", (title, words, until) => {
+])("readStatus reads the extension in the column %s: %s", (title, words, until) => {
   const [row] = readRoster(`ID,${title}\nParticipant 1,"${words} ${until}"`, "worksheet.csv");
   expect(readStatus(row!.status!, true)).toEqual({ extendedTo: [until], leftovers: [] });
 });
@@ -23,11 +23,11 @@ it.each([
   ["Reopened", "status"],
   ["Extension granted until: 3/11/2026", "status"],
   ["Submitted for grading", "status"],
-])("for a student without a file, %s is left over", (name, kind) => {
+])("readStatus flags the status %s for a student without a file", (name, kind) => {
   expect(readStatus(name, false)).toEqual({ extendedTo: [], leftovers: [{ kind, name }] });
 });
 
-it("a roster's most common status is irrelevant", () => {
+it("readRoster ignores the most common status", () => {
   const rows = readRoster("Name,Status\nAsha,Enrolled\nBela,Enrolled\nChitra,On leave", "class.csv");
   expect(rows.map(({ status }) => status)).toEqual([undefined, undefined, "On leave"]);
 });

@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { load } from "../../../src/programs/cli/experiment/load.ts";
 
-it("a protocol that can be checked can be measured: clients wait longer if messages are lost", async () => {
+it("a protocol file loads as an experiment, in which message loss increases latency", async () => {
   const store = fileURLToPath(new URL("../../../docs/example-protocol/store.ts", import.meta.url));
   const experiment = await load(store);
   const waits = [0, 0.3].map((loss) =>

@@ -13,7 +13,7 @@ afterAll(async () => rm(folder, { recursive: true }));
 
 const protocol = "{ name: 'idle', initial: () => 0, step: (state) => ({ state, effects: [] }) }";
 
-describe("a file of the user’s own", () => {
+describe("loadModel", () => {
   const loadFile = async (name: string, code: string): ReturnType<typeof loadModel> => {
     const path = join(folder, name);
     await writeFile(path, code);
@@ -27,7 +27,7 @@ describe("a file of the user’s own", () => {
       `export const protocol = ${protocol}; export default { protocol, nodes: ["Bandra", "Kurla"] };`,
     ],
     ["by-default.mjs", `export default { protocol: ${protocol}, nodes: ["Bandra", "Kurla"] };`],
-  ])("%s: is a model by its names or by its default export", async (name, code) => {
+  ])("%s: loads a model from named exports or the default export", async (name, code) => {
     const subject = await loadFile(name, code);
     expect(subject).toMatchObject({ model: { protocol: { name: "idle" } } });
   });
@@ -42,13 +42,13 @@ describe("a file of the user’s own", () => {
     ["no-node.mjs", `export const protocol = ${protocol}; export const nodes = [];`, "must export `nodes`"],
     ["syntax.mjs", "export const = 1;", "cannot be loaded"],
     ["throws.mjs", "throw new Error('ouch');", "cannot be loaded: ouch"],
-  ])("%s is refused in a sentence", async (name, code, sentence) => {
+  ])("rejects %s with an explanation", async (name, code, sentence) => {
     const attempt = loadFile(name, code);
     await expect(attempt).rejects.toThrow(FileError);
     await expect(attempt).rejects.toThrow(sentence);
   });
 
-  it("may export more than a model, which is told, but nothing misspelt", async () => {
+  it("reports unknown exports and rejects misspelt ones", async () => {
     const own = `export const protocol = ${protocol}; export const nodes = 2;`;
     const { unknownExports } = await loadFile("more.mjs", `${own} export const quorum = () => 2;`);
     expect(unknownExports).toEqual(["quorum"]);
@@ -57,7 +57,7 @@ describe("a file of the user’s own", () => {
     );
   });
 
-  it("is refused if a part of the model is exported where it would be ignored", async () => {
+  it("rejects a part of the model that is exported where it would be ignored", async () => {
     const parts = `protocol: ${protocol}, nodes: 2`;
     const [first, second] = ["() => true", "() => false"];
     await expect(
@@ -82,7 +82,7 @@ describe("a file of the user’s own", () => {
     expect(model.invariants).toHaveLength(2);
   });
 
-  it("that is not there is refused", async () => {
+  it("rejects a missing file", async () => {
     await expect(loadModel(join(folder, "missing.ts"))).rejects.toThrow(
       `File not found: ${join(folder, "missing.ts")}`,
     );

@@ -47,8 +47,8 @@ const eager = `{
   },
 }`;
 
-describe("a function `protocol` for any service", () => {
-  it("is checked, with a register, and runs as a cluster", async () => {
+describe("a file that exports a `protocol` function", () => {
+  it("is verified as a register, and runs in a cluster", async () => {
     const path = await file("eager.mjs", `export const protocol = ({ service }) => (${eager});`);
     expect(await verdictOn(path)).toMatch(/^Violated: linearizability \(register\), in eager/);
     const { protocol, servers } = await inCluster(path);
@@ -66,7 +66,7 @@ describe("a function `protocol` for any service", () => {
     });
   });
 
-  it("may stand beside a model that is checked in its place", async () => {
+  it("may also export a model, which is verified instead", async () => {
     const path = await file(
       "both.mjs",
       `export const protocol = ({ service }) => (${eager});
@@ -93,7 +93,7 @@ describe("a model whose clients are made by `withClients`", () => {
     });
   });
 
-  it("wins over the protocol alone that the file also exports", async () => {
+  it("takes precedence over a `protocol` export in the same file", async () => {
     const code = await readFile(store, "utf8");
     const path = await file(
       "named.ts",
@@ -126,7 +126,7 @@ it("a model whose requests name their client runs as a cluster too", async () =>
   expect(servers!.operationOf({ kind: "read" })).toEqual({ kind: "read" });
 });
 
-it("a lone protocol gets the commands of the cluster", async () => {
+it("the cluster loads a file that exports only a protocol object", async () => {
   const path = await file(
     "lone.mjs",
     "export const protocol = { name: 'idle', initial: () => 0, step: (state) => ({ state, effects: [] }) };",
@@ -150,7 +150,7 @@ it.each([
      export default withClients(server, { servers: 2, clients: { Bandra: ["hello"] } });`,
     "needs `linearizability` among the `properties`",
   ],
-])("%s is refused in a sentence by the cluster", async (name, code, sentence) => {
+])("the cluster rejects %s with an explanation", async (name, code, sentence) => {
   const attempt = inCluster(await file(name, code));
   await expect(attempt).rejects.toThrow(FileError);
   await expect(attempt).rejects.toThrow(sentence);

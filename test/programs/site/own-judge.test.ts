@@ -18,7 +18,7 @@ async function judgeThat(does: string, imports = ""): Promise<string> {
   return judgeForBrowsers({ slug: "tickets", folder, script: "" });
 }
 
-test("a judge of a course's own is one module, with what it imports", async () => {
+test("judgeForBrowsers bundles a custom judge and its imports into one module", async () => {
   const script = await judgeThat(
     "compare(1, 2)",
     'import { compareBallots as compare } from "paxoslab/core";\n',
@@ -26,7 +26,7 @@ test("a judge of a course's own is one module, with what it imports", async () =
   expect(script).not.toMatch(/^import /m);
 });
 
-test("what a browser does not have is named", async () => {
+test("judgeForBrowsers rejects a judge that uses Node's modules or globals", async () => {
   await expect(judgeThat("hostname()", 'import { hostname } from "node:os";\n')).rejects.toThrow(
     /^tickets\/judge\.ts needs “node:os”, which a browser does not have\./,
   );

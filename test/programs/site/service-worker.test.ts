@@ -97,7 +97,7 @@ class Surroundings {
 const first = { "": "front", "lessons/02/": "lesson", "assets/a-1.js": "old program" };
 const second = { "": "new front", "lessons/02/": "lesson", "assets/a-2.js": "new program" };
 
-test("what has been installed is there without a network", async () => {
+test("the service worker serves installed pages offline", async () => {
   const browser = new Surroundings();
   browser.put(first);
   await browser.install("1", first);
@@ -109,7 +109,7 @@ test("what has been installed is there without a network", async () => {
   expect(await browser.get("")).toBe("front");
 });
 
-test("a new version fetches what has changed, and open pages still find their old parts", async () => {
+test("a service worker update fetches only changed files and keeps old assets for open pages", async () => {
   const browser = new Surroundings();
   browser.put(first);
   await browser.install("1", first);
@@ -123,13 +123,13 @@ test("a new version fetches what has changed, and open pages still find their ol
   expect(await browser.get("assets/a-1.js")).toBe("old program");
 });
 
-test("a mixture of two versions is not installed", async () => {
+test("the service worker refuses to install files from two different versions", async () => {
   const browser = new Surroundings();
   browser.put({ ...second, "": "front" });
   await expect(browser.install("2", second)).rejects.toThrow("does not match this version of the site.");
 });
 
-test("fetches nothing while a page computes, and goes on when its tab has been closed", async () => {
+test("the service worker pauses downloads for as long as a page keeps asking it to wait", async () => {
   vi.useFakeTimers();
   try {
     const browser = new Surroundings();

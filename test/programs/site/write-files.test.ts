@@ -5,7 +5,7 @@ import { writeFiles as writeSite } from "../../../src/programs/site/write-files.
 import { folderOfTest, writeFiles } from "../../folders.ts";
 
 it.each(['["index.h', "{}", '["../thesis.tex"]'])(
-  "a damaged list of files, %s, is written again",
+  "writeSite rewrites a damaged site-files.json with a warning: %s",
   async (list) => {
     const folder = writeFiles(folderOfTest(), { "site/site-files.json": list, "thesis.tex": "" });
     using warn = vi.spyOn(process.stderr, "write").mockReturnValue(true);

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { assertPasses } from "../../../src/programs/study/assert-passes.ts";
 
-it("resolves for a correct solution", async () => {
+it("assertPasses resolves for a correct solution", async () => {
   await expect(
     assertPasses("../../../solutions/ballots/ballots.ts", import.meta.url),
   ).resolves.toBeUndefined();
 });
 
-it("rejects with the judge's feedback for the stub", async () => {
+it("assertPasses rejects with the judge's feedback for the stub", async () => {
   await expect(assertPasses("../../../exercises/ballots/ballots.ts", import.meta.url)).rejects.toThrow(
     /^Ballots: \d+ of 14 points[^]*To reproduce it/,
   );

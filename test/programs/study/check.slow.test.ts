@@ -65,7 +65,7 @@ describe("checking a learner's file", () => {
     });
   });
 
-  it("says that there is no process to end, and shows what was printed", async () => {
+  it("reports that process.exit is unavailable, and shows what was printed", async () => {
     const checked = await checkText('console.log("bye");\nprocess.exit(0);\nexport {};\n');
     expect(checked).toMatchObject({
       kind: "not judged",
@@ -82,7 +82,7 @@ describe("checking a learner's file", () => {
     });
   });
 
-  it("stops what takes long in a single step", async () => {
+  it("stops a runaway regular expression at the CPU time limit", async () => {
     const checked = await checkText("/^(a+)+$/.test('a'.repeat(40) + 'b');\nexport {};\n", 0.5);
     expect(checked).toMatchObject({
       kind: "not judged",
@@ -124,7 +124,7 @@ describe("a solution that has to be stopped", { timeout: 100_000 }, () => {
     expect(checkedText(checked)).toContain("The check was stopped after 2 s of processor time");
   });
 
-  it("keeps them when its heap fills up little by little, and shows no report of V8's", async () => {
+  it("keeps a project's passed stages after a memory leak, and hides V8's crash report", async () => {
     const leak = `const all = []; ${serverWith("if (isNow) all.push(new Array(1e6).fill(1.5));", isRetry)}`;
 
     const checked = await checkServer(leak);
@@ -144,7 +144,7 @@ describe("a solution that has to be stopped", { timeout: 100_000 }, () => {
 });
 
 describe("exercises on a learner's disk", () => {
-  it("are laid out once, and never over what is there", async () => {
+  it("layOut does not overwrite an existing file", async () => {
     await layOut("ballots", folder);
     const file = join(folder, "ballots/ballots.ts");
     await writeFile(file, "// mine\n");
@@ -152,7 +152,7 @@ describe("exercises on a learner's disk", () => {
     expect(await readFile(file, "utf8")).toBe("// mine\n");
   });
 
-  it("can be begun again, and every attempt is kept", async () => {
+  it("reset restores the stub and backs up every attempt", async () => {
     const file = join(folder, "ballots/ballots.ts");
     expect(await reset("ballots", folder)).toBe("ballots.attempt-1.ts");
     expect(await readFile(file, "utf8")).toContain("TODO");

@@ -12,27 +12,27 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllEnvs());
 
-it("lies in the learner's work folder, beside the lessons", () => {
+it("exercisesHere defaults to a folder inside the work folder", () => {
   expect(exercisesHere()).toBe(join(folder, "work/exercises"));
   expect(exercisesHere(join(folder, "evenings"))).toBe(join(folder, "evenings/exercises"));
 });
 
-it("is never the course's own", () => {
+it("exercisesFolder never returns the package's own exercises", () => {
   expect(exercisesFolder(join(packageRoot, "exercises/ballots"))).toBeNull();
 });
 
-it("is the folder of a project in which somebody has begun, also from below", async () => {
+it("exercisesFolder finds a project's exercises from a subfolder", async () => {
   await mkdir(join(folder, "exercises/acceptor"), { recursive: true });
   await mkdir(join(folder, "notebooks/exercises/press-ups"), { recursive: true });
   expect(exercisesFolder(join(folder, "notebooks"))).toBe(join(folder, "exercises"));
 });
 
-it("is the one that the environment names, wherever one is", () => {
+it("exercisesFolder honours PAXOSLAB_EXERCISES", () => {
   vi.stubEnv("PAXOSLAB_EXERCISES", join(folder, "mine"));
   expect(exercisesFolder(join(packageRoot, "notebooks"))).toBe(join(folder, "mine"));
 });
 
-it("has a file for each exercise, and for no other", () => {
+it("solutionFile returns an exercise's path and rejects an unknown exercise", () => {
   expect(solutionFile("acceptor", folder)).toBe(join(folder, "acceptor/acceptor.ts"));
   expect(() => solutionFile("../acceptor", folder)).toThrow(RangeError);
 });

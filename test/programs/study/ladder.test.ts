@@ -8,7 +8,7 @@ const stages = [
   { name: "is fast", points: 0 },
 ];
 
-it("shows how far a running check has come, and what became of a saved failure", () => {
+it("ladderOf shows each stage's progress and whether its saved run still fails", () => {
   const ladder = ladderOf(
     stages,
     [{ name: "answers calls", outcome: "passed" }],
@@ -27,6 +27,6 @@ it("shows how far a running check has come, and what became of a saved failure",
   ]);
 });
 
-it("has no running stage before the first check", () => {
+it("ladderOf marks every stage as waiting before the first check", () => {
   expect(ladderOf(stages, [], null).map(({ state }) => state)).toEqual(stages.map(() => "waiting"));
 });

@@ -34,7 +34,7 @@ function git(...args: readonly string[]): string {
   return execFileSync("git", [...author, ...args], { cwd: clone, encoding: "utf8" });
 }
 
-it("a solution, an own test and earlier attempts go to the work folder, and stay where they were", async () => {
+it("migrateSolutions copies a solution, an edited test and attempts to the work folder", async () => {
   const test = `${await read("exercises/ballots/ballots.test.ts")}\nit("is mine", () => {});\n`;
   await write("exercises/ballots/ballots.ts", "// solved\n");
   await write("exercises/ballots/ballots.test.ts", test);
@@ -51,12 +51,12 @@ it("a solution, an own test and earlier attempts go to the work folder, and stay
   expect(await readdir(join(clone, "work/exercises"))).not.toContain("quorum");
 });
 
-it("nothing is told, and no folder made, where nobody has written", async () => {
+it("migrateSolutions prints and creates nothing if no exercise was edited", async () => {
   expect(await start()).toBe("");
   expect(await readdir(clone)).toEqual(["exercises"]);
 });
 
-it("newer work is never replaced, and the same text never comes again", async () => {
+it("migrateSolutions is idempotent and never overwrites newer work", async () => {
   await write("exercises/ballots/ballots.ts", "// solved\n");
   await start();
   await write("work/exercises/ballots/ballots.ts", "// better\n");
@@ -68,7 +68,7 @@ it("newer work is never replaced, and the same text never comes again", async ()
   expect(await read("work/exercises/ballots/ballots.attempt-1.ts")).toBe("// solved, and changed\n");
 });
 
-it("who goes on in the old file has the newest text in the work folder", async () => {
+it("migrateSolutions copies later edits of the old file to the work folder", async () => {
   await write("exercises/ballots/ballots.ts", "// half\n");
   await start();
   await write("exercises/ballots/ballots.ts", "// whole\n");
@@ -76,7 +76,7 @@ it("who goes on in the old file has the newest text in the work folder", async (
   expect(await read("work/exercises/ballots/ballots.ts")).toBe("// whole\n");
 });
 
-it("git's command to put the files back is told until they are back", async () => {
+it("migrateSolutions suggests git checkout until the stubs are restored", async () => {
   git("init", "--quiet");
   git("add", "exercises");
   git("commit", "--quiet", "--message", "The course");
@@ -89,13 +89,13 @@ it("git's command to put the files back is told until they are back", async () =
   expect(await read("work/exercises/ballots/ballots.ts")).toBe("// solved\n");
 });
 
-it("a path among the course's own exercises stands for the learner's", async () => {
+it("learnersPath maps a path in the course's exercises to the work folder", async () => {
   expect(await learnersPath(join(courseExercises, "ballots"))).toBe(join(clone, "work/exercises/ballots"));
   expect(await learnersPath("exercises")).toBe(join(clone, "work/exercises"));
   expect(await learnersPath(join(clone, "mine/ballots.ts"))).toBe(join(clone, "mine/ballots.ts"));
 });
 
-it("a damaged note of what was copied is written again, with a warning", async () => {
+it("migrateSolutions rewrites a damaged migration record, with a warning", async () => {
   await write("exercises/quorum/quorum.ts", "// mine\n");
   await start();
   const note = await read("work/exercises/.taken-along.json");

@@ -32,7 +32,7 @@ function keepsPromises({ acceptorRole }: Solution): boolean {
   return effects.map(({ kind }) => kind).join() === "persist,send";
 }
 
-it("goes on with the learner's own module when it passes", async () => {
+it("ownModule returns the learner's module if it passes", async () => {
   await layOut("acceptor", join(folder, "exercises"));
   const reference = join(packageRoot, "solutions/acceptor/acceptor.ts");
   await writeFile(file, `${await readFile(reference, "utf8")}\nexport const author = "a learner";\n`);
@@ -45,7 +45,7 @@ it("goes on with the learner's own module when it passes", async () => {
   expect(keepsPromises(module)).toBe(true);
 });
 
-it("goes on with the reference when the learner's does not pass", async () => {
+it("ownModule falls back to the reference if the learner's module fails", async () => {
   await cp(join(packageRoot, "exercises/acceptor"), join(folder, "exercises/acceptor"), { recursive: true });
   await writeFile(file, (await readFile(file, "utf8")).replace("TODO", "tomorrow"));
   const { whose, sentence, module } = await ownModule<Solution>("acceptor");
@@ -56,7 +56,7 @@ it("goes on with the reference when the learner's does not pass", async () => {
   expect(keepsPromises(module)).toBe(true);
 });
 
-it("goes on with the reference where nobody has begun", async () => {
+it("ownModule falls back to the reference if the exercise has not been started", async () => {
   const { whose, module } = await ownModule<Solution>("acceptor");
   expect(whose).toBe("the reference");
   expect(keepsPromises(module)).toBe(true);
@@ -64,7 +64,7 @@ it("goes on with the reference where nobody has begun", async () => {
 
 // No lesson goes on with the schedules of find-the-bug or with a project, and their judges have no reference.
 it.each(catalogue.filter(({ slug, isProject }) => slug !== "find-the-bug" && isProject !== true))(
-  "$slug: where the course hides the solution, lessons get the same names from the judge",
+  "$slug: ownModule provides the same exports when the solution is hidden",
   async ({ slug }) => {
     const shown = await ownModule(slug);
     hideSolutions([slug]);
@@ -75,7 +75,7 @@ it.each(catalogue.filter(({ slug, isProject }) => slug !== "find-the-bug" && isP
   },
 );
 
-it("takes a project's `server` function through all stages, and accepts no other function", async () => {
+it("check runs a project's `server` through all stages and rejects other functions", async () => {
   const { isRight, holds } = await check("kv-server", { server });
   expect([isRight, holds.length]).toEqual([true, 4]);
   await expect(check("kv-server", { store: server })).rejects.toThrow(
@@ -83,7 +83,7 @@ it("takes a project's `server` function through all stages, and accepts no other
   );
 });
 
-it("tells which exercises there are when asked for another", async () => {
+it("ownModule rejects an unknown exercise and lists the valid ones", async () => {
   await expect(ownModule("accepter")).rejects.toThrowErrorMatchingInlineSnapshot(
     `[RangeError: There is no exercise "accepter". There are: ballots, quorum, acceptor, proposer, learner, durable-acceptor, kv-server, backoff, paxos-server, leader, replica, batcher, compaction, reconfiguration, lease, fast-quorum, fast-recovery, byzantine-quorum, pbft-backup, lock-and-commit, flexible-quorum, commit-rule, lock-service, ledger, find-the-bug, replicated-store, capstone.]`,
   );

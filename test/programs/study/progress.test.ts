@@ -16,7 +16,7 @@ import { needsLinux } from "../../needs.ts";
 let folder: string;
 beforeEach(() => void (folder = folderOfTest()));
 
-it("remembers the best attempt, and when the exercise was passed first", async () => {
+it("noteProgress records the best score and the time of the first pass", async () => {
   const file = join(folder, "new/progress.json");
   const at = (day: number): Date => new Date(Date.UTC(2026, 10, day));
   await noteProgress("acceptor", (before) => afterAttempt(before, { points: 9, of: 13 }, at(1)), file);
@@ -37,14 +37,14 @@ it("remembers the best attempt, and when the exercise was passed first", async (
   });
 });
 
-it("loses nothing when several exercises are noted at once", async () => {
+it("noteProgress loses no concurrent updates", async () => {
   const file = join(folder, "progress.json");
   const slugs = ["acceptor", "proposer", "learner"];
   await Promise.all(slugs.map((slug) => noteProgress(slug, (before) => ({ ...before, hints: 1 }), file)));
   expect(Object.keys((await readProgress(file)).exercises)).toEqual(slugs);
 });
 
-it("says in a sentence where it cannot note anything", async () => {
+it("noteProgress throws ProgressError if the file cannot be written", async () => {
   await writeFile(join(folder, "file"), "");
   const noted = noteProgress("acceptor", (before) => before, join(folder, "file/progress.json"));
   await expect(noted).rejects.toThrow(ProgressError);
@@ -53,16 +53,16 @@ it("says in a sentence where it cannot note anything", async () => {
   );
 });
 
-it("says so where nobody can make a folder", needsLinux, async () => {
+it("noteProgress suggests PAXOSLAB_WORK if the folder cannot be created", needsLinux, async () => {
   const noted = noteProgress("acceptor", (before) => before, "/proc/paxoslab/progress.json");
   await expect(noted).rejects.toThrow("Set PAXOSLAB_WORK to a folder that you can write to");
 });
 
-it("begins anew where there is no file", async () => {
+it("readProgress returns empty progress for a missing file", async () => {
   expect(await readProgress(join(folder, "none.json"))).toEqual(noProgress);
 });
 
-it("reads a file that an editor has saved with a byte order mark, or in UTF-16", async () => {
+it("readProgress accepts a byte order mark and UTF-16", async () => {
   const file = join(folder, "progress.json");
   const known = { version: 1, exercises: { acceptor: { ...untouched, attempts: 3 } } } as const;
   const text = `\uFEFF${JSON.stringify(known)}`;
@@ -73,7 +73,7 @@ it("reads a file that an editor has saved with a byte order mark, or in UTF-16",
 });
 
 it.each(["{", "[]", '{"version":2,"exercises":{}}'])(
-  "puts a file aside that it cannot read: %s",
+  "readProgress renames an unreadable file and returns empty progress: %s",
   async (text) => {
     const file = join(folder, "progress.json");
     await writeFile(file, text);
@@ -83,7 +83,7 @@ it.each(["{", "[]", '{"version":2,"exercises":{}}'])(
   },
 );
 
-it("remembers which hints were opened, also those that an earlier version opened one after the other", () => {
+it("openedHints and withHint accept the hint count of an earlier version", () => {
   const two = { ...untouched, hints: 2 };
   expect(openedHints(two)).toEqual([0, 1]);
   expect(withHint(withHint(two, 4), 4)).toMatchObject({ hints: 3, openHints: [0, 1, 4] });

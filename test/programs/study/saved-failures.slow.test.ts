@@ -26,7 +26,7 @@ async function check(
 const savedStages = (): readonly string[] =>
   Object.keys((JSON.parse(readFileSync(saved, "utf8")) as { failures: object }).failures);
 
-it("saves a failure, and shows only what its run has printed, at the step that printed it", async () => {
+it("a project check saves a failing run and shows its output at the step that printed it", async () => {
   const { output } = await check(`console.log("loaded");\n${repliesFirst}`);
   expect(output).toContain("This failure is saved");
   expect(savedStages()).toEqual(["survives-restarts"]);
@@ -36,7 +36,7 @@ it("saves a failure, and shows only what its run has printed, at the step that p
   expect(output).toMatch(/Your solution printed:\nloaded$/);
 });
 
-it("keeps that failure while an earlier stage fails, and lists the end of a long run", async () => {
+it("a project check keeps a saved failure while an earlier stage fails, and abridges a long run", async () => {
   const { output } = await check(
     kvServerWith("(state, input) => (console.log(input.kind), unchanged(state))"),
   );
@@ -45,12 +45,12 @@ it("keeps that failure while an earlier stage fails, and lists the end of a long
   expect(output.match(/│ message/g)!.length).toBeLessThanOrEqual(30);
 });
 
-it("does not apply it to another file", async () => {
+it("a project check does not replay another file's saved failure", async () => {
   const { output } = await check(kvServerWith("(state) => unchanged(state)"), join(work, "kv-server.ts"));
   expect(output).not.toContain("replayed first");
 });
 
-it("replays the failures first, and forgets those that are gone", async () => {
+it("a project check replays saved failures first and drops those that now pass", async () => {
   const { output, first } = await check(repliesFirst);
   expect(first).toEqual({ stage: "answers calls", stillFails: false });
   expect(output).toContain("The saved run of “answers calls” was replayed first, and now passes.");
@@ -58,7 +58,7 @@ it("replays the failures first, and forgets those that are gone", async () => {
   expect(savedStages()).toEqual(["survives-restarts"]);
 });
 
-it("replays the stored sample of format 1, and deletes it once the solution passes", async () => {
+it("a project check replays a failure in format 1 and deletes it once the solution passes", async () => {
   const sample = join(import.meta.dirname, "../../released/stored/kv-server.failures.json");
   copyFileSync(sample, saved);
   expect((await check(repliesFirst)).output).toContain("still fails");
@@ -66,7 +66,7 @@ it("replays the stored sample of format 1, and deletes it once the solution pass
   expect(existsSync(saved)).toBe(false);
 });
 
-it("keeps the failure of a stage that the project lacks, and says so", async () => {
+it("a project check keeps and reports the saved failure of an unknown stage", async () => {
   await check(repliesFirst);
   writeFileSync(saved, readFileSync(saved, "utf8").replace("survives-restarts", "survives-floods"));
   expect((await check(repliesFirst)).output).toContain("“survives-floods” was kept but not replayed");
@@ -80,7 +80,7 @@ it.each([
     '{ "format": "paxoslab saved failures", "version": 1, "failures": { "answers calls": { "version": 1 } } }',
     "The schedule is invalid at servers",
   ],
-])("reports %s and sets it aside", async (text, reason) => {
+])("a project check reports and renames an unreadable file of saved failures: %s", async (text, reason) => {
   writeFileSync(saved, text);
   const { output } = await check(kvServerWith("(state) => unchanged(state)"));
   expect(output).toContain(reason);

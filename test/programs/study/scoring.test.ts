@@ -33,7 +33,7 @@ function checkedWith(points: number, text: string, path: string | null): Checked
 
 const passed = checkedWith(20, referenceText(slug), "my work/replicated-store.ts");
 
-it("ends the text of a full pass with the scores and the finale", () => {
+it("the report of a passed project ends with its scores and the cluster command", () => {
   expect(checkedText(passed).replace(/.*(?=Scores)/s, "")).toMatchInlineSnapshot(`
     "Scores (lower is better)
     Measure                             Your store  Multi-Paxos  Raft
@@ -48,7 +48,7 @@ it("ends the text of a full pass with the scores and the finale", () => {
   `);
 });
 
-it("shows the scores as a Plotly chart in a notebook", ({ onTestFinished }) => {
+it("a project's scores are shown as a Plotly chart in a notebook", ({ onTestFinished }) => {
   const outputs: MimeBundle[] = [];
   vi.stubGlobal(Symbol.for("paxoslab.publish"), ({ data }: { data: MimeBundle }) => outputs.push(data));
   onTestFinished(() => void vi.unstubAllGlobals());
@@ -57,17 +57,17 @@ it("shows the scores as a Plotly chart in a notebook", ({ onTestFinished }) => {
   expect(result["text/html"]).toContain("<code>npx paxoslab cluster run");
 });
 
-it("has neither scores nor a finale until every stage passes", () => {
+it("a project's report has no scores or finale until every stage passes", () => {
   expect(checkedText(checkedWith(17, referenceText(slug), null))).not.toMatch(/Scores|finale/);
 });
 
-it("keeps the points if the measurement fails, and says on the site that the finale needs a clone", () => {
+it("a project keeps its points if scoring fails, and on the site its finale asks for a clone", () => {
   expect(checkedWith(20, "export const server = () => null;", null)).toMatchObject({
     verdict: { points: 20, remarks: [expect.stringMatching(/There are no scores.*must return a protocol/)] },
     finale: expect.stringContaining("needs a clone"),
   });
 });
 
-it("leaves the grader's port without the question that measures", () => {
+it("scoring adds the `measure` call to its own port, not to the grader's", () => {
   expect(Object.keys(port.calls)).toEqual([...Object.keys(exercise.port.calls), "measure"]);
 });

@@ -41,14 +41,14 @@ const passed = (...slugs: readonly string[]): Progress => ({
 
 const shown = (session: Session): string => screen(session, { columns: 100, rows: 40 }).join("\n");
 
-describe("a session", () => {
-  it("looks at the file when it begins, and whenever it is saved", () => {
+describe("a paxoslab learn session", () => {
+  it("checks the file when it is saved", () => {
     const saved = advance({ ...begun, isChecking: false }, { kind: "saved" });
     expect(saved.wishes).toEqual([{ kind: "check" }]);
     expect(saved.session.isChecking).toBe(true);
   });
 
-  it("shows one hint more with each h, and the ones before again after a look elsewhere", () => {
+  it("reveals one more hint with each h, but none on returning from another view", () => {
     const first = press(begun, "h");
     expect(shown(first)).toContain("Text 1");
     expect(shown(first)).not.toContain("Text 2");
@@ -86,20 +86,20 @@ describe("a session", () => {
     expect(shown(press(first, "h"))).toContain("Text 1");
   });
 
-  it("asks before it begins again, and takes anything but y for a no", () => {
+  it("asks before a reset, and resets on y but not on n", () => {
     const asked = press(begun, "r");
     expect(shown(asked)).toContain("Start again from the stub?");
     expect(advance(asked, { kind: "key", key: "y" }).wishes).toEqual([{ kind: "reset" }]);
     expect(advance(asked, { kind: "key", key: "n" }).wishes).toEqual([]);
   });
 
-  it("shows the solution to whoever has passed, and asks the others first", () => {
+  it("shows the solution immediately only after a pass", () => {
     expect(advance(begun, { kind: "key", key: "s" }).wishes).toEqual([]);
     const able = { ...begun, progress: passed("acceptor") };
     expect(advance(able, { kind: "key", key: "s" }).wishes).toEqual([{ kind: "read solution" }]);
   });
 
-  it("shows what a module printed whatever ends its lines", () => {
+  it("normalises the line endings of a module's output", () => {
     const checked = {
       slug: "acceptor",
       file: "",
@@ -125,7 +125,7 @@ describe("a session", () => {
     expect(advance(up, { kind: "key", key: "enter" }).wishes).toEqual([{ kind: "begin", slug: "quorum" }]);
   });
 
-  it("keeps what is marked in the list in sight, however low the terminal", () => {
+  it("keeps the selected exercise visible in a short terminal", () => {
     const last = press(begun, "l", "page down");
     const lines = screen(last, { columns: 80, rows: 14 }).map((line) => stripVTControlCharacters(line));
     expect(lines.some((line) => line.startsWith("▸") && line.includes(catalogue.at(-1)!.title))).toBe(true);
@@ -141,13 +141,13 @@ describe("a session", () => {
     expect(screen(press(far, "up"), terminal).join("\n")).not.toContain("line 30");
   });
 
-  it("says what did not work, and goes on", () => {
+  it("shows an error until the next key press", () => {
     const { session } = advance(begun, { kind: "trouble", sentence: "The disk is full." });
     expect(shown(session)).toContain("The disk is full.");
     expect(shown(press(session, "h"))).not.toContain("The disk is full.");
   });
 
-  it("goes on to the next exercise that has not been passed, and begins at the front again after the last", () => {
+  it("nextToDo picks the next unpassed exercise and wraps around", () => {
     expect(nextToDo(noProgress)).toBe("acceptor");
     expect(nextToDo(passed("acceptor", "proposer"))).toBe("learner");
     expect(nextToDo(noProgress, "durable-acceptor")).toBe("kv-server");

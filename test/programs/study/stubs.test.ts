@@ -16,7 +16,7 @@ beforeEach(() => void (folder = folderOfTest()));
 
 const text = async (name: string): Promise<string> => readFile(join(folder, name), "utf8");
 
-it("a new version replaces the files that the learner has not touched", async () => {
+it("updateUntouched replaces only the files that the learner has not edited", async () => {
   await writeFile(join(folder, "lock.ts"), "// TODO\n");
   await writeFile(join(folder, "README.md"), "Write a lock.\n");
   await updateUntouched(folder, { "lock.ts": "// TODO\n", "README.md": "Write a lock.\n" });
@@ -26,7 +26,7 @@ it("a new version replaces the files that the learner has not touched", async ()
   expect(await text("README.md")).toBe("Write a fair lock.\n");
 });
 
-it("a stub of the first release, which left no note, becomes the one of today", async () => {
+it("updateExercise updates an untouched stub from the first release", async () => {
   const today = await stubText("batcher");
   const file = join(folder, "batcher/batcher.ts");
   await mkdir(join(folder, "batcher"));
@@ -36,7 +36,7 @@ it("a stub of the first release, which left no note, becomes the one of today", 
   expect(await text("batcher/batcher.ts")).toBe(today);
 });
 
-it("nobody's own text is replaced", async () => {
+it("updateExercise keeps an edited solution", async () => {
   await layOut("batcher", folder);
   const file = join(folder, "batcher/batcher.ts");
   await writeFile(file, "// mine\n");
@@ -45,7 +45,7 @@ it("nobody's own text is replaced", async () => {
   expect(await isUntouched("batcher", file)).toBe(false);
 });
 
-it("reads the folded parts of a README, in their order", () => {
+it("hintsIn returns a README's <details> blocks in order", () => {
   const readme = [
     "# The acceptor",
     "<details><summary>Hint 1: look</summary>",
@@ -62,7 +62,7 @@ it("reads the folded parts of a README, in their order", () => {
   ]);
 });
 
-it("unfolds paragraphs, and leaves lists and code as they are", () => {
+it("hintsIn unwraps paragraphs, but not lists or code", () => {
   const text = ["Look at", "`promised`.", "", "- one", "- two", "", "```ts", "a;", "b;", "```"].join("\n");
   const [hint] = hintsIn(`<details><summary>Hint</summary>\n${text}\n</details>`);
   expect(hint?.text).toBe(text.replace("at\n", "at "));

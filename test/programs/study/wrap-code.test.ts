@@ -8,12 +8,12 @@ const program = [
   "// returned: a comment that is far too long for one line, with_a_word_that_is_wider_than_a_narrow_terminal",
 ].map((line) => `      ${line}`);
 
-it.each([30, 40, 60, 80])("wrapped at %i columns, code fits and still gives the same result", (width) => {
+it.each([30, 40, 60, 80])("wrapCode fits code into %i columns without changing its result", (width) => {
   const lines = program.flatMap((line) => wrapCode(line, width));
   expect(lines.filter((line) => line.length > width)).toEqual([]);
   expect(runInNewContext(lines.join("\n"))).toBe('[{"kind":"two words","url":"a // b","to":3}]');
 });
 
-it("leaves a line alone if it fits", () => {
+it("wrapCode leaves a line alone if it fits", () => {
   expect(program.flatMap((line) => wrapCode(line, 200))).toEqual(program);
 });

@@ -51,7 +51,7 @@ beforeEach(async () => {
 });
 afterEach(async () => app.close());
 
-it("sends a phone the same bytes, whatever happens that does not reach its ward", async () => {
+it("a player's view of a game is unaffected by events that do not reach their node", async () => {
   const called = (await phones()).flatMap(({ view }, nth) => (view!.call ? [keys[nth]!] : []));
   const [mine, other, third] = called as [string, string, string];
   const before = await ask("0/ward", mine);
@@ -66,7 +66,7 @@ it("sends a phone the same bytes, whatever happens that does not reach its ward"
   expect((await waiting).body).not.toBe(before.body);
 });
 
-it("tells only the liar of the liar, and only the instructor of votes, until the end", async () => {
+it("until a game ends, only the liar knows who lies and only the instructor sees the votes", async () => {
   const liars = new Set<string>();
   for (let isQuiet = false; !isQuiet;) {
     isQuiet = true;
@@ -91,7 +91,7 @@ it("tells only the liar of the liar, and only the instructor of votes, until the
   expect(JSON.stringify(told)).not.toMatch(/Asha|participant/);
 });
 
-it("goes on after a restart, with the same wards, notebooks and calls; who comes late shares a ward", async () => {
+it("every player's view of a game survives a restart, and a latecomer shares a node", async () => {
   for (const key of keys) await answer(key, 1, "yes");
   keys = [...keys, (await room.join("Late")).key];
   const before = await phones();
@@ -101,7 +101,7 @@ it("goes on after a restart, with the same wards, notebooks and calls; who comes
   expect(await phones()).toEqual(before);
 });
 
-it("lets only the instructor step the projector through the replay of a finished game", async () => {
+it("only the instructor can step the projector through a finished game's replay", async () => {
   const { instructorKey } = room.secrets;
   const { projectorKey } = room.instructorView();
   const show = async (scene: number | null, key = instructorKey) =>
@@ -118,7 +118,7 @@ it("lets only the instructor step the projector through the replay of a finished
   expect((await board(projectorKey)).scene).toBeNull();
 });
 
-it("counts no answer to an earlier round", async () => {
+it("a game ignores an answer to an earlier round", async () => {
   await press("begin");
   const key = keys[(await phones()).findIndex(({ view }) => view!.call)]!;
   expect([await answer(key, 1, "yes", 1), await answer(key, 1, "yes", 2)]).toEqual([
@@ -127,7 +127,7 @@ it("counts no answer to an earlier round", async () => {
   ]);
 });
 
-it("keeps the buttons and the board from participants, and refuses what no page sends", async () => {
+it("the game routes deny participants the board and reject malformed requests", async () => {
   const [key] = keys as [string];
   const answers = await Promise.all([
     ask("0/board", key),
@@ -144,7 +144,7 @@ it.each([
   ["cluster: lair", /step 1: cluster must be free, rules or liar/],
   ["cluster: { evening: rules, wards: 228 }", /from 3 to 227/],
   ["cluster: free, question: Why not?", /“cluster” cannot be combined with/],
-])("refuses a plan with %s", (step, sentence) => {
+])("a workshop plan with the game step %s is rejected", (step, sentence) => {
   expect(() => planWith(step)).toThrow(sentence);
 });
 
@@ -155,7 +155,7 @@ it.each([
     { step: 0, setup: {}, format: "paxoslab evening 3", paxoslab: "9.0.0" },
     /paxoslab 9\.0\.0/,
   ],
-])("a stored evening that %s is reported, and can be played again", async (_, entry, warning) => {
+])("a stored game that %s is reported and can be restarted", async (_, entry, warning) => {
   store.setSetting("evening 1", JSON.stringify(entry));
   await app.close();
   expect(open()).toEqual([expect.stringMatching(warning)]);

@@ -28,27 +28,27 @@ beforeAll(async () => {
 /** Until everybody has opened the address and typed the code. */
 const minutesToJoin = 3;
 
-describe.each(planNames)("%s", (name) => {
+describe.each(planNames)("the workshop plan %s", (name) => {
   let plan: Plan;
   beforeAll(async () => {
     plan = await coursePlan(name);
   });
 
-  it("speaks of questions that exist", () => {
+  it("refers only to questions that exist", () => {
     const questions = questionsIn(course.lessons);
     for (const { place, question } of plan.steps) {
       if (question !== null) expect([...questions.keys()]).toContain(`${place?.slug}#${question}`);
     }
   });
 
-  it("gives each step the time that a room needs", () => {
+  it("gives each step at least its estimated time", () => {
     for (const [nth, step] of plan.steps.entries()) {
       const needed = minutesNeeded(step, course) + (nth === 0 ? minutesToJoin : 0);
       expect(step.minutes, step.title).toBeGreaterThanOrEqual(Math.floor(needed));
     }
   });
 
-  it("is over in time, with breaks, and says what can be left out", () => {
+  it("fits its duration, with enough breaks and optional steps", () => {
     const total = (wanted: (step: PlannedStep) => boolean): number =>
       plan.steps.filter(wanted).reduce((sum, step) => sum + step.minutes, 0);
     const [most, breaks, optional = 15] = {
@@ -62,7 +62,7 @@ describe.each(planNames)("%s", (name) => {
     expect(total(({ isOptional }) => isOptional)).toBeGreaterThanOrEqual(optional);
   });
 
-  it("tells the instructor what to do in each step", () => {
+  it("has instructor notes for each lesson and exercise step", () => {
     const silent = plan.steps.filter(({ place, notes }) => place !== null && notes === null);
     expect(silent.map(({ title }) => title)).toEqual([]);
   });
@@ -78,11 +78,11 @@ test.each([
   ["title: 2026", /step 1: title must be a string \(put it in quotes\)/],
   ["title: Poll, question: { ask: Why?, choices: [a, b], scale: 5 }", /choices or a scale, but not both/],
   ["question: { ask: Why?, ends: [a, b] }", /“ends” requires a scale/],
-])("a plan with %s is refused, with the place and the nearest name", (step, sentence) => {
+])("readPlan rejects a step with %s and explains why", (step, sentence) => {
   expect(() => readPlan(plan(step), "mine.yaml", course)).toThrow(sentence);
 });
 
-test("all faults of a plan are told at once", () => {
+test("readPlan reports all errors at once", () => {
   const steps = [
     "minute: 5",
     "exercise: aceptor",
@@ -109,11 +109,11 @@ test.each([
     "title: Mine\nsteps:\n  - { minutes: 5, title: *Welcome* }",
     "Line 3: a string that begins with * needs quotes.",
   ],
-])("what is missing in %j is said in a sentence", (text, sentence) => {
+])("readPlan says what is missing in %j", (text, sentence) => {
   expect(() => readPlan(text, "mine.yaml", course)).toThrow(sentence);
 });
 
-test("a step can be a break, and can have a question of the instructor's own", () => {
+test("readPlan accepts breaks and custom questions", () => {
   const read = (step: string) => readPlan(plan(step), "mine.yaml", course).steps[0];
   expect(read("title: Coffee")).toMatchObject({ title: "Coffee", place: null, question: null, own: null });
   expect(read("question: Who has seen a split brain?")).toMatchObject({
@@ -124,14 +124,14 @@ test("a step can be a break, and can have a question of the instructor's own", (
   expect(read(scale)?.own).toMatchObject({ choices: ["1", "2", "3"], ends: ["least", "most"] });
 });
 
-test.each(["\r", "\r\n"])("lines may end with %j", (end) => {
+test.each(["\r", "\r\n"])("readPlan accepts the line ending %j", (end) => {
   const text = plan("title: Coffee");
   expect(readPlan(text.replaceAll("\n", end), "mine.yaml", course)).toEqual(
     readPlan(text, "mine.yaml", course),
   );
 });
 
-test("a whole lesson takes the time of all its sections, and an exercise more than one person needs", () => {
+test("minutesNeeded allows more for a lesson than for a section, and extra time for an exercise", () => {
   const needed = (step: string): number =>
     minutesNeeded(readPlan(plan(step), "mine.yaml", course).steps[0]!, course);
   expect(needed("lesson: 01-bmc-meeting")).toBeGreaterThan(
@@ -140,7 +140,7 @@ test("a whole lesson takes the time of all its sections, and an exercise more th
   expect(needed("exercise: acceptor")).toBe(37.5);
 });
 
-describe("a plan of an earlier version", () => {
+describe("a workshop plan written for an earlier release", () => {
   const lesson = (slug: string, cells: Readonly<Record<string, string>>, metadata = {}) => ({
     slug,
     notebook: {
@@ -174,7 +174,7 @@ describe("a plan of an earlier version", () => {
     return [`${place!.slug}#${place!.section}`, question, ...told];
   };
 
-  it("opens lessons, sections and questions where they are today", () => {
+  it("finds lessons, sections and questions that have moved", () => {
     expect(opened("lesson: 07-members")).toEqual(["07-members#", null]);
     expect(opened("lesson: 12b-notes-on-systems")).toEqual(["12-notes-on-trial#", null]);
     expect(opened("lesson: 07-members, question: ask-lease")).toEqual(["07b-reads#", "ask-lease"]);
@@ -187,14 +187,14 @@ describe("a plan of an earlier version", () => {
     `);
   });
 
-  it("opens what comes nearest to a section that is gone", () => {
+  it("opens the closest match for a removed section", () => {
     const where = (section: string): string => opened(`lesson: 07-members, ${section}`)[0];
     expect(where("section: old-name, question: ask-lease")).toBe("07b-reads#leases");
     expect(where("section: what-each-read-costs")).toBe("07b-reads#what-a-read-costs-today");
     expect(where("section: something-else")).toBe("07-members#");
   });
 
-  it("asks nothing where the question is gone, and names the nearest", () => {
+  it("skips a removed question and suggests the closest match", () => {
     const [place, question, warning] = opened("lesson: 12b-notes-on-systems, question: ask-lock");
     expect([place, question]).toEqual(["12-notes-on-trial#", null]);
     expect(warning).toMatchInlineSnapshot(
@@ -203,7 +203,7 @@ describe("a plan of an earlier version", () => {
   });
 });
 
-test("a wrong name names the plans, and a missing file is called so", async () => {
+test("planText reports an unknown plan with suggestions, and a missing file", async () => {
   await expect(planText("3-hours")).rejects.toThrowErrorMatchingInlineSnapshot(
     `[RangeError: Unknown plan 3-hours. Use one of 20-minutes, 90-minutes, three-hours, one-day, or the path of your own plan.]`,
   );
@@ -211,7 +211,7 @@ test("a wrong name names the plans, and a missing file is called so", async () =
   await expect(planText("./evening.yaml")).rejects.toThrow("File not found: ./evening.yaml");
 });
 
-test("a room remembers its plan, with what has changed in the file since", async () => {
+test("loadStoredPlan re-reads the plan's file, or uses the stored text if the file is gone", async () => {
   const folder = folderOfTest();
   const store = new RoomStore(join(folder, "room.sqlite"));
   expect(await loadStoredPlan(store)).toBeNull();

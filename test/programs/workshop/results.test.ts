@@ -31,7 +31,7 @@ const answersIn = (csv: string): readonly unknown[] =>
     .data.filter(({ question }) => question !== "")
     .map(({ participant, question, answer }) => [participant, question, answer]);
 
-test("each answer to a question of the instructor's own has one row, however many exercises somebody has checked", () => {
+test("the results CSV has one row per answer to a custom question, regardless of exercises", () => {
   const csv = csvAfter(
     joins(1, "Asha"),
     joins(2, "Ben"),
@@ -57,12 +57,12 @@ test("each answer to a question of the instructor's own has one row, however man
   ]);
 });
 
-test("an answer is text in every spreadsheet", () => {
+test("the results CSV escapes formulas in answers", () => {
   const csv = csvAfter(joins(1, "Asha"), asks("Why?"), says(1, "1", "ballots;=1+1"));
   expect(answersIn(csv)).toEqual([["Asha", "Why?", "ballots;'=1+1"]]);
 });
 
-test("anonymous answers have no name, and not the order of the people", () => {
+test("the results CSV lists anonymous answers without names, and not in participant order", () => {
   const csv = csvAfter(
     joins(1, "Asha"),
     joins(2, "Ben"),

@@ -48,7 +48,7 @@ afterEach(() => store.close());
 const join = async (name: string): Promise<Participant> => room.participantWith((await room.join(name)).key)!;
 
 const counts = new Map<number, number>();
-async function tell(who: Participant, ...deeds: ParticipantAction[]): Promise<void> {
+async function sendActions(who: Participant, ...deeds: ParticipantAction[]): Promise<void> {
   const reports = deeds.map((deed): SequencedAction => {
     counts.set(who.id, (counts.get(who.id) ?? 0) + 1);
     return { page: "a page", number: counts.get(who.id)!, deed };
@@ -70,14 +70,14 @@ const later = (minutes: number): void => void (now += minutes * 60_000);
 
 beforeEach(() => counts.clear());
 
-test("people join with the code, however they type it, and keep apart if they have one name", async () => {
+test("a room accepts its code in lower case with a space, and numbers duplicate names", async () => {
   expect(room.secrets.isCode("MONSOON-0000")).toBe(false);
   expect(room.secrets.isCode(room.secrets.code.toLowerCase().replace("-", " "))).toBe(true);
   const joined = await Promise.all([room.join("Asha"), room.join("asha")]);
   expect(joined.map(({ name }) => name)).toEqual(["Asha", "asha (2)"]);
 });
 
-test("nobody is anybody else: a key belongs to one participant, and none is the instructor's", async () => {
+test("a participant's key identifies that participant and gives no instructor access", async () => {
   const { key } = await room.join("Asha");
   expect(room.participantWith(key)?.name).toBe("Asha");
   expect(room.participantWith(`${key}x`)).toBeUndefined();
@@ -86,13 +86,13 @@ test("nobody is anybody else: a key belongs to one participant, and none is the 
   expect(room.secrets.isInstructor(room.secrets.instructorKey)).toBe(true);
 });
 
-describe("a question", () => {
+describe("a question in a room", () => {
   it("shows how many have answered, and what they answered only when it is closed", async () => {
     const [asha, ben, chitra] = [await join("Asha"), await join("Ben"), await join("Chitra")];
     await room.move(askFive);
-    await tell(asha, answer("two"));
-    await tell(ben, answer("two"));
-    await tell(chitra, answer("three"));
+    await sendActions(asha, answer("two"));
+    await sendActions(ben, answer("two"));
+    await sendActions(chitra, answer("three"));
     expect(room.instructorView().question).toMatchObject({ isOpen: true, answered: 3, choices: null });
     expect(room.view(asha).answers).toBeNull();
     await room.move({ kind: "close question" });
@@ -113,23 +113,23 @@ describe("a question", () => {
     expect(marked()).toEqual([false, true, false]);
   });
 
-  it("takes each click for an answer, until it is closed", async () => {
+  it("counts a participant's latest click until it is closed", async () => {
     const asha = await join("Asha");
     const click = (choice: string): ParticipantAction =>
       ({ ...answer(choice), kind: "chose" }) as ParticipantAction;
     const counts = () => room.instructorView().question?.choices?.map(({ count }) => count);
     await room.move(askFive);
-    await tell(asha, click("one"), click("three"), click("two"));
+    await sendActions(asha, click("one"), click("three"), click("two"));
     expect(room.instructorView().question?.answered).toBe(1);
     await room.move({ kind: "close question" });
     expect(counts()).toEqual([0, 1, 0]);
-    await tell(asha, click("three"));
+    await sendActions(asha, click("three"));
     expect(counts()).toEqual([0, 1, 0]);
   });
 
   it("counts an answer that was stored before its choice was reworded", async () => {
     await room.move(askFive);
-    await tell(await join("Asha"), answer("two wards"));
+    await sendActions(await join("Asha"), answer("two wards"));
     await room.move({ kind: "close question" });
     expect(room.instructorView().question?.choices?.map(({ count }) => count)).toEqual([0, 1, 0]);
   });
@@ -137,8 +137,8 @@ describe("a question", () => {
   it("counts the first answer to which a participant has committed", async () => {
     const asha = await join("Asha");
     await room.move(askFive);
-    await tell(asha, answer("one"));
-    await tell(asha, answer("two"));
+    await sendActions(asha, answer("one"));
+    await sendActions(asha, answer("two"));
     await room.move({ kind: "close question" });
     expect(room.instructorView().question?.choices?.map(({ count }) => count)).toEqual([1, 0, 0]);
   });
@@ -177,21 +177,21 @@ describe("a plan that opens exercises one by one", () => {
     expect(await minutesAfter({ kind: "release", what: "exercise", slug: "acceptor" })).toBe(40);
   });
 
-  it("says who has solved the exercise, who tries, and who has not begun; who is done causes no alarm", async () => {
+  it("shows each participant's progress, and does not flag those who have finished", async () => {
     const people = [await join("Asha"), await join("Ben"), await join("Chitra")] as const;
-    await tell(people[0], solves);
-    await tell(people[1], { kind: "moved", place });
+    await sendActions(people[0], solves);
+    await sendActions(people[1], { kind: "moved", place });
     later(9);
     for (const one of people) room.view(one);
     expect(each("progress")).toEqual(["solved", "trying", "not begun"]);
     expect(each("need").map((need) => need?.kind)).toEqual([undefined, "no progress", "no progress"]);
   });
 
-  it("misses nobody in a break, and counts the minutes from its end", async () => {
+  it("marks nobody as offline during a break, and counts idle time from its end", async () => {
     const [asha, ben] = [await join("Asha"), await join("Ben")];
-    await tell(asha, fails("some case"));
+    await sendActions(asha, fails("some case"));
     await room.move({ kind: "step", step: 1 });
-    await tell(ben, { kind: "hand", question: "Where is lunch?" });
+    await sendActions(ben, { kind: "hand", question: "Where is lunch?" });
     later(60);
     const hand = { kind: "hand", question: "Where is lunch?", minutes: 60 };
     expect(each("need")).toEqual([null, hand]);
@@ -203,49 +203,49 @@ describe("a plan that opens exercises one by one", () => {
     expect([each("need")[0], room.view(asha).isOver]).toEqual([null, true]);
   });
 
-  it("opens an exercise for those who are called there", async () => {
+  it("releases an exercise when the instructor sends the room to it", async () => {
     const asha = await join("Asha");
     expect(room.view(asha).released?.exercises).toEqual([]);
     await room.move({ kind: "call", place });
     expect(room.view(asha).released?.exercises).toEqual(["acceptor"]);
   });
 
-  it("gives who has solved one the exercises that the plan leaves out, at once", async () => {
+  it("offers the unplanned exercises as soon as a participant has solved one", async () => {
     const [asha, ben] = [await join("Asha"), await join("Ben")];
     const news = room.changed("participants", room.view(asha).version, 60_000);
-    await tell(asha, solves);
+    await sendActions(asha, solves);
     await news;
     expect(room.view(asha).further).toEqual(["proposer", "quorum"]);
     expect(room.view(ben).further).toEqual([]);
   });
 });
 
-describe("who needs the instructor", () => {
+describe("the instructor's view flags a participant", () => {
   const needs = (): readonly unknown[] =>
     room.instructorView().participants.map(({ need }) => need?.kind ?? null);
 
-  it("is somebody with a raised hand, until the instructor has been there", async () => {
+  it("with a raised hand, until the instructor takes it", async () => {
     const asha = await join("Asha");
     room.view(asha);
     expect(needs()).toEqual([null]);
-    await tell(asha, { kind: "hand", question: "What is a nack for?" });
+    await sendActions(asha, { kind: "hand", question: "What is a nack for?" });
     expect(needs()).toEqual(["hand"]);
     await room.move({ kind: "take hand", participant: asha.id });
     expect(needs()).toEqual([null]);
   });
 
-  it("is somebody whose same check fails for minutes, and nobody who gets further", async () => {
+  it("who fails the same check for minutes, until they get further", async () => {
     const asha = await join("Asha");
-    await tell(asha, fails("refuses a ballot below its promise"));
+    await sendActions(asha, fails("refuses a ballot below its promise"));
     later(5);
-    await tell(asha, fails("refuses a ballot below its promise"));
+    await sendActions(asha, fails("refuses a ballot below its promise"));
     room.view(asha);
     expect(needs()).toEqual(["same check"]);
-    await tell(asha, fails("writes to disk before it answers"));
+    await sendActions(asha, fails("writes to disk before it answers"));
     expect(needs()).toEqual([null]);
   });
 
-  it("is somebody who has not moved on for long, or whose page is gone", async () => {
+  it("who makes no progress or is offline", async () => {
     const [asha, ben] = [await join("Asha"), await join("Ben")];
     later(9);
     room.view(asha);
@@ -255,26 +255,26 @@ describe("who needs the instructor", () => {
   });
 });
 
-test("after a restart, pages that do not come back are missed since then", async () => {
+test("after a restart, a room counts a participant's offline time from the restart", async () => {
   await join("Asha");
   openAgain();
   later(2);
   expect(room.instructorView().participants[0]?.need).toEqual({ kind: "offline", minutes: 2 });
 });
 
-test("the same wrong idea of several people is one line, with a solution that has no name", async () => {
+test("a room groups participants with the same misconception and shows an anonymous example", async () => {
   const idea = "accepts without raising its promise";
   for (const name of ["Asha", "Ben"])
-    await tell(await join(name), fails("some case", `// by nobody ${name.length > 3}`, idea));
-  await tell(await join("Chitra"), fails("another case"));
+    await sendActions(await join(name), fails("some case", `// by nobody ${name.length > 3}`, idea));
+  await sendActions(await join("Chitra"), fails("another case"));
   expect(room.instructorView().ideas).toEqual([
     { exercise: "acceptor", idea, count: 2, example: "// by nobody true" },
   ]);
 });
 
-test("a stub that nobody has touched is no wrong idea", async () => {
+test("a room does not list an untouched stub as a misconception", async () => {
   for (const name of ["Asha", "Ben"])
-    await tell(await join(name), fails("some case", "// The stub of acceptor"));
+    await sendActions(await join(name), fails("some case", "// The stub of acceptor"));
   expect(room.instructorView().ideas).toEqual([]);
 });
 
@@ -286,10 +286,10 @@ test("the front page knows whether anybody has joined", async () => {
   expect(room.front.isEmpty).toBe(true);
 });
 
-describe("nobody loses their work", () => {
+describe("participant identities", () => {
   const path = "exercises/acceptor/acceptor.ts";
 
-  it("when their browser is gone: a further key opens the same work", async () => {
+  it("newKeyFor issues another key for the same participant, which survives a restart", async () => {
     const asha = await join("Asha");
     const key = await room.newKeyFor(asha.id);
     expect(room.participantWith(key)?.name).toBe("Asha");
@@ -297,12 +297,12 @@ describe("nobody loses their work", () => {
     expect(room.participantWith(key)?.name).toBe("Asha");
   });
 
-  it("when they have joined twice: both entries become one, and both texts are kept", async () => {
+  it("merging two entries of one participant keeps both versions of their work", async () => {
     const [{ key: before }, { key: now_ }] = [await room.join("Asha"), await room.join("Asha")];
     const [first, second] = [room.participantWith(before)!, room.participantWith(now_)!];
     await room.changeWork(first, { [path]: "// before" });
     await room.changeWork(second, { [path]: "// after" });
-    await tell(first, answer("two"));
+    await sendActions(first, answer("two"));
     await room.move({ kind: "unite", participant: first.id, other: second.id });
     for (const state of ["at once", "after a restart"]) {
       expect(room.participantWith(now_)?.name, state).toBe("Asha");
@@ -313,7 +313,7 @@ describe("nobody loses their work", () => {
     }
   });
 
-  it("and nobody gets the number of somebody who was removed", async () => {
+  it("a new participant does not inherit a removed participant's work", async () => {
     const [asha, ben] = [await join("Asha"), await join("Ben")];
     await room.changeWork(ben, { [path]: "// Ben's" });
     await room.move({ kind: "remove", participant: ben.id });
@@ -324,27 +324,27 @@ describe("nobody loses their work", () => {
   });
 });
 
-describe("a question of the instructor's own", () => {
+describe("a custom question", () => {
   const own = { text: "What was hard?", choices: null };
-  const say = async (name: string, choice: string): Promise<Participant> => {
+  const joinAndAnswer = async (name: string, choice: string): Promise<Participant> => {
     const who = await join(name);
-    await tell(who, { kind: "chose", lesson: "", question: "1", choice });
+    await sendActions(who, { kind: "chose", lesson: "", question: "1", choice });
     return who;
   };
 
-  it("is asked anew each time, and people answer in their own words", async () => {
+  it("accepts free-text answers and clears them when it is asked again", async () => {
     await room.move({ kind: "ask own", own });
-    const asha = await say("Asha", "ballots");
+    const asha = await joinAndAnswer("Asha", "ballots");
     expect(room.view(asha)).toMatchObject({ answer: "ballots", answers: null });
     await room.move({ kind: "ask own", own });
     expect(room.view(asha).answer).toBeNull();
   });
 
-  it("shows the room no free answer but those that the instructor has read and chosen", async () => {
+  it("shows the room only the free-text answers that the instructor selects", async () => {
     await room.move({ kind: "ask own", own });
-    await say("Ben", "rude");
-    const asha = await say("Asha", "Ballots");
-    await say("Chitra", "ballots ");
+    await joinAndAnswer("Ben", "rude");
+    const asha = await joinAndAnswer("Asha", "Ballots");
+    await joinAndAnswer("Chitra", "ballots ");
     const ballots = { choice: "Ballots", count: 2, isRight: false };
     expect(room.instructorView().question?.choices).toEqual([
       ballots,
@@ -353,7 +353,7 @@ describe("a question of the instructor's own", () => {
     await room.move({ kind: "close question" });
     expect([room.projectorView().question?.choices, room.view(asha).answers]).toEqual([null, null]);
     await room.move({ kind: "show answers", answers: ["Ballots"] });
-    await say("Dev", "rude and late");
+    await joinAndAnswer("Dev", "rude and late");
     openAgain();
     expect(room.projectorView().question?.choices).toEqual([ballots]);
     expect(JSON.stringify([room.projectorView(), room.view(asha)])).not.toContain("rude");
@@ -361,14 +361,14 @@ describe("a question of the instructor's own", () => {
 
   it("has an average if it is a scale", async () => {
     await room.move({ kind: "ask own", own: { ...own, choices: ["1", "2", "3"], ends: ["least", "most"] } });
-    for (const choice of ["1", "3", "3", "3"]) await say("Asha", choice);
+    for (const choice of ["1", "3", "3", "3"]) await joinAndAnswer("Asha", choice);
     expect(room.projectorView().question?.average).toBeNull();
     await room.move({ kind: "close question" });
     expect(room.projectorView().question?.average).toBe(2.5);
   });
 });
 
-test("the projector follows the instructor, and its key opens nothing else", async () => {
+test("the projector shows what the instructor selects, and its key gives no instructor access", async () => {
   const { projectorKey } = room.instructorView();
   expect([room.secrets.isProjector(projectorKey), room.secrets.isInstructor(projectorKey)]).toEqual([
     true,
@@ -379,15 +379,15 @@ test("the projector follows the instructor, and its key opens nothing else", asy
   expect(room.projectorView().shown).toEqual({ ...shown, idea: "" });
   await room.move({ kind: "show solution", shown: { ...shown, isExplained: true } });
   expect(room.projectorView().shown).toMatchObject(shown);
-  await tell(await join("Asha"), { kind: "hand", question: "Help" });
+  await sendActions(await join("Asha"), { kind: "hand", question: "Help" });
   expect(JSON.stringify(room.projectorView())).not.toContain("Asha");
 });
 
-test("a room that was killed is as it was", async () => {
+test("a room recovers its state, secrets and work after a restart", async () => {
   const asha = await join("Asha");
   await room.move(askFive);
   await room.move({ kind: "timer", minutes: 5 });
-  await tell(asha, answer("two"), fails("some case"));
+  await sendActions(asha, answer("two"), fails("some case"));
   await room.changeWork(asha, { "exercises/acceptor/acceptor.ts": "// mine" });
   const { version: _, ...before } = room.instructorView();
   const { code, instructorKey } = room.secrets;
@@ -403,7 +403,7 @@ test("a room that was killed is as it was", async () => {
   expect([...room.work(asha)]).toEqual([["exercises/acceptor/acceptor.ts", "// mine"]]);
 });
 
-test("a report that is sent again, because its answer was lost, counts once", async () => {
+test("a room applies a retransmitted report only once", async () => {
   const asha = await join("Asha");
   const report: SequencedAction = { page: "a page", number: 1, deed: { kind: "hand", question: "Why?" } };
   await room.report(asha, [report]);
@@ -412,7 +412,7 @@ test("a report that is sent again, because its answer was lost, counts once", as
   expect(room.view(asha).hasHandUp).toBe(false);
 });
 
-test("a page waits for news, and gets them at once", async () => {
+test("a participant's long poll returns on a change, but not on one that only the instructor sees", async () => {
   const asha = await join("Asha");
   const { version } = room.view(asha);
   const news = room.changed("participants", version, 60_000);
@@ -424,11 +424,11 @@ test("a page waits for news, and gets them at once", async () => {
   expect(room.view(asha).call?.place.title).toBe("Welcome");
   // What only the instructor sees wakes nobody else.
   const next = room.view(asha).version;
-  await tell(asha, answer("two"));
+  await sendActions(asha, answer("two"));
   expect(room.view(asha).version).toBe(next);
 });
 
-test("a call ends with its step, and the next one has another number", async () => {
+test("the instructor's call to a lesson expires with its step, and the next call has a new number", async () => {
   const asha = await join("Asha");
   const place = { kind: "lesson", slug: "00-welcome", section: "", title: "Welcome" } as const;
   await room.move({ kind: "call", place });
@@ -438,17 +438,17 @@ test("a call ends with its step, and the next one has another number", async () 
   expect(room.view(asha).call?.number).toBe(2);
 });
 
-test("what many send at once is written together, and what cannot be written counts for nobody", async () => {
+test("a room gives concurrent joins distinct IDs, and does not apply a report that it cannot store", async () => {
   const people = await Promise.all(Array.from({ length: 50 }, async (_, nth) => join(`Participant ${nth}`)));
   expect(new Set(people.map(({ id }) => id)).size).toBe(50);
   const asha = people[0]!;
   store.close();
-  await expect(tell(asha, answer("two"))).rejects.toThrow(/database is not open/);
+  await expect(sendActions(asha, answer("two"))).rejects.toThrow(/database is not open/);
   expect(room.state.participants.get(asha.id)?.answers.size).toBe(0);
   open();
 });
 
-test("a room that version 0.1.0 has stored opens whole", () => {
+test("a room stored by version 0.1.0 opens with its full state", () => {
   const events = [
     ["joined", 1, '"Asha"'],
     ["joined", 2, '"asha"'],

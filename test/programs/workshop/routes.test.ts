@@ -35,13 +35,13 @@ const hand = (question: string, number = 1): object => ({
 });
 
 /** Each line of the threat model in docs/teaching.md. */
-describe("who may do what", () => {
+describe("the workshop API", () => {
   it("lets nobody in without the code", async () => {
     expect((await askToJoin("Asha", "MONSOON-1")).status).toBe(403);
     for (const path of ["view", "work"]) expect((await ask("GET", path)).status).toBe(401);
   });
 
-  it("gives participants nothing of the instructor's page", async () => {
+  it("denies participants the instructor and projector routes", async () => {
     const key = await keyFor("Asha");
     expect((await ask("GET", "instructor/view", key)).status).toBe(401);
     expect((await ask("GET", "instructor/results.csv", key)).status).toBe(401);
@@ -58,7 +58,7 @@ describe("who may do what", () => {
     expect((await ask("GET", "work", asha)).text).toContain("Asha's");
   });
 
-  it("slows down whoever guesses codes, and then refuses the right one, too", async () => {
+  it("rate-limits an address that guesses codes, even for the correct code", async () => {
     const guess = async () => enter("MONSOON-1");
     const statuses = await Promise.all(Array.from({ length: 61 }, guess));
     expect(statuses).toEqual([...Array.from({ length: 60 }, () => 403), 429]);
@@ -67,7 +67,7 @@ describe("who may do what", () => {
     expect(text).toMatch(/Wait for \d+ seconds/);
   });
 
-  it("lets the neighbours of a guesser in, by the QR code or by the longer code on the projector", async () => {
+  it("admits a rate-limited address with the QR code or the projector's longer code", async () => {
     const { link, code: usual } = room.projectorView();
     await Promise.all(Array.from({ length: 62 }, async () => enter("MONSOON-1")));
     const { code } = room.projectorView();
@@ -76,7 +76,7 @@ describe("who may do what", () => {
     expect(await Promise.all(tried.map(enter))).toEqual([200, 200, 429, 429]);
   });
 
-  it("lets people into a room that a script has filled, and the instructor is rid of the script", async () => {
+  it("admits people to a room that a script has filled, and lets the instructor lock the script out", async () => {
     await app.close();
     await open({ people: 20, work: 1_000, reports: 1_000 });
     const asha = await keyFor("Asha");
@@ -99,7 +99,7 @@ describe("who may do what", () => {
     expect([await enter(room.secrets.code), room.state.participants.size]).toEqual([403, 3]);
   });
 
-  it("leaves out points that nobody can have, and takes the other reports", async () => {
+  it("drops reports with impossible scores and accepts the others", async () => {
     const check = {
       kind: "checked",
       exercise: "quorum",
@@ -140,7 +140,7 @@ describe("who may do what", () => {
     expect((await askToJoin(name)).status).toBe(400);
   });
 
-  it("limits what one participant can store, and how many there are", async () => {
+  it("limits each participant's storage and the number of participants", async () => {
     await app.close();
     await open({ people: 1, work: 1_000, reports: 1_000 });
     const key = await keyFor("Asha");
@@ -156,11 +156,11 @@ describe("who may do what", () => {
     expect([status, text]).toEqual([403, expect.stringContaining("This room is full")]);
   });
 
-  it("lets no other user of the machine read the room", () => {
+  it("makes the room's files accessible only to their owner", () => {
     for (const file of readdirSync(folder)) expect(statSync(join(folder, file)).mode & 0o077, file).toBe(0);
   });
 
-  it("stores no key that would open somebody's work", async () => {
+  it("does not store participants' keys in plain text", async () => {
     const key = await keyFor("Asha");
     for (const file of readdirSync(folder)) {
       expect(readFileSync(join(folder, file)).includes(key), file).toBe(false);
@@ -168,7 +168,7 @@ describe("who may do what", () => {
   });
 });
 
-test("names keep the joiners that their script needs", async () => {
+test("participant names keep zero-width joiners, but cannot consist of one", async () => {
   for (const name of ["ශ්‍රී", "علی‌رضا", "👩‍👩‍👧"]) {
     const joined = (await askToJoin(name)).json() as Joined;
     expect(joined.name).toBe(name);
@@ -177,7 +177,7 @@ test("names keep the joiners that their script needs", async () => {
   expect(nobody.status).toBe(400);
 });
 
-test("who types a name that is there already is asked first", async () => {
+test("joining with onlyIfFree reports a name that is taken", async () => {
   const request = { code: room.secrets.code, name: "Asha", onlyIfFree: true };
   await ask("POST", "join", undefined, request);
   expect((await ask("POST", "join", undefined, { ...request, name: "asha" })).json()).toEqual({
@@ -186,7 +186,7 @@ test("who types a name that is there already is asked first", async () => {
   expect(room.state.participants.size).toBe(1);
 });
 
-test("names are text: no control characters, no formulas in a spreadsheet", async () => {
+test("participant names lose control characters and are escaped in the results CSV", async () => {
   const key = await keyFor("=1+1\u202E\n");
   await ask("POST", "reports", key, hand("<b>?</b>"));
   const view = (await ask("GET", "instructor/view", room.secrets.instructorKey)).json() as InstructorView;

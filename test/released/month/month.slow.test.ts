@@ -31,7 +31,7 @@ function movedCells(origin: LessonFile, lesson: LessonFile, all: readonly Lesson
     .map(({ id = "" }) => id);
 }
 
-describe.each(releases)("a month of work with %s", (commit) => {
+describe.each(releases)("a month of a learner's work on release %s", (commit) => {
   describe("after the update", needs(whyNoHistory(commit)), () => {
     let folder = "";
     let lessons: readonly LessonFile[] = [];
@@ -47,14 +47,14 @@ describe.each(releases)("a month of work with %s", (commit) => {
     afterAll(async () => rm(folder, { recursive: true }));
 
     /** What the learner wrote and has no more, and cells that lack a name. */
-    const troubles = (updated: Copies) =>
+    const lostOrBroken = (updated: Copies) =>
       month.deeds
         .filter(({ kind }) => kind !== "answer")
         .map((deed) => outcomeOf(deed, month.before, updated))
         .filter(({ isIn, lacks }) => isIn === null || lacks.length > 0);
 
-    it("all that the learner wrote is there, and each cell finds the names that it used", () => {
-      expect(troubles(after)).toEqual([]);
+    it("all edits and notes are kept, and the names that they use are still declared", () => {
+      expect(lostOrBroken(after)).toEqual([]);
     });
 
     /** The lessons of each note that is in more than one. */
@@ -73,9 +73,9 @@ describe.each(releases)("a month of work with %s", (commit) => {
       expect(repeated(after)).toEqual([]);
     });
 
-    it("both hold if the lessons are opened in another order", async () => {
+    it("nothing is lost or duplicated if the lessons are opened in reverse order", async () => {
       const reversed = await update(lessons.toReversed(), join(folder, "reversed"));
-      expect(troubles(reversed)).toEqual([]);
+      expect(lostOrBroken(reversed)).toEqual([]);
       expect(repeated(reversed)).toEqual([]);
     });
 
@@ -91,7 +91,7 @@ describe.each(releases)("a month of work with %s", (commit) => {
         expect(withNote("rules-table")).toEqual(["06c-alarms"]);
       });
 
-    it("lessons name those that their sections come from", () => {
+    it("each lesson declares the lessons that its moved sections came from", () => {
       const missing = lessons.flatMap((lesson) =>
         month.released
           .filter(({ slug }) => slug !== lesson.slug && !lesson.origins.includes(slug))
@@ -105,7 +105,7 @@ describe.each(releases)("a month of work with %s", (commit) => {
       expect(missing).toEqual([]);
     });
 
-    it("a plan may name each section and question", () => {
+    it("a workshop plan can still refer to every released section and question", () => {
       for (const { slug, notebook } of month.released) {
         const steps = notebook.cells.flatMap(({ id, source }) => [
           ...titlesIn(source).map(({ title }) => ({ minutes: 1, lesson: slug, section: title })),
@@ -118,7 +118,7 @@ describe.each(releases)("a month of work with %s", (commit) => {
     });
 
     if (commit === "01e32498" || commit === "f1643c5e") {
-      it("a plan finds each section by its old heading, and warns only of those that are now in lesson 10a", () => {
+      it("a workshop plan finds sections by their old headings, and warns only of moves to lesson 10a", () => {
         const steps = month.released.flatMap(({ slug, notebook }) =>
           notebook.cells
             .flatMap(({ cell_type: type, source }) => (type === "markdown" ? titlesIn(source) : []))
@@ -142,7 +142,7 @@ describe.each(releases)("a month of work with %s", (commit) => {
       });
     }
 
-    it("each answer is there whose question is", () => {
+    it("the answer to every remaining question is kept", () => {
       const answers = month.deeds.filter((deed) => deed.kind === "answer" && isStillAsked(deed, lessons));
       const outcomes = answers.map((deed) => outcomeOf(deed, month.before, after));
       expect(outcomes.filter(({ isIn }) => isIn === null)).toEqual([]);

@@ -32,12 +32,9 @@ describe("after an update", needs(whyNoHistory(...releases)), () => {
     ["a66399b5", ["04b", "11b", "12"]],
     ["01e32498", ["04b", "08", "11b", "12"]],
     ["f1643c5e", ["02", "02b", "03b", "04", "05", "06c", "10", "10c", "11b", "12"]],
-  ])(
-    "from %s, the start page marks the lessons whose wrong text the learner had",
-    async (release, expected) => {
-      expect(await (await after(release)).corrected()).toEqual(expected);
-    },
-  );
+  ])("from %s, the start page marks the lessons that have been corrected", async (release, expected) => {
+    expect(await (await after(release)).corrected()).toEqual(expected);
+  });
 
   it("a lesson shows its erratum until it has been saved", async () => {
     const { work, copies, corrected } = await after("01e32498");
@@ -49,7 +46,7 @@ describe("after an update", needs(whyNoHistory(...releases)), () => {
     expect(await corrected()).toEqual([]);
   });
 
-  it("a learner whose text was corrected by a release without errata is still told", async () => {
+  it("errata are shown even if an intermediate release corrected the text silently", async () => {
     const { folder, work, corrected } = await after("01e32498");
     const between = join(folder, "between");
     await writeReleased("f1643c5e", between);

@@ -44,7 +44,7 @@ function changed(lessons: readonly LessonFile[], random: Random): ReadonlyMap<st
   );
 }
 
-describe("a later course, in which much is in other places", () => {
+describe("an update to a randomly reorganised course", () => {
   let folder = "";
   let deeds: readonly Deed[] = [];
   let before: Copies;
@@ -61,7 +61,7 @@ describe("a later course, in which much is in other places", () => {
   afterAll(async () => rm(folder, { recursive: true }));
 
   it.each([1, 2, 4])(
-    "keeps all that a learner wrote, and the names that it needs (seed %i)",
+    "keeps the learner's cells and the declarations that they need (seed %i)",
     async (seed) => {
       const random = createRandom(seed);
       const work = join(folder, `work-${seed}`);
@@ -83,7 +83,7 @@ describe("a later course, in which much is in other places", () => {
   );
 });
 
-it("keeps a note whose section moves to another lesson and back", async ({ onTestFinished }) => {
+it("an update keeps a note whose section moves to another lesson and back", async ({ onTestFinished }) => {
   const folder = await mkdtemp(join(tmpdir(), "there-and-back-"));
   onTestFinished(async () => rm(folder, { recursive: true }));
   const text = (id: string, source: string): Cell => ({ cell_type: "markdown", id, source, metadata: {} });

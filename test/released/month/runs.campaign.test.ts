@@ -26,7 +26,7 @@ describe.each(lessons)(
     });
     afterAll(async () => rm(folder, { recursive: true }));
 
-    it("runs, but for cells of the lesson that need its text where the learner has another", async () => {
+    it("runs without errors, except in cells that depend on a cell that the learner edited", async () => {
       const copy = copies.get(slug)!;
       const tags = { tags: ["raises-exception"] };
       const cells = copy.cells.map((cell) => ({ ...cell, metadata: { ...cell.metadata, ...tags } }));

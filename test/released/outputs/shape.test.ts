@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { recordedOutputs } from "./observe.ts";
 import { differences, fieldsOfCsv, fieldsOfJson } from "./shape.ts";
 
-it("finds the breaks that 0.2.0 made: fields of the report, signatures of completions, and exit codes", () => {
+it("the output comparison finds 0.2.0's breaking changes in reports, completions and exit codes", () => {
   expect(differences(recordedOutputs("a66399b5"), recordedOutputs("01e32498"))).toEqual(
     expect.arrayContaining([
       "file report.json: $.grades[].likeness is gone",
@@ -16,7 +16,7 @@ it("finds the breaks that 0.2.0 made: fields of the report, signatures of comple
 const between = (before: Record<string, string>, after: Record<string, string>): readonly string[] =>
   differences({ x: { status: 0, fields: before } }, { x: { status: 0, fields: after } });
 
-it("compares types and tags, but neither wording nor new fields", () => {
+it("the JSON output comparison checks types and tags, but ignores wording and new fields", () => {
   const before = fieldsOfJson({ kind: "held", states: 5, text: "Held.", run: { steps: [1] } });
   expect(
     between(
@@ -31,7 +31,7 @@ it("compares types and tags, but neither wording nor new fields", () => {
   ]);
 });
 
-it("allows new columns only at the end", () => {
+it("the CSV output comparison allows new columns only at the end", () => {
   expect(between(fieldsOfCsv("a,b"), fieldsOfCsv("a,b,c"))).toEqual([]);
   expect(between(fieldsOfCsv("a,b"), fieldsOfCsv("a,c,b"))).toEqual(["x: column 2 is c, not b"]);
 });

@@ -16,7 +16,7 @@ function broken(examples: Examples): readonly string[] {
   return Object.keys(examples).filter((name) => found.has(name));
 }
 
-it("reports each change that stops a program from compiling", () => {
+it("the API type comparison reports each change that stops a program from compiling", () => {
   const examples: Examples = {
     renamed: ["type X = 1;", "type Y = 1;"],
     "a class becomes an interface": ["declare class X {}", "interface X {}"],
@@ -56,7 +56,7 @@ it("reports each change that stops a program from compiling", () => {
   expect(broken(examples)).toEqual(Object.keys(examples));
 });
 
-it("accepts additions", () => {
+it("the API type comparison accepts backward-compatible additions", () => {
   expect(
     broken({
       "an optional field": ["interface X { a: 1 }", "interface X { a: 1; b?: 1 }"],

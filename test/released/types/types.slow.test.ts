@@ -12,7 +12,7 @@ it.each(Object.keys(exceptions))("programs written against the types of %s still
   expect(breaksBetween(released(release), today)).toEqual([]);
 });
 
-it("finds a field that has become required, and a new value of a union", () => {
+it("breaksBetween finds a newly required field and a new union member", () => {
   const broken = amended(today, [
     { from: "needsOthers?: boolean", to: "needsOthers: boolean" },
     { from: '| "not in this order"', to: '| "not in this order" | "never"' },

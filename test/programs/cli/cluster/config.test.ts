@@ -7,7 +7,7 @@ import { resolveConfig, type ClusterConfig } from "../../../../src/programs/cli/
 
 const flags = { nodes: 3, for: 1_000, seed: 1, clients: 1, rate: 1, reads: "linearizable" } as const;
 
-it("a run torments either a protocol or a system that others wrote", async () => {
+it("resolveConfig accepts a protocol file or --target, but not both", async () => {
   expect((await resolveConfig(undefined, flags)).nemesis).toEqual(["kill", "cut", "pause"]);
   expect((await resolveConfig(undefined, { ...flags, target: "etcd" })).nemesis).toContain("cut");
   await expect(resolveConfig("hasty.ts", { ...flags, target: "etcd" })).rejects.toThrow(
@@ -15,7 +15,7 @@ it("a run torments either a protocol or a system that others wrote", async () =>
   );
 });
 
-it("says which options a system does not have", async () => {
+it("resolveConfig rejects faults and options that the target does not support", async () => {
   await expect(
     resolveConfig(undefined, { ...flags, target: "etcd", nemesis: ["fill"] }),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
@@ -26,7 +26,7 @@ it("says which options a system does not have", async () => {
   );
 });
 
-it("a file says itself how many servers there are, and a single one has no links", async () => {
+it("resolveConfig takes the server count from the file, and cannot partition a single server", async () => {
   const store = fileURLToPath(new URL("../../../../docs/example-protocol/store.ts", import.meta.url));
   const { nodes: _, ...others } = flags;
   expect(await resolveConfig(store, others)).toMatchObject({
@@ -42,7 +42,7 @@ it("a file says itself how many servers there are, and a single one has no links
   );
 });
 
-it("lists the properties of a file that a cluster cannot check", async ({ onTestFinished }) => {
+it("resolveConfig lists the properties of a file that a cluster cannot check", async ({ onTestFinished }) => {
   const pair = new URL("../../../../docs/examples/pair.js", import.meta.url);
   const folder = await mkdtemp(join(tmpdir(), "setting-"));
   onTestFinished(() => rm(folder, { recursive: true }));
@@ -64,7 +64,9 @@ it("lists the properties of a file that a cluster cannot check", async ({ onTest
   expect(unchecked).toEqual(["property", "invariant", "step invariant", "eventually", "sometimes"]);
 });
 
-it("a file says how long its clients wait, and which nodes may crash", async ({ onTestFinished }) => {
+it("resolveConfig takes the client timeout and the nodes that may crash from the file", async ({
+  onTestFinished,
+}) => {
   const pair = await readFile(new URL("../../../../docs/examples/pair.js", import.meta.url), "utf8");
   const folder = await mkdtemp(join(tmpdir(), "setting-"));
   onTestFinished(() => rm(folder, { recursive: true }));

@@ -19,7 +19,7 @@ function fileWith(name: string, text: string): string {
 
 const idle = `export const server = () => ({ name: "idle", initial: () => 0, step: (state) => ({ state, effects: [] }) });`;
 
-it("takes the number of servers and the operations from the project that a file is named after", async () => {
+it("resolveConfig takes the server count and workload from the project in the file name", async () => {
   const store = await resolveConfig(fileWith("any-name.js", idle), flags);
   expect([store.nodes, store.timeout, store.workload().object]).toEqual([5, 150, "key-value"]);
   expect(await resolveConfig(fileWith("kv-server.js", idle), flags)).toMatchObject({
@@ -30,20 +30,20 @@ it("takes the number of servers and the operations from the project that a file 
   expect([paxos.nodes, paxos.workload().lastReads()]).toMatchObject([3, [{ kind: "propose" }]]);
 });
 
-it("rejects a number of servers that the project does not have", async () => {
+it("resolveConfig rejects a server count that the project does not support", async () => {
   await expect(resolveConfig(fileWith("four.js", idle), { ...flags, nodes: 4 })).rejects.toThrow(
     "--nodes must be 3 or 5 for replicated-store, but got 4.",
   );
 });
 
-it("reports a `server` that throws or returns no protocol", async () => {
+it("resolveConfig reports a `server` that throws or returns no protocol", async () => {
   const throwing = fileWith("throws.js", `export function server() { throw new Error("not yet"); }`);
   await expect(resolveConfig(throwing, flags)).rejects.toThrow(/`server\(.*\)` in .* throws Error: not yet/);
   const empty = fileWith("empty.js", "export function server() {}");
   await expect(resolveConfig(empty, flags)).rejects.toThrow("must return a protocol");
 });
 
-it("finds the learner's file by the project's name or folder, once they have started it", async () => {
+it("resolveSource finds a started project's file by the project's name or folder", async () => {
   await expect(resolveSource("replicated-store")).rejects.toThrow("You have not started replicated-store");
   mkdirSync(join(folder, "replicated-store"));
   const path = fileWith("replicated-store/replicated-store.ts", idle);

@@ -40,7 +40,7 @@ const trial = (calls: ClusterRun["calls"], faults: ClusterRun["faults"]): Cluste
 
 const stronger = "npx paxoslab cluster run --for 60s";
 
-describe("the verdict on a cluster", () => {
+describe("the report of a cluster run", () => {
   it("ends with the properties that it did not check", () => {
     const text = verdictText(trial([write, balance], enough), stronger, ["one leader", "progress"]);
     expect(text.split("\n").at(-1)).toMatchInlineSnapshot(
@@ -48,7 +48,7 @@ describe("the verdict on a cluster", () => {
     );
   });
 
-  it("says what a run has tested", () => {
+  it("counts the acknowledged writes, kills and leader failures", () => {
     const tested = trial([write, balance], enough);
     expect(headline(tested)).toMatchInlineSnapshot(`"Linearizable, and no acknowledged write was lost"`);
     const text = verdictText(tested, stronger);
@@ -61,9 +61,9 @@ describe("the verdict on a cluster", () => {
 
   it.each([
     ["few kills", [kill, kill]],
-    ["kills that took no write away", enough.map((fault) => ({ ...fault, hitsUnsynced: false }))],
-    ["a leader that never fell", [...enough.slice(2), ...enough.slice(2)]],
-  ])("says that a run with %s proves little, and what to run", (_, faults) => {
+    ["kills that hit no unsynced write", enough.map((fault) => ({ ...fault, hitsUnsynced: false }))],
+    ["no leader failure", [...enough.slice(2), ...enough.slice(2)]],
+  ])("calls a run with %s weak evidence, and suggests a stronger test", (_, faults) => {
     expect(verdictText(trial([write, balance], faults), stronger)).toContain(
       `This is weak evidence. For a stronger test, run: ${stronger}`,
     );
@@ -78,14 +78,14 @@ describe("the verdict on a cluster", () => {
       [{ ...write, returnedAt: 90_000 }],
       [kill],
     ],
-  ] as const)("says that nothing was tested: %s", (why, calls, faults) => {
+  ] as const)("says that durability was not tested: %s", (why, calls, faults) => {
     const untested = trial(calls, faults);
     expect(whyUntested(untested)).toBe(why);
     expect(headline(untested)).toBe(`${why}, so durability was not tested`);
   });
 });
 
-describe("a write that was acknowledged and is gone", () => {
+describe("the cluster report of a non-linearizable history", () => {
   const at = (
     ms: number,
     client: number,
@@ -107,7 +107,7 @@ describe("a write that was acknowledged and is gone", () => {
   ];
   const strike = { ...powerFailure, from: 2_500, to: 3_000 };
 
-  it("is named first, on the clock of the faults, with at most eight calls", () => {
+  it("shows the lost write and the faults after it, with at most eight calls", () => {
     const lost = trial([...before, at(4_000, 3, { kind: "balance" }, 2_005)], [strike]);
     expect(headline(lost)).toMatchInlineSnapshot(`"Not linearizable: an acknowledged write was lost"`);
     const text = verdictText(lost, stronger);
@@ -118,7 +118,7 @@ The faults that followed:
     expect(text.match(/client \d/g)!.length).toBeLessThanOrEqual(8);
   });
 
-  it("is not known for a balance that nothing explains: then the faults before it are named", () => {
+  it("lists the preceding faults if no lost write explains the result", () => {
     const text = verdictText(
       trial([...before, at(4_000, 3, { kind: "balance" }, 9_999)], [strike]),
       stronger,
@@ -126,7 +126,7 @@ The faults that followed:
     expect(text).toContain("The last faults before the invalid result:\n    2.50 s  power failure");
   });
 
-  it("is the last one of a register that has forgotten everything", () => {
+  it("reports the last write as lost if a register has reverted to its initial value", () => {
     const calls = [
       ...Array.from({ length: 40 }, (_, nth) => at(1_000 + 10 * nth, 0, { kind: "write", value: nth }, "ok")),
       at(2_000, 1, { kind: "read" }, 39),
@@ -138,12 +138,12 @@ The faults that followed:
     expect(verdictText(forgotten, stronger)).toMatch(/acknowledged write was lost:\n.*client 0: write 39\n/);
   });
 
-  it("is not claimed if a client got what is from before, and no node had lost its memory", () => {
+  it("reports no lost write for a stale read if no node crashed", () => {
     const stale = trial([...before, at(4_000, 3, { kind: "balance" }, 2_005)], [{ ...strike, kind: "cut" }]);
     expect(headline(stale)).toBe("Not linearizable: no sequential order explains a client's result");
   });
 
-  it("is not claimed if somebody has seen it since", () => {
+  it("reports no lost write if a later read observes it", () => {
     const calls = [
       ...before,
       at(4_000, 3, { kind: "balance" }, 2_005),

@@ -12,8 +12,8 @@ beforeEach(() => void (folder = folderOfTest()));
 const write = async (name: string, code: string): Promise<void> => writeFile(join(folder, name), code);
 const hash = (name = "main.ts"): string => fingerprintCode(join(folder, name)).sha256;
 
-describe("what an experiment computes is decided by", () => {
-  it("its own code and all that it imports, directly or not, statically or not", async () => {
+describe("fingerprintCode", () => {
+  it("covers the file and its transitive imports, static and dynamic", async () => {
     await write("main.ts", 'import "./a.ts"; export * from "./b.ts"; export const c = import("./c.ts");');
     for (const name of ["a.ts", "b.ts", "c.ts", "d.ts", "stranger.ts"]) await write(name, "export {};");
     await write("b.ts", 'import "./d.ts"; import "./main.ts";');
@@ -28,7 +28,7 @@ describe("what an experiment computes is decided by", () => {
     expect(hash()).toBe(before);
   });
 
-  it("no types, and no place on the disk", async () => {
+  it("ignores type-only imports and the file's location", async () => {
     await write("types.ts", "export interface T {}");
     await write(
       "main.ts",
@@ -42,7 +42,7 @@ describe("what an experiment computes is decided by", () => {
     expect(fingerprintCode(join(copy, "main.ts")).sha256).toBe(before);
   });
 
-  it("no ends of lines: a clone on Windows has others", async () => {
+  it("ignores line endings", async () => {
     const files = { "main.ts": 'import "./table.json";\n1;\n', "table.json": "[\n1\n]\n" };
     for (const [name, text] of Object.entries(files)) await write(name, text);
     const before = hash();
@@ -52,7 +52,7 @@ describe("what an experiment computes is decided by", () => {
     expect(hash()).not.toBe(before);
   });
 
-  it("of other packages, their names and versions; of paxoslab, its code", async () => {
+  it("uses the version of other packages, but the code of paxoslab", async () => {
     await write("main.ts", 'import "other"; import "paxoslab/core"; import "node:fs"; import("missing");');
     await install("other", "1.0.0", "1;");
     await install("paxoslab", "1.0.0", "1;");
@@ -76,8 +76,8 @@ async function install(name: string, version: string, code: string): Promise<voi
   await write(`${path}/index.js`, code);
 }
 
-describe("an experiment is found", () => {
-  it("by its name", async () => {
+describe("loading an experiment", () => {
+  it("finds a built-in experiment by name, and lists all names for an unknown one", async () => {
     const experiment = await load(resolveExperiment("quorum-latency"));
     expect(experiment.name).toBe("quorum-latency");
     expect(() => resolveExperiment("quorum")).toThrowErrorMatchingInlineSnapshot(
@@ -90,7 +90,7 @@ describe("an experiment is found", () => {
     ["export const run = 1;", /does not export an experiment\. Add `export default experiment/],
     ["export default { name: 'x' };", /does not export a valid experiment: x needs a `question`/],
     ["export default 7;", /does not export a valid experiment: An experiment must be an object/],
-  ])("in a file, unless that has none: %s", async (code, sentence) => {
+  ])("rejects a file without a valid experiment: %s", async (code, sentence) => {
     await write("own.ts", code);
     await expect(load(join(folder, "own.ts"))).rejects.toThrow(sentence);
     await expect(load(join(folder, "none.ts"))).rejects.toThrow(/^File not found: /);

@@ -6,7 +6,7 @@ import { coin } from "../../../course/experiments/coin.ts";
 
 const sweep = sweepHere(coin);
 
-it("is a page with the question, a figure and the numbers, and needs nothing else", async () => {
+it("renderPage returns a self-contained page with the question, a figure and tables", async () => {
   const html = await renderPage(sweep);
   expect(html).toContain("How often is a coin thrown until it shows its head?");
   expect(html).toContain("40 runs of the experiment <code>coin</code>, with seeds 1 to 5");
@@ -16,12 +16,12 @@ it("is a page with the question, a figure and the numbers, and needs nothing els
   expect(html).not.toContain('class="source"');
 });
 
-it("cannot be made of one point: then there is nothing to draw it against", async () => {
+it("renderPage rejects a sweep in which no parameter varies", async () => {
   const point = sweepHere(coin, { set: { chance: [0.5], patience: [3], thrower: ["left, hand"] } });
   await expect(renderPage(point)).rejects.toThrow("Cannot plot coin, because no parameter varies");
 });
 
-it("says that an earlier sweep was made by other code", async () => {
+it("compareWith notes that the baseline was produced by different code", async () => {
   const earlier = { name: "before.json", sweep: { ...sweep, code: { paxoslab: "0.1.0", sha256: "f00" } } };
   const noteOn = (code: Code) => compareWith({ ...sweep, code }, { kind: "baseline", earlier }).note;
   expect(noteOn({ paxoslab: "0.2.0", sha256: "f00" })).toBeUndefined();

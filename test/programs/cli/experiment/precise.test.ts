@@ -28,7 +28,7 @@ const precise = async (margin: number) =>
     () => undefined,
   );
 
-it("runs go on until the mean is precise, and are those of a sweep with so many seeds", async () => {
+it("runUntilPrecise adds seeds until the mean is precise, and matches a plain sweep", async () => {
   const { sweep, computed, note } = await precise(10);
   const { value, low, high } = sweep.summary[0]!.measures["throws"]!.mean!;
   expect(high! - low!).toBeLessThanOrEqual(0.2 * value);
@@ -38,7 +38,7 @@ it("runs go on until the mean is precise, and are those of a sweep with so many 
   expect(note).toBe(`Precise enough: “throws” to ± 10 %, with ${sweep.seeds.count} seeds at each point.`);
 });
 
-it("runs end at a limit, and say how many it takes", async () => {
+it("runUntilPrecise stops at 10,000 seeds and estimates how many are needed", async () => {
   const { sweep, note } = await precise(0.1);
   expect(sweep.seeds.count).toBe(10_000);
   expect(note).toMatch(
@@ -46,7 +46,7 @@ it("runs end at a limit, and say how many it takes", async () => {
   );
 });
 
-it("a measure that there is not is named", () => {
+it("resolvePrecision rejects an unknown measure", () => {
   expect(() =>
     resolvePrecision(tosses, { measure: "time", margin: 1, isRelative: true }),
   ).toThrowErrorMatchingInlineSnapshot(`[SweepError: coin does not measure time; it measures throws, luck.]`);

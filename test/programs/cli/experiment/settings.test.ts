@@ -4,8 +4,8 @@ import { summaryText } from "../../../../src/programs/cli/experiment/output.ts";
 import { sweepHere } from "../../../../src/course/experiments/index.ts";
 import { coin } from "../../../course/experiments/coin.ts";
 
-describe("what is typed behind --set", () => {
-  it("becomes values of the kind that the parameter has", () => {
+describe("settingsFor (--set)", () => {
+  it("converts values to the parameter's type", () => {
     const typed = { chance: ["0.5", "1e-3"], thrower: ["left, hand"], fair: ["true", "false"] };
     expect(settingsFor(coin, typed)).toEqual({
       chance: [0.5, 0.001],
@@ -22,13 +22,13 @@ describe("what is typed behind --set", () => {
       { toString: ["1"] },
       "coin has no parameter toString; its parameters are: chance, patience, thrower, fair.",
     ],
-  ])("is refused otherwise: %j", (typed, sentence) => {
+  ])("rejects %j", (typed, sentence) => {
     expect(() => settingsFor(coin, typed)).toThrow(sentence);
   });
 });
 
-describe("what a terminal shows", () => {
-  it("is a table for each measure, with intervals, and with what did not happen", () => {
+describe("a sweep's terminal output", () => {
+  it("summaryText tabulates a measure with confidence intervals and missing values", () => {
     const text = summaryText(sweepHere(coin, { set: { chance: [0.5], thrower: ["left, hand"] }, seeds: 30 }));
     const [heading, seeds, , throws, columns, , row] = text.split("\n");
     expect(heading).toBe("coin: How often is a coin thrown until it shows its head?");
@@ -43,7 +43,7 @@ describe("what a terminal shows", () => {
     expect(text).toMatch(/\d \[\d, \?\]/);
   });
 
-  it("is how far a sweep is, and how long it will take", () => {
+  it("progressText shows the completed runs and the remaining time", () => {
     const after = (seconds: number, computed: number): string =>
       progressText({ total: 1_200, known: 200, computed }, seconds * 1_000);
     expect(after(0, 0)).toBe("200 of 1,200 runs (Ctrl-C stops and keeps the results)");

@@ -41,7 +41,7 @@ describe("a sweep of 200 runs", () => {
     expect(await counted.takeRuns()).toHaveLength(600);
   });
 
-  it("stopped half way, goes on where it was: each run is done once", async () => {
+  it("resumes after an interruption without repeating a run", async () => {
     const stop = new AbortController();
     const onProgress = ({ computed }: { readonly computed: number }): void => {
       if (computed === 100) stop.abort();
@@ -60,18 +60,18 @@ describe("a sweep of 200 runs", () => {
   });
 });
 
-describe("what was measured before", () => {
+describe("the cache of runSweep", () => {
   const cached = async (options: SweepOptions = {}): Promise<SweepResult> =>
     sweep({ seeds: 5, ...options }, { cacheFolder: cacheFolder() });
 
-  it("serves other sweeps too: more seeds and values cost only the new ones", async () => {
+  it("is shared between sweeps, so only new seeds and values are computed", async () => {
     expect(await cached()).toMatchObject({ known: 0, computed: 20 });
     expect(await cached({ seeds: 6 })).toMatchObject({ known: 20, computed: 4 });
     expect(await cached({ set: { base: [0.2, 9] } })).toMatchObject({ known: 5, computed: 5 });
     expect(await cached({ shard: { index: 1, count: 2 } })).toMatchObject({ known: 10, computed: 0 });
   });
 
-  it("loses no more than the line that a crash cut off", async () => {
+  it("loses only the line that a crash truncated", async () => {
     const first = await cached();
     const [folder] = await readdir(cacheFolder());
     const [file] = await readdir(join(cacheFolder(), folder!));
@@ -84,7 +84,7 @@ describe("what was measured before", () => {
     expect(formatJson(second.sweep)).toBe(formatJson(first.sweep));
   });
 
-  it("is of no use once the code has changed, be it only in a module that it imports", async () => {
+  it("is invalidated by a change in an imported module", async () => {
     const before = await cached();
     await writeFile(join(counted.folder, "factor.ts"), "export const factor = 4;\n");
     const after = await cached();
@@ -94,8 +94,8 @@ describe("what was measured before", () => {
   });
 });
 
-describe("a run that goes wrong", () => {
-  it("is told with its parameters and seed, and not kept; the others go on", async () => {
+describe("runSweep with a failing run", () => {
+  it("reports its parameters and seed, does not cache it, and completes the other runs", async () => {
     await counted.write(
       'if (base === 0.2 && seed === 2) throw new Error("no luck"); return { product: 1, odd: 1 };',
     );
@@ -109,7 +109,7 @@ describe("a run that goes wrong", () => {
     });
   });
 
-  it("may take its thread with it: another one goes on", async () => {
+  it("continues after the worker thread dies", async () => {
     await counted.write("if (seed === 2) process.exit(3); return { product: 1, odd: 1 };");
     const { sweep: result } = await sweep({ seeds: 3, set: { base: [1, 2] } });
     expect(result.runs.map((run) => ("error" in run ? run.error : "done"))).toEqual([
@@ -122,7 +122,7 @@ describe("a run that goes wrong", () => {
     ]);
   });
 
-  it("may never end: nobody has to wait for it", async () => {
+  it("can be killed while the run is in an infinite loop", async () => {
     await counted.write("if (seed === 2) for (;;); return { product: 1, odd: 1 };");
     const kill = new AbortController();
     const onProgress = ({ computed }: { readonly computed: number }): void => {

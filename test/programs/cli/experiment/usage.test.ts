@@ -5,7 +5,7 @@ import { main } from "../../../../src/programs/cli/main.ts";
 import { folderOfSuite } from "../../../folders.ts";
 
 /** The command in this process: it fails before it starts a thread. */
-async function complaintOf(
+async function runCommand(
   args: readonly string[],
 ): Promise<{ readonly err: string; readonly code: unknown }> {
   let err = "";
@@ -28,16 +28,16 @@ beforeAll(async () => {
   await writeFile(join(folder, "none.json"), "{}");
 });
 
-it("without a name, the command lists all experiments with their questions and parameters", async () => {
+it("paxoslab experiment without a name lists the experiments, questions and parameters", async () => {
   const spy = vi.spyOn(process.stdout, "write").mockReturnValue(true);
-  const { code } = await complaintOf([]);
+  const { code } = await runCommand([]);
   const [[text]] = spy.mock.calls as unknown as [[string]];
   spy.mockRestore();
   expect(text).toMatch(/leader-crash +How long do clients get no answers.*\n +nodes: 3 \| 5; patience: /);
   expect(code).toBe(0);
 });
 
-describe("bad usage: exit code 2 and a sentence", () => {
+describe("paxoslab experiment reports bad usage in one line and exits with 2", () => {
   it.each([
     [["nope"], 'Unknown experiment "nope". Choose one of batch-size, pipeline-window'],
     [["--seeds", "3"], "These options need the name of an experiment to run."],
@@ -80,14 +80,14 @@ describe("bad usage: exit code 2 and a sentence", () => {
     ],
     [["merge"], "missing required argument 'file'"],
   ])("%j", async (args, sentence) => {
-    const { err, code } = await complaintOf(args);
+    const { err, code } = await runCommand(args);
     expect(err).toContain(sentence);
     expect(err).toMatch(/^paxoslab: .*\n$/);
     expect(code).toBe(2);
   });
 });
 
-describe("a file that is missing or not what it should be: exit code 4 and a sentence", () => {
+describe("paxoslab experiment reports a missing or invalid file and exits with 4", () => {
   it.each([
     [["FOLDER/missing.ts"], "File not found: FOLDER/missing.ts"],
     [
@@ -106,7 +106,7 @@ describe("a file that is missing or not what it should be: exit code 4 and a sen
     [["quorum-latency", "--out", "FOLDER"], "FOLDER cannot be written: it is a folder."],
     [["quorum-latency", "--cache", "FOLDER/none.json"], "paxoslab: The cache cannot be used: ENOTDIR"],
   ])("%j", async (args, sentence) => {
-    const { err, code } = await complaintOf(args.map((arg) => arg.replace("FOLDER", folder)));
+    const { err, code } = await runCommand(args.map((arg) => arg.replace("FOLDER", folder)));
     expect(err).toContain(sentence.replaceAll("FOLDER", folder));
     expect(code).toBe(4);
   });

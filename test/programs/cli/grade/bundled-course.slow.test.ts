@@ -21,7 +21,7 @@ excused: []
 adjust: [{ student: Asha Rao, exercise: ballots, points: +2, because: oral exam }]
 `;
 
-it("a bundle has the rules for everybody, and neither comments nor students", async () => {
+it("an autograder bundle has the class-wide rules, but no comments or student names", async () => {
   const { files } = await bundled(personal);
   expect(files).toEqual([
     {

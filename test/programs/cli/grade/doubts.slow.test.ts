@@ -46,7 +46,7 @@ async function total(): Promise<readonly number[]> {
 
 const listed = (): string => said.slice(said.indexOf("these items need your review:"));
 
-describe("semester", () => {
+describe("paxoslab semester", () => {
   it("counts the submission that is best after the late rule", async () => {
     await judged({
       "Asha Rao_11_assignsubmission_file/ballots.ts": programWith(9),
@@ -60,7 +60,7 @@ describe("semester", () => {
     expect(await read("grades/hw1/pages/Wei-Chen.html")).toContain("the best of 3 submissions");
   });
 
-  it("gives nobody the work of a namesake with another number", async () => {
+  it("does not credit a submission to a namesake with a different ID", async () => {
     await judged({
       "raoasha_5001_1_ballots.ts": programWith(9),
       "chenwei_5005_2_ballots.ts": programWith(10),
@@ -83,7 +83,7 @@ describe("semester", () => {
     expect(await total()).toEqual([0, 9, 0]);
   });
 
-  it("asks how late a late submission in Canvas was", async () => {
+  it("asks for the time of a submission that Canvas marks as late", async () => {
     await judged({
       "raoasha_5001_1_ballots.ts": programWith(9),
       "chenwei_LATE_5006_2_ballots.ts": programWith(10),
@@ -102,7 +102,7 @@ describe("semester", () => {
     expect(await total()).toEqual([0, 9, 0]);
   });
 
-  it("lists a time without a file, and then the file that has not been judged", async () => {
+  it("flags a submission time without a file, and a file that has not been judged", async () => {
     await judged({
       "Asha Rao_11_assignsubmission_file/ballots.ts": programWith(9),
       "worksheet.csv": worksheet(
@@ -119,7 +119,7 @@ describe("semester", () => {
     expect(await total()).toEqual([0, 9, 9]);
   });
 
-  it("lists two tables that disagree, until times.csv decides", async () => {
+  it("flags conflicting submission times until times.csv resolves them", async () => {
     await judged({
       "Asha Rao_11_assignsubmission_file/ballots.ts": programWith(9),
       "a.csv": worksheet("11,Asha Rao,asha@uni.example,2026-10-13 10:00"),
@@ -131,7 +131,7 @@ describe("semester", () => {
     expect(await total()).toEqual([0, 7, 0]);
   });
 
-  it("lists a table that says late where Canvas does not", async () => {
+  it("flags a submission that is late in a table but on time in Canvas", async () => {
     await judged({
       "raoasha_5001_1_ballots.ts": programWith(9),
       "export.csv": "ID,Submitted at\n5001,2026-10-13 10:00\n",
@@ -150,14 +150,14 @@ describe("semester", () => {
     ["points: +4", 5, 13, /above the maximum/],
     ["bonus: 4", 0, 13, /^/],
     ["set: 4", 0, 4, /^/],
-  ])("with %s, exits with %i and gives %i points", async (amount, code, points, text) => {
+  ])("with the adjustment %s, exits with %i and gives %i points", async (amount, code, points, text) => {
     const adjust = `adjust: [{ student: Asha Rao, exercise: ballots, ${amount}, because: oral exam }]`;
     await judged({ "raoasha_5001_1_ballots.ts": programWith(9) }, rules + adjust);
     expect(await total()).toEqual([code, points, 0]);
     expect(said).toMatch(text);
   });
 
-  it("says that an excuse does not reach the platform", async () => {
+  it("warns that an excused student's grade must be removed on the platform by hand", async () => {
     await judged({
       "raoasha_5001_1_ballots.ts": programWith(9),
       "chenwei_5006_2_ballots.ts": programWith(10),
@@ -178,7 +178,7 @@ describe("semester", () => {
   });
 });
 
-describe("grade", () => {
+describe("paxoslab grade", () => {
   async function upload(format: GradeFlags["format"], table: string): Promise<readonly (number | string)[]> {
     await put({ "roster.csv": table });
     said = "";
@@ -188,7 +188,7 @@ describe("grade", () => {
     return [code, ...rows.map((row) => row.split(",").slice(0, 3).join())];
   }
 
-  it("gives each member of a group in Moodle the group's grade, and nobody that of a group with their number", async () => {
+  it("gives a Moodle group's grade to its members, not to a student with the group's ID", async () => {
     await judged({
       "Team Red_12_assignsubmission_file/ballots.ts": programWith(10),
       "Team Blue_13_assignsubmission_file/ballots.ts": programWith(5),
@@ -204,7 +204,7 @@ describe("grade", () => {
     expect(listed()).toContain('12 is Bela Sen, whose name is different. A group needs a column "Group"');
   });
 
-  it("asks for the times in a roster if it has none", async () => {
+  it("asks for a roster with submission times if Canvas marks a student as late", async () => {
     await judged({
       "raoasha_5001_1_ballots.ts": programWith(9),
       "chenwei_LATE_5006_2_ballots.ts": programWith(10),
@@ -220,7 +220,7 @@ describe("grade", () => {
     expect(await read("upload.csv")).toContain(",5006,,7\n");
   });
 
-  it("does not match a name against the roster's number", async () => {
+  it("does not match a student by name if the roster has a different ID", async () => {
     await judged({
       "guptaasha_5001_1_ballots.ts": programWith(10),
       "chenwei_5005_2_ballots.ts": programWith(10),

@@ -15,7 +15,7 @@ beforeAll(async () => {
   await writeFile(grades, JSON.stringify(report));
 });
 
-it("an existing report gives a file for one exercise alone", async () => {
+it("grade --from with --exercise exports one exercise of an existing report", async () => {
   const out = join(folder, "quorum.csv");
   await grade([grades], { from: true, exercise: ["quorum"], format: "canvas", out });
   expect(await readFile(out, "utf8")).toMatch(/^Student,ID,Section,quorum\n/);
@@ -23,7 +23,7 @@ it("an existing report gives a file for one exercise alone", async () => {
   await expect(grade([grades], missing)).rejects.toThrow('no exercise "ballots"; it has quorum, acceptor.');
 });
 
-it("the worksheet of Moodle gives the scale, and the terminal says so", async () => {
+it("grade scales points to the maximum in Moodle's worksheet and prints the scale", async () => {
   const said = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   onTestFinished(() => said.mockRestore());
   const roster = join(folder, "worksheet.csv");
@@ -34,7 +34,7 @@ it("the worksheet of Moodle gives the scale, and the terminal says so", async ()
   expect(said.mock.calls.join("")).toContain("20 points correspond to 100.");
 });
 
-it("the explanations are in a zip file, under the names that Moodle knows", async () => {
+it("grade --format feedback writes a zip file with Moodle's file names", async () => {
   const out = join(folder, "feedback.zip");
   await grade([grades], { from: true, format: "feedback", out });
   const zip = await readFile(out);
@@ -51,7 +51,7 @@ function pagesOf(students: readonly string[]): readonly Page[] {
   return rendered.pages;
 }
 
-it("the page of a student who has left the class goes, and no other file", async () => {
+it("writePages deletes the page of a student who has left, and no other file", async () => {
   const folder = folderOfTest();
   await writeFile(join(folder, "notes.html"), "Mine.");
   await writePages(folder, pagesOf(["Asha", "Zoë Núñez"]));
@@ -63,14 +63,14 @@ it("the page of a student who has left the class goes, and no other file", async
   expect(await readdir(folder)).toContain("notes.html");
 });
 
-it("who is not on the roster is named, each with the whole name", () => {
+it("withWholeRoster prints the full names of students who are not on the roster", () => {
   const said = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   onTestFinished(() => said.mockRestore());
   withWholeRoster(reportOf(unjudged("Asha Rao", "ballots"), unjudged("Bela Sen", "ballots")), []);
   expect(said.mock.calls.join("")).toContain(": Asha Rao; Bela Sen.\n");
 });
 
-it("reads a course with the line ends of an old Mac and with hard spaces", async () => {
+it("a course file may have CR line endings and non-breaking spaces", async () => {
   const file = join(folderOfTest(), "course.yaml");
   await writeFile(file, "points: { acceptor: 20 } # more\rgrace:\u00A015\u00A0minutes\r");
   const { points, grace } = await readUserFile(file, readCourse);
@@ -83,8 +83,8 @@ beforeAll(async () => {
   await symlink(join(root, "class"), join(root, "link"), "junction");
 });
 
-describe("the file of verdicts of a class", () => {
-  const placeFor = (out: string, paths: readonly string[]): string | null =>
+describe("the grader's verdict cache", () => {
+  const cachePathFor = (out: string, paths: readonly string[]): string | null =>
     verdictFileFor(
       join(root, out),
       paths.map((path) => join(root, path)),
@@ -95,8 +95,8 @@ describe("the file of verdicts of a class", () => {
     ["in a folder that is not there yet", "out/2026/grades.json", ["class"]],
     ["beside the archive of a class", "grades.json", ["class.zip"]],
     ["beside a class whose name begins alike", "class-grades/grades.json", ["class"]],
-  ])("lies beside the report: %s", (_, out, paths) => {
-    expect(placeFor(out, paths)).toBe(join(root, `${out}.ledger.jsonl`));
+  ])("is stored next to a report that is %s", (_, out, paths) => {
+    expect(cachePathFor(out, paths)).toBe(join(root, `${out}.ledger.jsonl`));
   });
 
   it.each([
@@ -105,19 +105,19 @@ describe("the file of verdicts of a class", () => {
     ["in the class, by a link", "link/grades.json", ["class"]],
     ["beside several archives, of which one may be named like it", "grades.json", ["a.zip", "b.zip"]],
     ["beside a file that is graded", "class/Asha/grades.json", ["class/Asha/ballots.ts"]],
-  ])("is not kept if the report lies %s", (_, out, paths) => {
-    expect(placeFor(out, paths)).toBeNull();
+  ])("is disabled if the report is %s", (_, out, paths) => {
+    expect(cachePathFor(out, paths)).toBeNull();
   });
 });
 
-it("a platform gets its report and exit code 0, though the submission cannot be read", async () => {
+it("grade writes Gradescope's report and exits with 0 for an unreadable submission", async () => {
   const out = join(root, "results.json");
   const flags = { format: "gradescope", out, allowWeakIsolation: true } as const;
   expect(await grade([join(root, "class/Asha")], { ...flags, exercise: ["ballots"] })).toBe(0);
   expect(JSON.parse(await readFile(out, "utf8"))).toMatchObject({ score: 0 });
 });
 
-it("a file of verdicts in a student's checkout decides nothing, and stays as it is", async () => {
+it("grade ignores a forged verdict cache in a student's checkout and leaves it unchanged", async () => {
   const checkout = join(root, "class/Asha");
   const forged = `["seed of the class",4711]\n`;
   const out = join(checkout, "result.json");

@@ -31,7 +31,7 @@ const reported = (): readonly string[] =>
     .map(([, line]) => line!.slice(folder.length + 1).replaceAll("\\", "/"))
     .sort();
 
-it("deletes the files of a semester, and reports the copies that the instructor has saved", async () => {
+it("forget deletes a semester's files and reports the copies that the instructor saved", async () => {
   await writeFiles(folder, {
     "course.yaml": homework,
     "class.csv": "Name\nAsha Rao\nBela Sen\n",
@@ -51,7 +51,7 @@ it("deletes the files of a semester, and reports the copies that the instructor 
   expect(readdirSync(join(folder, "grades"), { recursive: true })).toHaveLength(2);
 });
 
-it("outside a semester, deletes our own formats and rooms, and only with --yes", async () => {
+it("outside a semester, forget deletes paxoslab's reports and rooms, but only with --yes", async () => {
   const report = reportOf(unjudged("Asha Rao_4711", "quorum"));
   const ours = ["json", "csv", "excel", "junit", "markdown", "html"] as const;
   const ofPlatforms = ["canvas", "feedback", "moodle"] as const;
@@ -74,7 +74,7 @@ it("outside a semester, deletes our own formats and rooms, and only with --yes",
   expect(files()).toEqual(ofPlatforms);
 });
 
-it("leaves alone the files of other programs that resemble ours", async () => {
+it("forget keeps other programs' files that resemble paxoslab's", async () => {
   const foreign = {
     "canvas.csv": 'Student,ID,Section,Essay (123)\nPoints Possible,,,10\n"Doe, Jan",77,Ethics,9\n',
     "class.csv": "Name\nJan Doe\n",
@@ -90,7 +90,7 @@ it("leaves alone the files of other programs that resemble ours", async () => {
   expect(Object.fromEntries(files().map((path) => [path, read(path)]))).toEqual(foreign);
 });
 
-it("removes the students from the course file, and from its copy in a bundle of release 0.2.0", async () => {
+it("forget removes students from the course file and from its copy in a 0.2.0 bundle", async () => {
   const course = `# Rules\n${homework}grace: 1 h # since Asha asked
 adjust:
   # Bela's exam
@@ -105,7 +105,7 @@ owners: [{ submission: chenwei_5005, student: nobody }]
   expect(reported()).toEqual(["course.yaml (line 3): Asha"]);
 });
 
-it("finds names in other spellings, encodings and archives, and says what it could not search", async () => {
+it("forget finds names in other spellings, encodings and archives, and lists unsearched files", async () => {
   await writeFiles(folder, {
     "course.yaml": homework,
     "class.csv": "Name,Email\nZoë O'Neil,zo@uni.example\n王 小明,wx@uni.example\nAl Lee,al@uni.example\n",
@@ -130,7 +130,7 @@ it("finds names in other spellings, encodings and archives, and says what it cou
   expect(terminal()).toMatch(/Not searched:\n.*elsewhere \(a link\)\n.*essay\.pdf \(not a text file\)\n/);
 });
 
-it("reports a folder that does not exist", async () => {
+it("forget reports a folder that does not exist", async () => {
   await expect(forget("nowhere", false)).rejects.toMatchObject({
     message: "Folder not found: nowhere",
     exitCode: 3,

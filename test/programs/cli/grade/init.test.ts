@@ -16,7 +16,7 @@ const { convertWorkflowTemplate, NoOperationTraceWriter, parseWorkflow } =
 hooks.deregister();
 
 /** What GitHub's own parser has to say of a workflow. */
-async function complaintsOn(content: string): Promise<readonly string[]> {
+async function workflowErrors(content: string): Promise<readonly string[]> {
   const { context, value } = parseWorkflow({ name: "grade.yml", content }, new NoOperationTraceWriter());
   if (value !== undefined) await convertWorkflowTemplate(context, value);
   return context.errors.getErrors().map(({ message }) => message);
@@ -32,28 +32,28 @@ const workflows = new URL("../../../../.github/workflows/", import.meta.url);
 
 it.each(await readdir(workflows))("GitHub accepts this repository's %s", async (name) => {
   const file = new URL(name, workflows);
-  expect(await complaintsOn(await readFile(file, "utf8"))).toEqual([]);
+  expect(await workflowErrors(await readFile(file, "utf8"))).toEqual([]);
 });
 
 it.each([[[]], [["ballots", "quorum"]]])("GitHub accepts the workflow for %j", async (exercises) => {
-  expect(await complaintsOn(workflow(exercises))).toEqual([]);
+  expect(await workflowErrors(workflow(exercises))).toEqual([]);
 });
 
-it("GitHub accepts a workflow that grades by a course's own file, in each of its steps", async () => {
+it("the workflow for a course file is valid and passes --course to every grading step", async () => {
   const withCourse = workflow(["tickets"], [{ path: "course/course.yaml", content: "" }]);
-  expect(await complaintsOn(withCourse)).toEqual([]);
+  expect(await workflowErrors(withCourse)).toEqual([]);
   const grading = withCourse.split("\n").filter((line) => line.trim().startsWith("paxoslab grade "));
   expect(grading).toHaveLength(4);
   for (const line of grading)
     expect(line).toContain('--course "$GITHUB_WORKSPACE/.github/paxoslab/course/course.yaml"');
 });
 
-it("GitHub's parser refuses the runner's folder where no runner is known yet", async () => {
+it("GitHub's workflow parser rejects runner.temp in a job's defaults", async () => {
   const early = workflow([]).replace(
     "    steps:",
     "    defaults:\n      run:\n        working-directory: ${{ runner.temp }}\n    steps:",
   );
-  expect(await complaintsOn(early)).toEqual([expect.stringContaining("runner")]);
+  expect(await workflowErrors(early)).toEqual([expect.stringContaining("runner")]);
 });
 
 it.each([

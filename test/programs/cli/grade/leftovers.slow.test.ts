@@ -81,15 +81,18 @@ it.each<[string, Files, number]>([
   ["learner.ts (the checks give it 6.5", { "learner.ts": half, "learner-v2.ts": full }, 20],
   ["b/learner.ts (the checks give it 13", { "a/learner.ts": half, "b/learner.ts": full }, 15],
   ["fixed.rar", { "learner.ts": half, "fixed.rar": "Rar!" }, 15],
-])("lists %s until the course file confirms the grade", async (name, files, points) => {
-  await submit(files);
-  expect(await total()).toEqual([5, points]);
-  expect(said()).toContain(`Not taken into account: ${name}`);
-  for (const page of ["index", "Asha-Rao"])
-    expect(await read(`grades/hw1/pages/${page}.html`)).toContain(name);
-  await pasteAdvice();
-  expect(await total()).toEqual([0, points]);
-});
+])(
+  "semester flags the ungraded file %s until the course file confirms the grade",
+  async (name, files, points) => {
+    await submit(files);
+    expect(await total()).toEqual([5, points]);
+    expect(said()).toContain(`Not taken into account: ${name}`);
+    for (const page of ["index", "Asha-Rao"])
+      expect(await read(`grades/hw1/pages/${page}.html`)).toContain(name);
+    await pasteAdvice();
+    expect(await total()).toEqual([0, points]);
+  },
+);
 
 it.each<[string, Files, number]>([
   ["an exercise that was skipped", {}, 10],
@@ -109,24 +112,24 @@ it.each<[string, Files, number]>([
     15,
   ],
   ["an earlier version", { "Version 1/learner.ts": learner(0), "Version 2/learner.ts": half }, 15],
-])("does not list %s", async (_, files, points) => {
+])("semester does not flag %s", async (_, files, points) => {
   await submit(files);
   expect(await total()).toEqual([0, points]);
 });
 
-it("lists a test that a later attempt has instead of the solution", async () => {
+it("semester flags a later attempt that has a test file but no solution", async () => {
   await judge({ "arao_2026-10-09/learner.ts": half, "arao_2026-10-10/learner.test.ts": "// Tests." });
   expect(await total()).toEqual([5, 5]);
 });
 
-it("renaming a rival into place settles it, and is not taken for a new submission", async () => {
+it("renaming an alternative solution to the expected name clears its warning without a penalty", async () => {
   await submit({ "learner.ts": half, "learner_fixed.ts": full });
   expect(await total()).toEqual([5, 15]);
   await submit({ "learner.ts": full });
   expect(await total()).toEqual([0, 20]);
 });
 
-it("a format that shows only tests names the leftovers in a failed one", async () => {
+it("the JUnit report lists ungraded files", async () => {
   await submit({ "learner.ts": crashingProgram, "notes.pdf": "%PDF-" });
   await grade([join(folder, "grades/hw1/judged.json")], {
     from: true,
@@ -136,7 +139,7 @@ it("a format that shows only tests names the leftovers in a failed one", async (
   expect(await read("out.xml")).toContain("Not taken into account: notes.pdf.");
 });
 
-it("a bonus does not settle a leftover", async () => {
+it("a bonus does not clear the warning about an ungraded file", async () => {
   await submit({ "learner.ts": half, "notes.pdf": "%PDF-" });
   await writeFiles(folder, {
     "course.yaml": `${rules}adjust: [{ student: arao, exercise: learner, bonus: 5, because: talk }]`,
@@ -144,7 +147,7 @@ it("a bonus does not settle a leftover", async () => {
   expect(await total()).toEqual([5, 20]);
 });
 
-it("notices a file that was added after judging", async () => {
+it("semester flags a file that was added after judging", async () => {
   await submit({ "learner.ts": half });
   await writeFiles(folder, { [`submissions/hw1/${inMoodle}/learner_fixed.ts`]: full });
   expect(await total()).toEqual([5, 15]);
@@ -155,14 +158,17 @@ it.each([
   ["Submitted for grading - Excused by the dean", "2026-10-14", 5, 14],
   ["Submitted for grading - Excused by the dean", "2026-10-11", 0, 20],
   ["Draft (not submitted)", "2026-10-11", 5, 20],
-])("with the status %s on %s, exits with %i and gives %i points", async (status, at, code, points) => {
-  await submit({ "learner.ts": full }, status, at);
-  expect(await total()).toEqual([code, points]);
-  expect(await gradeWith("submissions/hw1/worksheet.csv")).toBe(code);
-  expect(await read("out.csv")).toContain(`,${points / 2},10,`);
-});
+])(
+  "with Moodle's status %s on %s, semester exits with %i and gives %i points",
+  async (status, at, code, points) => {
+    await submit({ "learner.ts": full }, status, at);
+    expect(await total()).toEqual([code, points]);
+    expect(await gradeWith("submissions/hw1/worksheet.csv")).toBe(code);
+    expect(await read("out.csv")).toContain(`,${points / 2},10,`);
+  },
+);
 
-it("reads nbgrader's roster, and the timestamp of each assignment", async () => {
+it("semester reads nbgrader's roster, and the timestamp of each assignment", async () => {
   await judge({
     "arao/ps1/acceptor.ts": acceptor,
     "arao/ps1/timestamp.txt": "2026-10-11 23:59:59.923456 UTC",
@@ -174,20 +180,20 @@ it("reads nbgrader's roster, and the timestamp of each assignment", async () => 
   expect(await total()).toEqual([0, 17]);
 });
 
-it("ignores a timestamp.txt that a student has uploaded to Moodle", async () => {
+it("semester ignores a timestamp.txt that a student has uploaded to Moodle", async () => {
   await judge({ [`${inMoodle}/acceptor.ts`]: acceptor, [`${inMoodle}/timestamp.txt`]: "2026-10-01" });
   expect(await total()).toEqual([5, 10]);
   expect(said()).toContain("have no time");
 });
 
-it("lists a submission without a student only beside a student without a submission", async () => {
+it("grade flags an unmatched submission only if a student on the roster has none", async () => {
   await judge({ "stranger/acceptor.ts": acceptor });
   expect(await gradeWith("class.csv")).toBe(5);
   await judge({ "arao/acceptor.ts": acceptor });
   expect(await gradeWith("class.csv")).toBe(0);
 });
 
-it("names the submission on which the grader fails, hides the error from the student, and accepts a manual grade", async () => {
+it("semester reports a grader crash to the instructor only, and accepts a manual grade", async () => {
   await submit({ "learner.ts": crashingProgram });
   expect(await total()).toEqual([1, 10]);
   expect(said()).toMatch(/"Asha Rao", exercise: learner.* # RangeError: The judge has crashed\.\n$/);
@@ -198,7 +204,7 @@ it("names the submission on which the grader fails, hides the error from the stu
   expect(await read("grades/hw1/moodle.csv")).toContain("Asha Rao,17,");
 });
 
-it("says why a published grade has changed", async () => {
+it("semester says why a published grade has changed", async () => {
   await writeFiles(folder, { "course.yaml": rules.replace("10%", "10%, free: 1") });
   await submit({ "learner.ts": full }, undefined, "2026-10-12");
   expect(await total()).toEqual([0, 20]);

@@ -42,13 +42,13 @@ it("an extension that was granted in Gradescope counts", async () => {
   expect(await autograde({ ...twoDaysLate, users })).toMatchObject({ score: 18 });
 });
 
-it("the course's deadline counts against another due date, and the difference is listed", async () => {
+it("the course's deadline overrides Gradescope's due date, with a warning", async () => {
   const { score, warnings } = await autograde(twoDaysLate, rules.replace("12-01", "12-04"));
   expect(score).toBe(20);
   expect(warnings).toContain("Gradescope's due date is 2026-12-01T23:59");
 });
 
-it("a deadline without a submission time is listed, as is an entry for a named student", async () => {
+it("the autograder warns about a missing submission time and a rule for a named student", async () => {
   const { score, warnings } = await autograde(
     null,
     `${rules}excused: [{ student: Asha, exercise: ballots }]`,

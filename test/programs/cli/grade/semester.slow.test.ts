@@ -11,13 +11,13 @@ const homework = "homework: { hw1: { exercises: [ballots], deadline: 2026-10-11 
 let [folder, said] = ["", ""];
 beforeEach(() => {
   [folder, said] = [join(folderOfTest(), "semester"), ""];
-  const hear = (text: unknown): boolean => {
+  const capture = (text: unknown): boolean => {
     said += `${String(text)}\n`;
     return true;
   };
   const spies = [
-    vi.spyOn(process.stderr, "write").mockImplementation(hear),
-    vi.spyOn(console, "log").mockImplementation(hear),
+    vi.spyOn(process.stderr, "write").mockImplementation(capture),
+    vi.spyOn(console, "log").mockImplementation(capture),
   ];
   onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
 });
@@ -25,7 +25,7 @@ beforeEach(() => {
 const put = (files: Files): Promise<string> => writeFiles(folder, files);
 const read = (path: string): Promise<string> => readFile(join(folder, path), "utf8");
 
-it("init moves the example to the first day, and overwrites nothing", async () => {
+it("initSemester shifts the example's deadlines to the start date and overwrites nothing", async () => {
   await initSemester("2027-02-01", { folder });
   const course = readCourse(await read("course.yaml"), "course.yaml");
   expect(course.deadlines.get("acceptor")).toBe("2027-02-14 23:59");
@@ -47,7 +47,7 @@ it.each([
   expect(() => readCourse(text, "course.yaml")).toThrow(sentence);
 });
 
-it("files under grades that are damaged or lost are computed again, with the same seed", async () => {
+it("semester recomputes damaged or missing grade files with the same seed", async () => {
   await put({
     "course.yaml": homework,
     "class.csv": "Asha Rao\n",
@@ -69,7 +69,7 @@ it("files under grades that are damaged or lost are computed again, with the sam
   expect(said).toMatch(/judged\.json is damaged, and will be computed again.*grades\.json is damaged/s);
 });
 
-it("copies are listed on the page of their homework, and not again with the totals", async () => {
+it("semester lists copied programs on the homework's page, but not with the totals", async () => {
   await put({
     "course.yaml": homework,
     "class.csv": "Asha Rao\n",
@@ -81,7 +81,7 @@ it("copies are listed on the page of their homework, and not again with the tota
   expect(await read("grades/total/index.html")).not.toContain("Similar programs");
 });
 
-it("nobody gets the work of a namesake, and the better of two submissions counts", async () => {
+it("semester keeps namesakes apart and counts the better of two submissions", async () => {
   await put({
     "course.yaml": `${homework}points: { ballots: 10 }\nkeepUntil: 2020-01-01`,
     "class.csv": "Name,Email\nAsha Rao,a@uni.example\nBela Sen,b1@uni.example\nBela Sen,b2@uni.example\n",

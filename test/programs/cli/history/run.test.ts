@@ -25,7 +25,7 @@ async function judged(name: string, code: string, popped = "2"): Promise<string>
   return checkLinearizability(calls, specification).kind;
 }
 
-it("judges a stack by the example of the docs", async () => {
+it("paxoslab history checks a stack against the specification in the docs", async () => {
   const code = await readFile(new URL("../../../../docs/examples/stack.ts", import.meta.url), "utf8");
   expect(await judged("stack.ts", code)).toBe("linearizable");
   expect(await judged("stack-again.ts", code, "1")).toBe("not linearizable");
@@ -44,11 +44,11 @@ it.each([
     "export default { initial: () => 0, outcomes: () => ({ state: 1 }) }",
     'must return a list such as [{ state, result }], but returned {"state":1}',
   ],
-])("says what is wrong with %s", async (name, code, words) => {
+])("paxoslab history explains why the specification %s is invalid", async (name, code, words) => {
   await expect(judged(name, code)).rejects.toThrow(words);
 });
 
-it("names the limit of a file that no string can hold", async () => {
+it("paxoslab history rejects a file above 512 MB and states the limit", async () => {
   const file = join(folder, "huge.edn");
   await writeFile(file, "");
   await truncate(file, 600e6);
@@ -66,7 +66,7 @@ async function history(lines: readonly string[], flags: HistoryFlags = {}) {
   return { code, text, lastLine: text.split("\n").at(-1) };
 }
 
-it("traces a stale value to the cas that wrote it, and says why that cas came too early", async () => {
+it("paxoslab history traces a stale read to the cas that wrote the value", async () => {
   const { lastLine } = await history([
     "0 invoke write 7",
     "0 ok write 7",
@@ -82,7 +82,7 @@ it("traces a stale value to the cas that wrote it, and says why that cas came to
   );
 });
 
-describe("an initial value", () => {
+describe("paxoslab history --initial", () => {
   const reading = (value: string) => ["0 invoke read nil", `0 ok read ${value}`];
 
   it.each([
@@ -108,7 +108,7 @@ describe("an initial value", () => {
     expect((await history(lines, { initial: "99" })).code).toBe(1);
   });
 
-  it("may be unknown, and differ between keys", async () => {
+  it("--unknown-initial instead allows a different initial value for each key", async () => {
     const readingKey = (key: number, value: number) => [
       `0 invoke read [${key} nil]`,
       `0 ok read [${key} ${value}]`,
@@ -129,20 +129,20 @@ describe("an initial value", () => {
     );
   });
 
-  it("makes an empty result wrong", async () => {
+  it("makes a read of nil a violation", async () => {
     const transaction = "[[:r :x nil] [:r :y nil]]";
     for (const lines of [reading("nil"), [`0 invoke txn ${transaction}`, `0 ok txn ${transaction}`]])
       expect((await history(lines, { initial: "0" })).code).toBe(1);
   });
 
-  it("is not suggested for a value that somebody wrote, or that is the initial one already", async () => {
+  it("is not suggested for a value that was written or is already the initial value", async () => {
     const writing = (value: number) => [`0 invoke write ${value}`, `0 ok write ${value}`];
     const stale = [...writing(1), ...reading("0")];
     expect((await history([...writing(0), ...stale])).lastLine).toMatch(/^No order of the calls explains/);
     expect((await history(stale, { initial: "0" })).lastLine).toMatch(/^No order of the calls explains/);
   });
 
-  it("must be one value, for an object that holds one", async () => {
+  it("rejects a malformed value, and a history of a set", async () => {
     await expect(history(reading("0"), { initial: "[1" })).rejects.toThrow("--initial needs one value");
     await expect(
       history(["0 invoke add 1", "0 ok add 1"], { initial: "0" }),

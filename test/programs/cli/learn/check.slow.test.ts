@@ -25,7 +25,7 @@ async function printed(text: string, name = "ballots.ts", flags: CheckFlags = {}
   }
 }
 
-it("says that the task is stricter to those who passed it before an update", async () => {
+it("paxoslab check explains a stricter judge to a learner who passed an earlier version", async () => {
   const noted = { ...untouched, passedAt: "2026-11-02T00:00:00.000Z", passedWith: "0.1.0" };
   await noteProgress("ballots", () => noted);
   expect(await printed(await stub)).toMatch(
@@ -34,20 +34,20 @@ it("says that the task is stricter to those who passed it before an update", asy
   await noteProgress("ballots", () => untouched);
 });
 
-it("says what is missing for a folder with a judge that no course file lists", async () => {
+it("paxoslab check explains how to add an unlisted exercise to course.yaml", async () => {
   await mkdir(join(folder, "clocks"));
   await writeFile(join(folder, "clocks/judge.ts"), "");
   await expect(checkOnce(join(folder, "clocks"), {})).rejects.toThrow('add it to "exercises" in course.yaml');
 });
 
 it.each(["Asha Rao - ballots.ts", "raoasha_LATE_5001_901_ballots-1.ts"])(
-  "reads %s as grade does",
+  "paxoslab check infers the exercise from the file name %s",
   async (name) => {
     expect(await printed(await stub, name)).toMatch(/^Ballots: \d+ of 14 points/);
   },
 );
 
-it("begins with a type error, and then with the verdict", async () => {
+it("paxoslab check prints type errors before the verdict", async () => {
   expect(await printed(await stub)).toMatch(/^Ballots: \d+ of 14 points/);
   expect(await printed((await stub).replace("round: text.length", "round: text"))).toMatch(
     /^Fix the type error first\.\n\n\S*ballots\.ts:27:12 TS2322: Type 'string' is not [^]*\n\nBallots: \d+ of 14 points/,
@@ -57,7 +57,7 @@ it("begins with a type error, and then with the verdict", async () => {
 const runsIn = (text: string): number =>
   Number(/No failure in ([\d,]+) adversarial/.exec(text)![1]!.replace(",", ""));
 
-it("offers --longer after a project has passed, which searches five times as long with the given seed", async () => {
+it("paxoslab check suggests --longer, which searches five times as long with the given seed", async () => {
   const usual = await printed(kvServerText, "kv-server.ts");
   const longer = await printed(kvServerText, "kv-server.ts", { longer: true, seed: "7" });
 
@@ -66,11 +66,11 @@ it("offers --longer after a project has passed, which searches five times as lon
   expect(runsIn(longer) / runsIn(usual)).toBeGreaterThan(4);
 });
 
-it("gives --longer a new seed by default", async () => {
+it("paxoslab check --longer uses a new seed by default", async () => {
   expect(await printed(kvServerText, "kv-server.ts", { longer: true })).toMatch(/with seed (?!1\.)\d+\./);
 });
 
-it("says that --seed alone does not change the search of a project", async () => {
+it("paxoslab check says that --seed alone does not change the search of a project", async () => {
   const warn = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   try {
     expect(await printed(kvServerText, "kv-server.ts", { seed: "7" })).toContain("with seed 1.");
@@ -80,7 +80,7 @@ it("says that --seed alone does not change the search of a project", async () =>
   }
 });
 
-it("rejects --longer for an exercise", async () => {
+it("paxoslab check rejects --longer for an exercise", async () => {
   await expect(printed(await stub, "ballots.ts", { longer: true })).rejects.toThrow(
     "--longer is only for projects",
   );

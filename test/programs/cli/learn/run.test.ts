@@ -10,7 +10,7 @@ afterEach(() => {
   syncBuiltinESMExports();
 });
 
-it("an editor may hold the file for a moment after a save, as on Windows", async () => {
+it("SaveWatcher retries while an editor has the file locked (EBUSY)", async () => {
   const file = join(folderOfTest(), "acceptor.ts");
   await fs.writeFile(file, "1;\n");
   const saved = Promise.withResolvers<void>();
@@ -26,7 +26,7 @@ it("an editor may hold the file for a moment after a save, as on Windows", async
   expect(open).toHaveBeenCalledTimes(3);
 });
 
-it("in Git Bash a learner hears of Windows Terminal and winpty, elsewhere not", () => {
+it("noTerminal suggests Windows Terminal and winpty only in Git Bash on Windows", () => {
   const inGitBash = noTerminal({ MSYSTEM: "MINGW64" }, "win32");
   expect(inGitBash).toMatchInlineSnapshot(
     `""paxoslab learn" needs an interactive terminal. To check an exercise once, run "paxoslab check acceptor". Git Bash does not provide such a terminal: open Windows Terminal, or run winpty npx.cmd paxoslab learn."`,

@@ -44,7 +44,7 @@ it.each([
     { extension: ".js", importedAs: ".js", lacksConfig: false },
   ],
 ] as readonly (readonly [string, Readonly<Record<string, string>>, object])[])(
-  "%s",
+  "styleOf detects the module style of %s",
   async (name, files, style) => {
     const project = join(folder, name);
     await mkdir(project);

@@ -11,7 +11,7 @@ const folder = folderOfSuite();
 beforeAll(() => void vi.spyOn(process.stdout, "write").mockReturnValue(true));
 afterAll(() => void vi.restoreAllMocks());
 
-it("new exercise writes a course whose judge finds nothing to mend", async () => {
+it("newExercise writes an exercise and a course file that load without errors", async () => {
   await newExercise("vector-clocks", folder);
   expect((await readdir(join(folder, "vector-clocks"))).sort()).toEqual([
     "README.md",
@@ -25,19 +25,19 @@ it("new exercise writes a course whose judge finds nothing to mend", async () =>
   expect(catalogued("vector-clocks").title).toBe("Vector clocks");
 });
 
-it("overwrites nothing, and takes no name of the package", async () => {
+it("newExercise rejects an existing, built-in or malformed name", async () => {
   await expect(newExercise("vector-clocks", folder)).rejects.toThrow(/already/);
   await expect(newExercise("acceptor", folder)).rejects.toThrow(/already has an exercise "acceptor"/);
   await expect(newExercise("Vector Clocks", folder)).rejects.toThrow(/lower-case letters/);
 });
 
-it("keeps a course file that is there", async () => {
+it("newExercise leaves an existing course file unchanged", async () => {
   const before = await readFile(join(folder, "course.yaml"), "utf8");
   await newExercise("clocks", folder);
   expect(await readFile(join(folder, "course.yaml"), "utf8")).toBe(before);
 });
 
-it("a task that is still that of the example is named", async () => {
+it("loadCourse warns about a README that still describes the example task", async () => {
   const said = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   onTestFinished(() => said.mockRestore());
   await writeFile(join(folder, "clocks/clocks.ts"), "export const merge = () => [];");

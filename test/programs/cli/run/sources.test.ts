@@ -18,12 +18,12 @@ it.each([
   ["c*", ["course/01.ipynb", "course/02.ipynb"]],
   ["notes", ["notes"]],
   ["course/02.ipynb", ["course/02.ipynb"]],
-])("%s stands for %j", async (path, notebooks) => {
+])("resolveNotebooks resolves %s to %j", async (path, notebooks) => {
   expect(await resolveNotebooks([join(folder, path)])).toEqual(notebooks.map((name) => join(folder, name)));
 });
 
 it.each(["01-bmc-meeting", "notebooks/01-bmc-meeting.ipynb", "01"])(
-  "%s names a lesson from any folder",
+  "resolveNotebooks resolves %s to a built-in lesson from any folder",
   async (name) => {
     expect(await resolveNotebooks([join(folder, name)])).toEqual([
       fileURLToPath(new URL("../../../../notebooks/01-bmc-meeting.ipynb", import.meta.url)),
@@ -31,16 +31,16 @@ it.each(["01-bmc-meeting", "notebooks/01-bmc-meeting.ipynb", "01"])(
   },
 );
 
-it("06 is not 06b", async () => {
+it("resolveNotebooks resolves 06 to lesson 06, not 06b", async () => {
   const [path] = await resolveNotebooks([join(folder, "06")]);
   expect(path).toMatch(/06-throughput\.ipynb$/);
 });
 
-it.each(["0", "99-unknown.ipynb"])("%s stays, to be told of", async (name) => {
+it.each(["0", "99-unknown.ipynb"])("resolveNotebooks returns the unknown name %s unchanged", async (name) => {
   expect(await resolveNotebooks([join(folder, name)])).toEqual([join(folder, name)]);
 });
 
-it("does not name a lesson that would be written over", async () => {
+it("resolveNotebooks does not resolve to a built-in lesson when running in place", async () => {
   const path = join(folder, "01-bmc-meeting");
   expect(await resolveNotebooks([path], { inPlace: true })).toEqual([path]);
 });

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { planTargets } from "../../../../src/programs/cli/run/targets.ts";
 import { needsLinux } from "../../../needs.ts";
 
-it("a folder that nobody can make is refused before anything runs", needsLinux, async () => {
+it("planTargets rejects an output folder that cannot be created", needsLinux, async () => {
   await expect(planTargets(["a.ipynb"], { kernel: "paxoslab", out: "/proc/paxoslab" })).rejects.toMatchObject(
     {
       exitCode: 3,

@@ -41,7 +41,7 @@ function sevenCalls({ forgets = 0, ignores = 0 } = {}): AnyModel {
   return { ...model, properties: [linearizability(register(0))] } as unknown as AnyModel;
 }
 
-const storms = (model: AnyModel, more: { shouldStop?: () => boolean } = {}) =>
+const faultRuns = (model: AnyModel, more: { shouldStop?: () => boolean } = {}) =>
   simulateFaultRuns(model, undefined, {
     ...more,
     runs: 20,
@@ -50,14 +50,14 @@ const storms = (model: AnyModel, more: { shouldStop?: () => boolean } = {}) =>
     onProgress() {},
   });
 
-test("clients call again after each reply, so storms find a server that forgets its sixth write", async () => {
-  const { outcome, text } = await storms(sevenCalls({ forgets: 6 }));
+test("simulateFaultRuns makes enough calls to catch a server that loses its sixth write", async () => {
+  const { outcome, text } = await faultRuns(sevenCalls({ forgets: 6 }));
   expect(outcome).toBe("violated");
   expect(text).toContain("read → 5");
 });
 
-test("the summary says how many calls were answered, and how many storms are no evidence", async () => {
-  const { outcome, text, json } = await storms(sevenCalls());
+test("simulateFaultRuns reports the number of answered calls and of idle runs", async () => {
+  const { outcome, text, json } = await faultRuns(sevenCalls());
   expect(outcome).toBe("held");
   expect(json).toMatchObject({ requests: 140, unchecked: [] });
   expect(text).toMatchInlineSnapshot(`
@@ -68,24 +68,24 @@ test("the summary says how many calls were answered, and how many storms are no 
   `);
 });
 
-describe("storms are vacuous", () => {
-  test.each([1, 4, 7])("if none gets past call %i", async (ignores) => {
-    const { outcome, text } = await storms(sevenCalls({ ignores }));
+describe("simulateFaultRuns reports a vacuous result", () => {
+  test.each([1, 4, 7])("if call %i is not answered in any run", async (ignores) => {
+    const { outcome, text } = await faultRuns(sevenCalls({ ignores }));
     expect(outcome).toBe("vacuous");
     expect(text).toContain(`VACUOUS: Request ${ignores} of 7 at Bandra was not answered in any run`);
   });
 
   test("if unordered calls are made and none is answered", async () => {
     const protocol: Protocol<ProtocolTypes> = { name: "deaf", initial: () => 0, step: unchanged };
-    const { outcome, json } = await storms({ ...sevenCalls(), protocol, requestOrder: "any" });
+    const { outcome, json } = await faultRuns({ ...sevenCalls(), protocol, requestOrder: "any" });
     expect(outcome).toBe("vacuous");
     expect(json).toMatchObject({ answered: 0, idleStorms: 20 });
   });
 });
 
-test("the summary names everything that storms do not check", async () => {
+test("simulateFaultRuns lists everything that it does not check", async () => {
   const always = () => true;
-  const { text, json } = await storms({
+  const { text, json } = await faultRuns({
     ...sevenCalls(),
     invariants: [{ name: "an invariant", holds: always }],
     sometimes: [{ name: "a state", state: always }],
@@ -114,18 +114,18 @@ const observed = (model: AnyModel, before: (state: unknown) => void): AnyModel =
   },
 });
 
-test("a step that throws is reported with the run that leads to it, and its seed", async () => {
+test("simulateFaultRuns reports a step that throws, with its trace and seed", async () => {
   const model = observed(sevenCalls(), (state) => {
     if (state === 2) throw new Error("two is too many");
   });
-  await expect(storms(model)).rejects.toThrow(
+  await expect(faultRuns(model)).rejects.toThrow(
     /in state 2, .*two is too many\n\nThe last step of this run.*\n1\. [^]* receives .*\n\n.*--random 1 --seed 1\.$/,
   );
 });
 
-test("a deadline ends a storm at its next step", async () => {
+test("simulateFaultRuns stops at the next step when shouldStop returns true", async () => {
   let steps = 0;
-  const { outcome } = await storms(
+  const { outcome } = await faultRuns(
     observed(sevenCalls(), () => steps++),
     { shouldStop: () => steps >= 5 },
   );

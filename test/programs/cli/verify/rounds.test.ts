@@ -63,7 +63,7 @@ const search = (model: AnyModel, more: Partial<RoundsOptions> = {}) =>
     { imports: [], expression: "model" },
   );
 
-test("a violation is shrunk, and its recording replays in the simulator", () => {
+test("searchInRounds shrinks a violation, and its recording replays in the simulator", () => {
   const model = modelOf({ crashes: { most: 1 } });
   const { outcome, text, recording } = search(model);
   expect(outcome).toBe("violated");
@@ -114,11 +114,11 @@ test.each([
   ["violated", { network: { kind: "unordered", duplication: 1 } }],
   ["violated", { network: { kind: "set" } }],
   ["vacuous", { properties: [] }],
-] as const)("the verdict is %s within the bounds %j", (outcome, bounds) => {
+] as const)("searchInRounds reports %s within the bounds %j", (outcome, bounds) => {
   expect(search(modelOf(bounds)).json).toMatchObject({ kind: "rounds", outcome });
 });
 
-test("a protocol that depends on its clock is not decided, because the clock never moves", () => {
+test("searchInRounds reports “not decided” for a protocol that reads the clock", () => {
   const withStep = (step: typeof hasty.step) =>
     modelOf(withClients({ ...hasty, step }, { servers: 1, clients: { Ann: writes } }));
   const expiring = withStep((state, input, context) =>
@@ -132,11 +132,11 @@ test("a protocol that depends on its clock is not decided, because the clock nev
   expect(search(passingOn).outcome).toBe("held");
 });
 
-test("a model that restricts the order of messages is refused", () => {
+test("searchInRounds rejects a model with a FIFO network", () => {
   expect(() => search(modelOf({ network: { kind: "fifo" } }))).toThrow("does not support a `fifo` network");
 });
 
-test("a step that throws is reported with its run", () => {
+test("searchInRounds reports a step that throws, with its trace", () => {
   expect(() => search(modelOf({}, [{ kind: "cas", expected: 0, value: 1 }]))).toThrow(
     /cas is not supported\n\nThe last step of this run/,
   );
@@ -144,7 +144,7 @@ test("a step that throws is reported with its run", () => {
 
 const correct = correctSolutions.find(({ project }) => project === "kv-server")!.server;
 
-test("a stop request ends both kinds of search with what they have seen", async () => {
+test("searchInRounds and searchServer report “bound reached” when interrupted", async () => {
   const stopped = { ...options, shouldStop: () => true };
   expect(search(modelOf({}), stopped)).toMatchObject({
     outcome: "bound reached",
@@ -155,11 +155,11 @@ test("a stop request ends both kinds of search with what they have seen", async 
   );
 });
 
-test("a search that runs out of time names the limit", () => {
+test("searchInRounds mentions --max-seconds when it times out", () => {
   expect(search(modelOf({}), { ...options, seconds: 0 }).text).toContain("The search reached --max-seconds");
 });
 
-test("the saved run of a function `server` fails until the bug is fixed", async () => {
+test("replayServer fails on a recorded violation until the bug is fixed", async () => {
   const { server } = plantedBugs.find(({ name }) => name === "replies, then persists")!;
   const { text, recording } = await searchServer("kv-server.ts", server, async () => server, options);
   const { property, schedule } = recording!;

@@ -21,7 +21,7 @@ it.each([
   ],
   [["raft", "--test", import.meta.dirname], 4, `${import.meta.dirname} cannot be written: it is a folder.`],
   [["--replay", `${nowhere}.json`], 4, `File not found: ${nowhere}.json`],
-])("%j is answered in a sentence before anything is searched", async (args, code, sentence) => {
+])("paxoslab verify rejects %j with a one-line error", async (args, code, sentence) => {
   let err = "";
   vi.spyOn(process.stderr, "write").mockImplementation((text) => {
     err += String(text);

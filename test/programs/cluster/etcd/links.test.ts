@@ -26,7 +26,7 @@ afterAll(() => {
 });
 
 /** What a member answers another one, which sends these parts one after the other. */
-async function talk(
+async function roundTrip(
   from: number,
   to: number,
   ...parts: readonly (string | Promise<string>)[]
@@ -40,31 +40,31 @@ async function talk(
   return text(answer);
 }
 
-describe("the links between the members of a system", () => {
-  it("carry what is sent, whole and in order", async () => {
-    expect(await talk(0, 1, "prepare ", "accept ", "commit")).toBe("prepare accept commit");
+describe("MemberLinks", () => {
+  it("delivers all data in order", async () => {
+    expect(await roundTrip(0, 1, "prepare ", "accept ", "commit")).toBe("prepare accept commit");
   });
 
-  it("hold back what crosses a cut, and nothing else, until they are whole", async () => {
+  it("holds back only the traffic that crosses a partition, until it heals", async () => {
     links.faults = [
       { from: 0, cut: [1, 2], delay: 0 },
       { from: 1, cut: [0], delay: 0 },
       { from: 2, cut: [0], delay: 0 },
     ];
-    const crossing = talk(0, 1, "late");
+    const crossing = roundTrip(0, 1, "late");
     for (const word of ["one", "two", "three"])
-      expect(await Promise.race([crossing, talk(1, 2, word)])).toBe(word);
+      expect(await Promise.race([crossing, roundTrip(1, 2, word)])).toBe(word);
     links.faults = [];
     expect(await crossing).toBe("late");
   });
 
-  it("delay only what a slow member sends, and keep its order", async () => {
+  it("delays a slow member's traffic without reordering it", async () => {
     links.faults = [{ from: 0, cut: [], delay: 60 }];
     const asked = performance.now();
     const rest = Promise.withResolvers<string>();
-    const slow = talk(0, 1, "one ", rest.promise, "three");
+    const slow = roundTrip(0, 1, "one ", rest.promise, "three");
     // After a round trip on another link, the first part has reached the proxy. The rest is not delayed.
-    expect(await talk(1, 2, "through")).toBe("through");
+    expect(await roundTrip(1, 2, "through")).toBe("through");
     links.faults = [];
     rest.resolve("two ");
     expect(await slow).toBe("one two three");

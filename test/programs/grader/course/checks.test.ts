@@ -27,7 +27,7 @@ describe.each(Object.entries(released))("the checks of %s", async (slug, before:
 it.each([
   ["no current name contains it", "refuses to accept", 6],
   ["it now occurs only in the name of another check", "up", 8],
-])("a part of a released name keeps its check although %s", async (_, part, index) => {
+])("weigherFor matches a substring of a released check name although %s", async (_, part, index) => {
   const { cases } = await loadExercise("acceptor");
   expect(weigherFor("acceptor", new Map([[part, 99]]))(resultsOf(cases)).indexOf(99)).toBe(index);
 });

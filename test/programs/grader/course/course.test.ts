@@ -20,8 +20,8 @@ const pointsIn = (report: ClassReport, text: string): readonly number[] =>
 
 const places = { roster: "roster.csv", course: "course.yaml" };
 
-describe("points of a course", () => {
-  it("are the judge's share on another scale", () => {
+describe("withCourse", () => {
+  it("scales the judge's points to the course's maximum", () => {
     assert(wrong.result.kind === "judged");
     const share = wrong.result.verdict.points / wrong.of;
     expect(pointsIn(classOf([right, wrong]), "points: { acceptor: 20 }")).toEqual([
@@ -30,7 +30,7 @@ describe("points of a course", () => {
     ]);
   });
 
-  it("may be a fraction", () => {
+  it("accepts a fractional maximum", () => {
     const report = withCourse(classOf([right, absent]), course("points: { acceptor: 12.5 }"));
     expect(report.grades.map((grade) => marksOf(grade).points)).toEqual([12.5, 0]);
     expect(pagesIn(report).get("index.html")).toContain("all 12.5");
@@ -44,7 +44,7 @@ describe("points of a course", () => {
     ["2026-12-05T10:00:00", 0],
     // It is 23:30 where the course is.
     ["2026-12-01T18:00:00Z", 20],
-  ])("handed in at %s are %d", (at, points) => {
+  ])("gives a submission made at %s %d points", (at, points) => {
     const rules = `
       points: { acceptor: 20 }
       deadline: 2026-12-01 23:59 +05:30
@@ -53,13 +53,13 @@ describe("points of a course", () => {
     expect(pointsIn(classOf([{ handedIn: { at } }]), rules)).toEqual([points]);
   });
 
-  it("count one day where Canvas says that it was late, and not by how much", () => {
+  it("assumes one late day if Canvas marks a submission as late without a time", () => {
     const { handedIn } = ownerOf("raoasha_LATE_4711_90210_acceptor-1.ts");
     const report = classOf([{ handedIn: handedIn! }]);
     expect(pointsIn(report, "points: { acceptor: 20 }\nlate: { perDay: 2 }")).toEqual([18]);
   });
 
-  it("are changed by hand, also for those who handed in nothing", () => {
+  it("applies manual adjustments, even to students without a submission", () => {
     const report = classOf([{ student: "Asha Rao_4711" }, { ...absent, student: "Bela Sen_4712" }]);
     const changed = withCourse(
       report,
@@ -75,17 +75,17 @@ describe("points of a course", () => {
   });
 });
 
-describe("when something was handed in", () => {
+describe("the submission time", () => {
   it.each([
     ["asha_2026-12-01-10-05-00", "2026-12-01T10:05:00"],
     ["asha_attempt_2026-12-01T10:05:09Z", "2026-12-01T10:05:09Z"],
     ["asha 2026-12-01 10h05", "2026-12-01T10:05:00"],
     ["asha_2026-12-01", "2026-12-01"],
-  ])("is told by the name %s", (name, at) => {
+  ])("is read from the file name %s", (name, at) => {
     expect(ownerOf(name).handedIn).toEqual({ at });
   });
 
-  it("is told by Moodle's worksheet", () => {
+  it("is read from Moodle's worksheet", () => {
     const members = readRoster(
       `Identifier,Full name,Last modified (submission)\nParticipant 4711,Asha Rao,"Wednesday, 2 December 2026, 10:00 AM"\nParticipant 4712,Bela Sen,-\n`,
       "roster.csv",
@@ -94,12 +94,12 @@ describe("when something was handed in", () => {
     expect(pointsIn(report, "deadline: 2026-12-01\nlate: { perDay: 1 }")).toEqual([right.of - 1, 0]);
   });
 
-  describe("with dates whose order depends on the country", () => {
+  describe("with ambiguous or missing dates", () => {
     const at = (...times: readonly string[]): ClassReport =>
       classOf(times.map((time, nth) => ({ student: `Student ${nth}`, handedIn: { at: time } })));
     const rules = "deadline: 2026-12-02\nlate: { perDay: 1 }";
 
-    it("is asked once for the whole column", () => {
+    it("needs the `dates` setting if day and month could be swapped", () => {
       expect(() => pointsIn(at("1/12/2026 10:00", "3/12/2026 10:00"), rules)).toThrow(
         /Student 0.*"1\/12\/2026 10:00".*1 December or 12 January.*"dates: day first".* in course\.yaml/,
       );
@@ -109,7 +109,7 @@ describe("when something was handed in", () => {
       ]);
     });
 
-    it("is settled by another row", () => {
+    it("takes the order of day and month from an unambiguous row", () => {
       expect(pointsIn(at("12/1/2026 9:00 PM", "12/13/2026"), rules)).toEqual([right.of, right.of - 11]);
       const roster = readRoster(
         "Name,Submitted on\nStudent 0,3/12/2026\nSomebody,24/12/2026\n",
@@ -123,7 +123,7 @@ describe("when something was handed in", () => {
     });
   });
 
-  it("is named if nobody can read it, and grading goes on", () => {
+  it("is flagged if it cannot be parsed, and costs no points", () => {
     const report = classOf([{ student: "Asha", handedIn: { at: "the 1st" } }, { student: "Bela" }]);
     const rules = course("deadline: 2026-12-01\nlate: { perDay: 1 }");
     expect(withCourse(report, rules).grades[0]!.marks).toMatchObject({
@@ -136,7 +136,7 @@ describe("when something was handed in", () => {
     ]);
   });
 
-  it("is missed if nobody has a time, and the roster's columns with times are named", () => {
+  it("is flagged if missing, with the roster columns that might contain it", () => {
     const report = classOf([{ student: "Asha" }, { student: "Bela" }]);
     const roster = readRoster("Name,Moment\nAsha,2026-12-02 10:00\nBela,\n", "roster.csv");
     const doubtsWith = (rules: string) =>
@@ -152,31 +152,31 @@ describe("a course file", () => {
   it.each([
     ["an unknown key", "dedline: 2026-12-01", /^course\.yaml: Unknown key "dedline".*mean "deadline"\?$/],
     ["an unknown exercise", "points: { aceptor: 20 }", /Unknown exercise "aceptor".*mean "acceptor"\?$/],
-    ["points that are none", "points: { acceptor: many }", /points of acceptor must be a number from 1/],
-    ["a day that is none", "deadline: tomorrow", /deadline must be a date or a time/],
+    ["non-numeric points", "points: { acceptor: many }", /points of acceptor must be a number from 1/],
+    ["an invalid deadline", "deadline: tomorrow", /deadline must be a date or a time/],
     ["a time without its unit", "grace: 15", /grace must be a duration with a unit/],
-    ["a cost that is a share or points", "late: { perDay: 0.1 }", /Write "10%" or "0\.1 points"\.$/],
+    ["a penalty without a unit", "late: { perDay: 0.1 }", /Write "10%" or "0\.1 points"\.$/],
     [
       "a text with a colon",
       "adjust:\n  - because: oral exam: good",
       /Line 2: .* because: "oral exam: good"$/,
     ],
     ["a decimal comma", "points: { acceptor: 12,5 }", /Line 1: 12,5 has a comma; write 12\.5\.$/],
-    ["a deadline of two meanings", "deadline: 1/12/2026", /1 December or 12 January.*"dates: day first"/],
-    ["a cost above everything", "late: { perDay: 110% }", /perDay of late must be a percentage/],
+    ["an ambiguous deadline", "deadline: 1/12/2026", /1 December or 12 January.*"dates: day first"/],
+    ["a penalty above 100 percent", "late: { perDay: 110% }", /perDay of late must be a percentage/],
     [
       "a change without a reason",
       "adjust: [{ student: Asha, exercise: acceptor, points: 1 }]",
       /needs "because"/,
     ],
-    ["changes that are no list", "adjust: { student: Asha }", /adjust must be a list/],
+    ["adjustments that are not a list", "adjust: { student: Asha }", /adjust must be a list/],
     ["broken YAML", "points: { acceptor: 20", /course\.yaml: .+ line 1/],
     ["a list", "- 1", /must be a mapping/],
   ])("is refused for %s", (_, text, sentence) => {
     expect(() => course(text)).toThrow(sentence);
   });
 
-  it("is JSON as well, and may be empty", () => {
+  it("may be JSON or empty", () => {
     expect(course(`{ "points": { "acceptor": 20 } }`).points.get("acceptor")).toBe(20);
     expect(course("").adjust).toEqual([]);
   });
@@ -184,7 +184,7 @@ describe("a course file", () => {
   const change = (student: string): string =>
     `adjust: [{ student: "${student}", exercise: acceptor, points: 1, because: "x" }]`;
 
-  it("finds a student by the name that Canvas turns around, or shows the nearest", () => {
+  it("matches Canvas's surname-first names, or suggests the closest", () => {
     const report = classOf([{ student: "oneilben_4712" }, { student: "raoasha_4711" }]);
     expect(pointsIn(report, change("Ben O'Neil"))).toEqual([right.of + 1, right.of]);
     expect(() => pointsIn(report, change("Ben O'Neal"))).toThrow(
@@ -194,7 +194,7 @@ describe("a course file", () => {
     expect(pointsIn(two, change("Wei Li"))).toEqual([right.of, right.of + 1]);
   });
 
-  it("names the most similar student, and asks which of two is meant", () => {
+  it("is rejected for an unknown or ambiguous student, with the candidates", () => {
     const report = classOf([{ student: "Asha Rao_1" }, { student: "Bela Sen_2" }, { student: "Bela Sen_3" }]);
     expect(() => pointsIn(report, change("Asha Roa"))).toThrow(/Unknown student "Asha Roa".*"Asha Rao_1"\?$/);
     expect(() => pointsIn(report, change("Bela Sen"))).toThrow(/any of these: Bela Sen_2; Bela Sen_3/);
@@ -202,7 +202,7 @@ describe("a course file", () => {
   });
 });
 
-describe("reports", () => {
+describe("reports with adjusted points", () => {
   const marked = withCourse(
     classOf([{ student: "Asha", handedIn: { at: "2026-12-02" } }]),
     course(`
@@ -211,24 +211,24 @@ describe("reports", () => {
       late: { perDay: 10% }
       adjust: [{ student: Asha, exercise: acceptor, points: +1, because: "<b>found a mistake</b>" }]`),
   );
-  const said = (format: Format): string =>
+  const rendered = (format: Format): string =>
     format === "html" ? [...pagesIn(marked).values()].join("\n") : textIn(marked, format);
 
   it.each(["markdown", "html", "csv", "junit", "gradescope"] as const)(
-    "%s says what was changed, and why",
+    "%s lists each adjustment with its reason",
     (format) => {
-      expect(said(format)).toContain("−2 (handed in 1 day late), +1 (");
-      expect(said(format)).toContain("19");
-      if (format === "html") expect(said(format)).not.toContain("<b>found");
+      expect(rendered(format)).toContain("−2 (handed in 1 day late), +1 (");
+      expect(rendered(format)).toContain("19");
+      if (format === "html") expect(rendered(format)).not.toContain("<b>found");
     },
   );
 
-  it("Canvas and Moodle get the sum", () => {
-    expect(said("canvas")).toMatch(/^Points Possible,,,20\nAsha,,,19$/m);
-    expect(said("moodle")).toMatch(/^,Asha,19,20,2/m);
+  it("Canvas and Moodle get the adjusted total", () => {
+    expect(rendered("canvas")).toMatch(/^Points Possible,,,20\nAsha,,,19$/m);
+    expect(rendered("moodle")).toMatch(/^,Asha,19,20,2/m);
   });
 
-  it("JSON keeps it", () => {
-    expect(parseReport(said("json"), "grades.json")).toEqual(JSON.parse(JSON.stringify(marked)));
+  it("the adjustments survive a JSON round trip", () => {
+    expect(parseReport(rendered("json"), "grades.json")).toEqual(JSON.parse(JSON.stringify(marked)));
   });
 });

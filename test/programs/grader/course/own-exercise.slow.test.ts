@@ -36,8 +36,8 @@ beforeAll(async () => {
   await addCourseExercise({ slug: "counter", folder, script: counterJudge });
 });
 
-describe("an exercise of a course's own", () => {
-  it("keeps its name if a project of the package now has the same", async () => {
+describe("a custom exercise", () => {
+  it("takes precedence over a built-in project with the same name", async () => {
     await addCourseExercise({ slug: "kv-server", folder, script: counterJudge });
     expect((await loadExercise("kv-server")).cases.map(({ name }) => name)).toEqual(["counts"]);
   });
@@ -84,7 +84,7 @@ describe("an exercise of a course's own", () => {
   });
 });
 
-describe("an exercise that cannot be used says why", () => {
+describe("loading a custom exercise fails with an explanation if", () => {
   /** A copy of the example with another `judge.ts`. */
   async function changed(slug: string, change: (judge: string) => string): Promise<void> {
     await cp(join(example, "tickets"), join(folder, slug), { recursive: true });
@@ -147,7 +147,7 @@ describe("an exercise that cannot be used says why", () => {
     await expect(changed(slug, (judge) => judge.replace(from, to))).rejects.toThrow(message);
   });
 
-  it("has a name that the package uses, or no judge", async () => {
+  it("it has a built-in exercise's name, or no judge", async () => {
     await expect(changed("acceptor", (judge) => judge)).rejects.toThrow(/has an exercise "acceptor" already/);
     await expect(addExercises(["nowhere"], join(folder, "course.yaml"))).rejects.toThrow(
       /File not found: .*judge\.ts/,

@@ -14,7 +14,7 @@ import { createRandom } from "../../../../src/protocols/core/index.ts";
 import { right, wrong, classOf } from "../class-of-six.ts";
 
 /** The points of each grade, and what was changed. */
-function told(report: ClassReport, rules: string): readonly string[] {
+function gradeSummaries(report: ClassReport, rules: string): readonly string[] {
   const course = readCourse(`points: { acceptor: 20, learner: 20, quorum: 20 }\n${rules}`, "course.yaml");
   return withCourse(report, course).grades.map((grade) => {
     const { points, changes } = marksOf(grade);
@@ -38,7 +38,7 @@ extensions:
       { exercise: "learner", ...at("2026-12-10") },
       { student: "Bela", ...at("2026-12-02") },
     ]);
-    expect(told(report, rules)).toMatchInlineSnapshot(`
+    expect(gradeSummaries(report, rules)).toMatchInlineSnapshot(`
       [
         "20; deadline extended to 2026-12-08: ill",
         "16; deadline extended to 2026-12-08: ill; handed in 2 days late",
@@ -47,9 +47,9 @@ extensions:
     `);
   });
 
-  it("holds also where Canvas says only that it was late", () => {
+  it("applies even if Canvas marks a submission as late without a time", () => {
     const report = classOf([{ handedIn: { isLate: true } }, { student: "Bela", handedIn: { isLate: true } }]);
-    expect(told(report, rules)).toMatchInlineSnapshot(`
+    expect(gradeSummaries(report, rules)).toMatchInlineSnapshot(`
       [
         "20; deadline extended to 2026-12-08: ill",
         "18; handed in late, the platform does not say how much: one day",
@@ -69,7 +69,7 @@ late: { perDay: 10%, most: 3, free: 4 }`;
       { exercise: "quorum", ...at("2026-12-11") },
       { exercise: "acceptor", ...at("2026-12-03") },
     ]);
-    expect(told(report, rules)).toMatchInlineSnapshot(`
+    expect(gradeSummaries(report, rules)).toMatchInlineSnapshot(`
       [
         "20; handed in 3 days late, all free; 4 of 4 free late days used",
         "20; handed in 3 days late, all free; 4 of 4 free late days used",
@@ -84,7 +84,7 @@ late: { perDay: 10%, most: 3, free: 4 }`;
       result: { kind: "not readable", sentence: "It is damaged." },
     } as const;
     const report = classOf([damaged, { exercise: "learner", ...at("2026-12-12") }]);
-    expect(told(report, rules)).toMatchInlineSnapshot(`
+    expect(gradeSummaries(report, rules)).toMatchInlineSnapshot(`
       [
         "0; handed in 2 days late, not free; 4 of 4 free late days used for learner",
         "20; handed in 4 days late, all free; 4 of 4 free late days used",
@@ -92,20 +92,20 @@ late: { perDay: 10%, most: 3, free: 4 }`;
     `);
   });
 
-  it("are not used for homework that is too late anyway, nor for one that loses its points by hand", () => {
+  it("are not spent on homework that is too late anyway or is manually set to zero", () => {
     const report = classOf([
       { exercise: "learner", ...at("2026-12-19") },
       { exercise: "acceptor", ...at("2026-12-02") },
     ]);
     const one = rules.replace("free: 4", "free: 1");
-    expect(told(report, one)).toMatchInlineSnapshot(`
+    expect(gradeSummaries(report, one)).toMatchInlineSnapshot(`
       [
         "0; handed in 11 days late, not free; at most 3 are allowed; 1 of 1 free late days used for acceptor",
         "20; handed in 1 day late, on a free day; 1 of 1 free late days used",
       ]
     `);
     const copied = `${one}\nadjust: [{ student: Asha, exercise: acceptor, points: -20, because: copied }]`;
-    expect(told(classOf([{ exercise: "learner", ...at("2026-12-09") }, report.grades[1]!]), copied))
+    expect(gradeSummaries(classOf([{ exercise: "learner", ...at("2026-12-09") }, report.grades[1]!]), copied))
       .toMatchInlineSnapshot(`
       [
         "20; handed in 1 day late, on a free day; 1 of 1 free late days used",
@@ -114,7 +114,7 @@ late: { perDay: 10%, most: 3, free: 4 }`;
     `);
   });
 
-  it("count once for homework that was graded apart, with other seeds", () => {
+  it("are shared between assignments that were graded separately", () => {
     const moodle = (number: number, grade: Partial<Grade>): ClassReport => ({
       ...classOf([{ student: `Asha Rao_${number}`, ...grade }]),
       seed: number,
@@ -124,23 +124,22 @@ late: { perDay: 10%, most: 3, free: 4 }`;
     const second = moodle(5822, { exercise: "learner", ...at("2026-12-09") });
     const one = rules.replace("free: 4", "free: 1");
     const free = "20; handed in 1 day late, on a free day; 1 of 1 free late days used";
-    expect([told(first, one), told(second, one)]).toEqual([[free], [free]]);
-    expect(told(mergeReports([first, second]), one)).toEqual([
+    expect([gradeSummaries(first, one), gradeSummaries(second, one)]).toEqual([[free], [free]]);
+    expect(gradeSummaries(mergeReports([first, second]), one)).toEqual([
       free,
       "18; handed in 1 day late, not free; 1 of 1 free late days used for acceptor",
     ]);
   });
 
-  it("count once where Canvas says only that homework was late", () => {
+  it("are spent only once if Canvas marks submissions as late without a time", () => {
     const late = { handedIn: { isLate: true } } as const;
     const report = classOf([late, { exercise: "learner", ...late }]);
-    expect(told(report, "late: { perDay: 10%, free: 1 }").map((text) => text.split(";")[0])).toEqual([
-      "20",
-      "18",
-    ]);
+    expect(
+      gradeSummaries(report, "late: { perDay: 10%, free: 1 }").map((text) => text.split(";")[0]),
+    ).toEqual(["20", "18"]);
   });
 
-  it("are used as the best of all ways to use them", () => {
+  it("are allocated as well as by brute force, in random courses", () => {
     const random = createRandom(7, "free late days");
     for (let nth = 0; nth < 200; nth++) {
       const days = ["acceptor", "learner", "quorum"].map((exercise, place) => ({
@@ -179,29 +178,29 @@ late: { perDay: 10%, most: 3, free: 4 }`;
   });
 });
 
-it("points that are set replace the late penalty, and only a bonus may be added to them", () => {
+it("a `set` adjustment overrides the late penalty and can be combined only with a bonus", () => {
   const entry = (amount: string): string =>
     `\n  - { student: Asha, exercise: acceptor, ${amount}, because: exam }`;
   const rules = `deadline: 2026-12-01\nlate: { perDay: 10% }\nadjust:${entry("set: 12")}`;
   const report = classOf([at("2026-12-03")]);
-  expect(told(report, rules)).toEqual(["12; handed in 2 days late; set to 12: exam"]);
-  expect(told(report, rules + entry("bonus: 1"))).toEqual([expect.stringMatching(/^13;/)]);
-  expect(() => told(report, rules + entry("points: +1"))).toThrow(
+  expect(gradeSummaries(report, rules)).toEqual(["12; handed in 2 days late; set to 12: exam"]);
+  expect(gradeSummaries(report, rules + entry("bonus: 1"))).toEqual([expect.stringMatching(/^13;/)]);
+  expect(() => gradeSummaries(report, rules + entry("points: +1"))).toThrow(
     /sets the points of Asha, acceptor and also changes them/,
   );
 });
 
-describe("cases", () => {
+describe("`weights` in a course file", () => {
   assert(right.result.kind === "judged" && wrong.result.kind === "judged");
   const failed = wrong.result.verdict.cases.findIndex(({ outcome }) => outcome.kind === "failed");
   const { name } = wrong.result.verdict.cases[failed]!;
 
-  it("count what the course says", () => {
+  it("sets the points of each check", () => {
     const rest = wrong.result.kind === "judged" ? wrong.result.verdict.cases : [];
     const others = rest.filter((one) => one.name !== name).map((one) => `    ${JSON.stringify(one.name)}: 0`);
     const kept = rest.find(({ outcome }) => outcome.kind === "passed");
     const rules = `weights:\n  acceptor:\n${others.join("\n")}\n    ${JSON.stringify(name)}: 3`;
-    expect(told(classOf([wrong, right]), rules)).toEqual(["0", "20"]);
+    expect(gradeSummaries(classOf([wrong, right]), rules)).toEqual(["0", "20"]);
     const course = readCourse(
       `points: { acceptor: 20 }\n${rules.replace(`${JSON.stringify(kept!.name)}: 0`, `${JSON.stringify(kept!.name)}: 1`)}`,
       "course.yaml",
@@ -213,21 +212,23 @@ describe("cases", () => {
     expect(testsOf(grade!).reduce((sum, { points }) => sum + points, 0)).toBe(5);
   });
 
-  it("are named by a part of their names, if only one has it", () => {
-    expect(() => told(classOf([right]), "weights: { acceptor: { never choose two plans: 5 } }"))
+  it("identifies a check by a unique substring of its name", () => {
+    expect(() => gradeSummaries(classOf([right]), "weights: { acceptor: { never choose two plans: 5 } }"))
       .toThrowErrorMatchingInlineSnapshot(`
       [RangeError: course.yaml: weights: "never choose two plans" matches several checks of acceptor:
         three acceptors choose a value, and never two
         three acceptors never choose two values, even when one crashes and restarts]
     `);
-    expect(() => told(classOf([right]), "weights: { acceptor: { nothing: 5 } }")).toThrow(
+    expect(() => gradeSummaries(classOf([right]), "weights: { acceptor: { nothing: 5 } }")).toThrow(
       /has no check "nothing"/,
     );
-    expect(told(classOf([right]), "weights: { acceptor: { crashes and restarts: 5 } }")).toEqual(["20"]);
+    expect(gradeSummaries(classOf([right]), "weights: { acceptor: { crashes and restarts: 5 } }")).toEqual([
+      "20",
+    ]);
   });
 });
 
-it("a solution that chooses two values gets at most a share of the points", () => {
+it("the points of an unsafe solution, which chooses two values, are capped", () => {
   assert(right.result.kind === "judged");
   const { verdict } = right.result;
   const finding = { sentence: "Two plans are chosen." };
@@ -241,14 +242,14 @@ it("a solution that chooses two values gets at most a share of the points", () =
   const graded = (change: Partial<Verdict>): ReturnType<typeof classOf> =>
     classOf([{ result: { ...right.result, verdict: { ...verdict, cases, ...change } } as never }, right]);
   const capped = graded({ harm, points: right.of / 2 });
-  expect(told(capped, "")).toEqual(["10", "20"]);
-  expect(told(capped, "unsafe: 100%")).toEqual([expect.stringMatching(/^15\.38/), "20"]);
+  expect(gradeSummaries(capped, "")).toEqual(["10", "20"]);
+  expect(gradeSummaries(capped, "unsafe: 100%")).toEqual([expect.stringMatching(/^15\.38/), "20"]);
   const because = "at most 25% of the points, since with this solution, two plans can be chosen";
-  expect(told(capped, "unsafe: 25%")).toEqual([`5; ${because}`, "20"]);
+  expect(gradeSummaries(capped, "unsafe: 25%")).toEqual([`5; ${because}`, "20"]);
   // A report of an earlier version does not say whether a solution is safe.
   const earlier = graded({ harm: undefined, points: right.of - 3 } as never);
-  expect(told(earlier, "")).toEqual([expect.stringMatching(/^15\.38/), "20"]);
-  expect(told(earlier, "unsafe: 50%")[0]).toMatch(
+  expect(gradeSummaries(earlier, "")).toEqual([expect.stringMatching(/^15\.38/), "20"]);
+  expect(gradeSummaries(earlier, "unsafe: 50%")[0]).toMatch(
     /^10; at most 50% .* fails the check “three acceptors with/,
   );
 });
@@ -268,6 +269,6 @@ it.each([
   ],
   ["owners: [{ submission: chenwei_5005 }]", /entry 1 of owners needs "student"/],
   ["weights: { acceptor: 3 }", /weights of acceptor must map checks/],
-])("is refused: %s", (text, sentence) => {
+])("readCourse rejects %s", (text, sentence) => {
   expect(() => readCourse(text, "course.yaml")).toThrow(sentence);
 });

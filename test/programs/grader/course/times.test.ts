@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { parseTimestamp, zoneOf } from "../../../../src/programs/grader/course/times.ts";
 
 const utc = { zone: "Z", ofDay: "00:00:00" } as const;
-const moment = (text: string): number | null => parseTimestamp(text, utc);
+const parseUtc = (text: string): number | null => parseTimestamp(text, utc);
 
-describe("a time", () => {
+describe("parseTimestamp", () => {
   it.each([
     "2026-12-01 23:10",
     "2026-12-01T23:10:00.000Z",
@@ -23,22 +23,22 @@ describe("a time", () => {
     "2026. 12. 1. 오후 11:10",
     // Excel's number of that minute.
     "46357.965278",
-  ])("is read from %s", (text) => {
-    expect(moment(text)).toBe(Date.UTC(2026, 11, 1, 23, 10));
+  ])("parses %s", (text) => {
+    expect(parseUtc(text)).toBe(Date.UTC(2026, 11, 1, 23, 10));
   });
 
   it.each([
-    ["1/12/2026 10:00", "which is another day in another country"],
-    ["2026-02-30", "which is no day"],
-    ["2026-12-01 25:10", "which is no time"],
+    ["1/12/2026 10:00", "which is ambiguous"],
+    ["2026-02-30", "which is not a valid date"],
+    ["2026-12-01 25:10", "which is not a valid time"],
     ["mar, 1 dic 2026", "where mar is Tuesday, or March"],
     ["yes", "which is a word"],
     ["4711", "which is a number"],
-  ])("is not guessed from %s, %s", (text) => {
-    expect(moment(text)).toBeNull();
+  ])("returns null for %s, %s", (text) => {
+    expect(parseUtc(text)).toBeNull();
   });
 
-  it("has the offset that it names, or else that of the course", () => {
+  it("uses the course's time zone unless the string has an offset", () => {
     expect(zoneOf("2026-12-01 10:00:00 -0800")).toBe("-08:00");
     expect(zoneOf("01-12-2026")).toBe("");
     expect(parseTimestamp("2026-12-01 10:00", { ...utc, zone: "+05:30" })).toBe(Date.UTC(2026, 11, 1, 4, 30));

@@ -13,7 +13,7 @@ afterAll(() => {
 const bytes = (encoder: { encode(text: string): Uint8Array }, text: string): string =>
   encoder.encode(text).join(" ");
 
-it("gives a text the bytes that the web’s own encoder gives it, so that digests are the same in a bare realm", () => {
+it("the sandbox's TextEncoder produces the same bytes as the standard one", () => {
   expect(Encoder).not.toBe(WebEncoder);
   expect(bytes(new Encoder(), "₹é🌧")).toBe("226 130 185 195 169 240 159 140 167");
   always(
@@ -24,6 +24,6 @@ it("gives a text the bytes that the web’s own encoder gives it, so that digest
   );
 });
 
-it("writes half a surrogate pair as the replacement character", () => {
+it("the sandbox's TextEncoder encodes a lone surrogate as the replacement character", () => {
   expect(bytes(new Encoder(), "a\ud800b")).toBe(bytes(new WebEncoder(), "a\ud800b"));
 });

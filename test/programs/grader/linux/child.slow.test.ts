@@ -11,7 +11,7 @@ import { folderOfTest } from "../../../folders.ts";
 import { needs } from "../../../needs.ts";
 
 it(
-  "a child that uses up its processor time is not blamed for its memory",
+  "Spawner reports a child that exceeds its CPU limit as out of time, not out of memory",
   needs(whyNoBubblewrap()),
   async () => {
     const spawner = new Spawner();
@@ -36,7 +36,7 @@ it(
   },
 );
 
-it("a judge that is killed leaves no folder of pipes", needs(whyNoBubblewrap()), async () => {
+it("Spawner leaves no temporary folder when the judge is killed", needs(whyNoBubblewrap()), async () => {
   const folder = folderOfTest();
   const spawner = new URL("../../../../src/programs/grader/linux/spawner.ts", import.meta.url);
   const judge = `const { Spawner } = await import("${spawner.href}");

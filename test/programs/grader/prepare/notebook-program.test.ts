@@ -23,7 +23,7 @@ const answerOf = (...cells: readonly (string | Partial<Cell>)[]): unknown =>
 
 const solve = "function solve() { return 1; }";
 
-describe("the program of a notebook", () => {
+describe("the program extracted from a notebook", () => {
   it("has the statements that the solution needs, with their comments, and knows where each line comes from", () => {
     const program = programOf(
       'import { broadcast, withNode as add } from "paxoslab/core";\nimport { plot } from "paxoslab/figures";',
@@ -73,11 +73,11 @@ describe("the program of a notebook", () => {
     "for (const key of [1]) table.set(key, 2);",
     "function fill() { table.set(1, 2); }\nfill();",
     "function fill(map) { map.set(1, 2); }\nfill(table);",
-  ])("has the statements that change its data: %j", (change) => {
+  ])("includes statements that mutate the solution's data: %j", (change) => {
     expect(answerOf(`const table = new Map();\n${change}`, "const solve = () => table.get(1);")).toBe(2);
   });
 
-  it("does not have an experiment that only runs the solution", () => {
+  it("omits statements that only call the solution", () => {
     expect(answerOf("let calls = 0;\nconst solve = () => ++calls;", "solve();\nsolve();")).toBe(1);
   });
 
@@ -90,7 +90,7 @@ describe("the program of a notebook", () => {
   });
 });
 
-describe("of several definitions", () => {
+describe("when a notebook defines a name several times", () => {
   const [first, second] = ["const solve = () => 1;", "const solve = () => 2;"];
 
   it("the last one counts, and the choice is reported", () => {
@@ -100,7 +100,7 @@ describe("of several definitions", () => {
     ]);
   });
 
-  it("equal ones are no choice", () => {
+  it("identical definitions are not reported as a choice", () => {
     expect(programOf(first, first)).toMatchObject({ text: `${first}\n`, choices: [] });
   });
 
@@ -129,7 +129,7 @@ describe("of several definitions", () => {
   });
 });
 
-it("gives the answer that running all cells of a random notebook gives", () => {
+it("the program extracted from a random notebook gives the same result as running all cells", () => {
   const variable = fc.constantFrom("a", "b", "c");
   const term = fc.oneof(variable, fc.constantFrom("f()", "1", "2", "3"));
   const statement = fc.oneof(

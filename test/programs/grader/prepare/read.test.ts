@@ -79,7 +79,7 @@ it.each([
   ],
   ["that was forgotten", "function five() { return 5; }\nconst answer = () => five();"],
   ["that is only the default", "export default function answer() { return 5; }"],
-])("reads an export: %s", (_, text) => {
+])("prepareSubmission reads an export: %s", (_, text) => {
   expect(answerOf(text)).toBe(5);
 });
 
@@ -93,18 +93,18 @@ it.each([
     "with checks of its own",
     "export const answer = () => 5;\nconsole.assert(answer() === 5);\nconsole.time('x');",
   ],
-])("reads a program as it was %s", (_, text) => {
+])("prepareSubmission accepts a program %s", (_, text) => {
   expect(answerOf(text)).toBe(5);
 });
 
 it.each([
   ["\nexport const answer = () => “5”;", "“ is a word processor's quote; type \" instead (line 2)."],
   ["export const answer = () => 6 − 1;", "− is a word processor's dash; type - instead (line 1)."],
-])("names what a word processor has typed: %s", (text, sentence) => {
+])("prepareSubmission reports a word processor's punctuation: %s", (text, sentence) => {
   expect(answerOf(text)).toBe(`mine.ts cannot be read: ${sentence}`);
 });
 
-it("ends loops and recursion at the same step everywhere, also if the end is caught", () => {
+it("a prepared submission stops at the step limit in loops and recursion, even inside try/catch", () => {
   const tooLong =
     "answer never ends, or takes far too long: no answer within 10 million loop iterations and calls. Is there an endless loop?";
   expect(answerOf("export const answer = () => { for (;;); };")).toBe(tooLong);
@@ -116,7 +116,7 @@ it("ends loops and recursion at the same step everywhere, also if the end is cau
   ).toBe(tooLong);
 });
 
-it("names the line of an error in the author's text", () => {
+it("a prepared submission reports an error at its original line number", () => {
   expect(
     answerOf("interface Lines {\n  no: 1;\n}\nexport const answer = () => {\n  throw new Error('here');\n};"),
   ).toBe("answer throws: Error: here (mine.ts, line 5)");

@@ -71,9 +71,9 @@ export const participantOf = (person: Person, { nth, teams }: Homework): number 
   5001 + ((teams.flat().indexOf(person) + nth + 1) % teams.flat().length);
 
 const teamNames = ["Team Red", "Team Blue", "Team Green"];
-const placeOf = (person: Person, { teams }: Homework): number =>
+const teamIndexOf = (person: Person, { teams }: Homework): number =>
   teams.findIndex((team) => team.includes(person));
-const teamOf = (person: Person, homework: Homework): string => teamNames[placeOf(person, homework)]!;
+const teamOf = (person: Person, homework: Homework): string => teamNames[teamIndexOf(person, homework)]!;
 const squeezed = (name: string): string => name.replaceAll(/[ '-]/g, "").toLowerCase();
 
 /** What precedes the name of the exercise in the platform's download. */
@@ -84,7 +84,7 @@ function prefixOf(homework: Homework, { authors, daysLate, serial }: Submission)
   switch (homework.platform) {
     case "moodle":
       return hasGroups
-        ? `${teamOf(person, homework)}_${5001 + placeOf(person, homework)}_assignsubmission_file/`
+        ? `${teamOf(person, homework)}_${5001 + teamIndexOf(person, homework)}_assignsubmission_file/`
         : `${name.replace("'", "")}_${participantOf(person, homework)}_assignsubmission_file/`;
     case "canvas": {
       const owner = hasGroups ? teamOf(person, homework) : name.split(" ").toReversed().join("");

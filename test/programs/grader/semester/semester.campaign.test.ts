@@ -6,7 +6,7 @@ import { clutters, mishaps, platforms } from "./truth.ts";
 const folder = folderOfSuite();
 
 it(
-  "in 10,000 semesters, every student has the true total or a listed doubt",
+  "in 10,000 random semesters, every student's total is correct or flagged for review",
   { timeout: 3_600_000 },
   async () => {
     const counts: Counts = {};

@@ -7,7 +7,7 @@ import type { Truth } from "./truth.ts";
 const folder = folderOfSuite();
 const seeds = Array.from({ length: 20 }, (_, seed) => seed);
 
-it("every student has the true total or a listed doubt, and following the advice settles all doubts", async () => {
+it("every semester total is correct or flagged, and following the advice clears all warnings", async () => {
   const counts: Counts = {};
   for (const seed of seeds) expect(await violationsIn(seed, folder, counts)).toEqual([]);
   expect(counts["clean semesters"]).toBeGreaterThan(0);
@@ -15,7 +15,7 @@ it("every student has the true total or a listed doubt, and following the advice
   expect(counts["tidy: listed"]).toBe(0);
 });
 
-it("a grader that does not list leftovers loses points silently", async () => {
+it("the semester property fails for a grader that does not flag ungraded files", async () => {
   const tamper = (outcome: Outcome): Outcome => ({
     ...outcome,
     doubts: outcome.doubts.filter(({ text }) => !text.includes(aboutLeftovers)),
@@ -33,7 +33,7 @@ it.each<[string, (outcome: Outcome, truth: Truth) => Outcome["doubts"], RegExp]>
       homework.map((one) => ({ text: "", lines: enrolled.map(({ email }) => email), homework: one })),
     /needlessly, .* is listed/,
   ],
-])("a grader that %s does not satisfy that", async (_, doubtsOf, violation) => {
+])("the semester property fails for a grader that %s", async (_, doubtsOf, violation) => {
   const tamper = (outcome: Outcome, truth: Truth): Outcome => ({
     ...outcome,
     doubts: doubtsOf(outcome, truth),

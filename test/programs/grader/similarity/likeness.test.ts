@@ -5,7 +5,7 @@ import { givenTexts } from "../../../../src/programs/study/stubs.ts";
 const acceptor = givenTexts("acceptor");
 const withoutComments = (text: string): string => text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, "");
 
-it("gives a program the digest that it has in the reports of earlier releases", () => {
+it("likenessFields gives a program the same digest as earlier releases", () => {
   const program = `export function sum(list) {
     // Adds up all the numbers in the list, one by one.
     return list.reduce((a, b) => a + b, 0);
@@ -13,7 +13,7 @@ it("gives a program the digest that it has in the reports of earlier releases", 
   expect(likenessFields(program, { stub: "", solution: "" })).toEqual({ likeness: "ab8d16c51dcb7f6e" });
 });
 
-it("recognises the published solution with other comments, layout and names", () => {
+it("likenessFields recognises the published solution with other comments, layout and names", () => {
   const copy = withoutComments(acceptor.solution)
     .replaceAll(/\bstate\b/g, "before")
     .replaceAll("\n", "\n\n  ");
@@ -23,12 +23,12 @@ it("recognises the published solution with other comments, layout and names", ()
   });
 });
 
-it("gives a changed program another digest", () => {
+it("likenessFields gives a changed program another digest", () => {
   const changed = acceptor.solution.replace("return", "return null ??");
   expect(likenessFields(changed, acceptor)).toEqual({ likeness: expect.stringMatching(/^[\da-f]{16}$/) });
 });
 
-it("gives no digest to the stub, nor to a short program without comments", () => {
+it("likenessFields gives no digest to the stub, nor to a short program without comments", () => {
   const quorum = givenTexts("quorum");
   expect(likenessFields(acceptor.stub, acceptor)).toEqual({});
   expect(likenessFields(withoutComments(quorum.solution), quorum)).toEqual({});

@@ -23,7 +23,7 @@ it.each([
   { slug: "learner", students: 12, falseAlarms: 0, renamed: 12, disguised: 7 },
   { slug: "fast-quorum", students: 10, falseAlarms: 0, renamed: 10, disguised: 4 },
 ])(
-  "$slug: the students and the copies that are listed among held-out programs",
+  "$slug: the similarity check flags the expected number of copies among held-out programs",
   async ({ slug, ...wanted }) => {
     const texts = await honestSolutions(slug, "held-out");
     const found = (hide: (text: string) => string): number =>
@@ -38,24 +38,30 @@ it.each([
 );
 
 it.each(["quorum", "acceptor", "learner", "proposer", "lease"])(
-  "%s: none of the programs on which the thresholds were tuned is listed",
+  "%s: the similarity check flags no program in its tuning set",
   async (slug) => {
     const texts = [...(await honestSolutions(slug)), ...(await honestSolutions(slug, "held-out"))];
     expect(listedIn(slug, texts)).toEqual([]);
   },
 );
 
-it.each(Object.entries(disguises))("a long program is recognised with the disguise “%s”", async (_, hide) => {
-  const [text = "", ...others] = await honestSolutions("lease");
-  const words = (program: string) => program.match(/\w+|\S/g);
-  expect(words(hide(text))).not.toEqual(words(text));
-  expect(listedIn("lease", [text, hide(text), ...others])).toEqual([0, 1]);
-});
+it.each(Object.entries(disguises))(
+  "the similarity check detects a copy of a long program with the disguise “%s”",
+  async (_, hide) => {
+    const [text = "", ...others] = await honestSolutions("lease");
+    const words = (program: string) => program.match(/\w+|\S/g);
+    expect(words(hide(text))).not.toEqual(words(text));
+    expect(listedIn("lease", [text, hide(text), ...others])).toEqual([0, 1]);
+  },
+);
 
-it.each(catalogue)("$slug: the published solution is listed, and the stub is not", ({ slug }) => {
-  const { stub, solution } = givenTexts(slug);
-  expect(listedIn(slug, [`${solution}\nconst unused = 1 + 1;`, stub, stub])).toEqual([0]);
-});
+it.each(catalogue)(
+  "$slug: the similarity check flags the published solution, but not the stub",
+  ({ slug }) => {
+    const { stub, solution } = givenTexts(slug);
+    expect(listedIn(slug, [`${solution}\nconst unused = 1 + 1;`, stub, stub])).toEqual([0]);
+  },
+);
 
 const classOf = (slug: string, programs: Readonly<Record<string, Partial<Grade>>>): ClassReport =>
   reportOf(...Object.entries(programs).map(([student, more]) => unjudged(student, slug, more)));
@@ -66,7 +72,7 @@ function sectionOf(report: ClassReport): string {
   return text.split(/^## /m).find((part) => part.startsWith("Similar programs"))!;
 }
 
-it("the class's page has both programs of each pair as text, and no student's page names a pair", async () => {
+it("similar programs are shown on the class's page, but on no student's page", async () => {
   const [first = "", second = ""] = await honestSolutions("lease");
   const report = classOf("lease", {
     Asha: { program: first },
@@ -98,7 +104,7 @@ it("the class's page has both programs of each pair as text, and no student's pa
   expect(pages[0]!.text).not.toMatch(/<script>|<Ben>/);
 });
 
-it("says that an exercise is too short to tell, even if nobody is listed", async () => {
+it("the similarity report warns if an exercise is too short to detect copies", async () => {
   const students = (await honestSolutions("acceptor", "held-out")).map((program, nth) => [
     `s${nth}`,
     { program },
@@ -112,7 +118,7 @@ it("says that an exercise is too short to tell, even if nobody is listed", async
   `);
 });
 
-it("lists the copies in a report that has digests and no programs", () => {
+it("the similarity report lists copies from digests alone", () => {
   const report = classOf("lease", {
     Asha: { likeness: "a" },
     Ben: { likeness: "a" },

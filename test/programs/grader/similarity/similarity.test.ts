@@ -24,8 +24,8 @@ const forced = range(0, 12);
 const independent = range(100, 10).map((own) => programWith([...forced, own]));
 const unusual = [...forced, ...range(200, 9)];
 
-describe("in a class", () => {
-  it("what everybody has is no evidence", () => {
+describe("compareClass", () => {
+  it("expressions that all programs share are not evidence of copying", () => {
     expect(compare(independent)).toMatchObject({ listed: [], isSmallClass: false, tooPlain: 10 });
   });
 
@@ -70,7 +70,7 @@ describe("in a class", () => {
   });
 });
 
-it("in a class too small to show what is rare, only long programs are compared by their expressions", () => {
+it("in a small class, compareClass compares only long programs by their expressions", () => {
   const pair = (size: number) => [1000, 1001].map((own) => programWith([...range(0, size), own]));
   expect(compare(pair(24))).toMatchObject({ listed: [], isSmallClass: true });
   expect(compare(pair(25))).toMatchObject({ listed: ["1 0"], isSmallClass: true });
@@ -111,7 +111,7 @@ function listedByAllPairs(students: readonly Student[]): readonly number[] {
   );
 }
 
-it("lists the same students as a comparison of all pairs, in random classes", () => {
+it("compareClass lists the same students as a comparison of all pairs, in random classes", () => {
   // Students start from one of a few programs, and then drop and add expressions.
   const student = fc
     .record({
@@ -145,7 +145,7 @@ it("lists the same students as a comparison of all pairs, in random classes", ()
   expect(Math.min(seen.listed, seen.unlisted)).toBeGreaterThan(100);
 });
 
-describe("the expressions of a program", () => {
+describe("the expressions that readProgram extracts", () => {
   const expressionsOf = (text: string): readonly string[] => [...readProgram(text).expressions.keys()].sort();
 
   it("do not change when their parts are put into constants", () => {
@@ -156,7 +156,7 @@ describe("the expressions of a program", () => {
     );
   });
 
-  it("do not take a variable for its first value", () => {
+  it("do not replace a reassigned variable with its initial value", () => {
     expect(expressionsOf("let sum = 0; sum += 1; f(sum);")).toContain("f()(f,ArgList(x))");
   });
 

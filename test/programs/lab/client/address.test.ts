@@ -9,7 +9,7 @@ test.each([
   "Zu\u0308rich",
   "a:b",
   "%41",
-])("the lesson %s is found at its address, and by a link to its notebook", (slug) => {
+])("the lesson slug %s round-trips through its URL and a notebook link", (slug) => {
   const address = lessonUrl(slug);
   expect(lessonSlugIn(new URL(address, "http://lab").pathname)).toBe(slug);
   expect(resolveNotebookLink(`${encodeURIComponent(slug)}.ipynb#goals`)).toBe(`${address}#goals`);
@@ -22,11 +22,11 @@ test.each([
   "a.png",
   "#a",
   "%zz.ipynb",
-])("%s is no link to a lesson", (href) => {
+])("resolveNotebookLink returns null for %s", (href) => {
   expect(resolveNotebookLink(href)).toBeNull();
 });
 
-test("other paths are no lessons", () => {
+test("lessonSlugIn returns null for a path that is not a lesson's", () => {
   for (const path of ["/", "/lessons/", "/lessons/a/b", "/lessons/%zz"])
     expect(lessonSlugIn(path)).toBeNull();
 });

@@ -20,7 +20,7 @@ beforeEach(() => {
 
 const texts = (): readonly string[] => cells.value.map(({ source }) => source.value);
 
-test("a deleted cell comes back with its text", () => {
+test("CellEdits undoes and redoes a deletion", () => {
   expect(edits.remove(mine)).toBe(ofLesson);
   expect(edits.notice.value).toEqual({ message: "Cell deleted.", canUndo: true });
   edits.undo();
@@ -29,7 +29,7 @@ test("a deleted cell comes back with its text", () => {
   expect(cells.value).toEqual([ofLesson]);
 });
 
-test("the lesson's own cells stay", () => {
+test("CellEdits refuses to delete, cut or convert a lesson's cell", () => {
   expect(edits.remove(ofLesson)).toBeNull();
   expect(edits.cut(ofLesson)).toBeNull();
   expect(edits.convert("markdown", ofLesson)).toBe(ofLesson);
@@ -37,7 +37,7 @@ test("the lesson's own cells stay", () => {
   expect(edits.notice.value?.message).toContain("belongs to the lesson");
 });
 
-test("a cell is split at the cursor and joined again; what was typed in between is not lost", () => {
+test("CellEdits splits and merges cells, and redo keeps text typed after the split", () => {
   edits.split(mine, "const b = 2;".length);
   expect(texts()).toEqual(["const a = 1;", "const b = 2;", "const c = 3;"]);
   mine.source.value = "const b = 4;";
@@ -49,13 +49,13 @@ test("a cell is split at the cursor and joined again; what was typed in between 
   expect(texts()).toEqual(["const a = 1;", "const b = 4;\nconst c = 3;"]);
 });
 
-test("joining keeps the lesson's cell, whichever of the two it is", () => {
+test("CellEdits keeps the lesson's cell when an added cell is merged with it", () => {
   const above = edits.insert("above", ofLesson, "code", "// first");
   expect(edits.merge(above)).toBe(ofLesson);
   expect(texts()[0]).toBe("// first\nconst a = 1;");
 });
 
-test("cells are copied, cut and pasted", () => {
+test("CellEdits copies, cuts and pastes cells", () => {
   edits.copy(ofLesson);
   edits.paste("below", mine);
   edits.cut(mine);
@@ -63,7 +63,7 @@ test("cells are copied, cut and pasted", () => {
   expect(texts()).toEqual(["const b = 2;\nconst c = 3;", "const a = 1;", "const a = 1;"]);
 });
 
-test("a ruined cell of the lesson gets the text with which it came, and that can be undone", () => {
+test("CellEdits restores a cell's original text, and can undo that", () => {
   ofLesson.lessonText.value = "const a = 1;";
   expect(isEdited(ofLesson)).toBe(false);
   ofLesson.source.value = "const a = ;";
@@ -76,7 +76,7 @@ test("a ruined cell of the lesson gets the text with which it came, and that can
   expect(edits.notice.value?.message).toContain("You added this cell");
 });
 
-test("a cell that was deleted on another day comes back", () => {
+test("CellEdits undoes a deletion from an earlier session", () => {
   openBrowserStorage();
   edits = new CellEdits(cells, (past) => storeEdits("00", cells.value, past));
   edits.remove(mine);
@@ -88,7 +88,7 @@ test("a cell that was deleted on another day comes back", () => {
   expect(loadEdits("00", [])).toEqual([]);
 });
 
-test("another version takes the place of the cells, and one step back brings them and their text", () => {
+test("CellEdits undoes the replacement of all cells in one step", () => {
   const other = emptyCell("average", "code", "const d = 4;");
   edits.replace("This is the other version.", () => {
     ofLesson.source.value = "const a = 2;";

@@ -10,7 +10,7 @@ import {
 
 const proposal = (text: string, type?: string, signature?: string) => ({ text, type, signature });
 
-test("a dot that proposals replace is not part of the names in the list", () => {
+test("optionsOf omits the leading dot from completion labels", () => {
   const proposals = [proposal(".at", "method"), proposal("?.length", "property")];
   const { from, options } = optionsOf({ proposals, start: 5, end: 7 }, "wards.a");
   expect(from).toBe(6);
@@ -37,20 +37,20 @@ test.each([
     "method",
   ],
   ["Ward", "class Ward", "", "class"],
-])("beside %s the list says how it goes on", (name, signature, detail, type) => {
+])("optionsOf derives the detail and type of %s from its signature", (name, signature, detail, type) => {
   const kind = type === "method" ? "method" : "variable";
   const { options } = optionsOf({ proposals: [proposal(name, kind, signature)], start: 0, end: 1 }, name);
   expect(options[0]).toMatchObject({ label: name, detail, type });
 });
 
-test("the kernel's order is kept", () => {
+test("optionsOf keeps the kernel's order of completions", () => {
   const names = Array.from({ length: 12 }, (_, index) => `a${12 - index}`);
   const { options } = optionsOf({ proposals: names.map((name) => proposal(name)), start: 0, end: 1 }, "a");
   const sorted = options.toSorted((a, b) => (a.sortText ?? "").localeCompare(b.sortText ?? ""));
   expect(sorted.map(({ label }) => label)).toEqual(names);
 });
 
-test("the kernel counts code points, the editor code units", () => {
+test("completion offsets are converted between code points and code units", () => {
   const code = "'🌧🌧'; wa";
   expect(toCodePoints(code, code.length)).toBe(8);
   expect(toCodeUnits(code, 8)).toBe(code.length);
@@ -62,13 +62,13 @@ test("the kernel counts code points, the editor code units", () => {
   });
 });
 
-test("a kernel that explains in plain text only is quoted as it is", () => {
+test("explanationOf wraps a plain-text reply in a code block", () => {
   const reply = { status: "ok", found: true, data: { "text/plain": "a < b" }, metadata: {} } as const;
   expect(explanationOf(reply)).toMatchObject({ whole: "```\na < b\n```", symbol: "```\na < b\n```" });
   expect(explanationOf({ ...reply, found: false, data: {} })).toBeNull();
 });
 
-test("of questions that come up while one is asked, only the last is asked", async () => {
+test("latestOnly runs only the last of several pending requests", async () => {
   const ask = latestOnly();
   const asked: string[] = [];
   const question = async (text: string): Promise<string | null> =>

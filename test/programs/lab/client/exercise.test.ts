@@ -13,7 +13,7 @@ const failed = (name: string, followsFrom: string | null = null): JudgedCase => 
   hint: null,
 });
 
-test("what follows from a mistake stands under it", () => {
+test("groupFailures groups a failure under its cause", () => {
   const [early, cause, other] = [failed("early", "cause"), failed("cause"), failed("other")];
   const passed: JudgedCase = { ...failed("passed"), outcome: "passed" };
   expect(groupFailures([early, passed, cause, other])).toEqual([
@@ -22,7 +22,7 @@ test("what follows from a mistake stands under it", () => {
   ]);
 });
 
-test("without its cause, a mistake stands for itself", () => {
+test("groupFailures lists a failure separately if its cause did not fail", () => {
   const alone = failed("alone", "a case that holds");
   expect(groupFailures([alone])).toEqual([{ cause: alone, related: [] }]);
 });
@@ -37,18 +37,18 @@ function answer(ballot: Ballot) {
 }
 `;
 
-test("code that says the same looks the same", () => {
+test("inLayoutOf gives equivalent code the reference's formatting", () => {
   const own = "function answer( ballot: Ballot )\n{\n    return send('promise',\n      ballot);\n}";
   expect(inLayoutOf(withoutImports(reference), own)).toBe(withoutImports(reference));
 });
 
-test("only what differs keeps its own layout", () => {
+test("inLayoutOf keeps the learner's formatting only where the code differs", () => {
   const own = "function answer(ballot: Ballot)\n{ log( ballot ); return send('promise', ballot); }";
   expect(inLayoutOf(withoutImports(reference), own)).toBe(`function answer(ballot: Ballot) { log( ballot );
   return send("promise", ballot);
 }`);
 });
 
-test("imports are left out, however long", () => {
+test("withoutImports removes multi-line imports", () => {
   expect(withoutImports(reference)).toMatch(/^function answer/);
 });

@@ -29,7 +29,7 @@ class Stage {
   }
 }
 
-test("a script that never ends is stopped, and all other frames are shown", () => {
+test("FrameQueue stops a frame that hangs and runs all the others", () => {
   const stage = new Stage();
   stage.endless.add("b");
   for (const name of ["a", "b", "c", "d"]) stage.enter(name);
@@ -43,7 +43,7 @@ test("a script that never ends is stopped, and all other frames are shown", () =
   });
 });
 
-test("where an earlier frame hangs later on, the next one is shown and the earlier ones wait for the reader", () => {
+test("FrameQueue stops an earlier frame that hangs later, and runs the next one", () => {
   const stage = new Stage();
   stage.enter("a");
   stage.endless.add("a");

@@ -20,27 +20,30 @@ const recovered = (lesson: readonly ReturnType<typeof text>[], journal: Omit<Jou
 const journal = { cells: [text("a", "old"), text("b", "mine"), text("learner-1", "note")] };
 const unsaved = ["b", "learner-1"];
 
-test("unsaved text comes back, with the cells in the learner's order", () => {
+test("journal recovery restores unsaved text and the learner's cell order", () => {
   const lesson = [text("b", "lesson's"), text("a", "old"), text("deleted", "")];
   expect(recovered(lesson, { ...journal, unsaved })).toEqual(["old", "mine", "note"]);
 });
 
-test("a new version of the lesson stays, but for the cells that were unsaved", () => {
+test("journal recovery keeps a lesson's update, except in unsaved cells", () => {
   const lesson = [text("a", "new"), text("b", "lesson's"), text("c", "added")];
   expect(recovered(lesson, { ...journal, unsaved })).toEqual(["new", "mine", "note", "added"]);
 });
 
-test("a journal of the first release does not say what was unsaved, so all of it comes back", () => {
+test("journal recovery restores every cell from a journal of the first release", () => {
   const lesson = [text("a", "new"), text("b", "lesson's")];
   expect(recovered(lesson, journal)).toEqual(["old", "mine", "note"]);
 });
 
-test.each(["{half", "7", '{"revision":null}'])("a damaged journal, %s, is like none", (text) => {
-  vi.stubGlobal("localStorage", { getItem: () => text });
-  expect(readJournal("02-single-decree")).toBeNull();
-});
+test.each(["{half", "7", '{"revision":null}'])(
+  "readJournal returns null for the damaged journal %s",
+  (text) => {
+    vi.stubGlobal("localStorage", { getItem: () => text });
+    expect(readJournal("02-single-decree")).toBeNull();
+  },
+);
 
-test("a browser without room for a journal keeps nobody from saving", () => {
+test("writeJournal does not throw when the storage quota is exceeded", () => {
   const setItem = () => {
     throw new DOMException("full", "QuotaExceededError");
   };
@@ -62,7 +65,7 @@ function chosenIn(choices: readonly string[]): string | null {
   return cell.choice.peek();
 }
 
-test("a choice outlives the page until the learner commits to it, or the question loses it", () => {
+test("storeChoices keeps a selected choice until it is submitted or no longer offered", () => {
   const cell = question(["one", "two"]);
   cell.choice.value = "two";
   storeChoices("02-single-decree", [cell]);

@@ -14,11 +14,11 @@ test.each([
   ["⌥I of a Mac, which writes an accent", { key: "Dead", code: "KeyI", altKey: true }, "Alt-i"],
   ["a key with Marathi letters", { key: "ि", code: "KeyF" }, "f"],
   ["Ctrl-_", { key: "_", ctrlKey: true, shiftKey: true }],
-])("%s", (title, press, name = title) => {
+])("nameOf recognises the key press %s", (title, press, name = title) => {
   expect(nameOf({ ...none, ...press })).toBe(name);
 });
 
-test("two keys in a row are a command if they come soon after each other", () => {
+test("KeySequence matches a two-key shortcut only within its timeout", () => {
   const row = new KeySequence();
   const find = (keys: string): string | undefined => ["d d", "j"].find((each) => each === keys);
   expect(row.press("d", 0, find)).toBeUndefined();

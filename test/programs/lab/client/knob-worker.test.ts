@@ -33,7 +33,7 @@ class Echo implements PageWorker {
 
 const shown = (code: string): object => ({ kind: "done", messages: [{ type: code, content: {} }] });
 
-test("only the first and the last of many runs are computed", async () => {
+test("KnobWorker computes only the first and last of several queued runs", async () => {
   Echo.asked = [];
   const runner = new KnobWorker(() => new Echo());
   const outcomes = await Promise.all(["1", "2", "3", "4"].map(async (code) => runner.run(cell(code))));
@@ -41,7 +41,7 @@ test("only the first and the last of many runs are computed", async () => {
   expect(outcomes).toEqual([shown("1"), null, null, shown("4")]);
 });
 
-test("a run without end is stopped, and the next one has a new worker", async () => {
+test("KnobWorker times out an endless run and starts a new worker", async () => {
   vi.useFakeTimers();
   try {
     Echo.started = 0;

@@ -23,7 +23,7 @@ const exercise = (slug: string, [work, evening]: Done): ExerciseSummary => {
 const on = (evening?: number): string | null =>
   evening === undefined ? null : `2026-07-0${evening}T20:00:00Z`;
 
-function goOnWith(lessons: readonly LessonSummary[], path: CoursePath = wholeCourse): string | undefined {
+function nextSlug(lessons: readonly LessonSummary[], path: CoursePath = wholeCourse): string | undefined {
   const next = nextOn(path, { lessons, exercises: [] });
   if (next === null) return undefined;
   const { step, isBeyond } = next;
@@ -41,10 +41,14 @@ const no: Done = ["untouched"];
 
 test.each<readonly [string, ReturnType<typeof course>, string]>([
   ["a new learner begins with the first lesson", course(no, no, no, no, no), "vote"],
-  ["who began in the middle goes on there", course(no, no, ["half", 1], no, no), "paxos"],
-  ["a first look is better than nothing", course(no, no, ["a look", 1], no, no), "paxos"],
+  ["a learner who began in the middle continues there", course(no, no, ["half", 1], no, no), "paxos"],
+  [
+    "a lesson that was barely started is preferred to untouched ones",
+    course(no, no, ["a look", 1], no, no),
+    "paxos",
+  ],
   ["a look at another lesson changes nothing", course(no, no, ["half", 1], no, ["a look", 2]), "paxos"],
-  ["of two halves, the later counts", course(["half", 2], no, ["half", 1], no, no), "vote"],
+  ["resumes the more recent of two half-done lessons", course(["half", 2], no, ["half", 1], no, no), "vote"],
   ["after a lesson comes its exercise", course(["done", 1], no, no, no, no), "quorum"],
   ["an exercise that was tried comes again", course(["done", 1], ["half", 1], no, no, no), "quorum"],
   [
@@ -54,43 +58,43 @@ test.each<readonly [string, ReturnType<typeof course>, string]>([
   ],
   ["an exercise leads back to its half-done lesson", course(no, no, ["half", 1], ["done", 2], no), "paxos"],
   [
-    "what was given up does not come at once",
+    "an abandoned exercise is not suggested immediately",
     course(["done", 1], ["half", 1], ["done", 2], no, no),
     "acceptor",
   ],
   [
-    "at the end, what was left out comes",
+    "skipped steps are suggested at the end",
     course(["done", 1], no, ["done", 2], ["done", 2], ["done", 3]),
     "quorum",
   ],
   ["copies without times count in order", course(["half"], no, ["half"], no, no), "paxos"],
-])("%s", (_, lessons, next) => {
-  expect(goOnWith(lessons)).toBe(next);
+])("nextOn: %s", (_, lessons, next) => {
+  expect(nextSlug(lessons)).toBe(next);
 });
 
-test("a path leads through its own steps, and then on", () => {
+test("nextOn follows a path's steps and then continues with the course", () => {
   const path: CoursePath = {
     name: "evening",
     time: "One evening",
     goal: "Paxos",
     steps: ["paxos", "acceptor"],
   };
-  expect(goOnWith(course(["half", 1], no, no, no, no), path)).toBe("paxos");
-  expect(goOnWith(course(["half", 1], no, ["done", 2], no, no), path)).toBe("acceptor");
-  expect(goOnWith(course(no, no, ["done", 2], ["done", 2], no), path)).toBe("duels, beyond the path");
+  expect(nextSlug(course(["half", 1], no, no, no, no), path)).toBe("paxos");
+  expect(nextSlug(course(["half", 1], no, ["done", 2], no, no), path)).toBe("acceptor");
+  expect(nextSlug(course(no, no, ["done", 2], ["done", 2], no), path)).toBe("duels, beyond the path");
 });
 
-test("a lesson that cannot be opened is no step", () => {
+test("nextOn skips a lesson that cannot be opened", () => {
   const [vote, ...others] = course(no, no, no, no, no);
-  expect(goOnWith([{ ...vote!, exercises: [], problem: "It is a folder." }, ...others])).toBe("paxos");
+  expect(nextSlug([{ ...vote!, exercises: [], problem: "It is a folder." }, ...others])).toBe("paxos");
 });
 
-test("after all there is nothing to go on with", () => {
+test("nextOn returns no step once the course is complete", () => {
   const done: Done = ["done", 1];
-  expect(goOnWith(course(done, done, done, done, done))).toBeUndefined();
+  expect(nextSlug(course(done, done, done, done, done))).toBeUndefined();
 });
 
-test("after an exercise comes the next that has not been passed, at the end an earlier one", () => {
+test("nextExercise picks the next unpassed exercise and wraps around", () => {
   const lessons = [
     lesson("vote", no, [exercise("a", no), exercise("b", ["done"])]),
     lesson("paxos", no, [exercise("c", ["half"])]),
@@ -99,49 +103,49 @@ test("after an exercise comes the next that has not been passed, at the end an e
   expect(nextExercise({ lessons, exercises: [] }, "c")?.slug).toBe("a");
 });
 
-test("extra practice is on no path, and follows an exercise only when nothing else is left", () => {
+test("nextOn skips extra practice, and nextExercise offers it last", () => {
   const extra = { ...exercise("extra", no), isExtra: true } as const;
   const lessons = (last: Done) => [
     lesson("vote", ["done", 1], [exercise("first", ["done", 1]), extra]),
     lesson("paxos", last, [exercise("last", last)]),
   ];
-  expect(goOnWith(lessons(no))).toBe("paxos");
-  expect(goOnWith(lessons(["done", 2]))).toBeUndefined();
+  expect(nextSlug(lessons(no))).toBe("paxos");
+  expect(nextSlug(lessons(["done", 2]))).toBeUndefined();
   expect(nextExercise({ lessons: lessons(no), exercises: [] }, "first")?.slug).toBe("last");
   expect(nextExercise({ lessons: lessons(["done", 2]), exercises: [] }, "last")?.slug).toBe("extra");
 });
 
 /** What the button says, and the words beside it. */
-const told = (lessons: readonly LessonSummary[], path = wholeCourse): string => {
+const startLabel = (lessons: readonly LessonSummary[], path = wholeCourse): string => {
   const start = startOn(path, { lessons, exercises: [] });
   return start ? `${start.words}: ${start.note}` : "nothing";
 };
 
-test("the first button says where one goes on, and how long it takes", () => {
+test("startOn labels the start button with the next step and its duration", () => {
   const paxos = lesson("Paxos", no);
-  expect(told([lesson("Votes", no), paxos])).toBe("Start the first lesson: 30 minutes");
-  expect(told([lesson("Votes", ["half"]), paxos])).toMatchInlineSnapshot(
+  expect(startLabel([lesson("Votes", no), paxos])).toBe("Start the first lesson: 30 minutes");
+  expect(startLabel([lesson("Votes", ["half"]), paxos])).toMatchInlineSnapshot(
     `"Continue with “Votes”: 4 of 10 sections done, 12 min left"`,
   );
-  const withExercise = (done: Done) => told([lesson("Votes", ["done"], [exercise("Quorums", done)])]);
+  const withExercise = (done: Done) => startLabel([lesson("Votes", ["done"], [exercise("Quorums", done)])]);
   expect(withExercise(no)).toMatchInlineSnapshot(`"Continue with “Quorums”: an exercise, 20 minutes"`);
   expect(withExercise(["half"])).toMatchInlineSnapshot(`"Continue with “Quorums”: an exercise in progress"`);
   const project = { ...exercise("A store", no), minutes: 600, isProject: true } as const;
-  expect(told([lesson("Votes", ["done"], [project])])).toBe(
+  expect(startLabel([lesson("Votes", ["done"], [project])])).toBe(
     "Continue with “A store”: a project, about 10 hours",
   );
-  expect(told([lesson("Votes", ["done"])])).toBe("nothing");
+  expect(startLabel([lesson("Votes", ["done"])])).toBe("nothing");
 });
 
-test("after a path, it leads on into the course, and says so", () => {
+test("startOn says that a path is complete and offers the next lesson", () => {
   const path = { name: "evening", time: "One evening", goal: "votes", steps: ["Votes"] } as const;
   const lessons = [lesson("Votes", ["done"]), lesson("Paxos", no)];
-  expect(told(lessons, path)).toMatchInlineSnapshot(
+  expect(startLabel(lessons, path)).toMatchInlineSnapshot(
     `"Continue with “Paxos”: “One evening” is complete, and this comes next"`,
   );
 });
 
-test("a project leads on to a later exercise, but not back to an earlier one", () => {
+test("nextExercise does not wrap around after a project", () => {
   const project = (slug: string) => ({ ...exercise(slug, ["done"]), isProject: true }) as const;
   const lessons = [
     lesson("vote", no, [exercise("a", no), project("first"), exercise("b", no), project("last")]),

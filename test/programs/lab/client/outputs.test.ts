@@ -33,7 +33,7 @@ const shown = (text: string, id: string): readonly [string, Content] => [
   { data: { "text/plain": text }, metadata: {}, transient: { display_id: id } },
 ];
 
-test("text to one stream is one output; another stream begins a new one", () => {
+test("applyMessage merges consecutive text on the same stream", () => {
   expect(after(out("a"), out("b\n"), err("c"), out("d")).outputs).toEqual([
     { output_type: "stream", name: "stdout", text: "ab\n" },
     { output_type: "stream", name: "stderr", text: "c" },
@@ -65,7 +65,7 @@ const asked = (prompt: string, password = false): readonly [string, Content] => 
   { prompt, password },
 ];
 
-test("a question waits for its answer, and both stay to be read", () => {
+test("input_request shows a prompt, and input_reply echoes it with the answer", () => {
   expect(after(out("a\n"), asked("Ward? ")).question).toEqual({
     id: "1",
     prompt: "Ward? ",
@@ -76,32 +76,32 @@ test("a question waits for its answer, and both stay to be read", () => {
   expect(answered.outputs).toMatchObject([{ text: "Ward? Bandra\nb" }]);
 });
 
-test("a password is not shown, nor how long it is; who declines has given no answer", () => {
+test("input_reply masks a password and its length, and marks a declined prompt", () => {
   const secret = after(asked("PIN: ", true), ["input_reply", { status: "ok", value: "1234" }]);
   expect(secret.outputs).toMatchObject([{ text: "PIN: ········\n" }]);
   const declined = after(asked("Ward? "), ["input_reply", { status: "aborted" }]);
   expect(declined.outputs).toMatchObject([{ text: "Ward? (no answer)\n" }]);
 });
 
-test("clearing the output leaves the question; the end of the cell takes it away", () => {
+test("an input prompt survives clear_output, but withoutQuestion removes it", () => {
   const state = after(out("a"), asked("Ward? "), ["clear_output", { wait: false }]);
   expect(state).toMatchObject({ outputs: [], question: { prompt: "Ward? " } });
   expect(withoutQuestion(state)).toEqual(noOutputs);
 });
 
-test("a loop that displays for ever keeps its last outputs", () => {
+test("applyMessage keeps only the last maxOutputs outputs", () => {
   const many = Array.from({ length: maxOutputs + 5 }, (_, index) => shown(String(index), String(index)));
   const { outputs } = after(...many);
   expect(outputs).toHaveLength(maxOutputs);
   expect(outputs.at(-1)).toMatchObject({ data: { "text/plain": String(maxOutputs + 4) } });
 });
 
-test("messages of other kinds change nothing", () => {
+test("applyMessage ignores other message types", () => {
   const state = after(out("a"));
   expect(applyMessage(state, { id: "c", type: "comm_open", content: {} })).toBe(state);
 });
 
-test("a flood of text keeps its start and its end and says how much is missing", () => {
+test("appendText drops the middle of a huge output and says how much is missing", () => {
   let text = "first\n";
   for (let at = 0; at < 40; at++) text = appendText(text, "x".repeat(100_000));
   text = appendText(text, "\nlast");
@@ -123,7 +123,7 @@ test("the excerpt of a long text is its last lines", () => {
   expect(excerpt("x".repeat(50_000)).text).toHaveLength(30_000);
 });
 
-test("a figure beats its HTML, HTML beats a picture, anything beats plain text", () => {
+test("bestMime prefers Plotly to HTML, and HTML to images and plain text", () => {
   const plain = { "text/plain": "p" };
   expect(bestMime({ ...plain, "text/html": "h", [plotlyMime]: {} })).toBe(plotlyMime);
   expect(bestMime({ ...plain, "image/png": "i", "text/html": "h" })).toBe("text/html");
@@ -132,7 +132,7 @@ test("a figure beats its HTML, HTML beats a picture, anything beats plain text",
   expect(mimeText(["a\n", "b"])).toBe("a\nb");
 });
 
-test("tells the code frames of a traceback from what it says", () => {
+test("tracebackParts separates code frames from messages", () => {
   const traceback = [
     "In [2]:2:7 TS2322: Type 'string' is not assignable to type 'number'.",
     "   1 | // How many?",
@@ -157,12 +157,12 @@ test("tells the code frames of a traceback from what it says", () => {
   ]);
 });
 
-test("the name of the error tells the line that says what happened", () => {
+test("tracebackParts finds the headline by the error's name", () => {
   const parts = tracebackParts("> 1 | decide(113)\nRangeError: only 113\n    at In [3]:1:1", "RangeError");
   expect(parts.map(({ kind }) => kind)).toEqual(["frame", "headline", "text"]);
 });
 
-test("bars in what an error says make it no code", () => {
+test("tracebackParts does not mistake a message with | for a code frame", () => {
   const text = "expected a | b\n x | y\n| 1 | 2 |";
   expect(tracebackParts(text, "Error")).toEqual([{ kind: "text", text }]);
 });
@@ -170,17 +170,17 @@ test("bars in what an error says make it no code", () => {
 const doubled = [1, 2, 4, 8, 16, 32];
 const axis = { tickvals: doubled, ticktext: doubled.map(String) };
 
-it("leaves out labels that would touch their neighbour", () => {
+it("hideOverlappingTicks hides labels that would overlap", () => {
   expect(hideOverlappingTicks(axis, 265).ticktext).toEqual(["1", "", "4", "8", "16", "32"]);
   expect(hideOverlappingTicks(axis, 900)).toEqual(axis);
 });
 
-it("knows that a logarithmic axis has room for all of them", () => {
+it("hideOverlappingTicks accounts for a logarithmic axis", () => {
   const logarithmic = { ...axis, type: "log" } as const;
   expect(hideOverlappingTicks(logarithmic, 265)).toEqual(logarithmic);
 });
 
-it("leaves names as they are", () => {
+it("hideOverlappingTicks leaves a category axis unchanged", () => {
   const names = {
     type: "category",
     tickvals: ["no crash", "one crash"],

@@ -29,16 +29,16 @@ function afterReload(here: LessonCell, before: LessonCell, now = before): Lesson
 
 beforeEach(openBrowserStorage);
 
-test("what a cell printed last is there after a reload, though the host has not heard of it", () => {
+test("recoverResults restores unsaved output after a reload", () => {
   expect(afterReload(votes("b", "114"), votes("a", "113"))).toEqual(votes("b", "114"));
   expect(afterReload(votes("b", "114"), votes(null))).toEqual(votes("b", "114"));
 });
 
-test("a run elsewhere since is newer", () => {
+test("recoverResults prefers a newer run that was saved elsewhere", () => {
   expect(afterReload(votes("b", "114"), votes("a", "113"), votes("c", "115"))).toEqual(votes("c", "115"));
 });
 
-test("an answer is there after a reload, and does not replace another", () => {
+test("recoverResults restores an unsaved answer, but does not overwrite a saved one", () => {
   const [mine, other] = [
     { choice: "Kurla", isSettled: true },
     { choice: "Bandra", isSettled: false },
@@ -47,7 +47,7 @@ test("an answer is there after a reload, and does not replace another", () => {
   expect(afterReload(question(mine), question(), question(other))).toEqual(question(other));
 });
 
-test("while a cell runs, what came of it before is kept with the run", () => {
+test("cellModel and cellData preserve the previous run of a running cell", () => {
   const cell = { ...votes("b", "113"), run: { requestId: "b", finished: false, before: votes("a").run! } };
   expect(cellData(cellModel(cell))).toEqual(cell);
 });

@@ -41,29 +41,29 @@ const withLevel: CodeCell = {
   outputs: [{ output_type: "display_data", data: { "text/html": level }, metadata: {} }],
 };
 
-test("a section is done when its question is settled, and running its cells does not begin it", () => {
+test("sectionsOf marks a section as done when its question is settled, not when its cells have run", () => {
   expect(progress(text("## Votes"), asked(), code("a", {}))).toEqual(["Votes: not begun"]);
   expect(progress(text("## Votes"), asked(false), code("a"))).toEqual(["Votes: not begun"]);
   expect(progress(text("## Votes"), asked(true), code("a"))).toEqual(["Votes: done"]);
 });
 
-test("a level has to be won, and not only run or skipped", () => {
+test("sectionsOf counts a level only once it is won", () => {
   const start = [text("## Votes"), asked(true)];
   expect(progress(...start, { ...withLevel, isRevealed: true })).toEqual(["Votes: begun"]);
   expect(progress(...start, { ...withLevel, isCompleted: true })).toEqual(["Votes: done"]);
 });
 
-test("an answer to a question that has changed since does not count", () => {
+test("sectionsOf ignores an answer that the question no longer offers", () => {
   const answer = { choice: "Dadar", isSettled: true };
   expect(progress(text(question, { rightChoice: 1, answer }))).toEqual(["null: not begun"]);
 });
 
-test("a section without anything to do is read, and never done", () => {
+test("sectionsOf marks a section without tasks as read, not as done", () => {
   expect(
     progress(text("# Rain"), text("## Goals", { isRead: true }), text("### More"), text("## Reading")),
   ).toEqual(["Rain: not begun", "Goals: read", "Reading: not begun"]);
 });
 
-test("cells that the learner added are no task", () => {
+test("sectionsOf does not count the learner's added cells as tasks", () => {
   expect(progress(text("## Votes"), asked(true), { ...withLevel, id: "learner-1" })).toEqual(["Votes: done"]);
 });

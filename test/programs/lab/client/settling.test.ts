@@ -20,7 +20,7 @@ function lesson() {
   return { asked, votes, end };
 }
 
-test("who has chosen, and then runs the cell, has committed, and reads why", () => {
+test("settleAnswers submits a choice when the cell is queued and settles it when the run ends", () => {
   const { asked, votes, end } = lesson();
   asked.choice.value = "Bandra";
   expect(asked.answer.value).toBeNull();
@@ -30,7 +30,7 @@ test("who has chosen, and then runs the cell, has committed, and reads why", () 
   expect(asked.answer.value).toMatchObject({ choice: "Bandra", isSettled: true });
 });
 
-test("a choice can be changed until a run begins or ends", () => {
+test("settleAnswers lets a choice made during a run change until the run ends", () => {
   const { asked, votes, end } = lesson();
   votes.run.value = { kind: "queued" };
   asked.choice.value = "Bandra";
@@ -40,7 +40,7 @@ test("a choice can be changed until a run begins or ends", () => {
   expect(asked.answer.value).toMatchObject({ choice: "Kurla", isSettled: true });
 });
 
-test("who runs the cell without a choice is still asked", () => {
+test("settleAnswers leaves a question open if the cell ran without a choice", () => {
   const { asked, end } = lesson();
   end();
   expect(asked.answer.value).toBeNull();

@@ -36,7 +36,7 @@ const open = (file: OneFile): SolutionText =>
 
 const draftKey = "paxoslab:solution:acceptor";
 
-describe("the text of a solution", () => {
+describe("SolutionText", () => {
   let file: OneFile;
   beforeEach(() => {
     openBrowserStorage();
@@ -45,7 +45,7 @@ describe("the text of a solution", () => {
   });
   afterEach(() => void vi.useRealTimers());
 
-  test("is in the file soon after it was typed, and in the browser until then", async () => {
+  test("keeps an edit as a draft in localStorage until it is autosaved", async () => {
     const solution = open(file);
     solution.edit("mine");
     expect(localStorage.getItem(draftKey)).toContain("mine");
@@ -54,7 +54,7 @@ describe("the text of a solution", () => {
     expect(localStorage.getItem(draftKey)).toBeNull();
   });
 
-  test("follows the file while nothing is typed here", async () => {
+  test("picks up changes to the file if there are no local edits", async () => {
     const solution = open(file);
     file.text = "from an editor";
     await solution.poll();
@@ -64,7 +64,7 @@ describe("the text of a solution", () => {
   test.each([
     { keep: "mine", inFile: "mine", kept: "from an editor" },
     { keep: "theirs", inFile: "from an editor", kept: "mine" },
-  ])("if both have changed, both stay: whoever keeps $keep finds the other again", async (choice) => {
+  ])("backs up the other version when a conflict is resolved with $keep", async (choice) => {
     const solution = open(file);
     solution.edit("mine");
     file.text = "from an editor";
@@ -77,7 +77,7 @@ describe("the text of a solution", () => {
     expect(file.kept).toEqual([choice.kept]);
   });
 
-  test("what is typed during a save is saved, too", async () => {
+  test("saves edits made during a save", async () => {
     const solution = open(file);
     solution.edit("first");
     const saving = solution.save();
@@ -86,7 +86,7 @@ describe("the text of a solution", () => {
     expect(file.text).toBe("second");
   });
 
-  test("waits in the browser while the host is down, and is tried again", async () => {
+  test("keeps the draft and retries while the server is down", async () => {
     const solution = open(file);
     file.isDown = true;
     solution.edit("mine");
@@ -98,7 +98,7 @@ describe("the text of a solution", () => {
     expect(file.text).toBe("mine");
   });
 
-  test("comes back after the page was closed too early", async () => {
+  test("restores and saves a draft after the tab was closed", async () => {
     localStorage.setItem(draftKey, JSON.stringify({ revision: file.current.revision, text: "typed last" }));
     const solution = open(file);
     expect(solution.text.value).toBe("typed last");
@@ -106,14 +106,14 @@ describe("the text of a solution", () => {
     expect(file.text).toBe("typed last");
   });
 
-  test("typed before another program wrote the file, it is a second version and replaces nothing", () => {
+  test("reports a conflict if a draft is based on an older revision", () => {
     localStorage.setItem(draftKey, JSON.stringify({ revision: "of something older", text: "typed last" }));
     const solution = open(file);
     expect(solution.text.value).toBe("typed last");
     expect(solution.state.value).toMatchObject({ kind: "conflict", current: { text: "stub" } });
   });
 
-  test("is kept when another takes its place", async () => {
+  test("backs up the text as an attempt before replacing it", async () => {
     const solution = open(file);
     solution.edit("mine");
     await solution.replace("stub again");

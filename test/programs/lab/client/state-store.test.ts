@@ -12,7 +12,7 @@ beforeEach(() => {
 });
 
 /** Writes over the text of a cell, and leaves the page. */
-function ruin(text: string, ruined: string): void {
+function overwrite(text: string, ruined: string): void {
   const states = new EditorStateStore(signal(text), "00/votes");
   const { state } = states.begin(history()).update({ changes: { from: 0, to: text.length, insert: ruined } });
   states.changed(state);
@@ -26,18 +26,18 @@ function undone(text: string, place: string): string {
   return state.doc.toString();
 }
 
-test("what was typed on another day can be undone", () => {
-  ruin("const votes = 114;", "oops");
+test("EditorStateStore restores a cell's undo history in a later session", () => {
+  overwrite("const votes = 114;", "oops");
   expect(undone("oops", "00/votes")).toBe("const votes = 114;");
   expect(undone("oops", "00/others")).toBe("oops");
 });
 
-test("a text that has changed elsewhere has another past", () => {
-  ruin("const votes = 114;", "oops");
+test("EditorStateStore discards the undo history if the text changed elsewhere", () => {
+  overwrite("const votes = 114;", "oops");
   expect(undone("from another device", "00/votes")).toBe("from another device");
 });
 
-test("a very long past is not kept: text that is not saved yet needs the room", () => {
-  ruin("x".repeat(200_000), "oops");
+test("EditorStateStore does not store a very large undo history", () => {
+  overwrite("x".repeat(200_000), "oops");
   expect(undone("oops", "00/votes")).toBe("oops");
 });

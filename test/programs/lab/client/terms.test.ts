@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { withTerms } from "../../../../src/programs/lab/client/lesson/terms.ts";
 
-test("the first use of each term in a text is marked", () => {
+test("withTerms marks the first use of each glossary term", () => {
   expect(withTerms("<p>Ballots rise. A ballot needs a quorum.</p>")).toBe(
     '<p><span class="term" tabindex="0" data-term="ballot">Ballots</span> rise. A ballot needs a <span class="term" tabindex="0" data-term="quorum">quorum</span>.</p>',
   );
@@ -15,6 +15,6 @@ test.each([
   '<h2 id="ballots">Ballots</h2>',
   '<img alt="a > ballot" src="ballot.png">',
   "<p>They snack.</p>",
-])("nothing is marked in %s", (html) => {
+])("withTerms marks nothing in %s", (html) => {
   expect(withTerms(html)).toBe(html);
 });

@@ -15,7 +15,7 @@ const moves = {
 } as unknown as Readonly<Record<string, Move>>;
 
 /** What the learner reads after these answers. Without a verdict, another question follows. */
-function told(choices: string, verdict?: Ending["verdict"]): string {
+function ruleTextFor(choices: string, verdict?: Ending["verdict"]): string {
   const answers = choices
     .split(" ")
     .map((choice, nth) => ({ asked: { moves: [], rule: `rule ${nth + 1}` }, chosen: moves[choice]! }));
@@ -33,9 +33,12 @@ test.each([
   ["votes right", "broken", "An earlier answer broke the rule: rule 1"],
   ["votes refuses", "broken", "An earlier answer broke the rule: rule 1"],
   ["refuses votes", "broken", "You broke the rule: rule 2"],
-] as const)("the answers “%s” in a run that ends %s", (choices, verdict, sentence) => {
-  expect(told(choices, verdict)).toBe(sentence);
-});
+] as const)(
+  "ruleText describes the answers “%s” in a run whose verdict is %s",
+  (choices, verdict, sentence) => {
+    expect(ruleTextFor(choices, verdict)).toBe(sentence);
+  },
+);
 
 test.each([
   ["right", { verdict: "good" }, "met"],
@@ -45,7 +48,7 @@ test.each([
   ["votes", { verdict: "broken" }, "harmful"],
   ["votes", { verdict: "broken", grade: "met" }, "met"],
   ["right", { verdict: "good", grade: "missed" }, "missed"],
-] as const)("the answers “%s” with the ending %o are graded %s", (choices, ending, grade) => {
+] as const)("gradeOf grades the answers “%s” with the ending %o as %s", (choices, ending, grade) => {
   const answers = choices.split(" ").map((choice) => ({ asked: { moves: [] }, chosen: moves[choice]! }));
   expect(gradeOf({ ...ending, text: "" }, answers)).toBe(grade);
 });
@@ -60,7 +63,7 @@ function chain(length: number, questions: readonly number[] = []): Playback {
   return { situations: [...situations, { moves: [] }] } as unknown as Playback;
 }
 
-test("a walk follows a run of any length to its end", () => {
+test("walkThrough follows a run of 5,000 moves to its end", () => {
   expect(walkThrough(chain(5_000)).moves).toHaveLength(5_000);
 });
 
@@ -68,6 +71,6 @@ test.each([
   [[0, 1], { 2: 0, 5: 1 }],
   [[1, 0], { 2: 1 }],
   [[7, 0], {}],
-])("the saved answers %j restore the choices %j", (answers, choices) => {
+])("choicesFrom maps the saved answers %j to the choices %j", (answers, choices) => {
   expect(Object.fromEntries(choicesFrom(chain(9, [2, 5]), answers))).toEqual(choices);
 });

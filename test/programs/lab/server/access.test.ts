@@ -11,7 +11,7 @@ async function get(url: string, headers: Record<string, string> = {}) {
   return server.app.inject({ url, headers: { host, ...headers } });
 }
 
-describe("the token", () => {
+describe("the lab's access token", () => {
   test.each([
     ["an Authorization header", "/api/kernels", { authorization: `token ${token}` }],
     ["a bearer token", "/api/kernels", { authorization: `Bearer ${token}` }],
@@ -25,13 +25,13 @@ describe("the token", () => {
     ["a wrong one", "/api/kernels", { authorization: "token wrong" }],
     ["a wrong one in the address", "/lab/api/course?token=wrong", {}],
     ["a wrong cookie", "/api/kernels", { cookie: "paxoslab=wrong" }],
-  ])("%s is refused with 401 and a sentence", async (_, url, headers) => {
+  ])("a request with %s gets 401 and an explanation", async (_, url, headers) => {
     const answer = await get(url, headers);
     expect(answer.statusCode).toBe(401);
     expect(answer.json()).toMatchObject({ message: expect.stringContaining("send the lab's token") });
   });
 
-  test("in a page's address becomes a cookie that scripts cannot read, and leaves the address", async () => {
+  test("in a URL is exchanged for an HttpOnly cookie and removed by a redirect", async () => {
     const answer = await get(`/lessons/00-first-steps?token=${token}`);
     expect(answer.statusCode).toBe(302);
     expect(answer.headers.location).toBe("/lessons/00-first-steps");
@@ -40,7 +40,7 @@ describe("the token", () => {
     expect(setCookie).not.toContain(token);
   });
 
-  test("wrong in a page's address: the page is there, and asks for the right one", async () => {
+  test("if wrong in a URL, gives a 401 page on which the correct one can be entered", async () => {
     const answer = await get("/?token=yesterday");
     expect(answer.statusCode).toBe(401);
     expect(answer.body).toContain('<div id="lab:page">');
@@ -60,35 +60,35 @@ describe("the token", () => {
   });
 });
 
-describe("the cookie", () => {
+describe("the lab's session cookie", () => {
   let cookie: string;
   beforeAll(async () => {
     cookie = String((await get(`/?token=${token}`)).headers["set-cookie"]).split(";")[0] ?? "";
   });
 
   test.each([
-    ["the browser says a page of the lab asks", { "sec-fetch-site": "same-origin" }],
+    ["Sec-Fetch-Site is same-origin", { "sec-fetch-site": "same-origin" }],
     ["the request has the lab's own Origin", { origin: `http://${host}` }],
-    ["the address is one to which browsers say nothing", { host: "192.168.1.7:8227" }],
-  ])("counts where %s", async (_, headers) => {
+    ["browsers send no Sec-Fetch-Site to the host", { host: "192.168.1.7:8227" }],
+  ])("is accepted if %s", async (_, headers) => {
     expect((await get("/lab/api/course", { cookie, ...headers })).statusCode).toBe(200);
   });
 
   test.each([
-    ["a program that was shown it", {}],
+    ["a client without browser headers", {}],
     ["a page on another port", { "sec-fetch-site": "same-site" }],
     ["an address that somebody typed", { "sec-fetch-site": "none" }],
     ["another Origin", { origin: "http://127.0.0.1:9999", "sec-fetch-site": "same-origin" }],
-  ])("is of no use to %s", async (_, headers) => {
+  ])("is rejected from %s", async (_, headers) => {
     for (const url of ["/lab/api/course", "/api/kernels", "/lab/files/a.png"])
       expect((await get(url, { cookie, ...headers })).statusCode).toBe(401);
   });
 
-  test("opens the page, which is the same for everybody", async () => {
+  test("is enough to load the start page by direct navigation", async () => {
     expect((await get("/", { cookie, "sec-fetch-site": "none" })).statusCode).toBe(200);
   });
 
-  test("is not the token, in no place that takes one", async () => {
+  test("is not accepted as a token", async () => {
     const value = cookie.split("=")[1] ?? "";
     expect((await get(`/api/kernels?token=${value}`)).statusCode).toBe(401);
     expect((await get("/api/kernels", { authorization: `token ${value}` })).statusCode).toBe(401);
@@ -102,7 +102,7 @@ describe("the Host header", () => {
     "localhost.:8227",
     hostname(),
     `${hostname().toUpperCase()}:8227`,
-  ])("%s is ours, however it is written", async (host) => {
+  ])("%s is accepted as a name of this machine", async (host) => {
     expect((await get(`/api/kernels?token=${token}`, { host })).statusCode).toBe(200);
   });
 
@@ -120,13 +120,16 @@ describe("the Host header", () => {
     ["[FE80::1]:8227", "fe80::1"],
     ["[::1]", "::1"],
     ["::1", "::1"],
-  ])("%s is the address %s", (host, address) => {
+  ])("%s is normalised to %s", (host, address) => {
     expect(normaliseHost(host)).toBe(address);
   });
 
-  test.each(["localhost:8227", "127.0.0.1", "[::1]:8227", "192.168.1.7:8227"])("%s is ours", async (host) => {
-    expect((await get(`/api/kernels?token=${token}`, { host })).statusCode).toBe(200);
-  });
+  test.each(["localhost:8227", "127.0.0.1", "[::1]:8227", "192.168.1.7:8227"])(
+    "%s is accepted",
+    async (host) => {
+      expect((await get(`/api/kernels?token=${token}`, { host })).statusCode).toBe(200);
+    },
+  );
 
   test.each(["evil.example:8227", "localhost.evil.example", "127.0.0.1.evil.example"])(
     "%s is refused even with the token: DNS rebinding",
@@ -144,17 +147,20 @@ describe("the Origin header", () => {
       headers: { host: to, origin },
     });
 
-  test("of the lab's own page may change things", async () => {
+  test("a POST from the lab's own origin is accepted", async () => {
     expect((await post(`http://${host}`)).statusCode).toBe(200);
     expect((await post("http://localhost:8227", "LocalHost:8227")).statusCode).toBe(200);
   });
 
-  test.each(["http://evil.example", "http://127.0.0.1:9999", "null"])("%s may not", async (origin) => {
-    expect((await post(origin)).statusCode).toBe(403);
-  });
+  test.each(["http://evil.example", "http://127.0.0.1:9999", "null"])(
+    "a POST from %s gets 403",
+    async (origin) => {
+      expect((await post(origin)).statusCode).toBe(403);
+    },
+  );
 });
 
-test("pages carry a policy that runs no scripts but their own", async () => {
+test("the lab's Content-Security-Policy allows only same-origin scripts", async () => {
   const answer = await get("/", { authorization: `token ${token}` });
   expect(answer.headers["content-security-policy"]).toContain("script-src 'self';");
   expect(answer.headers["x-content-type-options"]).toBe("nosniff");
@@ -171,7 +177,7 @@ test.each([
   ["a name that no disk allows", `/lab/api/lessons/${"a".repeat(1000)}`, 414],
   ["no such address", "/nothing", 404],
   ["no token", "/api/kernels", 401],
-])("the answer to %s has the security headers, too", async (_, url, status) => {
+])("the error response for %s has the security headers", async (_, url, status) => {
   const answer = await get(url);
   expect(answer.statusCode).toBe(status);
   expect(answer.headers["content-security-policy"]).toContain("default-src 'self'");
@@ -179,7 +185,7 @@ test.each([
   expect(answer.json()).toMatchObject({ message: expect.any(String) });
 });
 
-test("an address that does not exist answers 404 with a sentence", async () => {
+test("an unknown URL gets 404 with a message", async () => {
   const answer = await get("/api/nonsense");
   expect(answer.statusCode).toBe(404);
   expect(answer.json()).toMatchObject({ message: "Not found: /api/nonsense" });

@@ -23,7 +23,7 @@ beforeAll(async () => {
 const ask = async <T>(url: string, payload?: object): Promise<T> =>
   (await server.ask(payload ? "POST" : "GET", url, payload)).json<T>();
 
-test("a broken file is listed with its reason, and the others go on", async () => {
+test("the lab lists a damaged notebook with its error, and still opens the others", async () => {
   const { lessons } = await ask<Course>("/lab/api/course");
   const copy = join(work, "00-first-steps.ipynb");
   expect(lessons).toMatchObject([
@@ -36,21 +36,21 @@ test("a broken file is listed with its reason, and the others go on", async () =
   expect(await ask<Lesson>("/lab/api/lessons/01-figures")).toHaveProperty("cells");
 });
 
-test("a solution that is not UTF-8 opens, and a folder in the place of one says so", async () => {
+test("the lab opens a solution that is not UTF-8, and reports one that is a folder", async () => {
   const acceptor = await ask<{ solution: object; attempts: unknown }>("/lab/api/exercises/acceptor");
   expect(acceptor).toMatchObject({ solution: { text: "// é" }, attempts: [] });
   const quorum = await ask<{ message: string }>("/lab/api/exercises/quorum");
   expect(quorum.message).toMatch(/quorum\.ts cannot be read: /);
 });
 
-test("all work is saved to a file, and what cannot be read is named", async () => {
+test("exporting a work file includes all readable files and reports the others", async () => {
   const { text, problems } = await ask<SavedWork>("/lab/api/work");
   const { files } = JSON.parse(text) as { readonly files: object };
   expect(files).toEqual({ "lessons/00-first-steps.ipynb": "", "exercises/acceptor/acceptor.ts": "// é" });
   expect(problems.join("\n")).toMatch(/quorum\.ts cannot be read: .*\n00-first-steps\.ipynb is empty/s);
 });
 
-test("a damaged copy is kept when the lesson is reset, and when a page saves over it", async () => {
+test("the lab backs up a damaged working copy before a reset or a save", async () => {
   const reset = await ask<ResetReply>("/lab/api/lessons/00-first-steps/reset", {});
   expect(await readFile(reset.backup!, "utf8")).toBe("");
   await writeFile(join(work, "00-first-steps.ipynb"), "{half");
@@ -62,7 +62,7 @@ test("a damaged copy is kept when the lesson is reset, and when a page saves ove
   expect(await ask<Lesson>("/lab/api/lessons/00-first-steps")).toHaveProperty("cells");
 });
 
-test("a work file brings what can be used", async () => {
+test("importing a work file takes the valid files and reports the others", async () => {
   const lesson = await readFile(server.path("01-figures.ipynb"), "utf8");
   const files = { "lessons/01-figures.ipynb": lesson, "lessons/02-empty.ipynb": "" };
   const text = JSON.stringify({ format: "paxoslab work", version: 1, files });
@@ -88,7 +88,7 @@ test("a work file does not replace a solution that is too large to back up", asy
   expect((await stat(file)).size).toBe(17 * 2 ** 20);
 });
 
-test("a request that is too large is told the limit", async () => {
+test("the lab rejects an oversized request and states the limit", async () => {
   const answer = await ask<{ message: string }>("/api/sessions", { path: "a".repeat(2 ** 20) });
   expect(answer.message).toBe("The request is larger than 1 MB, which is the limit.");
 });

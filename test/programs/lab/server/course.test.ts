@@ -26,7 +26,7 @@ function edited(cells: readonly LessonCell[], source: string): readonly LessonCe
   return cells.map((cell) => (cell.id === "sum" && cell.kind === "code" ? { ...cell, source, run } : cell));
 }
 
-test("lists the lessons in order with title, first sentence, minutes and no progress yet", async () => {
+test("the course API lists lessons in order, with title, summary, duration and progress", async () => {
   const { lessons } = await course();
   expect(lessons).toEqual([
     {
@@ -41,7 +41,7 @@ test("lists the lessons in order with title, first sentence, minutes and no prog
   ]);
 });
 
-test("a lesson lists its exercises, with what has become of them in the terminal and in notebooks", async () => {
+test("the course API lists each lesson's exercises with their state", async () => {
   const lesson = server.path("02-single-decree.ipynb");
   await copyFile(server.path("00-first-steps.ipynb"), lesson);
   const file = server.path("work/progress.json");
@@ -57,7 +57,7 @@ test("a lesson lists its exercises, with what has become of them in the terminal
   ]);
 });
 
-test("an exercise is begun when somebody has written in it, and not when its files are there", async () => {
+test("an exercise counts as tried once its file is edited, not when it is created", async () => {
   await copyFile(server.path("00-first-steps.ipynb"), server.path("01-bmc-meeting.ipynb"));
   const stateOfQuorum = async () =>
     (await course()).lessons.flatMap(({ exercises }) => exercises).find(({ slug }) => slug === "quorum");
@@ -67,7 +67,7 @@ test("an exercise is begun when somebody has written in it, and not when its fil
   expect(await stateOfQuorum()).toMatchObject({ state: "tried", workedAt: expect.any(String) as string });
 });
 
-test("the start page finds sections of these lessons and words, also after a lesson has changed", async () => {
+test("the search index covers sections and glossary terms, and follows changes to a lesson", async () => {
   const find = async (text: string) => {
     const reply = await server.ask("GET", "/lab/api/search");
     const index = MiniSearch.loadJSON(reply.json<{ text: string }>().text, searchOptions);
@@ -81,7 +81,7 @@ test("the start page finds sections of these lessons and words, also after a les
   expect(await find("strides")).toContainEqual(["lesson", "00-first-steps", "First strides"]);
 });
 
-test("a saved copy comes back, counts as work, and leaves the lesson alone", async () => {
+test("saving a lesson updates the working copy and progress, but not the original", async () => {
   const path = server.path("00-first-steps.ipynb");
   const before = await readFile(path, "utf8");
   const { cells, revision } = await lesson();
@@ -96,7 +96,7 @@ test("a saved copy comes back, counts as work, and leaves the lesson alone", asy
   expect(await readFile(path, "utf8")).toBe(before);
 });
 
-test("keeps what is answered to a question, and which answer is right", async () => {
+test("saving a lesson keeps the learner's answer and the question's correct choice", async () => {
   const path = server.path("00-first-steps.ipynb");
   const notebook = JSON.parse(await readFile(path, "utf8")) as { readonly cells: { metadata: object }[] };
   notebook.cells[0]!.metadata = { paxoslab: { question: { right: 1 } } };
@@ -109,7 +109,7 @@ test("keeps what is answered to a question, and which answer is right", async ()
   expect((await lesson()).cells[0]).toEqual({ ...asked, answer, isRead: true });
 });
 
-test("cells that are about to be replaced are kept in a notebook of their own", async () => {
+test("the backups API writes cells to a separate notebook", async () => {
   const { cells } = await lesson();
   await save(null, edited(cells, "'first tab'"));
   const payload = { cells: edited(cells, "'second tab'") };
@@ -120,7 +120,7 @@ test("cells that are about to be replaced are kept in a notebook of their own", 
   expect((await lesson()).cells[1]?.source).toBe("'first tab'");
 });
 
-test("a save that grew from an older revision is refused with what is there now", async () => {
+test("saving from a stale revision gets 409 with the current lesson", async () => {
   const { cells } = await lesson();
   await save(null, edited(cells, "'first tab'"));
   const answer = await save(null, edited(cells, "'second tab'"));
@@ -143,13 +143,13 @@ test("two tabs that save the same text do not collide", async () => {
   expect(one?.json()).toEqual(other?.json());
 });
 
-test("of two different saves at once exactly one wins", async () => {
+test("exactly one of several concurrent, different saves succeeds", async () => {
   const { cells } = await lesson();
   const answers = await Promise.all(["1", "2", "3"].map(async (text) => save(null, edited(cells, text))));
   expect(answers.map(({ statusCode }) => statusCode).sort((a, b) => a - b)).toEqual([200, 409, 409]);
 });
 
-test("reset keeps the attempt as a file and brings the lesson back", async () => {
+test("resetting a lesson backs up the working copy and restores the original", async () => {
   const original = await lesson();
   await save(null, edited(original.cells, "'my attempt'"));
   const answer = await server.ask("POST", `${url}/reset`);
@@ -162,20 +162,20 @@ test("reset keeps the attempt as a file and brings the lesson back", async () =>
 test.each([
   ["an unknown lesson", "/lab/api/lessons/77-nothing", 404],
   ["a path out of the folder", "/lab/api/lessons/..%2F00-first-steps", 404],
-])("%s is not found", async (_, url, status) => {
+])("the lessons API returns 404 for %s", async (_, url, status) => {
   const answer = await server.ask("GET", url);
   expect(answer.statusCode).toBe(status);
   expect(answer.json<{ message: string }>().message).toMatch(/does not exist/);
 });
 
-test("a broken lesson says what is broken", async () => {
+test("opening a lesson with invalid JSON gets 500 with the reason", async () => {
   await writeFile(server.path("00-first-steps.ipynb"), '{"cells": [}');
   const answer = await server.ask("GET", url);
   expect(answer.statusCode).toBe(500);
   expect(answer.json<{ message: string }>().message).toContain("is not valid JSON");
 });
 
-test("a save that is no lesson is refused", async () => {
+test("saving a malformed lesson gets 400", async () => {
   const answer = await server.app.inject({ method: "PUT", url, headers: known, payload: { cells: [{}] } });
   expect(answer.statusCode).toBe(400);
 });

@@ -4,14 +4,14 @@ import type { Attempt, Exercise, Solution } from "../../../../src/programs/lab/h
 import { parseTask } from "../../../../src/programs/lab/server/exercises/task.ts";
 import { serverOfSuite } from "./server-for-tests.ts";
 
-describe("the exercises of the lab's server", () => {
+describe("the lab's exercises API", () => {
   const server = serverOfSuite();
 
   const ask = async (method: "GET" | "PUT" | "POST", path: string, payload?: object) =>
     server.ask(method, `exercises/${path}`, payload);
   const file = (): string => server.path("exercises/ballots/ballots.ts");
 
-  test("whoever only looks at an exercise has not begun it", async () => {
+  test("returns the stub without creating a file", async () => {
     const exercise = (await ask("GET", "ballots")).json<Exercise>();
     expect(exercise).toMatchObject({ title: "Ballots", lesson: "00-welcome", solution: { revision: null } });
     expect(exercise.solution.text).toBe(exercise.stub);
@@ -29,7 +29,7 @@ describe("the exercises of the lab's server", () => {
     expect(await readFile(file(), "utf8")).toBe("// theirs\n");
   });
 
-  test("keeps each attempt once, and the stub never", async () => {
+  test("backs up each distinct attempt once, and never the stub", async () => {
     const { stub } = (await ask("GET", "ballots")).json<Exercise>();
     for (const text of ["// one\n", "// one\n", stub]) await ask("POST", "ballots/attempts", { text });
     const kept = await ask("POST", "ballots/attempts", { text: "// two\n" });
@@ -44,16 +44,16 @@ describe("the exercises of the lab's server", () => {
     "../quorum/quorum.ts",
     "ballots.attempt-9.ts",
     "ballots.attempt-/../ballots.attempt-1.ts",
-  ])("%s is no attempt", async (name) => {
+  ])("returns 404 for the attempt %s", async (name) => {
     expect((await ask("GET", `ballots/attempts/${encodeURIComponent(name)}`)).statusCode).toBe(404);
   });
 
-  test("there is no other exercise", async () => {
+  test("returns 404 for an unknown exercise", async () => {
     expect((await ask("GET", "nonsense")).statusCode).toBe(404);
   });
 });
 
-test("a README is shown with its commands, but without its title and its hints", () => {
+test("parseTask keeps a README's commands, but drops its title and hints", () => {
   const readme =
     "# Title\n\nWrite it.\n\n```sh\nnpx paxoslab learn a\n```\n\n## The contract\n\nIt holds.\n\n## Hints\n\nSecret.";
   expect(parseTask(readme)).toEqual({

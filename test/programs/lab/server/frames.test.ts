@@ -20,22 +20,25 @@ const header = {
 
 const message: Message = { header, parent_header: {}, metadata: {}, content: { code: "₹500" }, buffers: [] };
 
-test("text frames say channel, id and type on the outside, as Jupyter's do", () => {
+test("toFrame puts channel, msg_id and msg_type at the top level, as Jupyter does", () => {
   const frame = JSON.parse(String(toFrame("shell", message, ""))) as unknown;
   expect(frame).toMatchObject({ channel: "shell", msg_id: "1", msg_type: "execute_request", header });
 });
 
-test.each(["", compactProtocol])("what is framed in protocol '%s' can be read back", (protocol) => {
-  always(
-    property(json(), (text) => {
-      const sent = { ...message, content: { text } };
-      const frame = toFrame("control", sent, protocol);
-      expect(fromFrame(Buffer.from(frame), protocol)).toEqual({ channel: "control", message: sent });
-    }),
-  );
-});
+test.each(["", compactProtocol])(
+  "toFrame and fromFrame round-trip a message in protocol '%s'",
+  (protocol) => {
+    always(
+      property(json(), (text) => {
+        const sent = { ...message, content: { text } };
+        const frame = toFrame("control", sent, protocol);
+        expect(fromFrame(Buffer.from(frame), protocol)).toEqual({ channel: "control", message: sent });
+      }),
+    );
+  },
+);
 
-test.each(["", compactProtocol])("protocol '%s' carries buffers", (protocol) => {
+test.each(["", compactProtocol])("toFrame and fromFrame round-trip buffers in protocol '%s'", (protocol) => {
   const sent = { ...message, buffers: [Buffer.from([1, 2, 3]), Buffer.alloc(0)] };
   const frame = toFrame("stdin", sent, protocol) as Buffer;
   const { channel, message: back } = fromFrame(frame, protocol, true);
@@ -59,6 +62,6 @@ test.each([
   ["a channel of the kernel's own", JSON.stringify({ ...message, channel: "iopub" }), ""],
   ["no header", JSON.stringify({ channel: "shell" }), ""],
   ["too short for its table", "abc", compactProtocol],
-])("a frame with %s is refused with a sentence", (_, frame, protocol) => {
+])("fromFrame rejects a malformed frame: %s", (_, frame, protocol) => {
   expect(() => fromFrame(Buffer.from(frame), protocol)).toThrow(/^This is not a Jupyter message: /);
 });

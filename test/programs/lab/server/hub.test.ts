@@ -26,16 +26,16 @@ test.each([
   ["http://:8888/user/asha/", "0.0.0.0", 8888],
   ["http://[::]:8888/user/asha/", "::", 8888],
   ["http://:::8888/user/asha/", "::", 8888],
-])("the lab listens where the Hub says: %s", (address, host, port) => {
+])("hubSettings takes the host and port from the service URL %s", (address, host, port) => {
   expect(hubSettings({ ...environment, JUPYTERHUB_SERVICE_URL: address })).toMatchObject({ host, port });
 });
 
-test("browsers log in at the Hub, also if it has a host of its own", () => {
+test("hubSettings uses JUPYTERHUB_HOST in the login URL", () => {
   const settings = hubSettings({ ...environment, JUPYTERHUB_HOST: "https://hub.example.org" });
   expect(settings.login).toBe("https://hub.example.org/hub/api/oauth2/authorize");
 });
 
-test("whoever starts the command by hand reads what it is for", () => {
+test("hubSettings explains that it needs JupyterHub and does not support internal_ssl", () => {
   expect(() => hubSettings({})).toThrow(/is not set: this command is for JupyterHub.*`paxoslab lab`/);
   const encrypted = { ...environment, JUPYTERHUB_SERVICE_URL: "https://127.0.0.1:40123/user/asha/" };
   expect(() => hubSettings(encrypted)).toThrow(/internal_ssl/);
@@ -68,13 +68,13 @@ test("the lab starts when the Hub answers at the third attempt", async () => {
   ]);
 });
 
-test("after five attempts, the lab says what it could not reach", async () => {
+test("the lab gives up on JupyterHub after five attempts", async () => {
   const { reach, attempts } = await hubReadyAt(6);
   await expect(reach()).rejects.toThrow(LabStartError);
   expect(attempts()).toBe(5);
 });
 
-test("the lab says why nobody answers", async () => {
+test("the lab reports why JupyterHub is unreachable", async () => {
   const { api, server, reach } = await hubReadyAt(1);
   await server.close();
   await expect(reach()).rejects.toThrow(
@@ -137,7 +137,7 @@ async function logIn(path: string) {
   return { ...sent, answer: await get(sent.callback, { cookie: sent.cookie }) };
 }
 
-test("a browser comes back from the login to the page that it wanted", async () => {
+test("the JupyterHub login redirects back to the requested page", async () => {
   const { answer } = await logIn("lessons/00-welcome?present");
   expect(answer.headers.location).toBe("/user/asha/lessons/00-welcome?present");
   const kept = String(answer.headers["set-cookie"]);
@@ -150,7 +150,7 @@ test("a browser comes back from the login to the page that it wanted", async () 
     expect((await get("api/kernels", { cookie, ...headers })).statusCode).toBe(401);
 });
 
-test("a login that another browser has begun counts for nothing", async () => {
+test("the OAuth callback rejects a login that another browser started", async () => {
   const { callback } = await goToHub("lessons/00-welcome");
   const { cookie } = await goToHub("lessons/00-welcome");
   expect((await get(callback)).statusCode).toBe(403);
@@ -173,7 +173,7 @@ test("several tabs log in at once", async () => {
   const second = await goToHub("lessons/01-one-value", { cookie: first.cookie });
   // The browser keeps what the answers set.
   const jar = new Map([first.cookie, second.cookie].map((one) => one.split("=") as [string, string]));
-  const comeBack = async (callback: string) => {
+  const finishLogin = async (callback: string) => {
     const answer = await get(callback, { cookie: [...jar].map((pair) => pair.join("=")).join("; ") });
     for (const set of [answer.headers["set-cookie"] ?? []].flat()) {
       const [name = "", value = ""] = set.split(";")[0]!.split("=");
@@ -181,18 +181,18 @@ test("several tabs log in at once", async () => {
     }
     return answer.headers.location;
   };
-  expect(await comeBack(first.callback)).toBe("/user/asha/lessons/00-welcome");
-  expect(await comeBack(second.callback)).toBe("/user/asha/lessons/01-one-value");
+  expect(await finishLogin(first.callback)).toBe("/user/asha/lessons/00-welcome");
+  expect(await finishLogin(second.callback)).toBe("/user/asha/lessons/01-one-value");
 });
 
-test("nobody is sent to another site after the login", async () => {
+test("the OAuth callback does not redirect to another site", async () => {
   const { cookie, code } = await goToHub("lessons/00-welcome");
   const next = Buffer.from("//other.example.org/user").toString("base64url");
   const answer = await get(`oauth_callback?code=${code}&state=${code}.${next}`, { cookie });
   expect(answer.headers.location).toBe("/user/asha/user");
 });
 
-test("programs send a token of the Hub, and need the right to use this server", async () => {
+test("an API request needs a JupyterHub token with access to this server", async () => {
   const status = async (token: string): Promise<number> =>
     (await get("api/kernels", { authorization: `token ${token}` })).statusCode;
   expect([await status("ashas"), await status("bens"), await status("nobodys")]).toEqual([200, 403, 401]);

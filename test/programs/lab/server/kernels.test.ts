@@ -39,7 +39,7 @@ function onDemand(start: () => Promise<Kernel>) {
   return { kernel, heard, send: (message: Message) => kernel.send(client, "shell", message) };
 }
 
-test("a page learns what kind of kernel it has without starting one", () => {
+test("the lab answers kernel_info_request without starting a kernel", () => {
   const { kernel, heard, send } = onDemand(async () => expect.unreachable());
   const question = ask("kernel_info_request");
   send(question);
@@ -54,7 +54,7 @@ test("a page learns what kind of kernel it has without starting one", () => {
 test.each([
   ["shutdown", [{ execution_state: "dead" }]],
   ["close", []],
-] as const)("after %s, a late request gets the statuses %j", async (end, statuses) => {
+] as const)("after a kernel's %s, a request gets the statuses %j", async (end, statuses) => {
   const { kernel, heard, send } = onDemand(async () => expect.unreachable());
   await kernel[end]();
   heard.length = 0;
@@ -62,7 +62,7 @@ test.each([
   expect(heard.map(({ content }) => content)).toEqual(statuses);
 });
 
-test("the first cell starts the kernel, which gets everything in order", async () => {
+test("the first execute_request starts the kernel, which receives all requests in order", async () => {
   const running = fakeKernel();
   const { kernel, send } = onDemand(async () => running);
   send(ask("execute_request"));
@@ -75,7 +75,7 @@ test("the first cell starts the kernel, which gets everything in order", async (
   await expect.poll(() => kernel.model.execution_state).toBe("dead");
 });
 
-test("a kernel that does not start is a dead one that says why, and a restart tries again", async () => {
+test("a kernel that fails to start is reported as dead with a warning, and a restart retries", async () => {
   const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
   onTestFinished(() => warn.mockRestore());
   const start = vi.fn<() => Promise<Kernel>>().mockRejectedValue(new Error("There is no room on the disk."));
@@ -90,7 +90,7 @@ test("a kernel that does not start is a dead one that says why, and a restart tr
   expect(start).toHaveBeenCalledTimes(2);
 });
 
-test("two lessons that run their first cells at once get two kernels", async () => {
+test("SpareKernel gives two concurrent callers different kernels", async () => {
   const started: Kernel[] = [];
   const spare = new SpareKernel(async () => {
     started.push(fakeKernel());
@@ -103,7 +103,7 @@ test("two lessons that run their first cells at once get two kernels", async () 
   expect(started).toEqual([first, second]);
 });
 
-test("where a stop would end the kernel, the page gets a sentence and the kernel goes on", async () => {
+test("SharedKernel rejects an unsupported interrupt with 501 and suggests a restart", async () => {
   const kernel: Partial<Kernel> = {
     spec: ownSpec(),
     whenDead: new Promise(() => undefined),
@@ -116,12 +116,12 @@ test("where a stop would end the kernel, the page gets a sentence and the kernel
   });
 });
 
-test("records what a request publishes that names its cell, and what it asks; no replies", () => {
-  let say: Parameters<Kernel["onMessage"]>[0] = () => undefined;
+test("SharedKernel records a cell's outputs and input requests, but not replies", () => {
+  let emit: Parameters<Kernel["onMessage"]>[0] = () => undefined;
   const kernel: Partial<Kernel> = {
     whenDead: new Promise(() => undefined),
     onMessage: (listener) => {
-      say = listener;
+      emit = listener;
       return () => undefined;
     },
     isAlive: true,
@@ -136,9 +136,9 @@ test("records what a request publishes that names its cell, and what it asks; no
       ...newMessage(type, "kernel", {}),
       parent_header: request.header,
     });
-    say("iopub", answer("stream"));
-    say("stdin", answer("input_request"));
-    say("shell", answer("execute_reply"));
+    emit("iopub", answer("stream"));
+    emit("stdin", answer("input_request"));
+    emit("shell", answer("execute_reply"));
   }
   const requestId = ofCell.header.msg_id;
   expect(shared.executions.list()).toEqual([{ cellId: "sum", requestId, finished: false }]);
@@ -146,7 +146,7 @@ test("records what a request publishes that names its cell, and what it asks; no
   expect(kept).toEqual(["stream", "input_request"]);
 });
 
-test("whoever opens the page finds a kernel that is ready for the first cell", needsPosix, async () => {
+test("loading the lab's start page starts a spare kernel", needsPosix, async () => {
   const server = await new TestServer().start();
   onTestFinished(async () => server.close());
   const before = kernels();

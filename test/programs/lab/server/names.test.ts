@@ -55,18 +55,18 @@ describe("a notebook named", () => {
     expect(decodeURIComponent(name ?? "")).toBe(`${slug}.ipynb`);
   });
 
-  test("in composed letters is found by the decomposed ones, and the other way round", async () => {
+  test("in decomposed Unicode (NFD) is found by its composed name (NFC)", async () => {
     await write("Sa\u0303o.ipynb", notebook(5));
     expect((await get(`/lab/api/lessons/${encodeURIComponent("S\u00e3o")}`)).statusCode).toBe(200);
   });
 });
 
-describe("beside other lessons there may be", () => {
+describe("the lab with an invalid notebook", () => {
   test.each([
     ["no-json", "{", /is not valid JSON/],
     ["empty", "", /is empty/],
     ["old", '{"nbformat": 3, "worksheets": []}', /is in notebook format 3/],
-  ])("%s: only that lesson says so", async (slug, text, sentence) => {
+  ])("reports the problem for that lesson only: %s", async (slug, text, sentence) => {
     await write(`${slug}.ipynb`, text);
     expect(await listed(slug)).toMatchObject({ title: slug, problem: expect.stringMatching(sentence) });
     expect((await listed("00-first-steps"))?.title).toBe("First steps");
@@ -74,20 +74,20 @@ describe("beside other lessons there may be", () => {
     expect(answer.json<{ message: string }>().message).toMatch(sentence);
   });
 
-  test("a folder named like a notebook, and a link to nowhere", async () => {
+  test("reports a folder named like a notebook, and a dangling link", async () => {
     await mkdir(server.path("folder.ipynb"));
     await symlink(server.path("gone"), server.path("link.ipynb"));
     expect((await listed("folder"))?.problem).toMatch(/is a folder, not a notebook\.$/);
     expect((await listed("link"))?.problem).toMatch(/is a link to a file that does not exist\.$/);
   });
 
-  test("a copy of the learner's that was broken by hand", async () => {
+  test("reports a working copy with invalid JSON", async () => {
     await write("work/01-figures.ipynb", "{");
     expect((await listed("01-figures"))?.problem).toMatch(/work.01-figures\.ipynb is not valid JSON/);
     expect((await get("/api/contents")).statusCode).toBe(200);
   });
 
-  test("more cells than the page can show", async () => {
+  test("rejects more than 10,000 cells with 413", async () => {
     const cells = Array.from({ length: 10_001 }, (_, index) => markdown(`m${index}`, ""));
     await write("long.ipynb", notebook(5, ...cells));
     const answer = await get("/lab/api/lessons/long");
@@ -97,7 +97,7 @@ describe("beside other lessons there may be", () => {
     );
   });
 
-  test.each([4, 5])("ids that are missing or taken, in format 4.%i", async (minor) => {
+  test.each([4, 5])("repairs missing and duplicate cell IDs in format 4.%i", async (minor) => {
     const slug = `ids-${minor}`;
     const cells = [markdown("a", "1"), markdown("a", "2"), markdown(undefined, "3"), markdown("cell-3", "4")];
     await write(`${slug}.ipynb`, notebook(minor, ...cells));

@@ -50,13 +50,13 @@ const cellIn = ({ cells }: Lesson, id: string) => cells.find((cell) => cell.id =
 
 const run = { requestId: "r", finished: true, elapsedMs: 3 };
 
-test("a cell that only the course has changed gets its new text, and the old result is marked", async () => {
+test("a lesson update replaces an unedited cell and marks its output as outdated", async () => {
   await change("sum", { run });
   await nextVersion(withText("sum", "2 + 2"));
   expect(cellIn(await lesson(), "sum")).toMatchObject({ source: "2 + 2", run: { ...run, isOutdated: true } });
 });
 
-test("a lesson that now comes with results changes nothing in a copy, and serves them separately", async () => {
+test("a lesson update that adds outputs leaves the working copy unchanged and serves them separately", async () => {
   const { revision } = await change("sum", { run });
   const copied = await lesson();
   const outputs = [{ output_type: "stream", name: "stdout", text: "shipped" }];
@@ -72,7 +72,7 @@ test("a lesson that now comes with results changes nothing in a copy, and serves
   expect(await server.get("lessons/00-first-steps/outputs")).toMatchObject({ sum: outputs });
 });
 
-test("what the learner has answered and read stays with a text that has changed", async () => {
+test("a lesson update keeps the answer and read status of a changed cell", async () => {
   const answer = { choice: "two", isSettled: true };
   const answered = { answer, isRead: true } as const;
   await change("stop", answered);
@@ -80,7 +80,7 @@ test("what the learner has answered and read stays with a text that has changed"
   expect(cellIn(await lesson(), "stop")).toMatchObject({ source: "## Ending", ...answered });
 });
 
-test("a cell that only the learner has changed stays theirs", async () => {
+test("a lesson update keeps a cell that only the learner changed", async () => {
   await change("sum", { source: "'mine'" });
   expect((await lesson()).lessonChanged).toBe(false);
   await nextVersion(withText("intro", "# Another title"));
@@ -91,7 +91,7 @@ test("a cell that only the learner has changed stays theirs", async () => {
   expect(cellIn(updated, "intro")).toMatchObject({ source: "# Another title" });
 });
 
-test("where both have changed a cell, both texts are there until the learner has chosen", async () => {
+test("a lesson update keeps both versions of a conflicting cell until the learner chooses", async () => {
   await change("sum", { source: "'mine'" });
   await nextVersion(withText("sum", "2 + 2"));
   const updated = await lesson();
@@ -109,7 +109,7 @@ test("where both have changed a cell, both texts are there until the learner has
   expect(cellIn(await lesson(), "sum")).not.toHaveProperty("newText");
 });
 
-test("who takes the lesson's text finds their own in a file", async () => {
+test("accepting a lesson update's version of a cell backs up the learner's", async () => {
   await change("sum", { source: "'mine'" });
   await nextVersion(withText("sum", "2 + 2"));
   const updated = await lesson();
@@ -120,7 +120,7 @@ test("who takes the lesson's text finds their own in a file", async () => {
   expect(await readdir(server.path("work/backups"))).toHaveLength(2);
 });
 
-test("cells that the learner added stay behind the same cell; the lesson's come and go", async () => {
+test("a lesson update that reorders cells keeps each added cell after its predecessor", async () => {
   const { cells } = await lesson();
   const own: LessonCell = { kind: "markdown", id: "learner-1", source: "My note." };
   await save(
@@ -136,7 +136,7 @@ test("cells that the learner added stay behind the same cell; the lesson's come 
   expect((await lesson()).cells.map(({ id }) => id)).toEqual(expected);
 });
 
-test("a cell that the learner has changed stays when the course drops it", async () => {
+test("a lesson update keeps a removed cell if the learner edited it", async () => {
   await change("sum", { source: "'mine'" });
   await nextVersion((before) => before.filter(({ id }) => id !== "sum"));
   expect(cellIn(await lesson(), "sum")).toMatchObject({ source: "'mine'" });

@@ -30,7 +30,7 @@ const { ask } = server;
 const slugFrom = async (how: string, path: string): Promise<string> =>
   encodeURIComponent((await ask("POST", `notebooks/${how}`, { path })).json<{ slug: string }>().slug);
 
-test("a notebook is made, listed and offered as a completion", async () => {
+test("a user's notebook is created, listed and offered as a path completion", async () => {
   const slug = await slugFrom("new", at("sales"));
   expect((await ask("GET", `lessons/${slug}`)).json<Lesson>()).toMatchObject({
     title: "sales.ipynb",
@@ -40,7 +40,7 @@ test("a notebook is made, listed and offered as a completion", async () => {
   expect((await ask("POST", "notebooks/paths", { path: at("s") })).json()).toEqual([at("sales.ipynb")]);
 });
 
-test("it is saved in its own file with its ids, but not over what another program wrote", async () => {
+test("a user's notebook is saved in place with its cell IDs, unless another program changed it", async () => {
   await writeFile(at("old.ipynb"), notebook("one"));
   const path = `lessons/${await slugFrom("open", at("old.ipynb"))}`;
   const { cells, revision } = (await ask("GET", path)).json<Lesson>();
@@ -57,7 +57,7 @@ test("it is saved in its own file with its ids, but not over what another progra
   expect(await readFile(at("old.ipynb"), "utf8")).toBe(notebook("three"));
 });
 
-test("pictures beside it are served, and no others", async () => {
+test("only images are served from the folder of a user's notebook", async () => {
   await writeFile(at("a.svg"), "<svg/>");
   const slug = await slugFrom("new", at("pictures"));
   const status = async (url: string) => (await server.ask("GET", `/lab/files/${url}`)).statusCode;
@@ -73,20 +73,20 @@ test.each([
   ["new", "../a", /holds the lessons/],
   ["open", "python.ipynb", /is a notebook in python/],
   ["open", "secret.json", /File not found/],
-])("%s %s is refused in a sentence", async (how, name, sentence) => {
+])("notebooks/%s rejects %s with an explanation", async (how, name, sentence) => {
   expect((await ask("POST", `notebooks/${how}`, { path: at(name) })).json<Error>().message).toMatch(sentence);
 });
 
-test("a link does not open a file that is no notebook", needsPosix, async () => {
+test("notebooks/open rejects a link to a file that is not a notebook", needsPosix, async () => {
   await symlink(at("secret.json"), at("link.ipynb"));
   expect((await ask("POST", "notebooks/open", { path: at("link.ipynb") })).statusCode).toBe(400);
 });
 
-test("the file of a lesson opens as the lesson, which is never written", async () => {
+test("notebooks/open resolves a lesson's file to the lesson", async () => {
   expect(await slugFrom("open", at("../00-first-steps.ipynb"))).toBe("00-first-steps");
 });
 
-test.each(["new", "open", "paths"])("%s needs the token and the lab's own page", async (how) => {
+test.each(["new", "open", "paths"])("notebooks/%s requires the token and the lab's origin", async (how) => {
   const status = async (headers: object) =>
     (await ask("POST", `notebooks/${how}`, { path: at("b") }, headers)).statusCode;
   expect(await status({ host: known.host })).toBe(401);

@@ -19,7 +19,7 @@ beforeAll(async () => {
 const get = async (path: string, headers = known) =>
   server.ask("GET", `/lab/files/${path}`, undefined, headers);
 
-test("a picture beside the lessons is served, and can do nothing when opened by itself", async () => {
+test("/lab/files serves an image with a sandboxing Content-Security-Policy", async () => {
   const answer = await get("pictures/ward%20map.svg");
   expect(answer.statusCode).toBe(200);
   expect(answer.headers["content-type"]).toBe("image/svg+xml");
@@ -28,23 +28,23 @@ test("a picture beside the lessons is served, and can do nothing when opened by 
 });
 
 test.each([
-  ["a file that is no picture", "secret.txt"],
+  ["a file that is not an image", "secret.txt"],
   ["a notebook", "00-first-steps.ipynb"],
   ["an absolute path", "%2Fetc%2Fhostname.png"],
   ["a link out of the folder", "pictures/link.png"],
   ["a path with a null", "pictures/a%00.png"],
   ["a folder", "pictures/folder.png"],
-  ["what is not there", "pictures/nothing.png"],
-])("%s is not", async (_, path) => {
+  ["a missing file", "pictures/nothing.png"],
+])("/lab/files returns 404 for %s", async (_, path) => {
   expect((await get(path)).statusCode).toBe(404);
 });
 
-test("a path out of the folder leads nowhere", async () => {
+test("/lab/files returns 404 for path traversal", async () => {
   expect((await get(`..%2F${basename(outside)}%2Fmap.png`)).statusCode).toBe(404);
   expect((await get(`pictures/../../${basename(outside)}/map.png`)).statusCode).toBe(404);
 });
 
-test("nobody gets one without the token", async () => {
+test("/lab/files requires the token", async () => {
   const { host } = known;
   expect((await get("pictures/ward%20map.svg", { host } as typeof known)).statusCode).toBe(401);
 });

@@ -37,7 +37,7 @@ const recall = async (day: string): Promise<Recall> => server.get(`recall/${day}
 const note = async (payload: object): Promise<number> =>
   (await server.ask("POST", "recall", payload)).statusCode;
 
-test("a question comes back on the next day in its own words, and then later and later", async () => {
+test("the recall API schedules a question for the next day, and then after a longer interval", async () => {
   expect(await recall("2026-07-01")).toEqual({
     questions: [],
     next: { day: "2026-07-02", titles: ["Votes"] },
@@ -59,13 +59,13 @@ test("a question comes back on the next day in its own words, and then later and
   expect((await recall("2026-07-06")).questions).toHaveLength(1);
 });
 
-test("where the file is damaged, only distances are lost", async () => {
+test("the recall API renames a damaged history file and still returns the due questions", async () => {
   await writeFile(file(), "{ rain");
   expect((await recall("2026-07-02")).questions).toHaveLength(1);
   expect(await readFile(`${file()}.unreadable`, "utf8")).toBe("{ rain");
 });
 
-test("refuses what is no note", async () => {
+test("the recall API rejects a malformed event or date with 400", async () => {
   expect(await note({ day: "yesterday", kind: "put away" })).toBe(400);
   expect(await note({ day: "2026-07-02", kind: "answered" })).toBe(400);
   expect((await server.ask("GET", "/lab/api/recall/rain")).statusCode).toBe(400);

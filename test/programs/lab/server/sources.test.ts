@@ -21,7 +21,7 @@ test.each([
   "src/course/judge/catalogue.ts",
   "src/protocols/..%2F..%2Fsolutions/acceptor/acceptor.ts",
   "src/protocols/missing.ts",
-])("%s is not served", async (path) => {
+])("/source returns 404 for %s", async (path) => {
   expect((await get(`/source/${path}.txt`)).statusCode).toBe(404);
 });
 
@@ -32,7 +32,7 @@ test("a course that hides a solution withholds the sources, but not the manual",
   expect((await get("/source/docs/glossary.md.txt")).body).toContain("# Glossary");
 });
 
-test("sources need the token", async () => {
+test("/source requires the token", async () => {
   const { host } = known;
   expect((await get("/source/docs/glossary.md.txt", { host } as typeof known)).statusCode).toBe(401);
 });

@@ -9,13 +9,13 @@ import Fastify, { type FastifyInstance } from "fastify";
 import { listen } from "../../../../src/programs/lab/server/http.ts";
 import { needsPosix } from "../../../needs.ts";
 
-test("does not open where work cannot be kept", async () => {
+test("startLab fails if the work path is not a folder", async () => {
   const start = startLab({ port: 0, work: import.meta.filename });
   await expect(start).rejects.toThrow(LabStartError);
   await expect(start).rejects.toThrow(/start\.test\.ts: it is not a folder\. Choose another .*--work\./);
 });
 
-test("does not open without a folder of lessons", async () => {
+test("startLab fails if the lessons folder is missing", async () => {
   const start = startLab({ port: 0, notebooks: `${import.meta.filename}-not` });
   await expect(start).rejects.toThrow(/Folder not found: .*-not \(set the lessons folder with --notebooks\)/);
 });
@@ -27,7 +27,7 @@ beforeAll(async () => {
 
 const noted = { token: newToken(), port: 8228 };
 
-test("a folder for work has its own token, whichever way leads there", async () => {
+test("lastStart keeps one token per work folder and resolves symbolic links", async () => {
   const starts = join(folder, "starts");
   await saveStart(starts, join(folder, "one"), noted);
   await symlink(join(folder, "one"), join(folder, "link"));
@@ -36,14 +36,18 @@ test("a folder for work has its own token, whichever way leads there", async () 
   expect(await lastStart(starts, join(folder, "other"))).toBeNull();
 });
 
-test("only its user can read it, or else it counts no more", needsPosix, async () => {
-  const starts = join(folder, "private");
-  await saveStart(starts, join(folder, "one"), noted);
-  const file = join(starts, (await readdir(starts))[0]!);
-  expect([(await stat(starts)).mode & 0o777, (await stat(file)).mode & 0o777]).toEqual([0o700, 0o600]);
-  await chmod(file, 0o644);
-  expect(await lastStart(starts, join(folder, "one"))).toBeNull();
-});
+test(
+  "saveStart writes a private file, and lastStart ignores it if others can read it",
+  needsPosix,
+  async () => {
+    const starts = join(folder, "private");
+    await saveStart(starts, join(folder, "one"), noted);
+    const file = join(starts, (await readdir(starts))[0]!);
+    expect([(await stat(starts)).mode & 0o777, (await stat(file)).mode & 0o777]).toEqual([0o700, 0o600]);
+    await chmod(file, 0o644);
+    expect(await lastStart(starts, join(folder, "one"))).toBeNull();
+  },
+);
 
 const open: Server[] = [];
 afterEach(() => {
@@ -59,14 +63,14 @@ async function takenPort(): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-test("a port asked for and in use is refused with what to do", async () => {
+test("listen rejects a requested port that is in use and suggests --port", async () => {
   const port = await takenPort();
   await expect(listen(Fastify(), { host: "127.0.0.1", port })).rejects.toThrow(
     `Port ${port} is in use, perhaps by another lab: choose another with --port, or 0 for any free one.`,
   );
 });
 
-test("with no port asked for, the next free one after a taken one is found", async () => {
+test("listen picks a higher port if the default is in use", async () => {
   const port = await takenPort();
   const app = Fastify();
   const found = await listen(app, { host: "127.0.0.1", port: undefined }, port);
@@ -74,7 +78,7 @@ test("with no port asked for, the next free one after a taken one is found", asy
   await app.close();
 });
 
-test("the port of the last start is found again, and is no reason to stay away if it is taken", async () => {
+test("listen reuses the previous port, or picks another if it is in use", async () => {
   const [usual, last] = [await takenPort(), await takenPort()];
   const app = Fastify();
   expect(await listen(app, { host: "127.0.0.1", port: undefined, last }, usual)).toBeGreaterThan(usual);
@@ -96,7 +100,7 @@ function withReserved(isReserved: (port: number) => boolean): FastifyInstance {
   return app;
 }
 
-test("a hundred reserved ports in a row are passed over", async () => {
+test("listen finds a port even if a hundred consecutive ones are reserved", async () => {
   const app = withReserved((port) => port >= 8190 && port < 8290);
   const found = await listen(app, { host: "127.0.0.1", port: undefined });
   expect(found).toBeGreaterThan(1023);
@@ -106,12 +110,12 @@ test("a hundred reserved ports in a row are passed over", async () => {
 test.each([
   [8227, "Port 8227 is reserved by this system: choose another with --port, or 0 for any free one."],
   [80, "Port 80 requires administrator privileges: choose one above 1023 with --port."],
-])("the port %i that was asked for and is refused is told of", async (port, sentence) => {
+])("listen explains why the system denies port %i", async (port, sentence) => {
   const app = withReserved(() => true);
   await expect(listen(app, { host: "127.0.0.1", port })).rejects.toThrow(sentence);
 });
 
-test("an address this machine does not have is refused in a sentence", async () => {
+test("listen rejects an address that this machine does not have", async () => {
   await expect(listen(Fastify(), { host: "192.0.2.1", port: 0 })).rejects.toThrow(
     'This machine has no address "192.0.2.1"',
   );

@@ -60,7 +60,7 @@ test("an earlier release's progress survives a save, after which running cells n
   expect(done(savedCopy(opened, first, cells, new Date(0)))).toBe("1 of 2");
 });
 
-test("a complete section stays complete when it gains a task, but an unfinished one has to do it", () => {
+test("a completed section stays complete when an update adds a task to it", () => {
   const second = lessonOf(
     "2",
     heading("votes"),

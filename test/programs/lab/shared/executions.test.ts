@@ -11,7 +11,7 @@ const message = (id: string, type: string, content: RecordedMessage["content"]):
 const printed = (text: string) => message(`stream-${text}`, "stream", { text });
 const idle = message("idle", "status", { execution_state: "idle" });
 
-test("keeps what the last execution of each cell published, and whether it has ended", () => {
+test("Executions keeps the messages and status of each cell's latest execution", () => {
   const executions = new Executions();
   executions.begin("sum", "r1");
   executions.add("r1", printed("42"));
@@ -27,7 +27,7 @@ test("keeps what the last execution of each cell published, and whether it has e
   expect(executions.list()).toEqual([{ cellId: "sum", requestId: "r2", finished: false }]);
 });
 
-test("a runaway cell fills no memory, but its end and its error are kept", () => {
+test("Executions limits a runaway cell's output, but keeps its error and final status", () => {
   const executions = new Executions();
   executions.begin("flood", "r1");
   const megabyte = "x".repeat(1_000_000);
@@ -39,14 +39,14 @@ test("a runaway cell fills no memory, but its end and its error are kept", () =>
   expect(types.slice(-2)).toEqual(["error", "status"]);
 });
 
-test("a kernel's death finishes what it had begun", () => {
+test("Executions marks a running execution as finished when the kernel dies", () => {
   const executions = new Executions();
   executions.begin("sum", "r1");
   executions.kernelEnded();
   expect(executions.list()).toEqual([{ cellId: "sum", requestId: "r1", finished: true, isOld: true }]);
 });
 
-test("a question is kept with its answer, so that a page that is reloaded knows both, but no password", () => {
+test("Executions records input requests and replies, but not passwords", () => {
   const executions = new Executions();
   executions.begin("sum", "r1");
   const ask = (id: string, password: boolean) =>

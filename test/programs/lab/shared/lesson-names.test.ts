@@ -6,7 +6,7 @@ import { describeLesson } from "../../../../src/programs/lab/shared/course-texts
 
 const [old, successor] = ["12b-notes-on-systems", "12-notes-on-trial"].map((slug) => ({ slug }));
 
-test("the name of an earlier version opens its successor, unless there is still a lesson of this name", () => {
+test("findLesson resolves a former name to its successor, unless a lesson still has that name", () => {
   expect(findLesson("12b-notes-on-systems", [successor!])).toBe(successor);
   expect(findLesson("12b-notes-on-systems", [successor!, old!])).toBe(old);
   expect(findLesson("12b-notes-on-systems", [])).toBeUndefined();
@@ -14,14 +14,14 @@ test("the name of an earlier version opens its successor, unless there is still 
   expect(formerNames([successor!, old!]).size).toBe(0);
 });
 
-test("a lesson names where its sections come from, and never leads out of the folder", () => {
+test("originsOf lists the lessons that sections came from, and drops invalid names", () => {
   const from = ["07-membership-and-reads", "../secret", "a/b", ".hidden", 7];
   const notebook = { nbformat: 4, nbformat_minor: 5, metadata: { paxoslab: { from } }, cells: [] } as const;
   expect(originsOf("07b-reads", notebook)).toEqual(["07-membership-and-reads"]);
   expect(originsOf("12-notes-on-trial", { ...notebook, metadata: {} })).toEqual(["12b-notes-on-systems"]);
 });
 
-test("a lesson that was split opens the part with its exercise", () => {
+test("findLesson resolves a split lesson to the part with its exercise", () => {
   const parts = ["06b-what-to-forget", "06c-alarms", "a2-bytes"].map((slug) => ({ slug }));
   expect(findLesson("06b-bytes-disks-alarms", parts)).toBe(parts[0]);
 });
@@ -51,7 +51,7 @@ const described = (text: string, paxoslab = {}) =>
 
 const story = "# Lesson 4: Duels\n\nTonight nothing breaks. And yet nobody decides.";
 
-test("a notebook says what one learns there, or else begins with its first sentences", () => {
+test("describeLesson takes the summary from the metadata, or else from the first sentences", () => {
   expect(described(story)).toMatchObject({
     title: "Duels",
     summary: "Tonight nothing breaks. And yet nobody decides.",
@@ -63,11 +63,11 @@ test.each([
   ["Sales of *three* shops", "Sales of three shops"],
   ["**All** of `max_size` in [Bandra](b.md)", "All of max_size in Bandra"],
   ["2 * 3 * 4 and snake_case_name", "2 * 3 * 4 and snake_case_name"],
-])("the title %s has no marks of Markdown", (heading, title) => {
+])("describeLesson returns the title %s as plain text", (heading, title) => {
   expect(described(`# ${heading}`).title).toBe(title);
 });
 
-test("a word of 20,000 letters is cut, in the title and below it", () => {
+test("describeLesson truncates a 20,000-letter word in the title and summary", () => {
   const word = "x".repeat(20_000);
   const { title, summary } = described(`# ${word}\n\n${word}`);
   expect([title.length, summary?.length]).toEqual([301, 301]);

@@ -19,18 +19,18 @@ const cells = sources.map((source) => ({ source }));
 const neededBy = (place: number): readonly number[] =>
   findDependencies(cells, cells[place]!).map((cell) => cells.indexOf(cell));
 
-test("a cell needs those that declare what it uses, and what these need", () => {
+test("findDependencies returns the cells that declare the names a cell uses, transitively", () => {
   expect(neededBy(6)).toEqual([0, 1, 2, 3, 4]);
   expect(neededBy(3)).toEqual([1, 2]);
 });
 
-test("a name in an object that is written short is used", () => {
+test("findDependencies counts a shorthand property as a use, but not a key or method name", () => {
   const short = [...cells, { source: "judge({ half, quorum: 1 })" }, { source: "judge({ half() {} })" }];
   expect(findDependencies(short, short[7]!)).toEqual([cells[2]]);
   expect(findDependencies(short, short[8]!)).toEqual([]);
 });
 
-test("a cell that uses nothing of others needs none", () => {
+test("findDependencies returns nothing for a self-contained cell", () => {
   expect(neededBy(5)).toEqual([]);
   expect(neededBy(2)).toEqual([]);
 });
@@ -41,13 +41,13 @@ function changedBy(place: number, source: string): readonly number[] {
   return fingerprints(cells).flatMap((print, each) => (print === after[each] ? [] : [each]));
 }
 
-test("a change concerns the cell and those that need it, however indirectly", () => {
+test("an edit affects the cell and its transitive dependents", () => {
   expect(changedBy(1, "const wards = 6;")).toEqual([1, 3, 6]);
   expect(changedBy(5, "const wards = 8;")).toEqual([5]);
   expect(changedBy(5, "const wards = 7;\n")).toEqual([]);
 });
 
-test("a cell runs again if another one has taken a name of it since", () => {
+test("findOverwritten returns a cell whose variable another cell has since redefined", () => {
   const ran = (source: string, count: number | null) => ({ source, count });
   const [first, user, other, same] = [
     ran("const evening = storm(1);", 1),

@@ -29,22 +29,22 @@ test("an answer completes a section, whether or not its cells have been run", ()
   expect(done(text("## Votes"), answered("Bandra"), code("a"))).toBe("1 of 1");
 });
 
-test("an answer that the question no longer offers does not count", () => {
+test("sectionProgress ignores an answer that the question no longer offers", () => {
   expect(done(text("## Votes"), answered("Dadar"))).toBe("0 of 1");
 });
 
-test("a check that has been run counts only if it passed", () => {
+test("sectionProgress counts a check only if it passed", () => {
   expect(done(text("## Votes"), check("a"))).toBe("0 of 1");
   expect(done(text("## Votes"), check("a", true))).toBe("1 of 1");
 });
 
-test("reading counts only in a lesson that has no tasks", () => {
+test("sectionProgress counts reading only in a lesson without tasks", () => {
   const goals = text("## What you will be able to do", { isRead: true });
   expect(done(goals, text("## Votes"), check("a"))).toBe("0 of 1");
   expect(done(goals, text("## Further reading"), code("a", {}))).toBe("1 of 2");
 });
 
-test("neither the learner's own cells nor lines of code begin a section", () => {
+test("sectionProgress starts no section at an added cell or at a # in a code block", () => {
   const example = text("## Votes\n\n```sh\n# a comment\n```\n\n### More", { isRead: true });
   expect(done(example, code("learner-1"))).toBe("1 of 1");
 });
@@ -53,7 +53,7 @@ test.each([
   ["in the section with the latest work", [1], [1, 0], [0], 2],
   ["after the latest work, if its section is done", [0], [1, 1], [0], 3],
   ["at what was left out, when the end is reached", [0], [1], [1, 1], 1],
-])("goes on %s", (_, first, second, third, section) => {
+])("sectionProgress resumes %s", (_, first, second, third, section) => {
   const cells = [first, second, third].flatMap((runs, place) => [
     text(`## ${place}`),
     ...runs.map((isPassed, index) => ({ ...check(`${place}-${index}`, isPassed === 1), run: null })),
@@ -61,7 +61,7 @@ test.each([
   expect(sectionProgress(cells).section).toBe(section);
 });
 
-test("notes when the learner has worked: to read, or to run all cells, is no work", () => {
+test("savedCopy updates workedAt after an edit, but not after reading or running all cells", () => {
   const source: Cell = {
     cell_type: "code",
     id: "a",
@@ -90,7 +90,7 @@ test("notes when the learner has worked: to read, or to run all cells, is no wor
   });
 });
 
-test("names the cell at which the section to go on with begins", () => {
+test("sectionProgress returns the first cell of the section to resume", () => {
   const cells = [text("## Votes"), check("a", true), text("## Rain"), check("b")];
   expect(sectionProgress(cells)).toMatchObject({ section: 2, cell: "## Rain" });
   expect(sectionProgress(cells.slice(0, 2)).cell).toBeUndefined();

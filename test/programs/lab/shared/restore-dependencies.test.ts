@@ -21,10 +21,10 @@ function kept(
   return all.map(({ id, source }) => `${id}: ${source}`);
 }
 
-describe("cells on which the learner's own depend stay", () => {
+describe("restoreDependencies", () => {
   const lesson = ["start: const wards = 5", "end: show(wards)"];
 
-  it("with all that these need, above the first that needs them", () => {
+  it("restores the removed cells that a learner's cell needs, transitively, above that cell", () => {
     const before = [
       "night: const night = 1",
       "ask: const ask = () => night",
@@ -42,7 +42,7 @@ describe("cells on which the learner's own depend stay", () => {
     ]);
   });
 
-  it("as an import alone, if a module has the name", () => {
+  it("restores only the import if the name came from a module", () => {
     const before = [
       'model: import { careless, show as draw } from "m"; const slow = 1',
       "learner-1: draw(careless)",
@@ -54,7 +54,7 @@ describe("cells on which the learner's own depend stay", () => {
     ]);
   });
 
-  it("and take no name from the lesson", () => {
+  it("places a restored cell so that it does not override the lesson's names", () => {
     const before = ["start: const wards = 3; const lights = 1", "learner-1: lights"];
     expect(
       kept(["start: const wards = 5", "learner-1: lights", "end: show(wards)"], { lesson, before }),
@@ -66,7 +66,7 @@ describe("cells on which the learner's own depend stay", () => {
     ]);
   });
 
-  it("if a name means something else today", () => {
+  it("restores a declaration whose name now means something else", () => {
     const today = ["run: const run = await storm(rain, wind)"];
     const before = ["run: function run(seed: number) { return seed }", "learner-1: run(7)"];
     expect(kept([...today, "learner-1: run(7)"], { lesson: today, before })[1]).toMatch(
@@ -74,7 +74,7 @@ describe("cells on which the learner's own depend stay", () => {
     );
   });
 
-  it("only where they are needed", () => {
+  it("restores nothing that is not needed", () => {
     const before = [
       "start: const wards = 5",
       "seed: const seed = 1",
@@ -84,13 +84,13 @@ describe("cells on which the learner's own depend stay", () => {
     expect(kept(copy, { lesson, before })).toEqual(copy);
   });
 
-  it("even if two need each other", () => {
+  it("handles cyclic dependencies", () => {
     const before = ["a: function a() { return b() }", "b: function b() { return a() }", "learner-1: a()"];
     expect(kept([...lesson, "learner-1: a()"], { lesson, before })).toHaveLength(5);
   });
 });
 
-it("the lesson's text stays above the learner's, if cells of the lesson need names that only it declares", () => {
+it("restoreDependencies adds the lesson's version of an edited cell if later cells need its names", () => {
   const lesson = ["start: const wards = 5; const seats = 9", "end: show(wards, seats)"];
   const copy = ["start: const wards = 7", "end: show(wards, seats)"];
   expect(kept(copy, { lesson, before: copy })).toEqual([`learner-lesson-${lesson[0]}`, ...copy]);

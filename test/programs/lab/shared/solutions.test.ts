@@ -34,8 +34,8 @@ async function inBrowser(): Promise<Backend> {
 describe.each([
   ["on a disk", onDisk],
   ["in a browser", inBrowser],
-])("solutions %s", (_, backend) => {
-  test("are the stub until something is saved", async () => {
+])("Solutions %s", (_, backend) => {
+  test("returns the stub until a solution is saved", async () => {
     const { files } = await backend();
     const solutions = new Solutions(files);
     const stub = await files.stub("ballots");
@@ -45,7 +45,7 @@ describe.each([
     expect(await solutions.read("ballots")).toEqual("solution" in saved && saved.solution);
   });
 
-  test("are not saved over what another program has written, unless it is the same", async () => {
+  test("reports a conflict with another program's change, unless the texts are equal", async () => {
     const { files, writeElsewhere } = await backend();
     const solutions = new Solutions(files);
     await solutions.save("ballots", "// mine\n", null);
@@ -59,13 +59,13 @@ describe.each([
     expect(await solutions.read("ballots")).toMatchObject({ text: "// theirs\n" });
   });
 
-  test("of two saves at the same time one is refused", async () => {
+  test("rejects one of two concurrent saves", async () => {
     const solutions = new Solutions((await backend()).files);
     const saves = ["// one\n", "// two\n"].map(async (text) => solutions.save("ballots", text, null));
     expect((await Promise.all(saves)).map(({ kind }) => kind).toSorted()).toEqual(["conflict", "saved"]);
   });
 
-  test("are kept once each before they are replaced, the latest first; the stub never", async () => {
+  test("backs up each distinct attempt except the stub, and lists the newest first", async () => {
     const { files, writeElsewhere } = await backend();
     const solutions = new Solutions(files);
     const stub = await files.stub("ballots");

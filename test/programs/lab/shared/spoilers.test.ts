@@ -50,12 +50,12 @@ test.each<[string, readonly OutlinedCell[], string]>([
     [question(), done(question()), question(), code()],
     "- - - outputs",
   ],
-])("%s", (_, cells, hidden) => {
+])("findSpoilers: %s", (_, cells, hidden) => {
   const spoilers = findSpoilers(cells);
   expect(cells.map((cell) => spoilers.get(cell)?.part ?? "-").join(" ")).toBe(hidden);
 });
 
-test("a partly hidden text keeps its headings", () => {
+test("visibleText keeps the headings of a partly hidden cell", () => {
   const markdown = "Kurla wins.\n\n```sh\n# run\n```\n\n## Next\n\nMore.\n\n### Last";
   expect(visibleText(markdown, "lead")).toBe("## Next\n\nMore.\n\n### Last");
   expect(visibleText(markdown, "body")).toBe("## Next\n\n### Last");

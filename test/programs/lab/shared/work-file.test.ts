@@ -13,7 +13,7 @@ const progress = (attempts: number, passedAt: string | null): string =>
     exercises: { ballots: { attempts, best: attempts, of: 9, passedAt, hints: 0, solutionShown: false } },
   });
 
-it("what is saved can be opened", () => {
+it("workFile and readWorkFile round-trip the learner's files", () => {
   const work = new Map([
     ["lessons/02-single-decree.ipynb", "{}"],
     ["exercises/acceptor/acceptor.ts", "export {};\n"],
@@ -23,7 +23,7 @@ it("what is saved can be opened", () => {
   expect(Object.fromEntries(readWorkFile(workFile(work)))).toEqual(Object.fromEntries(work));
 });
 
-it("takes no file that is something else, and no path that leads elsewhere", () => {
+it("readWorkFile rejects other formats and drops unsafe paths", () => {
   expect(() => readWorkFile("rain")).toThrowErrorMatchingInlineSnapshot(
     `[Error: This is not a Paxos Lab work file.]`,
   );
@@ -46,7 +46,7 @@ it("takes no file that is something else, and no path that leads elsewhere", () 
   expect(readWorkFile(workFile(new Map(paths.map((path) => [path, "x"])))).size).toBe(0);
 });
 
-it("keeps what it replaces, and nothing twice", () => {
+it("mergeWork backs up the files that it replaces, and is idempotent", () => {
   const here = new Map([
     ["lessons/01.ipynb", "mine"],
     ["exercises/lease/lease.ts", "my lease"],
@@ -70,7 +70,7 @@ it("keeps what it replaces, and nothing twice", () => {
   expect(mergeWork(new Map([...here, ...written]), brought, now).size).toBe(0);
 });
 
-it("joins what is known of exercises", () => {
+it("mergeWork merges the progress of exercises", () => {
   const written = mergeWork(
     new Map([["progress.json", progress(7, null)]]),
     new Map([["progress.json", progress(3, "2026-06-30T10:00:00Z")]]),
@@ -91,7 +91,7 @@ it("joins what is known of exercises", () => {
   });
 });
 
-it("names the texts that cannot be used, and takes the others", () => {
+it("openWorkFile reports invalid files and imports the others", () => {
   const lesson = JSON.stringify({ nbformat: 4, nbformat_minor: 5, metadata: {}, cells: [] });
   const file = workFile(
     new Map([
@@ -122,7 +122,7 @@ it("names the texts that cannot be used, and takes the others", () => {
   `);
 });
 
-it("keeps a damaged record of progress beside the one that comes", () => {
+it("mergeWork backs up a damaged progress file before replacing it", () => {
   const written = mergeWork(
     new Map([["progress.json", "{half"]]),
     new Map([["progress.json", progress(3, null)]]),
@@ -145,7 +145,7 @@ it.each([
     progress(7, null).replace('"attempts":7', '"attempts":1e999'),
     "not a valid progress file",
   ],
-])("does not replace %s by a text that could not be opened afterwards (%#)", (path, text, problem) => {
+])("openWorkFile does not replace %s with content that could not be opened (%#)", (path, text, problem) => {
   const opened = openWorkFile(new Map([[path, "mine"]]), workFile(new Map([[path, text]])), now);
   expect(opened).toEqual({
     kept: new Map(),
@@ -154,7 +154,7 @@ it.each([
   });
 });
 
-it("neither writes nor opens more than 20,000 files", () => {
+it("workFile and openWorkFile reject more than 20,000 files", () => {
   const work = new Map(Array.from({ length: 20_001 }, (_, nth) => [`backups/${nth}.ipynb`, ""]));
   expect(() => workFile(work)).toThrow("A work file holds at most 512 MB and 20,000 files");
   const text = JSON.stringify({ format: "paxoslab work", version: 1, files: Object.fromEntries(work) });

@@ -56,7 +56,7 @@ async function opened() {
   return { kernel, workers, events, run };
 }
 
-test("publishes what a cell prints, in order, as the cell's own", async () => {
+test("BrowserKernel publishes a cell's output in order, under its request ID", async () => {
   const { events, run, workers } = await opened();
   const id = await run("1");
   workers.print("a");
@@ -67,7 +67,7 @@ test("publishes what a cell prints, in order, as the cell's own", async () => {
   expect(events[2]!.content).toEqual({ name: "stdout", text: "ab" });
 });
 
-test("cells run one after another", async () => {
+test("BrowserKernel runs cells sequentially", async () => {
   const { run, workers } = await opened();
   await run("1");
   await run("2");
@@ -76,7 +76,7 @@ test("cells run one after another", async () => {
   expect(workers.given).toEqual(["1", "2"]);
 });
 
-test("a stop ends the worker, and the next cell gets back what it needs and no more", async () => {
+test("after an interrupt, BrowserKernel re-runs only the cells that the next one depends on", async () => {
   const { events, kernel, run, workers } = await opened();
   for (const code of ["const rain = 1;", "const tide = 2;", "const both = rain + 1;"]) {
     await run(code);
@@ -103,7 +103,7 @@ test("a stop ends the worker, and the next cell gets back what it needs and no m
   expect(workers.given).toEqual(["const tide = 2;", "tide + rain"]);
 });
 
-test("knows what it has run", async () => {
+test("BrowserKernel records executions until it restarts", async () => {
   const { kernel, run, workers } = await opened();
   const id = await run("1", "first");
   expect(await kernel.executions()).toEqual([{ cellId: "first", requestId: id, finished: false }]);

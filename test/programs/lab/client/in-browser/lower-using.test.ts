@@ -40,7 +40,7 @@ test.for([
   `let n = 0; outer: for (using a = open("a"); n < 2; n++) { log(n); continue outer } log("after")`,
   `class A { static { using a = open("a"); log("static") } }`,
   `function* g() { using a = open("a"); yield 1; yield 2 } for (const n of g()) break; log("after")`,
-])("the rewritten code behaves like V8's own `using`: %s", async (body) => {
+])("lowerUsing's output behaves like V8's native `using`: %s", async (body) => {
   const code = `(async (log) => {\n${prelude}\n${body}\n})`;
   const lowered = lowerUsing(code).code;
   expect(() => parse(lowered, { ecmaVersion: 2024 })).not.toThrow();

@@ -8,7 +8,7 @@ import {
   isStorageBlocked,
 } from "../../../../../src/programs/lab/client/in-browser/storage.ts";
 
-test("where the browser stores nothing, work lasts as long as the page", async () => {
+test("files are kept in memory if browser storage is blocked", async () => {
   await blockBrowserStorage();
   // A browser that blocks cookies throws.
   Object.defineProperty(globalThis, "localStorage", { configurable: true, get: () => expect.unreachable() });

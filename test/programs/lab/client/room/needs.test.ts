@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { groupedNeeds } from "../../../../../src/programs/lab/client/room/instructor/needs.ts";
 import type { Need } from "../../../../../src/programs/lab/host/room.ts";
 
-it("people with the same failing check are one line, and each raised hand has its own", () => {
+it("groupedNeeds groups participants by failing check, but lists raised hands separately", () => {
   const fails = (check: string): Need => ({ kind: "same check", check, minutes: 5 });
   const hand: Need = { kind: "hand", question: "", minutes: 1 };
   const needs = [fails("usual"), fails("usual"), fails("rare"), fails("usual"), hand, hand, hand, null];

@@ -14,7 +14,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-test("work that the room cannot keep is sent once for each change, and its owner is told", async () => {
+test("SharedWork flags work that is too large and retries only after a change", async () => {
   let sent = 0;
   vi.stubGlobal("fetch", async (_: string, { method }: RequestInit) => {
     if (method === "GET") return Response.json({ files: {} });

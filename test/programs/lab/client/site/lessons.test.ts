@@ -26,7 +26,7 @@ beforeEach(async () => {
   });
 });
 
-test("a damaged copy is listed with its reason, and nothing else is missing", async () => {
+test("the static site lists a damaged working copy with its error, and still opens other lessons", async () => {
   await storeFile("lessons/one.ipynb", "");
   await storeFile("progress.json", "{half");
   const course = await lessons.course();
@@ -39,14 +39,14 @@ test("a damaged copy is listed with its reason, and nothing else is missing", as
   expect((await lessons.lesson("two")).cells).toHaveLength(1);
 });
 
-test("a reset keeps the damaged text", async () => {
+test("resetLesson backs up a damaged working copy", async () => {
   await storeFile("lessons/one.ipynb", "{half");
   const { lesson, backup } = await lessons.resetLesson("one");
   expect(lesson.cells).toHaveLength(1);
   expect(await storedFiles()).toEqual({ [backup!]: "{half" });
 });
 
-test("a page that is open saves its text over a damaged copy, which is kept", async () => {
+test("saveLesson backs up a damaged working copy and overwrites it", async () => {
   const { cells } = await lessons.lesson("one");
   await storeFile("lessons/one.ipynb", "{half");
   const outcome = await lessons.saveLesson("one", { revision: "before", cells });
@@ -54,7 +54,7 @@ test("a page that is open saves its text over a damaged copy, which is kept", as
   expect((await lessons.course()).lessons[0]).toMatchObject({ progress: { sections: 1 } });
 });
 
-test("cells that are about to be replaced are kept beside the copy, which stays", async () => {
+test("keepCells writes a backup without touching the working copy", async () => {
   const { cells } = await lessons.lesson("one");
   const backup = await lessons.keepCells("one", [{ ...cells[0]!, source: "# Mine" }]);
   expect(backup).toMatch(/^backups\/one-.*\.ipynb$/);

@@ -19,7 +19,7 @@ const memories: fc.Arbitrary<ReviewHistory> = fc.record({
   }),
 });
 
-it("what is written can be read", () => {
+it("a review history round-trips through serialiseHistory and historyOrEmpty", () => {
   always(
     fc.property(memories, (memory) => {
       expect(historyOrEmpty(serialiseHistory(memory))).toEqual(memory);
@@ -27,12 +27,12 @@ it("what is written can be read", () => {
   );
 });
 
-it("a damaged file knows nothing, and is no error", () => {
+it("historyOrEmpty returns an empty history for a damaged file", () => {
   for (const text of ["", "{", "null", '{"version":2}', '{"version":1,"questions":{"a":{"box":-1}}}'])
     expect(historyOrEmpty(text)).toEqual(emptyHistory);
 });
 
-it("of two memories, the later answer to each question counts", () => {
+it("mergeWork keeps the later answer to each question in two review histories", () => {
   const one: ReviewHistory = {
     version: 1,
     putAwayOn: null,
@@ -59,7 +59,7 @@ it("of two memories, the later answer to each question counts", () => {
   });
 });
 
-it("joins in any order, and twice as well as once", () => {
+it("mergeHistories is commutative, associative and idempotent", () => {
   always(
     fc.property(memories, memories, memories, (a, b, c) => {
       expect(mergeHistories(a, b)).toEqual(mergeHistories(b, a));

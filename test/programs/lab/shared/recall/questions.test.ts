@@ -19,7 +19,7 @@ const pointing =
 const fewest = (slug: string): number => (/^(?:06b|a1|a2)-/.test(slug) ? 1 : 2);
 
 describe.each(lessons.map((file) => [basename(file, ".ipynb"), file] as const))("%s", (slug, file) => {
-  it("has questions that make sense on another evening", async () => {
+  it("has review questions that make sense outside the lesson", async () => {
     const lasting = reviewableQuestions(prepareForLearners(await readNotebook(file)));
     const translation = await readTranslation(file, "hinglish");
     const old = reviewQuestions({ slug, title: slug, lasting }, translation);

@@ -18,14 +18,14 @@ import { always } from "../../../../always.ts";
 const firstDay: Day = "2026-07-01";
 const days = fc.integer({ min: 0, max: 4000 }).map((after) => dayAfter(firstDay, after));
 
-describe("a day", () => {
-  it("begins at four in the morning", () => {
+describe("dayOf", () => {
+  it("starts a new day at 4 a.m.", () => {
     expect(dayOf(new Date(2026, 7, 1, 3, 59))).toBe("2026-07-31");
     expect(dayOf(new Date(2026, 7, 1, 4, 0))).toBe("2026-08-01");
     expect(dayOf(new Date(2027, 0, 1, 0, 30))).toBe("2026-12-31");
   });
 
-  it("is one of the calendar, also when clocks change", () => {
+  it("follows calendar days across daylight saving changes", () => {
     const hours = fc.integer({ min: 0, max: 24 * 800 });
     always(
       fc.property(hours, (hour) => {
@@ -36,10 +36,10 @@ describe("a day", () => {
   });
 });
 
-describe("a question", () => {
+describe("afterAnswer", () => {
   const boxed = fc.record({ box: fc.nat(intervalDays.length - 1), on: days });
 
-  it("comes back later after each right answer, and tomorrow after a wrong one", () => {
+  it("lengthens the review interval after a correct answer, and resets it after a wrong one", () => {
     always(
       fc.property(boxed, (before) => {
         const today = dueOn(before);
@@ -53,7 +53,7 @@ describe("a question", () => {
     );
   });
 
-  it("counts once a day, whichever page was first", () => {
+  it("counts only the first answer of a day", () => {
     const first = afterAnswer(undefined, false, firstDay);
     expect(afterAnswer(first, true, firstDay)).toEqual(first);
   });
@@ -79,7 +79,7 @@ const lessons = fc
 
 const names = (questions: readonly ReviewQuestion[]): readonly string[] => questions.map(({ name }) => name);
 
-describe("an evening", () => {
+describe("planReview", () => {
   it("asks a question whose choices have been reworded since it was answered", () => {
     const studied = lesson("duels", 1, firstDay);
     const answers = new Map([["q0", { choice: "the ward Bandra", isSettled: true, settledOn: firstDay }]]);
@@ -102,7 +102,7 @@ describe("an evening", () => {
     ]);
   });
 
-  it("never has many questions, and takes them from as many lessons as it can", () => {
+  it("picks at most maxPerDay questions, from as many lessons as possible", () => {
     always(
       fc.property(lessons, (studied) => {
         const { questions } = planReview(today, studied, emptyHistory);
@@ -114,13 +114,13 @@ describe("an evening", () => {
     );
   });
 
-  it("begins with what has waited longest", () => {
+  it("puts the most overdue question first", () => {
     const studied = [lesson("new", 3, "2026-07-20"), lesson("old", 1, "2026-07-02")];
     const { questions } = planReview("2026-08-20", studied, emptyHistory);
     expect(names(questions)).toEqual(["old/q0", "new/q0", "new/q1", "new/q2"]);
   });
 
-  it("goes on after a reload with what is left, and is over when all is answered or put away", () => {
+  it("returns the remaining questions, and none once all are answered or dismissed", () => {
     always(
       fc.property(lessons, fc.array(fc.boolean()), (studied, answers) => {
         const { questions } = planReview(today, studied, emptyHistory);
@@ -141,7 +141,7 @@ describe("an evening", () => {
     );
   });
 
-  it("names the next day on which something comes back", () => {
+  it("returns the next day on which a question is due", () => {
     always(
       fc.property(lessons, (studied) => {
         let memory = emptyHistory;
@@ -160,7 +160,7 @@ describe("an evening", () => {
   });
 });
 
-test("all questions of a course are known after some months, with a few minutes each evening", () => {
+test("a year of reviews within the daily limit moves every question to box 4 or higher", () => {
   const studied = Array.from({ length: 23 }, (_, nth) => lesson(`${nth}`, 3, dayAfter(firstDay, 3 * nth)));
   let memory = emptyHistory;
   const asked: number[] = [];
@@ -177,7 +177,7 @@ test("all questions of a course are known after some months, with a few minutes 
   expect(asked.slice(-90).filter((count) => count === 0).length).toBeGreaterThan(30);
 });
 
-describe("what the course or a clock has changed", () => {
+describe("planReview after a change to the course or the clock", () => {
   const studied = lesson("duels", 1, firstDay);
   const later: Day = "2026-09-01";
 
@@ -192,7 +192,7 @@ describe("what the course or a clock has changed", () => {
     expect(planReview(later, [with_({})], emptyHistory).questions).toHaveLength(1);
   });
 
-  it("knows a question whose section was in another lesson", () => {
+  it("keeps the history of a question that moved from another lesson", () => {
     const memory = recordEvent(emptyHistory, {
       kind: "answered",
       day: "2026-08-31",
@@ -204,7 +204,7 @@ describe("what the course or a clock has changed", () => {
     expect(names(planReview("2026-09-03", [moved], memory).questions)).toEqual(["rivals/q0"]);
   });
 
-  it("asks again what was answered in the future", () => {
+  it("asks a question again if its last answer is dated in the future", () => {
     const memory = recordEvent(emptyHistory, {
       kind: "answered",
       day: "2031-01-01",

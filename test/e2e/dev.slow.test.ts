@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { root } from "../../dev/places.ts";
 import type { Solution } from "../../src/programs/lab/host/exercises.ts";
 
-it("npm run dev serves lab and site with the sources of the page", async () => {
+it("npm run dev serves the lab and the site from the web UI's sources", async () => {
   const dev = spawn(process.execPath, [join(import.meta.dirname, "../../dev/index.ts")], {
     stdio: ["ignore", "pipe", "inherit"],
   });

@@ -16,7 +16,7 @@ import { LessonOnPage } from "./lab/lab-page.ts";
  * What the README's first command ends with: the built lab, started as a learner starts it, and
  * lesson 01 running to its last figure in a real browser.
  */
-describe("first light", needs(whyNoBrowser), () => {
+describe("the lab, end to end", needs(whyNoBrowser), () => {
   let work: string;
   let lab: ChildProcess;
   let address: string;

@@ -38,7 +38,7 @@ describe.each(Object.keys(mistakes) as (keyof typeof mistakes)[])("a step that %
   const rows = Object.entries(commands).filter(([name]) => !redundant.includes(`${mistake}: ${name}`));
 
   it.each(rows)(
-    `${message === null ? "is allowed" : "is named"} by %s`,
+    `${message === null ? "is allowed" : "is reported"} by %s`,
     { timeout: 100_000 },
     async (name, command) => {
       const isHanging = message === neverEnds && name.startsWith("verify");
@@ -56,12 +56,12 @@ describe.each(Object.keys(mistakes) as (keyof typeof mistakes)[])("a step that %
   );
 });
 
-describe("a project whose step is stopped", { timeout: 100_000 }, () => {
+describe("check and grade, when a project's step runs out of memory", { timeout: 100_000 }, () => {
   it.each([
     ["a scenario", "last && sequence <= last.sequence"],
     // No scenario delivers an old call of the third client.
     ["the random search", "input.from === 3 && last && sequence < last.sequence"],
-  ])("keeps its first stage if that happens in %s of the second", async (_, when) => {
+  ])("keep the points of stage 1 if that happens in %s of stage 2", async (_, when) => {
     const server = serverWith(mistakes["allocates in a loop"], when);
 
     const [checked, graded] = [
@@ -84,7 +84,7 @@ describe("verify", { timeout: 60_000 }, () => {
     expect([code, output]).toEqual([5, expect.stringContaining("no answer within 2 seconds")]);
   });
 
-  it.skipIf(process.platform === "win32")("names a hanging step at the first Ctrl-C", async () => {
+  it.skipIf(process.platform === "win32")("reports a hanging step at the first Ctrl-C", async () => {
     const { code, output } = await runOn(
       { model },
       commands.verify,
@@ -116,7 +116,7 @@ describe("verify", { timeout: 60_000 }, () => {
 });
 
 it(
-  "cluster run names a hanging step although the nemesis keeps killing nodes",
+  "cluster run reports a hanging step although the nemesis keeps killing nodes",
   { timeout: 100_000 },
   async () => {
     const server = serverWith(mistakes["loops forever"]);
@@ -130,7 +130,7 @@ it(
   },
 );
 
-it("cluster run names a step that returns nothing", async () => {
+it("cluster run reports a step that returns nothing", async () => {
   const { code, output } = await runOn({ server: serverWith("if (isNow) return;") }, commands["cluster run"]);
 
   expect([code, output]).toEqual([5, expect.stringMatching(/Node 0 failed on .* it returned nothing/)]);

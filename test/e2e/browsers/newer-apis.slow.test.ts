@@ -71,7 +71,7 @@ describe("the oldest supported browsers have every API that is used", () => {
   ])("in %s", ([, script]) => expect(problemsIn(script())).toEqual([]));
 });
 
-describe("the check", () => {
+describe("the scan for unsupported browser APIs", () => {
   test("finds newer APIs that are planted in a module of the kernel and then bundled", async () => {
     const folder = join(root, "src/notebook/kernel/worker");
     const bundled = async (contents: string): Promise<string> => {
@@ -117,7 +117,7 @@ describe("the check", () => {
   ])("accepts %s", (code) => expect(apisIn(code)).toEqual([]));
 });
 
-test("the manual states the oldest supported versions", () => {
+test("the manual states the oldest supported browser versions", () => {
   const section = /^#+ Browsers$([^#]+)/m.exec(readFileSync(join(root, "docs/teaching.md"), "utf8"))?.[1];
   for (const [name, version] of Object.entries(oldestBrowsers))
     expect(section).toMatch(new RegExp(`${name.replace("safari_", "")}.*\\| ${version} \\|`, "i"));

@@ -11,7 +11,7 @@ afterAll(async () => rm(folder, { recursive: true }));
 const node = (...args: readonly string[]) =>
   spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
 
-it("history refuses calls that would fill the heap, and the size that it names is enough", async () => {
+it("paxoslab history rejects a history too large for the heap, and suggests a sufficient size", async () => {
   const write = (value: number): string =>
     ["invoke", "ok"].map((type) => `{:process 0, :type :${type}, :f :write, :value ${value}}\n`).join("");
   await writeFile(
@@ -24,7 +24,7 @@ it("history refuses calls that would fill the heap, and the size that it names i
   expect(node(flag, program, "history", "long.edn").stdout).toContain("Nothing was checked");
 });
 
-it("work counts one file as one, and says by its exit code that a part was refused", async () => {
+it("paxoslab work prints “1 file” in the singular, and exits with 1 if it rejects an entry", async () => {
   await mkdir(join(folder, "mine/exercises/ballots"), { recursive: true });
   await writeFile(join(folder, "mine/exercises/ballots/ballots.ts"), "export const mine = 1;\n");
   expect(node(program, "work", "save", "all.json", "--work", "mine").stdout).toMatchInlineSnapshot(`
@@ -40,7 +40,7 @@ it("work counts one file as one, and says by its exit code that a part was refus
   expect(node(program, "work", "open", "odd.json", "--work", "there").status).toBe(1);
 });
 
-it("an error of a program names the program's own file and line", async () => {
+it("paxoslab run reports a script's error with its source file and line", async () => {
   await writeFile(join(folder, "fails.ts"), "const one: number = 1;\n\nthrow new Error(String(one));\n");
   expect(node(program, "run", "fails.ts").stderr).toMatch(/^Error: 1\s+at .*fails\.ts:3:7/m);
 });

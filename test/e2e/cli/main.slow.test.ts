@@ -4,14 +4,14 @@ import { newProgram } from "../../../src/programs/cli/main.ts";
 import { paxoslab } from "../run/cli.ts";
 
 describe("paxoslab", () => {
-  it("tells its version", async () => {
+  it("--version prints the package version", async () => {
     const { code, stdout, stderr } = await paxoslab("--version");
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     // A build from a clone adds the time and the name of its commit.
     expect(stdout.trim().split("+")[0]).toBe(manifest.version);
   });
 
-  it("lists its commands, and for run what each exit code means", async () => {
+  it("--help lists the commands, and run --help the exit codes", async () => {
     const all = await paxoslab("--help");
     expect(all).toMatchObject({ code: 0, stderr: "" });
     expect(all.stdout).toMatch(/^ {2}run /m);
@@ -31,14 +31,14 @@ describe("paxoslab", () => {
     ]);
   });
 
-  it("shows defaults as people type them", () => {
+  it("--help shows defaults in command-line syntax", () => {
     const command = (name: string) => newProgram().commands.find((one) => one.name() === name)!;
     const [run] = command("cluster").commands;
     expect(run!.helpInformation()).toContain("(default: 60s)");
     expect(command("verify").helpInformation()).not.toContain("preset");
   });
 
-  it("shows its help when called with nothing, as bad usage", async () => {
+  it("prints its usage and exits with 2 when given no arguments", async () => {
     const { code, stderr } = await paxoslab();
     expect(code).toBe(2);
     expect(stderr).toContain("Usage: paxoslab");

@@ -5,7 +5,7 @@ import { program } from "../program.ts";
 
 const solutions = join(import.meta.dirname, "../../../solutions");
 
-it("the reference solutions lose nothing in a minute of kills, cuts and pauses", () => {
+it("the reference solutions stay linearizable through a minute of kills, partitions and pauses", () => {
   const args = [
     program,
     "cluster",

@@ -30,7 +30,7 @@ export default {
 };`;
 
 describe("paxoslab cluster run", () => {
-  it("the course's Multi-Paxos loses nothing when the power fails, nodes stop and links break", async () => {
+  it("Multi-Paxos stays linearizable and loses no acknowledged write under faults", async () => {
     const { code, out, err } = await run(
       "--for",
       "5s",
@@ -51,7 +51,7 @@ describe("paxoslab cluster run", () => {
     expect(runs.remains()).toEqual([]);
   });
 
-  it("a protocol that answers before it writes is found out", async () => {
+  it("finds a linearizability violation in a protocol that replies before it persists", async () => {
     let { code, out } = await run("hasty.ts", "--for", "8s", "--nemesis", "kill", "--seed", "7");
     // On a busy machine, the disk may be done before the power fails.
     for (let seed = 8; code === 0 && seed < 20; seed++) {
@@ -64,7 +64,7 @@ describe("paxoslab cluster run", () => {
     expect(code).toBe(1);
   });
 
-  it("servers and clients of one file, as the checker takes it, lose what is on no disk", async () => {
+  it("runs a model file with servers and clients, and detects the loss of unpersisted writes", async () => {
     const store = await readFile(new URL("../../../docs/example-protocol/store.ts", import.meta.url));
     await writeFile(join(folder, "store.ts"), store);
     // The run needs a write, a kill, a restart and a read. On a busy machine, the restart alone takes seconds.
@@ -74,7 +74,7 @@ describe("paxoslab cluster run", () => {
     expect(code).toBe(1);
   });
 
-  it("keeps to the nodes that may crash, and writes the history of any service", async () => {
+  it("kills only the nodes that may crash, and writes the history of a custom service", async () => {
     await writeFile(join(folder, "counter.js"), counter);
     const { out } = await run("counter.js", "--for", "3s", "--nemesis", "kill", "--history", "counter.jsonl");
     expect(new Set(out.match(/\S+ \S+ killed/g))).toEqual(new Set(["node 1 killed"]));
@@ -102,7 +102,7 @@ describe("paxoslab cluster run", () => {
     expect(runs.remains()).toEqual([]);
   });
 
-  it("says what is wrong with its arguments", async () => {
+  it("rejects invalid arguments with a message and an exit code", async () => {
     await writeFile(join(folder, "empty.mjs"), "export {};");
     const cases = [
       [["nowhere.ts"], 4, "File or folder not found: nowhere.ts"],
@@ -119,7 +119,7 @@ describe("paxoslab cluster run", () => {
   });
 });
 
-it("says how to install a system that is missing", async () => {
+it("cluster run --target etcd explains how to install etcd if it is missing", async () => {
   const { code, err } = await runs.start(["--target", "etcd"], { PATH: folder, Path: folder }).ended;
   expect(err).toMatchInlineSnapshot(`
     "paxoslab: etcd was not found on the PATH: \`sudo apt install etcd-server\` installs it on Debian and Ubuntu; for other ways, see https://etcd.io/docs/latest/install.
@@ -129,9 +129,9 @@ it("says how to install a system that is missing", async () => {
   expect(code).toBe(4);
 });
 
-describe("what a cluster has started", needsLinux, () => {
+describe("the child processes of cluster run", needsLinux, () => {
   it.each(["SIGINT", "SIGKILL"] as const)(
-    "ends with it after %s, also while nodes are paused",
+    "exit with it after %s, even while nodes are paused",
     async (signal) => {
       const { child, ended } = runs.start([
         "--for",

@@ -10,7 +10,7 @@ afterAll(() => runs.end());
 const etcd = ["--target", "etcd", "--nodes", "3"] as const;
 
 describe("paxoslab cluster run --target etcd", needs(whyNoProgram("etcd", "etcd-server")), () => {
-  it("finds etcd linearizable while servers die, stop and lose each other", async () => {
+  it("finds etcd linearizable under kills, partitions, pauses and delays", async () => {
     const faults = ["--nemesis", "kill,cut,pause,delay", "--for", "20s"];
     const { code, out, err } = await runs.run(...etcd, ...faults, "--history", "etcd.jsonl");
     expect(out + err).toContain("Linearizable, and no acknowledged write was lost");
@@ -23,7 +23,7 @@ describe("paxoslab cluster run --target etcd", needs(whyNoProgram("etcd", "etcd-
     expect(runs.remains()).toEqual([]);
   });
 
-  it("finds the stale read when servers answer from what they know", async () => {
+  it("finds a stale read with --reads serializable", async () => {
     const faults = ["--reads", "serializable", "--nemesis", "cut", "--for", "20s"];
     // On a busy machine it may happen that nobody reads from a server while it is cut off.
     let ran = await runs.run(...etcd, ...faults, "--seed", "1");

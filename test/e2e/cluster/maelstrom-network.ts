@@ -42,10 +42,10 @@ export class MaelstromNetwork {
   }
 
   /** Null if no answer comes in time. */
-  ask(client: string, node: string, body: Body, patience: number): Promise<Body | null> {
+  ask(client: string, node: string, body: Body, timeoutMs: number): Promise<Body | null> {
     const id = ++this.#messages;
     return new Promise((resolve) => {
-      const timer = setTimeout(() => resolve(null), patience);
+      const timer = setTimeout(() => resolve(null), timeoutMs);
       this.#waiting.set(`${client} ${id}`, (answer) => {
         clearTimeout(timer);
         resolve(answer);

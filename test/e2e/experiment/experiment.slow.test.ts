@@ -22,7 +22,7 @@ describe.each([
   });
   afterAll(async () => counted.remove());
 
-  it("goes on where it was, and computes nothing twice that was known", async () => {
+  it("resumes without recomputing cached runs", async () => {
     const { folder } = counted;
     const args = ["counted.ts", "--jobs", "2", "--cache", "cache"];
     const first = await run(folder, [...args, "--out", "half.json"], (pid) => {
@@ -78,7 +78,7 @@ describe("paxoslab experiment", () => {
   });
   afterAll(async () => counted.remove());
 
-  it("tells of a run that failed, and how to see it again; what it prints is no part of the result", async () => {
+  it("reports a failed run with a command to reproduce it, and keeps its logs out of the CSV", async () => {
     await counted.write(
       'console.log("noise"); if (seed === 2) throw new Error("no luck"); return { product: 1, odd: null };',
     );

@@ -122,7 +122,7 @@ describe.each([
   ["a Slurm array", slurm],
   ["a matrix of GitHub Actions", github],
 ])("%s, its shards run one after the other and merged", (name, dispatchOf) => {
-  it("gives the file of the sweep in one piece", async () => {
+  it("produces the same result file as an unsharded sweep", async () => {
     const cwd = join(folder, name.replaceAll(" ", "-"));
     await mkdir(cwd);
     const { shards, merge, hasVolume } = await dispatchOf();

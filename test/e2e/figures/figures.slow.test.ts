@@ -53,7 +53,7 @@ describe("figures in a browser", needs(whyNoBrowser), () => {
   const htmlOf = (figure: Figure): string => String(mimeBundle(figure)["text/html"]);
 
   describe("a space-time diagram", () => {
-    test("shows an arrow for each message, and on hover what it said", async () => {
+    test("shows an arrow for each message, and its contents on hover", async () => {
       const { trace } = calm();
       await open(htmlOf(spaceTime(trace)));
       expect(await page.locator("svg svg g.m").count()).toBe(flightsOf(trace).length);
@@ -82,14 +82,14 @@ describe("figures in a browser", needs(whyNoBrowser), () => {
       expect(await page.locator("g.m.lit").count()).toBe(0);
     });
 
-    test("is named for screen readers", async () => {
+    test("has a label and a description for screen readers", async () => {
       await open(htmlOf(spaceTime(calm().trace, { title: "Nobody objects" })));
       const label = await page.locator("svg.paxoslab-st").first().getAttribute("aria-label");
       expect(label).toMatch(/^Nobody objects\./);
       expect(await page.locator("svg.paxoslab-st > desc").first().textContent()).toContain("3 nodes");
     });
 
-    test("turns dark with the system, unless the page says otherwise", async () => {
+    test("follows the system's dark mode, unless the page sets a light theme", async () => {
       const figure = htmlOf(spaceTime(calm().trace));
       const paper = (): Promise<string> =>
         page
@@ -102,7 +102,7 @@ describe("figures in a browser", needs(whyNoBrowser), () => {
       expect(await paper()).toBe("rgb(255, 255, 255)");
     });
 
-    test("labels do not lie upon one another", async () => {
+    test("has no overlapping labels", async () => {
       await open(htmlOf(spaceTime(troubled().trace, { scale: "compressed" })));
       const boxes = await page.locator("text.label").evaluateAll((labels) =>
         labels.map((label) => {
@@ -122,7 +122,7 @@ describe("figures in a browser", needs(whyNoBrowser), () => {
       expect(clashes).toEqual([]);
     });
 
-    test("of 227 nodes in wards tells a band on hover", async () => {
+    test("of 227 grouped nodes shows a tooltip for a band of messages", async () => {
       await open(htmlOf(spaceTime(corporation().trace, { groupBy: (node) => wardOf(node) })));
       await page.locator("g.m[data-tip^='Andheri → Kurla']").first().locator(".hit").hover({ force: true });
       expect(await page.locator(".paxoslab-tip").innerText()).toMatch(/ → .*: \d+ /);
@@ -154,7 +154,7 @@ describe("figures in a browser", needs(whyNoBrowser), () => {
       expect(await title.evaluate((words) => getComputedStyle(words).fill)).toBe("rgb(1, 2, 3)");
     });
 
-    test("without the library say which cell to run", async () => {
+    test("say which cell to rerun if plotly.js is missing", async () => {
       embedPlotlyAgain();
       htmlOf(quorumIntersection(3));
       await open(htmlOf(messagesByKind(troubled().trace)));

@@ -47,39 +47,43 @@ const secretsOf = ({ title, note, you }: Playback, moves: readonly Move[]): read
 ];
 
 /** As a lesson shows them: each turn of the course is played by the protocol's answers. */
-describe("in the lessons, no page tells what the node cannot see", needs(whyNoBrowser), () => {
-  let browser: Browser;
-  let folder: string;
-  let page: Page;
-  beforeAll(async () => {
-    browser = await launchBrowser();
-    folder = await mkdtemp(join(tmpdir(), "fog-"));
-    page = await browser.newPage({ viewport: { width: 1100, height: 681 } });
-  });
-  afterAll(async () => {
-    await browser?.close();
-    await rm(folder, { recursive: true, force: true });
-  });
+describe(
+  "the games in a lesson reveal nothing that the learner's node cannot see",
+  needs(whyNoBrowser),
+  () => {
+    let browser: Browser;
+    let folder: string;
+    let page: Page;
+    beforeAll(async () => {
+      browser = await launchBrowser();
+      folder = await mkdtemp(join(tmpdir(), "fog-"));
+      page = await browser.newPage({ viewport: { width: 1100, height: 681 } });
+    });
+    afterAll(async () => {
+      await browser?.close();
+      await rm(folder, { recursive: true, force: true });
+    });
 
-  // Appendices have no turns.
-  test.each(readdirSync(notebooks).filter((name) => /^\d.*\.ipynb$/.test(name)))("%s", async (lesson) => {
-    const games = await gamesIn(lesson);
-    const turns = games.flatMap(([, game]) => questionsOf(game));
-    expect(turns.length).toBeGreaterThan(1);
-    const file = join(folder, "page.html");
-    for (const [cell, game] of games) {
-      await writeFile(file, `<!doctype html><meta charset="utf-8">${playbackHtml(game)}`);
-      await page.goto(pathToFileURL(file).href);
-      const player = page.locator("section.player");
-      for (const moves of questionsOf(game)) {
-        await player.getByText("your turn").waitFor();
-        const seen = `${await player.textContent()} ${await player.ariaSnapshot()}`;
-        for (const secret of secretsOf(game, moves)) expect(seen, cell).not.toContain(secret);
-        expect(await player.locator(".card:not(.mine) dl").count(), cell).toBe(0);
-        const rule = game.situations[moves.at(-1)?.to ?? 0]!.moves.find(({ isRule }) => isRule)!;
-        await player.getByRole("button", { name: rule.choice!, exact: true }).click();
+    // Appendices have no turns.
+    test.each(readdirSync(notebooks).filter((name) => /^\d.*\.ipynb$/.test(name)))("%s", async (lesson) => {
+      const games = await gamesIn(lesson);
+      const turns = games.flatMap(([, game]) => questionsOf(game));
+      expect(turns.length).toBeGreaterThan(1);
+      const file = join(folder, "page.html");
+      for (const [cell, game] of games) {
+        await writeFile(file, `<!doctype html><meta charset="utf-8">${playbackHtml(game)}`);
+        await page.goto(pathToFileURL(file).href);
+        const player = page.locator("section.player");
+        for (const moves of questionsOf(game)) {
+          await player.getByText("your turn").waitFor();
+          const seen = `${await player.textContent()} ${await player.ariaSnapshot()}`;
+          for (const secret of secretsOf(game, moves)) expect(seen, cell).not.toContain(secret);
+          expect(await player.locator(".card:not(.mine) dl").count(), cell).toBe(0);
+          const rule = game.situations[moves.at(-1)?.to ?? 0]!.moves.find(({ isRule }) => isRule)!;
+          await player.getByRole("button", { name: rule.choice!, exact: true }).click();
+        }
+        await player.locator(".ending").waitFor();
       }
-      await player.locator(".ending").waitFor();
-    }
-  });
-});
+    });
+  },
+);

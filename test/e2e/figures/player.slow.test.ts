@@ -52,7 +52,7 @@ describe("the player in a browser", needs(whyNoBrowser), () => {
     ask: [{ on: { kind: "prepare" } }],
   });
 
-  test("the learner decides by keyboard alone, and sees what comes of it", async () => {
+  test("the learner chooses a move by keyboard alone, and sees its outcome", async () => {
     const page = await open(playbackHtml(playback));
     await page.keyboard.press("Tab");
     await page.getByText("You are Kurla.").waitFor();
@@ -102,7 +102,7 @@ describe("the player in a browser", needs(whyNoBrowser), () => {
     }
   });
 
-  test("where no script runs, the steps are a list", async () => {
+  test("lists the steps of the run when JavaScript is disabled", async () => {
     const page = await open(playbackHtml(player(run, { title: "An evening" }).playback), false);
     await page.getByRole("img").waitFor();
     await page.getByText("The steps of this run").click();
@@ -110,7 +110,7 @@ describe("the player in a browser", needs(whyNoBrowser), () => {
     await page.getByText("All 3 decide: drains.").waitFor();
   });
 
-  test("a state space: any event can be taken, and the first run is one click away", async () => {
+  test("the state explorer can take another event, and return to the first run with one click", async () => {
     const model = modelNamed("naive-first-come");
     const view = explorerView(model, { script: explore(model).violation!.script });
     const page = await open(String(displayOf(view)!()["text/html"]));

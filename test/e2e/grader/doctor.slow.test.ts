@@ -15,7 +15,7 @@ describe("paxoslab doctor", () => {
     expect(status).toBe(0);
   });
 
-  it("says what is missing, and how to fix it", () => {
+  it("reports that bubblewrap is missing, and how to install it", () => {
     const { status, stdout } = doctor("/nowhere");
     expect(stdout).toMatch(/missing {2}bwrap is not installed.*\n *To fix it: apt install bubblewrap/);
     expect(stdout).toContain("--allow-weak-isolation");

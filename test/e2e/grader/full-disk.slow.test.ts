@@ -8,7 +8,7 @@ import { fromCourse } from "./class.ts";
 import { needsLinux } from "../../needs.ts";
 
 /** A limit on the size of files stands for a disk that fills up: the kernel refuses to write in the same way. */
-describe("paxoslab grade, where there is no room", needsLinux, () => {
+describe("paxoslab grade, when a write fails", needsLinux, () => {
   const root = folderOfSuite();
   beforeAll(async () => {
     for (let nth = 0; nth < 3; nth++) {
@@ -22,7 +22,7 @@ describe("paxoslab grade, where there is no room", needsLinux, () => {
       encoding: "utf8",
     });
 
-  it("says so in a sentence, and goes on from there when there is room", () => {
+  it("reports the lack of space, exits with 3, and resumes on the next run", () => {
     const out = join(root, "grades.json");
     const args = [join(root, "class"), "--exercise", "ballots", "--format", "json", "--out", out];
     const full = shell('ulimit -f 4; exec "$@"', ...args, "--allow-weak-isolation");
@@ -36,7 +36,7 @@ describe("paxoslab grade, where there is no room", needsLinux, () => {
     expect(again.status).toBe(0);
   });
 
-  it("takes a reader that has read enough for no mistake, and a full disk for one", () => {
+  it("exits with 0 if stdout is a closed pipe, and with 3 if it is a full disk", () => {
     const from = ["--from", join(root, "grades.json"), "--format", "json"];
     const read = shell('"$@" | head -c 1; exit "${PIPESTATUS[0]}"', ...from);
     expect(read).toMatchObject({ status: 0, stdout: "{", stderr: "" });

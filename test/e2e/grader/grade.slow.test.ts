@@ -78,7 +78,7 @@ describe("paxoslab grade", needs(whyNoBubblewrap()), () => {
     );
   });
 
-  it("killed half way and started again, loses nothing, doubles nothing, and judges nobody twice", async () => {
+  it("resumes after SIGKILL with the same report, and judges no submission twice", async () => {
     await interrupted("killed.json", "SIGKILL");
     expect(existsSync(join(out, "killed.json"))).toBe(false);
     // If the marks that are there are marked, the mark tells who was not judged again.
@@ -99,7 +99,7 @@ describe("paxoslab grade", needs(whyNoBubblewrap()), () => {
     expect(existsSync(ledger("killed.json"))).toBe(false);
   });
 
-  it("interrupted, ends with 130 and keeps what was done", async () => {
+  it("exits with 130 on SIGINT and keeps the finished grades", async () => {
     const { code, stderr } = await interrupted("stopped.json", "SIGINT");
     expect(stderr).toMatchInlineSnapshot(`
       "paxoslab: stopping. Run the same command to resume.
@@ -110,7 +110,7 @@ describe("paxoslab grade", needs(whyNoBubblewrap()), () => {
     expect(linesIn("stopped.json").length).toBeGreaterThanOrEqual(3);
   });
 
-  it("refuses where submissions cannot be isolated well, and says what to do", () => {
+  it("exits with 4 if strong isolation is unavailable, and explains the options", () => {
     const { status, stderr } = spawnSync(process.execPath, [program, "grade", submissions], {
       encoding: "utf8",
       env: { PATH: "/nowhere" },

@@ -53,7 +53,7 @@ describe("paxoslab grade --init gradescope", () => {
     ]);
   });
 
-  it("packs this very package, and scripts that a shell can read", async () => {
+  it("bundles the package tarball and syntactically valid shell scripts", async () => {
     const { stdout } = await run("tar", ["-tzf", join(source, "paxoslab.tgz")], { maxBuffer: 2 ** 22 });
     expect(stdout.split("\n")).toContain("package/package.json");
     for (const script of ["setup.sh", "run_autograder"]) await run("bash", ["-n", join(source, script)]);
@@ -75,7 +75,7 @@ describe("paxoslab grade --init gradescope", () => {
     return JSON.parse(await readFile(join(autograder, "results/results.json"), "utf8"));
   }
 
-  it("gives a submission its score, in the interpreter too, where there is no bubblewrap", async () => {
+  it("the autograder scores a submission in QuickJS when bubblewrap is missing", async () => {
     await mkdir(join(root, "ana/submission/homework"), { recursive: true });
     await cp(fromCourse("solutions/ballots/ballots.ts"), join(root, "ana/submission/homework/ballots.ts"));
     const tools = join(root, "tools");
@@ -92,7 +92,7 @@ describe("paxoslab grade --init gradescope", () => {
     expect(results.extra_data).toMatchObject({ paxoslab: { isolation: ["quickjs"] } });
   });
 
-  it("gives nothing for nothing, and says so", async () => {
+  it("the autograder gives an empty submission 0 points and reports the missing file", async () => {
     await mkdir(join(root, "nobody/submission"), { recursive: true });
     const results = parse(gradescopeResults, await autograde("nobody"));
     expect(results).toMatchObject({
@@ -101,7 +101,7 @@ describe("paxoslab grade --init gradescope", () => {
     });
   });
 
-  it("writes over nothing", async () => {
+  it("refuses to overwrite an existing autograder.zip", async () => {
     const again = init("gradescope", [made], { format: "markdown" });
     await expect(again).rejects.toMatchObject({
       exitCode: 3,

@@ -35,7 +35,7 @@ export function compareJudges(files: typeof unusual, slugs: readonly string[]): 
 
       const onSite = async ({ exercise, text }: HandedIn): Promise<Told> =>
         new Promise((resolve) => {
-          site.hear = ({ kind, verdict, sentence }) => {
+          site.onMessage = ({ kind, verdict, sentence }) => {
             if (kind === "judged") resolve(toldBy(verdict!));
             if (kind === "does not load") resolve(notJudged(sentence!));
           };

@@ -9,7 +9,7 @@ import { folderOfSuite } from "../../folders.ts";
 import { needs } from "../../needs.ts";
 
 /** The pages of a class in which every name and every sentence means harm. */
-describe("the pages of a class, in a browser", needs(whyNoBrowser), () => {
+describe("the grader's HTML reports in a browser", needs(whyNoBrowser), () => {
   let browser: Browser;
   const folder = folderOfSuite();
   beforeAll(async () => {
@@ -18,7 +18,7 @@ describe("the pages of a class, in a browser", needs(whyNoBrowser), () => {
   });
   afterAll(async () => browser?.close());
 
-  it("show everybody by name, and run nothing that anybody wrote", async () => {
+  it("list the students by name, and run no script from a submission", async () => {
     const page = await browser.newPage();
     const asked: string[] = [];
     page.on("request", (request) => asked.push(request.url()));
@@ -52,7 +52,7 @@ describe("the pages of a class, in a browser", needs(whyNoBrowser), () => {
     }
   });
 
-  it("draw the run that goes wrong", async () => {
+  it("show the failing run in the player", async () => {
     const page = await browser.newPage();
     await page.goto(pathToFileURL(join(folder, "index.html")).href);
     await page.getByRole("link", { name: names.wrong }).click();

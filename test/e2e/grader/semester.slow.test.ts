@@ -109,7 +109,7 @@ describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () =
   }
 
   it.each([0, 1, 2, 3, 4, 5, 6, 7])(
-    "homework %$ takes one command, and all totals are right",
+    "homework %$ is graded with one command, and all totals are correct",
     async (now) => {
       const name = `hw${now + 1}`;
       await writeFile(join(folder, "course.yaml"), courseAt(now));
@@ -153,7 +153,7 @@ describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () =
     for (const nth of exercises.keys()) await expectUploads(nth, 7);
   });
 
-  it("forget leaves the rules of the course, and no name", async () => {
+  it("paxoslab forget keeps the course's rules and deletes the students' data", async () => {
     expect((await paxoslab("forget", folder, "--yes")).code).toBe(0);
     expect((await readdir(folder)).sort()).toEqual(["course.yaml", "quorum.ts"]);
     expect(await read("course.yaml")).toMatch(/^homework:(?!.*student)/s);

@@ -8,7 +8,7 @@ import { folderOfTest } from "../../folders.ts";
 import { needs } from "../../needs.ts";
 
 it(
-  "our kernel passes Jupyter's own tests of kernels, and skips none",
+  "the kernel passes the jupyter_kernel_test suite with no test skipped",
   needs(whyNoPython("jupyter_kernel_test")),
   async () => {
     const prefix = folderOfTest();

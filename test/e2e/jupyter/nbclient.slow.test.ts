@@ -28,7 +28,7 @@ interface Executed {
 }
 
 it(
-  "a lesson runs in Jupyter, far from this package, and its figures need no extension there",
+  "nbclient runs a lesson outside the package, and its figures need no Jupyter extension",
   needs(whyNoPython("nbclient")),
   async () => {
     const folder = folderOfTest();

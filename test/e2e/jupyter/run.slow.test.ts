@@ -27,7 +27,7 @@ function jupyterRun(
   });
 }
 
-it("jupyter run runs a file, which may ask its user", needs(whyNot), async () => {
+it("jupyter run executes a file that prompts for input", needs(whyNot), async () => {
   await writeFile(
     join(folder, "script.ts"),
     "console.log('Hello', prompt('Who?')); throw new Error('stop');",
@@ -38,7 +38,7 @@ it("jupyter run runs a file, which may ask its user", needs(whyNot), async () =>
   expect(status).toBe(1);
 });
 
-it("jupyter run runs what it reads from its input", needs(whyNot), () => {
+it("jupyter run executes code from stdin", needs(whyNot), () => {
   expect(jupyterRun([], "const n: number = 41;\nconsole.log(n + 1);")).toMatchObject({
     status: 0,
     stdout: "42\n",

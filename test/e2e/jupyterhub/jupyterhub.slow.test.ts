@@ -54,7 +54,7 @@ describe("the lab in JupyterHub", needs(whyNoBrowser, whyNoProgram("jupyterhub")
     await lesson.isSaved();
   });
 
-  it("tells the Hub of a cell that works on while no page is open", async () => {
+  it("reports activity to the Hub while a cell runs with no browser tab open", async () => {
     const lesson = await openLesson(asha);
     const everySecond = "await new Promise((done) => setTimeout(done, 1_000)); console.log('at work');";
     await lesson.type("rumour-rules", `for (;;) { ${everySecond} }`);
@@ -69,7 +69,7 @@ describe("the lab in JupyterHub", needs(whyNoBrowser, whyNoProgram("jupyterhub")
       .toBeGreaterThan(left + 3_000);
   });
 
-  it("lets nobody else in", async () => {
+  it("rejects other users and requests without a valid token", async () => {
     const ben = await logIn("ben");
     const answer = await ben.goto(`${hub.address}user/asha/`);
     expect(answer?.status()).toBe(403);
@@ -78,7 +78,7 @@ describe("the lab in JupyterHub", needs(whyNoBrowser, whyNoProgram("jupyterhub")
     expect((await fetch(api, { headers: { authorization: "token wrong" } })).status).toBe(401);
   });
 
-  it("keeps the work when the Hub stops a lab that nobody uses", async () => {
+  it("keeps the user's work when the Hub stops and restarts the server", async () => {
     await hub.ask("DELETE", "users/asha/server");
     await expect.poll(async () => serverOf("asha")).toBeUndefined();
     await asha.goto(`${hub.address}hub/spawn/asha`);

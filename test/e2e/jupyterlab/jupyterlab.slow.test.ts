@@ -16,7 +16,7 @@ test(
   },
 );
 
-test("without JupyterLab, the command says how to install it", () => {
+test("paxoslab jupyter explains how to install JupyterLab if it is missing", () => {
   const home = folderOfTest();
   const env = { ...environmentIn(home), PATH: home };
   const { status, stderr } = spawnSync(process.execPath, [program, "jupyter"], {
@@ -28,7 +28,7 @@ test("without JupyterLab, the command says how to install it", () => {
   expect(status).toBe(3);
 });
 
-test("on a full disk, the command says so and exits with 3", needs(whyNoBubblewrap()), () => {
+test("paxoslab jupyter reports a full disk and exits with 3", needs(whyNoBubblewrap()), () => {
   const [home, work] = [folderOfTest(), folderOfTest()];
   const smallDisk = ["--dev-bind", "/", "/", "--size", "200000", "--tmpfs", work];
   const command = [process.execPath, program, "jupyter", "--work", work];

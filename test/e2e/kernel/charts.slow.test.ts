@@ -16,7 +16,7 @@ async function shownBy(session: Session, code: string): Promise<readonly Bundle[
 const examples = chartExamples.map((code) => code.replace(/^%npm .*\n/, ""));
 const [vegaLite = "", plotly = "", plot = ""] = examples;
 
-describe("with the libraries installed", { timeout: 120_000 }, () => {
+describe("charts in the kernel, with their libraries installed", { timeout: 120_000 }, () => {
   const session = sharedSession();
   beforeAll(
     () => symlinkSync(dirname(installPeers()), join(session.folder, "node_modules"), "junction"),
@@ -25,7 +25,7 @@ describe("with the libraries installed", { timeout: 120_000 }, () => {
 
   it("the docs have five examples", () => expect(examples).toHaveLength(5));
 
-  it.each(examples)("%s is a picture in well-formed XML", async (code) => {
+  it.each(examples)("%s renders as well-formed SVG", async (code) => {
     const svg = (await shownBy(session, code)).at(-1)?.["image/svg+xml"] ?? "";
     expect(svg).toMatch(/<(?:rect|circle|path)\b/);
     new SaxesParser({ xmlns: true }).write(svg).close();
@@ -37,7 +37,7 @@ describe("with the libraries installed", { timeout: 120_000 }, () => {
     expect(shown).not.toHaveProperty(["image/svg+xml"]);
   });
 
-  it("a figure with a legend has its drawings as images, which no page removes", async () => {
+  it("a Plot figure with a legend embeds its SVGs as <img> elements", async () => {
     const [shown] = await shownBy(
       session,
       plot.replace('y: "votes" }).plot()', 'y: "votes", fill: "ward" }).plot({ color: { legend: true } })'),
@@ -45,13 +45,13 @@ describe("with the libraries installed", { timeout: 120_000 }, () => {
     expect(shown?.["text/html"]?.match(/<(?:img|svg)\b/g)).toEqual(["<img", "<img"]);
   });
 
-  it("an element of preact is its HTML", async () => {
+  it("a Preact element renders as HTML", async () => {
     const [shown] = await shownBy(session, 'import { h } from "preact"; h("b", null, "1 < 2")');
     expect(shown?.["text/html"]).toBe("<b>1 &lt; 2</b>");
   });
 });
 
-describe("without them", () => {
+describe("charts in the kernel, without their libraries", () => {
   const session = sharedSession();
 
   it.each([

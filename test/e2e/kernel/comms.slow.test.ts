@@ -138,7 +138,7 @@ it("a failing handler is reported and closes its comm; one that hangs is interru
   say("comm_close", { comm_id: "h", data: {} });
 });
 
-it("comms end with the process of the cells", async () => {
+it("comms are closed when the cell process dies", async () => {
   const { next, open } = page();
   await run(`comms.open("widget")`);
   const id = (await next("comm_open")).content["comm_id"];

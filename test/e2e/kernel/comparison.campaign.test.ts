@@ -18,8 +18,8 @@ function column(nth: number): Readonly<Record<string, string | undefined>> {
 }
 
 /** If these fail because a kernel has changed: `npm run build && npm run compare`. */
-describe.concurrent("bench/comparison/README.md tells the truth", { timeout: 120_000 }, () => {
-  it("of our kernel: what it promises holds", async () => {
+describe.concurrent("the table in bench/comparison/README.md", { timeout: 120_000 }, () => {
+  it("claims only features that the paxoslab kernel has", async () => {
     const observations = await observeAll({ ...ours(), spec: { ...ownSpec(), env: typed } }, programs);
     const promised = programs.filter(({ wish }) => table.get(wish)?.[0] === granted);
     expect(promised.length).toBeGreaterThan(0);
@@ -27,7 +27,7 @@ describe.concurrent("bench/comparison/README.md tells the truth", { timeout: 120
     expect(broken.map(({ wish }) => `${wish}: ${observations.get(wish)}`)).toEqual([]);
   });
 
-  it("of stock tslab, word for word", async () => {
+  it("matches the observed behaviour of stock tslab exactly", async () => {
     const observations = await observeAll(await tslab(), programs);
     const seen = Object.fromEntries(programs.map((program) => [program.wish, cell(program, observations)]));
     expect(seen).toEqual(column(1));

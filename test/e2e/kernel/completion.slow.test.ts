@@ -33,7 +33,7 @@ function place(marked: string): { readonly code: string; readonly cursor_pos: nu
   return { code: before + after, cursor_pos: Array.from(before).length };
 }
 
-it("knows what earlier cells declare, with types", async () => {
+it("complete_request offers names from earlier cells, with their types", async () => {
   await run("/** All of them. */ const members = ['Ada']; class Vote { for = 1; against = 2 }");
   expect(await complete("memb¦")).toEqual({
     status: "ok",
@@ -50,17 +50,17 @@ it("knows what earlier cells declare, with types", async () => {
   expect((await complete("members.toS¦")).matches).toContain("toSorted");
 });
 
-it("knows what the cell itself says so far, and counts in code points", async () => {
+it("complete_request offers names from the unfinished cell, with positions in code points", async () => {
   const reply = await complete("const 数 = '🦜'; const parrot = 数; /* 🦜 */ parr¦\nif (");
   expect(reply).toMatchObject({ matches: ["parrot"], cursor_start: 41, cursor_end: 45 });
 });
 
-it("knows modules and what they export", async () => {
+it("complete_request offers module names and exports", async () => {
   expect((await complete("import { joi¦ } from 'node:path'")).matches).toEqual(["join"]);
   expect((await complete("import {} from 'node:pa¦'")).matches).toContain("node:path");
 });
 
-it("tells type and documentation, and more when asked for more", async () => {
+it("inspect_request returns type and documentation, and the source at detail level 1", async () => {
   const { reply } = await run("/** Doubles a number. */\nfunction twice(n: number) {\n  return 2 * n;\n}");
   expect(await inspect("tw¦ice(2)")).toBe("function twice(n: number): number\nDoubles a number.");
   expect(await inspect("'🦜'; twice(¦")).toContain("twice(n: number): number");
@@ -70,7 +70,7 @@ it("tells type and documentation, and more when asked for more", async () => {
   expect(await inspect("¦")).toBe("nothing");
 });
 
-it("answers while a cell runs, whatever it does, and knows what that cell declares", async () => {
+it("completion and inspection work while a cell loops, and completion sees that cell's names", async () => {
   const { kernel } = session;
   await run("const kept = 1");
   const running = kernel.execute("const running = [1, 2];\nconsole.log(running);\nwhile (true) {}");
@@ -82,7 +82,7 @@ it("answers while a cell runs, whatever it does, and knows what that cell declar
   expect((await running.reply).status).toBe("error");
 });
 
-it("an invalid request gets an error reply", async () => {
+it("an invalid complete_request gets an error reply", async () => {
   const content = await ask("complete_request", { code: "x", cursor_pos: "end" });
   expect(content).toMatchObject({
     status: "error",
@@ -90,7 +90,7 @@ it("an invalid request gets an error reply", async () => {
   });
 });
 
-it("tells the type errors of code that is being typed, if it is asked for them", async () => {
+it("inspect_request with `problems` returns the type errors of unexecuted code", async () => {
   await run("const members = 5;");
   const problemsIn = async (code: string): Promise<unknown> => {
     const request = { code, cursor_pos: 0, problems: true };
@@ -120,7 +120,7 @@ it("a later cell continues a namespace, until the name is declared as something 
   expect((await complete("Geo.¦")).matches).toEqual(["fresh"]);
 });
 
-describe("the keys of a value whose type has no members", () => {
+describe("completion of runtime keys, for a value whose type has no members", () => {
   beforeAll(async () => {
     await session.write({ "parsed.bin": "" });
     const { error } = await run(`
@@ -155,7 +155,7 @@ describe("the keys of a value whose type has no members", () => {
     ['parsed.alpha.missing["', []],
   ])("%j", async (code, expected) => expect(await completed(code)).toEqual(expected));
 
-  it("are found without running getters, proxy traps or calls", async () => {
+  it("runs no getters, proxy traps or calls", async () => {
     expect(await completed("guarded.la")).toEqual(["guarded.lazy"]);
     for (const code of [
       "guarded.lazy.",
@@ -169,7 +169,7 @@ describe("the keys of a value whose type has no members", () => {
     expect((await run("calls")).result).toBe("0");
   });
 
-  it("are not waited for while a cell computes", async () => {
+  it("returns no matches instead of waiting for a busy cell", async () => {
     const heard = session.listen();
     const running = run('console.log("computing"); while (true);');
     await expect.poll(() => printed(heard)).toContain("computing");

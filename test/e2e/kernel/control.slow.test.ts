@@ -17,7 +17,7 @@ it.each([
     "work in native code",
     "import { pbkdf2Sync } from 'node:crypto'; pbkdf2Sync('a', 'b', 1e9, 64, 'sha512')",
   ],
-])("control answers during %s", async (_, code) => {
+])("the control channel replies during %s", async (_, code) => {
   const { client, connection } = await newWireKernel({ topic: "status" });
   readAll(connection);
   // The cell cannot announce itself on iopub, where this client must not receive the floods.

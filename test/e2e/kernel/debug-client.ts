@@ -14,7 +14,7 @@ export class DebugClient {
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
     kernel.onMessage((channel, { header, content }) => {
-      if (channel === "iopub" && header.msg_type === "debug_event") this.#hear(content as never);
+      if (channel === "iopub" && header.msg_type === "debug_event") this.#record(content as never);
     });
   }
 
@@ -121,7 +121,7 @@ export class DebugClient {
     return this.stopped();
   }
 
-  #hear(event: DebugProtocol.Event): void {
+  #record(event: DebugProtocol.Event): void {
     const index = this.#waiting.findIndex(({ name }) => name === event.event);
     const [waiter] = index < 0 ? [] : this.#waiting.splice(index, 1);
     if (waiter) waiter.resolve(event);

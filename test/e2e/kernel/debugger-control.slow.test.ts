@@ -5,7 +5,7 @@ import { DebugClient, newDebuggedSession } from "./debug-client.ts";
 import { newSession, ofType } from "./session.ts";
 import type { Message } from "../../../src/notebook/kernel/client/index.ts";
 
-it("stops in local modules, set before they are loaded, and in their next version", async () => {
+it("a breakpoint set before a local module loads is hit, also after the module is edited", async () => {
   const { debug, start, run, folder } = await newDebuggedSession();
   const path = join(folder, "quorum.ts");
   const module = (size: number): string => `type Size = number;
@@ -38,7 +38,7 @@ export function majority(of: Size): number {
   expect((await run("1")).result).toBe("1");
 });
 
-it("stops in a module that has to be compiled, at the line as typed, from its first on", async () => {
+it("breakpoints in a compiled module are hit at their source lines, including top-level code", async () => {
   const { debug, start, folder } = await newDebuggedSession();
   const path = join(folder, "phase.ts");
   await writeFile(
@@ -78,7 +78,7 @@ it("an interrupt stops a cell that is paused, and keeps its variables", async ()
   expect((await run("kept")).result).toBe("1");
 });
 
-it("while paused, control answers, and what was printed has arrived", async () => {
+it("while the debugger is paused, the control channel replies and earlier output is delivered", async () => {
   const { debug, start, kernel } = await newDebuggedSession();
   let printed = "";
   kernel.onMessage((_, { header, content }) => {
@@ -96,7 +96,7 @@ it("while paused, control answers, and what was printed has arrived", async () =
   expect((await ran).stdout).toBe("before\nafter\n");
 });
 
-it("pauses what runs", async () => {
+it("the debugger's pause request suspends a running loop", async () => {
   const { debug, start, kernel } = await newDebuggedSession();
   const heard: Message[] = [];
   kernel.onMessage((_, message) => heard.push(message));
@@ -108,7 +108,7 @@ it("pauses what runs", async () => {
   await ran;
 });
 
-it("disconnect lets a paused cell go on; the breakpoints are gone; a new session can begin", async () => {
+it("disconnect resumes a paused cell, clears the breakpoints and allows a new debug session", async () => {
   const { debug, start, run } = await newDebuggedSession();
   const code = "const a = 1;\na + 1";
   await debug.breakpoints(code, 1);
@@ -132,7 +132,7 @@ it("disconnect lets a paused cell go on; the breakpoints are gone; a new session
   expect((await again.ran).error).toContain("Interrupted");
 });
 
-it("breakpoints outlive the process of the cells", async () => {
+it("breakpoints survive a restart of the cell process", async () => {
   const { debug, start, run } = await newDebuggedSession();
   const code = "const b = 1;\nb + 1";
   await debug.breakpoints(code, 2);
@@ -148,7 +148,7 @@ it("breakpoints outlive the process of the cells", async () => {
   expect((await run("1")).result).toBe("1");
 });
 
-it("stops at errors: those nobody catches, or all", async () => {
+it("exception breakpoints pause on uncaught errors, or on all errors", async () => {
   const { debug, start, run } = await newDebuggedSession();
   await debug.get("setExceptionBreakpoints", { filters: ["uncaught"] });
   expect(
@@ -192,7 +192,7 @@ it("a kernel that is paused shuts down", async () => {
   await ran;
 });
 
-it("invalid requests are rejected with a message", async () => {
+it("invalid debug requests are rejected with a message", async () => {
   const { kernel } = await newSession();
   const debug = new DebugClient(kernel);
   expect(await debug.ask("dance")).toMatchObject({

@@ -30,7 +30,7 @@ async function topFrame(debug: DebugClient): Promise<{ readonly id: number }> {
   return stackFrames[0];
 }
 
-it("values are readable at a glance", async () => {
+it("the debugger shows a short preview of each kind of value", async () => {
   const { debug } = await pausedIn(`
     class Acceptor { promised = 3; #secret = 1; get round() { return 7 } }
     const values = [1, "two", 3n, -0, null, undefined, true, Symbol("s"), /x/g, new Date(0)];
@@ -74,7 +74,7 @@ it("values are readable at a glance", async () => {
   expect(shown["long"]).toHaveLength(1_003);
 });
 
-it("values unfold into their parts", async () => {
+it("the debugger expands objects and collections into their children", async () => {
   const { unfold, debug } = await pausedIn(`
     class Base { get round() { return 7 } }
     class Acceptor extends Base { promised = 3; #secret = 1; self = this }
@@ -114,7 +114,7 @@ it("values unfold into their parts", async () => {
   expect((await debug.children(second?.variablesReference ?? 0)).slice(1, 3)).toEqual(["1: -1", "2: -2"]);
 });
 
-it("variables change, in frames and in objects, by expressions in TypeScript", async () => {
+it("the debugger sets locals and properties from TypeScript expressions", async () => {
   const { debug } = await pausedIn("let n = 1; const state = { a: 1 }, list = [1, 2];");
   const frame = await topFrame(debug);
   const { scopes } = await debug.get("scopes", { frameId: frame.id });
@@ -138,7 +138,7 @@ it("variables change, in frames and in objects, by expressions in TypeScript", a
   });
 });
 
-it("the variables of the notebook are those its cells declare, under their own names", async () => {
+it("the debugger lists the variables that cells declare, under their source names", async () => {
   const { debug, run } = await newDebuggedSession();
   await run(`import { sep as separator } from "node:path"; import * as os from "node:os"; void os;
 enum Phase { Prepare, Accept }
@@ -160,7 +160,7 @@ var old = [separator];`);
   expect(await debug.children(votes.variablesReference)).toEqual(["'a': 1"]);
 });
 
-it("evaluates globally as the next cell would, and shows values in all their forms", async () => {
+it("the debugger evaluates in the global scope, and richInspectVariables returns MIME bundles", async () => {
   const { debug, run } = await newDebuggedSession();
   await run(`const shown = { [Symbol.for("Jupyter.display")]: () => ({ "text/html": "<b>4</b>", "text/plain": "4" }) };
 const plain = { a: 1 };`);
@@ -175,7 +175,7 @@ const plain = { a: 1 };`);
   expect(await rich("nowhere")).toEqual({ data: {}, metadata: {} });
 });
 
-it("a variable of a frame can be copied to the notebook's", async () => {
+it("the debugger copies a local variable to the notebook's globals", async () => {
   const { debug, start, run } = await newDebuggedSession();
   const { ran } = start("function inner() { const deep = { a: [1] }; debugger; return deep }\ninner()");
   const { frames } = await debug.stopped();

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { newDebuggedSession } from "./debug-client.ts";
 
-it("stops at a breakpoint set before the cell has run, shows variables, steps, and goes on", async () => {
+it("the debugger stops at a breakpoint set in advance, shows variables, steps and continues", async () => {
   const { debug, start } = await newDebuggedSession();
   const code = `interface Vote { from: string; ballot: number }
 const votes: Vote[] = [{ from: "a", ballot: 1 }];
@@ -23,7 +23,7 @@ total + 1`;
   expect((await ran).result).toBe("3");
 });
 
-it("stops in functions called by later cells, after an await, and in every run of a cell", async () => {
+it("a breakpoint in a function is hit from later cells, after an await and after a rerun", async () => {
   const { debug, start, run } = await newDebuggedSession();
   const code = `%types warn
 let calls = 0;
@@ -47,7 +47,7 @@ async function twice(x: number) {
   await again.ran;
 });
 
-it("moves a breakpoint to the next line that has code, into the body of a function", async () => {
+it("the debugger moves a breakpoint to the next line with code, even into a function body", async () => {
   const { debug } = await newDebuggedSession();
   const code = `// nothing here
 type Id = string;
@@ -68,7 +68,7 @@ f("a");`;
   ]);
 });
 
-it("conditions, hit counts and logpoints", async () => {
+it("the debugger supports conditional breakpoints, hit counts and logpoints", async () => {
   const { debug, start } = await newDebuggedSession();
   const code = `for (let i = 0; i < 10; i++) {
   const square: number = i * i;

@@ -13,7 +13,7 @@ async function bundleOf(code: string): Promise<Bundle> {
 
 const textOf = async (code: string): Promise<string> => (await bundleOf(code))["text/plain"] ?? "";
 
-it("values are readable at a glance", async () => {
+it("a cell's result is formatted as readable text for each kind of value", async () => {
   const cases: readonly (readonly [code: string, text: string])[] = [
     ["new Map([['a', 1]])", "Map(1) { 'a' => 1 }"],
     ["new Set([1, 2])", "Set(2) { 1, 2 }"],
@@ -38,7 +38,7 @@ it("an error as a value shows its cause and the frames of cells", async () => {
   expect(text).toMatch(/^RangeError: far\n {4}at In \[\d+\]:1:1 \{\n {2}\[cause\]: Error: near\n/);
 });
 
-it("huge values and failing inspect methods do no harm", async () => {
+it("huge results are truncated, and a throwing inspect method does not fail the cell", async () => {
   expect(await textOf("Object.fromEntries(Array.from({ length: 50_000 }, (_, i) => ['k' + i, i]))")).toMatch(
     /k199: 199\n}\n… 49,800 more properties$/,
   );
@@ -84,7 +84,7 @@ it("a display method that never returns can be interrupted", async () => {
   expect(await resultOf("kept")).toBe("'kept'");
 });
 
-it("a list of records is a table, and text for those who show no HTML", async () => {
+it("an array of records is displayed as an HTML table with a plain-text fallback", async () => {
   const bundle = await bundleOf(
     "[{ b: 'x<y', a: 1 }, { a: 2.5, c: null }, { b: '', a: 3n, c: { deep: [1] } }]",
   );
@@ -128,7 +128,7 @@ it.each([
   expect(/It has no static image: (.*?)<script>/.exec(html)?.[1]).toBe(reason);
 });
 
-it("bytes of pictures are shown as pictures", async () => {
+it("image bytes are displayed as images", async () => {
   const buffer = `Buffer.from("${pngBase64}", "base64")`;
   const sized = { "image/png": pngBase64, "text/plain": "PNG image (70 bytes)" };
   expect(await bundleOf(buffer)).toEqual(sized);
@@ -149,7 +149,7 @@ it("bytes of pictures are shown as pictures", async () => {
   expect(pixels["image/png"]).toMatch(/^iVBORw0KGgo/);
 });
 
-it("display shows in the middle of a cell, in order, and its result is not shown twice", async () => {
+it("display() publishes outputs in order, and its return value is not displayed again", async () => {
   const ran = await run(`
     const slow = { [Symbol.for("Jupyter.display")]: async () => {
       await new Promise((resolve) => setTimeout(resolve, 20));
@@ -165,7 +165,7 @@ it("display shows in the middle of a cell, in order, and its result is not shown
   ]);
 });
 
-it("what was displayed can be shown anew, by its handle or by its id", async () => {
+it("a display can be updated through its handle or its id", async () => {
   const ran = await run(`
     const place = display(1);
     place.update(2);
@@ -185,7 +185,7 @@ it("what was displayed can be shown anew, by its handle or by its id", async () 
   expect(await errorOf("display('<b>', { raw: true })")).toMatch(/needs a MIME bundle/);
 });
 
-it("clearOutput removes what the cell has shown, at once or with what comes next", async () => {
+it("clearOutput publishes clear_output, with or without `wait`", async () => {
   const { messages } = await run("console.log(1); clearOutput({ wait: true }); clearOutput()");
   expect(messages.map(({ header, content }) => [header.msg_type, content["wait"]])).toEqual([
     ["execute_input", undefined],
@@ -195,7 +195,7 @@ it("clearOutput removes what the cell has shown, at once or with what comes next
   ]);
 });
 
-it("what a timer displays belongs to the cell that started it", async () => {
+it("display() in a timer is attributed to the cell that started the timer", async () => {
   const heard = session.listen();
   const first = session.kernel.execute(
     "let isLate = false; const timer = setInterval(() => { if (isLate) { clearInterval(timer); display('late'); } }, 5)",
@@ -206,7 +206,7 @@ it("what a timer displays belongs to the cell that started it", async () => {
     .toEqual([first.id]);
 });
 
-it("html, svg and md make displayables; what is inserted into markup is text, unless it is markup", async () => {
+it("the html, svg and md tags are displayable, and html and svg escape interpolated text", async () => {
   expect(
     (await bundleOf("html`<ul>${[1, 2].map((n) => html`<li>${n}</li>`)}</ul>${'<b>'}`"))["text/html"],
   ).toBe("<ul><li>1</li><li>2</li></ul>&lt;b&gt;");
@@ -219,7 +219,7 @@ it("html, svg and md make displayables; what is inserted into markup is text, un
   );
 });
 
-it("a cell may call its own things display, progress or html", async () => {
+it("a cell may shadow the built-ins display, progress and html", async () => {
   expect(
     await resultOf(
       "const display = 1; let html = 2; function progress() { return 3 } [display, html, progress()]",

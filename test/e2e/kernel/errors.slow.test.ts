@@ -10,7 +10,7 @@ const framesOf = ({ traceback }: Ran): readonly string[] =>
 /** How tracebacks call the cell. */
 const labelOf = ({ reply }: Ran): string => `In [${reply.execution_count}]`;
 
-it("an error names cell, line and column as typed, without our own frames", async () => {
+it("a traceback gives the cell, source line and column, and omits the kernel's frames", async () => {
   const ran = await run(
     `interface Shape { sides: number }\n\nfunction fail(shape: Shape): never {\n  throw new RangeError("bad " + shape.sides);\n}\nfail({ sides: 3 });`,
   );
@@ -20,7 +20,7 @@ it("an error names cell, line and column as typed, without our own frames", asyn
   expect(framesOf(ran)).toEqual([`    at fail (${labelOf(ran)}:4:9)`, `    at ${labelOf(ran)}:6:1`]);
 });
 
-it("in a function of an earlier cell, it shows that cell's source", async () => {
+it("an error in a function from an earlier cell shows that cell's source", async () => {
   const first = await run("class Odd extends Error {}\nfunction odd() {\n  throw new Odd('one');\n}");
   const ran = await run("\n  odd()");
   expect(ran.error).toBe("Odd: one");
@@ -34,7 +34,7 @@ it("in a function of an earlier cell, it shows that cell's source", async () => 
   ]);
 });
 
-it("in a local module, it names that file and its line, also where it had to be compiled", async () => {
+it("an error in a local module gives its file and source line, even if it was compiled", async () => {
   await write({
     "plain.ts": "export function fail(): never {\n  throw new Error('in');\n}",
     "more.ts": "enum E { A }\n\nexport const more = () => {\n  throw new Error('in ' + E.A);\n}",
@@ -50,7 +50,7 @@ it("in a local module, it names that file and its line, also where it had to be 
   expect(framesOf(old)[0]).toMatch(/old \(old one\.cjs:6:44\)$/);
 });
 
-it("causes and the errors of an AggregateError are shown with their places", async () => {
+it("a traceback shows causes and the errors of an AggregateError with their locations", async () => {
   const caused = await run("throw new Error('outer', {\n  cause: new TypeError('inner') })");
   expect(caused.traceback).toMatch(/\[cause\]: TypeError: inner\n +at In \[\d+\]:2:10/);
   const several = await run(
@@ -71,7 +71,7 @@ it.each([
     "Thrown: The thrown value cannot be shown, because inspecting it throws its own.",
   ],
   ["const f = () => f(); f()", "RangeError: Maximum call stack size exceeded"],
-])("whatever is thrown is shown: %s", async (code, error) => {
+])("the kernel reports any thrown value: %s", async (code, error) => {
   expect(await errorOf(code)).toBe(error);
 });
 

@@ -23,7 +23,7 @@ it("a cell's last expression is its result", async () => {
   }
 });
 
-it("executions are counted, announced, and silent when asked to be", async () => {
+it("execute_request counts executions, publishes execute_input and honours `silent`", async () => {
   const first = await run("1");
   const count = first.reply.execution_count ?? 0;
   expect(first.reply.status).toBe("ok");
@@ -38,7 +38,7 @@ it("executions are counted, announced, and silent when asked to be", async () =>
   expect((await run("3")).reply.execution_count).toBe(count + 1);
 });
 
-it("user_expressions are evaluated after the cell, each for itself", async () => {
+it("user_expressions are evaluated after the cell, and fail independently", async () => {
   const asked = { sum: "total * 2", shown: "({ a: 1 })", broken: "null!.x", wrong: "1 +", later: "await 5" };
   const reply = await ask("execute_request", { code: "let total = 21", user_expressions: asked });
   expect(reply["user_expressions"]).toMatchObject({
@@ -59,7 +59,7 @@ it("100,000 lines arrive completely, in order, before the cell is done", async (
   expect(messages.length).toBeLessThan(5_000);
 });
 
-it("both streams and the result keep their order, however something is written", async () => {
+it("stdout, stderr and the result keep their order across console and stream writes", async () => {
   const { messages } = await run(
     "console.log(1); console.error(2); process.stdout.write('3'); process.stderr.write(Buffer.from('4')); 5",
   );
@@ -73,14 +73,14 @@ it("both streams and the result keep their order, however something is written",
   ]);
 });
 
-it("what a cell's own processes write to our stdout is not lost", needsPosix, async () => {
+it("the output of a child process with inherited stdio appears in the cell", needsPosix, async () => {
   const { stdout, stderr } = await run(
     `import { execSync } from "node:child_process"; execSync("echo out; echo err >&2", { stdio: "inherit" });`,
   );
   expect({ stdout, stderr }).toEqual({ stdout: "out\n", stderr: "err\n" });
 });
 
-it("what a cell prints later is attributed to that cell, also by functions of others", async () => {
+it("delayed output is attributed to the cell that scheduled it", async () => {
   const { kernel } = session;
   const heard = session.listen();
   await run("const tell = () => console.log('late')");
@@ -93,7 +93,7 @@ it("what a cell prints later is attributed to that cell, also by functions of ot
     .toEqual([first.id, second.id]);
 });
 
-it("cells sent together with one that fails do not run and get no number, unless told otherwise", async () => {
+it("with stop_on_error, cells queued behind a failing cell get no execution count", async () => {
   const numbers = async (stopOnError: boolean): Promise<readonly (number | null)[]> => {
     const sent = ["1", "throw 1", "2", "3"].map((code) => session.kernel.execute(code, { stopOnError }));
     const replies = await Promise.all(sent.map(async ({ reply }) => reply));
@@ -104,7 +104,7 @@ it("cells sent together with one that fails do not run and get no number, unless
   expect(await numbers(false)).toEqual([0, 1, 2, 3]);
 });
 
-it("values show themselves, and libraries publish in the middle of a cell", async () => {
+it("Jupyter.display renders a result, and paxoslab.publish sends and updates displays", async () => {
   const { messages } = await run(`
     const publish = Reflect.get(globalThis, Symbol.for("paxoslab.publish"));
     publish({ data: { "text/plain": "first" }, transient: { display_id: "d" } });
@@ -120,7 +120,7 @@ it("values show themselves, and libraries publish in the middle of a cell", asyn
   expect(messages[3]?.content["data"]).toMatchObject({ "text/html": "<b>4</b>", "image/png": "AQI=" });
 });
 
-it("the requests every client sends are answered validly", async () => {
+it("kernel_info, is_complete, complete, inspect and comm_info requests get valid replies", async () => {
   const { kernel } = session;
   expect(await kernel.kernelInfo()).toMatchObject({
     status: "ok",
@@ -150,7 +150,7 @@ it("an invalid history_request gets an error reply", async () => {
   });
 });
 
-it("a garbage collection between the end of a cell and its result does no harm", async () => {
+it("a cell's result survives a garbage collection just after the cell ends", async () => {
   const { result, error } = await run(`
     require("node:v8").setFlagsFromString("--expose-gc");
     const collect = require("node:vm").runInNewContext("gc");

@@ -5,7 +5,7 @@ import { handedOut } from "../../../src/programs/study/stubs.ts";
 import { newSession } from "./session.ts";
 import { folderOfTest } from "../../folders.ts";
 
-it("the judge's verdict shows itself in a cell, with the calls that reproduce the failure", async () => {
+it("check() in a cell displays the verdict, with the calls that reproduce the failure", async () => {
   const folder = folderOfTest();
   await cp(handedOut("learner"), join(folder, "exercises/learner"), { recursive: true });
   const session = await newSession({ cwd: folder });

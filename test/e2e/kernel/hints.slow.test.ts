@@ -98,7 +98,7 @@ const exploring: readonly Exploring[] = [
   },
 ];
 
-it("ordinary cells run, and what TypeScript says of them follows in one line", async () => {
+it("by default, a cell with type errors runs and gets a one-line hint afterwards", async () => {
   const heard = session.listen();
   const hintOf = (id: unknown): string => printed(causedBy(id, heard), "stderr");
   const ids: unknown[] = [];
@@ -119,7 +119,7 @@ it("ordinary cells run, and what TypeScript says of them follows in one line", a
   );
 });
 
-it("a cell that cannot work is not run at all", async () => {
+it("a cell with an undefined name, a syntax error or a bad import is not run at all", async () => {
   await run("const members = 5");
   for (const [cell, error] of [
     ['console.log("ran"); membres + 1', "ReferenceError: membres is not defined. Did you mean members?"],
@@ -148,7 +148,7 @@ it("the error for a missing name says that its cell was not run", async () => {
   );
 });
 
-it("an object of an older class, and an import that does not exist, get their true reason", async () => {
+it("the kernel explains errors caused by an instance of a redefined class or a missing export", async () => {
   const heard = session.listen();
   const { reply } = await run("class Dog {}");
   await run("const rex = new Dog()");
@@ -170,13 +170,13 @@ it("an object of an older class, and an import that does not exist, get their tr
   expect(await resultOf("nope")).toBe("1");
 });
 
-it("a name that a function defines as a global is no mistake", async () => {
+it("a global that is defined at run time is not rejected as an undefined name", async () => {
   await run("function connect() { globalThis.database = 'ready'; }");
   expect(await resultOf("connect(); database")).toBe("'ready'");
   expect(await resultOf("typeof Bun === 'undefined' ? 'Node' : Bun.version")).toBe("'Node'");
 });
 
-it("a checker that is killed changes nothing but the hints, and the notebook says so", async () => {
+it("cells still run after the type checker is killed, and the kernel reports that it stopped", async () => {
   const { kernel } = session;
   await run("const kept: number = 1");
   await expect.poll(() => checkersOf(kernel.pid).length).toBe(1);

@@ -8,7 +8,7 @@ async function ask(kernel: Kernel, content: Readonly<Record<string, unknown>>): 
   return (await kernel.request("shell", "history_request", content)).content["history"];
 }
 
-it("what was typed is found again by later kernels, as the protocol asks for it", async () => {
+it("history_request finds the inputs of earlier kernel sessions", async () => {
   const { folder, kernel, run } = await newSession({ history: true });
   await run("const x = 1");
   await run("x + 1");
@@ -36,7 +36,7 @@ it("what was typed is found again by later kernels, as the protocol asks for it"
   expect((await readdir(join(folder, "history"))).toSorted()).toEqual(["1.jsonl", "2.jsonl"]);
 });
 
-it("is switched off by its variable, but for the session's own", async () => {
+it("with saved history disabled, history_request returns only the current session", async () => {
   const { kernel, run } = await newSession();
   await run("1");
   await kernel.restart();

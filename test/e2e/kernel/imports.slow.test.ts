@@ -11,7 +11,7 @@ const untyped = sharedSession();
 
 const inOneLine = (text: string | undefined): string | undefined => text?.replaceAll(/\s+/g, " ");
 
-it("of Node, of local TypeScript, JSON and CommonJS files, static and dynamic", async () => {
+it("a cell imports Node built-ins and TypeScript, JSON and CommonJS files, also dynamically", async () => {
   await write({
     "shape.ts": "export interface Shape { n: number }\nexport const n: number = 7;\nexport default 'd';",
     "data.json": `{ "value": 8 }`,
@@ -44,7 +44,7 @@ it("import.meta is that of a file beside the notebook", async () => {
   );
 });
 
-it("of packages: ES modules, also with top-level await, and all names of CommonJS", async () => {
+it("a cell imports ESM packages with top-level await, and named exports of CommonJS packages", async () => {
   const manifest = (name: string, type: string): string =>
     JSON.stringify({ name, type, exports: "./index.js" });
   await untyped.write({
@@ -60,7 +60,7 @@ it("of packages: ES modules, also with top-level await, and all names of CommonJ
   expect(result).toBe("[ { a: 1, b: 2 }, 1, 2, 2 ]");
 });
 
-it("of the package that brings the kernel, but of none that the kernel needs itself", async () => {
+it("a cell can import paxoslab, but not the kernel's own dependencies", async () => {
   await write({ "helper.ts": `export { majority } from "paxoslab/core";` });
   const cell = `import { majority } from "paxoslab/core"; import { majority as same } from "./helper.ts"; majority === same`;
   expect(await resultOf(cell)).toBe("true");
@@ -69,7 +69,7 @@ it("of the package that brings the kernel, but of none that the kernel needs its
   expect(await errorOf(`require("magic-string")`)).toMatch(complaint);
 });
 
-it("of local files that import each other in a circle, or are more than JavaScript with types", async () => {
+it("a cell imports local files with circular imports or non-erasable TypeScript syntax", async () => {
   await write({
     "even.ts":
       "import { odd } from './odd.ts'; export const even = (n: number): boolean => n === 0 || odd(n - 1);",
@@ -89,7 +89,7 @@ it("of local files that import each other in a circle, or are more than JavaScri
   expect(result).toBe("[ 'kind 2!', 'm' ]");
 });
 
-it("of a type that is not marked as one, by a module", async () => {
+it("a local module may import a type without the `type` modifier", async () => {
   await write({
     "types.ts": "export interface Point { x: number }\nexport const origin = { x: 0 };",
     "user.ts":
@@ -98,7 +98,7 @@ it("of a type that is not marked as one, by a module", async () => {
   expect(await resultOf(`import { at } from "./user.ts"; at`)).toBe("{ x: 0 }");
 });
 
-it("of edited files, also when imported by another, bring what is in them now", async () => {
+it("import reloads edited files, including transitive imports", async () => {
   await write({
     "inner.ts": "export const word: string = 'before';",
     "outer.ts": "export { word } from './inner.ts';",
@@ -119,7 +119,7 @@ it("of edited files, also when imported by another, bring what is in them now", 
   expect(await resultOf("loadedAt")).toBe(loadedAt);
 });
 
-it("of edited files by require, also where a neighbour has required them before", async () => {
+it("require reloads edited files, even if another module has already required them", async () => {
   await write({
     "some.json": `{ "value": 1 }`,
     "reads.cjs": "exports.value = require('./some.json').value;",
@@ -131,7 +131,7 @@ it("of edited files by require, also where a neighbour has required them before"
   expect(await resultOf(cell)).toBe("[ 22, 22, 22 ]");
 });
 
-it("of a project of CommonJS, as TypeScript compiles it", async () => {
+it("a cell imports TypeScript files from a CommonJS project", async () => {
   await write({
     "old/package.json": `{ "type": "commonjs" }`,
     "old/lib.ts": `import { basename } from "path"; import { dyn } from "./dyn.js"; export const here = [basename(__dirname), dyn];`,
@@ -148,7 +148,7 @@ it("of a project of CommonJS, as TypeScript compiles it", async () => {
   expect(inOneLine(result)).toBe("[ [ 'old', 'dyn' ], { a: 5 } ]");
 });
 
-it("of CommonJS packages give all that esModuleInterop promises, to cells and to files", async () => {
+it("CommonJS packages are imported with esModuleInterop semantics, in cells and in files", async () => {
   await write({
     "node_modules/made/package.json": `{ "name": "made", "types": "index.d.ts" }`,
     "node_modules/made/index.d.ts": "export default function make(): string; export const extra: number;",
@@ -163,7 +163,7 @@ it("of CommonJS packages give all that esModuleInterop promises, to cells and to
   expect(inOneLine(result)).toBe("[ 'made', 1, 1, [ 'made', 1 ], 1 ]");
 });
 
-it("of what was broken or missing work as soon as it is mended", async () => {
+it("a failed import succeeds once the broken or missing file is fixed", async () => {
   const attempt = async (name: string): Promise<string | undefined> => {
     const { result, error } = await untyped.run(`import { x } from "./${name}.ts"; x`);
     return error ?? result;
@@ -181,7 +181,7 @@ it("of what was broken or missing work as soon as it is mended", async () => {
   expect([await attempt("broken"), await attempt("lacks"), await attempt("behind")]).toEqual(["1", "2", "3"]);
 });
 
-it("of a missing module give a clear error", async () => {
+it("importing a missing package, file or export gives a clear error", async () => {
   expect(await untyped.errorOf(`import x from "no-such-package"`)).toMatch(
     /^Error: Cannot find package 'no-such-package'/,
   );
@@ -195,7 +195,7 @@ it("of a missing module give a clear error", async () => {
   expect(result).toBe("'.b'");
 });
 
-it("of a missing export are type errors even if the name is unused", async () => {
+it("importing a missing export is a type error even if the name is unused", async () => {
   expect(await errorOf(`import { jion } from "node:path"`)).toMatch(/has no exported member.*jion/);
 });
 
@@ -209,20 +209,20 @@ const greeter = (folder: string): Readonly<Record<string, string>> => ({
 it.for([
   ["import", "import { greet } from 'late'"],
   ["require", "const { greet } = require('tardy')"],
-] as const)("of a package that was missing work once it is there, by %s", async ([, line]) => {
+] as const)("%s finds a previously missing package once it is installed", async ([, line]) => {
   const [, name = ""] = /'(.+)'/.exec(line) ?? [];
   expect(await untyped.errorOf(line)).toMatch(`npm install ${name}`);
   await untyped.write(greeter(`node_modules/${name}`));
   expect(await untyped.resultOf(`${line}\ngreet("you")`)).toBe("'hello you'");
 });
 
-it("of a package that was missing bring its types, also to a cell that says more", async () => {
+it("the type checker finds the types of a previously missing package once it is installed", async () => {
   expect(await errorOf("import { greet } from 'late'")).toMatch(/npm install late/);
   await write(greeter("node_modules/late"));
   expect(await errorOf("import { greet } from 'late'\ngreet(1)")).toMatch(/not assignable/);
 });
 
-it("of a package that a line of the same cell installs, with its types", async () => {
+it("a cell imports a package, with its types, that %npm installs in the same cell", async () => {
   await write(greeter("greeter"));
   expect(await errorOf("import { greet } from 'greeter'")).toMatch(/npm install greeter/);
   const install = "%npm install ./greeter --offline --no-audit --no-fund";

@@ -8,7 +8,7 @@ import { newGate } from "../gate.ts";
 
 const message = "Interrupted: The cell was interrupted.";
 
-describe("stops, and variables are kept", () => {
+describe("an interrupt stops the cell and keeps the variables", () => {
   const session = sharedSession();
   const { run, resultOf } = session;
 
@@ -33,7 +33,7 @@ describe("stops, and variables are kept", () => {
     ["a loop in an interval", "setInterval(() => { ready(); while (true) {} }); await new Promise(() => {})"],
     ["a loop after a promise", "await Promise.resolve().then(() => { ready(); while (true) {} })"],
     [
-      "ticks without end",
+      "an endless nextTick chain",
       "process.nextTick(function f() { ready(); process.nextTick(f); }); await new Promise(() => {})",
     ],
     [
@@ -50,7 +50,7 @@ describe("stops, and variables are kept", () => {
       "let a; for (let i = 0; ; i++) { a = new Array(1000); if (i === 50_000) ready(); }",
     ],
     ["a catastrophic regular expression", "ready(); /(a+)+$/.test('a'.repeat(60) + 'b')"],
-    ["a wait of the thread", "ready(); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)"],
+    ["Atomics.wait", "ready(); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)"],
     [
       "a wait for another process",
       "execFileSync('sh', ['-c', 'echo ready; exec sleep 600'], { stdio: 'inherit' })",
@@ -64,7 +64,7 @@ describe("stops, and variables are kept", () => {
   });
 });
 
-describe("what a stopped cell has left", () => {
+describe("an interrupt cancels the cell's background work", () => {
   const session = sharedSession();
   const { run, resultOf, write } = session;
 
@@ -103,7 +103,7 @@ describe("what a stopped cell has left", () => {
       "errors in timers",
       "setInterval(() => { if (isStopped) throw new Error('late'); }, 5); tick(); await new Promise(() => {})",
     ],
-  ])("%s: runs no more and prints no more", async (_, code) => {
+  ])("%s stop running and printing", async (_, code) => {
     expect((await session.interrupted(code)).error).toBe(message);
     const count = Number(await resultOf("count"));
     expect(count).toBeGreaterThan(0);
@@ -112,7 +112,7 @@ describe("what a stopped cell has left", () => {
     expect(Number(await resultOf("count"))).toBeLessThanOrEqual(count + 1);
   });
 
-  it("does not touch what other cells have left", async () => {
+  it("the background work of other cells continues", async () => {
     await run(`
       let beats = 0, rounds = 0;
       setInterval(() => beats++, 5);
@@ -122,7 +122,7 @@ describe("what a stopped cell has left", () => {
     await expect.poll(async () => resultOf("[beats > 1, rounds > 1]")).toBe("[ true, true ]");
   });
 
-  it("does not keep a module from loading that it was waiting for", async () => {
+  it("a module that the cell was importing can still be loaded", async () => {
     await write({
       "slow.mjs":
         "console.log('ready'); while (!globalThis.mayLoad) await new Promise((r) => setTimeout(r, 5)); export const slow = 'loaded';",
@@ -133,7 +133,7 @@ describe("what a stopped cell has left", () => {
   });
 });
 
-describe("what a stopped cell cleans up", () => {
+describe("cleanup after an interrupt", () => {
   const session = sharedSession();
   const { run, write } = session;
 
@@ -160,25 +160,29 @@ describe("what a stopped cell cleans up", () => {
   });
 
   it.each([
-    ["after a wait", "try { await never() } catch { log('caught') } finally { log('a') }", "a"],
-    ["after a loop without await", "try { spin() } finally { // why\n log('a') }", "a"],
     [
-      "once, though the code goes on",
+      "runs finally after an await",
+      "try { await never() } catch { log('caught') } finally { log('a') }",
+      "a",
+    ],
+    ["runs finally after a synchronous loop", "try { spin() } finally { // why\n log('a') }", "a"],
+    [
+      "runs finally only once in an asynchronous loop",
       "try { for (;;) { await fsp.stat('.'); ready() } } finally { await fsp.stat('.'); log('a') }",
       "a",
     ],
     [
-      "from the inside",
+      "runs nested finally blocks innermost first",
       "try { try { for (let i = 7; ; ) try { await never() } finally { log(i); continue } } finally { log('b') } } finally { log('c') }",
       "7 b c",
     ],
     [
-      "nothing that is over or not begun",
+      "skips try blocks that have finished or not begun",
       "try { try {} finally { if (isOver) log('b') } var isOver = true; await never(); try {} finally { log('c') } } finally { log('a') }",
       "a",
     ],
     [
-      "resources",
+      "disposes `using` resources",
       "using a = resource('a'); { await using b = resource('b'); try { await never() } finally { log('c') } }",
       "c b a",
     ],
@@ -200,7 +204,7 @@ describe("what a stopped cell cleans up", () => {
     expect([error, stdout.split(/\s/).join(" "), stderr]).toEqual([message, `ready ${words} `, ""]);
   });
 
-  it("goes on after a block that fails or never ends, and says so", async () => {
+  it("continues after a finally block that throws or hangs, and reports both", async () => {
     const code =
       "try { try { try { await never() } finally { throw new Error('stuck') } } finally { for (;;); } } finally { log('a') }";
     const { error, stdout, stderr } = await session.interrupted(code);
@@ -210,7 +214,7 @@ describe("what a stopped cell cleans up", () => {
     );
   });
 
-  it("the cells that waited say why they did not run", async () => {
+  it("queued cells fail with NotRun and the reason", async () => {
     const [running, waiting] = [run("await new Promise(() => {})"), run("1")];
     await session.kernel.kernelInfo();
     await session.kernel.interrupt();
@@ -264,14 +268,14 @@ it("a flood of output loses no line and repeats none, wherever in a write the in
   }
 });
 
-it("by SIGINT too, which also reaches what the cell waits for", async () => {
+it("SIGINT interrupts both a busy loop and a pending await", async () => {
   const session = await newSession({ spec: { ...ownSpec(), interruptMode: "signal" } });
   expect((await session.interrupted("ready(); while (true) {}")).error).toBe(message);
   expect((await session.interrupted("ready(); await new Promise(() => {})")).error).toBe(message);
   expect(await session.resultOf("1")).toBe("1");
 });
 
-it("stops a cell that arrives later than its interrupt, since each has its own socket", async () => {
+it("an interrupt stops its cell even if it overtakes the execute_request", async () => {
   const [node = "", ownKernel = "", connectionFile = ""] = ownSpec().argv;
   const argv = [node, join(import.meta.dirname, "late-cells.mjs"), ownKernel, connectionFile];
   const session = await newSession({ spec: { ...ownSpec(), argv } });
@@ -281,7 +285,7 @@ it("stops a cell that arrives later than its interrupt, since each has its own s
   expect(await session.resultOf("1")).toBe("1");
 });
 
-it("does not stop a cell that waits for its turn and may run after errors", async () => {
+it("an interrupt does not abort queued cells if stop_on_error is false", async () => {
   const { run, kernel } = await newSession();
   const [running, waiting] = [run("await new Promise(() => {})", { stopOnError: false }), run("1")];
   // Requests on one socket arrive in order, so both cells are there when this one is answered.
@@ -291,7 +295,7 @@ it("does not stop a cell that waits for its turn and may run after errors", asyn
   expect((await waiting).result).toBe("1");
 });
 
-it("at whatever moment it comes, from a cell's first microsecond on, with or without types", async () => {
+it("an interrupt stops a cell however early it arrives, with or without type checking", async () => {
   const session = await newSession({ env: typed });
   for (let delay = 0; delay < 30; delay++) {
     const ran = session.run(delay % 2 === 0 ? "while (true) {}" : "await new Promise(() => {})");

@@ -4,7 +4,7 @@ import { sharedSession } from "./session.ts";
 /** What TypeScript becomes when it runs; that its types are right is told elsewhere. */
 const { run, resultOf, errorOf } = sharedSession();
 
-it("everything declared can be declared again, as anything", async () => {
+it("a later cell can redeclare a name with any kind of declaration", async () => {
   const declarations = [
     "const it = 'const'",
     "let it = 'let'",
@@ -24,7 +24,7 @@ it("everything declared can be declared again, as anything", async () => {
   expect(seen).toEqual([...once, ...once]);
 });
 
-it("functions see what later cells declare, and call what they define", async () => {
+it("a function sees variables and functions that later cells declare or redeclare", async () => {
   await run("let n = 1; function f() { return n + g(); }");
   await run("function g() { return 10; }");
   expect(await resultOf("f()")).toBe("11");
@@ -34,7 +34,7 @@ it("functions see what later cells declare, and call what they define", async ()
   expect(await resultOf("f()")).toBe("22");
 });
 
-it("a constant stays what it is, until a later cell declares the name anew", async () => {
+it("assigning to a constant throws, until a later cell redeclares it with let", async () => {
   const complaint = "TypeError: Assignment to constant variable.";
   await run("const limit = 1; import { sep } from 'node:path'; function raise() { limit++; } ");
   for (const code of [
@@ -54,7 +54,7 @@ it("a constant stays what it is, until a later cell declares the name anew", asy
   expect(await resultOf("raise(); limit = limit * 2; limit")).toBe("22");
 });
 
-it("var belongs to the whole cell, and does not mind a let of an earlier one", async () => {
+it("var is hoisted to the whole cell, and may redeclare an earlier cell's let", async () => {
   await run("let i = 'before'");
   const { result } = await run(
     "for (var i = 0, seen = []; i < 3; i++) { var last = i; seen.push(i); } [i, last, seen]",
@@ -66,14 +66,14 @@ it("var belongs to the whole cell, and does not mind a let of an earlier one", a
   expect(await resultOf("early = 1; var early; early")).toBe("1");
 });
 
-it("export is allowed and changes nothing", async () => {
+it("exported declarations in a cell behave like ordinary ones", async () => {
   await run(
     "export const a = 1; export function b() { return a; } export default class C {}; export { a as z };",
   );
   expect(await resultOf("[a, b(), typeof C]")).toBe("[ 1, 1, 'function' ]");
 });
 
-it("enums, namespaces, parameter properties, abstract classes", async () => {
+it("cells support enums, namespaces, parameter properties and abstract classes", async () => {
   await run(`
     enum Colour { Red, Green = 5 }
     namespace Geo { export const pi = 3; export namespace Deep { export const e = 2; } }
@@ -85,7 +85,7 @@ it("enums, namespaces, parameter properties, abstract classes", async () => {
   expect(await resultOf("enum Colour { Blue }\nColour")).toBe("{ '0': 'Blue', Blue: 0 }");
 });
 
-it("decorators of the standard, also in two cells", async () => {
+it("standard decorators work within a cell and across cells", async () => {
   await run(`
     const log: string[] = [];
     const note = (value: any, context: any) => { log.push(context.kind + " " + String(context.name)); };
@@ -97,7 +97,7 @@ it("decorators of the standard, also in two cells", async () => {
   );
 });
 
-it("using and await using give back at the end of the cell, in reverse order, whatever happens", async () => {
+it("using and await using dispose at the end of the cell in reverse order, even after an error", async () => {
   await run(`const resource = (name: string) => ({
     name,
     [Symbol.dispose]() { console.log("closed " + name); },
@@ -117,7 +117,7 @@ it("using and await using give back at the end of the cell, in reverse order, wh
   expect(await errorOf("using f = 5 as any")).toBe("TypeError: Property [Symbol.dispose] is not a function.");
 });
 
-it("await, for await and loops of them at the top", async () => {
+it("cells support top-level await and for await", async () => {
   const { stdout } = await run(
     "for await (const x of (async function* () { yield 1; yield 2; })()) console.log(x);",
   );
@@ -127,7 +127,7 @@ it("await, for await and loops of them at the top", async () => {
   );
 });
 
-it("the thread is a main thread: it may change its folder, and load what only main threads can", async () => {
+it("cells run on a main thread, so process.chdir works", async () => {
   expect(
     await resultOf(
       "const before = process.cwd(); process.chdir('/'); const there = process.cwd(); process.chdir(before); there",

@@ -49,13 +49,13 @@ it("a restart gives a fresh process to the same client", async () => {
   expect((await run("typeof x")).result).toBe("'undefined'");
 });
 
-it("two restarts at once leave one process", async () => {
+it("the kernel still runs cells after two concurrent restarts", async () => {
   const { kernel, run } = await newSession();
   await Promise.all([kernel.restart(), kernel.restart()]);
   expect((await run("1")).result).toBe("1");
 });
 
-it("a killed kernel is noticed, and can be restarted", async () => {
+it("the client detects a killed kernel, and can restart it", async () => {
   const { kernel, run } = await newSession();
   const waiting = kernel.execute("await new Promise(() => {})");
   process.kill(kernel.pid ?? 0, "SIGKILL");
@@ -66,7 +66,7 @@ it("a killed kernel is noticed, and can be restarted", async () => {
   expect((await run("1")).result).toBe("1");
 });
 
-it("on Windows a kernel that only a signal stops is left alone, and the client is told why", async () => {
+it("on Windows, interrupting a signal-mode kernel throws and leaves the kernel running", async () => {
   const kernel = await startKernel({ ...ownSpec(), interruptMode: "signal" }, { cwd: process.cwd() });
   onTestFinished(() => kernel.shutdown());
   const here = Object.getOwnPropertyDescriptor(process, "platform")!;
@@ -96,13 +96,13 @@ it.each([
   ["no argument", undefined, "The kernel needs the path of a Jupyter connection file as its argument."],
   ["a file that is not there", "nowhere.json", "File not found: nowhere.json"],
   ["a folder", tmpdir(), `Cannot use the connection file ${tmpdir()}: it is a folder.`],
-])("given %s, it prints a one-line error", (_, argument, sentence) => {
+])("given %s, the kernel prints a one-line error", (_, argument, sentence) => {
   const { stderr, status } = runKernel(argument);
   expect(stderr).toBe(`${sentence}\n`);
   expect(status).toBe(2);
 });
 
-it("a connection file that it cannot use: one sentence and an exit code", async () => {
+it("the kernel exits with 2 and a one-line error for an invalid connection file", async () => {
   const path = await newFile("{");
   expect(runKernel(path)).toMatchObject({
     stderr: `Cannot use the connection file ${path}: it is not valid JSON.\n`,
@@ -110,7 +110,7 @@ it("a connection file that it cannot use: one sentence and an exit code", async 
   });
 });
 
-it("a port that another program has: one sentence and an exit code", async () => {
+it("the kernel exits with 1 and a one-line error if a port is in use", async () => {
   const other = createServer().listen(0, "127.0.0.1");
   await once(other, "listening");
   onTestFinished(() => void other.close());
@@ -123,7 +123,7 @@ it("a port that another program has: one sentence and an exit code", async () =>
 });
 
 it.each(["control", "shell"] as const)(
-  "asked on %s to shut down, it replies, tells all, and ends well; the next may have its ports",
+  "on shutdown_request over %s, the kernel replies, broadcasts, exits and frees its ports",
   async (channel) => {
     const first = await newWireKernel();
     await first.client.start("while (true) {}");
@@ -137,7 +137,7 @@ it.each(["control", "shell"] as const)(
   },
 );
 
-it("a polite signal ends it as well, and all that it has started", needsLinux, async () => {
+it("SIGTERM shuts down the kernel and all its child processes", needsLinux, async () => {
   const { client, process: kernel, whenExited } = await newWireKernel({ env: typed });
   await client.execute(`import { spawn } from "node:child_process"; spawn("sleep", ["1000"])`);
   const started = await descendantsOf(kernel.pid);
@@ -145,10 +145,10 @@ it("a polite signal ends it as well, and all that it has started", needsLinux, a
   expect(started.length).toBeGreaterThanOrEqual(3);
   kernel.kill("SIGTERM");
   expect(await whenExited).toBe(0);
-  await expect.poll(() => started.filter(isAtWork)).toEqual([]);
+  await expect.poll(() => started.filter(isLiveProcess)).toEqual([]);
 });
 
-it("it exits when its parent process is gone", async () => {
+it("the kernel exits when its parent process dies", async () => {
   // Stands for a Jupyter server that was killed.
   const parent = spawn(process.execPath, ["-e", "process.stdin.resume()"], {
     stdio: ["pipe", "ignore", "ignore"],
@@ -159,7 +159,7 @@ it("it exits when its parent process is gone", async () => {
   expect(await whenExited).toBe(0);
 });
 
-it("its sockets may be files instead of ports", needsPosix, async () => {
+it("the kernel supports the ipc transport", needsPosix, async () => {
   const folder = folderOfTest();
   const { client } = await newWireKernel({
     connection: { ...(await newConnection()), transport: "ipc", ip: join(folder, "kernel") },
@@ -167,7 +167,7 @@ it("its sockets may be files instead of ports", needsPosix, async () => {
   expect((await client.execute("6 * 7")).result).toBe("42");
 });
 
-it("the heart beats while a cell spins", async () => {
+it("the heartbeat replies while a cell is in a busy loop", async () => {
   const { client, connection } = await newWireKernel();
   await client.start("while (true) {}");
   const heart = new Request({ linger: 0, receiveTimeout: 5_000 });
@@ -180,7 +180,7 @@ it("the heart beats while a cell spins", async () => {
 });
 
 /** Orphans that have ended keep their ids until their new parent takes notice. */
-function isAtWork(pid: number): boolean {
+function isLiveProcess(pid: number): boolean {
   const stat = `/proc/${pid}/stat`;
   return existsSync(stat) && !readFileSync(stat, "utf8").includes(") Z ");
 }

@@ -9,7 +9,7 @@ const session = sharedSession({ env: { PAXOSLAB_KERNEL_MEMORY_MB: "200" } });
 const { run, resultOf } = session;
 const isPosix = process.platform !== "win32";
 
-describe("the end of the cells' process ends the cell and its variables, not the kernel", () => {
+describe("when the cell process dies, the cell fails and variables are lost, but the kernel survives", () => {
   it.each([
     ["process.exit(3)", "ProcessExit: The code called process.exit(3)."],
     ["await null; process.exit()", "ProcessExit: The code called process.exit(0)."],
@@ -47,7 +47,7 @@ it.each([
   ["arrays", "const all: unknown[] = []; while (true) all.push(new Array(1000).fill(0))"],
   ["buffers", "const all: unknown[] = []; while (true) all.push(Buffer.alloc(1e6, 1))"],
   ["bytes at once", "new Uint8Array(3e9).fill(1)"],
-])("too many %s end the cell and its variables, not the kernel", async (_, code) => {
+])("allocating too many %s fails the cell with OutOfMemory, and the kernel survives", async (_, code) => {
   const { error, traceback } = await run(code);
   expect(error).toBe("OutOfMemory: The cell exceeded the memory limit of 200 MB.");
   expect(traceback).toContain(advice);
@@ -66,13 +66,13 @@ it.each([
   expect(await resultOf("1")).toBe("1");
 });
 
-it("cells that wait behind one that ends the process run in the next, if they are to run at all", async () => {
+it("without stop_on_error, a cell queued behind process.exit runs in the new process", async () => {
   const sent = ["process.exit(1)", "2"].map((code) => session.kernel.execute(code, { stopOnError: false }));
   const replies = await Promise.all(sent.map(async ({ reply }) => reply));
   expect(replies.map(({ status }) => status)).toEqual(["error", "ok"]);
 });
 
-it("what the cells have started goes with their process, and that with the kernel", needsPosix, async () => {
+it("child processes die with the cell process, which dies with the kernel", needsPosix, async () => {
   const pid = Number(
     await resultOf(
       "import { spawn } from 'node:child_process'; spawn('sleep', ['60'], { stdio: 'ignore' }).pid",
@@ -89,7 +89,7 @@ it("what the cells have started goes with their process, and that with the kerne
 
 const untilGone = async (pid: number): Promise<void> => expect.poll(() => isRunning(pid)).toBe(false);
 
-it("says why a name is missing after a restart, and why no process can start", async () => {
+it("the kernel explains a name lost in a restart, and a cell process that cannot start", async () => {
   const { run, folder } = await newSession();
   await run("const fine = 1");
   await run("const early = 1; throw new Error('stop')");

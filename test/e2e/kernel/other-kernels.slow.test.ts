@@ -10,7 +10,7 @@ async function shown(code: string): Promise<Ran["shown"]> {
   return ran.shown;
 }
 
-describe("a notebook for Deno", () => {
+describe("Deno compatibility", () => {
   it("shows values with Deno.jupyter", async () => {
     const bundle = `{ "text/markdown": "some *text*" }`;
     const markdown = ["display_data", { "text/markdown": "some *text*" }];
@@ -51,14 +51,14 @@ describe("a notebook for Deno", () => {
     expect(result).toBe(`'["hello you",9,true,["a.txt"]]'`);
   });
 
-  it("does not remove a folder with files unless it is told to", async () => {
+  it("Deno.remove rejects a non-empty folder by default", async () => {
     const ran = await run(
       `Deno.mkdirSync("full"); Deno.writeTextFileSync("full/a", ""); await Deno.remove("full")`,
     );
     expect(ran.error).toMatch(/ENOTEMPTY/);
   });
 
-  it("runs programs and tests", async () => {
+  it("supports Deno.Command and Deno.test", async () => {
     const ran = await run(`
       const { code, stdout } = await new Deno.Command(Deno.execPath(), { args: ["-p", "6 * 7"] }).output();
       [code, new TextDecoder().decode(stdout).trim()]
@@ -71,7 +71,7 @@ describe("a notebook for Deno", () => {
     expect(test.stderr).toMatch(/^one failed:\n[^]*not three/);
   });
 
-  it("makes a test of each case", async () => {
+  it("Deno.test.each runs one test per case", async () => {
     const { stderr } = await run(`
       const fail = (value) => { throw new Error(JSON.stringify(value)); };
       Deno.test.each([[1, 2]])("%#: %i + %i", (a, b) => fail(a + b));
@@ -80,7 +80,7 @@ describe("a notebook for Deno", () => {
     expect(stderr).toMatch(/^0: 1 \+ 2 failed:[^]*Error: 3[^]*^in Kurla failed:[^]*Error: \{"ward"/m);
   });
 
-  it("writes to a program that it names by a URL, and may set an exit code", async () => {
+  it("Deno.spawn accepts a URL and piped stdin, and Deno.exitCode can be set", async () => {
     const { result } = await run(`
       const args = ["-e", "process.stdin.pipe(process.stdout)"];
       const child = Deno.spawn(require("node:url").pathToFileURL(process.execPath), { args, stdin: "piped", stdout: "piped" });
@@ -104,7 +104,7 @@ describe("a notebook for Deno", () => {
     expect([error, result]).toEqual([undefined, "[ 3, 'you', null, 'hello you' ]"]);
   });
 
-  it("serves pages to later cells", async () => {
+  it("Deno.serve keeps serving requests from later cells", async () => {
     const { stdout } = await run(`
       const server = Deno.serve({ port: 0 }, async (request) => {
         const { pathname } = new URL(request.url);
@@ -146,14 +146,14 @@ describe("a notebook for Deno", () => {
     expect(await run(cell)).toMatchObject({ error: undefined, result });
   });
 
-  it("gets an alternative for unsupported parts of Deno", async () => {
+  it("an unsupported API throws an error that suggests an alternative", async () => {
     const { error } = await run(`Deno.connect({ port: 80 })`);
     expect(error).toMatchInlineSnapshot(
       `"Error: Deno.connect is not supported by this kernel. Use connect from "node:net" instead."`,
     );
   });
 
-  it("uses Deno in its own files, too; packages see no Deno", async () => {
+  it("local modules can use Deno, although it is not a property of globalThis", async () => {
     await write({ "home.ts": `export const folder = (): string => Deno.cwd();` });
     const cell = `import { folder } from "./home.ts"; [folder() === process.cwd(), "Deno" in globalThis, typeof Deno]`;
     expect(await resultOf(cell)).toBe("[ true, false, 'object' ]");
@@ -162,7 +162,7 @@ describe("a notebook for Deno", () => {
   });
 });
 
-it("a notebook for tslab shows what it shows there", async () => {
+it("the kernel supports tslab's display API", async () => {
   const cell = `
     import * as tslab from "tslab";
     tslab.display.html("<b>hi</b>");
@@ -190,7 +190,7 @@ it("a test of node:test prints why it fails", async () => {
   expect(stderr).not.toContain("right failed");
 });
 
-it("decorators of both kinds need no setting", async () => {
+it("legacy and standard decorators both work without configuration", async () => {
   await run("const field = () => (target: object, key: string) => console.log(key);");
   const ran = [
     await run("class Car { @field() plate?: string }"),

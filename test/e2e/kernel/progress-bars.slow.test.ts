@@ -23,7 +23,7 @@ function finals(ran: Ran): readonly string[] {
   );
 }
 
-it("a bar shows itself once, then in place, ten times a second, to its end", async () => {
+it("progress() displays one bar, and updates it at most ten times a second until it is done", async () => {
   const start = performance.now();
   const ran = await run(`
     let sum = 0;
@@ -46,7 +46,7 @@ it("a bar shows itself once, then in place, ten times a second, to its end", asy
   expect(all.length - 2).toBeLessThanOrEqual((performance.now() - start) / 100);
 });
 
-it("a fast loop is shown seldom", async () => {
+it("progress() throttles its updates in a fast loop", async () => {
   const ran = await run(
     "let n = 0; for (const i of progress(Array(1_000_000).keys(), { total: 1e6 })) n += i",
   );
@@ -54,7 +54,7 @@ it("a fast loop is shown seldom", async () => {
   expect(ran.messages.length).toBeLessThan(60);
 });
 
-it("knows the size of arrays, sets and maps, and counts what has none", async () => {
+it("progress() takes the total from a collection's size, and only counts for a generator", async () => {
   const ran = await run(`
     for (const _ of progress(new Set([1, 2]))) {}
     for (const _ of progress(new Map([[1, 2]]))) {}
@@ -95,7 +95,7 @@ it.each([
     "for (const n of progress([1, 2, 3])) if (n === 2) process.kill(process.pid, 'SIGKILL')",
     ["lost at 0/3 or later, when the process ended"],
   ],
-])("ends tidily by %s", async (_, code, expected) => {
+])("progress() shows the final state of a loop ended by %s", async (_, code, expected) => {
   expect(finals(await run(code))).toEqual(expected);
 });
 
@@ -107,7 +107,7 @@ async function interrupted(code: string): Promise<readonly string[]> {
   return finals(ran);
 }
 
-it("a loop that is interrupted ends its bar, exactly where it was", async () => {
+it("progress() shows the count at which a loop was interrupted", async () => {
   const [text = "", ...others] = await interrupted(
     `let seen = 0; for (const n of progress(${naturals}, { total: 5e9 })) { seen = n; if (n > 1e5) ready(); }`,
   );
@@ -124,15 +124,15 @@ it.each([
     /^interrupted at [1-9]\d*$/,
   ],
   [
-    "a stream that never comes",
+    "a stalled stream",
     "for await (const n of progress((async function* () { yield 1; ready(); await new Promise(() => {}) })()));",
     /^interrupted at 1$/,
   ],
-])("%s that is interrupted ends its bar", async (_, code, expected) => {
+])("progress() marks its bar as interrupted in %s", async (_, code, expected) => {
   expect(await interrupted(code)).toEqual([expect.stringMatching(expected)]);
 });
 
-it("bars within bars share one place, and a line is used again", async () => {
+it("nested progress bars share one display, and inner bars reuse a line", async () => {
   const ran = await run(`
     for (const a of progress([1, 2, 3], { label: "outer" })) {
       for (const b of progress([1, 2], { label: "inner " + a })) await new Promise((r) => setTimeout(r, 20));
@@ -141,7 +141,7 @@ it("bars within bars share one place, and a line is used again", async () => {
   expect(finals(ran)).toEqual(["outer 3/3 done", "inner 3 2/2 done"]);
 });
 
-it("a value that is not iterable is rejected at once", async () => {
+it("progress() rejects a non-iterable value and a negative total", async () => {
   expect(await errorOf("progress(5 as any)")).toMatchInlineSnapshot(
     `"TypeError: progress() needs something to iterate over, such as an array or a stream, not 5."`,
   );

@@ -4,21 +4,24 @@ import { sharedWireKernel, WireClient } from "./wire-client.ts";
 
 const kernel = sharedWireKernel();
 
-it.each(["shell", "control"] as const)("kernel_info on %s says what we are and can", async (channel) => {
-  const { client } = kernel;
-  const { reply } = await client.ask(channel, "kernel_info_request");
-  expect(reply).toMatchObject({
-    status: "ok",
-    protocol_version: "5.5",
-    implementation: "paxoslab",
-    language_info: { name: "typescript", file_extension: ".ts", mimetype: "text/typescript" },
-    supported_features: expect.any(Array) as unknown,
-    banner: expect.stringContaining("TypeScript") as unknown,
-    help_links: expect.arrayContaining([
-      { text: expect.any(String) as unknown, url: expect.stringContaining("https://") as unknown },
-    ]) as unknown,
-  });
-});
+it.each(["shell", "control"] as const)(
+  "kernel_info on %s reports the protocol version, language and features",
+  async (channel) => {
+    const { client } = kernel;
+    const { reply } = await client.ask(channel, "kernel_info_request");
+    expect(reply).toMatchObject({
+      status: "ok",
+      protocol_version: "5.5",
+      implementation: "paxoslab",
+      language_info: { name: "typescript", file_extension: ".ts", mimetype: "text/typescript" },
+      supported_features: expect.any(Array) as unknown,
+      banner: expect.stringContaining("TypeScript") as unknown,
+      help_links: expect.arrayContaining([
+        { text: expect.any(String) as unknown, url: expect.stringContaining("https://") as unknown },
+      ]) as unknown,
+    });
+  },
+);
 
 it("every subscriber to iopub is welcomed, on the topic it subscribed to (JEP 65)", async () => {
   const { client } = kernel;
@@ -58,7 +61,7 @@ it("every request is answered between its own busy and idle", async () => {
   }
 });
 
-it("a cell runs while everything else is answered, and stays what the kernel is busy with", async () => {
+it("the kernel answers other requests while a cell runs, and its status stays busy", async () => {
   const { client } = kernel;
   const cell = await client.start("while (true) {}");
   await client.until(() => client.about(cell).states.includes("busy"));
@@ -84,7 +87,7 @@ it("a cell runs while everything else is answered, and stays what the kernel is 
   expect(await client.replyTo(cell)).toMatchObject({ status: "error", ename: "Interrupted" });
 });
 
-it("cells sent with one that fails do not run, nor do those still on their way; all else is answered", async () => {
+it("a failing cell aborts queued and in-flight cells, but other requests are answered", async () => {
   const { client } = kernel;
   const cell = (code: string): ReturnType<typeof client.newRequest> =>
     client.newRequest("execute_request", { code, stop_on_error: true });
@@ -104,7 +107,7 @@ it("cells sent with one that fails do not run, nor do those still on their way; 
   expect((await client.execute("4")).reply?.["status"]).toBe("ok");
 });
 
-it("a type that we do not know is logged, and not answered", async () => {
+it("a message of unknown type is logged and gets no reply", async () => {
   const { client, log } = kernel;
   const strangers = [
     ["shell", "toString"],
@@ -124,7 +127,7 @@ it("a type that we do not know is logged, and not answered", async () => {
   }
 });
 
-it("the same message is obeyed once, however often it is sent", async () => {
+it("a replayed execute_request runs only once", async () => {
   const { client, log } = kernel;
   const request = client.newRequest("execute_request", {
     code: "globalThis.times = (globalThis.times ?? 0) + 1",

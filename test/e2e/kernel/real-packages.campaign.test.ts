@@ -16,7 +16,7 @@ it("%npm installs the binary of nodejs-polars, which fits the kernel's Node", as
   expect([error, result]).toEqual([undefined, "2"]);
 });
 
-it("tables of Arquero are readable as text, and charts of vega-lite-api are charts", async () => {
+it("Arquero tables display as text, and vega-lite-api charts as Vega-Lite", async () => {
   const { result } = await run(`import * as aq from "arquero"; aq.table({ k: ["x", "y"], v: [1, 2] })`);
   expect(result).toBe("   k  v\n0  x  1\n1  y  2");
   const { messages } = await run(`import * as vl from "vega-lite-api"; vl.markBar().data([{ a: 1 }])`);
@@ -24,7 +24,7 @@ it("tables of Arquero are readable as text, and charts of vega-lite-api are char
   expect(Object.keys(shown?.content["data"] ?? {})).toContain("application/vnd.vegalite.v5+json");
 });
 
-it("react and react-dom from npm: are the same react, also for JSX", async () => {
+it("npm:react and npm:react-dom share one React instance, also with JSX", async () => {
   const { result, error } = await run(`
     import * as React from "npm:react@18";
     import { renderToString } from "npm:react-dom@18/server";

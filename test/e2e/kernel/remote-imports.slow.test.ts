@@ -53,7 +53,7 @@ const session = sharedSession({
 });
 const { run, resultOf, errorOf, write } = session;
 
-it("cells import from npm and JSR, and the folder of the notebook stays as it is", async () => {
+it("cells import from npm and JSR without writing to the notebook's folder", async () => {
   const { result, error } = await run(`
     import two from "npm:two@^2.0";
     import { half } from "npm:two/sub";
@@ -70,7 +70,7 @@ it("cells import from npm and JSR, and the folder of the notebook stays as it is
   expect(registry.asked.length).toBe(asked);
 });
 
-it("the names of a deno.json count, also for subpaths and folders", async () => {
+it("the `imports` of deno.json are resolved, including subpaths and folders", async () => {
   await run("import { join } from 'node:path'; import 'chalk'");
   await write({
     "tools/five.ts": "export const five: number = 5;",
@@ -83,7 +83,7 @@ it("the names of a deno.json count, also for subpaths and folders", async () => 
   expect([error, result]).toEqual([undefined, "[ 2, 1, 4, 5, 2 ]"]);
 });
 
-it("cells import from web addresses, once", async () => {
+it("a module imported by URL is fetched only once", async () => {
   const cell = `import { nine, type Shape } from "${web.address}/lib/mod.ts"; const square: Shape = { sides: 4 }; [nine, square.sides]`;
   const first = await run(cell);
   expect([first.error, first.result]).toEqual([undefined, "[ 9, 4 ]"]);
@@ -92,7 +92,7 @@ it("cells import from web addresses, once", async () => {
   expect(web.asked.length).toBe(2);
 });
 
-it("every form of a range is imported, and installed once", async () => {
+it("an npm: import with a >= range is installed only once", async () => {
   const cell = `import { three } from "npm:@me/three@>=2"; three`;
   expect(await run(cell)).toMatchObject({ error: undefined, result: "3" });
   const asked = registry.asked.length;
@@ -107,12 +107,12 @@ it("a version that is newer than npm's cached list of versions is imported", asy
   expect(await resultOf(`(await import("npm:moving@2")).default`)).toBe("2");
 });
 
-it("a fetched module fetches its parts when it needs them, also from below its own address", async () => {
+it("a module imported by URL can fetch further modules dynamically", async () => {
   const ran = await run(`import { load } from "${web.address}/chart.js"; (await load("auto.js")).default`);
   expect(ran).toMatchObject({ error: undefined, result: "'auto'" });
 });
 
-it("the import map of a deno.json counts, with its scopes", async () => {
+it("the importMap of deno.json is applied, including its scopes", async () => {
   await write({
     "deno.json": `{ "importMap": "./map.json" }`,
     "map.json": `{ "imports": { "n": "./1.ts" }, "scopes": { "./old/": { "n": "./2.ts" } } }`,
@@ -125,13 +125,13 @@ it("the import map of a deno.json counts, with its scopes", async () => {
   expect(await resultOf(`import { seven } from "seven"; seven`)).toBe("7");
 });
 
-it("an unexpected failure is also published as an output", async () => {
+it("an unusable import cache is reported as the cell's error", async () => {
   const { run } = await newSession({ env: { PAXOSLAB_KERNEL_IMPORTS: join(import.meta.filename, "below") } });
   const { error, reply } = await run(`import "${web.address}/chart.js"`);
   expect([error, reply.execution_count]).toEqual([expect.stringContaining(import.meta.filename), 1]);
 });
 
-it("a missing part is named in the error", async () => {
+it("ImportError identifies the missing package or URL", async () => {
   expect(await errorOf(`import x from "npm:tvo"`)).toMatch(
     /^ImportError: "npm:tvo" cannot be installed: http:\/\/127\.0\.0\.1:\d+ has no such package\. Check /,
   );

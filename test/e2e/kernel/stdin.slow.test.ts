@@ -38,7 +38,7 @@ it("prompt and confirm ask the user, and the cell waits", async () => {
   expect(messages[1]?.content["text"]).toBe("before\n");
 });
 
-describe("what reads standard input asks the user", () => {
+describe("reading stdin in a cell", () => {
   const readline = `const { createInterface } = await import("node:readline/promises");
     const typed = createInterface({ input: process.stdin, output: process.stdout });`;
 
@@ -64,7 +64,7 @@ describe("what reads standard input asks the user", () => {
     ],
     ["a listener", `String(await new Promise((done) => process.stdin.once("data", done)))`, [""], "'A\\n'"],
     ["file 0", `require("fs").readFileSync(0, "utf8")`, ["", "", ""], "'A\\nB\\n'"],
-  ])("%s", async (_, code, questions, result) => {
+  ])("prompts the user: %s", async (_, code, questions, result) => {
     const asked: string[] = [];
     const answers = ["A", "B"];
     const onInput = (prompt: string): string | null => {
@@ -82,11 +82,11 @@ describe("what reads standard input asks the user", () => {
     `for await (const chunk of process.stdin) chunk;`,
     `await new Promise((done) => process.stdin.once("data", done))`,
     `require("fs").readFileSync(0)`,
-  ])("or fails at once if the frontend has no input: %s", async (code) => {
+  ])("fails at once if the frontend does not support input: %s", async (code) => {
     expect(await errorOf(`{ ${code} }`)).toMatch(/^InputNotSupportedError: This frontend does not support/);
   });
 
-  it("but not for a line that no cell waits for", async () => {
+  it("does not prompt for a line that no cell is waiting for", async () => {
     const asked: string[] = [];
     const onInput = (prompt: string): string => `${asked.push(prompt)}`;
     const code = `{ ${readline} await typed.question("?"); await new Promise((done) => setTimeout(done, 100)); }`;
@@ -95,7 +95,7 @@ describe("what reads standard input asks the user", () => {
   });
 });
 
-it("who declines to answer gives null, or no", async () => {
+it("prompt returns null and confirm returns false when the user cancels", async () => {
   const { result } = await run("[prompt('?', 'default'), confirm('?')]", { onInput: () => null });
   expect(result).toBe("[ null, false ]");
 });
@@ -108,7 +108,7 @@ it("a frontend without input causes a clear error", async () => {
   expect(await resultOf("kept")).toBe("1");
 });
 
-it("a cell that waits for input can be interrupted, and a late answer answers nothing", async () => {
+it("a cell that waits for input can be interrupted, and a late reply is ignored", async () => {
   const { promise: late, resolve: answerLate } = Promise.withResolvers<string>();
   const { error } = await run("let kept = 'kept'; prompt('Name?')", {
     onInput: async () => session.kernel.interrupt().then(async () => late),
@@ -118,7 +118,7 @@ it("a cell that waits for input can be interrupted, and a late answer answers no
   expect(await resultOf("prompt(kept)", { onInput: (prompt) => prompt })).toBe("'kept '");
 });
 
-it("only what belongs to the question answers it; clients need not say so", async () => {
+it("an input_reply to another request is ignored, and one without a parent is accepted", async () => {
   const { kernel } = session;
   const heard = session.listen();
   const running = run("prompt('?')", { onInput: () => new Promise(() => undefined) });
@@ -131,7 +131,7 @@ it("only what belongs to the question answers it; clients need not say so", asyn
   expect((await running).result).toBe("'mine'");
 });
 
-it("a timer cannot ask once its cell is over", async () => {
+it("prompt() in a timer throws once its cell has finished", async () => {
   const heard = session.listen();
   const gate = newGate();
   const code = `const timer = setInterval(() => { if (${gate.isOpen}) { clearInterval(timer); prompt("late?"); } }, 5)`;
@@ -159,7 +159,7 @@ async function promptFrom(routingId: string): Promise<Message> {
   return cell;
 }
 
-it("a frontend whose stdin connects only after its cell has asked still hears the question", async () => {
+it("a frontend that connects to stdin late still receives the input_request", async () => {
   const { client } = wire;
   const { connection } = client;
   const cell = await promptFrom("late");

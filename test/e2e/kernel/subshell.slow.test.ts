@@ -32,7 +32,7 @@ it("subshells are offered, created, listed and deleted", async () => {
   expect(await subshells()).toEqual([]);
 });
 
-it("a subshell that is not there: an error, for cells and for any other request", async () => {
+it("a request for an unknown subshell gets an error reply", async () => {
   const { client } = kernel;
   const gone = await newSubshell();
   await deleteSubshell(gone);
@@ -102,7 +102,7 @@ const forever = "await new Promise(() => {})";
 const expectInterrupted = async (cell: Message): Promise<void> =>
   expect(await kernel.client.replyTo(cell)).toMatchObject({ ename: "Interrupted" });
 
-it("an interrupt stops what runs in all shells, and those that are named alone", async () => {
+it("interrupt_request stops the given subshell, or all shells if none is given", async () => {
   const { client } = kernel;
   const [one, two] = [await newSubshell(), await newSubshell()];
   const [main, first, second] = [
@@ -143,7 +143,7 @@ it("deleting a subshell stops its cell, aborts those that wait, and leaves the o
   expect((await client.conversation(other)).result).toBe("'unharmed'");
 });
 
-it("when the variables are lost, the cells of all shells get an error", async () => {
+it("when the cell process exits, the running cells of all shells fail", async () => {
   const { client } = kernel;
   const subshell = await newSubshell();
   const waiting = await client.start(forever, subshell);
@@ -154,7 +154,7 @@ it("when the variables are lost, the cells of all shells get an error", async ()
   expect((await client.execute("6 * 7", { subshell_id: subshell })).result).toBe("42");
 });
 
-it("there may be 31 of them, all at work", async () => {
+it("31 subshells can run at once, and a 32nd is refused", async () => {
   const { client } = kernel;
   for (const id of await subshells()) await deleteSubshell(id);
   const ids = await Promise.all(Array.from({ length: 31 }, async () => newSubshell()));

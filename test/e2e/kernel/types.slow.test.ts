@@ -4,7 +4,7 @@ import { checkersOf, newSession, sharedSession } from "./session.ts";
 
 const { run, resultOf, errorOf } = sharedSession({ env: typed });
 
-it("a type error is shown with its place, and nothing of the cell runs", async () => {
+it("a type error is reported with its location, and the cell does not run", async () => {
   const { error, traceback, stdout, reply } = await run(
     'console.log("ran");\nconst limit: number = "many";\nlimit.nonsense',
   );
@@ -18,7 +18,7 @@ it("a type error is shown with its place, and nothing of the cell runs", async (
   expect(reply).toMatchObject({ status: "error", ename: "TypeScriptError" });
 });
 
-it("types flow from cell to cell, and what did not run declares nothing", async () => {
+it("types carry over to later cells, and a rejected cell declares nothing", async () => {
   await run("import { join } from 'node:path'\nlet where = 'here'; interface Place { name: string }");
   expect(await resultOf("const p: Place = { name: join(where) }; p.name")).toBe("'here'");
   expect(await errorOf("where = 5")).toContain("Type 'number' is not assignable to type 'string'.");
@@ -26,14 +26,14 @@ it("types flow from cell to cell, and what did not run declares nothing", async 
   expect(await errorOf("steps")).toBe("TypeScriptError: Cannot find name 'steps'.");
 });
 
-it("what a cell declared before it threw is known", async () => {
+it("a declaration made before a cell threw is usable in later cells", async () => {
   expect(await errorOf("const before: string = 'kept'; throw new Error('stop'); const after = 1;")).toBe(
     "Error: stop",
   );
   expect(await resultOf("before.length")).toBe("4");
 });
 
-it("the same cell can run again and again, and change what it declares", async () => {
+it("a rerun cell may change the types of its declarations", async () => {
   for (const value of ["1", "2", "'text'"]) {
     const cell = `interface I { v: typeof x }; const x = ${value}; class A { private i: I = { v: x } }`;
     expect(await errorOf(cell)).toBeUndefined();
@@ -41,7 +41,7 @@ it("the same cell can run again and again, and change what it declares", async (
   expect(await resultOf("x.length")).toBe("4");
 });
 
-it("a function may call one defined in a later cell; it is mentioned that it is not there yet", async () => {
+it("a function that calls one from a later cell gets only a warning", async () => {
   const early = await run("function isEven(n: number): boolean { return n === 0 || isOdd(n - 1) }");
   expect(early.error).toBeUndefined();
   expect(early.stderr).toContain("Cannot find name 'isOdd'.");
@@ -49,7 +49,7 @@ it("a function may call one defined in a later cell; it is mentioned that it is 
   expect(await resultOf("isEven(10)")).toBe("true");
 });
 
-it("%types says what becomes of cells with errors, from its cell on", async () => {
+it("%types sets the type-checking mode for its own cell and later ones", async () => {
   const wrong = "const n: number = 'one'; console.log(n)";
   const warned = await run(`%types warn\n${wrong}`);
   expect(warned.stdout).toBe("one\n");
@@ -64,17 +64,17 @@ it("%types says what becomes of cells with errors, from its cell on", async () =
   );
 });
 
-it("the environment sets it for all notebooks", async () => {
+it("PAXOSLAB_KERNEL_TYPES sets the initial type-checking mode", async () => {
   const { run } = await newSession({ env: { PAXOSLAB_KERNEL_TYPES: "off" } });
   expect((await run("const n: number = 'one'; n")).result).toBe("'one'");
 });
 
-it("what a frontend asks for silently runs whatever its types", async () => {
+it("a silent execute_request runs despite type errors", async () => {
   expect((await run("const hidden: number = 'one'", { silent: true })).reply.status).toBe("ok");
   expect(await resultOf("hidden")).toBe("'one'");
 });
 
-it("the project's tsconfig.json counts, from the next cell on", async () => {
+it("changes to tsconfig.json apply from the next cell on", async () => {
   const { run, write } = await newSession({ env: typed });
   const cell = "function f(x) { return x }; const n: number = null; n";
   expect((await run(cell)).error).toContain("Type 'null' is not assignable");
@@ -84,13 +84,13 @@ it("the project's tsconfig.json counts, from the next cell on", async () => {
   expect((await run(cell)).error).toContain("implicitly has an 'any' type");
 });
 
-it("where the variables are lost, so are their types", async () => {
+it("the type checker forgets declarations when the cell process exits", async () => {
   await run("const gone = 1");
   await run("process.exit(0)");
   expect(await errorOf("gone")).toBe("TypeScriptError: Cannot find name 'gone'.");
 });
 
-it("without its checker the kernel goes on, says so once, and has it back soon", async () => {
+it("the kernel keeps running cells when its type checker is killed, and restarts the checker", async () => {
   const { run, kernel } = await newSession({ env: typed });
   await run("const n: number = 1");
   for (let time = 0; time < 3; time += 1) {

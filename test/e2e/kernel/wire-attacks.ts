@@ -68,7 +68,7 @@ const attacks: Readonly<Record<string, Attack>> = {
 };
 
 /** This many attacks on the messages, the same in every run. */
-export function strike(
+export function corruptMessages(
   messages: readonly Message[],
   key: string,
   count: number,

@@ -148,7 +148,7 @@ export class WireClient {
     await this.until(() => this.about(request).reply !== undefined);
   }
 
-  #hear(heard: Heard): void {
+  #record(heard: Heard): void {
     this.heard.push(heard);
     const request = heard.message.parent_header.msg_id;
     this.#answers.set(request, [...(this.#answers.get(request) ?? []), heard]);
@@ -156,7 +156,7 @@ export class WireClient {
 
   async #listen(channel: Channel, socket: Dealer | Subscriber): Promise<void> {
     for await (const frames of socket) {
-      this.#hear({ channel, message: decode(frames, this.connection.key).message });
+      this.#record({ channel, message: decode(frames, this.connection.key).message });
       this.#onHeard.resolve();
       this.#onHeard = Promise.withResolvers();
     }

@@ -10,7 +10,7 @@ import {
   type Message,
   type RequestChannel,
 } from "../../../src/notebook/kernel/messaging/message.ts";
-import { strike } from "./wire-attacks.ts";
+import { corruptMessages } from "./wire-attacks.ts";
 import { newWireKernel, sharedWireKernel, type WireClient } from "./wire-client.ts";
 import { needsLinux } from "../../needs.ts";
 
@@ -33,7 +33,7 @@ function targets(client: WireClient): Readonly<Record<RequestChannel, readonly M
 }
 
 it(
-  "10,000 messages that are unsigned, altered, torn or noise: none is accepted, nothing is lost",
+  "the kernel drops 10,000 unsigned or corrupt messages and still answers valid ones",
   needsLinux,
   async () => {
     const { client, connection, log, process: kernel } = await newWireKernel();
@@ -48,10 +48,10 @@ it(
     const attack = async (onEach: number): Promise<void> => {
       const on = targets(client);
       for (const channel of channels) {
-        for (const frames of strike(on[channel], connection.key, onEach))
+        for (const frames of corruptMessages(on[channel], connection.key, onEach))
           await client.sendFrames(channel, frames);
       }
-      await strikeHeart(connection.hb_port, strike(on.shell, connection.key, onEach));
+      await floodHeartbeat(connection.hb_port, corruptMessages(on.shell, connection.key, onEach));
       // What comes on one socket is heard in order: when these are answered, all the others have been heard.
       await ask("shell");
       await ask("control");
@@ -70,7 +70,7 @@ it(
     expect(log().split("\n").length, "lines in its log").toBeLessThan(200);
 
     // Not one of them was overlooked: once the log has room again, it tells how many it left out.
-    const toldOf = (): number => {
+    const loggedDropCount = (): number => {
       const leftOut = [...log().matchAll(/Earlier lines dropped by the rate limit: (\d+)/g)].map(
         ([, count]) => Number(count),
       );
@@ -78,7 +78,7 @@ it(
     };
     let sent = channels.length * (1_000 + 3_334);
     const unreported = async (): Promise<number> => {
-      const missing = sent - toldOf();
+      const missing = sent - loggedDropCount();
       await client.sendFrames("shell", [Buffer.from("one more")]);
       sent += 1;
       return missing;
@@ -87,7 +87,7 @@ it(
   },
 );
 
-it("survives non-ZeroMQ noise on its sockets", async () => {
+it("the kernel survives non-ZeroMQ noise on its sockets", async () => {
   const { client } = kernel;
   const { connection } = client;
   const noises = fc.sample(fc.uint8Array({ minLength: 1, maxLength: 2_000 }), { numRuns: 100, seed: 1998 });
@@ -139,7 +139,7 @@ it("requests are answered, whatever JSON they hold", async () => {
   expect((await client.execute("6 * 7")).result).toBe("42");
 });
 
-it("what is well signed but no message is logged, and does no harm", async () => {
+it("a correctly signed but malformed message is logged and dropped", async () => {
   const { client, connection, log } = await newWireKernel();
   const tower = (height: number): string => `{"tower":${"[".repeat(height)}${"]".repeat(height)}}`;
   const header = JSON.stringify(client.newRequest("comm_msg").header);
@@ -155,23 +155,23 @@ it("what is well signed but no message is logged, and does no harm", async () =>
     ["", "", "", ""],
   ];
   for (const channel of channels) {
-    for (const texts of bad) await client.sendFrames(channel, wellSigned(texts, connection.key));
+    for (const texts of bad) await client.sendFrames(channel, signedFrames(texts, connection.key));
   }
   // A tower in the content is JSON like any other: it reaches whoever reads comms.
-  await client.sendFrames("shell", wellSigned([header, "{}", "{}", tower(1e6)], connection.key));
+  await client.sendFrames("shell", signedFrames([header, "{}", "{}", tower(1e6)], connection.key));
   expect((await client.execute("6 * 7")).result).toBe("42");
   await expect
     .poll(() => log().match(/Dropped a message on (shell|control|stdin)/g))
     .toHaveLength(3 * bad.length);
 });
 
-function wellSigned(texts: readonly (string | Buffer)[], key: string): readonly Buffer[] {
+function signedFrames(texts: readonly (string | Buffer)[], key: string): readonly Buffer[] {
   const dictionaries = texts.map((text) => Buffer.from(text));
   return [Buffer.from("<IDS|MSG>"), Buffer.from(sign(dictionaries, key)), ...dictionaries];
 }
 
 /** Sends all this to the heartbeat, which gives back whatever it gets. */
-async function strikeHeart(port: number, messages: readonly (readonly Buffer[])[]): Promise<void> {
+async function floodHeartbeat(port: number, messages: readonly (readonly Buffer[])[]): Promise<void> {
   const heart = new Dealer({
     linger: 0,
     sendHighWaterMark: 0,

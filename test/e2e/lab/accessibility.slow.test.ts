@@ -17,32 +17,32 @@ Object.assign(process.env, typed);
 
 const lesson = "02-single-decree";
 
-describeLab("what axe-core finds on the lab's pages", findsNothingSerious, { timeout: 300_000 });
+describeLab("accessibility of the lab (axe-core)", accessibilityTests, { timeout: 300_000 });
 
-function findsNothingSerious(visit: LabVisit): void {
+function accessibilityTests(visit: LabVisit): void {
   beforeAll(async () => {
     const notebooks = join(import.meta.dirname, "../../../notebooks");
     await copyFile(join(notebooks, `${lesson}.ipynb`), join(visit.folder, `${lesson}.ipynb`));
   });
 
-  test("nothing serious on the start page", async () => {
+  test("no serious violations on the start page", async () => {
     const page = await visit.open("/");
     await page.locator(".board").waitFor();
-    expect(await seriousOn(page)).toEqual([]);
+    expect(await seriousViolations(page)).toEqual([]);
     await playOn(page.locator(".board"), solutions[3]!);
-    expect(await seriousOn(page)).toEqual([]);
+    expect(await seriousViolations(page)).toEqual([]);
   });
 
-  test("nothing serious on an evening alone, before and after its end", async () => {
+  test("no serious violations in the single-player game, before and after it ends", async () => {
     const page = await visit.open("/evening");
     await page.getByRole("button", { name: "Vote for it" }).click();
     // Axe measures the colours of a call when it has faded in.
     await page.getByRole("button", { name: "Vote for it" }).click({ trial: true });
-    expect(await seriousOn(page)).toEqual([]);
+    expect(await seriousViolations(page)).toEqual([]);
     for (const name of ["End the game and collect guesses", "One value"])
       await page.getByRole("button", { name }).click();
     await page.locator(".player").waitFor();
-    expect(await seriousOn(page)).toEqual([]);
+    expect(await seriousViolations(page)).toEqual([]);
   });
 
   test("a notebook with a word of 20,000 letters does not make the start page wider", async () => {
@@ -59,7 +59,7 @@ function findsNothingSerious(visit: LabVisit): void {
     await rm(file);
   });
 
-  test("nothing serious in a lesson with questions, knobs, figures and errors, while keys are listed", async () => {
+  test("no serious violations in a fully run lesson or in the keyboard shortcuts dialog", async () => {
     const opened = await visit.openLesson(lesson);
     const { page } = opened;
     await page.locator("[data-drawn=true]").waitFor();
@@ -67,20 +67,20 @@ function findsNothingSerious(visit: LabVisit): void {
     await page.getByRole("button", { name: "Run all" }).click();
     await page.locator('.pill.kernel[data-status="busy"]').waitFor();
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();
-    expect(await seriousOn(page)).toEqual([]);
+    expect(await seriousViolations(page)).toEqual([]);
     await page.getByRole("button", { name: "Keyboard shortcuts" }).click();
     await page.getByRole("dialog").waitFor();
-    expect(await seriousOn(page, "dialog")).toEqual([]);
+    expect(await seriousViolations(page, "dialog")).toEqual([]);
   });
 
-  test("nothing serious on an exercise's page with a report and a run to walk through", async () => {
+  test("no serious violations on an exercise page with a report and a failing run", async () => {
     const page = await visit.open("/exercises/acceptor");
     await page.getByRole("textbox", { name: "Your solution" }).press("Control+Enter");
     await page.getByText(/step (\d+) of \1$/).waitFor();
-    expect(await seriousOn(page)).toEqual([]);
+    expect(await seriousViolations(page)).toEqual([]);
   });
 
-  test("nothing serious in the explorer of a counterexample", async () => {
+  test("no serious violations in the counterexample explorer", async () => {
     const model = modelNamed("naive-first-come");
     const { script } = explore(model).violation!;
     const view = explorerHtml(explorerView(model, { script }).data);
@@ -92,12 +92,12 @@ function findsNothingSerious(visit: LabVisit): void {
     const page = await visit.open("/");
     await page.goto(pathToFileURL(file).href);
     await page.getByRole("button", { name: "Step back" }).click();
-    expect(await seriousOn(page)).toEqual([]);
+    expect(await seriousViolations(page)).toEqual([]);
   });
 }
 
 /** Light and dark, on a phone and on a laptop. */
-async function seriousOn(page: Page, part = "html"): Promise<readonly string[]> {
+async function seriousViolations(page: Page, part = "html"): Promise<readonly string[]> {
   const found = new Set<string>();
   await page.evaluate(axe.source);
   for (const colorScheme of ["light", "dark"] as const) {

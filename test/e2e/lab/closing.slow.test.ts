@@ -32,14 +32,14 @@ test.each([
   ["no token", "/api/kernels/x/channels", "401"],
   ["broken escapes", "/%zz", "400"],
   ["no such address", "/nothing", "404"],
-])("a WebSocket refused for %s is ended by the lab", async (_, path, status) => {
+])("the lab closes a WebSocket that it has refused for %s", async (_, path, status) => {
   const { socket, answer } = await askForWebSocket(path);
   expect(answer).toContain(`HTTP/1.1 ${status}`);
   await once(socket, "end");
   await lab.close();
 });
 
-test("closing ends the kernel in the middle of a cell, and does not wait for silent connections", async () => {
+test("closing the lab stops a busy kernel, and does not wait for unresponsive connections", async () => {
   const url = new URL(lab.url);
   const kernel = await startKernel(url, "paxoslab");
   const pid = Number(await evaluate(kernel, "process.pid"));

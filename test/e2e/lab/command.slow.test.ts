@@ -72,7 +72,7 @@ test("Ctrl-C ends the lab and every kernel it started", async () => {
   kernel.dispose();
 });
 
-test("a second Ctrl-C does not wait for a cell that will not end", async () => {
+test("a second Ctrl-C stops the lab without waiting for a hanging cell", async () => {
   const command = new Command("--port", "0", "--notebooks", fixtures);
   const kernel = await startKernel(await command.url(), "paxoslab");
   const pid = Number(await evaluate(kernel, "process.on('SIGTERM', () => {}); process.pid"));
@@ -86,7 +86,7 @@ test("a second Ctrl-C does not wait for a cell that will not end", async () => {
   kernel.dispose();
 });
 
-test("yesterday's address opens the lab today, unless somebody wants a new one", async () => {
+test("paxoslab lab keeps its token across restarts, unless --new-token is given", async () => {
   const tokenAfter = async (...args: readonly string[]): Promise<string | null> => {
     const command = new Command("--port", "0", "--notebooks", fixtures, ...args);
     const url = await command.url();
@@ -100,7 +100,7 @@ test("yesterday's address opens the lab today, unless somebody wants a new one",
   expect(await tokenAfter()).toBe(changed);
 });
 
-test("says at once what it does, and opens the exercises of a course", async () => {
+test("paxoslab lab prints a startup message first, and serves the exercises of --course", async () => {
   const course = join(import.meta.dirname, "../../../docs/example-course/course.yaml");
   const command = new Command("--port", "0", "--notebooks", fixtures, "--course", course);
   await expect.poll(() => command.output).not.toBe("");
@@ -110,7 +110,7 @@ test("says at once what it does, and opens the exercises of a course", async () 
   expect(await answer.json()).toMatchObject({ exercises: [{ slug: "tickets" }] });
 });
 
-test("a busy port ends it with one sentence and code 3", async () => {
+test("paxoslab lab reports a port that is in use and exits with 3", async () => {
   const taken = createServer();
   await new Promise<void>((resolve) => {
     taken.listen(0, "127.0.0.1", resolve);
@@ -128,7 +128,7 @@ test.each([
   [["--notebooks", "/no/such/folder"], 3, "Folder not found: /no/such/folder"],
   [["--kernel", "cobol"], 3, 'There is no kernel named "cobol".'],
   [["--port", "seven"], 2, "Expected a port number from 0 to 65535."],
-])("%j ends it with code %i and a sentence", async (args, code, sentence) => {
+])("paxoslab lab %j exits with %i and an error message", async (args, code, sentence) => {
   const ended = await new Command(...args).ended;
   expect(ended.output).toContain(sentence);
   expect(ended.code).toBe(code);

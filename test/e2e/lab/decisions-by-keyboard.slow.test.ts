@@ -7,7 +7,7 @@ import { describeLab } from "./suite.ts";
 
 const lessons = join(import.meta.dirname, "../../../notebooks");
 
-describeLab("a learner decides by keyboard", (visit) => {
+describeLab("playing a lesson's game by keyboard", (visit) => {
   let lesson: LessonOnPage;
 
   beforeAll(async () => {
@@ -40,7 +40,7 @@ describeLab("a learner decides by keyboard", (visit) => {
     throw new Error(`“${words}” cannot be reached.`);
   }
 
-  test("Kurla hides its vote, sees two values chosen, and chooses again", async () => {
+  test("hiding Kurla's vote gets two values chosen, and a retry that reports it meets the goal", async () => {
     await goTo("by-hand-witness");
     const run = lesson.cell("by-hand-witness");
     await run.getByText("your turn").waitFor();

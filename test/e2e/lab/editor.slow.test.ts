@@ -15,7 +15,7 @@ function tally(yes: number, no: number): string {
 }
 const wards = ["Bandra", "Kurla"];`;
 
-describeLab("writing code in the lab's page", (visit) => {
+describeLab("the lab's code editor", (visit) => {
   let lesson: LessonOnPage;
 
   beforeEach(async () => {
@@ -40,7 +40,7 @@ describeLab("writing code in the lab's page", (visit) => {
     });
   const documentation = () => lesson.page.locator(".documentation");
 
-  test("completes with the type and the documentation, and Tab takes it", async () => {
+  test("a completion shows its type and documentation, and Tab accepts it", async () => {
     // The list for one letter is long, and has no types yet.
     await lesson.write("after", "t");
     await options().filter({ hasText: "tally" }).waitFor();
@@ -58,7 +58,7 @@ describeLab("writing code in the lab's page", (visit) => {
     expect(await lesson.editor("after").textContent()).toBe("tally");
   });
 
-  test("lists the members behind a dot by their names, and counts characters as people do", async () => {
+  test("completes members after a dot, even on a line with an emoji", async () => {
     await lesson.write("after", "'🌧'; wards.joi");
     await options().filter({ hasText: "join" }).waitFor();
     await accept("Enter");
@@ -69,7 +69,7 @@ describeLab("writing code in the lab's page", (visit) => {
     expect((await names.allTextContents()).filter((name) => name.startsWith("."))).toEqual([]);
   });
 
-  test("takes what lies behind a value that may be missing by ?.", async () => {
+  test("inserts ?. when completing a member of a possibly undefined value", async () => {
     await lesson.write(
       "after",
       "const maybe: string[] | undefined = Math.random() < 2 ? wards : undefined; maybe.len",
@@ -79,7 +79,7 @@ describeLab("writing code in the lab's page", (visit) => {
     expect(await lesson.editor("after").textContent()).toMatch(/; maybe\?\.length$/);
   });
 
-  test("offers nothing while a comment or a text is written, unless asked", async () => {
+  test("requests no completions while a comment or a string is typed", async () => {
     await lesson.page.evaluate(() => {
       const send = WebSocket.prototype.send;
       WebSocket.prototype.send = function (data) {
@@ -107,7 +107,7 @@ describeLab("writing code in the lab's page", (visit) => {
     await error.waitFor({ state: "detached" });
   });
 
-  test("tells the type of the name under the pointer", async () => {
+  test("shows the type of a name on hover", async () => {
     await lesson.type("after", "tally(wards.length, 3)");
     await lesson.editor("after").getByText("wards").first().hover();
     await documentation().getByText("const wards: string[]").waitFor();
@@ -115,7 +115,7 @@ describeLab("writing code in the lab's page", (visit) => {
     expect(await documentation().textContent()).not.toContain("tally");
   });
 
-  test("shows the signature while arguments are typed, and the documentation of the one that is next", async () => {
+  test("shows the signature and the current parameter's documentation while arguments are typed", async () => {
     await lesson.write("after", "tally(");
     await documentation().getByText("how many said yes").waitFor();
     await lesson.page.keyboard.type("1, ");
@@ -136,7 +136,7 @@ describeLab("writing code in the lab's page", (visit) => {
     await expect.poll(async () => lesson.editor("after").textContent()).toBe("tally");
   });
 
-  test("completes while a cell runs, which goes on being shown as running", async () => {
+  test("completes while a cell runs, and the kernel status stays busy", async () => {
     await lesson.type("forever", "await new Promise(() => {});");
     await lesson.editor("forever").press("Control+Enter");
     await lesson.kernelIs("busy");

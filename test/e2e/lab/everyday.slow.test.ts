@@ -7,7 +7,7 @@ import { readNotebook, renderHtml } from "../../../src/notebook/ipynb/index.ts";
 import { LessonOnPage } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
 
-describeLab("notebooks that are no lessons", (visit) => {
+describeLab("ordinary notebooks in the lab", (visit) => {
   async function useTable(page: Page): Promise<void> {
     const firstRow = async () => page.locator("tbody tr").first().locator("td").allTextContents();
     for (let click = 0; click < 2; click++) await page.getByRole("button", { name: "votes" }).click();
@@ -19,7 +19,7 @@ describeLab("notebooks that are no lessons", (visit) => {
     expect(await firstRow()).toEqual(["1237", "<b>7"]);
   }
 
-  test("one is made and runs in its folder; its chart and table work there, exported, and in any page with scripts", async () => {
+  test("a new notebook runs in its folder, and its chart and table work in the lab and as HTML", async () => {
     const file = join(visit.folder, "mine", "sales.ipynb");
     await mkdir(join(file, ".."));
     const page = await visit.open("/");
@@ -63,7 +63,7 @@ describeLab("notebooks that are no lessons", (visit) => {
     return (await visit.openLesson(slug)).page;
   }
 
-  test("9,000 cells with headings open, and the contents follow the reader", async () => {
+  test("a notebook of 9,000 cells opens, and the table of contents tracks the scroll position", async () => {
     const page = await open(
       "long",
       Array.from({ length: 9_000 }, (_, nth) => (nth % 3 === 0 ? `${nth}` : "## Part")),

@@ -8,7 +8,7 @@ import { focusIn } from "./lab-page.ts";
 
 Object.assign(process.env, typed);
 
-describeLab("an exercise on the lab's page", (visit) => {
+describeLab("an exercise in the lab", (visit) => {
   let page: Page;
   let file: string;
   let solution: string;
@@ -26,7 +26,7 @@ describeLab("an exercise on the lab's page", (visit) => {
     await page.locator(".answer > :not(.earlier) > :is(.tally, .notice)").first().waitFor();
   };
 
-  test("the stub fails, and a run shows why: step by step, with the line that sent each message", async () => {
+  test("the stub fails, and stepping through the run highlights the line that sent a message", async () => {
     await check();
     await page.getByText("1 of 13 points.").waitFor();
     await page.getByText(/step (\d+) of \1$/).waitFor();
@@ -54,14 +54,14 @@ describeLab("an exercise on the lab's page", (visit) => {
     await page.setViewportSize(size);
   });
 
-  test("hints come one at a time, beside what the judge says", async () => {
+  test("hints are revealed one at a time, beside the verdict", async () => {
     await page.getByRole("button", { name: "Show a hint" }).click();
     const hint = page.locator(".answer .hints details");
     expect(await hint.count()).toBe(1);
     expect(await hint.locator(".prose").isVisible()).toBe(true);
   });
 
-  test("a type error comes first, and leads to its line", async () => {
+  test("a type error is shown with a link to its line", async () => {
     await editor().fill(solution.replaceAll("promised !== null &&", ""));
     await check();
     const first = page.locator(".answer .type-error");
@@ -73,7 +73,7 @@ describeLab("an exercise on the lab's page", (visit) => {
     await first.waitFor({ state: "detached" });
   });
 
-  test("a right solution passes, leads on, and may be compared with the reference", async () => {
+  test("a correct solution passes, is saved, and can be compared with the reference", async () => {
     await editor().fill(
       solution.replace("const { promised, accepted } = state;", "const { accepted, promised } = state;"),
     );
@@ -86,7 +86,7 @@ describeLab("an exercise on the lab's page", (visit) => {
     await page.getByRole("button", { name: "Back to your solution" }).click();
   });
 
-  test("one click runs it in the lesson, another one leads back", async () => {
+  test("“Use my solution in the lesson” runs it there, and Back returns to the exercise", async () => {
     await page.getByRole("button", { name: "Use my solution in the lesson" }).click();
     const added = page.locator(".code-cell", { hasText: "ownModule" });
     await added.getByText("The acceptor: your own code from here on.").waitFor();
@@ -94,7 +94,7 @@ describeLab("an exercise on the lab's page", (visit) => {
     await editor().waitFor();
   });
 
-  test("the page follows the file, and shows both texts where both have changed", async () => {
+  test("the editor picks up changes on disk, and shows both versions in a conflict", async () => {
     await writeFile(file, "// from an editor\n");
     await editor().getByText("// from an editor").waitFor();
     await page.evaluate(() => Object.defineProperty(document, "hidden", { value: true }));

@@ -9,7 +9,7 @@ import { describeInBrowser } from "./suite.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
-describeInBrowser("the first day, on a phone's width, by keyboard alone", { timeout: 300_000 }, () => {
+describeInBrowser("a first visit at phone width, by keyboard alone", { timeout: 300_000 }, () => {
   let lab: Lab;
   let page: Page;
 
@@ -52,7 +52,7 @@ describeInBrowser("the first day, on a phone's width, by keyboard alone", { time
     await page.locator(".explanation:focus").waitFor();
   }
 
-  test("from the start page to lesson 02, and to an answer", async () => {
+  test("the learner opens lesson 02 from the start page and answers a question", async () => {
     await tabTo(/Single-decree Paxos: choosing one value/);
     await press("Enter");
     await page.getByRole("heading", { name: "Single-decree Paxos: choosing one value" }).first().waitFor();
@@ -62,7 +62,7 @@ describeInBrowser("the first day, on a phone's width, by keyboard alone", { time
     await page.locator('[data-cell="three-wards"] .outputs svg').first().waitFor();
   });
 
-  test("three of five acceptors crash, and nobody decides", async () => {
+  test("the learner crashes three of five acceptors with a slider, and no node decides", async () => {
     await page.locator('[data-cell="five-wards-run"] .outputs svg').first().waitFor();
     // Until its editor is there, the cell's text may have the focus, too, and it also speaks of acceptors.
     await tabTo(/^acceptors down/);
@@ -73,7 +73,7 @@ describeInBrowser("the first day, on a phone's width, by keyboard alone", { time
       .waitFor();
   });
 
-  test("the exercise, from the stub to a pass", async () => {
+  test("the learner opens the lesson's exercise and passes it", async () => {
     const skipQuestion = async (): Promise<void> => {
       await tabTo(/^Skip$/);
       await press("Enter");

@@ -81,7 +81,7 @@ describe("JupyterLab's own client", () => {
     drive.dispose();
   });
 
-  test("is told in a sentence what does not exist", async () => {
+  test("gets an error message for an unknown kernel name or id", async () => {
     const settings = serverSettings(url);
     await expect(KernelAPI.startNew({ name: "cobol" }, settings)).rejects.toThrow('no kernel named "cobol"');
     await expect(KernelAPI.restartKernel("nobody", settings)).rejects.toThrow(

@@ -5,7 +5,7 @@ import { describeLab } from "./suite.ts";
 
 Object.assign(process.env, typed);
 
-describeLab("a lesson by keyboard", (visit) => {
+describeLab("keyboard shortcuts in a lesson", (visit) => {
   let lesson: LessonOnPage;
 
   beforeAll(async () => {
@@ -18,7 +18,7 @@ describeLab("a lesson by keyboard", (visit) => {
   const added = () => lesson.page.locator('[data-cell^="learner-"]');
   const isWriting = async () => added().locator(".cm-content:focus").waitFor();
 
-  test("Escape leaves the editor, arrows and letters go from cell to cell, Enter writes", async () => {
+  test("Escape leaves the editor, j and ArrowUp move between cells, and Enter edits", async () => {
     await lesson.editor("sum").focus();
     await lesson.press("Escape");
     await chosen("sum");
@@ -50,13 +50,13 @@ describeLab("a lesson by keyboard", (visit) => {
     await chosen("stop");
   });
 
-  test("a cell of the lesson is not deleted, and the page says why", async () => {
+  test("d d refuses to delete a cell that belongs to the lesson, and says why", async () => {
     await lesson.press("d", "d");
     await lesson.page.getByText("This cell belongs to the lesson").waitFor();
     await chosen("stop");
   });
 
-  test("Tab leads to one button of the toolbar, and arrows to the others", async () => {
+  test("the toolbar is a single tab stop, and arrow keys move between its buttons", async () => {
     const focused = async (name: string) =>
       lesson.page.getByRole("button", { name, exact: true }).and(lesson.page.locator(":focus")).waitFor();
     await lesson.page.getByRole("button", { name: "Run all" }).focus();
@@ -73,7 +73,7 @@ describeLab("a lesson by keyboard", (visit) => {
     await lesson.cell("stop").focus();
   });
 
-  test("? lists the keys, and Escape gives the focus back", async () => {
+  test("? lists the shortcuts, and Escape restores the focus", async () => {
     await lesson.press("?");
     const list = lesson.page.getByRole("dialog", { name: "Keyboard shortcuts" });
     await list.getByText("Delete the cell").waitFor();
@@ -82,7 +82,7 @@ describeLab("a lesson by keyboard", (visit) => {
     await chosen("stop");
   });
 
-  test("f finds texts, code and outputs, one after the other", async () => {
+  test("f opens Find, and Enter and Shift-Enter step through the matches", async () => {
     await lesson.press("f");
     await lesson.page.keyboard.type("WARDS");
     const place = lesson.page.locator(".find .count");
@@ -95,7 +95,7 @@ describeLab("a lesson by keyboard", (visit) => {
     await chosen("sum");
   });
 
-  test("one key interrupts from anywhere; the time is right, and what waited says why it did not run", async () => {
+  test("the interrupt shortcut works from another cell, and a queued cell says why it did not run", async () => {
     await lesson.editor("forever").press("Control+Enter");
     await lesson.editor("after").press("Control+Enter");
     await lesson.output("forever").getByText("spinning").waitFor();

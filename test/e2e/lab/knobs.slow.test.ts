@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 import type { LessonOnPage } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
 
-describeLab("things to turn in a lesson", (visit) => {
+describeLab("interactive controls in a lesson", (visit) => {
   let lesson: LessonOnPage;
 
   beforeAll(async () => {
@@ -14,21 +14,21 @@ describeLab("things to turn in a lesson", (visit) => {
   });
 
   const cell = () => lesson.cell("wards");
-  const says = async (text: string) => cell().getByText(text).first().waitFor();
-  const asItWas = async () => {
+  const waitForText = async (text: string) => cell().getByText(text).first().waitFor();
+  const resetKnobs = async () => {
     await cell().getByRole("button", { name: "Reset values" }).click();
-    await says("5 decisions");
+    await waitForText("5 decisions");
   };
 
-  test("three of five wards crash by a slider, and the page says why nobody decided", async () => {
-    await says("5 decisions");
+  test("a slider crashes three of five nodes, and the output explains why none decided", async () => {
+    await waitForText("5 decisions");
     await cell().getByLabel("wards down").fill("3");
-    await says("Nobody decided: 2 of 5 nodes are alive, but 3 are needed.");
-    await says("0 decisions");
-    await asItWas();
+    await waitForText("Nobody decided: 2 of 5 nodes are alive, but 3 are needed.");
+    await waitForText("0 decisions");
+    await resetKnobs();
   });
 
-  test("a slider is in the window together with the top of its figure", async () => {
+  test("a slider and the top of its figure fit in the viewport together", async () => {
     for (const size of [
       { width: 1366, height: 768 },
       { width: 390, height: 844 },
@@ -51,31 +51,31 @@ describeLab("things to turn in a lesson", (visit) => {
     await cell().getByRole("button", { name: "seed 1" }).click();
     await cell().getByRole("button", { name: "seed 2" }).waitFor();
     await expect.poll(drawing).not.toBe(before);
-    await asItWas();
+    await resetKnobs();
   });
 
-  test("a click on a message loses it, and a click on a ward's line crashes the ward", async () => {
+  test("clicking a message drops it, and clicking a node's timeline crashes the node", async () => {
     await cell().locator("[data-message] .hit").nth(1).click();
-    await says("“prepare 1:0” from Bandra to Kurla is lost.");
+    await waitForText("“prepare 1:0” from Bandra to Kurla is lost.");
     const line = cell().locator("[data-node='2'] .hit");
     // To Playwright a line is invisible, so the test scrolls there, and clicks a place.
     await line.evaluate((element) => element.scrollIntoView({ block: "center" }));
     const { x, y, height } = (await line.boundingBox())!;
     await lesson.page.mouse.click(x + 14, y + height / 2);
-    await says("Andheri crashes at");
-    await asItWas();
+    await waitForText("Andheri crashes at");
+    await resetKnobs();
   });
 
-  test("the keyboard does the same", async () => {
+  test("the keyboard can drop or delay a message and crash a node", async () => {
     await cell().getByRole("application").focus();
 
     await lesson.press("ArrowRight", "ArrowRight", "Enter");
-    await says("“prepare 1:0” from Bandra to Kurla is lost.");
+    await waitForText("“prepare 1:0” from Bandra to Kurla is lost.");
     await lesson.press("Enter");
-    await says("“prepare 1:0” from Bandra to Kurla is late.");
+    await waitForText("“prepare 1:0” from Bandra to Kurla is late.");
     await lesson.press("ArrowDown", "ArrowDown", "Enter");
-    await says("Kurla crashes at");
-    await asItWas();
+    await waitForText("Kurla crashes at");
+    await resetKnobs();
   });
 
   test("a cell that only the kernel can run says so, and keeps its output", async () => {

@@ -2,9 +2,9 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { describeLab } from "./suite.ts";
 
-describeLab("parts of the page that come late, or not at all", (visit) => {
+describeLab("lazy loading in the lab", (visit) => {
   /** The server's answer for a part of the page's program gets lost, until the returned function is called. */
-  const lose = async (page: Page, part: string): Promise<() => Promise<void>> => {
+  const blockChunk = async (page: Page, part: string): Promise<() => Promise<void>> => {
     const files = `**/assets/${part}-*.js`;
     await page.route(files, async (route) => route.abort());
     return async () => page.unroute(files);
@@ -20,7 +20,7 @@ describeLab("parts of the page that come late, or not at all", (visit) => {
     await page.waitForURL("**/lessons/01-figures");
   });
 
-  test("who moves away from a link before the release does not follow it", async () => {
+  test("a link is not followed if the pointer leaves it before the button is released", async () => {
     const { page } = await visit.openLesson("00-first-steps");
     await page.getByRole("link", { name: "Figures" }).last().hover();
     await page.mouse.down();
@@ -29,33 +29,33 @@ describeLab("parts of the page that come late, or not at all", (visit) => {
     expect(page.url()).toContain("/lessons/00-first-steps");
   });
 
-  test("a place that cannot be loaded says so, and comes when it is asked for again", async () => {
+  test("a page that fails to load shows an error, and “Try again” loads it", async () => {
     const page = await visit.open("/");
     const link = page.getByRole("link", { name: "First steps" });
     // The start page has late parts of its own.
     await link.waitFor();
-    const find = await lose(page, "lesson-page");
+    const unblock = await blockChunk(page, "lesson-page");
     await link.click();
     await page.getByText("Part of the lab could not be loaded.").waitFor();
-    await find();
+    await unblock();
     await page.getByRole("button", { name: "Try again" }).click();
     await page.locator('[data-cell="sum"]').waitFor();
   });
 
-  test("a lesson whose editors cannot be loaded says so, and has them after another attempt", async () => {
+  test("editors that fail to load show an error, and “Try again” loads them", async () => {
     const page = await visit.open("/");
     const link = page.getByRole("link", { name: "First steps" });
     // The start page has late parts of its own.
     await link.waitFor();
-    const find = await lose(page, "editor");
+    const unblock = await blockChunk(page, "editor");
     await link.click();
     await page.getByText("Part of this page could not be loaded").waitFor();
-    await find();
+    await unblock();
     await page.getByRole("button", { name: "Try again" }).click();
     await page.locator('[data-cell="sum"] .cm-content').waitFor();
   });
 
-  test("what is typed before the editor is there arrives in it, and in the next one", async () => {
+  test("keystrokes typed before the editors load reach the correct cells", async () => {
     const page = await visit.open("/");
     let bring = (): void => undefined;
     const isWanted = new Promise<void>((resolve) => (bring = resolve));

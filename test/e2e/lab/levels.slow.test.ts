@@ -8,7 +8,7 @@ import { playOn } from "../board.ts";
 import { program } from "../program.ts";
 import { describeLab } from "./suite.ts";
 
-describeLab("the levels", (visit) => {
+describeLab("the game levels", (visit) => {
   test("can all be won by touch at 390 pixels, and the start page keeps the results", async () => {
     const page = await visit.browser.newPage({ viewport: { width: 390, height: 800 }, hasTouch: true });
     await page.goto(visit.lab.url);
@@ -26,7 +26,7 @@ describeLab("the levels", (visit) => {
     await page.close();
   });
 
-  test("warn of a lost game, and take back the moves since the mistake", async () => {
+  test("warn when they can no longer be won, and offer to undo the moves since the mistake", async () => {
     const board = (await visit.open("/")).locator(".board");
     await playOn(board, solutions[3]!.slice(1));
     await board.getByText("Since move 2, this level can no longer be won.").waitFor();
@@ -69,7 +69,7 @@ describeLab("the levels", (visit) => {
   });
 });
 
-describeLab("the board", (visit) => {
+describeLab("the game board", (visit) => {
   test("writes schedules that pass find-the-bug, and follows the editor", async () => {
     const page = await visit.open("/exercises/find-the-bug");
     const board = page.locator(".board");
@@ -121,7 +121,7 @@ describeLab("the board", (visit) => {
     },
   );
 
-  test("gives way to precomputed states if the model needs Node, and the command says so", async () => {
+  test("falls back to precomputed states, with a warning, if the model needs Node", async () => {
     const { page, stderr } = await explore("node", `import { cpus } from "node:os"; cpus(); ${paxos}`);
     expect(stderr).toContain("the model does not load in a browser: it needs “node:os”");
     await page.getByText("events can happen next").waitFor();

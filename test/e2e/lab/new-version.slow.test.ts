@@ -15,7 +15,7 @@ describeInBrowser("a new version of the course", {}, () => {
 
   afterEach(async () => visit.end());
 
-  test("brings its text, keeps the learner's, and lets them choose where there are two", async () => {
+  test("updates the lesson, keeps the learner's edits, and offers a choice in a conflict", async () => {
     await lesson.type("sum", "'mine'");
     await lesson.isSaved();
     await access(join(visit.folder, "work/00-first-steps.ipynb"));
@@ -68,7 +68,7 @@ describeInBrowser("a new version of the course", {}, () => {
     lesson = await visit.openLesson("00-first-steps");
   }
 
-  test("keeps a cell that the learner's own needs, folded", async () => {
+  test("keeps a removed cell that the learner's cells depend on", async () => {
     await lesson.type("after", "console.log(`${wards.length} of mine`);");
     await lesson.isSaved();
     await dropSum();
@@ -77,7 +77,7 @@ describeInBrowser("a new version of the course", {}, () => {
     await lesson.output("after").getByText("3 of mine").waitFor();
   });
 
-  test("says where a name is defined that the lesson has no more, and puts it back", async () => {
+  test("offers to restore the removed cell that defined a missing name", async () => {
     await lesson.type("fail", "'mine'");
     await lesson.isSaved();
     await dropSum();

@@ -6,7 +6,7 @@ import { newGate } from "../gate.ts";
 
 Object.assign(process.env, typed);
 
-describeLab("what cells ask and show in the lab's page", (visit) => {
+describeLab("cell input and output in the lab", (visit) => {
   let lesson: LessonOnPage;
 
   beforeEach(async () => {
@@ -22,8 +22,8 @@ describeLab("what cells ask and show in the lab's page", (visit) => {
     await lesson.editor("after").press("Control+Enter");
   }
 
-  describe("a question", () => {
-    test("has the focus, is answered by Enter, stays to be read, and gives the focus back", async () => {
+  describe("an input prompt", () => {
+    test("takes the focus, submits on Enter, stays in the output and restores the focus", async () => {
       await start('const ward = prompt("Which ward?");\nconsole.log(`${ward} votes yes`);');
       await focusIn(input());
       await lesson.page.keyboard.type("Bandra");
@@ -34,7 +34,7 @@ describeLab("what cells ask and show in the lab's page", (visit) => {
       expect(await input().count()).toBe(0);
     });
 
-    test("for a password shows and keeps nothing of it", async () => {
+    test("masks a password in the field and in the output", async () => {
       await start('(prompt("PIN", { password: true }) ?? "").length');
       await input().and(lesson.page.locator('[type="password"]')).fill("monsoon");
       await input().press("Enter");
@@ -42,7 +42,7 @@ describeLab("what cells ask and show in the lab's page", (visit) => {
       expect(await lesson.output("after").textContent()).toBe("PIN ········\n7");
     });
 
-    test("may be declined by Escape", async () => {
+    test("is cancelled by Escape", async () => {
       await start('prompt("Ward?")');
       await input().press("Escape");
       await finished();
@@ -63,7 +63,7 @@ describeLab("what cells ask and show in the lab's page", (visit) => {
       await lesson.kernelIs("idle");
     });
 
-    test("is still there after a reload, and once answered no more", async () => {
+    test("survives a reload until it is answered", async () => {
       const gate = newGate();
       await start(`console.log(prompt("Ward?"), "it is"); ${gate.wait}`);
       await input().waitFor();
@@ -79,7 +79,7 @@ describeLab("what cells ask and show in the lab's page", (visit) => {
       await finished();
     });
 
-    test("does not take the focus from who is typing elsewhere", async () => {
+    test("does not steal the focus while the user types elsewhere", async () => {
       const gate = newGate();
       await start(`${gate.wait} prompt("Ward?")`);
       await lesson.editor("fail").press("Control+End");
@@ -94,7 +94,7 @@ describeLab("what cells ask and show in the lab's page", (visit) => {
     });
   });
 
-  test("clearOutput({ wait: true }) replaces what is shown without an empty moment", async () => {
+  test("clearOutput({ wait: true }) replaces the output without flicker", async () => {
     const gate = newGate();
     await lesson.type(
       "after",
@@ -152,7 +152,7 @@ describeLab("what cells ask and show in the lab's page", (visit) => {
     expect(await lesson.output("after").locator("progress").count()).toBe(1);
   });
 
-  test("a type error is shown with its number and its place, in a frame that lines up", async () => {
+  test("a type error is shown with its code and an aligned code frame", async () => {
     await start('const majority: number = "114";');
     const error = lesson.output("after").locator(".error");
     await error.getByText("TS2322").waitFor();

@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { describeLab } from "./suite.ts";
 import { focusIn } from "./lab-page.ts";
 
-describeLab("the lab's page in a browser", (visit) => {
-  test("refuses a wrong token and says how to come in", async () => {
+describeLab("the lab in a browser", (visit) => {
+  test("rejects a wrong token with 401 and explains how to sign in", async () => {
     const page = await visit.browser.newPage();
     const answer = await page.goto(visit.address("/?token=wrong"));
     expect(answer?.status()).toBe(401);
@@ -13,7 +13,7 @@ describeLab("the lab's page in a browser", (visit) => {
     await page.close();
   });
 
-  test("takes the token out of the address and lists the lessons", async () => {
+  test("removes the token from the URL and lists the lessons", async () => {
     const page = await visit.browser.newPage();
     await page.goto(visit.lab.url);
     await page.locator(".lessons li").first().waitFor();
@@ -33,7 +33,7 @@ describeLab("the lab's page in a browser", (visit) => {
     await focusIn(figures.editor("script"));
   });
 
-  test("a result below the window comes into it, and the text behind it does not push it away", async () => {
+  test("scrolls a result below the viewport into view", async () => {
     const lesson = await visit.openLesson("01-figures");
     await lesson.page.setViewportSize({ width: 1280, height: 600 });
     await lesson.editor("plot").press("Shift+Enter");
@@ -47,7 +47,7 @@ describeLab("the lab's page in a browser", (visit) => {
     expect((await figure.boundingBox())!.y).toBeGreaterThan(0);
   });
 
-  test("a result that comes later does not take a reader along who has gone elsewhere by keyboard", async () => {
+  test("does not scroll to a late result after the user has moved away by keyboard", async () => {
     const { page } = await visit.openLesson("01-figures");
     const slow = page.locator('[data-cell="slow"]');
     await slow.focus();
@@ -71,7 +71,7 @@ describeLab("the lab's page in a browser", (visit) => {
     await lesson.output("after").getByText("still 3 wards").waitFor();
   });
 
-  test("shows an error with its place, and Run all stops there", async () => {
+  test("shows a cell's error, and Run all stops at that cell", async () => {
     const lesson = await visit.openLesson("00-first-steps");
     await lesson.type("forever", "'not for ever'");
     await lesson.type("after", "throw new Error('the rain came')");
@@ -89,7 +89,7 @@ describeLab("the lab's page in a browser", (visit) => {
     expect(await lesson.output("plot").locator(".gtitle").textContent()).toBe("Rounds until a decision");
   });
 
-  test("shows tame HTML in the page and scripts in a frame without any rights", async () => {
+  test("shows safe HTML inline, and HTML with scripts in a sandboxed iframe", async () => {
     const lesson = await visit.openLesson("01-figures");
     await lesson.run("html");
     await lesson.output("html").locator("table").waitFor();
@@ -124,7 +124,7 @@ describeLab("the lab's page in a browser", (visit) => {
     expect(await readFile(join(visit.folder, "00-first-steps.ipynb"), "utf8")).toBe(before);
   });
 
-  test("goes on showing a cell that was running when the page was reloaded", async () => {
+  test("keeps streaming the output of a running cell after a reload", async () => {
     const lesson = await visit.openLesson("01-figures");
     await lesson.editor("slow").press("Control+Enter");
     await lesson.output("slow").getByText("tick 1").waitFor();
@@ -136,7 +136,7 @@ describeLab("the lab's page in a browser", (visit) => {
     await lesson.cell("slow").and(lesson.page.locator('[data-run="finished"]')).waitFor();
   });
 
-  test("says that the kernel died, keeps everything, and restarts it", async () => {
+  test("reports a dead kernel, keeps code and outputs, and offers a restart", async () => {
     const lesson = await visit.openLesson("00-first-steps");
     await lesson.type("sum", "process.ppid");
     await lesson.run("sum");

@@ -3,9 +3,9 @@ import type { LessonOnPage } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
 
 /** Pages are drawn as slowly as the machine is busy. */
-const patience = { timeout: 15_000 };
+const pollOptions = { timeout: 15_000 };
 
-describeLab("the reader's place in a lesson", (visit) => {
+describeLab("resuming a lesson", (visit) => {
   let lesson: LessonOnPage;
 
   beforeAll(async () => {
@@ -18,21 +18,21 @@ describeLab("the reader's place in a lesson", (visit) => {
     (await lesson.page.locator(selector).first().boundingBox())?.y ?? NaN;
   const currentSection = () => lesson.page.locator('.contents a[aria-current="location"]');
 
-  test("a link to a section leads there, also when the page is opened with it", async () => {
+  test("opening a URL with a section anchor scrolls to that section", async () => {
     await lesson.page.goto("about:blank");
     await visit.open("/lessons/00-first-steps#stopping");
-    await expect.poll(async () => topOf("#stopping"), patience).toBeLessThan(150);
-    await expect.poll(async () => currentSection().textContent(), patience).toContain("Stopping");
+    await expect.poll(async () => topOf("#stopping"), pollOptions).toBeLessThan(150);
+    await expect.poll(async () => currentSection().textContent(), pollOptions).toContain("Stopping");
     // Only who scrolls loses sight of the header.
     expect(await topOf(".top")).toBe(0);
   });
 
-  test("reload, Back and the next visit find the place again", async () => {
+  test("reload, Back and the next visit restore the scroll position", async () => {
     await lesson.page.mouse.wheel(0, 130);
     await lesson.page.waitForFunction(() => history.state?.place);
     const place = await topOf("#stopping");
     const isThere = async () =>
-      expect.poll(async () => Math.abs((await topOf("#stopping")) - place), patience).toBeLessThan(8);
+      expect.poll(async () => Math.abs((await topOf("#stopping")) - place), pollOptions).toBeLessThan(8);
     await lesson.page.reload();
     await isThere();
     await lesson.page.getByRole("link", { name: "Paxos Lab" }).click();
@@ -44,14 +44,14 @@ describeLab("the reader's place in a lesson", (visit) => {
     await isThere();
   });
 
-  test("a cell runs those that it needs first, and says so", async () => {
+  test("running a cell first runs the cells that it depends on, with a notice", async () => {
     await lesson.kernelIs("idle");
     await lesson.run("after");
     await lesson.output("after").getByText("still 3 wards").waitFor();
     await lesson.cell("after").getByText("Ran an earlier cell").waitFor();
   });
 
-  test("outputs of a kernel that has ended are marked", async () => {
+  test("outputs from before a kernel restart are marked as from an earlier session", async () => {
     await lesson.click("Restart kernel");
     await lesson.cell("after").getByText("output from an earlier session").waitFor();
     await lesson.kernelIs("idle");

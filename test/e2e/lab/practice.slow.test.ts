@@ -35,11 +35,11 @@ describeLab("practice in a lesson", (visit) => {
     lesson = await visit.openLesson("12b-notes-on-systems#practice");
   });
 
-  test("the name that a lesson had in an earlier version opens it", () => {
+  test("a lesson's former URL redirects to the current one", () => {
     expect(lesson.page.url()).toBe(visit.address("/lessons/12-notes-on-trial#practice"));
   });
 
-  test("code that only draws is folded, runs, and opens for who wants to write in it", async () => {
+  test("supporting code is folded, runs while folded, and unfolds for editing", async () => {
     await lesson.editor("mend").press("Shift+Enter");
     await lesson.page.locator('[data-cell="draw"]:focus').waitFor();
     expect(await lesson.editor("draw").count()).toBe(0);
@@ -62,7 +62,7 @@ describeLab("practice in a lesson", (visit) => {
     expect(y).toBeLessThan(480);
   });
 
-  test("the judge looks at the function of the cell, and leads to the exercise", async () => {
+  test("a check cell judges the learner's function and links to the exercise", async () => {
     await lesson.run("check");
     const output = lesson.output("check");
     await output.getByText("Not yet: mayAccept(3:3, 2:4) must be false.").waitFor();

@@ -41,7 +41,7 @@ describeLab("questions and sections of a lesson", (visit) => {
   const section = (name: string) => lesson.page.locator(".contents a", { hasText: name });
   const focused = () => lesson.page.locator(":focus");
 
-  test("by keyboard alone: choose, commit, run, and read why", async () => {
+  test("a question can be answered and its explanation revealed by keyboard alone", async () => {
     await asked().getByRole("radio", { name: "two" }).focus();
     await lesson.press("Space");
     expect(await explanation().count()).toBe(0);
@@ -60,7 +60,7 @@ describeLab("questions and sections of a lesson", (visit) => {
     await section("Votes").getByText("done").waitFor();
   });
 
-  test("the answer is still there on another day", async () => {
+  test("the answer survives a reload", async () => {
     await lesson.isSaved();
     await lesson.page.reload();
     await explanation().waitFor();

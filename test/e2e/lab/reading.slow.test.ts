@@ -117,7 +117,7 @@ describeLab("a lesson before anything has run", (visit) => {
     await page.setViewportSize({ width: 1280, height: 720 });
   });
 
-  test("“Run all” gives nothing away, and hides nothing that the learner writes", async () => {
+  test("“Run all” reveals no answers, and the learner's own text stays visible", async () => {
     await lesson.click("Run all");
     await lesson.cell("drops").and(lesson.page.locator('[data-run="finished"]')).waitFor();
     expect(await lesson.output("drops").count()).toBe(0);
@@ -128,7 +128,7 @@ describeLab("a lesson before anything has run", (visit) => {
     expect(await pageText()).not.toContain("It pours");
   });
 
-  test("a link shows a question that was waiting behind another", async () => {
+  test("a link reveals a question that was hidden behind an unanswered one", async () => {
     expect(await lesson.cell("ask-more").getByRole("radio").count()).toBe(0);
     await lesson.page.evaluate(() => (location.hash = "lab:text-ask-more"));
     await lesson.cell("ask-more").getByRole("radio", { name: "two" }).waitFor();
@@ -145,7 +145,7 @@ describeLab("a lesson before anything has run", (visit) => {
     await section("Rain").getByText("not started").waitFor();
   });
 
-  test("a static site shows and hides the same", async () => {
+  test("the static site also shows stored outputs and hides those behind an open question", async () => {
     const site = await SiteVisit.begin(visit.folder);
     try {
       const onSite = await site.openLesson("02-reading");

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import type { LessonOnPage } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
 
-describeLab("what the page saves", (visit) => {
-  test("puts a lesson back, and keeps the attempt as a file", async () => {
+describeLab("saving in the lab", (visit) => {
+  test("“Reset lesson” restores the original and backs up the learner's version", async () => {
     const lesson = await visit.openLesson("00-first-steps");
     await lesson.type("sum", "'my attempt'");
     await lesson.run("sum");
@@ -25,7 +25,7 @@ describeLab("what the page saves", (visit) => {
   const mute = async ({ page }: LessonOnPage) =>
     page.evaluate(() => void (BroadcastChannel.prototype.postMessage = () => undefined));
 
-  test("tells two tabs of each other and lets them settle a conflict", async () => {
+  test("warns when a lesson is open in two tabs, and lets the user resolve a conflict", async () => {
     const first = await visit.openLesson("01-figures");
     await first.type("colours", "'common ground'");
     await first.isSaved();
@@ -70,7 +70,7 @@ describeLab("what the page saves", (visit) => {
     await second.page.close();
   });
 
-  test("is in no conflict with itself when the answer to a save is lost", async () => {
+  test("a lost response to a save causes no conflict", async () => {
     const lesson = await visit.openLesson("00-first-steps");
     await lesson.isSaved();
     await lesson.page.route("**/lab/api/lessons/*", async (route) => {
@@ -87,7 +87,7 @@ describeLab("what the page saves", (visit) => {
     expect(await lesson.editor("after").textContent()).toBe("'and on'");
   });
 
-  test("is in no conflict with itself when what it sent in leaving arrives after it is back", async () => {
+  test("a save sent on unload causes no conflict if it arrives after the lesson is reopened", async () => {
     const lesson = await visit.openLesson("00-first-steps");
     await lesson.run("sum");
     await lesson.isSaved();
@@ -111,7 +111,7 @@ describeLab("what the page saves", (visit) => {
     await lesson.output("sum").getByText("typed at the last moment").waitFor();
   });
 
-  test("loses no text when the server is stopped, and comes back by itself", async () => {
+  test("keeps text typed while the server is down, and reconnects automatically", async () => {
     const lesson = await visit.openLesson("00-first-steps");
     await lesson.run("after");
     await visit.restartServer(async () => {
@@ -124,7 +124,7 @@ describeLab("what the page saves", (visit) => {
     await lesson.output("after").getByText("typed in the dark").waitFor();
   });
 
-  test("says how to be let in by a lab that was started again, and goes on where it was", async () => {
+  test("asks the user to sign in after a restart with a new token, and keeps unsaved text", async () => {
     const lesson = await visit.openLesson("00-first-steps");
     await visit.restartServer(async () => lesson.type("after", "'typed over night'"), "another-token");
     const notice = lesson.notice("This browser is not signed in");

@@ -21,7 +21,7 @@ describeLab("the lab's pages on small screens", (visit) => {
     expect(cut).toEqual([]);
   });
 
-  test("the bars make room while one reads on, and come back on the way up and for the keyboard", async () => {
+  test("the header and toolbar hide on scrolling down; the toolbar returns on scrolling up or focus", async () => {
     const page = await visit.open("/lessons/00-first-steps");
     await page.setViewportSize({ width: 390, height: 500 });
     await page.locator("[data-drawn=true]").waitFor();

@@ -5,7 +5,7 @@ import type { Locator } from "playwright-core";
 import { type LessonOnPage, focusIn } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
 
-describeLab("the text of a lesson in the lab's page", (visit) => {
+describeLab("a Markdown cell in the lab", (visit) => {
   let lesson: LessonOnPage;
 
   beforeEach(async () => {
@@ -20,7 +20,7 @@ describeLab("the text of a lesson in the lab's page", (visit) => {
     await cell.getByRole("button", { name }).click();
   }
 
-  test("is written on request, shown by Shift-Enter, and kept", async () => {
+  test("is edited with “Edit this text”, rendered by Shift-Enter, and saved", async () => {
     await prose("stop").dblclick();
     expect(await lesson.editor("stop").count()).toBe(0);
     await clickIn(lesson.cell("stop"), "Edit this text");
@@ -39,7 +39,7 @@ describeLab("the text of a lesson in the lab's page", (visit) => {
     await prose("stop").getByRole("heading", { name: "Halting" }).waitFor();
   });
 
-  test("is shown again by Escape; Enter goes back to writing", async () => {
+  test("is rendered by Escape, and Enter resumes editing", async () => {
     await clickIn(lesson.cell("fail-text"), "Edit this text");
     await lesson.type("fail-text", "## Falling");
     await lesson.editor("fail-text").press("Escape");
@@ -62,7 +62,7 @@ describeLab("the text of a lesson in the lab's page", (visit) => {
     await lesson.isSaved();
   });
 
-  test("shows pictures that lie beside the notebook", async () => {
+  test("shows images by paths relative to the notebook", async () => {
     const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="120" height="40"><rect width="120" height="40"/></svg>`;
     await mkdir(join(visit.folder, "pictures"));
     await writeFile(join(visit.folder, "pictures", "wards.svg"), svg);

@@ -29,7 +29,7 @@ const hostile = notebookOf(
   markdownCell('<svg width="9000" height="90000"><rect width="9000" height="90000"/></svg>'),
 );
 
-describeLab("somebody else's notebook in the lab's page", (visit) => {
+describeLab("an untrusted notebook in the lab", (visit) => {
   let lesson: LessonOnPage;
 
   beforeAll(async () => {
@@ -37,7 +37,7 @@ describeLab("somebody else's notebook in the lab's page", (visit) => {
     lesson = await visit.openLesson(encodeURIComponent("05 other's"));
   });
 
-  test("a drawing that says it is the course's keeps lines and texts only", async () => {
+  test("an SVG that poses as a course diagram is still sanitised", async () => {
     const drawing = lesson.page.locator(".diagram svg");
     expect(await drawing.evaluate((element) => element.outerHTML.replaceAll(/\s+</g, "<"))).toBe(
       '<svg viewBox="0 0 9 9" class="paxoslab-st fits"><path class="lane" d="M0 0L9 9"></path><path d="M0 0"></path></svg>',
@@ -45,7 +45,7 @@ describeLab("somebody else's notebook in the lab's page", (visit) => {
     expect(await lesson.page.title()).not.toBe("run");
   });
 
-  test("covers nothing: clicks reach what is seen, and run no code", async () => {
+  test("cannot cover the toolbar, or turn clicks into navigation or code execution", async () => {
     const { page } = lesson;
     for (const name of ["Run all", "Restart kernel", "Reset lesson"]) {
       const button = page.getByRole("button", { name, exact: true });
@@ -72,14 +72,14 @@ describeLab("somebody else's notebook in the lab's page", (visit) => {
     expect(await page.locator(".code-cell").getAttribute("data-run")).toBe("never");
   });
 
-  test("makes the page no longer than its text, and what is higher can be scrolled", async () => {
+  test("cannot stretch the page: an oversized output scrolls instead", async () => {
     const { page } = lesson;
     expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(8_000);
     const drawing = page.locator(".outputs .html", { has: page.locator("svg") });
     expect(await drawing.evaluate((element) => element.scrollHeight)).toBeGreaterThan(99_000);
   });
 
-  test("of 2,000 cells is drawn where the reader is, and what was undone there can be redone", async () => {
+  test("with 2,000 cells mounts only nearby editors, and keeps their undo history", async () => {
     const cells = Array.from({ length: 1000 }, (_, index) => [
       { ...markdownCell(`## Part ${index}`), id: `text-${index}` },
       { ...codeCell(`${index}`), id: `code-${index}` },
@@ -99,7 +99,7 @@ describeLab("somebody else's notebook in the lab's page", (visit) => {
     await long.page.close();
   });
 
-  test("keeps no output empty by a script that never ends", async () => {
+  test("a script that hangs in one output does not keep the others from rendering", async () => {
     const { page } = lesson;
     await page.locator(".outputs").scrollIntoViewIfNeeded();
     await page.getByText("A script in this output timed out").waitFor();

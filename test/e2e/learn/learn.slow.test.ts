@@ -24,7 +24,7 @@ const screen = (): Promise<string> => tmux("capture-pane", "-p", "-t", "learn");
 const press = (...keys: readonly string[]): Promise<string> => tmux("send-keys", "-t", "learn", ...keys);
 
 /** Waits until the screen says it, and gives the whole of it. */
-async function says(text: string): Promise<string> {
+async function waitForText(text: string): Promise<string> {
   await expect.poll(screen, { interval: 50 }).toContain(text);
   return screen();
 }
@@ -58,51 +58,51 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
 
   it("leads from the stub to the solution and on to the next exercise", async () => {
     const file = join(folder, "exercises/acceptor/acceptor.ts");
-    expect(await says("1 of 13 points")).toContain("Edit exercises/acceptor/acceptor.ts");
+    expect(await waitForText("1 of 13 points")).toContain("Edit exercises/acceptor/acceptor.ts");
 
     await press("h");
     // The one that helps with the first mistake.
-    expect(await says("Hint 2: ")).not.toContain("Hint 1: ");
+    expect(await waitForText("Hint 2: ")).not.toContain("Hint 1: ");
     await press("h");
-    await says("Hint 1: ");
+    await waitForText("Hint 1: ");
     await press("Escape");
-    await says("1 of 13 points");
+    await waitForText("1 of 13 points");
 
     // A save leaves the hints and shows its verdict.
     await press("h");
-    await says("Hint 1: ");
+    await waitForText("Hint 1: ");
     await copyFile(join(root, "solutions/acceptor/acceptor.ts"), file);
-    await says("All checks passed");
-    await says(`1 of ${catalogue.length} exercises passed`);
+    await waitForText("All checks passed");
+    await waitForText(`1 of ${catalogue.length} exercises passed`);
 
     await press("s");
-    await says("and why it is correct");
+    await waitForText("and why it is correct");
     await press("Escape");
-    await says("All checks passed");
+    await waitForText("All checks passed");
 
     await press("r");
-    await says("Start again from the stub");
+    await waitForText("Start again from the stub");
     await press("y");
-    await says("saved as acceptor.attempt-1.ts");
-    await says("1 of 13 points");
+    await waitForText("saved as acceptor.attempt-1.ts");
+    await waitForText("1 of 13 points");
     expect(await readdir(join(folder, "exercises/acceptor"))).toContain("acceptor.attempt-1.ts");
 
     await press("n");
-    await says("The proposer");
+    await waitForText("The proposer");
     await press("l");
-    expect(await says("Enter open")).toMatch(/✓ The acceptor .*13\/13/);
+    expect(await waitForText("Enter open")).toMatch(/✓ The acceptor .*13\/13/);
     await press("q");
-    await says("exit code 0");
+    await waitForText("exit code 0");
     const progress = JSON.parse(await readFile(join(folder, "work/progress.json"), "utf8")) as object;
     expect(progress).toMatchObject({
       exercises: { acceptor: { best: 13, of: 13, hints: 2, solutionShown: true } },
     });
   });
 
-  it("opens an exercise of a course, which has neither lesson nor task in the catalogue", async () => {
+  it("opens a custom exercise from --course that is not in the catalogue", async () => {
     const course = join(root, "docs/example-course/course.yaml");
     const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn tickets --course ${course} --dir ${folder}/exercises`;
     await tmux("respawn-pane", "-k", "-t", "learn", command);
-    expect(await says("0 of 3 points")).toMatch(/Tickets {2}from your course/);
+    expect(await waitForText("0 of 3 points")).toMatch(/Tickets {2}from your course/);
   });
 });

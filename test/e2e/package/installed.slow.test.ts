@@ -83,14 +83,14 @@ describe("a complete installation", () => {
   });
 });
 
-describe("without its optional packages", () => {
+describe("an installation without optional dependencies", () => {
   let paxoslab: ReturnType<typeof install>;
   beforeAll(() => {
     paxoslab = install("incomplete", { withOptional: false });
   });
 
   it.each(["check ballots", "run program.ts", "kernel install --prefix ."])(
-    "%s names the remedy in one line",
+    "%s fails with one line that suggests --include=optional",
     (command) => {
       const { status, stderr } = paxoslab(...command.split(" "));
       expect(stderr).toMatch(/^paxoslab: .*--include=optional.*\n$/);

@@ -33,14 +33,14 @@ afterAll(() => rmSync(folder, { recursive: true, maxRetries: 5 }));
 const command = async (...args: string[]) =>
   run(process.execPath, [join(folder, manifest.bin["paxoslab-kernel"]), ...args]);
 
-it("has the version of paxoslab, and the same versions of dependencies", async () => {
+it("the kernel package has the same version and dependency versions as paxoslab", async () => {
   expect(manifest.version).toBe(whole.version);
   expect(whole.dependencies).toMatchObject(manifest.dependencies);
   expect(whole.optionalDependencies).toMatchObject(manifest.optionalDependencies);
   expect((await command("--version")).stdout.trim().split("+")[0]).toBe(whole.version);
 });
 
-it("refuses an unknown command", async () => {
+it("the kernel package's CLI rejects an unknown command", async () => {
   await expect(command("lab")).rejects.toMatchObject({ code: 2, stderr: expect.stringContaining("lab") });
 });
 
@@ -65,18 +65,22 @@ const cells = {
   'import "paxoslab/core"': "install paxoslab.tgz from a release",
 };
 
-it("installs a kernel that runs and checks cells in Jupyter", needs(whyNoPython("nbclient")), async () => {
-  await command("install", "--prefix", folder, "--types", "error");
-  const data = join(folder, "share/jupyter");
-  expect(readFileSync(join(data, "kernels/paxoslab/kernel.json"), "utf8")).toContain("kernel-package-");
-  const { stdout } = await run(python, ["-c", jupyter, ...Object.keys(cells)], {
-    cwd: data,
-    env: { ...process.env, JUPYTER_PATH: data },
-  });
-  expect(JSON.parse(stdout)).toEqual(Object.values(cells).map((text) => expect.stringContaining(text)));
-});
+it(
+  "the kernel package installs a kernel that runs and type-checks cells in Jupyter",
+  needs(whyNoPython("nbclient")),
+  async () => {
+    await command("install", "--prefix", folder, "--types", "error");
+    const data = join(folder, "share/jupyter");
+    expect(readFileSync(join(data, "kernels/paxoslab/kernel.json"), "utf8")).toContain("kernel-package-");
+    const { stdout } = await run(python, ["-c", jupyter, ...Object.keys(cells)], {
+      cwd: data,
+      env: { ...process.env, JUPYTER_PATH: data },
+    });
+    expect(JSON.parse(stdout)).toEqual(Object.values(cells).map((text) => expect.stringContaining(text)));
+  },
+);
 
-it("draws the manual's charts that install nothing, in forms that JupyterLab shows and in less than 1 MB", async () => {
+it("the kernel package draws the manual's dependency-free charts for JupyterLab in under 1 MB", async () => {
   const prefix = join(folder, "charts");
   await command("install", "--prefix", prefix);
   const spec = JSON.parse(

@@ -54,7 +54,7 @@ const forBrowsers: BuildOptions = {
   external: ["node:*", "oxc-*", "esbuild", "entities", "*.min.js?raw"],
 };
 
-test("the page has our licence, and the notice of every package in it, in its workers and in its fonts", async () => {
+test("the web UI ships our licence and the notice of every bundled package and font", async () => {
   const sources = globSync(`${client}/**/*.{ts,tsx}`, { cwd: root });
   const entryPoints = sources.filter((file) => !/\.(?:d|config)\.ts$/.test(file));
   const packages = await bundledPackages({ ...forBrowsers, entryPoints });
@@ -111,7 +111,7 @@ test("an exported page has the notices of KaTeX and plotly.js exactly if it cont
   expect(await missingIn({ cell_type: "markdown", source: "n", metadata: {} })).toEqual(packages);
 });
 
-test("a figure of the course that brings plotly.js brings its licence", () => {
+test("a figure that embeds plotly.js includes its licence", () => {
   embedPlotlyAgain();
   const figure = { kind: "plotly", title: "", alt: "", data: [], layout: {}, config: {} };
   const html = String(mimeBundle(figure as never)["text/html"]);

@@ -5,7 +5,7 @@ import { readPage } from "../../../src/programs/lab/server/pages.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
-it("the programs of pages name no folder of the machine that built them", () => {
+it("the browser bundles do not contain the path of the build folder", () => {
   const files = globSync("dist/programs/lab/{page/assets,player}/*.js", { cwd: root });
   expect(files.length).toBeGreaterThan(10);
   const naming = files.filter((file) => readFileSync(join(root, file), "utf8").includes(`${root}/`));
@@ -17,7 +17,7 @@ it("fonts are shipped in one format", () => {
   expect(new Set(fonts.map(extname))).toEqual(new Set([".woff2"]));
 });
 
-it("the page has Plotly and KaTeX's fonts, and its folder has no second copy of them", async () => {
+it("readPage includes Plotly and KaTeX's fonts without a second copy in the assets folder", async () => {
   const isShared = (path: string): boolean => /(?:plotly-.*\.js|KaTeX_.*\.woff2)$/.test(path);
   const files = [...(await readPage())].filter(([path]) => isShared(path));
   expect(files.length).toBeGreaterThan(10);

@@ -8,7 +8,7 @@ import { clientOf, labIn, workshopIn } from "../../released/outputs/servers.ts";
 import { unpackSamples } from "../../released/samples.ts";
 import { program } from "../program.ts";
 
-describe.each(["01e32498", "f1643c5e"])("the samples of %s", (release) => {
+describe.each(["01e32498", "f1643c5e"])("files saved by release %s", (release) => {
   const place = { program, folder: folderOfSuite() };
   const textOf = (file: string): string => readFileSync(join(place.folder, file), "utf8");
 
@@ -123,7 +123,7 @@ describe.each(["01e32498", "f1643c5e"])("the samples of %s", (release) => {
     expect(await printed("history history.jsonl")).toContain(String(calls));
   });
 
-  it("a room has its plan, its participant and its evening", async () => {
+  it("a workshop room opens with its title, participant and game result", async () => {
     await using workshop = await workshopIn(place, "--data evening-room");
     const instructor = clientOf(workshop.found["address"]!, `Bearer ${workshop.found["key"]}`);
     expect(await instructor("GET room/instructor/view")).toMatchObject({

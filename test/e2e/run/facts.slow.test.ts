@@ -36,11 +36,11 @@ async function check(changed: { readonly seed?: number; readonly first?: string 
   return paxoslab("run", file, "--facts");
 }
 
-it("a lesson whose texts agree with its run passes", async () => {
+it("run --facts passes a lesson whose text agrees with its results", async () => {
   expect(await check({})).toMatchObject({ code: 0, stderr: "" });
 });
 
-it("another seed, or another name in the text, fails and names the lesson, the cell, the words and the value", async () => {
+it("run --facts reports a mismatch with the lesson, cell, words and actual value", async () => {
   const otherSeed = await check({ seed: 3 });
   expect(otherSeed.code).toBe(1);
   expect(otherSeed.stderr).toBe(

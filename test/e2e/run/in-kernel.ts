@@ -12,14 +12,14 @@ export const fails = join(notebooks, "fails.ipynb");
 
 /** Defines the tests of what running notebooks is like, whatever kernel runs them. */
 export function inKernel(kernel: string): void {
-  describe(`in the kernel ${kernel}`, () => {
+  describe(`paxoslab run --kernel ${kernel}`, () => {
     let folder: string;
     beforeEach(async () => {
       folder = await mkdtemp(join(tmpdir(), "paxoslab-run-"));
     });
     afterEach(async () => rm(folder, { recursive: true }));
 
-    it("a notebook imports this package by name, runs to the end, and is written with its page", async () => {
+    it("runs a notebook that imports paxoslab, and writes it as .ipynb and HTML", async () => {
       const before = await readFile(imports, "utf8");
       const run = await paxoslab("run", imports, "--kernel", kernel, "--out", folder, "--html");
       expect(run).toMatchObject({ code: 0, stderr: "" });
@@ -32,7 +32,7 @@ export function inKernel(kernel: string): void {
       expect(await readFile(imports, "utf8")).toBe(before);
     });
 
-    it("a failing cell ends the notebook with 1, its number, its first line and the traceback", async () => {
+    it("exits with 1 at a failing cell, and prints its number, first line and traceback", async () => {
       const run = await paxoslab("run", fails, "--kernel", kernel, "--out", folder);
       expect(run.code).toBe(1);
       expect(run.stderr).toContain("fails.ipynb: cell 4 of 5 failed. The cell begins: // the broken cell\n");
@@ -46,7 +46,7 @@ export function inKernel(kernel: string): void {
       expect(cells.at(-1), "its number was one of another run").toMatchObject({ execution_count: null });
     });
 
-    it("a cell that takes too long ends with 7 and what it had printed", async () => {
+    it("exits with 7 when a cell times out, and keeps its output so far", async () => {
       const path = join(notebooks, "hangs.ipynb");
       const run = await paxoslab("run", path, "--kernel", kernel, "--timeout", "4", "--out", folder);
       expect(run).toMatchObject({ code: 7 });
@@ -58,7 +58,7 @@ export function inKernel(kernel: string): void {
       expect(later).toEqual([]);
     });
 
-    it("a signal keeps what ran and ends with 130", async () => {
+    it("exits with 130 on SIGINT, and keeps the outputs of finished cells", async () => {
       const run = start("run", join(notebooks, "hangs.ipynb"), "--kernel", kernel, "--out", folder);
       await run.prints("cell 1/3");
       run.process.kill("SIGINT");
@@ -68,7 +68,7 @@ export function inKernel(kernel: string): void {
       expect((await outputsIn(join(folder, "hangs.ipynb")))[0]).toEqual([printed("before\n")]);
     });
 
-    it("a kernel that is killed ends with 6", async () => {
+    it("exits with 6 when the kernel is killed", async () => {
       const run = await paxoslab("run", join(notebooks, "dies.ipynb"), "--kernel", kernel);
       expect(run.code).toBe(6);
       expect(run.stderr).toContain(

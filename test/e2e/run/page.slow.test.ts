@@ -34,7 +34,7 @@ const notebook = notebookOf(
   ]),
 );
 
-describe("a rendered page, in a browser without a network", needs(whyNoBrowser), () => {
+describe("a notebook exported as HTML, in an offline browser", needs(whyNoBrowser), () => {
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "paxoslab-page-"));
     const path = join(folder, "page.html");
@@ -65,13 +65,13 @@ describe("a rendered page, in a browser without a network", needs(whyNoBrowser),
     await expect.poll(async () => (await frame.boundingBox())?.height).toBeLessThan(100);
   });
 
-  it("leads from the contents to a section", async () => {
+  it("links from the table of contents to a section", async () => {
     await page.locator("nav a", { hasText: "Drawn" }).click();
     expect(new URL(page.url()).hash).toBe("#drawn");
     expect(await page.locator("h2#drawn").isVisible()).toBe(true);
   });
 
-  it("follows the reader from light to dark, figures too", async () => {
+  it("follows a switch to dark mode, including its figures", async () => {
     const ink = async (): Promise<unknown> =>
       page.evaluate("getComputedStyle(document.querySelector('.figure .xtick text')).fill");
     const light = await ink();
@@ -88,7 +88,7 @@ describe("a rendered page, in a browser without a network", needs(whyNoBrowser),
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(390);
   });
 
-  it("makes no network requests", async () => {
+  it("makes no network requests, even if its outputs try to", async () => {
     const asked: string[] = [];
     const server = createServer((request, answer) => {
       asked.push(request.url ?? "");

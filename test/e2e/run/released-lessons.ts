@@ -27,7 +27,7 @@ export function releasedLessonsRun(isChosen: (name: string) => boolean): void {
             .map((path) => [path, release] as const),
         )
       : [["lessons", "earlier releases"] as const];
-  it.each(lessons)("%s of %s", needs(whyNot), async (path, release) => {
+  it.each(lessons)("%s from release %s still runs", needs(whyNot), async (path, release) => {
     const folder = await mkdtemp(join(tmpdir(), "released-"));
     const file = join(folder, "lesson.ipynb");
     await writeFile(file, execFileSync("git", ["show", `${release}:${path}`], { maxBuffer: 2 ** 26 }));

@@ -14,7 +14,7 @@ afterEach(async () => rm(folder, { recursive: true }));
 
 inKernel("paxoslab");
 
-describe("what a cell leaves running", () => {
+describe("in paxoslab run, a cell's background task", () => {
   async function run(sources: readonly string[], tags: readonly string[] = []) {
     const path = join(folder, "late.ipynb");
     const cells = sources.map((source, index) => ({
@@ -39,7 +39,7 @@ describe("what a cell leaves running", () => {
     expect([code, outputs]).toEqual([0, [[printed("late\n")], [], [printed("last\n")]]]);
   });
 
-  it("fails that cell if it throws, unless the cell is meant to", async () => {
+  it("fails that cell if it throws, unless the cell is tagged raises-exception", async () => {
     const throwing = later('throw new Error("no quorum")');
     const { code, stderr, outputs } = await run(throwing);
     expect([code, outputs.at(-1)]).toEqual([1, []]);
@@ -54,8 +54,8 @@ describe("what a cell leaves running", () => {
   });
 });
 
-describe("what cannot be run", () => {
-  it("ends with 3 for a missing file, a folder, a place that cannot be written", async () => {
+describe("paxoslab run", () => {
+  it("exits with 3 for a missing file, a folder without notebooks or an unwritable --out", async () => {
     const missing = await paxoslab("run", join(folder, "a.ipynb"));
     expect(missing).toMatchObject({
       code: 3,
@@ -77,7 +77,7 @@ describe("what cannot be run", () => {
     });
   });
 
-  it("ends with 5 for a kernel that is not there, naming those that are", async () => {
+  it("exits with 5 for an unknown kernel, and lists the available ones", async () => {
     const run = await paxoslab("run", imports, "--kernel", "python9");
     expect(run.code).toBe(5);
     expect(run.stderr).toMatch(
@@ -85,7 +85,7 @@ describe("what cannot be run", () => {
     );
   });
 
-  it("ends with 6 for a kernel that does not start", async () => {
+  it("exits with 6 for a kernel that does not start", async () => {
     const kernels = join(folder, "kernels", "broken");
     await mkdir(kernels, { recursive: true });
     const spec = {
@@ -105,14 +105,14 @@ describe("what cannot be run", () => {
   });
 });
 
-describe("several notebooks", () => {
-  it("are found by a pattern that the shell has left as it is, and in a folder", async () => {
+describe("paxoslab run with several notebooks", () => {
+  it("accepts an unexpanded glob pattern and a folder", async () => {
     await cp(imports, join(folder, "imports.ipynb"));
     const run = await paxoslab("run", join(folder, "*.ipynb"), folder);
     expect(run.stdout).toContain("imports.ipynb  1 cell ran in");
   });
 
-  it("all run, and the first failure gives the exit code", async () => {
+  it("continues after a failure, and exits with the code of the first one", async () => {
     const missing = join(folder, "missing.ipynb");
     const run = await paxoslab("run", missing, fails, imports);
     expect(run.code).toBe(3);
@@ -123,8 +123,8 @@ describe("several notebooks", () => {
   });
 });
 
-describe("source notebooks", () => {
-  it("are overwritten only on request, even through a link", async () => {
+describe("the input notebooks of paxoslab run", () => {
+  it("are not overwritten by --out, even through a symlink", async () => {
     const copy = join(folder, "imports.ipynb");
     await cp(imports, copy);
     const linked = join(folder, "linked");
@@ -152,7 +152,7 @@ describe("source notebooks", () => {
   });
 });
 
-it("-p sets parameters, and the notebook that is written shows them", async () => {
+it("paxoslab run -p sets parameters and records them in the output notebook", async () => {
   const path = join(folder, "votes.ipynb");
   const cell = { cell_type: "code", metadata: {}, execution_count: null, outputs: [] };
   const defaults = {

@@ -14,7 +14,7 @@ async function run(source: string): Promise<string> {
   const id = ++count;
   let printed = "";
   const outcome = await new Promise<Outcome>((resolve) => {
-    worker.hear = (message) => {
+    worker.onMessage = (message) => {
       if (message.kind === "output") printed += message.text;
       if (message.kind === "display") printed += `${textIn(message.bundle)}\n`;
       if (message.kind === "done") resolve(message.outcome);
@@ -27,13 +27,13 @@ async function run(source: string): Promise<string> {
 
 const textIn = ({ data }: MimeBundle): string => data["text/plain"] as string;
 
-it("names what a module of the course does not export", async () => {
+it("the browser kernel reports the import of a missing export", async () => {
   expect(await run(`import { nothing } from "paxoslab/core"; nothing`)).toContain(
     'The module "paxoslab/core" does not provide an export named "nothing".',
   );
 });
 
-it("an error names the cell and the line", async () => {
+it("the browser kernel reports an error with its cell and line", async () => {
   const error = await run("const rain = (x: number): number => {\n  return x + missing;\n};\nrain(1)");
   expect(error).toContain("ReferenceError: missing is not defined");
   expect(error).toMatch(/> 2 \| {3}return x \+ missing;/);
@@ -41,12 +41,12 @@ it("an error names the cell and the line", async () => {
   expect(await run("const = 3;")).toMatch(/SyntaxError: .*\n? +at In \[\d+\]:1:/);
 });
 
-it("a constant stays constant, and a failed cell harms no other", async () => {
+it("the browser kernel rejects assignment to a constant, and still runs the next cell", async () => {
   expect(await run("const fixed = 1; fixed = 2;")).toContain("Assignment to constant variable.");
   expect(await run("fixed + 1")).toBe("2");
 });
 
-it("a final branch gives the result, as in the kernel", async () => {
+it("the browser kernel returns the value of a final if, try or block", async () => {
   expect(await run('if (3 > 2) "chosen"\nelse "open"')).toBe("'chosen'");
   expect(await run('1; if (3 < 2) { "chosen" }')).toBe("");
   expect(await run('try { JSON.parse("{") } catch { "invalid" } finally { "done" }')).toBe("'invalid'");

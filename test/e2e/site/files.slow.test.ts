@@ -29,7 +29,7 @@ const site = writeSite("first");
 const pages = filesIn(site).filter((name) => name.endsWith("index.html"));
 const textOf = (name: string): string => readFileSync(join(site, name), "utf8");
 
-test("has a page for each lesson and exercise, with its text, a description and a policy", () => {
+test("the site has a page for each lesson and exercise, with text, a description and a CSP", () => {
   expect(pages.length).toBeGreaterThan(30);
   const lesson = textOf("lessons/02-single-decree/index.html");
   expect(lesson).toContain("because it makes exactly one decision");
@@ -39,7 +39,7 @@ test("has a page for each lesson and exercise, with its text, a description and 
   }
 });
 
-test("links only to what is there", () => {
+test("the site has no broken internal links", () => {
   const files = new Set(filesIn(site));
   const links = pages.flatMap((page) =>
     [...textOf(page).matchAll(/(?:href|src)="(\/[^"#]*)/g)].map(([, link = ""]) => ({ page, link })),
@@ -52,13 +52,13 @@ test("links only to what is there", () => {
   expect(broken).toEqual([]);
 });
 
-test("has a page for wrong addresses, which lists the lessons and needs no script", () => {
+test("the site's 404 page lists the lessons and needs no script", () => {
   const page = readFileSync(join(site, "404.html"), "utf8");
   expect(page).toMatch(/Page not found[^]*href="[^"]*\/lessons\//);
   expect(page).not.toContain("<script");
 });
 
-test("has the same bytes each time", () => {
+test("the site build is reproducible byte for byte", () => {
   const again = writeSite("second");
   expect(filesIn(again)).toEqual(filesIn(site));
   for (const name of filesIn(site)) {
@@ -66,7 +66,7 @@ test("has the same bytes each time", () => {
   }
 });
 
-test("tells previews the whole address, if it is known", () => {
+test("og:image and the sitemap use absolute URLs if the site's URL is given", () => {
   const known = writeSite("known", "https://example.org/course");
   const front = readFileSync(join(known, "index.html"), "utf8");
   expect(front).toContain('<meta property="og:image" content="https://example.org/course/picture.png">');
@@ -75,7 +75,7 @@ test("tells previews the whole address, if it is known", () => {
   );
 });
 
-test("replaces an earlier site, and no files of others", () => {
+test("paxoslab site replaces an earlier site, but rejects a folder with other files", () => {
   const out = writeSite("again");
   writeSite("again", "/");
   expect(readFileSync(join(out, "index.html"), "utf8")).toContain('data-base="/"');
@@ -128,7 +128,7 @@ describeInBrowser("the front page of the static site", {}, () => {
     expect(await page.locator(".outcome .ending").textContent()).toContain("You broke it in 4 moves");
   });
 
-  test("finds lessons, exercises and words", async () => {
+  test("has a search that finds lessons, exercises and glossary terms", async () => {
     const find = page.getByRole("searchbox");
     await find.fill("lease");
     await page.getByRole("search").getByText("A right that is granted for a limited time").waitFor();

@@ -10,7 +10,7 @@ import { needs } from "../../needs.ts";
 const solution = join(import.meta.dirname, "../../../solutions/acceptor/acceptor.ts");
 
 /** The visit of `journey.test.ts`. Playwright drives only a Firefox of its own, and Puppeteer any. */
-describe("somebody takes the course on a static site in Firefox", needs(whyNoFirefox), () => {
+describe("a learner on the static site in Firefox", needs(whyNoFirefox), () => {
   const folder = mkdtempSync(join(tmpdir(), "paxoslab-firefox-"));
   const site = join(folder, "site");
   const downloads = join(folder, "downloads");
@@ -67,7 +67,7 @@ describe("somebody takes the course on a static site in Firefox", needs(whyNoFir
     await see("::-p-text(All checks passed.)");
   });
 
-  test("goes on without the server", async () => {
+  test("keeps working after the server stops", async () => {
     await page.evaluate(async () => void (await navigator.serviceWorker.ready));
     await server.stop();
     await page.reload();
@@ -77,7 +77,7 @@ describe("somebody takes the course on a static site in Firefox", needs(whyNoFir
     await see('.pill.save[data-state="saved"]');
   });
 
-  test("takes the work along to another profile", async () => {
+  test("exports their work and imports it in another profile", async () => {
     await page.goto(server.address);
     await click("::-p-text(Save all work to a file)");
     // While Firefox writes, there is also a file that ends in `.part`.

@@ -51,7 +51,7 @@ function leaks(cwd = site): readonly string[] {
   });
 }
 
-it("a site holds no solution that the course hides, also where an earlier site had it", () => {
+it("paxoslab site omits hidden solutions, even when it overwrites a site that had them", () => {
   writeFileSync(course, "exercises: [tickets]\nhideSolutions: [acceptor]\n");
   paxoslab("site", "--out", site, "--course", course);
   const shown = solutions.filter(([slug]) => slug !== "acceptor");
@@ -64,7 +64,7 @@ it("a site holds no solution that the course hides, also where an earlier site h
   expect(leaks()).toEqual([]);
 });
 
-it("a room that starts again with such a course serves no solution", async () => {
+it("a workshop restarted with hideSolutions serves no solutions", async () => {
   onTestFinished(() => hideSolutions([]));
   const [room, hiding] = [join(folder, "room"), join(folder, "room.yaml")];
   writeFileSync(hiding, "hideSolutions: all\n");
@@ -80,7 +80,7 @@ it.each([
   ["hideSolutions: [aceptor]", 'did you mean "acceptor"?'],
   ["hideSolutions: yes", 'must be "all", or a list'],
   ["hideSolution: all", 'did you mean "hideSolutions"?'],
-])("“%s” publishes nothing", (text, sentence) => {
+])("paxoslab site rejects “%s” in the course file and writes nothing", (text, sentence) => {
   const file = join(folder, "wrong.yaml");
   writeFileSync(file, text);
   const { status, stderr } = spawnSync(
@@ -93,7 +93,7 @@ it.each([
 });
 
 it(
-  "the page judges without the solution, and makes a file that the grader reads from each platform",
+  "the site judges without the solution, and its hand-in file is graded from each platform",
   needs(whyNoBrowser, whyNoBubblewrap()),
   async () => {
     const [server, browser] = [await StaticServer.start(site, "/"), await launchBrowser()];

@@ -16,7 +16,7 @@ const hosts: readonly (readonly [string, () => Promise<Visit>])[] = [
 ];
 
 /** What the page relies on, wherever it runs. */
-describe.each(hosts)("the page on %s", needs(whyNoBrowser), (_, begin) => {
+describe.each(hosts)("the web UI on %s", needs(whyNoBrowser), (_, begin) => {
   let visit: Visit;
   let lesson: LessonOnPage;
 
@@ -39,13 +39,13 @@ describe.each(hosts)("the page on %s", needs(whyNoBrowser), (_, begin) => {
     expect(await shown(code)).toBe("one\ntwo\n'three'four 4\n5");
   });
 
-  test("a cell may declare again what another one has declared, and functions see the latest", async () => {
+  test("a cell may redeclare a name, and earlier functions see the new value", async () => {
     await shown("const wards: number = 3; function half() { return wards / 2 } class Ward {}");
     expect(await shown("const wards = 8; half()")).toBe("4");
     expect(await shown("class Ward { name = 'Kurla' }; new Ward()")).toBe("Ward { name: 'Kurla' }");
   });
 
-  test("waits at the top level, and imports modules of the course", async () => {
+  test("supports top-level await and imports from paxoslab", async () => {
     const code = `import { majority, type NodeId } from "paxoslab/core";
 const all: NodeId[] = await Promise.resolve([0, 1, 2]);
 majority(all).name`;
@@ -59,7 +59,7 @@ majority(all).name`;
     expect(error).toMatch(/\b2 {2}return x \+ missing;/);
   });
 
-  test("a constant stays constant", async () => {
+  test("rejects assignment to a constant", async () => {
     expect(await shown("const fixed = 1; fixed = 2;")).toContain("Assignment to constant variable.");
   });
 
@@ -74,7 +74,7 @@ majority(all).name`;
     expect(await shown("kept.ward")).toBe("'Andheri'");
   });
 
-  test("keeps what was written and what came of it", async () => {
+  test("keeps a cell's output across a reload", async () => {
     await shown("'after the reload'");
     await lesson.isSaved();
     await lesson.page.reload();
@@ -85,7 +85,7 @@ majority(all).name`;
       await lesson.cell("sum").getByText("output from an earlier session").waitFor();
   });
 
-  test("another tab follows", async () => {
+  test("shows a saved edit in another tab", async () => {
     const other = await (visit instanceof LabVisit
       ? visit.openLessonInAnotherTab("00-first-steps")
       : visit.openLesson("00-first-steps"));

@@ -8,7 +8,7 @@ import { describeInBrowser } from "../lab/suite.ts";
 
 const solutions = join(import.meta.dirname, "../../../solutions");
 
-describeInBrowser("somebody takes the course on a static site", {}, () => {
+describeInBrowser("a learner on the static site", {}, () => {
   let visit: SiteVisit;
   let page: Page;
 
@@ -38,7 +38,7 @@ describeInBrowser("somebody takes the course on a static site", {}, () => {
     await page.getByText("All checks passed.").waitFor();
   });
 
-  test("goes on without a network and without the server", async () => {
+  test("keeps working offline, with the server stopped", async () => {
     await page.evaluate(async () => navigator.serviceWorker.ready);
     await visit.visitor.setOffline(true);
     await visit.server.stop();
@@ -50,7 +50,7 @@ describeInBrowser("somebody takes the course on a static site", {}, () => {
     await new LessonOnPage(page).isSaved();
   });
 
-  test("takes the work along to another browser", async () => {
+  test("exports their work and imports it in another browser", async () => {
     await page.goto(visit.server.address);
     const saving = page.waitForEvent("download");
     await page.getByRole("button", { name: "Save all work to a file" }).click();

@@ -12,7 +12,7 @@ beforeAll(() => {
 /** What the cell prints, or shows as text; or why it fails. */
 async function run(code: string, rest: Partial<CellRun> = {}): Promise<string | readonly string[]> {
   const { outcome } = await new Promise<RunReply>((resolve) => {
-    worker.hear = resolve;
+    worker.onMessage = resolve;
     worker.post({ id: ++count, code, earlier: [], knobs: {}, changes: [], ...rest });
   });
   if (outcome.kind === "failed") return outcome.why;
@@ -22,14 +22,14 @@ async function run(code: string, rest: Partial<CellRun> = {}): Promise<string | 
   );
 }
 
-test("a cell prints, and shows the value of its last expression", async () => {
+test("the knob worker returns a cell's output and the value of its last expression", async () => {
   expect(await run("console.log('%d wards', 5, { up: true });\n6 * 7; // the answer")).toEqual([
     "5 wards { up: true }\n",
     "42",
   ]);
 });
 
-test("types are stripped, and imports of the course work", async () => {
+test("the knob worker strips types and resolves imports from paxoslab", async () => {
   const code = `import { formatBallot as format, type Ballot } from "paxoslab/core";
 import { show } from "paxoslab/figures";
 import * as protocol from "paxoslab/protocols/single-decree";
@@ -39,7 +39,7 @@ typeof protocol.singleDecree<string>`;
   expect(await run(code)).toEqual(["2:1", "'function'"]);
 });
 
-test("a cell sees what earlier cells declare, and may declare it anew", async () => {
+test("the knob worker lets a cell use and redeclare names from earlier cells", async () => {
   const earlier = [
     `import { majority, nodes } from "paxoslab/core"; const wards = 3;`,
     "const wards = 5; function half() { return wards / 2; }",
@@ -48,20 +48,20 @@ test("a cell sees what earlier cells declare, and may declare it anew", async ()
   expect(await run("const wards = 7; [wards, half()]", { earlier })).toEqual(["[ 7, 3.5 ]"]);
 });
 
-test("earlier cells run once, and show nothing", async () => {
+test("the knob worker runs earlier cells once and hides their output", async () => {
   const earlier = ["const box = { runs: 0 }; console.log('not to be seen');", "box.runs += 1;"];
   expect(await run("box.runs", { earlier })).toEqual(["1"]);
   expect(await run("box.runs", { earlier })).toEqual(["1"]);
   expect(await run("box.runs", { earlier: [...earlier, "box.runs += 5"] })).toEqual(["6"]);
 });
 
-test("earlier cells run again for a cell that needs fewer of them", async () => {
+test("the knob worker reruns earlier cells for a cell that depends on fewer of them", async () => {
   const [first, second] = ["const rain = 1;", "const rain = 2;"];
   expect(await run("rain", { earlier: [first, second] })).toEqual(["2"]);
   expect(await run("rain", { earlier: [first] })).toEqual(["1"]);
 });
 
-test("knobs have the values that they were turned to", async () => {
+test("knob() returns the value that the user set, or else its default", async () => {
   const code = `import { knob } from "paxoslab/figures";
 const down = knob("wards down", { from: 0, to: 5, start: 3, unit: "of 5" });
 const who = knob("who", ["Bandra", "Kurla"]);
@@ -72,13 +72,13 @@ console.log(down, who, knob("late", false))`;
   expect(await run(code, { knobs })).toEqual([...labels, "5 Kurla true\n"]);
 });
 
-test("what a browser does not have is named", async () => {
+test("the knob worker reports a module that is not available in the browser", async () => {
   expect(await run(`import { check } from "paxoslab/study";`)).toContain(
     "“paxoslab/study” is not available in the browser, only in the local kernel.",
   );
 });
 
-test("an error names itself, and the next cell runs", async () => {
+test("the knob worker reports an error and still runs the next cell", async () => {
   expect(await run("const a = ; 1")).toMatch(/^SyntaxError: /);
   expect(await run("missing.name")).toBe("ReferenceError: missing is not defined");
   expect(await run("1 + 1")).toEqual(["2"]);

@@ -36,7 +36,7 @@ describeInBrowser("a new version of the site in a browser", {}, () => {
     rmSync(notebooks, { recursive: true });
   });
 
-  test("the judge looks at the function of a cell", async () => {
+  test("a check cell judges the learner's function and links to the exercise", async () => {
     const lesson = await visit.openLesson("12b-notes-on-systems");
     await lesson.run("check");
     await lesson.output("check").getByText("Within a round, the node decides").waitFor();
@@ -47,7 +47,7 @@ describeInBrowser("a new version of the site in a browser", {}, () => {
     await lesson.page.close();
   });
 
-  test("the old address opens the successor, with what the learner did before", async () => {
+  test("a renamed lesson's old URL redirects, and the learner's work is kept", async () => {
     rmSync(join(notebooks, "12b-notes-on-systems.ipynb"));
     await write("12-notes-on-trial", markdownCell("# One trial"), vote, drawing, check);
     writeSite(join(visit.folder, "site"), notebooks);
@@ -60,7 +60,7 @@ describeInBrowser("a new version of the site in a browser", {}, () => {
     await lesson.page.close();
   });
 
-  test("a name that the lesson has no more is found in the learner's old copy", async () => {
+  test("a removed cell that defined a missing name can be restored from the learner's backup", async () => {
     await write("12-notes-on-trial", markdownCell("# One trial"), named("after", codeCell("'after'")));
     writeSite(join(visit.folder, "site"), notebooks);
     const lesson = await visit.openLesson("12-notes-on-trial");

@@ -31,11 +31,11 @@ const slow =
 const fast =
   "90 ms, 3.9 MB; the protocol's own code was called 2,527 times; 9 steps not taken, out of bounds.";
 
-test("what depends on the speed of the machine is no difference", () => {
+test("outputDifferences ignores output that depends on the machine's speed", () => {
   expect(outputDifferences(found(310, slow), found(310, fast))).toEqual([]);
 });
 
-test("another number of states is one, unless the cell may differ", () => {
+test("outputDifferences reports a different state count, unless the cell is exempt", () => {
   const [kernel, browser] = [found(310, slow), found(311, slow)];
   expect(outputDifferences(kernel, browser)).toEqual([
     expect.stringMatching(

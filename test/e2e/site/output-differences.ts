@@ -20,11 +20,13 @@ export function outputDifferences(
     const others = ofBrowser.get(id) ?? [];
     const length = Math.max(outputs.length, others.length);
     const nth = Array.from({ length }, (_, place) => place).find((place) => outputs[place] !== others[place]);
-    return nth === undefined ? [] : [`cell ${id}, output ${nth + 1}: ${parting(outputs[nth], others[nth])}`];
+    return nth === undefined
+      ? []
+      : [`cell ${id}, output ${nth + 1}: ${describeDifference(outputs[nth], others[nth])}`];
   });
 }
 
-function parting(kernel = "nothing", browser = "nothing"): string {
+function describeDifference(kernel = "nothing", browser = "nothing"): string {
   let at = 0;
   while (at < kernel.length && kernel[at] === browser[at]) at += 1;
   const shown = (text: string): string => JSON.stringify(text.slice(Math.max(0, at - around), at + around));

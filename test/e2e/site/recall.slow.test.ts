@@ -41,7 +41,7 @@ const hosts: readonly (readonly [string, (notebooks: string) => Promise<Visit>])
   ["the static site", async (notebooks) => SiteVisit.begin(notebooks)],
 ];
 
-describe.each(hosts)("old questions on %s", needs(whyNoBrowser), (_, begin) => {
+describe.each(hosts)("review questions on %s", needs(whyNoBrowser), (_, begin) => {
   const notebooks = mkdtempSync(join(tmpdir(), "paxoslab-recall-"));
   let visit: Visit;
   let page: Page;
@@ -55,14 +55,14 @@ describe.each(hosts)("old questions on %s", needs(whyNoBrowser), (_, begin) => {
     rmSync(notebooks, { recursive: true });
   });
 
-  const comeOn = async (evening: string): Promise<void> => {
+  const reloadOnDate = async (evening: string): Promise<void> => {
     await page.clock.setFixedTime(new Date(`${evening}T21:00:00`));
     await page.reload();
     await page.locator(".lessons li").first().waitFor();
   };
   const panel = () => page.locator(".recall");
 
-  test("come back on the next evening, and are answered by keyboard alone", async () => {
+  test("are due the next day, and can be answered by keyboard alone", async () => {
     const lesson = await visit.openLesson("02-wards");
     await lesson.page.clock.setFixedTime(new Date("2026-07-01T21:00:00"));
     for (const cell of ["first", "second"]) {
@@ -74,10 +74,10 @@ describe.each(hosts)("old questions on %s", needs(whyNoBrowser), (_, begin) => {
     await lesson.isSaved();
 
     page = await visit.open(visit instanceof LabVisit ? "/" : "");
-    await comeOn("2026-07-01");
+    await reloadOnDate("2026-07-01");
     expect(await panel().count()).toBe(0);
 
-    await comeOn("2026-07-02");
+    await reloadOnDate("2026-07-02");
     await panel().getByRole("radio", { name: "Worli" }).focus();
     await page.keyboard.press("Space");
     await page.keyboard.press("Enter");
@@ -96,13 +96,13 @@ describe.each(hosts)("old questions on %s", needs(whyNoBrowser), (_, begin) => {
     await page.locator(":focus").getByText("Tomorrow, 1 question is due, from “Wards”.").waitFor();
   });
 
-  test("the wrong one is there tomorrow, and can be put away", async () => {
-    await comeOn("2026-07-03");
+  test("a wrongly answered question returns the next day, and can be postponed", async () => {
+    await reloadOnDate("2026-07-03");
     await panel().getByText("Which ward is first?").waitFor();
     await panel().getByText("1 of 1").waitFor();
     await panel().getByRole("button", { name: "Not today" }).click();
     await page.locator(":focus").getByText("These questions will be asked again tomorrow.").waitFor();
-    await comeOn("2026-07-03");
+    await reloadOnDate("2026-07-03");
     expect(await panel().count()).toBe(0);
   });
 });

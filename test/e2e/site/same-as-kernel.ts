@@ -18,7 +18,7 @@ const exceptions = new Set(["hasty-within", "circle-found"]);
 
 /** Tests that each of these lessons shows the same outputs on the static site as in the kernel. */
 export function compareWithKernel(slugs: readonly string[]): void {
-  describe("a lesson shows the same in the browser and in the kernel", needs(whyNoBrowser), () => {
+  describe("a lesson has the same outputs in the browser and in the kernel", needs(whyNoBrowser), () => {
     let visit: SiteVisit;
     beforeAll(async () => {
       visit = await SiteVisit.begin();

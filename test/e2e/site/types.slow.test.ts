@@ -4,7 +4,7 @@ import type { LessonOnPage } from "../lab/lab-page.ts";
 import { SiteVisit } from "./site-visit.ts";
 import { describeInBrowser } from "../lab/suite.ts";
 
-describeInBrowser("types on a static site", {}, () => {
+describeInBrowser("the editor on the static site", {}, () => {
   let visit: SiteVisit;
   let lesson: LessonOnPage;
 
@@ -17,20 +17,20 @@ describeInBrowser("types on a static site", {}, () => {
 
   afterAll(async () => visit.end());
 
-  test("marks what does not fit, with the types of cells that have run", async () => {
+  test("underlines a type error, using the types of cells that have run", async () => {
     await lesson.type("fail", "const name: number = few.name;");
     const wrong = lesson.cell("fail").locator(".cm-lintRange-error");
     await wrong.waitFor();
     expect(await wrong.textContent()).toBe("name");
   });
 
-  test("proposes what a value has", async () => {
+  test("completes the members of a value", async () => {
     await lesson.write("fail", "few.isPh");
     await lesson.page.locator(".cm-completionLabel", { hasText: "isPhase1Quorum" }).waitFor();
     await lesson.editor("fail").press("Escape");
   });
 
-  test("explains the name under the pointer", async () => {
+  test("shows documentation on hover", async () => {
     await lesson.type("fail", "majority([0])");
     await lesson.cell("fail").getByText("majority").hover();
     await lesson.page

@@ -21,7 +21,7 @@ beforeAll(() => {
 const judgeOnSite = async (slug: string, solution: object): Promise<unknown> =>
   new Promise((resolve, reject) => {
     worker.fail = reject;
-    worker.hear = ({ kind, verdict, sentence }) => {
+    worker.onMessage = ({ kind, verdict, sentence }) => {
       if (kind === "judged" || kind === "does not load") resolve(asJson(verdict ?? sentence));
     };
     worker.post({ slug, solution, seed: 1 });
@@ -31,12 +31,12 @@ const judgeOnSite = async (slug: string, solution: object): Promise<unknown> =>
 const asJson = (value: unknown): unknown =>
   JSON.parse(JSON.stringify(value).replaceAll(/ \([\w-]+\.ts, line \d+\)/g, ""));
 
-it("judges all exercises of the course", () => {
+it("the tests of the site's judge cover the whole catalogue", () => {
   expect(exercises.length + projects.length).toBe(catalogue.length);
 });
 
 it.each(projects)(
-  "$slug: the reference passes every stage",
+  "$slug: the reference passes every stage on the site",
   async ({ slug }) => {
     worker.restart();
     const text = readFileSync(join(import.meta.dirname, `../../../solutions/${slug}/${slug}.ts`), "utf8");
@@ -49,7 +49,7 @@ it.each(projects)(
 );
 
 it.each(exercises.map((exercise) => [exercise.slug, exercise] as const))(
-  "%s: the reference passes, and each planted bug gets the verdict of the terminal",
+  "%s: the site passes the reference, and judges each planted bug as the CLI does",
   async (slug, exercise) => {
     const text = readFileSync(join(import.meta.dirname, `../../../solutions/${slug}/${slug}.ts`), "utf8");
     const reference = judged(exercise, await solutionOf(slug), { seed: 1 });

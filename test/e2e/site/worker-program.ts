@@ -9,7 +9,7 @@ import { program } from "../program.ts";
 /** The site's own program for workers, in a thread of Node. */
 export class WorkerProgram<Said extends { readonly kind?: string }> {
   /** Told what the program says. */
-  hear: (message: Said) => void = () => undefined;
+  onMessage: (message: Said) => void = () => undefined;
   /** Told what ends the program. Without this, a test would wait for its answer until its time is over. */
   fail = (error: Error): void => {
     throw error;
@@ -29,7 +29,7 @@ export class WorkerProgram<Said extends { readonly kind?: string }> {
       const thread = new Worker(new URL("worker-scope.ts", import.meta.url), {
         workerData: { part, script },
       });
-      thread.on("message", (message: Said) => this.hear(message));
+      thread.on("message", (message: Said) => this.onMessage(message));
       thread.on("error", (error: Error) => this.fail(error));
       thread.unref();
       return thread;

@@ -15,7 +15,7 @@ describe("the grader's sandbox", needs(whyNoBubblewrap()), () => {
     expect(isPass(await verdictOn(right))).toBe(true);
   });
 
-  test("gives no points to a submission that reaches for the process around it", async () => {
+  test("gives no points to a submission that tries to access the host's `process`", async () => {
     expect((await verdictOn(atLoad("new Function('return process')();"))).points).toBe(0);
   });
 });

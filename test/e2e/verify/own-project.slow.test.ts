@@ -34,7 +34,7 @@ class Command {
 
 const store = (): string => join(folder, "store.ts");
 
-it("new protocol writes files that fit together, and overwrites none", async () => {
+it("paxoslab new protocol scaffolds a model, its test and a tsconfig, and refuses to overwrite", async () => {
   const written = new Command("new", "protocol", "store");
   expect(await written.code()).toBe(0);
   expect(written.out).toContain("npx paxoslab verify store.ts");
@@ -49,7 +49,7 @@ it("new protocol writes files that fit together, and overwrites none", async () 
   `);
 });
 
-it("a misspelt name for a protocol is refused", async () => {
+it("paxoslab new protocol rejects an invalid name", async () => {
   const command = new Command("new", "protocol", "my/lock");
   expect(await command.code()).toBe(2);
   expect(command.err).toMatchInlineSnapshot(`
@@ -58,14 +58,14 @@ it("a misspelt name for a protocol is refused", async () => {
   `);
 });
 
-it("--explore writes the run as a page", async () => {
+it("verify --explore writes the run as an HTML page", async () => {
   const command = new Command("verify", "store.ts", "--explore", "run.html");
   expect(await command.code()).toBe(1);
   expect(command.err).toBe("Wrote run.html\n");
   expect(await readFile(join(folder, "run.html"), "utf8")).toContain("paxoslabBoard.mount(");
 });
 
-it("--html writes the verdict as a page, with the calls of clients and typical runs", async () => {
+it("verify --html writes a page with the verdict, the clients' calls and typical runs", async () => {
   const command = new Command("verify", "store.ts", "--html", "verdict.html");
   expect(await command.code()).toBe(1);
   expect(command.err).toBe("Wrote verdict.html\n");
@@ -74,7 +74,7 @@ it("--html writes the verdict as a page, with the calls of clients and typical r
   expect(page).toContain("What happens in typical runs");
 });
 
-it("type errors stand below the verdict, and in the JSON", async () => {
+it("verify reports type errors below the verdict and in the JSON, unless --no-types is given", async () => {
   const code = await readFile(store(), "utf8");
   await writeFile(join(folder, "typed.ts"), `${code}\nexport const count: number = "two";\n`);
   const [words, json, without] = [
@@ -93,7 +93,7 @@ it("type errors stand below the verdict, and in the JSON", async () => {
   expect(without.out).not.toContain("type error");
 });
 
-it("--watch verifies again at each save", async () => {
+it("verify --watch runs again when the file is saved", async () => {
   const watching = new Command("verify", "store.ts", "--watch");
   await expect.poll(() => watching.err, { timeout: 30_000 }).toContain("Waiting for store.ts");
   expect(watching.out).toMatch(/^Violated/);

@@ -46,7 +46,7 @@ export default { protocol, nodes: 1, requests: [{ node: 0, request: "toss" }], p
 `;
 
 describe.concurrent("paxoslab verify", () => {
-  it("random walks on all cores find a run that goes wrong; the seed finds it again, and --replay plays it", async () => {
+  it("--walk finds a violation that --seed and --replay reproduce", async () => {
     const { out, code } = await verify(["naive-majority", "--walk", "--seed", "7", "--save", "walked.json"]);
     expect(code).toBe(1);
     const seed = /--walk --seed (\d+)/.exec(out)?.[1];
@@ -56,25 +56,25 @@ describe.concurrent("paxoslab verify", () => {
     expect((await verify(["--replay", "walked.json"])).code).toBe(1);
   });
 
-  it("random walks that find nothing say how often something came about", async () => {
+  it("--walk without a violation reports how often each `sometimes` property held", async () => {
     const { out, code } = await verify(["single-decree", "--walk", "500"]);
     expect(out).toMatch(/^No violation in 500 random walks .* evidence, not proof/);
     expect(out).toMatch(/Runs in which each `sometimes` property held: a value is learned, \d+/);
     expect(code).toBe(0);
   });
 
-  it.each(["--walk", "--random"])("%s says that it does not look at runs that never end", async (way) => {
+  it.each(["--walk", "--random"])("%s warns that liveness properties were not fully checked", async (way) => {
     const { out } = await verify(["duel", way, "50"]);
     expect(out).toContain('liveness properties were not fully checked: "a plan is chosen".');
   });
 
-  it("held: exit code 0, and the numbers that others have published", async () => {
+  it("exits with 0 for register-paxos, with the published state counts", async () => {
     const { code, out } = await verify(["--model", "register-paxos", "--clients", "2"]);
     expect(out).toContain("16,668 unique states of 32,971 generated, depth 21");
     expect(code).toBe(0);
   });
 
-  it("a file in any folder: it finds paxoslab, and is an ES module whatever `npm init` wrote", async () => {
+  it("loads a model as an ES module that imports paxoslab, even in a CommonJS project", async () => {
     await write("package.json", '{ "type": "commonjs" }');
     await write("coin.ts", coin);
     const { code, out, err } = await verify(["coin.ts"]);
@@ -86,7 +86,7 @@ describe.concurrent("paxoslab verify", () => {
   it.each([
     ["CAPITAL.TS", Buffer.from(coin)],
     ["powershell.ts", Buffer.from(`\uFEFF${coin}`, "utf16le")],
-  ])("%s, as programs of Windows write it, is read", async (name, bytes) => {
+  ])("reads a file as Windows programs write it: %s", async (name, bytes) => {
     await writeFile(join(folder, name), bytes);
     const { code, out } = await verify([name, "--no-types"]);
     expect([code, out]).toEqual([0, expect.stringContaining("Held: a coin")]);
@@ -107,7 +107,7 @@ describe.concurrent("paxoslab verify", () => {
     ["--max-states", "99"],
     ["--runs", "1"],
     ["--random", "50"],
-  ])("%s tells runs in the phrases of a protocol", async (...flags) => {
+  ])("%s describes runs with the protocol's own `phrases`", async (...flags) => {
     const name = `phrases${flags[0]}.ts`;
     const said = coin.replace(
       "initial: () => 0,",
@@ -121,7 +121,7 @@ describe.concurrent("paxoslab verify", () => {
     expect((await verify([name, "--no-types", ...flags])).out).toContain("to toss the coin");
   });
 
-  it("random walks on another thread end a long search with their run", async () => {
+  it("ends a long search early when a concurrent random walk finds a violation", async () => {
     // A search of 24 bits meets the last state last, and a walk goes straight there.
     await write(
       "bits.ts",
@@ -143,13 +143,13 @@ describe.concurrent("paxoslab verify", () => {
     expect(await json("--exact")).toMatchObject({ kind: "held", search: "exact", states: 174_541 });
   });
 
-  it("held, of Lamport’s own specification too", async () => {
+  it("exits with 0 for Lamport’s message-set specification, after 3,921 states", async () => {
     const { code, out } = await verify(["--model", "message-set-paxos", "--ballots", "2"]);
     expect(out).toContain("3,921 unique states");
     expect(code).toBe(0);
   });
 
-  it("violated: exit code 1, and a counterexample to keep, to play again and to test with", async () => {
+  it("exits with 1 on a violation, and saves the counterexample for --replay and as a test", async () => {
     const saved = ["--save", "found.json", "--test", "found.test.ts"];
     const found = await verify(["naive-first-come", "--minimise", ...saved]);
     expect(found.code).toBe(1);
@@ -163,13 +163,13 @@ describe.concurrent("paxoslab verify", () => {
     );
   });
 
-  it("bound reached: exit code 3", async () => {
+  it("exits with 3 at --max-states", async () => {
     const { code, out } = await verify(["single-decree", "--max-states", "1000"]);
     expect(out).toContain("the state limit was reached");
     expect(code).toBe(3);
   });
 
-  it("time is a bound too", async () => {
+  it("exits with 3 at --max-seconds", async () => {
     const { code, out } = await verify([
       "single-decree",
       "--ballots",
@@ -183,7 +183,7 @@ describe.concurrent("paxoslab verify", () => {
     expect(code).toBe(3);
   });
 
-  it("Ctrl-C: what was found so far, exit code 130", async () => {
+  it("prints the partial result and exits with 130 on Ctrl-C", async () => {
     // A protocol without end that says when its search is about to begin.
     await write(
       "endless.ts",
@@ -227,14 +227,14 @@ describe.concurrent("paxoslab verify", () => {
     expect(err).toMatch(/paxoslab: throws \(1\)\.ts:3:\d+: faulty throws.*\n1\. A client asks/s);
   });
 
-  it("as JSON for other programs", async () => {
+  it("--json prints the verdict and the counterexample", async () => {
     const { out } = await verify(["naive-first-come", "--json"]);
     const result = JSON.parse(out) as { kind: string; counterexample: { script: unknown[] } };
     expect(result.kind).toBe("violated");
     expect(result.counterexample.script).toHaveLength(4);
   });
 
-  it("random storms: a seed that finds it again", async () => {
+  it("--random prints a seed that reproduces the violation", async () => {
     const { out, code } = await verify(["naive-majority", "--random", "100"]);
     const seed = /--random 1 --seed (\d+)/.exec(out)?.[1];
     expect(code).toBe(1);
@@ -242,20 +242,20 @@ describe.concurrent("paxoslab verify", () => {
     expect(again.out.split("\n").slice(2)).toEqual(out.split("\n").slice(2));
   });
 
-  it("without a name it lists what there is", async () => {
+  it("lists the built-in models when given no arguments", async () => {
     const { out, code } = await verify([]);
     expect(out).toContain("register-paxos:");
     expect(code).toBe(0);
   });
 });
 
-describe.concurrent("a file of the user’s own", () => {
+describe.concurrent("paxoslab verify with a custom model file", () => {
   const own = `
     export const nodes = ["Bandra", "Kurla"];
     export const requests = [{ node: 0, request: "go" }];
   `;
 
-  it("is explored like any model", async () => {
+  it("explores all its states", async () => {
     await write(
       "own.ts",
       `${own}
@@ -273,7 +273,7 @@ describe.concurrent("a file of the user’s own", () => {
     expect(code).toBe(0);
   });
 
-  it("that breaks the contract of a step is told so in a sentence, with the state and the input", async () => {
+  it("reports a step that mutates its state, with the state and the input", async () => {
     const step = `step(state, input) { if (input.kind === "request") state.count++; return { state, effects: [] }; }`;
     await write(
       "mutates.ts",
@@ -286,7 +286,7 @@ describe.concurrent("a file of the user’s own", () => {
     expect(code).toBe(5);
   });
 
-  it("that keeps its first answer for ever, even in another module, is found out", async () => {
+  it("detects a step that depends on hidden state in another module", async () => {
     await write("memory.ts", `let first; export const remember = (request) => (first ??= request);`);
     await write(
       "first-wins.ts",
@@ -302,7 +302,7 @@ describe.concurrent("a file of the user’s own", () => {
     expect(code).toBe(5);
   });
 
-  it("that owes a violation to what it remembers of other runs is called impure, in a search and in rounds", async () => {
+  it("exits with 5 if a violation does not reproduce on a freshly loaded copy", async () => {
     await write(
       "history.ts",
       `const seen = new Set();
@@ -356,7 +356,7 @@ describe.concurrent("a file of the user’s own", () => {
     }
   });
 
-  it("in which nothing was asked is vacuous: exit code 6, in JSON too", async () => {
+  it("reports a model without properties as vacuous, and exits with 6", async () => {
     await write(
       "idle.ts",
       `${own} export const protocol = { name: "idle", initial: () => 0, step: (state) => ({ state, effects: [] }) };`,
@@ -369,7 +369,7 @@ describe.concurrent("a file of the user’s own", () => {
     expect(code).toBe(6);
   });
 
-  it("is the one in which a counterexample of another file is played", async () => {
+  it("--replay runs another file's counterexample against the given file", async () => {
     const step = (more: string): string =>
       `export const protocol = { name: "gossip", initial: () => 0, step: (state, input) => ({ state, effects:
          input.kind === "request" ? [{ kind: "send", to: 1, message: "psst" }] : input.kind === "message" ${more} ? [{ kind: "decide", decision: 1 }] : [] }) };
@@ -384,7 +384,7 @@ describe.concurrent("a file of the user’s own", () => {
     );
   });
 
-  it("that never comes back from a step is stopped, and told of", async () => {
+  it("stops and reports a step that never returns", async () => {
     const step = `step(state, input) { while (input.kind === "request"); return { state, effects: [] }; }`;
     await write("hangs.ts", `${own} export const protocol = { name: "gossip", initial: () => 0, ${step} };`);
     const { err, code } = await verify(["hangs.ts", "--step-seconds", "1"]);
@@ -392,7 +392,7 @@ describe.concurrent("a file of the user’s own", () => {
     expect(code).toBe(5);
   });
 
-  it("that exports no protocol is refused: exit code 4", async () => {
+  it("exits with 4 if the file exports no protocol", async () => {
     await write("empty.ts", "export {};");
     const { err, code } = await verify(["empty.ts"]);
     expect(err).toContain("empty.ts exports no protocol");
@@ -400,7 +400,7 @@ describe.concurrent("a file of the user’s own", () => {
   });
 });
 
-it("bad usage: exit code 2 and a sentence", async () => {
+it("paxoslab verify exits with 2 and a message for an out-of-range option", async () => {
   const { err, code } = await verify(["single-decree", "--nodes", "99"]);
   expect(err).toBe("paxoslab: --nodes of single-decree must be an integer from 1 to 5; got 99.\n");
   expect(code).toBe(2);

@@ -36,7 +36,7 @@ export async function fillRoom(folder: string, choices: readonly string[]): Prom
     Array.from({ length: 28 }, async (_, nth) => room.join(`Laptop ${nth + 1}`)),
   );
   const counts = new Map<number, number>();
-  const tell = async (nth: number, minutesAgo: number, deed: ParticipantAction): Promise<void> => {
+  const reportAction = async (nth: number, minutesAgo: number, deed: ParticipantAction): Promise<void> => {
     now = opened - minutesAgo * minute;
     const number = (counts.get(nth) ?? 0) + 1;
     counts.set(nth, number);
@@ -49,10 +49,10 @@ export async function fillRoom(folder: string, choices: readonly string[]): Prom
 
   for (const nth of joined.keys()) {
     const place = places[nth < 2 ? 1 : nth < 19 ? 0 : nth < 22 ? 2 : 3];
-    await tell(nth, nth === 19 ? 9 : 2, { kind: "moved", place });
+    await reportAction(nth, nth === 19 ? 9 : 2, { kind: "moved", place });
     if (nth !== 6) {
       const choice = choices[nth % 7 === 0 ? 0 : nth % 4 === 1 ? 2 : 1]!;
-      await tell(nth, nth === 19 ? 9 : 1, { kind: "answered", lesson, question, choice });
+      await reportAction(nth, nth === 19 ? 9 : 1, { kind: "answered", lesson, question, choice });
     }
   }
   const check = { kind: "checked", exercise: "acceptor", points: 4, of: 13 } as const;
@@ -61,10 +61,10 @@ export async function fillRoom(folder: string, choices: readonly string[]): Prom
     const idea = "It accepts without raising its promise.";
     const text =
       "if (message.ballot < state.promised) return unchanged(state);\nreturn accept(state, message);";
-    await tell(nth, nth === 23 ? 6 : 1, { ...check, failing, idea, text });
+    await reportAction(nth, nth === 23 ? 6 : 1, { ...check, failing, idea, text });
   }
-  await tell(23, 0, { ...check, failing, idea: "It accepts without raising its promise.", text: "" });
-  await tell(2, 1, { kind: "hand", question: "What is a nack for?" });
+  await reportAction(23, 0, { ...check, failing, idea: "It accepts without raising its promise.", text: "" });
+  await reportAction(2, 1, { kind: "hand", question: "What is a nack for?" });
   await move({ kind: "step", step: 6 });
   await move({ kind: "ask", lesson, question });
   await move({ kind: "close question" });

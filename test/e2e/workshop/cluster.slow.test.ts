@@ -15,9 +15,9 @@ import { needs } from "../../needs.ts";
 
 /** A folder for a picture of each screen at each step. */
 const pictures = process.env["PAXOSLAB_PICTURES"];
-const patience = { timeout: 90_000 };
+const pollOptions = { timeout: 90_000 };
 
-describe("three evenings with thirty pages, and a server that is killed", needs(whyNoBrowser), () => {
+describe("three workshop games with thirty browser pages and a server crash", needs(whyNoBrowser), () => {
   let folder: string;
   let room: RunningRoom;
   let browser: Browser;
@@ -52,13 +52,13 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
 
   const press = async (name: string | RegExp, page = instructor) =>
     page.getByRole("button", { name }).first().click();
-  const news = async <View>(key: string, screen: string): Promise<View> =>
+  const fetchView = async <View>(key: string, screen: string): Promise<View> =>
     (await ask<GameUpdate<View>>(room, key, "GET", `evenings/${step}/${screen}`)).view!;
-  const board = async () => news<BoardView>(room.instructorKey, "board");
-  const wardOf = async (page: Page) =>
-    news<NodeView>(await page.evaluate(() => localStorage.getItem("paxoslab:room:key")!), "ward");
+  const board = async () => fetchView<BoardView>(room.instructorKey, "board");
+  const nodeViewOf = async (page: Page) =>
+    fetchView<NodeView>(await page.evaluate(() => localStorage.getItem("paxoslab:room:key")!), "ward");
 
-  async function look(name: string): Promise<void> {
+  async function checkLayout(name: string): Promise<void> {
     expect(await phone.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
     const overflow = await projector
       .locator("main")
@@ -78,13 +78,13 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     await press(/^Next/);
     for (const page of [phone, laptop])
       await page.getByText("until the instructor starts the game").waitFor();
-    await expect.poll(() => others.every((one) => one.step === step), patience).toBe(true);
+    await expect.poll(() => others.every((one) => one.step === step), pollOptions).toBe(true);
     await projector.getByText("The city has money for one project").waitFor();
-    await look("waiting");
+    await checkLayout("waiting");
     await press("Start the game");
     await phone.locator("[data-call]").waitFor();
     await projector.getByText("28 players · 29 acceptors · majority 15").waitFor();
-    await look("called");
+    await checkLayout("called");
   }
 
   /** The two real pages answer, and then bots answer for the slow, until so many ballots have won a majority. */
@@ -101,7 +101,7 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
   }
 
   async function answerOn(page: Page): Promise<boolean> {
-    const view = await wardOf(page);
+    const view = await nodeViewOf(page);
     if (view.call === null) return false;
     const call = page.locator(`[data-call="${view.call.number}"]`);
     const button = call.getByRole("button", { name: new Map(view.call.answers).get(byTheCard(view))! });
@@ -117,12 +117,12 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     await press("End the game");
     await press("I cannot know", laptop);
     await projector.getByText("27 of 28 have guessed").waitFor();
-    await look("asked");
+    await checkLayout("asked");
     await press("One value", phone);
     for (const page of [phone, projector]) expect(await page.getByText(verdict).count()).toBe(0);
     await press("Reveal the result");
     for (const page of [phone, projector, instructor]) await page.getByText(verdict).waitFor();
-    await look("told");
+    await checkLayout("told");
   }
 
   /** Steps through the replay from the instructor's page, and returns the decisive scene as the projector shows it. */
@@ -136,7 +136,7 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
           .getByLabel("Replay")
           .getByText(`Step ${index + 1} of ${scenes.length}`)
           .waitFor();
-      await look(`scene-${index + 1}`);
+      await checkLayout(`scene-${index + 1}`);
       const text = await projector.getByLabel("Replay").innerText();
       expect(text).not.toMatch(/Asha|Ben|Person/);
       if (text.includes("the decisive moment")) decisive = text;
@@ -167,14 +167,14 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     await rm(folder, { recursive: true, maxRetries: 5 });
   });
 
-  it("shows the large QR code at once, and tells those who have joined who they are", async () => {
+  it("the projector shows a large QR code, and a participant sees which node they are", async () => {
     expect((await projector.locator(".how-to-join svg").boundingBox())!.width).toBeGreaterThan(450);
     await phone.getByText("That is you.").waitFor();
     expect(await phone.getByText("Start the first lesson").first().isVisible()).toBe(false);
-    await look("joined");
+    await checkLayout("joined");
   });
 
-  it("decides two plans without rules", async () => {
+  it("the game without rules chooses two values", async () => {
     await begin();
     await playUntil(2);
     await end("Two values were chosen");
@@ -182,13 +182,13 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     expect(await replay()).toMatch(/voted for both values, which no rule forbade/);
   });
 
-  it("decides one with the rules, through a partition, a lost disk, a reload and the death of the server", async () => {
+  it("Paxos chooses one value despite a partition, a lost disk, a reload and a server crash", async () => {
     await begin();
-    while (new Map((await wardOf(phone)).notebook).get("promised") === "nothing") await answerOn(phone);
+    while (new Map((await nodeViewOf(phone)).notebook).get("promised") === "nothing") await answerOn(phone);
     for (const name of ["Partition the network", "Wipe an acceptor’s disk"]) await press(name);
     await projector.getByText("lost its disk").waitFor();
-    await look("faults");
-    const { name, notebook } = await wardOf(phone);
+    await checkLayout("faults");
+    const { name, notebook } = await nodeViewOf(phone);
     room.kill();
     room = await startRoom(folder, room.port);
     await phone.reload();
@@ -200,7 +200,7 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     expect(await replay()).toMatch(/wanted the pumps but had to propose the drains/);
   });
 
-  it("decides two with a liar, whose step the room finds, and finds again at home", async () => {
+  it("a liar gets two values chosen, and both the replay and the saved game show the faulty step", async () => {
     await begin();
     await playUntil(2);
     await end("Two values were chosen");
@@ -219,28 +219,25 @@ describe("three evenings with thirty pages, and a server that is killed", needs(
     expect(errors).toEqual([]);
   });
 
-  it.each([1, 2, 3, 4, 5, 6, 9])(
-    "fits a scene on the projector if its number of rows is %i",
-    async (answers) => {
-      const update = await ask<GameUpdate<BoardView>>(
-        room,
-        room.instructorKey,
-        "GET",
-        `evenings/${step}/board`,
-      );
-      const { result } = update.view!;
-      const scene = result!.scenes.find(({ isDecisive }) => isDecisive)!;
-      const groups = Array.from({ length: answers }, (_, nth) => ({
-        ...scene.groups[0],
-        label: `promised, and reported the drains at ${nth + 1}:28`,
-        count: nth === 0 ? 37 - answers : 1,
-      }));
-      const text = `${scene.text} 2 of those promises hid a vote, which breaks the promise rule.`;
-      const view = { ...update.view, scene: 0, result: { ...result, scenes: [{ ...scene, groups, text }] } };
-      await projector.route("**/board?seen=", async (route) => route.fulfill({ json: { ...update, view } }));
-      await projector.reload();
-      await projector.getByText(groups.at(-1)!.label).waitFor();
-      await look(`${answers}-answers`);
-    },
-  );
+  it.each([1, 2, 3, 4, 5, 6, 9])("a scene with %i rows fits on the projector", async (answers) => {
+    const update = await ask<GameUpdate<BoardView>>(
+      room,
+      room.instructorKey,
+      "GET",
+      `evenings/${step}/board`,
+    );
+    const { result } = update.view!;
+    const scene = result!.scenes.find(({ isDecisive }) => isDecisive)!;
+    const groups = Array.from({ length: answers }, (_, nth) => ({
+      ...scene.groups[0],
+      label: `promised, and reported the drains at ${nth + 1}:28`,
+      count: nth === 0 ? 37 - answers : 1,
+    }));
+    const text = `${scene.text} 2 of those promises hid a vote, which breaks the promise rule.`;
+    const view = { ...update.view, scene: 0, result: { ...result, scenes: [{ ...scene, groups, text }] } };
+    await projector.route("**/board?seen=", async (route) => route.fulfill({ json: { ...update, view } }));
+    await projector.reload();
+    await projector.getByText(groups.at(-1)!.label).waitFor();
+    await checkLayout(`${answers}-answers`);
+  });
 });

@@ -22,7 +22,7 @@ steps:
     question: { ask: How clear was that?, scale: 5, ends: [foggy, clear], anonymous: true }
 `;
 
-describe("an evening on three screens: instructor, projector and a phone", needs(whyNoBrowser), () => {
+describe("a workshop on three screens: instructor, projector and phone", needs(whyNoBrowser), () => {
   let folder: string;
   let room: Workshop;
   let browser: Browser;
@@ -90,7 +90,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     await rm(folder, { recursive: true, maxRetries: 5 });
   });
 
-  it("begins with a large code on the projector, under the title of the plan", async () => {
+  it("starts with a large QR code on the projector and the workshop's title on the phone", async () => {
     await press("Show how to join");
     expect((await projector.locator(".how-to-join svg").boundingBox())!.width).toBeGreaterThan(500);
     await phone.goto(room.link);
@@ -101,7 +101,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     others = await Promise.all(["Ben", "Chitra", "Dev", "Esha", "Farid", "Gita"].map(enter));
   });
 
-  it("removes a hundred entries of one person with three clicks", async () => {
+  it("lets the instructor remove 100 spam participants with three clicks", async () => {
     await Promise.all(Array.from({ length: 100 }, async (_, nth) => enter(`Troll ${nth}`)));
     await instructor.getByText("People (107)").click();
     await instructor.getByLabel("Search by name").fill("troll");
@@ -127,7 +127,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     await press("Dismiss the results");
   });
 
-  it("lets the instructor read free answers first, and wraps a long word", async () => {
+  it("lets the instructor moderate free-text answers, and wraps a long word", async () => {
     await press("Next: One word");
     await press(/^Ask the question/);
     await shows(phone, "The instructor sees your answer with your name.");
@@ -148,7 +148,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     await projector.getByText("overlap").waitFor({ state: "detached" });
   });
 
-  it("counts who has solved the exercise, and lets the room find a mistake", async () => {
+  it("counts who has solved the exercise, and shows an incorrect solution on the projector", async () => {
     await press("Next: Quorums");
     await shows(instructor, "The exercise is still closed.");
     await press("Open the exercise");
@@ -185,14 +185,14 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     await shows(projector, wrong.idea);
   });
 
-  it("says when a break is over, also after a click into the plan", async () => {
+  it("shows when a break ends, after the instructor jumps to it in the agenda", async () => {
     await press("Coffee");
     for (const page of [projector, phone]) await shows(page, /We resume at \d/);
     expect(await phone.getByText("has released the solution").count()).toBe(0);
     await allFit();
   });
 
-  it("has words and an average for a scale", async () => {
+  it("shows labels and the average for a rating scale", async () => {
     await press("Next: How was it?");
     await press(/^Ask the question/);
     await shows(phone, "without your name");
@@ -204,7 +204,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     await shows(projector, "Average: 3.5");
   });
 
-  it("ends with the results for the instructor, and a file for everybody", async () => {
+  it("ends with downloads of the results and of each participant's work", async () => {
     await press("Next: end the workshop");
     await shows(projector, "Take your work home");
     for (const [page, name, part] of [
@@ -217,7 +217,7 @@ describe("an evening on three screens: instructor, projector and a phone", needs
     await allFit();
   });
 
-  it("opens again at the address of its tunnel, until the instructor gives other options", async () => {
+  it("reuses its --address after a restart, until other options are given", async () => {
     const again = async (options: { readonly host?: string; readonly address?: string }) => {
       await room.close();
       room = await startWorkshop({ folder, plan: undefined, ...options });

@@ -26,7 +26,7 @@ async function expectRoom({ args, output }: Shown, cwd: string): Promise<void> {
   expectExcerpt(printed, output.replaceAll(/8270|[A-Z]+-\d{4}/g, "…"));
 }
 
-it(`the commands of ${page} print what it shows`, async ({ onTestFinished }) => {
+it(`the commands in ${page} print the documented output`, async ({ onTestFinished }) => {
   const folder = mkdtempSync(join(tmpdir(), "first-workshop-"));
   onTestFinished(() => rmSync(folder, { recursive: true, maxRetries: 5 }));
   const [list, rehearse, forget, ownPlan, ...others] = commandsIn(page);

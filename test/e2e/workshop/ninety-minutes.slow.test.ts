@@ -16,7 +16,7 @@ const lessons = await lessonsOfCourse();
 const { steps } = await coursePlan("90-minutes");
 
 /** The plan from its first step to its last, as a room goes through it, without the time to read and to talk. */
-describe("ninety minutes", needs(whyNoBrowser), () => {
+describe("each step of the ninety-minute workshop can be completed", needs(whyNoBrowser), () => {
   let folder: string;
   let room: Workshop;
   let browser: Browser;

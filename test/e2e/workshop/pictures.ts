@@ -23,11 +23,11 @@ export async function takeWorkshopPictures(
   const keys = await fillRoom(home, await choicesOf("02-single-decree", "ask-three-wards"));
   const options = { host: "127.0.0.1", port: 8270, name: "Monsoon", plan: "three-hours", tls: undefined };
   const room = await startWorkshop({ ...options, folder: home });
-  const comeBack = async (key: string): Promise<unknown> =>
+  const reconnect = async (key: string): Promise<unknown> =>
     fetch(`${room.address}room/view`, { headers: { authorization: `Bearer ${key}` } });
   const scenes: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     async instructor(page) {
-      await Promise.all(keys.map(comeBack));
+      await Promise.all(keys.map(reconnect));
       await page.goto(room.instructorAddress);
       await page.getByText("What is a nack for?").waitFor();
     },

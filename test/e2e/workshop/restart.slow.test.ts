@@ -101,7 +101,7 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
     return Papa.parse<Record<string, string>>(text, { header: true }).data;
   };
   /** What somebody finds who opens the exercise's address. */
-  const doorOfExercise = async (page: Page): Promise<"open" | "closed"> => {
+  const exerciseAccess = async (page: Page): Promise<"open" | "closed"> => {
     // The page that is left must not be the one that hears from the room.
     await page.goto("about:blank");
     const view = page.waitForResponse("**/room/view**");
@@ -148,17 +148,17 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
     await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   });
 
-  it("leads everybody to the present step", async () => {
+  it("takes every participant to the current step", async () => {
     await all(async (page) => page.waitForURL(/#quorum-intersection$/));
     await instructor.getByText("4 here").waitFor();
   });
 
   it("keeps a closed exercise closed at each visit", async () => {
     for (let visit = 0; visit < 2; visit++)
-      expect(await all(doorOfExercise), `visit ${visit + 1}`).toEqual(names.map(() => "closed"));
+      expect(await all(exerciseAccess), `visit ${visit + 1}`).toEqual(names.map(() => "closed"));
   });
 
-  it("shows the present section on the projector, also the next one of the same lesson", async () => {
+  it("shows the current section on the projector, and advances within the same lesson", async () => {
     const projector = await (await browser.newContext()).newPage();
     const link = instructor.getByRole("link", { name: "Projector" });
     await projector.goto(new URL((await link.getAttribute("href"))!, server.address).href);
@@ -170,12 +170,12 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
     await projector.context().close();
   });
 
-  it("tells everybody of the break", async () => {
+  it("announces the break to every participant", async () => {
     await press("Next: Coffee");
     await all(async (page) => page.getByText("Coffee", { exact: true }).waitFor());
   });
 
-  it("counts each answer once, also those that are given while the server is dead", async () => {
+  it("counts each answer once, including those given while the server is down", async () => {
     await press("Next: Your databases");
     await press("Ask the question of “Your databases”");
     await all(async (page, nth) =>
@@ -215,14 +215,14 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
   });
 
   it("keeps the exercise closed after the restart, and lets everybody in when the instructor opens it", async () => {
-    expect(await all(doorOfExercise)).toEqual(names.map(() => "closed"));
+    expect(await all(exerciseAccess)).toEqual(names.map(() => "closed"));
     await press(/^Next: Tickets/);
     await press("Open the exercise");
     await all(async (page) => page.locator(".cm-content").first().waitFor());
-    expect(await all(doorOfExercise)).toEqual(names.map(() => "open"));
+    expect(await all(exerciseAccess)).toEqual(names.map(() => "open"));
   });
 
-  it("judges an exercise of the course's own in their browsers, and counts the same wrong idea", async () => {
+  it("judges a custom exercise in the browsers, and groups identical mistakes", async () => {
     const right = await readFile(join(course, "tickets/solution.ts"), "utf8");
     const counting = "export const nextTicket = (drawn: readonly number[]): number => drawn.length + 1;";
     const some = people.slice(0, 3);
@@ -245,7 +245,7 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
     expect(points.toSorted()).toEqual(["Laptop 1: 3 of 3", "Laptop 2: 1 of 3", "Laptop 3: 1 of 3"]);
   });
 
-  it("shows nobody an error", async () => {
+  it("shows no error to any participant", async () => {
     const seen = await all(async (page) => page.evaluate(() => sessionStorage.getItem("seen errors")));
     expect(seen).toEqual(names.map(() => null));
   });

@@ -73,16 +73,16 @@ describe("a workshop", needs(whyNoBrowser), () => {
     await room?.close();
   });
 
-  it("tells who tries the address before the others that it works", () => {
+  it("confirms to an early visitor that their device can reach it", () => {
     expect(greeting).toContain("This device can reach the workshop.");
   });
 
-  it("shows who is there, and keeps the key out of the address", async () => {
+  it("counts the participants, and removes the instructor key from the URL", async () => {
     await instructor.getByText("2 here").waitFor();
     expect(instructor.url()).toBe(`${room.address}instructor/`);
   });
 
-  it("leads who scans the code to the present step, with nothing to type but a name", async () => {
+  it("asks only for a name at the join link, then opens the current step", async () => {
     const page = await (await browser.newContext()).newPage();
     await page.goto(joinLink(room.address, room.code));
     await page.getByRole("heading", { name: "Monsoon" }).waitFor();
@@ -119,7 +119,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
     await ben.waitForURL(/#quorum-intersection$/);
   });
 
-  it("holds people before a closed exercise, and lets them in when everybody is called there", async () => {
+  it("blocks a closed exercise until the instructor brings everyone to it", async () => {
     // The room answers only after the page has loaded and drawn without it.
     const late = async (route: Route): Promise<void> => {
       await ben.waitForLoadState();
@@ -154,7 +154,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
     await ben.getByRole("button", { name: "Close", exact: true }).click();
   });
 
-  it("goes on while the room is down, and then tells it what happened", async () => {
+  it("queues a participant's action while the server is down, and sends it on reconnection", async () => {
     const { port } = new URL(room.address);
     await room.close();
     await asha.getByText("The room cannot be reached").waitFor();
@@ -189,7 +189,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
     await device.context().close();
   });
 
-  it("is there at once when the room does not answer, and says so", async () => {
+  it("loads without waiting for an unresponsive server, and shows a notice", async () => {
     const device = await (await browser.newContext()).newPage();
     await device.route("**/room/**", () => undefined);
     await device.goto(link);

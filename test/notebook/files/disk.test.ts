@@ -26,23 +26,26 @@ function heldFor(times: number, code: string): () => Promise<string> {
   };
 }
 
-it.each(["EBUSY", "EPERM", "EACCES"])("tries again on %s until the file is free", async (code) => {
-  expect(await retryWhileLocked(heldFor(3, code))).toBe("done");
-});
+it.each(["EBUSY", "EPERM", "EACCES"])(
+  "retryWhileLocked retries on %s until the file is free",
+  async (code) => {
+    expect(await retryWhileLocked(heldFor(3, code))).toBe("done");
+  },
+);
 
-it("gives up after about a second, with the reason", async () => {
+it("retryWhileLocked gives up after about a second and rethrows the error", async () => {
   const start = performance.now();
   await expect(retryWhileLocked(heldFor(Infinity, "EBUSY"))).rejects.toThrow("EBUSY: held");
   expect(performance.now() - start).toBeGreaterThan(900);
 });
 
-it("does not wait for what no waiting mends", async () => {
+it("retryWhileLocked does not retry on ENOSPC", async () => {
   const work = vi.fn<() => Promise<string>>(heldFor(1, "ENOSPC"));
   await expect(retryWhileLocked(work)).rejects.toThrow("ENOSPC");
   expect(work).toHaveBeenCalledOnce();
 });
 
-it("a file that a virus scanner holds for a moment is replaced all the same", async () => {
+it("writeAtomically replaces a file that is briefly locked", async () => {
   const file = join(folder, "progress.json");
   await writeFile(file, "old");
   vi.spyOn(fs, "rename").mockImplementationOnce((_from, _to, done) => done(refusal("EPERM")));
@@ -51,24 +54,24 @@ it("a file that a virus scanner holds for a moment is replaced all the same", as
   expect(await readdir(folder)).toEqual(["progress.json"]);
 });
 
-it("creates a folder and its parents, and accepts an existing one", async () => {
+it("makeFolder creates a folder and its parents, and accepts an existing one", async () => {
   const path = join(folder, "a/b/c");
   makeFolder(path);
   makeFolder(path);
   expect((await stat(path)).isDirectory()).toBe(true);
 });
 
-it("refuses where a file is in the way", async () => {
+it("makeFolder throws if a file is in the way", async () => {
   await writeFile(join(folder, "file"), "");
   expect(() => makeFolder(join(folder, "file"))).toThrow("EEXIST");
   expect(() => makeFolder(join(folder, "file/inside"))).toThrow("ENOTDIR");
 });
 
-it("fails instead of hanging where folders cannot be created", needsLinux, () => {
+it("makeFolder throws instead of hanging under /proc", needsLinux, () => {
   expect(() => makeFolder("/proc/results/today")).toThrow("ENOENT");
 });
 
-it("the letter of a drive may be written in either case, and nothing else", () => {
+it("isSamePath ignores the case of the drive letter only", () => {
   expect(isSamePath("c:\\course\\Own.ts", "C:\\course\\Own.ts")).toBe(true);
   expect(isSamePath("C:\\course\\own.ts", "C:\\course\\Own.ts")).toBe(false);
   expect(isSamePath("C:\\course", "D:\\course")).toBe(false);

@@ -25,14 +25,14 @@ async function writeZeros(size: number): Promise<void> {
   await truncate(file, size);
 }
 
-it("a missing file is reported in the standard wording, with its error code", async () => {
+it("readText reports a missing file with “File not found” and ENOENT", async () => {
   const notFound = { message: `File not found: ${file}`, code: "ENOENT" };
   await expect(readText(file)).rejects.toMatchObject(notFound);
   expect(() => readTextSync(file)).toThrow(expect.objectContaining(notFound));
 });
 
-describe("the size of a file", () => {
-  it.each([0, 1, list.bytes])("may be %d bytes", async (size) => {
+describe("file size limits", () => {
+  it.each([0, 1, list.bytes])("readBytes accepts %d bytes", async (size) => {
     await writeZeros(size);
     expect((await readBytes(file, list)).length).toBe(size);
   });
@@ -40,20 +40,20 @@ describe("the size of a file", () => {
   it.each([
     [list.bytes + 1, "it is 4 MB, and the limit for a list is 3 MB"],
     [700 * megabyte, "it is 700 MB, and the limit for a list is 3 MB"],
-  ])("may not be %d bytes", async (size, reason) => {
+  ])("readBytes rejects %d bytes", async (size, reason) => {
     await writeZeros(size);
     await expect(readBytes(file, list)).rejects.toThrow(`${file} cannot be read: ${reason}.`);
   });
 
-  it("has a limit even if the caller names none", async () => {
+  it("readText has a default limit of 16 MB", async () => {
     await writeZeros(17 * megabyte);
     await expect(readText(file)).rejects.toThrow("the limit for a text file is 16 MB");
     expect(() => readTextSync(file)).toThrow("the limit for a text file is 16 MB");
   });
 });
 
-describe("a pipe or a device", needsPosix, () => {
-  it.each([5, 4_096, 2 * megabyte + 5])("is read whole if it brings %d bytes", async (size) => {
+describe("pipes and devices", needsPosix, () => {
+  it.each([5, 4_096, 2 * megabyte + 5])("readBytes reads all %d bytes from a pipe", async (size) => {
     execFileSync("mkfifo", [file]);
     const sent = Buffer.alloc(size, "0123456");
     let start = "";
@@ -63,46 +63,46 @@ describe("a pipe or a device", needsPosix, () => {
     expect(start).toBe("01234");
   });
 
-  it("is read no further than the limit", async () => {
+  it("readBytes stops reading an endless device at the limit", async () => {
     await expect(readBytes("/dev/zero", list)).rejects.toThrow(
       "it is larger than 3 MB, the limit for a list",
     );
   });
 
-  it("is not waited for in the place of a file that the program looks for itself", async () => {
+  it("readText rejects a pipe instead of blocking", async () => {
     execFileSync("mkfifo", [file]);
     await expect(readText(file)).rejects.toThrow("it is a pipe or a device, not a regular file");
     expect(() => readTextSync(file)).toThrow("it is a pipe or a device, not a regular file");
   });
 });
 
-describe("JSON", () => {
+describe("the limits on JSON files", () => {
   const check =
     (text: string, values = 1_000) =>
     () =>
       requireJsonLimits("a.json", text, { ...list, values });
 
-  it("may be nested 500 levels deep, and no deeper", () => {
+  it("allow 500 levels of nesting, but not 501", () => {
     expect(check("[".repeat(500) + "]".repeat(500))).not.toThrow();
     expect(check("[".repeat(501) + "]".repeat(501))).toThrow(
       "a.json cannot be read: it exceeds the limit of 500 levels of nesting.",
     );
   });
 
-  it("has a limited number of values", () => {
+  it("reject too many values", () => {
     expect(check('{"a": [1, 2]}', 4)).not.toThrow();
     expect(check('{"a": [1, 2, 3]}', 4)).toThrow("it exceeds the limit of 4 values");
   });
 
-  it("may have any brackets inside its strings", () => {
+  it("do not count brackets inside strings as nesting", () => {
     const brackets = "[".repeat(600);
     expect(check(JSON.stringify([`"${brackets}`, "\\", brackets]))).not.toThrow();
     expect(check(`["\\\\", ${brackets}`)).toThrow("500 levels of nesting");
   });
 });
 
-describe("the lines of a stream", () => {
-  it("may be split anywhere, even inside a character", async () => {
+describe("readLines", () => {
+  it("handles chunks that are split anywhere, even inside a character", async () => {
     const chunks = [...Buffer.from("café\r\n\nchai")].map((byte) => Buffer.of(byte));
     expect(await Array.fromAsync(readLines(Readable.from(chunks), "The input"))).toEqual([
       "café",
@@ -111,7 +111,7 @@ describe("the lines of a stream", () => {
     ]);
   });
 
-  it("must end", async () => {
+  it("rejects a line longer than 64 MB", async () => {
     const chunks = Array<Buffer>(fileLimits.line.bytes / megabyte + 1).fill(Buffer.alloc(megabyte));
     await expect(Array.fromAsync(readLines(Readable.from(chunks), "The input"))).rejects.toThrow(
       "The input cannot be read: one of its lines exceeds the limit of 64 MB.",

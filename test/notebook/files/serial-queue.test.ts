@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { SerialQueue } from "../../../src/notebook/files/serial-queue.ts";
 
-it("what there is nothing before begins at once, everything else when what is before it is over", async () => {
+it("SerialQueue starts a task at once when idle, and otherwise after the previous task", async () => {
   const turns = new SerialQueue();
   const events: string[] = [];
   const first = turns.run(async () => {
@@ -19,7 +19,7 @@ it("what there is nothing before begins at once, everything else when what is be
   expect(events.at(-1)).toBe("third");
 });
 
-it("one that fails does not keep the next from its turn", async () => {
+it("SerialQueue runs the next task after one fails", async () => {
   const turns = new SerialQueue();
   const failing = turns.run(async () => {
     throw new Error("no");

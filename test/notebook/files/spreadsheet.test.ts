@@ -15,18 +15,18 @@ test.each([
   ["＝1+1", "'＝1+1"],
   ["Ann;=1+1", "Ann;'=1+1"],
   ["Ann; \t+1", "Ann; \t'+1"],
-])("no spreadsheet computes %j", (text, inFile) => {
+])("recordsToCsv escapes %j against formula injection", (text, inFile) => {
   expect(cellIn(recordsToCsv([{ name: text }], ["name"]))).toBe(inFile);
 });
 
 test.each(["Ann-Marie", "Participant 4711", "1 - 1; 2", "a@example.org", "", "“quoted”, and \n two lines"])(
-  "%j stays as it is",
+  "recordsToCsv leaves %j unchanged",
   (text) => {
     expect(cellIn(recordsToCsv([{ name: text }, { name: "the next" }], ["name"]))).toBe(text);
   },
 );
 
-test("numbers are numbers, also below zero", () => {
+test("recordsToCsv does not escape negative numbers", () => {
   expect(recordsToCsv([{ points: -1.5, passed: false }], ["points", "passed", "why"])).toBe(
     "points,passed,why\n-1.5,false,\n",
   );

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { parseYaml } from "../../../src/notebook/files/yaml/parse.ts";
 import { parseYamlDocument } from "../../../src/notebook/files/yaml/document.ts";
 
-it("reads YAML with the spaces of a web page and the back-ticks of a chat", () => {
+it("parseYaml accepts non-breaking spaces and a Markdown code fence", () => {
   expect(parseYaml("```yaml\ntitle:\u00A0An evening\nsteps: [1, 2]\n```\n")).toEqual({
     title: "An evening",
     steps: [1, 2],
@@ -14,11 +14,11 @@ it.each([
   ["steps:\n  - notes: @all", 'Line 2: put the text in quotes: notes: "@all"'],
   ["late: { perDay: 12,5% }", "Line 1: 12,5% has a comma; write 12.5%."],
   ["{ student: Rao, Asha }", 'Line 1: a string that contains a comma needs quotes: "Rao, Asha"'],
-])("says how to write %s", (text, sentence) => {
+])("parseYaml suggests a correction for %s", (text, sentence) => {
   expect(() => parseYaml(text)).toThrow(new RangeError(sentence));
 });
 
-it("reads an alias that is used for every student of a large class", () => {
+it("parseYaml accepts an alias that is used 2,000 times", () => {
   const text = `date: &monday 2026-10-05\nextensions: [${"*monday, ".repeat(2_000)}]`;
   expect(parseYaml(text)).toEqual({ date: "2026-10-05", extensions: Array(2_000).fill("2026-10-05") });
 });
@@ -37,11 +37,11 @@ it.each([
   ["deep lists", `${"- ".repeat(100_000)}x`, "It exceeds the limit of 100 levels of nesting"],
   ["a key that appears twice", "a: 1\nb:\n  a: 2\na: 3", "Map keys must be unique at line 4, column 1."],
   ["an alias before its anchor", "a: *b\nc: &b 1", 'Line 1: put the text in quotes: a: "*b"'],
-])("rejects %s", (_, text, sentence) => {
+])("parseYaml rejects %s", (_, text, sentence) => {
   expect(() => parseYaml(text)).toThrow(sentence);
 });
 
-it("stops at the first token beyond the limit", () => {
+it("parseYamlDocument enforces its token limit", () => {
   const limits = { tokens: 5, values: 100, aliases: 0 };
   expect(parseYamlDocument("[1, 2]", {}, limits).toJS()).toEqual([1, 2]);
   expect(() => parseYamlDocument("[1, 2, 3]", {}, limits)).toThrow("It exceeds the limit of 5 tokens");

@@ -38,7 +38,7 @@ it.each([
   expect(text.includes("This output was not saved")).toBe(outputType === "stream");
 });
 
-it("a page links to a picture that is too large to embed, and warns of it", async () => {
+it("inlineImages warns about an image that is too large to embed, and keeps the link", async () => {
   const folder = folderOfTest();
   await writeFile(join(folder, "small.png"), "png");
   await writeFile(join(folder, "large.png"), "");

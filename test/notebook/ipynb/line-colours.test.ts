@@ -6,7 +6,7 @@ import { changedColours } from "./line-colours.ts";
 const times = { "at once": [2, 3], doubling: [1, 2] };
 const later = { doubling: [1, 2], "your rule": [1, 3] };
 
-test("a line that changes its colour between two charts is found", () => {
+test("changedColours detects a series whose colour differs between two charts", () => {
   expect(changedColours(lessonWith(timeToDecide(times), timeToDecide(later)))).toEqual({
     doubling: ["#D55E00", "#0072B2"],
   });

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { joinLines, splitLines } from "../../../src/notebook/ipynb/serialize.ts";
 import { always } from "../../always.ts";
 
-it("cuts after every end of line that Python knows, and keeps it", () => {
+it("splitLines splits after Python's line terminators, and keeps them", () => {
   expect(splitLines("a\nb\r\nc\rd\u2028e\u0085f")).toEqual([
     "a\n",
     "b\r\n",
@@ -14,16 +14,16 @@ it("cuts after every end of line that Python knows, and keeps it", () => {
   ]);
 });
 
-it("makes no line of nothing, and no empty line after a last newline", () => {
+it("splitLines returns no empty line for an empty string or a trailing newline", () => {
   expect(splitLines("")).toEqual([]);
   expect(splitLines("a\n")).toEqual(["a\n"]);
 });
 
-it("loses nothing", () => {
+it("joinLines inverts splitLines", () => {
   always(fc.property(fc.string({ unit: "grapheme" }), (text) => joinLines(splitLines(text)) === text));
 });
 
-it("joins texts and lists of texts only", () => {
+it("joinLines accepts only strings and arrays of strings", () => {
   expect(joinLines(["a", "b"])).toBe("ab");
   expect(joinLines("ab")).toBe("ab");
   expect(joinLines(["a", 1])).toBeUndefined();

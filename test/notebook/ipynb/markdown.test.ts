@@ -4,18 +4,18 @@ import { latexAsMarkdown } from "../../../src/notebook/ipynb/tex.ts";
 
 const html = (markdown: string): string => createMarkdown().render(markdown).html;
 
-describe("formulas", () => {
-  it("stand between dollars, in the line and on their own", () => {
+describe("Markdown formulas", () => {
+  it("render inline between $ and as a block between $$", () => {
     expect(html("of $n$ nodes")).toMatch(/^<p>of <span class="katex">.*<\/span> nodes<\/p>/s);
     expect(html("$$\nn = 2f + 1\n$$")).toContain('class="katex-display"');
   });
 
-  it("are not mistaken for money", () => {
+  it("are not detected in dollar amounts", () => {
     expect(html("It costs $5 and then $6.")).toBe("<p>It costs $5 and then $6.</p>\n");
     expect(html("₹500 or \\$5 or \\$6")).toBe("<p>₹500 or $5 or $6</p>\n");
   });
 
-  it("that are wrong are shown as they were written, with the reason", () => {
+  it("with a syntax error are shown as source, with the error", () => {
     expect(html("$\\frac{1$")).toMatch(/class="katex-error" title="ParseError[^"]*"[^>]*>\\frac\{1</);
   });
 });
@@ -35,7 +35,7 @@ const outline = (markdown: string): string =>
     .replaceAll(/\s+/g, " ")
     .trim();
 
-describe("the TeX of Jupyter notebooks", () => {
+describe("Jupyter-style TeX in Markdown", () => {
   const environments = {
     align: String.raw`a_1 &= b \label{one} \\ c_1 &= d \nonumber`,
     "align*": "a &= b\n\n+ c\n- d",
@@ -70,7 +70,7 @@ describe("the TeX of Jupyter notebooks", () => {
     ["From $ 5 to $ 6", "From $ 5 to $ 6"],
     ["`\\begin{align} a \\end{align}`", String.raw`\begin{align} a \end{align}`],
     [String.raw`\begin{align} never ends`, String.raw`\begin{align} never ends`],
-  ])("finds none in %j", (markdown, expected) => expect(outline(markdown)).toBe(expected));
+  ])("finds no formula in %j", (markdown, expected) => expect(outline(markdown)).toBe(expected));
 
   it("keeps the commands that an earlier cell defines, even twice", () => {
     const markdown = createMarkdown();
@@ -89,7 +89,7 @@ describe("the TeX of Jupyter notebooks", () => {
   );
 });
 
-describe("attachments", () => {
+describe("Markdown attachments", () => {
   const attachments = {
     "map.png": { "image/png": "AAAA\n" },
     "map.png.png": { "image/png": "BBBB" },
@@ -114,12 +114,12 @@ describe("attachments", () => {
   });
 });
 
-it("draws the boxes of a task list", () => {
+it("Markdown task lists render with checkboxes", () => {
   expect(outline("- [x] prepare\n- [ ] accept")).toBe("☑ prepare ☐ accept");
 });
 
-describe("headings", () => {
-  it("are listed with levels, plain titles and ids that differ", () => {
+describe("Markdown headings", () => {
+  it("are listed with levels, plain titles and unique slugs", () => {
     const markdown = createMarkdown();
     const first = markdown.render("# The *meeting*\n\n## Quorums of $n$\n").headings;
     const second = markdown.render("## The meeting\n").headings;
@@ -148,13 +148,13 @@ describe("headings", () => {
   });
 });
 
-describe("code", () => {
+describe("code in Markdown", () => {
   it("is highlighted in fences of a known language and escaped in all", () => {
     expect(html("```ts\nconst a = 1;\n```")).toContain('<span class="hljs-keyword">const</span>');
     expect(html("```text\na < b\n```")).toContain("a &lt; b");
   });
 
-  it("is never changed but in colour", () => {
+  it("keeps its text when highlightCode colours it", () => {
     const source = 'const text = `<b>${a && b}</b>`; // "quoted"\n';
     const plain = highlightCode(source, "typescript").replaceAll(/<[^>]+>/g, "");
     const unescaped = plain
@@ -167,7 +167,7 @@ describe("code", () => {
   });
 });
 
-it("draws tables and HTML", () => {
+it("Markdown renders tables and inline HTML", () => {
   expect(html("|a|\n|-|\n|1|")).toContain("<td>1</td>");
   expect(html("<details><summary>Hint</summary></details>")).toContain("<summary>Hint</summary>");
 });

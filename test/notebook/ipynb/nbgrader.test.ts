@@ -76,8 +76,8 @@ async function cellsOf(lesson: string): Promise<readonly Cell[]> {
   return parse(notebookSchema, JSON.parse(await readFile(join(folder, lesson), "utf8"))).cells;
 }
 
-describe.each(lessons)("%s, for nbgrader", (lesson) => {
-  it("marks every cell that is to be mended, and the one that checks it and is locked", async () => {
+describe.each(lessons)("the nbgrader metadata of %s", (lesson) => {
+  it("marks each cell that the learner must fix as a solution, and locks its check cell", async () => {
     const cells = await cellsOf(lesson);
     const marked = cells.filter(({ metadata }) => metadata.nbgrader !== undefined);
     const toMend = cells.filter(({ source }) => [source].flat().join("").includes("// ←"));

@@ -27,7 +27,7 @@ function setBy(declaration: string, ...given: readonly string[]): string | undef
   return notebook.cells[1]?.source.replace("// Parameters\n", "");
 }
 
-describe("a parameter keeps its type", () => {
+describe("withParameters keeps a parameter's type", () => {
   it.each([
     ["const n = 3", "n=5", "const n: number = 5;"],
     ["let name = 'A', n = -1", "name=5", `let name: string = "5";`],
@@ -43,7 +43,7 @@ describe("a parameter keeps its type", () => {
   });
 });
 
-it("the cell that sets them follows the one with their defaults, and takes the place of an earlier run's", () => {
+it("withParameters injects its cell after the defaults, replacing one from an earlier run", () => {
   const notebook = notebookOf(
     ["1"],
     ["let n = 1", "parameters"],
@@ -64,7 +64,7 @@ it("the cell that sets them follows the one with their defaults, and takes the p
   expect(warnings).toEqual([]);
 });
 
-it("warns of what may not have been meant", () => {
+it("withParameters warns about a missing parameters cell and an undeclared parameter", () => {
   const [n] = [{ name: "n", text: "5" }];
   const without = withParameters(notebookOf(["n"]), [n]);
   expect(without.notebook.cells.map(({ source }) => source)).toEqual(["// Parameters\nlet n = 5;", "n"]);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { NotebookFormatError, parseNotebook, serializeNotebook } from "../../../src/notebook/ipynb/index.ts";
 
-const whatIsWrong = (text: string): string => {
+const parseErrorOf = (text: string): string => {
   try {
     parseNotebook(text, "a.ipynb");
   } catch (error) {
@@ -33,11 +33,11 @@ describe("an invalid notebook is rejected with a message that locates the proble
     ],
     ['{"nbformat": 4}', 'a.ipynb has no "cells" list.'],
   ])("%s", (text, sentence) => {
-    expect(whatIsWrong(text)).toBe(sentence);
+    expect(parseErrorOf(text)).toBe(sentence);
   });
 });
 
-describe("a bad cell is named by its number", () => {
+describe("parseNotebook reports an invalid cell by its number", () => {
   it.each([
     [["text"], "it is not an object"],
     [{ ...code, source: 7 }, 'its "source" is not a string or a list of strings'],
@@ -47,11 +47,11 @@ describe("a bad cell is named by its number", () => {
     [{ ...code, outputs: ["text"] }, "output 1 is not an object"],
   ])("%j", (cell, sentence) => {
     const good = { ...code, id: "b" };
-    expect(whatIsWrong(withCells(good, cell))).toBe(`a.ipynb has an invalid cell 2: ${sentence}.`);
+    expect(parseErrorOf(withCells(good, cell))).toBe(`a.ipynb has an invalid cell 2: ${sentence}.`);
   });
 });
 
-describe("what other programs leave out is filled in, as Jupyter does", () => {
+describe("parseNotebook repairs incomplete notebooks", () => {
   const read = (text: string) => {
     const repairs: string[] = [];
     const notebook = parseNotebook(text, "a.ipynb", (sentence) => repairs.push(sentence));
@@ -59,7 +59,7 @@ describe("what other programs leave out is filled in, as Jupyter does", () => {
   };
   const { id: _, ...withoutId } = code;
 
-  it("ids that are missing, taken or malformed, always the same way", () => {
+  it("replaces missing, duplicate and malformed ids deterministically", () => {
     const text = withCells(code, code, withoutId, { ...code, id: "a b" }, { ...code, id: "cell-2" });
     const { cells, repairs } = read(text);
     expect(cells.map(({ id }) => id)).toEqual(["a", "cell-2-2", "cell-3", "cell-4", "cell-2"]);
@@ -71,7 +71,7 @@ describe("what other programs leave out is filled in, as Jupyter does", () => {
     `);
   });
 
-  it("many cells are counted, not listed", () => {
+  it("abbreviates a long list of repaired cells", () => {
     const { repairs } = read(withCells(...Array.from({ length: 20 }, () => withoutId)));
     expect(repairs).toMatchInlineSnapshot(`
       [
@@ -80,7 +80,7 @@ describe("what other programs leave out is filled in, as Jupyter does", () => {
     `);
   });
 
-  it("metadata, outputs and counts", () => {
+  it("fills in missing metadata, outputs and execution counts", () => {
     const bare = { cell_type: "code", id: "a", source: "1" };
     expect(read(JSON.stringify({ nbformat: 4, cells: [bare] }))).toMatchObject({
       nbformat_minor: 0,
@@ -107,11 +107,11 @@ describe("what other programs leave out is filled in, as Jupyter does", () => {
       { output_type: "error", ename: "E" },
       { ename: "E", evalue: "", traceback: [] },
     ],
-  ])("what %j lacks", (output, filledIn) => {
+  ])("fills in the missing fields of %j", (output, filledIn) => {
     expect(read(withCells({ ...code, outputs: [output] })).cells).toMatchObject([{ outputs: [filledIn] }]);
   });
 
-  it("an output of an unknown type stays as it was stored", () => {
+  it("preserves an output of unknown type", () => {
     const text = withCells({ ...code, outputs: [{ output_type: "pyout", text: ["7"] }] });
     const notebook = parseNotebook(text, "a.ipynb");
     expect(JSON.parse(serializeNotebook(notebook))).toMatchObject({
@@ -119,19 +119,19 @@ describe("what other programs leave out is filled in, as Jupyter does", () => {
     });
   });
 
-  it("a whole notebook needs no repair", () => {
+  it("reports no repairs for a valid notebook", () => {
     expect(read(withCells(code)).repairs).toEqual([]);
   });
 });
 
-describe("a notebook in memory", () => {
-  it("has its texts joined, whether a file keeps them as text or as lines", () => {
+describe("parseNotebook", () => {
+  it("reads a source stored as a string or as an array of lines", () => {
     const asLines = { ...code, id: "b", source: ["let a = 1;\n", "a"] };
     const { cells } = parseNotebook(withCells(code, asLines), "a.ipynb");
     expect(cells.map((cell) => cell.source)).toEqual(["1", "let a = 1;\na"]);
   });
 
-  it("keeps lists in forms that are JSON, and joins those that are text", () => {
+  it("joins arrays of lines in text outputs, but keeps arrays in JSON outputs", () => {
     const data = { "application/json": ["a", "b"], "text/plain": ["a\n", "b"] };
     const outputs = [{ output_type: "display_data", data, metadata: {} }];
     const { cells } = parseNotebook(withCells({ ...code, outputs }), "a.ipynb");
@@ -140,13 +140,13 @@ describe("a notebook in memory", () => {
     });
   });
 
-  it("needs no ids before format 4.5", () => {
+  it("accepts cells without ids before format 4.5", () => {
     const { id: _, ...withoutId } = code;
     const old = { nbformat: 4, nbformat_minor: 4, metadata: {}, cells: [withoutId] };
     expect(parseNotebook(JSON.stringify(old), "a.ipynb").cells).toHaveLength(1);
   });
 
-  it("may begin with a byte order mark", () => {
+  it("accepts a byte order mark", () => {
     expect(parseNotebook(`\uFEFF${withCells(code)}`, "a.ipynb").cells).toHaveLength(1);
   });
 });

@@ -5,10 +5,10 @@ import { readNotebook } from "../../../src/notebook/ipynb/index.ts";
 import { readQuestion } from "../../../src/notebook/ipynb/question.ts";
 import { packageRoot } from "../../../src/programs/study/package-root.ts";
 import {
-  canBeLearned,
-  evenPlaces,
+  describeBias,
+  balancePositions,
   isOrdered,
-  placesIn,
+  answerPositions,
   withChoiceMoved,
   type Place,
 } from "./positions/positions.ts";
@@ -16,8 +16,8 @@ import {
 it("the positions of correct answers are evenly distributed (`npm run positions` balances them)", async () => {
   const places: Place[] = [];
   for (const file of globSync(join(packageRoot, "notebooks/*.ipynb")).toSorted())
-    places.push(...placesIn(basename(file, ".ipynb"), await readNotebook(file)));
-  expect(canBeLearned(places)).toBeNull();
+    places.push(...answerPositions(basename(file, ".ipynb"), await readNotebook(file)));
+  expect(describeBias(places)).toBeNull();
 });
 
 const source = `Who decides?
@@ -33,7 +33,7 @@ const source = `Who decides?
 
 </details>`;
 
-test("a choice moves with all of its lines, and the rest stays as it is", () => {
+test("withChoiceMoved moves all lines of a choice and changes nothing else", () => {
   const moved = withChoiceMoved(source, 0, 2);
   expect(readQuestion(moved, 2)).toMatchObject({
     choices: ["Bandra", "nobody", "**Kurla**, which\nleads<!-- fact: leader -->"],
@@ -52,17 +52,17 @@ test.each([
   [["the drains", "the roads", "either of them"], true],
   [["3", "227", "5"], false],
   [["yes, at once", "yes, after 10 ms", "no"], false],
-])("whether %j have an order of their own: %s", (choices, isFixed) => {
+])("isOrdered(%j) is %s", (choices, isFixed) => {
   expect(isOrdered(choices)).toBe(isFixed);
 });
 
-test("as few choices as possible move until places are even, and ordered ones stay", () => {
+test("balancePositions moves as few answers as possible, and none among ordered choices", () => {
   const places = Array.from({ length: 60 }, (_, nth): Place => {
     return { lesson: "01", cell: `${nth}`, choices: 3, right: nth % 7 === 0 ? 0 : 1, isFixed: nth % 5 === 0 };
   });
-  expect(canBeLearned(places)).toMatch(/9, 51, 0/);
-  const even = evenPlaces(places);
-  expect(canBeLearned(even)).toBeNull();
+  expect(describeBias(places)).toMatch(/9, 51, 0/);
+  const even = balancePositions(places);
+  expect(describeBias(even)).toBeNull();
   expect(even.filter(({ right }, nth) => right !== places[nth]!.right)).toHaveLength(31);
   expect(even.filter(({ isFixed }) => isFixed)).toEqual(places.filter(({ isFixed }) => isFixed));
 });

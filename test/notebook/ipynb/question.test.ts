@@ -16,7 +16,7 @@ It may take longer.
 
 </details>`;
 
-test("a question has paragraphs, choices and an explanation", () => {
+test("readQuestion parses the text, the choices and the explanation", () => {
   expect(readQuestion(source, 0)).toEqual({
     text: "Five wards, and *two* are down.\n\nIs anything decided?",
     choices: ["yes: three of five are a majority", "no, all five are needed"],
@@ -25,7 +25,7 @@ test("a question has paragraphs, choices and an explanation", () => {
   });
 });
 
-test("the explanation may end with a reason against each wrong choice", () => {
+test("readQuestion parses one reason per wrong choice from the end of the explanation", () => {
   const withReasons = (list: string): string =>
     source.replace("longer.\n", `longer.\n\nWhy not the others:\n\n${list}\n`);
   expect(readQuestion(withReasons("- Then *one* dead ward\n  stops all."), 0)).toMatchObject({
@@ -50,11 +50,11 @@ test.each([
   ["nothing is asked", source.slice(source.indexOf("- yes")), 0],
   ["there is text after the choices", source.replace("needed\n", "needed\n\nThink first.\n"), 0],
   ["a heading is in it", `## Votes\n\n${source}`, 0],
-])("Markdown is not a question if %s", (_, text, right) => {
+])("readQuestion returns null if %s", (_, text, right) => {
   expect(readQuestion(text, right)).toBeNull();
 });
 
-test("what may be seen before the answer ends with the choices", () => {
+test("withoutAnswer cuts a question off after its choices, and leaves other text unchanged", () => {
   expect(withoutAnswer(source)).toMatch(/all five are needed$/);
   expect(withoutAnswer("Any other text.")).toBe("Any other text.");
 });

@@ -14,7 +14,7 @@ const names = readdirSync(folder).filter((name) => name.endsWith(".ipynb"));
 /** Stands for any picture: a failure need not print it. */
 const somePicture = { png: "a picture", size: { width: 1, height: 1 } };
 
-test("the pictures of players have today's look (npm run lessons draws them again)", async () => {
+test("the stored images of players match the current style (npm run lessons redraws them)", async () => {
   const lessons = await Promise.all(names.map(async (name) => readNotebook(join(folder, name))));
   const digests = lessons.flatMap((lesson) => [...picturesIn(lesson).keys()]);
   expect(new Set(digests.flatMap((digest) => digest.split("-").slice(1)))).toEqual(new Set([playerLook]));
@@ -25,7 +25,7 @@ test("all lessons together add less than 3.5 MB to a download", () => {
   expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(3_500_000);
 });
 
-describe("the results in a lesson", () => {
+describe("a lesson's stored outputs", () => {
   const show = (data: Readonly<Record<string, unknown>>): Output => {
     return { output_type: "execute_result", execution_count: 7, data, metadata: {} };
   };
@@ -109,7 +109,7 @@ describe("the results in a lesson", () => {
     expect(drawn(ran(player({ question: "Promise?" }))).cells).toMatchObject([{ outputs: [{ data }] }]);
   });
 
-  it("are none where the learner's own work is judged", () => {
+  it("are omitted for cells that judge the learner's own work", () => {
     const judged = codeCell('import { check } from "paxoslab/study"; show(await check("ballots"));');
     const executed = notebookOf({ ...judged, outputs: [show({ "text/plain": "3 of 9" })] });
     expect(withResults(notebookOf(judged), executed).cells).toEqual([judged]);

@@ -85,8 +85,8 @@ async function printed({ lesson, cell, others }: Check, functions: Scope): Promi
   return lines.join("\n");
 }
 
-describe.each(checks)("the check $cell", (check) => {
-  it("is content with what is right", async () => {
+describe.each(checks)("the check cell $cell", (check) => {
+  it("accepts the correct functions", async () => {
     expect(await printed(check, check.right)).not.toMatch(/not yet/i);
   });
 
@@ -94,7 +94,7 @@ describe.each(checks)("the check $cell", (check) => {
   const all = names.flatMap(([name, { slips }]) =>
     Object.entries(slips).map(([slip, own]) => ({ name, slip, own })),
   );
-  it.each(all)("notices in $name: $slip", async ({ name, own }) => {
+  it.each(all)("detects a mistake in $name: $slip", async ({ name, own }) => {
     const right = await printed(check, check.right);
     const said = await printed(check, { ...check.right, [name]: own });
     expect(said).not.toBe(right);

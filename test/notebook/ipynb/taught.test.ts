@@ -10,12 +10,12 @@ const stored = notebookOf(
   { ...code, execution_count: 3, outputs: [{ output_type: "stream", name: "stdout", text: "Kurla" }] },
 );
 
-it("learners get a lesson of the course without results, and without the facts behind its texts", () => {
+it("prepareForLearners strips outputs and fact comments from a lesson", () => {
   const lesson = { ...stored, metadata: { ...stored.metadata, paxoslab: { resultsAfterRun: true } } };
   expect(prepareForLearners(lesson)).toEqual(notebookOf(text, code));
 });
 
-it("a game in the course is playable before its cell has run", () => {
+it("prepareForLearners makes a stored game playable before its cell has run", () => {
   const data = { "text/plain": "You are Kurla.", "image/png": "…", [gameType]: '{"title":"Tonight"}' };
   const game = { ...code, outputs: [{ output_type: "display_data" as const, data, metadata: {} }] };
   const { metadata } = stored;
@@ -26,6 +26,6 @@ it("a game in the course is playable before its cell has run", () => {
   expect(JSON.stringify(cell)).not.toContain("image/png");
 });
 
-it("notebooks of others keep their results", () => {
+it("prepareForLearners keeps the outputs of notebooks that are not lessons", () => {
   expect(prepareForLearners(stored)).toEqual(notebookOf(text, stored.cells[1]!));
 });

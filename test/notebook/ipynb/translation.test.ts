@@ -21,7 +21,7 @@ const links = (text: string): readonly string[] =>
 describe.each(filesIn("notebooks/hinglish/*.md").map((file) => basename(file, ".md")))("%s", (lesson) => {
   const path = join(root, "notebooks", `${lesson}.ipynb`);
 
-  it("has each text in Hinglish, made from the English text of today", async () => {
+  it("has an up-to-date Hinglish translation of every Markdown cell", async () => {
     const { cells } = await readNotebook(path);
     const texts = cells.filter((cell) => cell.cell_type === "markdown");
     const translation = await readTranslation(path, "hinglish");
@@ -31,7 +31,7 @@ describe.each(filesIn("notebooks/hinglish/*.md").map((file) => basename(file, ".
     );
   });
 
-  it("keeps headings, links and questions", async () => {
+  it("keeps its headings, links and questions in translation", async () => {
     const english = await readNotebook(path);
     const hinglish = translateNotebook(english, await readTranslation(path, "hinglish"));
     for (const [nth, { source, metadata, id }] of english.cells.entries()) {
@@ -47,7 +47,7 @@ describe.each(filesIn("notebooks/hinglish/*.md").map((file) => basename(file, ".
 });
 
 test.each(filesIn("notebooks/hinglish/exercises/*.md").map((file) => basename(file, ".md")))(
-  "the exercise %s is in Hinglish as it is in English",
+  "the Hinglish translation of exercise %s is up to date and has the same structure",
   async (slug) => {
     const readme = readFileSync(join(root, "exercises", slug, "README.md"), "utf8");
     const task = (await readTranslationFile(join(root, "notebooks/hinglish/exercises", `${slug}.md`))).get(
@@ -59,7 +59,7 @@ test.each(filesIn("notebooks/hinglish/exercises/*.md").map((file) => basename(fi
   },
 );
 
-test("a text whose English has changed stays English", async () => {
+test("translateNotebook keeps the English text of a cell whose translation is outdated", async () => {
   const { cells, ...rest } = await readNotebook(join(root, "notebooks/00-welcome.ipynb"));
   const changed = cells.map((cell) => (cell.id === "title" ? { ...cell, source: "# Changed" } : cell));
   const translation = await readTranslation(join(root, "notebooks/00-welcome.ipynb"), "hinglish");

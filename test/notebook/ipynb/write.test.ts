@@ -61,8 +61,8 @@ const notebook: fc.Arbitrary<Notebook> = fc
     cells: cells.map((cell, index) => ({ ...cell, id: `cell-${index}` })),
   }));
 
-describe("the text of a notebook", () => {
-  it("reads back as the same notebook, and is written the same again", () => {
+describe("serializeNotebook", () => {
+  it("round-trips through parseNotebook", () => {
     always(
       fc.property(notebook, (original) => {
         const written = serializeNotebook(original);
@@ -74,7 +74,7 @@ describe("the text of a notebook", () => {
     );
   });
 
-  it("is what Jupyter would save: sorted keys, one space a level, sources as lines, a last newline", () => {
+  it("uses Jupyter's layout: sorted keys, one-space indent, sources as lines, final newline", () => {
     const cell = { ...codeCell("a\nb"), id: "x" };
     expect(serializeNotebook({ ...notebookOf(cell), metadata: { kernelspec: { name: "x" } } })).toBe(`{
  "cells": [
@@ -101,7 +101,7 @@ describe("the text of a notebook", () => {
 `);
   });
 
-  it("keeps fields it does not know", () => {
+  it("preserves unknown fields", () => {
     const text = serializeNotebook({
       ...notebookOf({ ...markdownCell("a"), later: 1 } as Cell),
       more: [2],
@@ -112,11 +112,11 @@ describe("the text of a notebook", () => {
   });
 });
 
-describe("files", () => {
+describe("notebook files", () => {
   let folder: string;
   beforeEach(() => void (folder = folderOfTest()));
 
-  it("are written whole and leave nothing else behind", async () => {
+  it("writeNotebook replaces a file and leaves no temporary file", async () => {
     const path = join(folder, "a.ipynb");
     await writeFile(path, "old");
     const written = notebookOf(markdownCell("# New"));
@@ -125,7 +125,7 @@ describe("files", () => {
     expect(await readdir(folder)).toEqual(["a.ipynb"]);
   });
 
-  it("keep the old text when they cannot be written", async () => {
+  it("writeNotebook throws and creates no file if the folder is missing", async () => {
     const missing = join(folder, "missing", "a.ipynb");
     await expect(writeNotebook(missing, notebookOf())).rejects.toThrow(NotebookFileError);
     await expect(stat(missing)).rejects.toThrow("ENOENT");
@@ -134,13 +134,13 @@ describe("files", () => {
   it.each([
     ["missing.ipynb", /^File not found: .*missing\.ipynb$/],
     ["", /is a folder with no notebooks/],
-  ])("that cannot be read (%j) are named in the error", async (name, sentence) => {
+  ])("readNotebook explains why it cannot read %j", async (name, sentence) => {
     await expect(readNotebook(join(folder, name))).rejects.toThrow(sentence);
     await expect(readNotebook(join(folder, name))).rejects.toThrow(NotebookFileError);
   });
 
   it.each(["utf-16le", "utf-16be", "utf-8"] as const)(
-    "may begin with the byte order mark of %s",
+    "readNotebook reads %s with a byte order mark",
     async (encoding) => {
       const path = join(folder, "a.ipynb");
       const notebook = notebookOf(markdownCell("# मुंबई"));
@@ -151,13 +151,13 @@ describe("files", () => {
     },
   );
 
-  it("in another encoding are refused, rather than garbled", async () => {
+  it("readNotebook rejects Latin-1 instead of garbling it", async () => {
     const path = join(folder, "a.ipynb");
     await writeFile(path, Buffer.from(serializeNotebook(notebookOf(markdownCell("# Zürich"))), "latin1"));
     await expect(readNotebook(path)).rejects.toThrow(/is not valid UTF-8.*save it as UTF-8\.$/);
   });
 
-  it("past the stated size are refused before they are read", async () => {
+  it("readNotebook rejects an oversized file without loading it", async () => {
     const path = join(folder, "a.ipynb");
     await writeFile(path, "");
     await truncate(path, 600 * 1024 * 1024);
@@ -168,7 +168,7 @@ describe("files", () => {
     expect(process.memoryUsage().rss - start).toBeLessThan(100 * 1024 * 1024);
   });
 
-  it("are not rewritten where Jupyter already wrote them", async () => {
+  it("a file in Jupyter's layout is serialised back unchanged", async () => {
     const path = new URL("../../e2e/run/notebooks/imports.ipynb", import.meta.url).pathname;
     expect(serializeNotebook(await readNotebook(path))).toBe(await readFile(path, "utf8"));
   });

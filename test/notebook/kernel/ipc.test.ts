@@ -7,7 +7,7 @@ import { encodeFrame, Incoming, readFrames } from "../../../src/notebook/kernel/
 import { folderOfTest } from "../../folders.ts";
 import { always } from "../../always.ts";
 
-it("messages arrive whole and in order, in whatever pieces a pipe delivers them", () => {
+it("readFrames delivers messages intact and in order, however the stream is chunked", () => {
   const messages = fc.array(fc.record({ text: fc.string({ unit: "grapheme" }), n: fc.nat() }), {
     maxLength: 5,
   });
@@ -27,7 +27,7 @@ it("messages arrive whole and in order, in whatever pieces a pipe delivers them"
   );
 });
 
-it("a huge message in many chunks is concatenated only once", () => {
+it("readFrames concatenates the chunks of a huge message only once", () => {
   const message = { text: "x".repeat(20_000_000) };
   const bytes = encodeFrame(message);
   let length = 0;
@@ -42,7 +42,7 @@ it("a huge message in many chunks is concatenated only once", () => {
   expect(copied).toBeLessThan(2 * bytes.length);
 });
 
-it("a switch to a file may come twice, when an interrupt has hit the write", () => {
+it("Incoming ignores a duplicated switch from the pipe to a file", () => {
   const path = join(folderOfTest(), "burst");
   writeFileSync(
     path,

@@ -15,8 +15,8 @@ const key = "a shared secret";
 const session = "s";
 const anyContent = fc.dictionary(fc.string(), fc.jsonValue());
 
-describe("a message on the wire", () => {
-  it("comes out as it went in, identities and buffers included", () => {
+describe("decode", () => {
+  it("inverts encode, including identities and buffers", () => {
     always(
       fc.property(
         anyContent,
@@ -37,7 +37,7 @@ describe("a message on the wire", () => {
     );
   });
 
-  it("is refused if any bit of what is signed has changed", () => {
+  it("rejects a message in which any signed bit is flipped", () => {
     always(
       fc.property(anyContent, fc.nat(), fc.nat(7), (content, where, bit) => {
         const frames = encode(newMessage("execute_request", session, content), key).map((frame) =>
@@ -51,7 +51,7 @@ describe("a message on the wire", () => {
     );
   });
 
-  it("is refused if a frame is missing, or it was signed with another key", () => {
+  it("rejects a message with a missing frame, or signed with another key", () => {
     const frames = encode(newMessage("execute_request", session, { code: "1" }), key);
     for (let left = 0; left < frames.length; left += 1) {
       expect(() => decode(frames.slice(0, left), key)).toThrow(WireError);
@@ -59,7 +59,7 @@ describe("a message on the wire", () => {
     expect(() => decode(frames, "another key")).toThrow("The signature does not match.");
   });
 
-  it("is refused, though well signed, if it is not four dictionaries", () => {
+  it("rejects a message whose content is not a JSON object", () => {
     for (const content of ["[1]", "null", "{", "1"]) {
       const unsigned = ["<IDS|MSG>", "", `{"msg_id":"1","msg_type":"x"}`, "{}", "{}", content];
       expect(() =>
@@ -74,19 +74,19 @@ describe("a message on the wire", () => {
   it.each([
     ["bytes that are not UTF-8", Buffer.from([0x7b, 0x22, 0xff, 0x22, 0x3a, 0x31, 0x7d])],
     ["no msg_id", `{"msg_type":"x"}`],
-    ["a msg_type that is no text", `{"msg_id":"1","msg_type":["x"]}`],
-    ["a tower of lists", `{"msg_id":"1","msg_type":"x","tower":${"[".repeat(1e5)}${"]".repeat(1e5)}}`],
-  ])("is refused, though well signed, if its header has %s", (_, header) => {
+    ["a msg_type that is not a string", `{"msg_id":"1","msg_type":["x"]}`],
+    ["deeply nested arrays", `{"msg_id":"1","msg_type":"x","tower":${"[".repeat(1e5)}${"]".repeat(1e5)}}`],
+  ])("rejects a correctly signed message whose header has %s", (_, header) => {
     const dictionaries = [header, "{}", "{}", "{}"].map((text) => Buffer.from(text));
     const signature = Buffer.from(sign(dictionaries, key));
     expect(() => decode([Buffer.from("<IDS|MSG>"), signature, ...dictionaries], key)).toThrow(WireError);
   });
 });
 
-describe("a message played again", () => {
+describe("replay protection", () => {
   const frames = encode(newMessage("execute_request", session, { code: "1" }), key);
 
-  it("is refused, be it under another identity or with other buffers", () => {
+  it("decode rejects a replayed message, even with another identity or other buffers", () => {
     const seen = new DigestHistory();
     decode(frames, key, seen);
     for (const again of [frames, [Buffer.from("me"), ...frames], [...frames, Buffer.from("buffer")]]) {
@@ -94,26 +94,26 @@ describe("a message played again", () => {
     }
   });
 
-  it("is remembered only if its signature is valid, so that forgeries cannot fill the history", () => {
+  it("decode records only valid signatures, so that forgeries cannot fill the history", () => {
     const seen = new DigestHistory();
     expect(() => decode(frames, "another key", seen)).toThrow("The signature does not match.");
     expect(decode(frames, key, seen).message.content).toEqual({ code: "1" });
   });
 
-  it("is not rejected without a key, since there is no signature to recognise it by", () => {
+  it("decode accepts a repeated message if there is no signing key", () => {
     const unsigned = encode(newMessage("execute_request", session, { code: "1" }), "");
     const seen = new DigestHistory();
     for (let time = 0; time < 2; time += 1) expect(decode(unsigned, "", seen).message.content).toBeDefined();
   });
 
-  it("is forgotten, the oldest first, when there are too many", () => {
+  it("DigestHistory evicts the oldest digest when it is full", () => {
     const seen = new DigestHistory(2);
     const add = (digest: string): boolean => seen.add(Buffer.from(digest));
     expect(["a", "b", "a", "c", "b", "a"].map(add)).toEqual([true, true, false, true, false, true]);
   });
 });
 
-describe("a connection file", () => {
+describe("parseConnection", () => {
   const good = {
     transport: "tcp",
     ip: "127.0.0.1",
@@ -128,7 +128,7 @@ describe("a connection file", () => {
 
   const changed = (fields: object): string => JSON.stringify({ ...good, ...fields });
 
-  it("is read if it is complete", () => {
+  it("accepts a complete connection file", () => {
     expect(parseConnection(JSON.stringify(good), "c.json")).toEqual(good);
   });
 
@@ -143,7 +143,7 @@ describe("a connection file", () => {
     [changed({ hb_port: "5" }), 'hb_port must be a port number, not "5"'],
     [changed({ hb_port: undefined }), "hb_port must be a port number, but is missing"],
     [changed({ signature_scheme: "hmac-md5" }), 'signature_scheme must be "hmac-sha256", not "hmac-md5"'],
-  ])("is rejected with a message that names it: %s", (text, why) => {
+  ])("rejects an invalid file with its name and the reason: %s", (text, why) => {
     expect(() => parseConnection(text, "c.json")).toThrow(`Cannot use the connection file c.json: ${why}.`);
   });
 });

@@ -6,7 +6,7 @@ it.each([
   ["a container's limit", 2 ** 28, 2 ** 28],
   ["no limit", 0, totalmem()],
   ["the limit that Linux reports when there is none", 2 ** 64, totalmem()],
-])("usable memory with %s", (_, limit, expected) => {
+])("usableMemory returns the effective limit, given %s", (_, limit, expected) => {
   const constrained = vi.spyOn(process, "constrainedMemory").mockReturnValue(limit);
   onTestFinished(() => constrained.mockRestore());
   expect(usableMemory()).toBe(expected);

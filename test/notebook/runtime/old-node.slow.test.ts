@@ -63,13 +63,13 @@ async function outcome(child: ChildProcessWithoutNullStreams, onOutput = (_stdou
 const command = (main = "console.log(...process.argv.slice(2));"): string =>
   `import { ensureNewNode } from "${runtime}node.js"; await ensureNewNode(); ${main}`;
 
-describe("a command", needsPosix, () => {
+describe("a command's Node version check", needsPosix, () => {
   function cacheNode(script: string): void {
     const path = `${pinned.name}-${pinned.version}/bin/node`;
     chmodSync(join(writeFiles(cache, { [path]: `#!/bin/sh\n${script}\n` }), path), 0o755);
   }
 
-  it.each(["24.2.0", "26.0.0"])("runs on Node %s itself, and downloads nothing", async (version) => {
+  it.each(["24.2.0", "26.0.0"])("accepts Node %s and downloads nothing", async (version) => {
     const result = await outcome(start(version, command(), ["run", "a b"]));
     expect(result).toEqual({ code: 0, stdout: "run a b\n", lines: [] });
     expect(existsSync(cache)).toBe(false);
@@ -88,7 +88,7 @@ describe("a command", needsPosix, () => {
     ["SIGINT", "SIGINT"],
     ["SIGTERM", "SIGTERM"],
     ["SIGKILL", "SIGTERM"],
-  ] as const)("that gets %s sends %s to the restarted process", async (sent, received) => {
+  ] as const)("on %s, sends %s to the restarted process", async (sent, received) => {
     cacheNode(`exec "${process.execPath}" "$@"`);
     const main = `process.on("${received}", () => process.exit(console.log("stopped")));
       setInterval(() => undefined, 1_000);
@@ -130,14 +130,14 @@ describe("a command", needsPosix, () => {
     expect([existsSync(trace), readdirSync(cache)]).toEqual([false, []]);
   });
 
-  it("states what Node 24 needs on a system for which there is none", async () => {
+  it("lists the system requirements of Node 24 on an unsupported platform", async () => {
     const program = `Object.defineProperty(process, "arch", { value: "ia32" }); ${command()}`;
     const { code, lines } = await outcome(start("22.12.0", program));
     expect([code, ...lines]).toEqual([69, expect.stringMatching(/no download .* ia32.*64-bit.*macOS 13\.5/)]);
   });
 });
 
-describe("the download", needsPosix, () => {
+describe("the download of the fallback Node", needsPosix, () => {
   const working = nodePackage("echo v24");
 
   /** A program that downloads this package as the pinned one, and prints the path of its binary. */

@@ -16,7 +16,7 @@ function folders(files: Readonly<Record<string, readonly string[]>>): (folder: s
   return (folder) => join(root, folder);
 }
 
-it("puts its folder before that of another Node, and behind those of other programs", () => {
+it("environmentOfOwnNode puts this Node on the PATH just before the system's Node", () => {
   const at = folders({ "venv/bin": ["python"], "machine/bin": [name, "npm"], "own/bin": [name] });
   const env = { PATH: [at("venv/bin"), at("machine/bin")].join(delimiter) };
   const own = join(at("own/bin"), name);
@@ -28,7 +28,7 @@ it("puts its folder before that of another Node, and behind those of other progr
   expect(environmentOfOwnNode({ ...env, PREFIX: "/mine" }, own)).not.toHaveProperty("PREFIX");
 });
 
-it("changes nothing if this Node is the machine's, and works where there is no other", () => {
+it("environmentOfOwnNode changes nothing for the system's Node, and appends to a PATH with none", () => {
   const at = folders({ "machine/bin": [name], empty: [] });
   const own = join(at("machine/bin"), name);
   expect(environmentOfOwnNode({ PATH: at("machine/bin") }, own)).toEqual({});

@@ -35,9 +35,12 @@ function isFor(platform: string, name: string): boolean {
 }
 
 describe.each(platforms)("on %s", (platform) => {
-  it.each(families.filter(({ name }) => name !== "deno"))("$name has a native part", ({ members }) => {
-    expect(members.filter((name) => isFor(platform, name))).toHaveLength(1);
-  });
+  it.each(families.filter(({ name }) => name !== "deno"))(
+    "$name has a native binary package",
+    ({ members }) => {
+      expect(members.filter((name) => isFor(platform, name))).toHaveLength(1);
+    },
+  );
 
   it("there is a fallback Node", () => {
     expect(nodePackages[platform]?.name).toContain(platform.replace("win32", "win"));
@@ -50,17 +53,17 @@ describe.each(platforms)("on %s", (platform) => {
   });
 });
 
-it("runs no scripts of packages that users install", () => {
+it("no production dependency has an install script", () => {
   const scripts = Object.values(locked).filter((entry) => "hasInstallScript" in entry);
   expect(scripts).not.toEqual([]);
   expect(scripts.filter((entry) => !("dev" in entry))).toEqual([]);
 });
 
-it("links no command called node into the project that installs it", () => {
+it("no dependency installs a command called node", () => {
   expect(Object.keys(locked).filter((path) => locked[path]!.bin?.["node"] !== undefined)).toEqual([]);
 });
 
-it("gets its native parts on the oldest Nodes that it supports, where npm would silently skip a newer requirement", () => {
+it("native dependencies allow Node 20.19, so that npm does not silently skip them", () => {
   const ranges = Object.values(locked).flatMap(({ os, engines }) =>
     os && engines?.node ? [engines.node] : [],
   );

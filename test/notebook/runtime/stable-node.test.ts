@@ -9,7 +9,7 @@ import { needsPosix } from "../../needs.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
-it("downloaded Nodes are kept beside our other caches", () => {
+it("nodeCache defaults to a folder in paxoslab's cache", () => {
   vi.stubEnv("PAXOSLAB_NODE_CACHE", "");
   expect(nodeCache()).toBe(join(envPaths("paxoslab", { suffix: "" }).cache, "node"));
 });
@@ -28,7 +28,7 @@ it.each([
   ["Cellar/node@24/24.9.0_1/bin/node", "opt/node@24/bin/node"],
   ["snap/node/10653/bin/node", "snap/node/current/bin/node"],
   ["usr/bin/node", "usr/bin/node"],
-])("%s is stored as %s, which an upgrade does not remove", needsPosix, (running, stored) => {
+])("stableNodePath maps %s to %s, which survives an upgrade", needsPosix, (running, stored) => {
   const root = writeFiles(folderOfTest(), { [running]: "", [stored]: "" });
   expect(stableNodePath(folderOfTest(), join(root, running))).toBe(join(root, stored));
 });

@@ -3,7 +3,7 @@ import { describeMismatch } from "../../../../src/notebook/ipynb/fact-check.ts";
 
 const agree = (words: string, value: unknown): boolean => describeMismatch(words, value) === null;
 
-describe("a number", () => {
+describe("describeMismatch with a number", () => {
   it.each<[string, number]>([
     ["choose it after 1,013 ms", 1013.4],
     ["choose it after 1013 ms", 1013],
@@ -13,7 +13,7 @@ describe("a number", () => {
     ["a thousand nights", 1000],
     ["from 10 to 20 ms", 20],
     ["₹1,00,000", 100_000],
-  ])("is in %j", (words, value) => expect(agree(words, value)).toBe(true));
+  ])("accepts %j", (words, value) => expect(agree(words, value)).toBe(true));
 
   it.each<[string, number]>([
     ["choose it after 1,013 ms", 1014],
@@ -25,17 +25,17 @@ describe("a number", () => {
     ["three of five wards", 3],
     ["some wards", 3],
     ["never", Infinity],
-  ])("is not in %j", (words, value) => expect(agree(words, value)).toBe(false));
+  ])("reports a mismatch for %j", (words, value) => expect(agree(words, value)).toBe(false));
 });
 
-describe("names", () => {
+describe("describeMismatch with names", () => {
   it.each<[string, string | readonly string[]]>([
     ["Kurla and Dadar choose it", ["Kurla", "Dadar"]],
     ["Bandra asks, and then Kurla, Dadar and Colaba vote", ["Kurla", "Dadar", "Colaba"]],
     ["Kurla's ward is first", "Kurla"],
     ["They choose pay 80", "pay 80"],
     ["The clerk answers", "the clerk"],
-  ])("are in %j", (words, value) => expect(agree(words, value)).toBe(true));
+  ])("accepts %j", (words, value) => expect(agree(words, value)).toBe(true));
 
   it.each<[string, string | readonly string[]]>([
     ["Kurla and Dadar choose it", ["Dadar", "Kurla"]],
@@ -45,15 +45,15 @@ describe("names", () => {
     ["They choose pay 80", "pay 8"],
     ["Nobody chooses it", []],
     ["Nobody chooses it", ""],
-  ])("are not in %j", (words, value) => expect(agree(words, value)).toBe(false));
+  ])("reports a mismatch for %j", (words, value) => expect(agree(words, value)).toBe(false));
 });
 
-it("is true for a whole sentence, or not at all", () => {
+it("describeMismatch accepts the value true, but not false, null, undefined or an object", () => {
   expect(agree("Nobody decides", true)).toBe(true);
   for (const value of [false, null, undefined, {}]) expect(agree("Nobody decides", value)).toBe(false);
 });
 
-it("is not in words that do not stand before the comment", () => {
+it("describeMismatch reports a fact comment with no words before it", () => {
   expect(describeMismatch("", 3)).toMatchInlineSnapshot(
     `"are missing: the comment must follow them on the same line"`,
   );

@@ -6,7 +6,7 @@ import { markdownCell, notebookOf } from "../example.ts";
 const wordsOf = (source: string): readonly string[] =>
   extractFacts(notebookOf(markdownCell(source))).map(({ words }) => words);
 
-it("repeats an expression by its name, above or below the place that gives it", () => {
+it("extractFacts resolves an @name that is defined in a later cell", () => {
   const lesson = notebookOf(
     markdownCell("2<!-- fact: @n -->"),
     markdownCell("2<!-- fact: @n = a.length -->"),
@@ -14,7 +14,7 @@ it("repeats an expression by its name, above or below the place that gives it", 
   expect(extractFacts(lesson).map(({ expression }) => expression)).toEqual(["a.length", "a.length"]);
 });
 
-it("speaks of the words back to the comment before, or to the beginning of its part of the text", () => {
+it("a fact covers the words since the previous fact, or the start of its paragraph, item or cell", () => {
   expect(
     wordsOf("First.\n\n**Kurla** decides<!-- fact: a --> after [9 ms](a.ipynb#7)<!-- fact: b -->."),
   ).toEqual(["Kurla decides", "after 9 ms"]);
@@ -26,14 +26,14 @@ it("speaks of the words back to the comment before, or to the beginning of its p
   ]);
 });
 
-it("is not in the text that people read, nor in what a translation is made from", () => {
+it("withoutFacts strips fact comments, and digestForTranslation ignores them", () => {
   const bound = "Kurla decides<!-- fact: who(\n  run) --> first.<!-- a note -->";
   const read = "Kurla decides first.<!-- a note -->";
   expect(withoutFacts(bound)).toBe(read);
   expect(digestForTranslation(bound)).toBe(digestForTranslation(read));
 });
 
-it("is not in an exported page", async () => {
+it("renderHtml strips fact comments", async () => {
   const page = await renderHtml(notebookOf(markdownCell("Kurla<!-- fact: who(run) --> decides.")));
   expect(page).toContain("Kurla decides.");
 });

@@ -9,7 +9,7 @@ const pageWith = async (...outputs: Output[]): Promise<string> =>
 const plotly = "application/vnd.plotly.v1+json";
 const figure = { data: [{ y: [1, 2] }], layout: { title: { text: "</script><b>" } } };
 
-describe("the page", () => {
+describe("renderHtml", () => {
   it("takes its title from the first heading, or else from the fallback", async () => {
     expect(await renderHtml(notebookOf(markdownCell("# A < B")))).toContain("<title>A &lt; B</title>");
     expect(await renderHtml(notebookOf(), { fallbackTitle: "x" })).toContain("<title>x</title>");
@@ -22,13 +22,13 @@ describe("the page", () => {
     for (const [, , slug] of links) expect(page).toContain(` id="${slug}"`);
   });
 
-  it("folds code that only draws", async () => {
+  it("folds cells that are marked source_hidden", async () => {
     const drawing = { ...codeCell("draw()"), metadata: { jupyter: { source_hidden: true } } };
     const page = await renderHtml(notebookOf(codeCell("vote()"), drawing));
     expect(page.match(/<details><summary>Supporting code<\/summary><pre class="source"/g)).toHaveLength(1);
   });
 
-  it("loads nothing from anywhere", async () => {
+  it("references no external resources", async () => {
     const page = await renderHtml(
       notebookOf(markdownCell("# T\n$x$"), codeCell("1", [shown({ [plotly]: figure })])),
     );
@@ -38,14 +38,14 @@ describe("the page", () => {
     expect(page).not.toMatch(/<(link|script)\b[^>]*\b(href|src)=/);
   });
 
-  it("listens for the heights of frames before the first one, which may load while the page is still read", async () => {
+  it("registers the listener for iframe heights before the first iframe", async () => {
     const page = await pageWith(shown({ "text/html": "<script>draw()</script>" }));
     const listens = page.indexOf('addEventListener("message"');
     expect(listens).toBeGreaterThan(0);
     expect(listens).toBeLessThan(page.indexOf('<iframe class="framed"'));
   });
 
-  it("carries KaTeX's fonts and plotly.js only where they are needed, and once", async () => {
+  it("embeds KaTeX's fonts and plotly.js only when needed, and only once", async () => {
     const plain = await renderHtml(notebookOf(markdownCell("# T"), codeCell("1")));
     expect(plain.length).toBeLessThan(20_000);
     const drawn = shown({ [plotly]: figure });
@@ -56,8 +56,8 @@ describe("the page", () => {
   });
 });
 
-describe("outputs", () => {
-  it("show a figure as a figure, not as the HTML beside it", async () => {
+describe("renderHtml with cell outputs", () => {
+  it("prefers a Plotly figure to its HTML fallback", async () => {
     const page = await pageWith(
       shown({ [plotly]: figure, "text/html": "<i>second copy</i>", "text/plain": "F" }),
     );
@@ -66,7 +66,7 @@ describe("outputs", () => {
     expect(JSON.parse(data ?? "")).toEqual(figure);
   });
 
-  it("show the richest form there is", async () => {
+  it("picks the richest MIME type", async () => {
     expect(await pageWith(shown({ "text/html": "<i>rich</i>", "text/plain": "poor" }))).toContain(
       "<i>rich</i>",
     );
@@ -82,21 +82,21 @@ describe("outputs", () => {
     expect(await pageWith(shown({ "application/x-own": 1 }))).toContain("application/x-own cannot be shown");
   });
 
-  it("show text in a terminal's colours, escaped, with overwritten lines overwritten", async () => {
+  it("escapes stream text, and applies ANSI colours and carriage returns", async () => {
     const text = "\u001b[32m<ok>\u001b[39m\n10%\r100%\n";
     const page = await pageWith({ output_type: "stream", name: "stdout", text });
     expect(page).toContain('<span class="ansi-green-fg">&lt;ok&gt;</span>\n100%\n</pre>');
   });
 
-  it("show errors with their traceback, or with name and words if there is none", async () => {
+  it("shows an error's traceback, or else its name and message", async () => {
     const error = { output_type: "error" as const, ename: "RangeError", evalue: "a < b" };
     expect(await pageWith({ ...error, traceback: ["at cell 3"] })).toMatch(/class="error"[^>]*>at cell 3</);
     expect(await pageWith({ ...error, traceback: [] })).toMatch(/class="error"[^>]*>RangeError: a &lt; b</);
   });
 });
 
-describe("pictures of markdown cells", () => {
-  it("come from attachments", async () => {
+describe("renderHtml with images in Markdown cells", () => {
+  it("embeds attachments", async () => {
     const attachments = { "map.png": { "image/png": "AAAA" } };
     const cell = { ...markdownCell("![Wards](attachment:map.png)"), attachments };
     expect(await renderHtml(notebookOf(cell))).toContain(
@@ -104,7 +104,7 @@ describe("pictures of markdown cells", () => {
     );
   });
 
-  it("come from files beside the notebook; others stay names", async () => {
+  it("embeds local files, and leaves missing and remote images as links", async () => {
     const folder = writeFiles(folderOfTest(), { "a map.svg": "<svg/>" });
     const cell = markdownCell(
       "![a](a%20map.svg) ![b](missing.svg) ![c](https://example.org/c.svg) <img src='100%.svg'>",

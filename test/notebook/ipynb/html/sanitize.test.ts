@@ -3,24 +3,28 @@ import { sanitize } from "../../../../src/notebook/ipynb/html/sanitize.ts";
 import { renderHtml } from "../../../../src/notebook/ipynb/index.ts";
 import { codeCell, markdownCell, notebookOf } from "../example.ts";
 
-describe("HTML of a notebook that would reach out of its place loses what does", () => {
+describe("sanitize strips HTML that could affect the surrounding page", () => {
   it.each([
     ["a style sheet", "<style>.run { inset: 0 }</style>", ""],
-    ["in capitals", "<STYLE>.run { inset: 0 }</STYLE>", ""],
-    ["a position", '<p style="position: fixed; inset: 0; color: red">a</p>', '<p style="color: red">a</p>'],
-    ["escaped", '<p style="p\\osition: fixed">a</p>', "<p>a</p>"],
-    ["a movement", '<p style="transform: scale(99); margin: -50em">a</p>', "<p>a</p>"],
+    ["an upper-case STYLE tag", "<STYLE>.run { inset: 0 }</STYLE>", ""],
+    [
+      "fixed positioning",
+      '<p style="position: fixed; inset: 0; color: red">a</p>',
+      '<p style="color: red">a</p>',
+    ],
+    ["an escaped CSS property", '<p style="p\\osition: fixed">a</p>', "<p>a</p>"],
+    ["a transform and a negative margin", '<p style="transform: scale(99); margin: -50em">a</p>', "<p>a</p>"],
     ["a huge size", '<p style="height: 1e9px; width: 99999px; padding: 500vh">a</p>', "<p>a</p>"],
-    ["a function", '<p style="width: calc(9px * 9999); color: var(--a)">a</p>', "<p>a</p>"],
-    ["an address in a style", '<p style="background: url(https://example.org)">a</p>', "<p>a</p>"],
+    ["CSS functions", '<p style="width: calc(9px * 9999); color: var(--a)">a</p>', "<p>a</p>"],
+    ["a URL in a style", '<p style="background: url(https://example.org)">a</p>', "<p>a</p>"],
     ["a class of the page", '<p class="outputs mine">a</p>', '<p class="mine">a</p>'],
     ["an id of the page", '<p id="lab:page">a</p>', "<p>a</p>"],
     ["a label for a button", '<label for="x">a</label>', "a"],
     ["a form", '<form action="/"><button popovertarget="x">a</button><input autofocus></form>', "a"],
-    ["a base", '<base href="https://example.org">', ""],
+    ["a base element", '<base href="https://example.org">', ""],
     ["a link that looks like a button", '<a href="#a" style="padding: 1em">a</a>', '<a href="#a">a</a>'],
-    ["a script in an address", '<a href=" java\nscript:alert(1)">a</a>', "<a>a</a>"],
-    ["a handler", '<img src="a.png" onerror="alert(1)">', '<img src="a.png">'],
+    ["a javascript: URL", '<a href=" java\nscript:alert(1)">a</a>', "<a>a</a>"],
+    ["an event handler", '<img src="a.png" onerror="alert(1)">', '<img src="a.png">'],
     ["a dialog", "<dialog open>a</dialog>", "a"],
     [
       "styles in SVG",
@@ -28,7 +32,7 @@ describe("HTML of a notebook that would reach out of its place loses what does",
       '<svg><path d="M0 0"/></svg>',
     ],
     ["styles in MathML", '<math><mtext style="position: fixed">a</mtext></math>', "a"],
-    ["closed boxes of the page", "</section></main><b>a</b></div>", "<b>a</b>"],
+    ["unmatched closing tags", "</section></main><b>a</b></div>", "<b>a</b>"],
   ])("%s", (_, html, safe) => {
     expect(sanitize(html).html).toBe(safe);
   });
@@ -39,11 +43,11 @@ test.each([
   '<div style="display: flex; gap: 0 0.75em"><progress max="1" value="0.5"></progress></div>',
   '<svg viewBox="0 0 9 9" width="9"><circle cx="4" cy="4" r="3" fill="#1d5f86"/></svg>',
   '<details open><summary>Hint</summary><img src="data:image/png;base64,AA=="></details>',
-])("what stays in its place stays as it is: %s", (html) => {
+])("sanitize leaves safe HTML unchanged: %s", (html) => {
   expect(sanitize(html)).toEqual({ html, isWhole: true });
 });
 
-test("an output that needs styles or scripts is in a frame of its own, whole", async () => {
+test("renderHtml puts an output with a style sheet into a sandboxed iframe, unsanitised", async () => {
   const html = '<style>p { color: red }</style><p class="x">"a"</p>';
   const output = { output_type: "display_data", data: { "text/html": html }, metadata: {} } as const;
   const page = await renderHtml(notebookOf(codeCell("1", [output])));
@@ -53,7 +57,7 @@ test("an output that needs styles or scripts is in a frame of its own, whole", a
   expect(page).not.toContain("<style>p {");
 });
 
-test("formulas keep their styles, and cannot be imitated", async () => {
+test("renderHtml keeps KaTeX's styles, but strips them from HTML that imitates KaTeX", async () => {
   const imitated = '<span class="katex"><span style="top: -9em; position: relative">x</span></span>';
   const page = await renderHtml(notebookOf(markdownCell(`$x^2$ ${imitated}`)));
   expect(page.match(/class="katex"/g)).toHaveLength(1);

@@ -9,14 +9,14 @@ import { readNotebook, writeNotebook } from "../../../../src/notebook/ipynb/inde
 import { digestForTranslation } from "../../../../src/notebook/ipynb/lesson.ts";
 import { otherLanguages } from "../../../../src/notebook/ipynb/types.ts";
 import { packageRoot } from "../../../../src/programs/study/package-root.ts";
-import { countsOf, evenPlaces, placesIn, withChoiceMoved } from "./positions.ts";
+import { countsOf, balancePositions, answerPositions, withChoiceMoved } from "./positions.ts";
 
 const files = globSync(join(packageRoot, "notebooks/*.ipynb")).toSorted();
 const lessons = await Promise.all(
   files.map(async (file) => ({ file, lesson: basename(file, ".ipynb"), notebook: await readNotebook(file) })),
 );
-const before = lessons.flatMap(({ lesson, notebook }) => placesIn(lesson, notebook));
-const after = evenPlaces(before);
+const before = lessons.flatMap(({ lesson, notebook }) => answerPositions(lesson, notebook));
+const after = balancePositions(before);
 const moves = before.flatMap((place, nth) => {
   const to = after[nth]!.right;
   return to === place.right ? [] : [{ ...place, to }];

@@ -17,7 +17,7 @@ export interface Place {
 type Ours = { readonly question?: { readonly right: number } } | undefined;
 
 /** All questions of a lesson, in their order. */
-export function placesIn(lesson: string, { cells }: Notebook): readonly Place[] {
+export function answerPositions(lesson: string, { cells }: Notebook): readonly Place[] {
   return cells.flatMap(({ id: cell = "", source, metadata }): readonly Place[] => {
     const { question: asked } = (metadata["paxoslab"] as Ours) ?? {};
     const question = asked && readQuestion(source, asked.right);
@@ -35,15 +35,15 @@ export function isOrdered(choices: readonly string[]): boolean {
   if (choices.some((choice) => /\b(?:of (?:these|them)|the above)$/i.test(choice))) return true;
   const first = choices.map((choice) => firstWord.exec(choice.replaceAll(/[*_`]/g, ""))?.[1] ?? "");
   const asNumber = (word: string): number =>
-    /^\d/.test(word) ? Number(word.replaceAll(",", "").replace(/\.$/, "")) : placeIn(numbers, word);
-  return isSorted(first.map(asNumber)) || isSorted(first.map((word) => placeIn(shares, word)));
+    /^\d/.test(word) ? Number(word.replaceAll(",", "").replace(/\.$/, "")) : indexOfWord(numbers, word);
+  return isSorted(first.map(asNumber)) || isSorted(first.map((word) => indexOfWord(shares, word)));
 }
 
 /** What a choice begins with, after words such as “about”. */
 const firstWord =
   /^(?:(?:about|after|at least|at most|exactly|in|on|a|less than|more than|only|up to|₹) ?\b)*(\d[\d,.]*|[a-z]+)/i;
 
-function placeIn(words: readonly string[], word: string): number {
+function indexOfWord(words: readonly string[], word: string): number {
   const place = words.indexOf(word.toLowerCase());
   return place === -1 ? NaN : place;
 }
@@ -83,7 +83,7 @@ export function countsOf(places: readonly Place[], choices: number): readonly nu
 }
 
 /** Whether somebody who counts where right answers stand would guess better than by chance. */
-export function canBeLearned(places: readonly Place[]): string | null {
+export function describeBias(places: readonly Place[]): string | null {
   for (const choices of new Set(places.map((place) => place.choices))) {
     const counts = countsOf(places, choices);
     // A few new questions may come before somebody moves choices again.
@@ -103,14 +103,14 @@ function longestRow(places: readonly Place[]): number {
 }
 
 /** The same questions with even places: as few as possible change, and which ones is drawn. */
-export function evenPlaces(places: readonly Place[]): readonly Place[] {
+export function balancePositions(places: readonly Place[]): readonly Place[] {
   for (let seed = 1; ; seed++) {
-    const moved = drawnPlaces(places, seed);
+    const moved = randomBalancedPositions(places, seed);
     if (longestRow(moved) <= 4 || seed === 1000) return moved;
   }
 }
 
-function drawnPlaces(places: readonly Place[], seed: number): readonly Place[] {
+function randomBalancedPositions(places: readonly Place[], seed: number): readonly Place[] {
   const random = createRandom(seed, "right answers");
   const moved = [...places];
   for (const choices of new Set(places.map((place) => place.choices))) {

@@ -6,7 +6,7 @@ import { folderOfTest } from "../../../folders.ts";
 
 const refused = Object.assign(new Error("spawn tslab ENOENT"), { code: "ENOENT", syscall: "spawn tslab" });
 
-it("on Windows the error says that the command may be a batch file", () => {
+it("describeStartFailure mentions batch files for ENOENT on Windows only", () => {
   expect(describeStartFailure(refused, "win32")).toMatchInlineSnapshot(
     `"spawn tslab ENOENT; argv in its kernel.json must begin with a program, such as node.exe, and not with a batch file"`,
   );
@@ -14,7 +14,7 @@ it("on Windows the error says that the command may be a batch file", () => {
   expect(describeStartFailure(new Error("it exited with code 4"), "win32")).toBe("it exited with code 4");
 });
 
-it("a kernel that stops reading because a request came too early is started once more", async () => {
+it("launch restarts a kernel that stops reading because a request arrived too early", async () => {
   const folder = folderOfTest();
   const [node = "", ownKernel = "", connectionFile = ""] = ownSpec().argv;
   const deafAtFirst = join(import.meta.dirname, "deaf-at-first.mjs");

@@ -29,7 +29,7 @@ afterEach(() => void vi.unstubAllEnvs());
 
 const addSpec = (name: string, json: string) => writeFiles(folder, { [`kernels/${name}/kernel.json`]: json });
 
-it("finds our kernel without installation, and tslab in a project that has it", async () => {
+it("findKernelSpecs finds the paxoslab kernel without installation, and a project's tslab", async () => {
   writeFiles(folder, { "node_modules/tslab/package.json": "{}" });
   vi.spyOn(process, "cwd").mockReturnValue(folder);
   const specs = await findKernelSpecs();
@@ -38,7 +38,7 @@ it("finds our kernel without installation, and tslab in a project that has it", 
   expect(specs.find(({ name }) => name === "tslab")?.argv).toContain("{connection_file}");
 });
 
-it("kernels that Jupyter knows are found, names in any case", async () => {
+it("findKernelSpec finds an installed Jupyter kernel, ignoring case", async () => {
   addSpec("MyKernel", `{"argv": ["my", "{connection_file}"], "display_name": "Mine", "language": "my"}`);
   expect(await findKernelSpec("mykernel")).toEqual({
     name: "mykernel",
@@ -51,7 +51,7 @@ it("kernels that Jupyter knows are found, names in any case", async () => {
   });
 });
 
-it("variables in a specification's env are filled in, as Jupyter does it", () => {
+it("expandVariables substitutes variables in a kernelspec's env as Jupyter does", () => {
   const set: Readonly<Record<string, string>> = { HOME: "/home/a", N: "3" };
   const env = { A: "${HOME}/bin:$N", B: "${NOWHERE} $NOWHERE", C: "$$HOME costs $5", D: "${HOME" };
   expect(expandVariables(env, (name) => set[name])).toEqual({
@@ -62,14 +62,14 @@ it("variables in a specification's env are filled in, as Jupyter does it", () =>
   });
 });
 
-it("an unknown name is answered with the known ones, and with what could not be read", async () => {
+it("findKernelSpec lists available kernels and invalid kernelspecs when a name is not found", async () => {
   addSpec("broken", `{"argv": "not a list"}`);
   const failure = findKernelSpec("broken");
   await expect(failure).rejects.toBeInstanceOf(KernelNotFoundError);
   await expect(failure).rejects.toThrow(/no kernel named "broken".*paxoslab.*argv must be a list/s);
 });
 
-it("install writes a specification that Jupyter can use, uninstall removes it", async () => {
+it("installKernelSpec writes kernel.json, and uninstallKernelSpec removes it", async () => {
   const target = { kind: "prefix", prefix: folder } as const;
   const written = await installKernelSpec(target);
   expect(written).toBe(join(folder, "share", "jupyter", "kernels", "paxoslab"));
@@ -91,34 +91,46 @@ const prefix = import.meta.dirname;
 const ofEnvironment = join(prefix, "share", "jupyter");
 const user = { JUPYTER_DATA_DIR: "/user" };
 
-describe("folders of Jupyter's data", needsPosix, () => {
+describe("jupyterDataDirs", needsPosix, () => {
   const system = ["/usr/local/share/jupyter", "/usr/share/jupyter"];
 
-  it("JUPYTER_PATH comes first, the system's last", () => {
+  it("lists JUPYTER_PATH first and the system folders last", () => {
     const env = { ...user, JUPYTER_PATH: ["/a", "", "/b"].join(delimiter) };
     expect(jupyterDataDirs(env)).toEqual(["/a", "/b", "/user", ...system]);
   });
 
   it.each([
-    ["its own environment before the user's", { VIRTUAL_ENV: prefix }, true],
-    ["an environment of conda's too", { CONDA_PREFIX: prefix, CONDA_DEFAULT_ENV: "paxos" }, true],
-    ["but not conda's base", { CONDA_PREFIX: prefix, CONDA_DEFAULT_ENV: "base" }, false],
-    ["nor if it is told otherwise", { VIRTUAL_ENV: prefix, JUPYTER_PREFER_ENV_PATH: "off" }, false],
-    ["base if it is told to", { CONDA_PREFIX: prefix, JUPYTER_PREFER_ENV_PATH: "1" }, true],
-  ])("Jupyter takes %s", (_, env, isFirst) => {
+    ["a virtualenv before the user's folder", { VIRTUAL_ENV: prefix }, true],
+    [
+      "a conda environment before the user's folder",
+      { CONDA_PREFIX: prefix, CONDA_DEFAULT_ENV: "paxos" },
+      true,
+    ],
+    ["conda's base after the user's folder", { CONDA_PREFIX: prefix, CONDA_DEFAULT_ENV: "base" }, false],
+    [
+      "the user's folder first with JUPYTER_PREFER_ENV_PATH=off",
+      { VIRTUAL_ENV: prefix, JUPYTER_PREFER_ENV_PATH: "off" },
+      false,
+    ],
+    [
+      "conda's base first with JUPYTER_PREFER_ENV_PATH=1",
+      { CONDA_PREFIX: prefix, JUPYTER_PREFER_ENV_PATH: "1" },
+      true,
+    ],
+  ])("puts %s", (_, env, isFirst) => {
     const [first, second] = isFirst ? [ofEnvironment, "/user"] : ["/user", ofEnvironment];
     expect(jupyterDataDirs({ ...user, ...env })).toEqual([first, second, ...system]);
   });
 });
 
-it("an empty variable counts as not set", () => {
+it("userDataDir and jupyterDataDirs treat an empty environment variable as unset", () => {
   const empty = { JUPYTER_DATA_DIR: "", XDG_DATA_HOME: "", APPDATA: "", VIRTUAL_ENV: "", CONDA_PREFIX: "" };
   expect(userDataDir(empty)).toContain(homedir());
   expect(userDataDir(empty)).toBe(userDataDir({}));
   expect(jupyterDataDirs(empty)).toEqual(jupyterDataDirs({}));
 });
 
-it("on Windows, the folder that every user can write to counts only on request", () => {
+it("jupyterDataDirs includes PROGRAMDATA on Windows only with JUPYTER_USE_PROGRAMDATA", () => {
   const env = { ...user, PROGRAMDATA: "/all", APPDATA: "/mine" };
   const own = ["/user", join("/mine", "Python", "share", "jupyter")];
   expect(jupyterDataDirs(env, "win32")).toEqual(own);

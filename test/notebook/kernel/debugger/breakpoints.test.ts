@@ -14,7 +14,7 @@ function evaluate(condition: string | undefined, variables: Readonly<Record<stri
   return [run(console, ...Object.values(variables)), ...printed];
 }
 
-it("a condition is TypeScript", () => {
+it("compileCondition accepts TypeScript and ignores a blank condition", () => {
   expect(evaluate(compileCondition({ line: 1, condition: "(n as number) > 2 // enough" }), { n: 3 })).toEqual(
     [true],
   );
@@ -26,13 +26,13 @@ it("a logpoint prints and never pauses", () => {
   expect(evaluate(logpoint, { n: 3 })).toEqual([false, ["n is %s, half of %s: 100%%", 3, 6]]);
 });
 
-it("a logpoint with a condition prints where that holds", () => {
+it("a conditional logpoint prints only when its condition holds", () => {
   const logpoint = compileCondition({ line: 1, condition: "n > 2", logMessage: "big" });
   expect(evaluate(logpoint, { n: 3 })).toEqual([false, ["big"]]);
   expect(evaluate(logpoint, { n: 1 })).toEqual([false]);
 });
 
-it("what is not an expression is refused", () => {
+it("compileCondition rejects code that is not an expression", () => {
   expect(() => compileCondition({ line: 1, condition: "n ==" })).toThrow(DebugRequestError);
   expect(() => compileCondition({ line: 1, condition: "const n = 1" })).toThrow(DebugRequestError);
   expect(() => compileCondition({ line: 1, logMessage: "{)}" })).toThrow(DebugRequestError);
@@ -59,7 +59,7 @@ it.each([
   ["abcd", 804_720_481],
   ["x = 1", 3_427_300_630],
   ["const s = 'Grüße 🦊';\n", 4_287_672_137],
-])("the path of %j holds the hash that other Jupyter software computes", (code, hash) => {
+])("pathOfCell(%j) uses the same hash as other Jupyter software", (code, hash) => {
   expect(pathOfCell(code)).toBe(`${cellPaths.tmpFilePrefix}${hash}.ts`);
 });
 
@@ -69,6 +69,6 @@ it.each([
   ["file:///C:/course/own.ts", "file:///D:/course/own.ts", false],
   ["file:///home/a/own.ts", "file:///home/a/own.ts?v=1", true],
   ["file:///home/a/own.ts", "file:///home/a/own_ts", false],
-])("a breakpoint in %s: does it hold in %s? %s", (asked, loaded, holds) => {
+])("versionedUrlPattern of %s matches %s: %s", (asked, loaded, holds) => {
   expect(new RegExp(versionedUrlPattern(asked)).test(loaded)).toBe(holds);
 });

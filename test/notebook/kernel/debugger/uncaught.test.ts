@@ -19,14 +19,14 @@ async function judge(source: string, marks: string): Promise<boolean> {
   return isUncaught(paused as unknown as Paused, { has: () => true, text: async () => source });
 }
 
-it("an error of the cell itself ends it", async () => {
+it("isUncaught is true for a top-level throw that no catch handles", async () => {
   expect(await judge("await null;\n/*1*/throw 1", "1")).toBe(true);
   expect(await judge("try { await null; /*1*/throw 1 } catch {}", "1")).toBe(false);
   expect(await judge("try {} catch { /*1*/throw 1 }", "1")).toBe(true);
   expect(await judge("try { /*1*/throw 1 } finally {}", "1")).toBe(true);
 });
 
-it("so does one of a function whose promise is awaited, but for a try on the way", async () => {
+it("isUncaught follows awaited calls, and is false if one of them is inside try/catch", async () => {
   const later = "async function later() { await null; /*1*/throw 1 }\n";
   expect(await judge(`${later}await /*2*/later()`, "1|2")).toBe(true);
   expect(await judge(`${later}try { await /*2*/later() } catch {}`, "1|2")).toBe(false);
@@ -45,7 +45,7 @@ it("so does one of a function whose promise is awaited, but for a try on the way
   ).toBe(true);
 });
 
-it("and one of a function called without an await in between", async () => {
+it("isUncaught follows synchronous calls, and is false if one of them is inside try/catch", async () => {
   const fails = "function fails() { /*1*/throw 1 }\n";
   expect(await judge(`${fails}async function f() { /*2*/fails() }\nawait /*3*/f()`, "1 2 3")).toBe(true);
   expect(
@@ -53,7 +53,7 @@ it("and one of a function called without an await in between", async () => {
   ).toBe(false);
 });
 
-it("what is handled otherwise than by await is left to V8", async () => {
+it("isUncaught is false for a promise that is not awaited directly", async () => {
   const later = "async function later() { await null; /*1*/throw 1 }\n";
   expect(await judge(`${later}await /*2*/later().catch(() => 1)`, "1|2")).toBe(false);
   expect(await judge(`${later}const p = /*2*/later(); await p`, "1|2")).toBe(false);

@@ -3,7 +3,7 @@ import { CellOutputs, CellRequests, renderBars } from "../../../../src/notebook/
 import { newMessage } from "../../../../src/notebook/kernel/messaging/message.ts";
 import type { BarState } from "../../../../src/notebook/kernel/worker/protocol.ts";
 
-describe("printed text", () => {
+describe("a cell's stream output", () => {
   let published: string[];
   let outputs: CellOutputs;
   beforeEach(() => {
@@ -49,7 +49,7 @@ function ran(requests: CellRequests, code: string): number {
   return id;
 }
 
-it("of a cell that may still print, the header of its request is kept, until nothing is left of the cell", () => {
+it("CellRequests keeps the request header of a finished cell until it is released", () => {
   const requests = new CellRequests();
   const id = ran(requests, "setInterval(tick)");
   ran(requests, "1");
@@ -61,7 +61,7 @@ it("of a cell that may still print, the header of its request is kept, until not
   expect(requests.get(id)).toBeUndefined();
 });
 
-it("the latest is kept for output of unknown origin, and a cell that never ran only while it is the latest", () => {
+it("CellRequests keeps a released or rejected cell only while it is the latest", () => {
   const requests = new CellRequests();
   const refused = requests.add(request("syntax error"), false);
   requests.latest = refused;
@@ -75,7 +75,7 @@ it("the latest is kept for output of unknown origin, and a cell that never ran o
   expect(requests.get(latest)).toBeUndefined();
 });
 
-it("a cell whose process has gone is kept until it is answered", () => {
+it("CellRequests keeps a cell whose process has died until its request ends", () => {
   const requests = new CellRequests();
   const id = requests.add(request("process.exit()"), false);
   requests.begin(id);
@@ -89,7 +89,7 @@ const running: BarState = { label: "", count: 0, elapsedMs: 0, phase: "running" 
 const text = (bar: Partial<BarState>): string => renderBars([{ ...running, ...bar }])["text/plain"] ?? "";
 const html = (bar: Partial<BarState>): string => renderBars([{ ...running, ...bar }])["text/html"] ?? "";
 
-it("shows count, rate, elapsed time and remaining time", () => {
+it("renderBars shows count, rate, elapsed time and remaining time", () => {
   expect(text({ label: "Runs", count: 25, total: 100, elapsedMs: 10_000 })).toBe(
     "Runs █████░░░░░░░░░░░░░░░ 25/100 · 2.5/s · 10 s, 30 s left",
   );
@@ -102,7 +102,7 @@ it("shows count, rate, elapsed time and remaining time", () => {
   expect(text({ total: 4 })).toBe("░░░░░░░░░░░░░░░░░░░░ 0/4 · 0.0 s");
 });
 
-it("tells how it ended", () => {
+it("renderBars shows whether a bar is done, stopped, failed, interrupted or lost", () => {
   const bar = { count: 5, total: 10, elapsedMs: 1_000 };
   expect(text({ ...bar, count: 10, phase: "done" })).toBe("████████████████████ 10/10 done · 10/s · 1.0 s");
   for (const phase of ["stopped", "failed", "interrupted"] as const) {
@@ -117,11 +117,11 @@ it("tells how it ended", () => {
   expect(text({ phase: "done", total: 0 })).toBe("████████████████████ 0/0 done · 0.0 s");
 });
 
-it("a total that turns out too low is not believed", () => {
+it("renderBars omits the bar and the remaining time once the count exceeds the total", () => {
   expect(text({ count: 11, total: 10, elapsedMs: 1_000 })).toBe("11/10 · 11/s · 1.0 s");
 });
 
-it("is a labelled progress element, without a value while the total is unknown", () => {
+it("renderBars emits a labelled <progress>, without a value while the total is unknown", () => {
   expect(html({ label: `<"a">`, count: 1, total: 4 })).toContain(
     `<progress aria-label="&lt;&quot;a&quot;&gt;" max="1" value="0.2500"`,
   );
@@ -129,7 +129,7 @@ it("is a labelled progress element, without a value while the total is unknown",
   expect(html({ count: 1, phase: "interrupted" })).toContain(`value="0.0000"`);
 });
 
-it("of very many bars some are shown and the others counted", () => {
+it("renderBars shows at most 20 bars and counts the rest", () => {
   const bars = Array.from({ length: 50 }, () => running);
   const view = renderBars(bars);
   expect(view["text/html"]?.match(/<progress/g)).toHaveLength(20);

@@ -39,9 +39,9 @@ const cell = () => ({
   message: newMessage("execute_request", "s", { code: "await new Promise(() => {})" }),
 });
 
-describe("an interrupt", () => {
+describe("Executor.interrupt", () => {
   it.each([...Array(16).keys()])(
-    "reaches a cell that the compiler admits at this moment, %i promises before",
+    "stops a cell %i microtasks after its type check passes",
     async (promises) => {
       const { executor, admit } = newExecutor();
       const reply = executor.execute(cell(), 0);
@@ -52,14 +52,14 @@ describe("an interrupt", () => {
     },
   );
 
-  it("reaches a cell whose type check never finishes", async () => {
+  it("stops a cell whose type check never finishes", async () => {
     const { executor } = newExecutor();
     const reply = executor.execute(cell(), 0);
     executor.interrupt();
     expect(await reply).toMatchObject({ status: "error", ename: "Interrupted" });
   });
 
-  it("of one shell leaves the cell of another alone", async () => {
+  it("stops only the cell of the given shell", async () => {
     const { executor, admit } = newExecutor();
     const [first, second] = [executor.execute(cell(), 0), executor.execute(cell(), 1)];
     executor.interrupt(1);

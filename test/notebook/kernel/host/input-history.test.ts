@@ -23,7 +23,7 @@ async function session(folder: string, inputs: readonly string[], limits = roomy
 const inputs = async (found: ReturnType<History["tail"]>): Promise<readonly string[]> =>
   (await found).map(({ session, line, input }) => `${session}/${line} ${input}`);
 
-it("outlives the kernel, session by session", async () => {
+it("the input history persists across kernel sessions", async () => {
   const folder = folderOfTest();
   await session(folder, ["a", "b"]);
   await session(folder, ["c"]);
@@ -41,7 +41,7 @@ it("outlives the kernel, session by session", async () => {
   await history.close();
 });
 
-it("of a long session the older cells are in its file alone, and found all the same", async () => {
+it("the input history returns the oldest cells of a session with over 1,000 cells", async () => {
   const history = openIn(folderOfTest());
   for (let line = 1; line <= 1_002; line += 1) history.begin(line, `cell ${line}`);
   const beginning = await history.range({ session: 0, start: 1, stop: 4 });
@@ -50,7 +50,7 @@ it("of a long session the older cells are in its file alone, and found all the s
   await history.close();
 });
 
-it("is searched from the newest on, without repetitions if so wished", async () => {
+it("a history search prefers the newest matches, and drops duplicates with `unique`", async () => {
   const folder = folderOfTest();
   await session(folder, ["x = 1", "y = 1", "x = 2"]);
   await session(folder, ["x = 1"]);
@@ -61,7 +61,7 @@ it("is searched from the newest on, without repetitions if so wished", async () 
   expect(await inputs(history.search({ ...search, count: 1 }))).toEqual(["2/1 x = 1"]);
 });
 
-it("kernels that run at once take different numbers and lose nothing", async () => {
+it("concurrent kernels get distinct history sessions and lose no entries", async () => {
   const folder = folderOfTest();
   const kernels = Array.from({ length: 8 }, () => openIn(folder));
   for (const kernel of kernels) for (let line = 1; line <= 20; line++) kernel.begin(line, "same");
@@ -73,7 +73,7 @@ it("kernels that run at once take different numbers and lose nothing", async () 
   expect(await openIn(folder).tail(1_000)).toHaveLength(160);
 });
 
-it("ignores a partial line left by a killed kernel", async () => {
+it("the input history ignores a partial line left by a killed kernel", async () => {
   const folder = folderOfTest();
   await session(folder, ["a"]);
   await appendFile(join(folder, "1.jsonl"), `{"line":2,"inp`);
@@ -81,7 +81,7 @@ it("ignores a partial line left by a killed kernel", async () => {
   expect(await inputs(openIn(folder).tail(5))).toEqual(["1/1 a"]);
 });
 
-it("the oldest sessions go when there is too much", async () => {
+it("the input history deletes the oldest sessions when it exceeds its limits", async () => {
   const folder = folderOfTest();
   const small = { size: 100, sessions: 3 };
   for (let count = 0; count < 5; count++) await session(folder, ["x"], small);
@@ -116,11 +116,11 @@ it.each([
   ["?", "🙂", true],
   ["", "", true],
   ["", "a", false],
-])("%j on %j: %j", (pattern, text, expected) => {
+])("compileGlob(%j) on %j returns %j", (pattern, text, expected) => {
   expect(compileGlob(pattern)(text)).toBe(expected);
 });
 
-it("agrees with the regular expression that means the same", () => {
+it("compileGlob agrees with the equivalent regular expression", () => {
   const symbols = fc.string({ unit: fc.constantFrom("a", "b", "*", "?"), maxLength: 8 });
   const texts = fc.string({ unit: fc.constantFrom("a", "b", "\n"), maxLength: 8 });
   always(
@@ -131,6 +131,6 @@ it("agrees with the regular expression that means the same", () => {
   );
 });
 
-it("does not backtrack exponentially", () => {
+it("compileGlob does not backtrack exponentially", () => {
   expect(compileGlob(`${"*a".repeat(30)}b`)("a".repeat(10_000))).toBe(false);
 });

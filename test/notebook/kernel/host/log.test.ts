@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { LineLimit } from "../../../../src/notebook/kernel/host/log.ts";
 
-it("a flood of lines is cut short, then let through drop by drop, and what is left out is counted", () => {
+it("LineLimit admits a burst of 50 lines, then rate-limits and counts the dropped ones", () => {
   const limit = new LineLimit();
   const admittedWithin = (count: number, now: number): number =>
     Array.from({ length: count }, () => limit.admit(now)).filter(({ isAdmitted }) => isAdmitted).length;

@@ -10,26 +10,26 @@ import { pipes } from "../../../../src/notebook/kernel/ipc.ts";
 const died: ProcessExit = { code: null, signal: "SIGABRT", crashReport: "" };
 
 it.each<[string, Partial<ProcessExit>, ExitReport, string]>([
-  ["the watchdog told", {}, { reason: "out-of-memory" }, "OutOfMemory"],
-  ["the watchdog told", {}, { reason: "blocked" }, "Interrupted"],
+  ["the watchdog's memory limit", {}, { reason: "out-of-memory" }, "OutOfMemory"],
+  ["the watchdog kills a blocked process", {}, { reason: "blocked" }, "Interrupted"],
   [
-    "V8 gave up first",
+    "V8's heap limit",
     { crashReport: "FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory" },
     {},
     "OutOfMemory",
   ],
-  ["it was asked to", { code: 3, signal: null }, { exitCode: 3 }, "ProcessExit"],
-  ["it aborted", {}, {}, "NativeCrash"],
-  ["an exception of Windows", { code: 0xc0000005, signal: null }, {}, "NativeCrash"],
-  ["killed", { signal: "SIGKILL" }, {}, "ProcessKilled"],
-  ["ended by another", { signal: "SIGTERM" }, {}, "ProcessKilled"],
-])("%s: says so, and that the variables are lost", (_, end, announced, ename) => {
+  ["process.exit", { code: 3, signal: null }, { exitCode: 3 }, "ProcessExit"],
+  ["SIGABRT", {}, {}, "NativeCrash"],
+  ["a Windows access violation", { code: 0xc0000005, signal: null }, {}, "NativeCrash"],
+  ["SIGKILL", { signal: "SIGKILL" }, {}, "ProcessKilled"],
+  ["SIGTERM", { signal: "SIGTERM" }, {}, "ProcessKilled"],
+])("explainExit reports the cause and the loss of variables after %s", (_, end, announced, ename) => {
   const error = explainExit({ ...died, ...end }, announced, 100);
   expect(error.ename).toBe(ename);
   expect(error.traceback.at(-1)).toMatch(/^All variables are lost/);
 });
 
-it("on Windows the watchdog reads and writes its pipe at once, and cells write theirs synchronously", () => {
+it("stdio makes the watchdog's pipe overlapped for Windows, and the cells' pipe synchronous", () => {
   expect(stdio()[pipes.watchdog]).toBe("overlapped");
   expect(stdio()[pipes.fromCells]).toBe("pipe");
 });

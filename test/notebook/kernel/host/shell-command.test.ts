@@ -3,7 +3,7 @@ import { runShellCommand } from "../../../../src/notebook/kernel/host/cell-types
 
 const node = (code: string): string => `"${process.execPath}" -e "${code}"`;
 
-it("captures a command's output and failure", async () => {
+it("runShellCommand captures a command's output and failure", async () => {
   const printed: string[] = [];
   const print = (stream: string, text: string): void => void printed.push(`${stream}: ${text}`);
   const { signal } = new AbortController();
@@ -15,7 +15,7 @@ it("captures a command's output and failure", async () => {
   );
 });
 
-it("a command that is stopped ends, with what it has started", async () => {
+it("runShellCommand stops an aborted command and returns Interrupted", async () => {
   const stop = new AbortController();
   const options = { signal: stop.signal, print: () => stop.abort() };
   // Resolves when nobody is left who could print.

@@ -10,7 +10,7 @@ it.each([
   ["function d(method, context) { const { name } = context; log(method, name) }", false],
   ["function d(method, { name }) { log(method, name) }", false],
   ["function other(target, key) {} function d(method) {}", false],
-])("%s: is of the older kind: %s", (definition, isLegacy) => {
+])("usesLegacyDecorators for %s is %s", (definition, isLegacy) => {
   const use = "class A { @d go() {} }";
   expect(usesLegacyDecorators(`${definition}\n${use}`, import.meta.dirname)).toBe(isLegacy);
   expect(usesLegacyDecorators(use, import.meta.dirname, () => definition)).toBe(isLegacy);

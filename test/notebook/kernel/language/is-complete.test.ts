@@ -19,7 +19,7 @@ it.each([
   "enum E { A }",
   "using x = y",
   "for await (const x of y) {}",
-])("complete: %s", (source) => {
+])("isComplete returns complete for %s", (source) => {
   expect(isComplete(source)).toEqual({ status: "complete" });
 });
 
@@ -90,7 +90,7 @@ it.each([
   "import { a } from",
   "export const",
   "declare global {",
-])("incomplete: %s", (source) => {
+])("isComplete returns incomplete for %s", (source) => {
   expect(isComplete(source).status).toBe("incomplete");
 });
 
@@ -107,7 +107,7 @@ it.each([
   '"open',
   "const s = 'a\nb'",
   "/open",
-])("invalid: %s", (source) => {
+])("isComplete returns invalid for %s", (source) => {
   expect(isComplete(source)).toEqual({ status: "invalid" });
 });
 
@@ -117,6 +117,6 @@ it.each([
   ["  const f = () =>", "    "],
   ["switch (x) {\n  case 1:", "    "],
   ["a +", ""],
-])("after %j the next line is indented by %j", (source, indent) => {
+])("after %j, isComplete suggests the indent %j", (source, indent) => {
   expect(isComplete(source)).toEqual({ status: "incomplete", indent });
 });

@@ -24,6 +24,6 @@ it.each([
   ["commonjs", "/*\nexport const ward = 1;\n*/\nconst text = 1;"],
   ["commonjs", "const text = 'a \\\nexport const ward = 1;';"],
   ["commonjs", "const ward = 1;\nexport = ward;"],
-])("a file is a %s if its syntax says so, not its texts: %j", (format, source) => {
+])("compileModule detects the format %s, ignoring strings and comments: %j", (format, source) => {
   expect(formatOf(source)).toBe(format);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { transpile } from "../../../../src/notebook/kernel/language/transpile.ts";
 
-describe("names without which a cell would certainly fail", () => {
+describe("transpile lists the names that a cell is certain to need", () => {
   it.each([
     ["console.log(1); words.length", "console words"],
     ["const a = b + 1; c(a)", "b c"],
@@ -15,23 +15,23 @@ describe("names without which a cell would certainly fail", () => {
   });
 });
 
-describe("names without which it may do", () => {
+describe("transpile does not list a name as needed", () => {
   it.each([
-    ["functions, which may run later", "const f = () => a; function g() { return b }"],
-    ["conditions", "true ? 1 : a; false && b; if (false) c; ({})?.d(e)"],
-    ["what is caught", "try { a } catch { b }"],
-    ["typeof", "typeof Deno"],
-    ["types", "const x: Foo = 1 as unknown as Bar; type T = Baz"],
-    ["what the cell declares, also by var in a block", "if (x1()) { var a = 1 } a; function x1() {}"],
-    ["what comes after something that may define globals", "globalThis.a = 1; a"],
-    ["the same, of a module", "import 'jsdom-global/register'; doc.title"],
-    ["what comes after an error", "throw 1; a"],
+    ["in a function, which may run later", "const f = () => a; function g() { return b }"],
+    ["in conditional code", "true ? 1 : a; false && b; if (false) c; ({})?.d(e)"],
+    ["in try/catch", "try { a } catch { b }"],
+    ["after typeof", "typeof Deno"],
+    ["in a type", "const x: Foo = 1 as unknown as Bar; type T = Baz"],
+    ["if the cell declares it, even by var in a block", "if (x1()) { var a = 1 } a; function x1() {}"],
+    ["after code that may define globals", "globalThis.a = 1; a"],
+    ["after a side-effect import", "import 'jsdom-global/register'; doc.title"],
+    ["after a throw", "throw 1; a"],
   ])("%s", (_, source) => {
     expect(namesNeededBy(source)).toMatch(/^(?:globalThis)?$/);
   });
 });
 
-it("modules count wherever they are imported, unless the cell may make them", () => {
+it("transpile lists imported modules as needed, except files that the cell may create first", () => {
   const { modules } = transpile('import a from "a"; b();\nimport c from "c";').needs;
   expect(modules).toMatchObject([
     { specifier: "a", isFirst: true },

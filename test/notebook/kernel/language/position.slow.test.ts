@@ -8,7 +8,7 @@ it("an emoji is one code point and two code units", () => {
   expect(toCodePoints("a😀b", 3)).toBe(2);
 });
 
-it("a position goes there and back", () => {
+it("toCodePoints inverts toCodeUnits", () => {
   const text = fc.string({ unit: "binary" });
   always(
     fc.property(text, fc.nat(), (source, seed) => {
@@ -18,6 +18,6 @@ it("a position goes there and back", () => {
   );
 });
 
-it("beyond the end is the end", () => {
+it("toCodeUnits clamps a position past the end of the string", () => {
   expect(toCodeUnits("😀", 9)).toBe(2);
 });

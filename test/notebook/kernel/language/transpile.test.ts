@@ -17,7 +17,7 @@ function firstLineOf(source: string): string {
   return transpile(source).code.split("\n")[0] ?? "";
 }
 
-describe("imports become awaited calls", () => {
+describe("transpile turns imports into awaited calls", () => {
   it.each([
     [
       `import { a, b as c } from "m";`,
@@ -57,7 +57,7 @@ describe("imports become awaited calls", () => {
   });
 });
 
-describe("what a later cell may repeat is declared with let", () => {
+describe("transpile turns top-level declarations into let, so that later cells can redeclare them", () => {
   it.each([
     [`const x: number = 1;`, `let x = 1;`],
     [`export const x = 1;`, `let x = 1;`],
@@ -69,17 +69,17 @@ describe("what a later cell may repeat is declared with let", () => {
     expect(scriptOf(source)).toBe(script);
   });
 
-  it("functions in front, where hoisting puts them", () => {
+  it("hoists functions to the top", () => {
     const script = scriptOf(`f();\nfunction f() {}\nasync function* g() {}`);
     expect(script.indexOf("let f = function () {}")).toBeLessThan(script.indexOf("f();"));
     expect(script).toContain("let g = async function* () {}");
   });
 
-  it("but nothing inside functions and blocks", () => {
+  it("leaves declarations inside blocks unchanged", () => {
     expect(scriptOf("{\n\tconst x = 1;\n}")).toBe("{\n\tconst x = 1;\n}");
   });
 
-  it("var in whatever block, since it belongs to the whole cell", () => {
+  it("hoists var out of blocks, but not out of functions", () => {
     expect(firstLineOf("for (var i = 0; ; ) { var { j } = i }")).toContain("let i, j;");
     expect(scriptOf("for (var i = 0; ; ) { var { j } = i; }")).toBe(
       "for (void (i = 0);;) {\n\tvoid ({ j } = i);\n}",
@@ -89,8 +89,8 @@ describe("what a later cell may repeat is declared with let", () => {
   });
 });
 
-describe("what was declared with const or import is not assigned to", () => {
-  it("cells tell which names that is", () => {
+describe("transpile guards constants and imports against assignment", () => {
+  it("declares the cell's constants and variables to the kernel", () => {
     expect(firstLineOf("import a from 'a'; const { b, ...c } = a; let d; class e {} function f() {}")).toBe(
       `"use strict"; __kernel__.declare({"constants":["a","b","c"],"variables":["d","e","f"]});`,
     );
@@ -109,7 +109,7 @@ describe("what was declared with const or import is not assigned to", () => {
   });
 });
 
-describe("using", () => {
+describe("transpile rewrites only top-level `using` declarations", () => {
   it.each([
     [`using a = f(), b = g();`, `let a = __kernel__.use(f()), b = __kernel__.use(g());`],
     [`await using a = f();`, `let a = __kernel__.useAsync(f());`],
@@ -119,19 +119,19 @@ describe("using", () => {
   });
 });
 
-describe("decorators", () => {
-  it("become what V8 knows, and no helper of theirs is shared by two cells", () => {
+describe("transpile with decorators", () => {
+  it("gives each cell its own helper names", () => {
     const helpers = [1, 2].map(() => /_init\$\d+/.exec(scriptOf("class A { @log m() {} }"))?.[0]);
     expect(helpers[0]).toBeDefined();
     expect(helpers[0]).not.toBe(helpers[1]);
   });
 
-  it("are not looked for in text", () => {
+  it("ignores decorator syntax inside strings", () => {
     expect(scriptOf("'a@b accessor';")).toBe(`"a@b accessor";`);
   });
 });
 
-describe("the value of a cell", () => {
+describe("transpile sets endsInExpression", () => {
   it.each([
     ["1 + 1", true],
     ["x;", true],
@@ -148,7 +148,7 @@ describe("the value of a cell", () => {
   });
 });
 
-describe("a syntax error", () => {
+describe("transpile with a syntax error", () => {
   it("reports the position with a code frame", () => {
     const error = thrownBy(() => transpile("const a = 1;\nconst b = ];\n"));
     expect(error).toBeInstanceOf(CellSyntaxError);
@@ -167,7 +167,7 @@ function thrownBy(task: () => unknown): unknown {
   throw new Error("It did not throw.");
 }
 
-describe("a cell that ends in an object", () => {
+describe("transpile with trailing braces", () => {
   it.each([
     ["{ a: 1, b: [1, 2] }", "({ a: 1, b: [1, 2] });"],
     ["{ a: 1 }", "({ a: 1 });"],
@@ -175,7 +175,7 @@ describe("a cell that ends in an object", () => {
     ["{ [key]() { return 1 }, ...rest } // comment", "({ [key]() { return 1; }, ...rest });"],
     ["const x = 1 // comment\n{ a: x, b: 2 }", "let x = 1; (// comment { a: x, b: 2 });"],
     ["{ a: 1 }.a", "({ a: 1 }).a;"],
-  ])("%j: %s", (source, script) => {
+  ])("reads %j as an object literal: %s", (source, script) => {
     expect(inOneLine(source)).toBe(script);
   });
 
@@ -186,13 +186,13 @@ describe("a cell that ends in an object", () => {
     ["{ a: for (;;) break a; }", "{ a: for (;;) break a; }"],
     ["a: 1", "a: 1;"],
     ["if (a)\n{ b }", "if (a) { b; }"],
-  ])("and not in a block: %j", (source, script) => {
+  ])("keeps %j as a statement", (source, script) => {
     expect(inOneLine(source)).toBe(script);
   });
 });
 
-describe("JSX", () => {
-  it("runs as the project wants it", () => {
+describe("transpile with JSX", () => {
+  it("uses the configured runtime or pragma", () => {
     const automatic = { jsx: { runtime: "automatic", importSource: "preact" } } as const;
     expect(inOneLine("<b>1</b>", automatic)).toContain(`__kernel__.import("preact/jsx-runtime")`);
     const classic = { jsx: { runtime: "classic", pragma: "h" } } as const;
@@ -200,23 +200,23 @@ describe("JSX", () => {
     expect(inOneLine("/** @jsx make */ <b>1</b>", automatic)).toContain(`make("b", null, "1")`);
   });
 
-  it("is not detected in code that only resembles it", () => {
+  it("does not mistake generics or strings for JSX", () => {
     expect(inOneLine("const f = <T>(x: T) => x; '</b>'")).toBe(`let f = (x) => x; "</b>";`);
   });
 
-  it("says how to switch it on", () => {
+  it("explains how to enable JSX if it is not configured", () => {
     expect(() => transpile("const x = <b>1</b>")).toThrowErrorMatchingInlineSnapshot(
       `[SyntaxError: JSX is not enabled. Install react or preact, or set "jsx" and "jsxImportSource" in tsconfig.json.]`,
     );
   });
 });
 
-it("decorators are those of the project", () => {
+it("transpile emits legacy decorators if the project uses them", () => {
   expect(inOneLine("class A { @d x?: string }", { hasLegacyDecorators: true })).toContain(
     `babelHelpers.decorate([d], A.prototype, "x", void 0)`,
   );
 });
 
-it("a namespace may export variables", () => {
+it("transpile supports a namespace that exports variables", () => {
   expect(inOneLine("namespace N { export let x = 1 }")).toContain("N2.x = 1");
 });

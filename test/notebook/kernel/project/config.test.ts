@@ -7,7 +7,7 @@ import { folderOfTest, writeFiles } from "../../../folders.ts";
 
 const folderWith = (files: Readonly<Record<string, string>>): string => writeFiles(folderOfTest(), files);
 
-it("the nearest tsconfig.json counts, with comments and with what it extends", () => {
+it("ProjectConfigs reads the nearest tsconfig.json, with comments and `extends`", () => {
   const folder = folderWith({
     "base/tsconfig.json": `{ "compilerOptions": { "strict": false, "paths": { "@/*": ["./lib/*"] } } }`,
     "tsconfig.json": `{ "extends": ["./base/tsconfig.json"], /* ours */ "compilerOptions": { "jsx": "react", }, }`,
@@ -19,7 +19,7 @@ it("the nearest tsconfig.json counts, with comments and with what it extends", (
   expect(languageOf(config, folder)).toMatchObject({ jsx: { runtime: "classic" }, strictNullChecks: false });
 });
 
-it("a package does not go by the configuration of the project that has installed it", () => {
+it("ProjectConfigs does not apply a project's tsconfig.json inside node_modules", () => {
   const folder = folderWith({ "tsconfig.json": "{}", "node_modules/a/x.ts": "" });
   expect(new ProjectConfigs().for(join(folder, "node_modules/a"))).toBeUndefined();
 });
@@ -34,7 +34,7 @@ it("a solution-style tsconfig defers to the project that includes the files", ()
   expect(languageOf(config, folder).jsx).toEqual({ runtime: "automatic", importSource: "preact" });
 });
 
-it("an edited one is read again, and one that cannot be used says why", async () => {
+it("ProjectConfigs reports an invalid tsconfig.json, and reloads it after an edit", async () => {
   const folder = folderWith({ "tsconfig.json": `{ "extends": "./gone.json" }` });
   const configs = new ProjectConfigs();
   expect(configs.for(folder)?.problem).toMatch(/tsconfig\.json cannot be used: .*gone\.json/);
@@ -52,7 +52,7 @@ it.each([
   ["@/components", undefined],
   ["node:fs", undefined],
   ["https://example.org/x.js", undefined],
-])("%s belongs to the package %s", (specifier, name) => {
+])("packageName of %s is %s", (specifier, name) => {
   expect(packageName(specifier)).toBe(name);
 });
 
@@ -61,7 +61,7 @@ it.each([
   ["yarn.lock", "yarn add x"],
   ["bun.lock", "bun add x"],
   ["package-lock.json", "npm install x"],
-])("beside %s a missing package is installed by %s", (lock, command) => {
+])("in a project with %s, missingPackage suggests %s", (lock, command) => {
   const folder = folderWith({ [lock]: "", "inner/x.ts": "" });
   expect(missingPackage("x", join(folder, "inner"))).toBe(
     `Cannot find package 'x'; to install it, run: ${command} (in a cell: %${command})`,

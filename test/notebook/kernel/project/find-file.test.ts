@@ -25,12 +25,12 @@ it.each([
   ["i.test", "i.test.ts"],
   ["c", undefined],
   ["a.mjs", undefined],
-])("%s is %s", (path, found) => {
+])("findFile resolves %s to %s", (path, found) => {
   const file = findFile(`${folder}/${path}`);
   expect(file && relative(folder, file)).toBe(found);
 });
 
-it("JavaScript means JavaScript", () => {
+it("findFile prefers an existing .js file when the importer is not TypeScript", () => {
   expect(findFile(join(folder, "a.js"), false)).toBe(join(folder, "a.js"));
   expect(findFile(join(folder, "b.js"), false)).toBe(join(folder, "b.tsx"));
 });

@@ -23,11 +23,11 @@ it.each([
   ["npm:react@18/jsx-runtime", "react", "18", "react/jsx-runtime"],
   ["npm:/@scope/a.b@^1.2/c/d", "@scope/a.b", "^1.2", "@scope/a.b/c/d"],
   ["jsr:@std/assert@1/equals", "@jsr/std__assert", "1", "@jsr/std__assert/equals"],
-])("reads %s", (specifier, name, range, installed) => {
+])("parsePackageSpecifier parses %s", (specifier, name, range, installed) => {
   expect(parsePackageSpecifier(specifier)).toMatchObject({ name, range, installed });
 });
 
-it("reads no name that could leave the folder of packages", () => {
+it("parsePackageSpecifier rejects path traversal", () => {
   expect(parsePackageSpecifier("npm:../../etc")).toBeUndefined();
   expect(parsePackageSpecifier("npm:..")).toBeUndefined();
 });
@@ -44,7 +44,7 @@ it.each([
   ["18.3.1", "18.3.1", true],
   ["18.1.0", "^18.3", false],
   ["18.3.1", ">=16 <19", undefined],
-])("version %s, range %s: %s", (version, range, fits) => {
+])("isInRange(%s, %s) is %s", (version, range, fits) => {
   expect(isInRange(version, range)).toBe(fits);
 });
 
@@ -66,8 +66,8 @@ function npmThat(calls: string[]): Npm {
   };
 }
 
-describe("packages", () => {
-  it("are installed once, together, and each version for itself", async () => {
+describe("RemotePackages", () => {
+  it("installs packages once, in one npm call, and keeps different versions apart", async () => {
     const calls: string[] = [];
     const packages = new RemotePackages(folder, { run: npmThat(calls), store: join(folder, "store") });
     const [react, dom, older] = ["npm:react@18", "npm:react-dom@18", "npm:react@17"].map(packageIn);
@@ -82,7 +82,7 @@ describe("packages", () => {
     expect(calls).toEqual(["react@18 react-dom@18", "react@17"]);
   });
 
-  it("of the notebook's project come first", async () => {
+  it("prefers a matching version from the notebook's project", async () => {
     const project = join(folder, "project");
     const own = join(project, "node_modules", "react");
     mkdirSync(own, { recursive: true });
@@ -93,7 +93,7 @@ describe("packages", () => {
   });
 });
 
-describe("types", () => {
+describe("the type declarations of an npm: import", () => {
   const typesIn = (
     manifest: object,
     files: Readonly<Record<string, string>>,
@@ -104,7 +104,7 @@ describe("types", () => {
     return typesOfPackage(packageIn(specifier), room)?.text;
   };
 
-  it("are those of the package, or separate ones", () => {
+  it("come from the package itself or from @types", () => {
     const module = `export * from "lib"; export { default } from "lib";`;
     expect(typesIn({ types: "a.d.ts" }, { "lib/a.d.ts": "export {}" }, "npm:lib@1")).toBe(module);
     const exports = { ".": { import: "./main.js" } };
@@ -116,13 +116,13 @@ describe("types", () => {
     expect(typesIn({}, separate, "npm:lib/sub")).toBe(`import all = require("lib/sub"); export = all;`);
   });
 
-  it("do not hide what a module without types exports", () => {
+  it("are not generated for an untyped package", () => {
     expect(typesIn({ main: "main.js" }, { "lib/main.js": "" }, "npm:lib")).toBeUndefined();
   });
 });
 
-describe("without a network", () => {
-  it("says what is missing, where, and what to do", async () => {
+describe("remote imports when the network fails", () => {
+  it("RemotePackages reports the package, the unreachable registry and what to do", async () => {
     const run: Npm = async () => ({
       output: "",
       failure: { code: "ENOTFOUND", summary: "request to https://registry.example/left failed" },
@@ -141,19 +141,23 @@ describe("without a network", () => {
       () => new Response(new ReadableStream({ pull: (body) => body.error(new TypeError("terminated")) })),
       "terminated",
     ],
-  ])("asks a server that %s a second time, and then says so", async (name, failure, sentence) => {
-    const url = "https://modules.example/a.ts";
-    const answers = [failure(), failure(), failure(), new Response("")];
-    const get = async (): Promise<Response> => Object.defineProperty(answers.shift()!, "url", { value: url });
-    const modules = new FetchedModules({ fetch: get, store: join(folder, name) });
-    await expect(modules.fetch([url])).rejects.toMatchObject({
-      name: "ImportError",
-      message: expect.stringContaining(sentence) as unknown,
-    });
-    await expect(modules.fetch([url])).resolves.toEqual([]);
-  });
+  ])(
+    "FetchedModules retries once if the server %s, then throws ImportError",
+    async (name, failure, sentence) => {
+      const url = "https://modules.example/a.ts";
+      const answers = [failure(), failure(), failure(), new Response("")];
+      const get = async (): Promise<Response> =>
+        Object.defineProperty(answers.shift()!, "url", { value: url });
+      const modules = new FetchedModules({ fetch: get, store: join(folder, name) });
+      await expect(modules.fetch([url])).rejects.toMatchObject({
+        name: "ImportError",
+        message: expect.stringContaining(sentence) as unknown,
+      });
+      await expect(modules.fetch([url])).resolves.toEqual([]);
+    },
+  );
 
-  it("finds a module that was fetched before", async () => {
+  it("FetchedModules serves a previously fetched module from its cache", async () => {
     const store = join(folder, "offline");
     const url = "https://modules.example/a.ts?v=1";
     const answer = Object.defineProperty(new Response("export const a = 1;"), "url", { value: url });
@@ -170,7 +174,7 @@ describe("without a network", () => {
   });
 });
 
-it("stops fetching a module that never ends", async () => {
+it("FetchedModules aborts a download larger than 64 MB", async () => {
   const megabyte = new Uint8Array(2 ** 20);
   const endless = async () =>
     new Response(new ReadableStream({ pull: (stream) => stream.enqueue(megabyte) }));

@@ -7,7 +7,7 @@ import {
   CheckerSupervisor,
 } from "../../../../src/notebook/kernel/service/checker-supervisor.ts";
 
-it("a compiler that cannot be started is asked for three times, and each time it is said why", async () => {
+it("CheckerSupervisor reports each failed start, and gives up after three", async () => {
   let starts = 0;
   const keeper = new CheckerSupervisor(
     async () => {
@@ -28,7 +28,7 @@ it("a compiler that cannot be started is asked for three times, and each time it
   expect(starts).toBe(3);
 });
 
-it("one that ends while it is asked is an outage, and the next question finds another", async () => {
+it("CheckerSupervisor reports a checker that dies mid-request, and restarts it for the next", async () => {
   const project = new Project("/");
   const problems: unknown[] = [];
   const keeper = new CheckerSupervisor(
@@ -49,7 +49,7 @@ it("one that ends while it is asked is an outage, and the next question finds an
   keeper.stop();
 });
 
-it("one that sleeps has ended, and the next question starts another", async () => {
+it("CheckerSupervisor.sleep stops the checker, and the next request starts a new one", async () => {
   const project = new Project("/");
   const problems: unknown[] = [];
   let starts = 0;

@@ -20,7 +20,7 @@ function framed(message: object): Buffer {
   return Buffer.from(`Content-Length: ${Buffer.byteLength(text)}\r\n\r\n${text}`);
 }
 
-it("a request is written at once, together with earlier notifications", () => {
+it("JsonRpcConnection writes a request at once, together with buffered notifications", () => {
   connection.notify("changed", { text: "é" });
   expect(output.read()).toBe(null);
   void connection.request("check", {});
@@ -30,13 +30,13 @@ it("a request is written at once, together with earlier notifications", () => {
   );
 });
 
-it("a lone notification is written soon", async () => {
+it("JsonRpcConnection flushes a lone notification by the next turn of the event loop", async () => {
   connection.notify("changed", {});
   await new Promise(setImmediate);
   expect(output.read()).toEqual(framed({ method: "changed", params: {} }));
 });
 
-it("responses are matched to requests, in any chunking and order", async () => {
+it("JsonRpcConnection matches responses to requests, in any chunking and order", async () => {
   await assert(
     asyncProperty(array(string({ unit: "grapheme" }), { minLength: 1 }), nat(), async (texts, cut) => {
       const input = new PassThrough();
@@ -60,27 +60,27 @@ it("responses are matched to requests, in any chunking and order", async () => {
   expect(problems).toEqual([]);
 });
 
-it("an error is thrown where it was asked", async () => {
+it("JsonRpcConnection rejects a request that gets an error response", async () => {
   const answer = connection.request("fail", {});
   input.write(framed({ id: 1, error: { code: -32_603, message: "It cannot be done." } }));
   await expect(answer).rejects.toThrow(new JsonRpcError("It cannot be done."));
 });
 
-it("a question of the other side is answered with nothing", async () => {
+it("JsonRpcConnection replies to a request from the server with null", async () => {
   input.write(framed({ id: "7", method: "workspace/configuration", params: {} }));
   await new Promise(setImmediate);
   expect(output.read()).toEqual(framed({ id: "7", result: null }));
 });
 
-describe("the end", () => {
-  it("rejects what is asked, before and after", async () => {
+describe("JsonRpcConnection", () => {
+  it("rejects pending and later requests once it is closed", async () => {
     const answer = connection.request("check", {});
     connection.close(new Error("gone"));
     await expect(answer).rejects.toThrow("gone");
     await expect(connection.request("check", {})).rejects.toThrow("gone");
   });
 
-  it("comes with input that is something else", async () => {
+  it("reports input without a Content-Length header", async () => {
     input.write("Hello!\r\n\r\n");
     await new Promise(setImmediate);
     expect(problems).toEqual([new Error("A JSON-RPC message has no Content-Length header.")]);

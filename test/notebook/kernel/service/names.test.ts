@@ -3,7 +3,7 @@ import { namesOf, isPlain } from "../../../../src/notebook/kernel/service/names.
 import type { NameKind } from "../../../../src/notebook/kernel/language/declarations.ts";
 import { findDeferredCode } from "../../../../src/notebook/kernel/service/cell-diagnostics.ts";
 
-describe("a cell declares", () => {
+describe("namesOf", () => {
   it.each([
     ["const a = 1, [b, { c, d: [e = 2] }, ...f] = x", "a b c e f"],
     ["let a; var b", "a b"],
@@ -13,16 +13,16 @@ describe("a cell declares", () => {
     ["export const a = 1; export default function f() {}; export { a as z }", "a f"],
     ["for (var i of []) { var j; const k = 1 } (() => { var hidden })()", "i j"],
     ["const broken = ;", ""],
-  ])("%s: %s", (source, names) => {
+  ])("%s declares: %s", (source, names) => {
     const declared = [...namesOf(source).declared.keys()];
     expect(declared.sort()).toEqual(names.split(" ").filter(Boolean).sort());
   });
 
-  it("what its own exports give away is known apart", () => {
+  it("lists exported names separately", () => {
     expect([...namesOf("export const a = 1; const b = 2; export { b as c }").exported]).toEqual(["a", "c"]);
   });
 
-  it("additions to the types of others are not names", () => {
+  it("treats `declare global` as an augmentation that declares no names", () => {
     const { declared, isAugmenting } = namesOf("declare global { var g: number }");
     expect([declared.size, isAugmenting]).toEqual([0, true]);
   });
@@ -37,24 +37,27 @@ const kinds = new Map<string, NameKind>([
 ]);
 const isPlainCell = (source: string): boolean => isPlain(source, (name) => kinds.get(name));
 
-it.each(["1 + 1", "2 * (3.5 - 1) % 4;", "count", " Ledger\n"])("%j has no type errors", (source) => {
-  expect(isPlainCell(source)).toBe(true);
-});
+it.each(["1 + 1", "2 * (3.5 - 1) % 4;", "count", " Ledger\n"])(
+  "isPlain lets %j skip the type check",
+  (source) => {
+    expect(isPlainCell(source)).toBe(true);
+  },
+);
 
 it.each([
   ["a name that may not be a value", "Row"],
-  ["a constant enum may not stand alone", "Color"],
-  ["an import may be a type", "maybeType"],
+  ["a const enum on its own", "Color"],
+  ["an import that may be a type", "maybeType"],
   ["a name that nobody declared", "other"],
-  ["a sum of what is no number", "count * 2"],
+  ["arithmetic on a variable", "count * 2"],
   ["a property", "count.size"],
   ["a call", "count()"],
-  ["a comment may speak to the compiler", "// @ts-expect-error\n1"],
-  ["a number of another time", "010"],
-  ["an error of syntax", "1 +"],
+  ["a compiler directive", "// @ts-expect-error\n1"],
+  ["a legacy octal literal", "010"],
+  ["a syntax error", "1 +"],
   ["two statements", "1\n2"],
-  ["nothing", ""],
-])("the compiler is asked about %s", (_, source) => {
+  ["an empty cell", ""],
+])("isPlain requires a type check for %s", (_, source) => {
   expect(isPlainCell(source)).toBe(false);
 });
 
@@ -74,7 +77,7 @@ it.each([
   ["const f = (a: ¦T) => a", false],
   ["function f() { const a: ¦T = 1 }", false],
   ["if (true) { ¦x }", false],
-])("%s runs later: %s", (marked, expected) => {
+])("findDeferredCode treats the marked position in %s as deferred: %s", (marked, expected) => {
   const offset = marked.indexOf("¦");
   expect(findDeferredCode(marked.replace("¦", ""))(offset)).toBe(expected);
 });

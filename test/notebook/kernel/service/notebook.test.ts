@@ -23,8 +23,8 @@ function framed(text: string): readonly string[] {
   return text.replaceAll(project.hub.name, "HUB").split("\n");
 }
 
-describe("the file of a cell", () => {
-  it("begins with the names that it uses, and gives away its own", () => {
+describe("the type checker's virtual file for a cell", () => {
+  it("imports the names that the cell uses, and exports those that it declares", () => {
     keep("let count = 1; const limit = 2; class Unused {}");
     const { text } = keep("count += limit; function report() {}");
     expect(framed(text)).toEqual([
@@ -38,27 +38,27 @@ describe("the file of a cell", () => {
     expect(framed(keep("1 + 1").text)).toEqual([nothing, "1 + 1"]);
   });
 
-  it("knows a name by its last declaration", () => {
+  it("imports each name from the cell that declared it last", () => {
     keep("const x = 1");
     keep("const y = x");
     keep("const x = 'two'");
     expect(keep("x; y").text).toContain("import x = __cell3.x; import y = __cell2.y;");
   });
 
-  it("may declare a name that others have declared, also the kernel's own", () => {
+  it("may shadow one of the kernel's built-in names", () => {
     expect(keep("display(1)").text).toContain("import display = __cell0.display;");
     expect(framed(keep("const display = 1; display").text)[0]).toBe(nothing);
   });
 });
 
-describe("slots", () => {
-  it("are used again when nothing refers to their cell any more", () => {
+describe("Notebook's slots for virtual files", () => {
+  it("are reused once nothing refers to their cell", () => {
     expect(keep("const x = 1").slot).toBe(1);
     expect(keep("const x = 2").slot).toBe(2);
     expect(keep("const x = 3").slot).toBe(1);
   });
 
-  it("stay while a cell refers to them", () => {
+  it("stay occupied while another cell refers to them", () => {
     keep("class A {}");
     keep("const a = new A()");
     keep("class A {}");
@@ -71,20 +71,20 @@ describe("slots", () => {
     expect([keep("1").slot, keep("2").slot, keep("const x = 3").slot]).toEqual([1, 1, 1]);
   });
 
-  it("keep additions to global types until the same cell adds others", () => {
+  it("keep a global augmentation until the same cell replaces it", () => {
     keep("declare global { var a: number }", "cell-1");
     expect(keep("const x = 1").slot).toBe(2);
     keep("declare global { var a: string }", "cell-1");
     expect([...notebook.cells.values()].map(({ text }) => text).join("\n")).not.toContain("number");
   });
 
-  it("are not shared by cells of two subshells that were checked side by side", () => {
+  it("are distinct for two cells that are checked concurrently", () => {
     const one = notebook.place({ source: "const a = 1", label: "In [1]" });
     const other = notebook.place({ source: "const b = 1", label: "In [2]" });
     expect([notebook.keep(one).slot, notebook.keep(other).slot]).toEqual([1, 2]);
   });
 
-  it("are all free when the kernel's variables are gone", () => {
+  it("are all freed by clear()", () => {
     keep("const x = 1");
     notebook.clear();
     expect(notebook.cells.size).toBe(0);
@@ -92,7 +92,7 @@ describe("slots", () => {
   });
 });
 
-it("a draft sees everything but what it declares itself, finished or not", () => {
+it("Notebook.draft imports all names except those that the unfinished code declares", () => {
   keep("const a = 1; let b = 2; const c = 3");
   const [line] = framed(notebook.draft("const a = b; import { c } fro").text);
   expect(line).toContain("display");

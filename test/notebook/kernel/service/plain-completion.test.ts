@@ -11,12 +11,12 @@ it.each([
   ["%types w", 7, ["warn"]],
   ["%npm ", 5, ["install"]],
   ["%pnpm a", 6, ["add"]],
-])("completes the magic %j", (code, start, texts) => {
+])("completeMagic completes %j", (code, start, texts) => {
   const completion = completeMagic(code, code.length);
   expect([completion?.start, completion?.proposals.map(({ text }) => text)]).toEqual([start, texts]);
 });
 
-it("leaves a remainder of a division alone", () => {
+it("completeMagic ignores the remainder operator", () => {
   expect(completeMagic("7 %ty", 5)).toBeUndefined();
 });
 
@@ -28,7 +28,7 @@ it.each([
   ['read(".h', 6, [".hidden"]],
   ["!cat peo", 5, ["people.json"]],
   ['read("nowhere/', 14, []],
-])("completes the path in %j", (code, start, texts) => {
+])("completePath completes %j", (code, start, texts) => {
   const completion = completePath(code, code.length, folder);
   expect([completion?.start, completion?.proposals.map(({ text }) => text).toSorted()]).toEqual([
     start,
@@ -36,6 +36,6 @@ it.each([
   ]);
 });
 
-it("completes no path outside of strings", () => {
+it("completePath offers nothing for code outside a string", () => {
   expect(completePath('read("a.txt"); peo', 18, folder)).toBeUndefined();
 });

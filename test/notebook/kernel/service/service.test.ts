@@ -25,7 +25,7 @@ async function diagnosticsOf(source: string): Promise<readonly CellDiagnostic[]>
 }
 
 /** Checks cells one after the other; the messages about the last one. */
-async function about(...sources: readonly string[]): Promise<readonly string[]> {
+async function checkCells(...sources: readonly string[]): Promise<readonly string[]> {
   service.clear();
   let last: readonly CellDiagnostic[] = [];
   for (const source of sources) last = await diagnosticsOf(source);
@@ -35,7 +35,7 @@ async function about(...sources: readonly string[]): Promise<readonly string[]> 
   });
 }
 
-describe("nothing to say about", () => {
+describe("the type checker reports no diagnostics for", () => {
   it.each([
     ["top-level await", ["for await (const x of [1]) console.log(x); await Promise.resolve(1)"]],
     [
@@ -99,21 +99,21 @@ describe("nothing to say about", () => {
       ["declare global { interface Array<T> { extra(): T } }", "const n: number = [1].extra()"],
     ],
   ])("%s", async (_, sources) => {
-    expect(await about(...sources)).toEqual([]);
+    expect(await checkCells(...sources)).toEqual([]);
   });
 });
 
-it("packages without types are used as they are, and mentioned once", async () => {
+it("the type checker accepts an untyped package, and suggests its @types only once", async () => {
   writeFiles(join(folder, "node_modules/no-types"), {
     "package.json": '{ "name": "no-types", "main": "i.js" }',
     "i.js": "module.exports = {}",
   });
   const cell = "import o from 'no-types'; o.anything";
-  expect(await about(cell)).toEqual([expect.stringContaining("npm install @types/no-types")]);
-  expect(await about(cell)).toEqual([]);
+  expect(await checkCells(cell)).toEqual([expect.stringContaining("npm install @types/no-types")]);
+  expect(await checkCells(cell)).toEqual([]);
 });
 
-describe("errors", () => {
+describe("type errors", () => {
   it.each([
     [["const x: number = 'a'"], "1:7 TS2322 Type 'string' is not assignable to type 'number'."],
     [["const a = 1;\n\n  a.length"], "3:5 TS2339 Property 'length' does not exist on type '1'."],
@@ -142,45 +142,47 @@ describe("errors", () => {
       "1:8 TS2882 Cannot find module or type declarations for side-effect import of './nope.ts'.",
     ],
   ])("%j: %s", async (sources, message) => {
-    expect(await about(...sources)).toEqual([message]);
+    expect(await checkCells(...sources)).toEqual([message]);
   });
 
-  it("a name in a function body may come later, and is only mentioned", async () => {
-    expect(await about("const f = () => later()")).toEqual(["warning 1:17 TS2304 Cannot find name 'later'."]);
+  it("are only warnings for an undefined name in a function body", async () => {
+    expect(await checkCells("const f = () => later()")).toEqual([
+      "warning 1:17 TS2304 Cannot find name 'later'.",
+    ]);
   });
 
-  it("distinguishes equal names from two cells", async () => {
-    const [message] = await about(
+  it("distinguish classes of the same name from two cells", async () => {
+    const [message] = await checkCells(
       "class A { private q = 1 } const a = new A()",
       "class A { private q = 1 } const b: A = a",
     );
     expect(message).toMatch(/Type 'A of In \[\d+\]' is not assignable to type 'A of In \[\d+\]'/);
   });
 
-  it("say what else has to do with them", async () => {
-    await about("interface Point { x: number; y: number }");
+  it("include related information with its location", async () => {
+    await checkCells("interface Point { x: number; y: number }");
     const [finding] = await diagnosticsOf("const p: Point = { x: 1 }");
     expect(finding?.related).toEqual([`In [${count - 1}]:1:30: 'y' is declared here.`]);
   });
 
-  it("in an imported module do not concern the cell", async () => {
+  it("in an imported module are not reported for the cell", async () => {
     await writeFile(join(folder, "half.ts"), "export const good = 1;\nexport const bad: number = 'a';\n");
-    expect(await about("import { good } from './half.ts'; good + 1")).toEqual([]);
+    expect(await checkCells("import { good } from './half.ts'; good + 1")).toEqual([]);
   });
 
   it("reflect changes to imported files", async () => {
     await writeFile(join(folder, "inner.ts"), "export const value: number = 1;");
     await writeFile(join(folder, "outer.ts"), "export * from './inner.ts';");
     const cell = "import { value } from './outer.ts'; value.toFixed()";
-    expect(await about(cell)).toEqual([]);
+    expect(await checkCells(cell)).toEqual([]);
     await writeFile(join(folder, "inner.ts"), "export const value: string = 'edited';");
-    expect(await about(cell)).toHaveLength(1);
+    expect(await checkCells(cell)).toHaveLength(1);
     const missing = "import { late } from './late.ts'; late + 1";
-    expect(await about(missing)).toHaveLength(1);
+    expect(await checkCells(missing)).toHaveLength(1);
     await writeFile(join(folder, "late.ts"), "export const late = 1;");
-    expect(await about(missing)).toEqual([]);
+    expect(await checkCells(missing)).toEqual([]);
     await rm(join(folder, "late.ts"));
-    expect(await about(missing)).toHaveLength(1);
+    expect(await checkCells(missing)).toHaveLength(1);
   });
 });
 
@@ -200,12 +202,12 @@ describe("completions", () => {
     ["const numbers = [1]", "'😀'; numb¦", "numbers"],
     ["", "JSON.¦", "parse"],
   ])("after %j, %s: %s", async (before, marked, expected) => {
-    await about(before);
+    await checkCells(before);
     const { proposals } = await complete(service, marked.replace("¦", ""), marked.indexOf("¦"));
     expect(proposals[0]?.text).toBe(expected);
   });
 
-  it("behind a dot need no other text at each letter, nor for the name that was declared last", async () => {
+  it("after a dot reuse one draft file while the member name is typed", async () => {
     service.clear();
     const asked = vi.spyOn(CheckerSession.prototype, "request");
     const drafted = vi.spyOn(CheckerSession.prototype, "draft");
@@ -216,8 +218,8 @@ describe("completions", () => {
     expect(new Set(drafted.mock.calls.map(([{ text }]) => text)).size).toBe(1);
   });
 
-  it("say what they are, and what they replace", async () => {
-    await about("/** Doubles. */ function twice(n: number) { return 2 * n }");
+  it("include the kind, the signature and the range to replace", async () => {
+    await checkCells("/** Doubles. */ function twice(n: number) { return 2 * n }");
     expect(await complete(service, "1 + twi", 7)).toEqual({
       proposals: [{ text: "twice", type: "variable", signature: "function twice(n: number): number" }],
       start: 4,
@@ -226,7 +228,7 @@ describe("completions", () => {
   });
 
   it("do not mention the kernel's virtual files and names", async () => {
-    await about("const x = 1");
+    await checkCells("const x = 1");
     const { proposals } = await complete(service, "", 0);
     expect(proposals.length).toBeGreaterThan(50);
     expect(proposals.filter(({ text }) => /^__cell|cells-/.test(text))).toEqual([]);
@@ -238,7 +240,7 @@ describe("inspection", () => {
     (await inspect(service, marked.replace("¦", ""), marked.indexOf("¦"), { withSource }))?.plain;
 
   it("shows type and documentation wherever the cursor is in the word", async () => {
-    await about("/** Doubles.\n * @param n a number */\nfunction twice(n: number) { return 2 * n }");
+    await checkCells("/** Doubles.\n * @param n a number */\nfunction twice(n: number) { return 2 * n }");
     for (const marked of ["¦twice", "tw¦ice", "twice¦", "twice¦;"]) {
       expect(await plain(marked)).toMatch(/^function twice\(n: number\): number\nDoubles\./);
     }
@@ -257,11 +259,11 @@ describe("inspection", () => {
     });
   });
 
-  it("shows the declaration when asked for more", async () => {
+  it("includes the declaration's source with `withSource`", async () => {
     expect(await plain("twice¦", true)).toContain(`Declared at In [${count}]:3:\n\nfunction twice`);
   });
 
-  it("finds a name of the same cell where the compiler writes the folder in another case, as on Windows", async () => {
+  it("finds a name in the same cell if the folder's letter case differs, as on Windows", async () => {
     const { notebook, project } = service;
     const asOnWindows = {
       notebook,

@@ -15,7 +15,7 @@ function newWatchdog() {
     interruptChildren: () => said.push("interrupt children"),
     onBlocked: () => said.push("blocked"),
   });
-  const hear = (): void => {
+  const deliverMessages = (): void => {
     for (const message of unheard.splice(0)) {
       if (message.kind === "ping") runningCells.answerPing(message.serial);
       if (message.kind === "interrupt") {
@@ -26,19 +26,19 @@ function newWatchdog() {
       }
     }
   };
-  return { interrupter, runningCells, hear, said };
+  return { interrupter, runningCells, deliverMessages, said };
 }
 
-it("a cell that is to be stopped while the thread is only asked whether it is busy, is stopped", async () => {
-  const { interrupter, runningCells, hear, said } = newWatchdog();
+it("Interrupter stops a cell while an earlier interrupt is still pinging the thread", async () => {
+  const { interrupter, runningCells, deliverMessages, said } = newWatchdog();
   interrupter.interrupt([], 0);
   const cell = { id: 1, shell: 0 };
   runningCells.begin(cell);
   interrupter.interrupt([cell], 1);
-  await expect.poll(() => (hear(), said)).toContain("gave up 1");
+  await expect.poll(() => (deliverMessages(), said)).toContain("gave up 1");
 });
 
-it("a cell that begins after the interrupt goes on", async () => {
+it("Interrupter spares a cell that began after the interrupt was sent", async () => {
   const { interrupter, runningCells, said } = newWatchdog();
   runningCells.begin({ id: 1, shell: 0 });
   interrupter.interrupt([], 0);
@@ -49,8 +49,8 @@ it("a cell that begins after the interrupt goes on", async () => {
   expect(said).toEqual([]);
 });
 
-it("another one that is to be stopped while one is, is stopped too", async () => {
-  const { interrupter, runningCells, hear, said } = newWatchdog();
+it("Interrupter stops a second cell while it is still stopping the first", async () => {
+  const { interrupter, runningCells, deliverMessages, said } = newWatchdog();
   const [first, second] = [
     { id: 1, shell: 0 },
     { id: 2, shell: 1 },
@@ -59,11 +59,11 @@ it("another one that is to be stopped while one is, is stopped too", async () =>
   runningCells.begin(second);
   interrupter.interrupt([first], 2);
   interrupter.interrupt([second], 2);
-  await expect.poll(() => (hear(), said)).toContain("gave up 1");
-  await expect.poll(() => (hear(), said)).toContain("gave up 2");
+  await expect.poll(() => (deliverMessages(), said)).toContain("gave up 1");
+  await expect.poll(() => (deliverMessages(), said)).toContain("gave up 2");
 });
 
-it("a cell that does not listen is stopped by force, and then what it has started", async () => {
+it("Interrupter terminates an unresponsive cell, then interrupts its child processes", async () => {
   const { interrupter, runningCells, said } = newWatchdog();
   const cell = { id: 1, shell: 0 };
   runningCells.begin(cell);

@@ -9,6 +9,6 @@ it.each([
   ["averagePrize", "averagePrice"],
   ["xy", undefined],
   ["other", undefined],
-])("%s → %s", (name, similar) => {
+])("for the name %s, similarTo suggests %s", (name, similar) => {
   expect(similarTo(name, ["x", "words", "round", "averagePrice"])).toBe(similar);
 });

@@ -30,7 +30,7 @@ async function link(): Promise<{
 const leftovers = (): readonly string[] =>
   readdirSync(tmpdir()).filter((name) => name.startsWith("paxoslab-output-"));
 
-it("a burst of output keeps its order, and comes before what follows", async () => {
+it("Outgoing delivers a burst of output in order, before the message that follows it", async () => {
   const { outgoing, deliver } = await link();
   const sent = Array.from({ length: 5_000 }, (_, line) => ({ line }));
   for (const message of sent) outgoing.send(message, true);
@@ -45,7 +45,7 @@ it("a burst of output keeps its order, and comes before what follows", async () 
   expect(leftovers()).toEqual([]);
 });
 
-it("what was sent before a crash arrives, and the last lines of a cell that computes on", async () => {
+it("Outgoing delivers the end of a burst even if no further message follows", async () => {
   const { outgoing, deliver } = await link();
   const sent = Array.from({ length: 1_000 }, (_, line) => ({ line }));
   for (const message of sent) outgoing.send(message, true);
@@ -56,7 +56,7 @@ it("what was sent before a crash arrives, and the last lines of a cell that comp
   expect(received).toEqual(sent);
 });
 
-it("a message arrives once, even if V8 terminates the sender between its write and its bookkeeping", async () => {
+it("Outgoing sends no duplicate if V8 terminates it between a write and its bookkeeping", async () => {
   const { descriptor, deliver } = await link();
   const sender = `
     import { runInNewContext } from "node:vm";

@@ -3,7 +3,7 @@ import { RunningCells } from "../../../../src/notebook/kernel/worker/running-cel
 
 const inMainShell = (id: number) => ({ id, shell: 0 });
 
-it("lets only the cell that runs be terminated", () => {
+it("RunningCells marks only the running cell for termination", () => {
   const runningCells = new RunningCells();
   expect(runningCells.markForTermination(inMainShell(0)), "the thread still boots").toBe(false);
   runningCells.begin(inMainShell(0));
@@ -12,7 +12,7 @@ it("lets only the cell that runs be terminated", () => {
   expect(runningCells.markForTermination(inMainShell(0)), "again, if the first did not help").toBe(true);
 });
 
-it("tells the cell thread whether a termination is still to come", () => {
+it("RunningCells.end returns whether a termination is pending", () => {
   const watchdog = new RunningCells();
   const cellThread = new RunningCells(watchdog.buffer);
   cellThread.begin(inMainShell(7));
@@ -23,7 +23,7 @@ it("tells the cell thread whether a termination is still to come", () => {
   expect(watchdog.markForTermination(inMainShell(8)), "the cell is over").toBe(false);
 });
 
-it("keeps the shells apart, whatever the order in which their cells begin and end", async () => {
+it("RunningCells tracks the cells of different shells independently", async () => {
   const runningCells = new RunningCells();
   const long = { id: 5, shell: 0 };
   const short = { id: 6, shell: 31 };
@@ -41,14 +41,14 @@ it("keeps the shells apart, whatever the order in which their cells begin and en
   expect(await runningCells.isRunningWithin(0)).toBe(false);
 });
 
-it("wakes a waiter when a cell starts in any shell", async () => {
+it("RunningCells wakes a waiter when a cell starts in any shell", async () => {
   const runningCells = new RunningCells();
   const waiting = runningCells.isRunningWithin(10_000);
   runningCells.begin({ id: 0, shell: 3 });
   expect(await waiting).toBe(true);
 });
 
-it("lets the watchdog wait for a cell's outcome, and detect a busy thread", async () => {
+it("RunningCells lets the watchdog wait for a cell's outcome and detect a busy thread", async () => {
   const runningCells = new RunningCells();
   runningCells.begin(inMainShell(3));
   expect(await runningCells.isReportedWithin(inMainShell(3), 5)).toBe(false);

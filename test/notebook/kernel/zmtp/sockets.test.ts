@@ -39,7 +39,7 @@ function dealer(address: string, routingId?: string): Dealer {
 
 const texts = (frames: readonly Uint8Array[]): readonly string[] => frames.map(String);
 
-it("a router answers each client by its name", async () => {
+it("Router routes each reply by the client's identity", async () => {
   const router: Router = new Router(([sender, ...frames]) => {
     router.send([sender!, Buffer.from("re:"), ...frames]);
   });
@@ -54,7 +54,7 @@ it("a router answers each client by its name", async () => {
   expect(router.send([Buffer.from("nobody"), Buffer.from("?")])).toBe(false);
 });
 
-it("a client that connects again is reached at its last connection", async () => {
+it("Router sends to the latest connection of a client that has reconnected", async () => {
   const heard: string[] = [];
   const router = new Router(([sender]) => heard.push(String(sender)));
   const address = await bound(router);
@@ -67,7 +67,7 @@ it("a client that connects again is reached at its last connection", async () =>
   expect(texts(await again.receive())).toEqual(["here"]);
 });
 
-it("a router that sends back what it gets is a heartbeat", async () => {
+it("an echoing Router serves as the heartbeat for a ZeroMQ REQ socket", async () => {
   const heart: Router = new Router((frames) => heart.send(frames));
   const client = new Request({ linger: 0 });
   onTestFinished(() => client.close());
@@ -78,7 +78,7 @@ it("a router that sends back what it gets is a heartbeat", async () => {
   }
 });
 
-it("a publisher sends what begins like the topic of a subscription", async () => {
+it("Publisher matches subscriptions by topic prefix", async () => {
   const topics: string[] = [];
   const publisher = new Publisher((topic) => topics.push(String(topic)));
   const subscriber = new Subscriber({ linger: 0 });
@@ -93,7 +93,7 @@ it("a publisher sends what begins like the topic of a subscription", async () =>
   ]);
 });
 
-it("messages that can wait come together with the next one, in their order, or soon", async () => {
+it("Publisher delivers deferred messages in order, even if no other message follows", async () => {
   const publisher = new Publisher(() => undefined);
   const subscriber = new Subscriber({ linger: 0 });
   onTestFinished(() => subscriber.close());
@@ -119,7 +119,7 @@ function connector(address: string, role: ConstructorParameters<typeof Connector
   return { socket, heard };
 }
 
-it("our dealer keeps its messages until ZeroMQ's router is there, and is answered by its name", async () => {
+it("our DEALER queues messages until ZeroMQ's router binds, and gets replies by identity", async () => {
   const address = await freeAddress();
   const { socket, heard } = connector(address, { type: "DEALER", id: "āshā" });
   const long = "c".repeat(70_000);
@@ -134,7 +134,7 @@ it("our dealer keeps its messages until ZeroMQ's router is there, and is answere
   await expect.poll(() => heard).toEqual([["", long]]);
 });
 
-it("our subscriber hears all topics of ZeroMQ's publisher", async () => {
+it("our subscriber receives all topics from ZeroMQ's publisher", async () => {
   const publisher = new XPublisher({ linger: 0 });
   onTestFinished(() => publisher.close());
   await publisher.bind("tcp://127.0.0.1:*");
@@ -185,13 +185,13 @@ function framesIn(chunks: readonly Buffer[], maxBytes = 1_000): readonly Frame[]
   return frames;
 }
 
-it("a short frame has two bytes in front, a long one nine", () => {
+it("encodeMessage writes a 2-byte header for a short frame and a 9-byte header for a long one", () => {
   expect(Buffer.concat(encodeMessage([Buffer.from("hi"), Buffer.alloc(300)])).subarray(0, 13)).toEqual(
     Buffer.from([1, 2, 0x68, 0x69, 2, 0, 0, 0, 0, 0, 0, 1, 44]),
   );
 });
 
-it("frames arrive as they were sent, however the stream is cut", () => {
+it("ZMTP frames are decoded intact, however the stream is chunked", () => {
   always(
     fc.property(
       fc.array(fc.uint8Array({ maxLength: 400 }), { minLength: 1 }),
@@ -211,14 +211,14 @@ it("frames arrive as they were sent, however the stream is cut", () => {
   );
 });
 
-it("a frame that is too large is refused before it has arrived", () => {
+it("an oversized ZMTP frame is rejected from its header alone", () => {
   const [header = Buffer.alloc(0)] = encodeMessage([Buffer.alloc(2_000)]);
   expect(() => framesIn([Buffer.from(header)])).toThrowErrorMatchingInlineSnapshot(
     `[RangeError: A frame of 2000 bytes is too large.]`,
   );
 });
 
-it("what cannot become a greeting is known by its first bytes", () => {
+it("isGreeting accepts every prefix of a valid greeting, and rejects HTTP and CURVE", () => {
   for (let length = 1; length <= greeting.length; length += 1) {
     expect(isGreeting(greeting.subarray(0, length))).toBe(true);
   }

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { widgetData, WidgetState } from "../../../../../src/notebook/kernel/worker/comms.ts";
 
-it("state with an _esm module defaults to anywidget", () => {
+it("widgetData defaults to anywidget for state with an _esm module", () => {
   expect(widgetData({ state: { _esm: "", count: 0 } })).toMatchObject({
     state: { _model_module: "anywidget", _view_name: "AnyView", count: 0 },
     buffer_paths: [],
@@ -10,7 +10,7 @@ it("state with an _esm module defaults to anywidget", () => {
   expect(widgetData(slider)).toEqual(slider);
 });
 
-it("binary values are kept where they belong, until they are replaced", () => {
+it("WidgetState keeps binary buffers at their paths until an update replaces them", () => {
   const widget = new WidgetState();
   const [first, second] = [Uint8Array.of(1), Uint8Array.of(2)];
   widget.apply({ state: { a: { list: [null] }, n: 1 }, buffer_paths: [["a", "list", 0], ["b"]] }, [

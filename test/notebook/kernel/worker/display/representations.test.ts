@@ -15,8 +15,8 @@ async function shown(value: unknown): Promise<Readonly<Record<string, unknown>>>
   return bundle?.data ?? {};
 }
 
-describe("what shows itself, by its shape alone", () => {
-  it("drawings as text, on their own or as `svg` of an object", async () => {
+describe("render picks a rich display by duck typing", () => {
+  it("SVG strings, alone or in an `svg` property", async () => {
     expect(await shown(svg)).toMatchObject({
       "image/svg+xml": svg,
       "text/markdown": expect.stringContaining(`base64,${btoa(svg)}">`),
@@ -28,7 +28,7 @@ describe("what shows itself, by its shape alone", () => {
     );
   });
 
-  it("elements of a document", async () => {
+  it("DOM elements", async () => {
     class Element {
       get outerHTML(): string {
         return "<p>1 &lt; 2</p>";
@@ -43,7 +43,7 @@ describe("what shows itself, by its shape alone", () => {
     ]);
   });
 
-  it("canvases, whether they give a URL or bytes, at once or later", async () => {
+  it("canvases with toDataURL, or a synchronous or asynchronous toBuffer", async () => {
     for (const canvas of [
       { toDataURL: () => `data:image/png;base64,${png}` },
       { toBuffer: () => Buffer.from(png, "base64") },
@@ -63,7 +63,7 @@ describe("what shows itself, by its shape alone", () => {
     expect((await shown(spec))[mime]).toMatchObject({ data: { values: [{ votes: 3 }] } });
   });
 
-  it("figures of Plotly's, with typed arrays", async () => {
+  it("Plotly figures, including typed arrays", async () => {
     const data = [{ type: "bar", y: Float32Array.of(1, 2) }];
     const plotly = "application/vnd.plotly.v1+json";
     expect((await shown({ data }))[plotly]).toEqual({
@@ -91,7 +91,7 @@ describe("what shows itself, by its shape alone", () => {
     );
   });
 
-  it("tables with all their rows, up to a limit, and with text that stays text", async () => {
+  it("tables, with all rows up to a limit and with markup kept as text", async () => {
     const dataOf = async (rows: unknown) => tableIn((await shown(rows))["text/html"] as string)?.data;
     const late = [...Array.from({ length: 60 }, () => ({ a: 1 })), { a: 2, b: "</script>" }];
     expect((await dataOf(late))?.rows.at(-1)).toEqual(["2", "</script>"]);
@@ -102,7 +102,7 @@ describe("what shows itself, by its shape alone", () => {
     expect([whole?.rows.length, whole?.isAtLimit]).toEqual([30_000, false]);
   });
 
-  it("charts that make their specification themselves", async () => {
+  it("charts with a toSpec method", async () => {
     const specification = { $schema: "https://vega.github.io/schema/vega-lite/v5.json", mark: "bar" };
     const chart = { data: Symbol("inner"), toSpec: () => specification };
     const bundle = await shown(chart);
@@ -111,7 +111,7 @@ describe("what shows itself, by its shape alone", () => {
     expect(Object.keys(await shown({ toSpec: () => "no chart" }))).toEqual(["text/plain"]);
   });
 
-  it("tables of Arrow's, and web addresses", async () => {
+  it("Arrow tables and URLs", async () => {
     const columns = [
       [1, 2],
       ["a", "<b>"],
@@ -130,7 +130,7 @@ describe("what shows itself, by its shape alone", () => {
     );
   });
 
-  it("promises of any of these, if they resolve quickly", async () => {
+  it("promises of displayable values, if they resolve quickly", async () => {
     expect(await shown(new Promise((resolve) => setTimeout(resolve, 10, svg)))).toHaveProperty([
       "image/svg+xml",
     ]);
@@ -140,12 +140,12 @@ describe("what shows itself, by its shape alone", () => {
 });
 
 it.each([
-  ["text that speaks of drawings", "<svg is an element"],
+  ["a string that only starts like SVG", "<svg is an element"],
   ["data of another kind", { data: [{ type: "articles", id: 1 }], layout: {} }],
   ["a schema of another kind", { $schema: "https://json-schema.org/draft/2020-12/schema" }],
-  ["bytes that are no picture", { toBuffer: () => Buffer.from("id") }],
+  ["bytes that are not an image", { toBuffer: () => Buffer.from("id") }],
   [
-    "what throws whenever it is asked",
+    "an object whose members throw",
     {
       get outerHTML(): string {
         throw new Error("no");
@@ -155,9 +155,9 @@ it.each([
       },
     },
   ],
-  ["a proxy that answers everything", new Proxy({}, { get: () => () => 42 })],
+  ["a proxy that has every method", new Proxy({}, { get: () => () => 42 })],
   [
-    "a proxy that answers nothing",
+    "a proxy whose traps throw",
     new Proxy(
       {},
       {
@@ -170,8 +170,8 @@ it.each([
       },
     ),
   ],
-  ["an address that runs code", new URL("javascript:alert(1)")],
-])("%s is shown as text, without a complaint", async (_, value) => {
+  ["a javascript: URL", new URL("javascript:alert(1)")],
+])("render falls back to plain text, without an error, for %s", async (_, value) => {
   const { bundle, failure } = await render(value);
   expect([Object.keys(bundle?.data ?? {}), failure]).toEqual([["text/plain"], undefined]);
 });

@@ -33,7 +33,9 @@ function isLibrary(id: string): boolean {
 
 const sources = globSync("src/**/*.ts")
   .map((file) => file.replaceAll("\\", "/"))
-  .filter((file) => !/^src\/(?:programs\/lab\/client|engine\/check\/assembly)\/|\.d\.ts$/.test(file));
+  .filter(
+    (file) => !/^src\/(?:programs\/lab\/client|engine\/check\/assembly|api\/compat)\/|\.d\.ts$/.test(file),
+  );
 
 /**
  * The layers of pure computation. Programs and cells use hundreds of their modules at once, and Node takes almost a
@@ -41,7 +43,7 @@ const sources = globSync("src/**/*.ts")
  * engine and the course, and each exercise; the files of their modules only pass on what that one exports.
  */
 const isComputation = (file: string): boolean =>
-  /^src\/(?:api\/(?!study)|text\/|protocols\/|engine\/|course\/)/.test(file);
+  /^src\/(?:api\/(?!(?:compat\/)?study)|text\/|protocols\/|engine\/|course\/)/.test(file);
 
 function chunkOf(id: string): string | null {
   const [layer, folder = "", inner] = relative(join(import.meta.dirname, "src"), id).split(sep);

@@ -36,7 +36,7 @@ const built = {
  * of a getter, which slows searches and simulations. In watch mode Vite must load them, to see changes.
  */
 const pureLayers = process.argv.includes("run")
-  ? [/\/src\/(?:api(?!\/study|\/vitest)|text|protocols|engine|course)\//]
+  ? [/\/src\/(?:api(?!(?:\/compat)?\/study|\/vitest)|text|protocols|engine|course)\//]
   : [];
 
 /** Projects say how a file is run, not when: test/kinds.ts decides that. */

@@ -1,13 +1,17 @@
-/** Reads the files of src/api, without resolving their imports. */
+/** Reads the files of src/api, without compiling them. */
 import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import ts from "typescript-5";
 import { entryFiles } from "../source-of.ts";
 
-export const headings = ["Supported", "Used by the course", "Deprecated"] as const;
+export const headings = ["Supported", "Used by the course", "Deprecated", "Internal"] as const;
 
 export interface Listed {
   readonly name: string;
   readonly heading: string;
+  /** The text of the doc comment before the name, or the empty string. */
+  readonly tag: string;
+  readonly path: string;
 }
 
 function listedIn(path: string): readonly Listed[] {
@@ -17,6 +21,8 @@ function listedIn(path: string): readonly Listed[] {
   return file.statements.flatMap((statement) => {
     heading = /^\/\/ (.*)/m.exec(text.slice(statement.pos, statement.getStart(file)))?.[1] ?? heading;
     if (ts.isImportDeclaration(statement) && statement.importClause === undefined) return [];
+    const wholeModule = /^export \* from "(.*)"/.exec(statement.getText(file))?.[1];
+    if (wholeModule !== undefined) return listedIn(join(dirname(path), wholeModule));
     if (
       !ts.isExportDeclaration(statement) ||
       !statement.exportClause ||
@@ -25,7 +31,12 @@ function listedIn(path: string): readonly Listed[] {
       throw new Error(`${path} may only re-export by name, but has: ${statement.getText(file)}`);
     if (!headings.some((known) => known === heading))
       throw new Error(`${path} has the unknown heading "${heading}".`);
-    return statement.exportClause.elements.map(({ name }) => ({ name: name.text, heading }));
+    return statement.exportClause.elements.map((element) => ({
+      name: element.name.text,
+      heading,
+      tag: /\/\*\* (.*) \*\//.exec(element.getFullText(file))?.[1] ?? "",
+      path,
+    }));
   });
 }
 
@@ -33,3 +44,7 @@ function listedIn(path: string): readonly Listed[] {
 export const listed: ReadonlyMap<string, readonly Listed[]> = new Map(
   [...entryFiles].map(([specifier, path]) => [specifier, listedIn(path)]),
 );
+
+/** Whether an entry point only repeats the names of others. */
+export const isRepeat = (specifier: string): boolean =>
+  /^paxoslab(?:$|\/protocols\/(?:core|properties|raft\/))/.test(specifier);

@@ -1,11 +1,11 @@
 import { globSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, sep } from "node:path";
 import ts from "typescript-5";
 import { describe, expect, it } from "vitest";
 import { readNotebook } from "../../src/notebook/ipynb/index.ts";
 import { entryFiles } from "../source-of.ts";
-import { listed } from "./entry-file.ts";
-import { resolveExports, root, serviceFor } from "./program.ts";
+import { isRepeat, listed } from "./entry-file.ts";
+import { isInternalField, mentionedBy, resolveExports, root, serviceFor } from "./program.ts";
 
 const { checker, symbols } = resolveExports([...listed.keys()]);
 const exported = [...listed].flatMap(([specifier, names]) => names.map((one) => ({ ...one, specifier })));
@@ -15,9 +15,21 @@ const label = ({ specifier, name }: { specifier: string; name: string }): string
 const filesMatching = (...patterns: string[]): string[] =>
   globSync(patterns, { cwd: root }).map((file) => join(root, file));
 
+const isInCompat = (path: string): boolean => path.startsWith(join(root, "src/api/compat", sep));
+
 describe("entry points", () => {
-  it("are exactly the files of src/api", () => {
-    expect([...entryFiles.values()].toSorted()).toEqual(filesMatching("src/api/**/*.ts").toSorted());
+  it("are exactly the files of src/api outside compat", () => {
+    const files = filesMatching("src/api/**/*.ts").filter((file) => !isInCompat(file));
+    expect([...entryFiles.values()].toSorted()).toEqual(files.toSorted());
+  });
+
+  it("keep their deprecated and internal names, and no others, in src/api/compat with a matching tag", () => {
+    const misplaced = exported.filter(({ heading, tag, path }) =>
+      heading === "Deprecated" || heading === "Internal"
+        ? !isInCompat(path) || !tag.startsWith(`@${heading.toLowerCase()}`)
+        : isInCompat(path) || tag !== "",
+    );
+    expect(misplaced.map(label)).toEqual([]);
   });
 
   it.each([...listed.keys()])("%s has at run time exactly the values that it declares", async (specifier) => {
@@ -41,18 +53,32 @@ describe("entry points", () => {
     );
   });
 
-  it("no index file passes on a whole module", () => {
-    const files = filesMatching("src/**/{index,browser}.ts");
+  it("are the only index files that use `export *`", () => {
+    const files = filesMatching("src/!(api)/**/{index,browser}.ts");
+    expect(files).not.toEqual([]);
     expect(files.filter((file) => /^export (?:type )?\*/m.test(readFileSync(file, "utf8")))).toEqual([]);
   });
 });
 
 describe("the supported API", () => {
-  it("has a doc comment for every name", () => {
-    const bare = supported.filter(
-      ({ specifier, name }) => symbolOf(specifier, name).getDocumentationComment(checker).length === 0,
-    );
-    expect(bare.map(label)).toEqual([]);
+  const symbolsOf = (names: typeof exported): Set<ts.Symbol> =>
+    new Set(names.map(({ specifier, name }) => symbolOf(specifier, name)));
+  const reached = symbolsOf(supported);
+  for (const symbol of reached)
+    for (const other of mentionedBy(checker, symbol, isInternalField)) reached.add(other);
+
+  it("mentions no export in its signatures that is not itself supported", () => {
+    const documented = symbolsOf(supported.filter(({ specifier }) => !isRepeat(specifier)));
+    const leaks = exported.filter(({ specifier, name }) => {
+      const symbol = symbolOf(specifier, name);
+      return reached.has(symbol) && !documented.has(symbol);
+    });
+    expect(leaks.map(label)).toEqual([]);
+  });
+
+  it("has a doc comment for every name, and for every type that its signatures mention", () => {
+    const bare = [...reached].filter((symbol) => symbol.getDocumentationComment(checker).length === 0);
+    expect(bare.map((symbol) => checker.getFullyQualifiedName(symbol))).toEqual([]);
   });
 
   it("has examples that compile", () => {
@@ -116,22 +142,49 @@ describe("deprecated names", () => {
     expect(new Set(marked)).toEqual(new Set(deprecated));
   });
 
-  it("are not imported by any lesson, exercise stub, solution or page of the manual", async () => {
-    const notebooks = await Promise.all(
-      filesMatching("notebooks/*.ipynb").map(async (file) => readNotebook(file)),
+  it("each name a replacement that is exported and not deprecated", () => {
+    const current = new Set(exported.filter(({ heading }) => heading !== "Deprecated").map(label));
+    const stranded = exported.filter(({ heading, tag, specifier }) => {
+      const [, name = "", from = specifier] = /^@deprecated Use `(\w+)`(?: from `(.+)`)?\.$/.exec(tag) ?? [];
+      return heading === "Deprecated" && !current.has(label({ specifier: from, name }));
+    });
+    expect(stranded.map((one) => `${label(one)}: ${one.tag}`)).toEqual([]);
+  });
+});
+
+/** The labels of the names that a file imports from the package, directly or through a namespace. */
+async function importsOf(file: string): Promise<readonly string[]> {
+  const text = file.endsWith(".ipynb")
+    ? (await readNotebook(file)).cells.map(({ source }) => source).join("\n")
+    : readFileSync(file, "utf8");
+  const imports = text.matchAll(/import (?:type )?(?:\{([^}]*)\}|\* as (\w+)) from "(paxoslab[^"]*)"/g);
+  return [...imports].flatMap(([, list, namespace, specifier]) => {
+    const names =
+      list?.matchAll(/(?:^|,)\s*(?:type )?(\w+)/g) ??
+      text.matchAll(new RegExp(`\\b${namespace}\\.(\\w+)`, "g"));
+    return Array.from(names, ([, name]) => `${specifier} ${name}`);
+  });
+}
+
+describe("lessons, exercises, solutions and the manual", () => {
+  const files = filesMatching("notebooks/*.ipynb", "README.md", "{docs,exercises,solutions}/**/*.{md,ts,js}");
+  const importedBy = async (some: readonly string[]): Promise<typeof exported> => {
+    const labels = new Set((await Promise.all(some.map(importsOf))).flat());
+    return exported.filter((one) => labels.has(label(one)));
+  };
+
+  it("import no deprecated or internal name, except in an exercise's tests", async () => {
+    const imported = await importedBy(files.filter((file) => !file.endsWith(".test.ts")));
+    expect(imported.map(label)).toContain("paxoslab/figures show");
+    expect(imported.filter(({ path }) => isInCompat(path)).map(label)).toEqual([]);
+  });
+
+  it('import every name that is listed under "Used by the course"', async () => {
+    const used = new Set((await importedBy(files)).map(({ specifier, name }) => symbolOf(specifier, name)));
+    const unused = exported.filter(
+      ({ heading, specifier, name }) =>
+        heading === "Used by the course" && !used.has(symbolOf(specifier, name)),
     );
-    const texts = [
-      ...notebooks.flatMap(({ cells }) => cells.map(({ source }) => source)),
-      ...filesMatching("README.md", "{docs,exercises,solutions}/**/*.{md,ts,js}")
-        .filter((file) => !file.endsWith(".test.ts"))
-        .map((file) => readFileSync(file, "utf8")),
-    ];
-    const imported = texts
-      .flatMap((text) => [...text.matchAll(/import (?:type )?\{([^}]*)\} from "(paxoslab[^"]*)"/g)])
-      .flatMap(([, names, specifier]) =>
-        names!.split(",").map((name) => `${specifier} ${/(?:type )?(\w+)/.exec(name)?.[1]}`),
-      );
-    expect(imported).toContain("paxoslab/figures show");
-    expect(imported.filter((one) => deprecated.includes(one))).toEqual([]);
+    expect(unused.map(label)).toEqual([]);
   });
 });

@@ -55,3 +55,29 @@ export function resolveExports(specifiers: readonly string[]): Resolved {
   });
   return { checker, symbols: new Map(symbols) };
 }
+
+/** Whether a node is a field that only the package itself uses, although its type is public. */
+export const isInternalField = (node: ts.Node): boolean =>
+  ts.isPropertySignature(node) && ts.getJSDocTags(node).some(({ tagName }) => tagName.text === "internal");
+
+/** The top-level declarations of this package that a symbol's declarations mention. */
+export function mentionedBy(
+  checker: ts.TypeChecker,
+  { declarations = [] }: ts.Symbol,
+  skips?: (node: ts.Node) => boolean,
+): readonly ts.Symbol[] {
+  const found: ts.Symbol[] = [];
+  const visit = (node: ts.Node): void => {
+    if (skips?.(node) === true) return;
+    const named = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
+    const symbol = named && named.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(named) : named;
+    const declaration = symbol?.declarations?.[0];
+    if (symbol && declaration?.getSourceFile().fileName.startsWith(`${root}/dist/`)) {
+      const statement = ts.isVariableDeclaration(declaration) ? declaration.parent.parent : declaration;
+      if (statement.parent !== undefined && ts.isSourceFile(statement.parent)) found.push(symbol);
+    }
+    node.forEachChild(visit);
+  };
+  declarations.forEach(visit);
+  return found;
+}

@@ -1,8 +1,8 @@
 /** Lists the signature of every export of the built package, and of every type that those signatures reach. */
 import { join } from "node:path";
 import ts from "typescript-5";
-import { headings, listed } from "./entry-file.ts";
-import { resolveExports, root } from "./program.ts";
+import { headings, isRepeat, listed } from "./entry-file.ts";
+import { mentionedBy, resolveExports } from "./program.ts";
 
 export const reportFile = join(import.meta.dirname, "report.txt");
 
@@ -36,26 +36,9 @@ function signatureOf({ declarations = [] }: ts.Symbol): string {
     .replaceAll(/\s+/g, " ");
 }
 
-/** The top-level declarations of this package that a symbol's declarations mention. */
-function mentionedBy(checker: ts.TypeChecker, { declarations = [] }: ts.Symbol): readonly ts.Symbol[] {
-  const found: ts.Symbol[] = [];
-  const visit = (node: ts.Node): void => {
-    const named = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
-    const symbol = named && named.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(named) : named;
-    const declaration = symbol?.declarations?.[0];
-    if (symbol && declaration?.getSourceFile().fileName.startsWith(`${root}/dist/`)) {
-      const statement = ts.isVariableDeclaration(declaration) ? declaration.parent.parent : declaration;
-      if (statement.parent !== undefined && ts.isSourceFile(statement.parent)) found.push(symbol);
-    }
-    node.forEachChild(visit);
-  };
-  declarations.forEach(visit);
-  return found;
-}
-
 /** Entry points that others repeat come first, so that a signature appears under its usual entry point. */
 const rank = (specifier: string): number => {
-  if (/^paxoslab(?:$|\/protocols\/(?:core|properties|raft\/))/.test(specifier)) return 3;
+  if (isRepeat(specifier)) return 3;
   if (/^paxoslab\/(?:core|properties)$/.test(specifier)) return 0;
   return specifier.startsWith("paxoslab/protocols/") ? 1 : 2;
 };

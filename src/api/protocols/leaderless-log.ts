@@ -1,18 +1,4 @@
 // Used by the course
-export {
-  type Batch,
-  type Batching,
-  type BatchingInput,
-  type Command,
-  soundBatching,
-} from "../../protocols/leaderless-log/index.ts";
+export type { Batch, BatchingInput, Command } from "../../protocols/leaderless-log/index.ts";
 
-// Deprecated
-export {
-  /** @deprecated Internal. */ type Configuration,
-  /** @deprecated Internal. */ type Decision,
-  /** @deprecated Internal. */ leaderlessLog,
-  /** @deprecated Internal. */ type LeaderlessLog,
-  /** @deprecated Internal. */ type NodeState,
-  /** @deprecated Internal. */ type Slot,
-} from "../../protocols/leaderless-log/index.ts";
+export * from "../compat/protocols/leaderless-log.ts";

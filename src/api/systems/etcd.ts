@@ -1,44 +1,4 @@
 // Used by the course
-export {
-  ask,
-  etcd,
-  members,
-  quorumLost,
-  quorumLostBars,
-  staleList,
-  store,
-  type Store,
-} from "../../course/systems/etcd/index.ts";
+export { quorumLost, quorumLostBars, staleList } from "../../course/systems/etcd/index.ts";
 
-// Deprecated
-export {
-  /** @deprecated Internal. */ type Answer,
-  /** @deprecated Internal. */ type Change,
-  /** @deprecated Internal. */ type Clients,
-  /** @deprecated Internal. */ controller,
-  /** @deprecated Internal. */ type Editor,
-  /** @deprecated Internal. */ editors,
-  /** @deprecated Internal. */ type Editors,
-  /** @deprecated Internal. */ type Entry,
-  /** @deprecated Internal. */ type Etcd,
-  /** @deprecated Internal. */ keepAlive,
-  /** @deprecated Internal. */ kubernetes,
-  /** @deprecated Internal. */ type Kubernetes,
-  /** @deprecated Internal. */ type Message,
-  /** @deprecated Internal. */ type Program,
-  /** @deprecated Internal. */ type Programs,
-  /** @deprecated Internal. */ type PumpSpan,
-  /** @deprecated Internal. */ type Question,
-  /** @deprecated Internal. */ quorumLostMoments,
-  /** @deprecated Internal. */ type QuorumLostOptions,
-  /** @deprecated Internal. */ type QuorumLostSummary,
-  /** @deprecated Internal. */ type Running,
-  /** @deprecated Internal. */ type Spec,
-  /** @deprecated Internal. */ specOf,
-  /** @deprecated Internal. */ type StaleListOptions,
-  /** @deprecated Internal. */ type StaleListSummary,
-  /** @deprecated Internal. */ type StoreCommand,
-  /** @deprecated Internal. */ type StoreResult,
-  /** @deprecated Internal. */ watchEvery,
-  /** @deprecated Internal. */ withEntry,
-} from "../../course/systems/etcd/index.ts";
+export * from "../compat/systems/etcd.ts";

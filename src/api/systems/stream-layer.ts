@@ -1,35 +1,4 @@
 // Used by the course
 export { managersFail, twoOfThreeScene } from "../../course/systems/stream-layer/index.ts";
 
-// Deprecated
-export {
-  /** @deprecated Internal. */ type Acknowledged,
-  /** @deprecated Internal. */ acknowledgedStays,
-  /** @deprecated Internal. */ type Block,
-  /** @deprecated Internal. */ type CopyMessage,
-  /** @deprecated Internal. */ type DataMessage,
-  /** @deprecated Internal. */ type Extent,
-  /** @deprecated Internal. */ type ExtentNode,
-  /** @deprecated Internal. */ type Hosted,
-  /** @deprecated Internal. */ type ManagerCommand,
-  /** @deprecated Internal. */ type ManagerNode,
-  /** @deprecated Internal. */ type ManagerResult,
-  /** @deprecated Internal. */ type Managers,
-  /** @deprecated Internal. */ managerService,
-  /** @deprecated Internal. */ type ManagerState,
-  /** @deprecated Internal. */ type Pending,
-  /** @deprecated Internal. */ type Replica,
-  /** @deprecated Internal. */ type Replicas,
-  /** @deprecated Internal. */ type Sealed,
-  /** @deprecated Internal. */ type Sealing,
-  /** @deprecated Internal. */ type SealMessage,
-  /** @deprecated Internal. */ type StreamConfiguration,
-  /** @deprecated Internal. */ streamDay,
-  /** @deprecated Internal. */ type StreamDay,
-  /** @deprecated Internal. */ type StreamDayOptions,
-  /** @deprecated Internal. */ streamLayer,
-  /** @deprecated Internal. */ type StreamLayer,
-  /** @deprecated Internal. */ streamNodes,
-  /** @deprecated Internal. */ type StreamRules,
-  /** @deprecated Internal. */ type Writer,
-} from "../../course/systems/stream-layer/index.ts";
+export * from "../compat/systems/stream-layer.ts";

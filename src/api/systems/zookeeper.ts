@@ -1,44 +1,4 @@
 // Used by the course
-export {
-  ask,
-  clientElection,
-  servers,
-  wakingUp,
-  watchedConfiguration,
-} from "../../course/systems/zookeeper/index.ts";
+export { watchedConfiguration } from "../../course/systems/zookeeper/index.ts";
 
-// Deprecated
-export {
-  /** @deprecated Internal. */ type Answer,
-  /** @deprecated Internal. */ type Candidate,
-  /** @deprecated Internal. */ candidates,
-  /** @deprecated Internal. */ type Clients,
-  /** @deprecated Internal. */ type Configuration,
-  /** @deprecated Internal. */ type Connections,
-  /** @deprecated Internal. */ type Election,
-  /** @deprecated Internal. */ type ElectionOptions,
-  /** @deprecated Internal. */ type ElectionSummary,
-  /** @deprecated Internal. */ ensemble,
-  /** @deprecated Internal. */ followers,
-  /** @deprecated Internal. */ leaderCrashesAt,
-  /** @deprecated Internal. */ type Message,
-  /** @deprecated Internal. */ ownersIn,
-  /** @deprecated Internal. */ ping,
-  /** @deprecated Internal. */ type Question,
-  /** @deprecated Internal. */ type Read,
-  /** @deprecated Internal. */ sequenceOf,
-  /** @deprecated Internal. */ serverFront,
-  /** @deprecated Internal. */ serverOf,
-  /** @deprecated Internal. */ type WatchedNode,
-  /** @deprecated Internal. */ type WatchingOptions,
-  /** @deprecated Internal. */ type WatchingSummary,
-  /** @deprecated Internal. */ watchOnce,
-  /** @deprecated Internal. */ type WatchRules,
-  /** @deprecated Internal. */ type Znode,
-  /** @deprecated Internal. */ type ZnodeCommand,
-  /** @deprecated Internal. */ type ZnodeResult,
-  /** @deprecated Internal. */ znodes,
-  /** @deprecated Internal. */ type Znodes,
-  /** @deprecated Internal. */ type ZooKeeper,
-  /** @deprecated Internal. */ zookeeperRoles,
-} from "../../course/systems/zookeeper/index.ts";
+export * from "../compat/systems/zookeeper.ts";

@@ -79,6 +79,7 @@ export interface Comparison<P extends Point = Point, M extends Measures = Measur
   readonly measures: { readonly [K in keyof M]: MeasureComparison };
 }
 
+/** How two designs differ in one measure, estimated from pairs of runs with the same seed. */
 export interface MeasureComparison {
   /** The number of seeds for which both designs produced a value. */
   readonly pairs: number;

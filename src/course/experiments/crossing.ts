@@ -2,6 +2,7 @@ import type { Measures, Point, Value } from "./experiment.ts";
 import { estimateMean } from "./statistics/summary.ts";
 import type { Sweep } from "./sweep.ts";
 
+/** Selects the two curves of a sweep that `crossing` intersects. */
 export interface CrossingOptions<P extends Point, M extends Measures> {
   /** `x` is a numeric parameter, and `y` is the measure to compare. */
   readonly x: keyof P & string;

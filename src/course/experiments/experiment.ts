@@ -1,8 +1,10 @@
+/** The value of a parameter. */
 export type Value = string | number | boolean;
 
 /** A point of the parameter grid, with one value for each parameter. */
 export type Point = Readonly<Record<string, Value>>;
 
+/** A quantity that each run of an experiment measures. */
 export interface Measure {
   /** The label of an axis, without its unit: "time to decide". */
   readonly title: string;
@@ -129,12 +131,14 @@ export interface Spread<P extends string = string, M extends string = string> ex
   readonly xScale?: "linear" | "log";
 }
 
+/** The labels that every kind of plot has. */
 interface Titled<P extends string> {
   readonly title: string;
   /** Labels and units of parameters; by default their names in the code. */
   readonly words?: { readonly [K in P]?: ParameterWords };
 }
 
+/** The label and unit of a parameter in a figure. */
 export interface ParameterWords {
   readonly title: string;
   readonly unit?: string;

@@ -41,6 +41,7 @@ export interface Plan<P extends Point = Point, M extends Measures = Measures> {
   readonly runs: readonly PlannedRun<P>[];
 }
 
+/** The parameters and the seed, which together determine one run of a sweep. */
 export interface PlannedRun<P extends Point = Point> {
   readonly parameters: P;
   readonly seed: number;
@@ -237,6 +238,7 @@ function isObject(candidate: unknown): candidate is Readonly<Record<string, unkn
 /** A run with its outcome. */
 export type RunResult<P extends Point = Point, M extends Measures = Measures> = PlannedRun<P> & Outcome<M>;
 
+/** The measurements of a run, or the reason why it has none. */
 export type Outcome<M extends Measures = Measures> =
   | { readonly measures: Measured<M> }
   /** A one-line message if the run threw an exception or returned invalid measurements. */

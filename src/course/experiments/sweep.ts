@@ -40,6 +40,7 @@ export interface Heading<P extends Point = Point, M extends Measures = Measures>
   readonly code: Code | null;
 }
 
+/** Identifies the code that produced a sweep. */
 export interface Code {
   /** The version of this package. */
   readonly paxoslab: string;

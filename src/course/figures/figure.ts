@@ -16,6 +16,7 @@ export interface PlotlyFigure {
   readonly config: Partial<Config>;
 }
 
+/** A figure that is rendered as SVG, with a version in plain text for terminals. */
 interface Drawing<Kind extends string> {
   readonly kind: Kind;
   readonly title: string;
@@ -43,6 +44,7 @@ export interface LogFigure extends Drawing<"log"> {}
 /** A tree of blocks, each linked to its parent. */
 export interface TreeFigure extends Drawing<"tree"> {}
 
+/** A figure of rows and columns, as `table` returns it. */
 export interface TableFigure {
   readonly kind: "table";
   readonly title: string;
@@ -51,4 +53,5 @@ export interface TableFigure {
   readonly rows: readonly (readonly Cell[])[];
 }
 
+/** The contents of one cell of a table. */
 export type Cell = string | number;

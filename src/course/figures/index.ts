@@ -115,7 +115,7 @@ export type {
 } from "./playback/data.ts";
 export { diagramMime, type Diagram, tipStyle } from "./diagram.ts";
 export { describeChanges, describeResult } from "./space-time/changes.ts";
-export { viewOf } from "./space-time/view.ts";
+export { type Milestone, viewOf } from "./space-time/view.ts";
 export { formatKnob, valueOf, knobMime } from "./knobs/knob.ts";
 export { treeStyle, historyStyle, ladderStyle, logStyle, narrowStyle, style } from "./styles.ts";
 export { judgedStyle, runsStyle, verdictStyle } from "./verdict-style.ts";
@@ -131,3 +131,4 @@ export {
 } from "./playback/trees.ts";
 export { element } from "./space-time/svg.ts";
 export { playbackHtml } from "./playback/html.ts";
+export type { HistoryFault } from "./history/view.ts";

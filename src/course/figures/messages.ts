@@ -19,6 +19,7 @@ export interface Flight {
   readonly end: FlightEnd;
 }
 
+/** What became of a message. */
 export type FlightEnd =
   | { readonly kind: "delivered"; readonly at: Time; readonly duplicate: boolean }
   | { readonly kind: "dropped"; readonly at: Time; readonly why: DropReason }
@@ -99,6 +100,7 @@ export interface MessageRole {
   readonly name?: string;
 }
 
+/** The part of the protocol to which a message belongs, which determines its colour. */
 export type Phase = NonNullable<MessageMeaning<never>["phase"]>;
 
 /** The role of each kind of message, by its `kind`. */

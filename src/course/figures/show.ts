@@ -2,6 +2,7 @@ import { displayOf, type MimeBundle } from "./mime.ts";
 import { isTrace, summary, table } from "./table.ts";
 import { isRecord } from "./words.ts";
 
+/** The options of `show`. */
 export interface ShowOptions {
   /** Default: the host in which the code is running. */
   readonly host?: Host;

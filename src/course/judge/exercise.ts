@@ -275,6 +275,6 @@ export interface FailingRun {
   readonly stepNumbers?: readonly number[];
   /** In a project, the calls, replies and faults of the run, in a few sentences. */
   readonly summary?: readonly string[];
-  /** The data for the player, which animates the run. Only a local check adds it, not the grader. */
+  /** The data for the player, which animates the run. Only a local check adds it, not the grader. @internal */
   readonly playback?: Playback;
 }

@@ -22,6 +22,7 @@ export interface Subject {
   restart?(): void;
 }
 
+/** The ways in which a solution can fail to give a valid answer. */
 export type MisbehaviourKind =
   /** The module could not be loaded, or does not export what it should. */
   | "does not load"

@@ -31,6 +31,7 @@ export interface Verdict {
   readonly questions: number;
 }
 
+/** The result of one check of an exercise. */
 export interface CaseResult {
   readonly name: string;
   readonly why: string;
@@ -43,6 +44,7 @@ export interface CaseResult {
   readonly hint?: number;
 }
 
+/** Whether a check passed and, if it did not, why. */
 export type Outcome =
   | { readonly kind: "passed" }
   /** The solution answered, and the answers are wrong. */
@@ -52,6 +54,7 @@ export type Outcome =
   /** Skipped because of an earlier fault or, with `isJudgeError`, given up because the check itself threw an error. */
   | { readonly kind: "not run"; readonly because: string; readonly isJudgeError?: true };
 
+/** Why a solution gave no valid answer, for example because it threw an exception. */
 export interface Fault {
   readonly kind: MisbehaviourKind;
   readonly sentence: string;

@@ -2,6 +2,7 @@ import type { Phrasebook, Protocol, ProtocolTypes, Time } from "../../protocols/
 import type { Milestone } from "../figures/space-time/view.ts";
 import type { KeyMoment, Turn } from "../scenarios/scene.ts";
 
+/** The options of `player`. With `you` and `ask`, the run becomes a game. */
 export interface PlayerOptions<V extends ProtocolTypes> {
   /** One sentence that says what the run shows or what goes wrong in it. */
   readonly title: string;

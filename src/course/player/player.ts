@@ -17,6 +17,7 @@ import { choicesFor, matchesInput, describeDeviation, type Choice } from "./turn
 
 /** A run that displays itself as an interactive player in notebooks, in the lab and in exported pages. */
 export interface PlayerView {
+  /** @internal */
   readonly playback: Playback;
 }
 

@@ -527,7 +527,7 @@ export {
   type SeededOptions,
   type Story,
 } from "./scenario.ts";
-export type { YourTurn, Moment, OtherStep, Turn } from "./scene.ts";
+export type { KeyMoment, YourTurn, Moment, OtherStep, Turn } from "./scene.ts";
 export { steadyNetwork, crash, restart, separate, reconnect, fiveMilliseconds } from "./schedule.ts";
 export {
   type DeskOptions,

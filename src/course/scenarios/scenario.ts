@@ -83,6 +83,7 @@ export interface MessageCounts {
   readonly dropped: number;
 }
 
+/** Counts the messages of each kind that were sent in a trace, and how many were dropped in all. */
 export function countMessages<V extends ProtocolTypes & { readonly message: { readonly kind: string } }>(
   trace: Trace<V>,
 ): MessageCounts {

@@ -87,6 +87,7 @@ export type OtherStep<V extends ProtocolTypes> =
   | Pick<Protocol<V>, "step">
   | ((moment: Moment<V>) => Transition<V>);
 
+/** The state and input of the learner's node when a game asks its question. */
 export interface Moment<V extends ProtocolTypes> {
   readonly state: V["state"];
   readonly input: Input<V>;

@@ -162,6 +162,7 @@ export function lapOf({ from, rise }: Loop, length: number, story: readonly Sent
   };
 }
 
+/** The run that results from playing a script in a model. */
 export interface PlayedRun<V extends ProtocolTypes> extends Run<V> {
   /** If an action was impossible, a sentence that says why; the run then ends before that action. Otherwise null. */
   readonly impossible: string | null;

@@ -12,6 +12,7 @@ import type { Playback } from "../figures/playback/data.ts";
 import { counterexamplePlaybackOf } from "../player/player.ts";
 import type { Trace } from "../../engine/sim/index.ts";
 
+/** The cycle of a liveness counterexample, with the times at which it begins and ends in the diagram. */
 export interface DrawnLap extends Lap {
   readonly from: Time;
   readonly to: Time;

@@ -10,6 +10,7 @@ import {
 } from "../../protocols/core/index.ts";
 import { formatCount } from "../../text/index.ts";
 
+/** How far a running search has got. */
 export interface Progress {
   readonly states: number;
   /** The states of the reduced search, while it runs beside the exact one. */

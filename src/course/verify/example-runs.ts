@@ -28,6 +28,7 @@ import { sentenceFor } from "./story.ts";
 import { storyLines, timeOf } from "./drawn-run.ts";
 import { judgesCalls, type JudgedCalls } from "../../protocols/properties/index.ts";
 
+/** The options of `exampleRuns`. */
 export interface ExampleOptions<V extends ProtocolTypes> {
   /** The number of runs; 5 by default. */
   readonly runs?: number;
@@ -97,6 +98,7 @@ export interface ToldRun {
   readonly end: readonly string[];
 }
 
+/** One narrated step of an example run. */
 export interface ToldStep {
   readonly text: string;
   /** A note for each property whose `memory` changed, and for each `sometimes` property that holds for the first time. */

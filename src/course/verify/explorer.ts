@@ -29,6 +29,7 @@ import { explorerPlayback } from "../figures/explorer.ts";
 import { playbackHtml } from "../figures/playback/html.ts";
 import { phrasesOf, sentenceFor } from "./story.ts";
 
+/** The options of `explorerView`. */
 export interface ExplorerOptions<V extends ProtocolTypes> {
   readonly title?: string;
   /** The run to begin with, such as a counterexample; by default none. */
@@ -41,6 +42,7 @@ export interface ExplorerOptions<V extends ProtocolTypes> {
 
 /** An interactive view of a state space, for notebooks, the lab and exported pages. */
 export interface ExplorerView {
+  /** @internal */
   readonly data: ExplorerData;
 }
 

@@ -18,7 +18,7 @@ export {
 export { asTest, type ModelSource, parseRecording, RecordingError, type Recording } from "./recording.ts";
 export { refereeOf } from "./referee.ts";
 export { inRounds } from "./rounds.ts";
-export { search } from "./search.ts";
+export { type SearchOptions, search } from "./search.ts";
 export {
   verify,
   type VerifyOptions,

@@ -5,12 +5,15 @@ import { stopCondition } from "./deadline.ts";
 import type { Progress } from "./effort.ts";
 import { slice, yieldToEventLoop } from "./walk.ts";
 
+/** The limits of a search, and the means to observe or stop it. */
 export interface SearchOptions {
   /** The depth of the deepest states to explore. */
   readonly depth?: number;
   /** Stop when the exact search has found this many states. The reduced search drops out when it has more than this many. */
   readonly states?: number;
+  /** The memory limit. At the limit the search keeps only fingerprints of states, and it stops when those reach it too. */
   readonly megabytes?: number;
+  /** Stop after this much time. */
   readonly seconds?: number;
   /** Called with the progress several times a second. By default a line in the notebook shows it. */
   readonly onProgress?: (progress: Progress) => void;
@@ -18,7 +21,7 @@ export interface SearchOptions {
   readonly signal?: AbortSignal;
   /** Like `signal`, but polled, so it also works while the search blocks the event loop. */
   readonly shouldStop?: () => boolean;
-  /** Threads that may help with a large search. */
+  /** Threads that may help with a large search. @internal */
   readonly help?: NonNullable<Limits["help"]>;
 }
 

@@ -62,7 +62,7 @@ export interface VerifyOptions<V extends ProtocolTypes> extends SearchOptions {
    * it does not, so that `states` counts the states of the model. `depth` and `resume` imply this.
    */
   readonly exact?: boolean;
-  /** Walkers, such as worker threads, that take random walks alongside the search instead. */
+  /** Walkers, such as worker threads, that take random walks alongside the search instead. @internal */
   readonly walkers?: readonly Walker<V>[];
 }
 

@@ -12,8 +12,10 @@ import {
   type Model,
 } from "../../protocols/core/index.ts";
 
+/** The type of the operations in a server's `ClientCall` messages. */
 type OperationIn<Server extends ProtocolTypes> =
   Extract<Server["message"], ClientCall<unknown>> extends ClientCall<infer Operation> ? Operation : never;
+/** The type of the results in a server's `ClientReply` messages. */
 type ResultIn<Server extends ProtocolTypes> =
   Extract<Server["message"], ClientReply<unknown>> extends ClientReply<infer Result> ? Result : never;
 
@@ -149,6 +151,7 @@ export interface ClientReply<Result> {
   readonly result: Result;
 }
 
+/** The state of a client that `withClients` adds. */
 export interface ClientState<Operation> {
   /** The sequence number of the latest call. It is persisted, so that numbers are not reused after a crash. */
   readonly sequence: number;

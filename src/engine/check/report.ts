@@ -146,6 +146,7 @@ export interface WalkEffort {
   readonly found: { readonly seed: number; readonly steps: number } | null;
 }
 
+/** Why a search ended. With `exhausted`, it has explored every state within the model's bounds. */
 export type Ending =
   | "exhausted"
   /** The search was exhaustive, but `within` or `constraint` cuts off runs in which an `eventually` property is pending. */
@@ -172,6 +173,7 @@ export interface Violation<V extends ProtocolTypes> {
   readonly loop?: Loop;
 }
 
+/** The part of a liveness counterexample that repeats forever. */
 export interface Loop {
   /** The index of the cycle's first action. */
   readonly from: number;

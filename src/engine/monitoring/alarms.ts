@@ -40,6 +40,7 @@ export interface ObservationPeriod {
   readonly to: Time | null;
 }
 
+/** The alarms that the nodes raised during a run. */
 export interface AlarmReport {
   readonly within: Duration;
   /** Sorted by the time when they were raised. */

@@ -55,6 +55,7 @@ export interface Distribution {
   readonly buckets: readonly Bucket[];
 }
 
+/** One bar of a histogram of durations, identified by its upper bound. */
 export interface Bucket {
   readonly upTo: Duration;
   readonly count: number;

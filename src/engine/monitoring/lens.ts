@@ -49,6 +49,7 @@ export interface Vote {
   readonly slot: number | null;
 }
 
+/** An acceptor's rejection of a ballot. */
 export interface Refusal {
   readonly ballot: Ballot;
   /** The higher ballot that the acceptor has promised. */

@@ -7,6 +7,7 @@ import { Leaders, Proposals, QuorumProgress } from "./trackers.ts";
 /** Severity as pino numbers it, so that `pino-pretty` shows it by name and `jq 'select(.level >= 40)'` finds it. */
 export const levels = { debug: 20, info: 30, warn: 40, error: 50 } as const;
 
+/** The severity of a log line. */
 export type Level = keyof typeof levels;
 
 /** One log record. `level`, `time`, `name` and `msg` are pino's standard fields. */
@@ -40,6 +41,7 @@ export interface LogRecord {
 /** A log record without its time and node. */
 type Entry = Omit<LogRecord, "level" | "time" | "name" | "node"> & { readonly severity: Level };
 
+/** The options of `logLines`. */
 export interface LogOptions {
   /** The minimum severity to include. The default is `info`. */
   readonly level?: Level;

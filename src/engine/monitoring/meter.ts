@@ -148,6 +148,7 @@ export interface AnswerMetrics {
   readonly longestSilence: Silence | null;
 }
 
+/** A period in which no client received an answer. */
 export interface Silence {
   /** The time of the answer before the gap. */
   readonly from: Time;
@@ -182,6 +183,7 @@ class Answers {
   }
 }
 
+/** The network traffic of a run. */
 export interface MessageMetrics {
   /** By kind. */
   readonly kinds: Readonly<Record<string, MessageCounts>>;
@@ -191,6 +193,7 @@ export interface MessageMetrics {
   readonly campaigns: number;
 }
 
+/** What became of the messages of one kind. */
 export interface MessageCounts {
   readonly sent: number;
   /** A duplicated message counts twice. */

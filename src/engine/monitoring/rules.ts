@@ -9,6 +9,7 @@ export interface AlarmRule {
   finding(responsive: NodeSet): RuleBreach | null;
 }
 
+/** What an alarm rule reports while its condition holds. */
 export interface RuleBreach {
   /** `error` means that no progress is possible. */
   readonly severity: "warn" | "error";
@@ -230,6 +231,7 @@ class Reachability {
   }
 }
 
+/** A breach with the time at which it was detected. */
 export interface TimedBreach extends RuleBreach {
   readonly at: Time;
 }

@@ -15,6 +15,7 @@ import { DurationHistogram, type Distribution } from "./histogram.ts";
 import type { Proposal, Vote } from "./lens.ts";
 import { distanceFromQuorum } from "./rules.ts";
 
+/** How many proposals succeeded, and how long they took. */
 export interface ProposalMetrics {
   /** The total number of proposals, which is the sum of the next three fields. */
   readonly asked: number;
@@ -101,6 +102,7 @@ export class Proposals {
 
 const nothing = { change: "nothing", took: 0 } as const;
 
+/** Which nodes led during a run, and for how long there was no leader. */
 export interface LeaderMetrics {
   /** The periods of leadership, in order. */
   readonly reigns: readonly LeaderPeriod[];
@@ -120,6 +122,7 @@ export interface LeaderPeriod {
   readonly ended: Ending | null;
 }
 
+/** Why a period of leadership ended. */
 type Ending =
   | "crashed"
   | "stepped down"

@@ -63,6 +63,7 @@ export function report<V extends ProtocolTypes>(
   };
 }
 
+/** Why a simulation stopped. */
 export type Ending =
   /** No event was pending. */
   | "quiet"

@@ -41,7 +41,7 @@ export interface Setup<V extends ProtocolTypes> {
   readonly clients?: (decided: Decided<V>) => readonly Scheduled<V>[];
   readonly crashBefore?: readonly CrashBefore<V>[];
   readonly messageFaults?: readonly MessageFault<V>[];
-  /** A filter that may reject steps and faults; by default there is none. */
+  /** A filter that may reject steps and faults; by default there is none. @internal */
   readonly referee?: Referee<V>;
   /**
    * The speed of each node's clock, which drives its timers and `context.now`: 1 is exact, and 0.9 is 10% slow. Nodes

@@ -38,6 +38,7 @@ export interface Storm<V extends ProtocolTypes> {
   readonly happenings: readonly StormEvent<V>[];
 }
 
+/** One request or fault in a random fault schedule. */
 export type StormEvent<V extends ProtocolTypes> = Planned<V> | CrashPoint;
 
 /** A request or a fault at a moment of virtual time. */

@@ -27,6 +27,7 @@ export interface SwarmReport<V extends ProtocolTypes> {
   readonly failure: StormFailure<V> | null;
 }
 
+/** A random fault schedule that violates a property, before and after shrinking. */
 export interface StormFailure<V extends ProtocolTypes> {
   /** The original fault schedule, which its seed reproduces. */
   readonly storm: Storm<V>;

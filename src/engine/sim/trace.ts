@@ -27,11 +27,13 @@ export type TraceEvent<V extends ProtocolTypes = ProtocolTypes> =
   | EffectEvent<V>
   | FaultEvent<V>;
 
+/** The field that every event of a trace has. */
 interface At {
   /** The virtual time of the event. */
   readonly at: Time;
 }
 
+/** The time and place of an event. */
 interface AtNode extends At {
   /** The node that takes the step or suffers the fault. */
   readonly node: NodeId;
@@ -60,6 +62,7 @@ export type InputEvent<V extends ProtocolTypes = ProtocolTypes> = Chose &
     | (AtNode & Partial<Served> & { readonly kind: "request"; readonly request: V["request"] })
   );
 
+/** The nondeterministic choices of a step. */
 interface Chose {
   /** For a step that calls `choose`, descriptions of the options that were picked. */
   readonly chose?: readonly string[];
@@ -93,6 +96,7 @@ export type FaultEvent<V extends ProtocolTypes = ProtocolTypes> =
     })
   | (At & NetworkFault);
 
+/** Why a message was not delivered. */
 export type DropReason =
   /** The network lost it. */
   | "loss"
@@ -173,6 +177,7 @@ export interface Explanation {
   readonly needed: number | null;
 }
 
+/** The kinds of reason that the simulator gives when a run makes no progress. */
 export type Cause =
   /** Too few nodes are alive, or paused nodes never resume. */
   | "nodes"
@@ -187,6 +192,7 @@ export type Cause =
   /** The run reached `untilSteps`. */
   | "step limit";
 
+/** A decision, with the node that made it and its virtual time. */
 export interface Decided<V extends ProtocolTypes> {
   readonly node: NodeId;
   readonly at: Time;

@@ -19,16 +19,17 @@ import {
 
 export type { Checked };
 
+/** The options with which `check` judges a solution. */
 export interface CheckOptions extends JudgingOptions {
   /** Determines the names and numbers in the judge's questions. Default: 1. */
   readonly seed?: number;
   /** Searches a project for longer than the grader does, and with this seed. */
   readonly longerSeed?: number | undefined;
-  /** Whether to record which line of the solution creates each message. */
+  /** Whether to record which line of the solution creates each message. @internal */
   readonly withLines?: boolean;
   /** The solution, if it has been extracted from the file already. */
   readonly text?: string;
-  /** A process that has already loaded this exercise. By default, a new one is started. */
+  /** A process that has already loaded this exercise. By default, a new one is started. @internal */
   readonly checker?: PreparedChecker;
   /** The work folder in which a project's failures are saved, to be replayed first by the next check. By default none are saved. */
   readonly work?: string;

@@ -72,6 +72,7 @@ export interface SolutionRunner {
 
 export type StartRunner = (onMessage: (message: RunnerMessage) => void) => SolutionRunner;
 
+/** The time limit of the judge, and the means to observe or stop it. */
 export interface JudgingOptions {
   /**
    * The limit on the solution's processor time. Default: 20, or 200 for a project, and more for its longer search. An endless loop reaches the step limit sooner, and a solution that
@@ -94,6 +95,7 @@ export type Judged = {
   | {
       readonly kind: "judged";
       readonly verdict: Verdict;
+      /** @internal */
       readonly lines?: MessageLines;
       /** The costs of a replicated store that has passed every stage. */
       readonly scores?: Scores;

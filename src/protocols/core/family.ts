@@ -72,8 +72,10 @@ export const knobNames = [
   "duplicate",
 ] as const;
 
+/** The name of one bound of a built-in model. */
 export type KnobName = (typeof knobNames)[number];
 
+/** The bounds of a built-in model, such as its numbers of nodes and crashes. */
 export type Settings = Readonly<Record<KnobName, number>>;
 
 /** An invalid setting; the message names it and says what is valid. */

@@ -28,6 +28,7 @@ export interface Phrasebook<V extends ProtocolTypes> {
   readonly card?: CardWords<V["state"], V["persisted"]>;
 }
 
+/** How the player summarises a node's disk and memory. */
 export interface CardWords<State, Persisted> {
   /** Labelled lines for the stable storage, which is null before the first write: `promised` → `2:1`. */
   readonly disk: (disk: Persisted | null, name: Name) => Facts;
@@ -58,6 +59,7 @@ export type MessageTable<M extends { readonly kind: string }> = {
   readonly [Kind in M["kind"]]: MessageMeaning<M & { readonly kind: Kind }>;
 };
 
+/** The role of one kind of message in its protocol, for narration, figures and monitoring. */
 export interface MessageMeaning<M> {
   /**
    * `phase1` elects a leader, `phase2` chooses a value, and `decision` announces the result. Figures colour a message by

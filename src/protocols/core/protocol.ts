@@ -160,6 +160,7 @@ interface Moment {
   readonly clock?: Time;
 }
 
+/** The delivery, timeout, request or fault in one action of a script. */
 type Happening<V extends ProtocolTypes> =
   | (InFlight<V> & Interruptible & { readonly kind: "deliver" })
   /** The message is delivered, and a copy of it stays in flight. */
@@ -175,6 +176,7 @@ type Happening<V extends ProtocolTypes> =
       readonly disk: "kept" | "lost";
     });
 
+/** A run written as a sequence of actions, which `play` replays. */
 export type Script<V extends ProtocolTypes> = readonly ScriptAction<V>[];
 
 /** A message in flight. Equal messages are interchangeable, unless links are FIFO. */
@@ -184,6 +186,7 @@ interface InFlight<V extends ProtocolTypes> {
   readonly message: V["message"];
 }
 
+/** The options of an action that makes a node take a step. */
 interface Interruptible {
   /** Makes the node crash during this step, after it has performed this many effects. */
   readonly crashAfter?: number;

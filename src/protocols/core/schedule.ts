@@ -64,6 +64,7 @@ export interface MessageFault<V extends ProtocolTypes> {
   readonly delay?: Duration;
 }
 
+/** The action that submits a request, for any protocol. */
 type AnyRequest = Extract<Action<ProtocolTypes>, { readonly kind: "request" }>;
 
 /**

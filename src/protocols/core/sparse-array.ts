@@ -12,8 +12,9 @@
  * itemAt(log, 0); // null
  */
 export interface SparseArray<T> {
-  /** The number of levels above the leaves. */
+  /** The number of levels above the leaves. @internal */
   readonly height: number;
+  /** @internal */
   readonly root: Tree<T> | null;
 }
 
@@ -82,6 +83,7 @@ export function itemsFrom<T>({ height, root }: SparseArray<T>, start = 0): reado
   return found;
 }
 
+/** An item of a sparse array, with its index. */
 export interface Indexed<T> {
   readonly index: number;
   readonly item: T;

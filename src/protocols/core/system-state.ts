@@ -65,6 +65,7 @@ export interface Envelope<V extends ProtocolTypes> {
   readonly message: V["message"];
 }
 
+/** How many more faults of each kind the model allows in this run. */
 export interface FaultsLeft {
   readonly crashes: number;
   readonly loss: number;

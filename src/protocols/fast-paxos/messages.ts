@@ -28,6 +28,7 @@ export interface Phase1b<V = unknown> extends LastVote<V> {
   readonly round: Round;
 }
 
+/** The highest round in which an acceptor has voted, and the value for which it voted. */
 export interface LastVote<V = unknown> {
   readonly vrnd: Round;
   /** Null if `vrnd` is 0. */

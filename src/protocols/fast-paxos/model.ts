@@ -31,6 +31,7 @@ export const fastPaxosFamily = family({
 
 type V = FastPaxos<string>;
 
+/** The bounds of `fastPaxosModel`. */
 export interface FastBounds {
   /** The quorums that the properties assume. `configuration` can make the nodes use different ones. */
   readonly quorums: FastQuorums;
@@ -68,7 +69,7 @@ export function fastPaxosModel({
   proposers = 2,
   crashes = 0,
   lateAny = false,
-}: FastBounds): Model<V> {
+}: FastBounds): Model<FastPaxos<string>> {
   const acceptors = quorums.acceptors.length;
   const coordinator = acceptors;
   const learner = acceptors + proposers + 1;

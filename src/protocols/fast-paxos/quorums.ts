@@ -20,6 +20,7 @@ export interface FastQuorums {
   isFastQuorum(members: NodeSet): boolean;
 }
 
+/** The quorum sizes for phase 1, and for phase 2 of a classic and of a fast round. */
 export interface FastSizes {
   readonly phase1: number;
   readonly classic: number;

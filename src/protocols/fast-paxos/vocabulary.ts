@@ -33,6 +33,7 @@ export interface AcceptorState<V = unknown> extends LastVote<V> {
   readonly others: readonly Report<V>[];
 }
 
+/** The state of the role that begins rounds and recovers from collisions. */
 export interface CoordinatorState<V = unknown> {
   /** The highest round that the coordinator has begun. */
   readonly crnd: Round;
@@ -43,6 +44,7 @@ export interface CoordinatorState<V = unknown> {
   readonly proposal: { readonly value: V } | null;
 }
 
+/** How far the coordinator has got in its current round. */
 export type Phase<V = unknown> =
   | { readonly kind: "idle" }
   /** The coordinator is in phase 1 of round `crnd`. */
@@ -59,6 +61,7 @@ export interface Report<V = unknown> extends LastVote<V> {
   readonly nodes: NodeSet;
 }
 
+/** The state of the role that counts votes until a value has a quorum. */
 export interface LearnerState<V = unknown> {
   /** The votes in all rounds. They are discarded once a value is learned. */
   readonly votes: readonly Report<V>[];
@@ -100,12 +103,14 @@ export interface Rules<V = unknown> {
   ) => { readonly value: V } | null;
 }
 
+/** What the reports of phase 1 allow the coordinator to propose. */
 export type Pick<V = unknown> =
   /** This is the only value that has been or might yet be chosen in an earlier round. */
   | { readonly kind: "value"; readonly value: V }
   /** No value has been or can be chosen in an earlier round, so any proposed value is safe. */
   | { readonly kind: "free" };
 
+/** The options of `fastPaxos`. */
 export interface Configuration<V = unknown> {
   readonly quorums: FastQuorums;
   /** The coordinators, in the order in which they take turns. By default, only the first acceptor. */

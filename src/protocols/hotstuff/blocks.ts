@@ -59,6 +59,7 @@ export interface ViewCertificate {
   readonly signatures: readonly Signature[];
 }
 
+/** One replica's signature in a certificate. */
 export interface Signature {
   readonly signer: NodeId;
   readonly seal: Seal;

@@ -17,6 +17,7 @@ export interface Verifier extends Signer {
   readonly group: Group;
 }
 
+/** What a replica needs in order to sign. */
 export interface Signer {
   readonly authentication: Authentication;
 }

@@ -94,4 +94,5 @@ export type Decision<C = unknown, R = unknown> =
   /** Enough replicas have reported the same result to a client of this node. */
   | Answered<R>;
 
+/** A client's request to execute a command. */
 export type Request<C = unknown> = Execute<C>;

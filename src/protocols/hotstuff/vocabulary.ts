@@ -17,6 +17,7 @@ export interface HotStuff<S = unknown, C = unknown, R = unknown> {
   readonly decision: Decision<C, R>;
 }
 
+/** The whole state of a replica. Only the fields of `PersistentState` survive a crash. */
 export interface NodeState<S = unknown, C = unknown, R = unknown> extends PersistentState<C> {
   /** The timeout certificate with which the node entered its view, if the previous view produced no QC. */
   readonly entry: ViewCertificate | null;
@@ -59,6 +60,7 @@ export interface PersistentState<C = unknown> {
   readonly log: SparseArray<Block<C>>;
 }
 
+/** The state from which a replica computes its view timeout. */
 export interface Pacemaker {
   /** The number of timeouts since the node entered its view. */
   readonly timeouts: number;
@@ -66,11 +68,13 @@ export interface Pacemaker {
   readonly backoff: number;
 }
 
+/** A node's copy of the state machine, and how much of the chain it has executed. */
 export interface Replica<S = unknown, R = unknown> extends ServiceCopy<S, R> {
   /** The height of the block to be executed next. */
   readonly next: Height;
 }
 
+/** A client's request for which the node is still collecting replies. */
 export interface Waiting<C = unknown, R = unknown> {
   /** The client's signed request. */
   readonly wish: SealedRequest<C>;
@@ -108,6 +112,7 @@ export interface Chain {
   readonly b0: Block | null;
 }
 
+/** The options of `hotStuff`. */
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The replicas 0 to n − 1 and their quorum size; see `byzantineGroup`. */
   readonly group: Group;
@@ -129,6 +134,7 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
   readonly rules?: Partial<Rules>;
 }
 
+/** The timeouts, which affect liveness but never safety. */
 export interface Timing {
   /** The initial view timeout. By default 150 ms. */
   readonly timeout: Duration;

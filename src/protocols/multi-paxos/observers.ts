@@ -61,6 +61,7 @@ export function multiPaxosMonitoring<S, C, R>(quorums: QuorumSystem) {
   };
 }
 
+/** The phase, ballot and slot that a message acknowledges, or null if it is not a vote. */
 function vote(message: Message) {
   if (message.kind === "promise") return { phase: 1 as const, ballot: message.ballot, slot: null };
   return message.kind === "accepted"

@@ -40,6 +40,7 @@ export interface Proposal<C = unknown> {
   readonly value: Value<C>;
 }
 
+/** A proposal together with its slot, as a promise reports it. */
 export interface SlotProposal<C = unknown> extends Proposal<C> {
   readonly slot: Slot;
 }
@@ -73,6 +74,7 @@ export function blank<S, C, R>(service: StateMachine<S, C, R>): Replica<S, R> {
   return { next: 0, ...initialCopy(service), tenures: [firstTenure] };
 }
 
+/** The replica after it has applied a slot, and the commands that this executed. */
 export interface Execution<S = unknown, C = unknown, R = unknown> {
   readonly replica: Replica<S, R>;
   readonly executed: readonly Executed<C, R>[];

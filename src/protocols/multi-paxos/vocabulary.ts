@@ -59,8 +59,10 @@ export interface NodeState<S = unknown, C = unknown, R = unknown> {
   readonly wanted: SparseArray<Reconfigure>;
 }
 
+/** Whether a node is a follower, a candidate or the leader, with the state of that role. */
 export type Role<C = unknown> = Following | Campaigning<C> | Leading<C>;
 
+/** The state of a node that neither leads nor campaigns. */
 export interface Following {
   readonly kind: "following";
   /** The ballot of the leader that the node has heard from within the last election timeout. */
@@ -112,6 +114,7 @@ export interface Leading<C = unknown> {
   readonly lease: Lease | null;
 }
 
+/** A value that the leader has proposed but not yet applied, and the acceptors that have accepted it. */
 export interface InFlight<C = unknown> {
   readonly value: Value<C>;
   readonly acceptors: NodeSet;
@@ -235,8 +238,10 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
 /** An optional feature on top of the core protocol. */
 type Chapter = "membership" | "reads" | "snapshots" | "batching";
 
+/** The heartbeat interval and the timeouts. */
 export type Timing = LeaderTiming;
 
+/** How the leader groups commands into slots. */
 export interface Batch {
   /** The maximum number of commands in a slot. */
   readonly size: number;

@@ -13,11 +13,13 @@ export interface PaxosCommit<V> {
   readonly decision: { readonly outcome: Outcome; readonly value: V };
 }
 
+/** The fate of the transaction, on which all resource managers must agree. */
 export type Outcome = "commit" | "abort";
 
 /** The vote of one resource manager. */
 export type Verdict = "prepared" | "aborted";
 
+/** The messages of Paxos Commit. */
 export type Message<V> =
   /** From the leader to the resource managers: "Prepare to commit this transaction." */
   | { readonly kind: "prepare"; readonly value: V }
@@ -45,6 +47,7 @@ export type Message<V> =
   | { readonly kind: "inquire"; readonly value: V }
   | { readonly kind: Outcome; readonly value: V };
 
+/** A value for the instance of one resource manager. */
 export interface RmVerdict {
   readonly rm: NodeId;
   readonly verdict: Verdict;
@@ -55,17 +58,20 @@ export interface Accepted extends RmVerdict {
   readonly ballot: Ballot | null;
 }
 
+/** The state of each role that a node can have. */
 export interface NodeState<V> {
   readonly rm: ResourceManager<V>;
   readonly acceptor: Acceptor;
   readonly leader: Leader<V>;
 }
 
+/** The state of a resource manager. Once it is prepared, it may no longer abort on its own. */
 export type ResourceManager<V> =
   | { readonly kind: "working" }
   | { readonly kind: "prepared"; readonly value: V }
   | { readonly kind: "ended"; readonly outcome: Outcome };
 
+/** The state of an acceptor, which takes part in one instance of Paxos for each resource manager. */
 export interface Acceptor {
   /** The highest ballot that the acceptor has promised. Null is the resource managers' own ballot. */
   readonly mbal: Ballot | null;
@@ -73,6 +79,7 @@ export interface Acceptor {
   readonly accepted: readonly Accepted[];
 }
 
+/** The state of the role that collects the votes and announces the outcome. */
 export interface Leader<V> {
   /** The transaction to commit, or null if the leader has not heard of it. */
   readonly value: V | null;
@@ -92,6 +99,7 @@ export interface Leader<V> {
   readonly outcome: Outcome | null;
 }
 
+/** A proposal in one instance, and the acceptors that have accepted it. */
 export interface Tally extends Accepted {
   readonly acceptors: NodeSet;
 }
@@ -104,6 +112,7 @@ export interface PersistentState<V> {
   readonly outcome: { readonly outcome: Outcome; readonly value: V } | null;
 }
 
+/** The options of `paxosCommit`. A node may have several roles. */
 export interface PaxosCommitOptions {
   readonly resourceManagers: readonly NodeId[];
   /** 2F + 1 acceptors tolerate F crashes. With a single acceptor, the protocol is two-phase commit (section 5). */

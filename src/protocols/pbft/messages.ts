@@ -18,6 +18,7 @@ export type Message<S = unknown, C = unknown, R = unknown> =
   | Status
   | StateTransfer<S, R>;
 
+/** A view number, which determines the primary. */
 export type View = number;
 
 /** Sequence numbers count from 1. */
@@ -42,6 +43,7 @@ export interface PrePrepare<C = unknown> extends Ordering {
   readonly batch: Batch<C>;
 }
 
+/** The requests that share one sequence number. */
 export type Batch<C = unknown> = readonly Request<C>[];
 
 /** From each backup to all: "I have accepted this pre-prepare, and no other for this sequence number." */
@@ -65,6 +67,7 @@ export interface Committed<C = unknown> {
   readonly commits: readonly Commit[];
 }
 
+/** A replica's signed statement that a batch has this sequence number in this view. */
 interface Ordering {
   readonly view: View;
   readonly sequence: SequenceNumber;
@@ -116,6 +119,7 @@ export interface NewView<C = unknown> {
   readonly seal: Seal;
 }
 
+/** One replica's result of a request. The client needs f + 1 matching replies. */
 export interface Reply<R = unknown> {
   readonly kind: "reply";
   readonly view: View;

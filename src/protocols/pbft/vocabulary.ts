@@ -57,6 +57,7 @@ export interface NodeState<S = unknown, C = unknown, R = unknown> {
   readonly watched: SequenceNumber | null;
 }
 
+/** The state that a replica keeps in stable storage. */
 export interface Replica<S = unknown, C = unknown, R = unknown> {
   readonly view: View;
   /** False from the time it sends a view-change message until the new view begins. */
@@ -91,12 +92,14 @@ export interface Entry<C = unknown> {
   readonly committed: Committed<C> | null;
 }
 
+/** What the view-change timer is waiting for. */
 export type Alarm =
   /** The backup is waiting for this request to be executed in this view. */
   | { readonly kind: "request"; readonly view: View; readonly client: number; readonly timestamp: number }
   /** The replica is waiting for the primary's new-view message. */
   | { readonly kind: "new view"; readonly view: View };
 
+/** A client's request for which its proxy is still collecting replies. */
 export interface Outstanding<C = unknown, R = unknown> {
   readonly request: Request<C>;
   readonly replies: readonly Reply<R>[];
@@ -147,6 +150,7 @@ export interface Verifier<C = unknown> {
   readonly rules: Rules<C>;
 }
 
+/** The options of `pbft`. */
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The replicas are the nodes 0, 1, … of the group. */
   readonly group: Group;
@@ -166,6 +170,7 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
   readonly rules?: Partial<Rules<C>>;
 }
 
+/** The timeouts, which affect liveness but never safety. */
 export interface Timing {
   /** The view-change timeout: how long a backup waits for a request to execute or a view to begin. By default 200 ms. */
   readonly patience: Duration;

@@ -8,11 +8,13 @@ import {
   type ProtocolTypes,
 } from "../core/index.ts";
 
+/** What `agreement` remembers: the first decision, and a conflicting one if there is any. */
 interface AgreementMemory {
   readonly decided: Decided | null;
   readonly other: (Decided & { readonly node: NodeId }) | null;
 }
 
+/** A decided value, wrapped so that a decision for `null` differs from no decision. */
 interface Decided {
   readonly value: unknown;
 }
@@ -57,12 +59,14 @@ export function agreementOn<V extends ProtocolTypes>(
   };
 }
 
+/** What `validity` remembers: the proposals, and any decision that was not among them. */
 interface ValidityMemory {
   /** The proposed values. They are sorted because the order of proposal is irrelevant, which saves states. */
   readonly proposed: readonly unknown[];
   readonly invented: { readonly node: NodeId; readonly value: unknown } | null;
 }
 
+/** The types of a protocol whose requests and decisions both have a `value`. */
 type Proposing = ProtocolTypes & {
   readonly request: { readonly value: unknown };
   readonly decision: { readonly value: unknown };

@@ -22,12 +22,14 @@ export interface Position {
   readonly term: number;
 }
 
+/** A log entry. Its index and term together identify it. */
 export interface Entry<C = unknown> {
   /** The term of the leader that created it. */
   readonly term: number;
   readonly content: Content<C>;
 }
 
+/** What a log entry holds. */
 export type Content<C = unknown> =
   /** The entry with which a leader begins its term (section 8). */
   | { readonly kind: "no-op" }
@@ -133,6 +135,7 @@ export function positionOf({ lastApplied, lastTerm }: Replica): Position {
   return { index: lastApplied, term: lastTerm };
 }
 
+/** The replica after it has applied an entry, and the commands that this executed. */
 export interface Execution<S = unknown, C = unknown, R = unknown> {
   readonly replica: Replica<S, R>;
   readonly executed: readonly Executed<C, R>[];

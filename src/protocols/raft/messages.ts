@@ -40,6 +40,7 @@ export interface RequestVote {
   readonly isTransfer?: true;
 }
 
+/** Grants or denies a candidate the sender's vote for this term. */
 export interface RequestVoteReply {
   readonly kind: "request-vote-reply";
   readonly term: number;
@@ -57,6 +58,7 @@ export interface PreVote {
   readonly lastLogTerm: number;
 }
 
+/** The reply to `PreVote`, which does not bind the sender. */
 export interface PreVoteReply {
   readonly kind: "pre-vote-reply";
   readonly term: number;
@@ -78,6 +80,7 @@ export interface AppendEntries<C = unknown> {
   readonly leaderCommit: number;
 }
 
+/** Tells the leader whether the follower's log matched. */
 export interface AppendEntriesReply {
   readonly kind: "append-entries-reply";
   readonly term: number;
@@ -115,6 +118,7 @@ export interface InstallSnapshot<S = unknown, R = unknown> {
   readonly snapshot: Replica<S, R>;
 }
 
+/** Tells the leader up to which index the follower's log matches after a snapshot. */
 export interface InstallSnapshotReply {
   readonly kind: "install-snapshot-reply";
   readonly term: number;
@@ -133,6 +137,7 @@ export interface ReadIndex extends ReadName {
   readonly kind: "read-index";
 }
 
+/** The index that a server must have applied before it answers the read. */
 export interface ReadIndexReply extends ReadName {
   readonly kind: "read-index-reply";
   readonly readIndex: number;
@@ -145,6 +150,7 @@ export interface Confirm extends ReadName {
   readonly leaderId: NodeId;
 }
 
+/** The reply to `Confirm`, whose term shows whether the leader has been replaced. */
 export interface ConfirmReply extends ReadName {
   readonly kind: "confirm-reply";
   readonly term: number;

@@ -68,6 +68,7 @@ export function raftMonitoring<S, C, R>(quorums: QuorumSystem) {
   };
 }
 
+/** The phase, ballot and slot that a message acknowledges, or null if it is not a vote. */
 function vote(message: Message) {
   if (message.kind === "request-vote-reply") {
     const { term: round, candidateId: node } = message;

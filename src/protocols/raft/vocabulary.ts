@@ -55,8 +55,10 @@ export interface Configured {
   readonly members: readonly NodeId[];
 }
 
+/** A server's role, with the volatile state of that role. */
 export type Role = Follower | PreCandidate | Candidate | Leader;
 
+/** The state of a server that neither leads nor campaigns. */
 export interface Follower {
   readonly kind: "follower";
   /** The leader, if the server has heard from it within the minimum election timeout. */
@@ -69,11 +71,13 @@ export interface PreCandidate {
   readonly votes: NodeSet;
 }
 
+/** The state of a server that is collecting votes for its term. */
 export interface Candidate {
   readonly kind: "candidate";
   readonly votes: NodeSet;
 }
 
+/** The state that a leader builds afresh after each election. */
 export interface Leader {
   readonly kind: "leader";
   /** The replication progress of every other member. */
@@ -113,6 +117,7 @@ export interface Progress {
   readonly oldest: number | null;
 }
 
+/** The target of a leadership transfer that is in progress. */
 export interface Successor {
   readonly node: NodeId;
   /** The number of heartbeats since the transfer began. */
@@ -170,6 +175,7 @@ export interface Rules<S = unknown, C = unknown, R = unknown> {
   ) => Execution<S, C, R>;
 }
 
+/** The highest index that is known to be replicated on a server. */
 export interface Matched {
   readonly node: NodeId;
   readonly matchIndex: number;
@@ -224,6 +230,7 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
   readonly rules?: Partial<Rules<S, C, R>>;
 }
 
+/** The heartbeat interval and the timeouts. */
 export interface Timing {
   /** The time between two heartbeats of a leader. By default 50 ms. */
   readonly heartbeat: Duration;

@@ -25,6 +25,7 @@ export interface AcceptorRole<V> {
   ): AcceptorTransition<V>;
 }
 
+/** The result of an acceptor's step. An acceptor persists its whole state. */
 export type AcceptorTransition<V> = RoleTransition<AcceptorState<V>, AcceptorState<V>, V>;
 
 /** The standard acceptor, which implements phases 1b and 2b. */

@@ -78,6 +78,7 @@ export interface RoleTransition<State, Persisted, V> {
   readonly effects: readonly RoleEffect<Persisted, V>[];
 }
 
+/** An effect of one role, which persists only its own part of the node's state. */
 export type RoleEffect<Persisted, V> = Effect<{
   readonly state: unknown;
   readonly message: Message<V>;

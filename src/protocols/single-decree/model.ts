@@ -37,6 +37,7 @@ export const singleDecreeFamily = family({
 
 type V = SingleDecree<string>;
 
+/** The bounds of `singleDecreeModel`. */
 export interface SingleDecreeBounds {
   /** The number of acceptors, from 3 to 5. Each is also a learner. */
   readonly nodes: number;
@@ -62,7 +63,10 @@ export interface SingleDecreeBounds {
  *
  * @param roles replacements for the standard roles, such as one with a planted bug.
  */
-export function singleDecreeModel(bounds: SingleDecreeBounds, roles: Partial<Roles<string>> = {}): Model<V> {
+export function singleDecreeModel(
+  bounds: SingleDecreeBounds,
+  roles: Partial<Roles<string>> = {},
+): Model<SingleDecree<string>> {
   const { proposers, ballots, crashes = 0, loss = 0, duplicate = 0 } = bounds;
   const everybody = nodes(bounds.nodes);
   const learnerNode: NodeId | null = bounds.clerk === true ? bounds.nodes : null;

@@ -46,6 +46,7 @@ export function singleDecreeMonitoring<V>(quorums: QuorumSystem) {
   };
 }
 
+/** The phase and ballot that a message acknowledges, or null if it is not a vote. */
 function vote({ kind, ballot }: Message<unknown>) {
   if (kind === "promise") return { phase: 1 as const, ballot, slot: null };
   return kind === "accepted" ? { phase: 2 as const, ballot, slot: null } : null;

@@ -23,6 +23,7 @@ export interface ProposerState<V> {
   readonly phase: Phase<V>;
 }
 
+/** How far a proposer has got with its current ballot. */
 export type Phase<V> =
   /** The proposer has nothing to propose, or is backing off until its timer fires. */
   | { readonly kind: "idle" }
@@ -57,12 +58,14 @@ export interface ProposerRole<V> {
   onLearned(state: ProposerState<V>): ProposerTransition<V>;
 }
 
+/** The settings that a proposer's handlers receive. */
 export interface ProposerContext {
   readonly self: NodeId;
   readonly quorums: QuorumSystem;
   readonly retry: RetryPolicy;
 }
 
+/** The result of a proposer's step. */
 export type ProposerTransition<V> = RoleTransition<ProposerState<V>, DurableProposer, V>;
 
 /** The standard proposer, which implements phases 1a and 2a and retries with a higher ballot. */

@@ -12,6 +12,7 @@ import {
 import type { Message, NodeState, TwoPhaseCommit } from "./vocabulary.ts";
 import { twoPhaseCommitPhrases } from "./phrases.ts";
 
+/** The options of `twoPhaseCommit`. */
 export interface TwoPhaseCommitOptions {
   readonly coordinator: NodeId;
   readonly participants: readonly NodeId[];

@@ -16,6 +16,7 @@ export interface TwoPhaseCommit<V> {
   readonly decision: { readonly outcome: "commit" | "abort"; readonly value: V };
 }
 
+/** The messages of two-phase commit. */
 export type Message<V> =
   | { readonly kind: "prepare"; readonly value: V }
   | { readonly kind: "vote-yes" }
@@ -24,22 +25,26 @@ export type Message<V> =
   /** A prepared participant asks for the outcome. */
   | { readonly kind: "inquire" };
 
+/** The state of both roles that a node can have. */
 export interface NodeState<V> {
   readonly participant: Participant<V>;
   readonly coordinator: Coordinator<V>;
 }
 
+/** The state of the role that votes on the transaction. */
 export type Participant<V> =
   | { readonly kind: "working" }
   /** The participant has voted yes and is blocked until it knows the outcome. */
   | { readonly kind: "prepared"; readonly value: V }
   | { readonly kind: "ended"; readonly outcome: "commit" | "abort" };
 
+/** The state of the role that collects the votes and decides the outcome. */
 export type Coordinator<V> =
   | { readonly kind: "idle" }
   | { readonly kind: "collecting"; readonly value: V; readonly votes: NodeSet }
   | { readonly kind: "ended"; readonly outcome: "commit" | "abort"; readonly value: V };
 
+/** What a node recovers from stable storage after a crash. */
 export interface PersistentState<V> {
   readonly participant: Participant<V>;
   readonly coordinator: Coordinator<V>;

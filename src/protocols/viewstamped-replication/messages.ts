@@ -80,6 +80,7 @@ export interface Recovery {
   readonly view: ViewNumber;
 }
 
+/** The reply to `Recovery`, with the nonce of that request. */
 export interface RecoveryResponse<S = unknown, C = unknown, R = unknown> {
   readonly kind: "recovery-response";
   readonly view: ViewNumber;
@@ -95,6 +96,7 @@ export interface GetState {
   readonly opNumber: OpNumber;
 }
 
+/** The reply to `GetState`, with which a replica catches up. */
 export interface NewState<S = unknown, C = unknown, R = unknown> {
   readonly kind: "new-state";
   readonly view: ViewNumber;

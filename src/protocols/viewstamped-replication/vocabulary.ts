@@ -51,17 +51,20 @@ export interface ReplicaState<S = unknown, C = unknown, R = unknown> {
   readonly waiting: Waiting<C>;
 }
 
+/** Which of the three sub-protocols a replica is running, with the state that it needs. */
 export type Status<S = unknown, C = unknown, R = unknown> =
   | Normal
   | ViewChange<S, C, R>
   | Recovering<S, C, R>;
 
+/** The status of a replica that is processing requests. */
 export interface Normal {
   readonly kind: "normal";
   /** Null at a backup. */
   readonly primary: Primary | null;
 }
 
+/** The state that only the primary keeps. */
 export interface Primary {
   /** The last op-number that each replica has acknowledged. */
   readonly prepared: readonly OpNumber[];
@@ -71,6 +74,7 @@ export interface Primary {
   readonly requested: Logged;
 }
 
+/** The status of a replica that is helping to install a new primary. */
 export interface ViewChange<S = unknown, C = unknown, R = unknown> {
   readonly kind: "view-change";
   /** The other replicas that have sent StartViewChange for this view. */
@@ -85,6 +89,7 @@ export interface ViewChange<S = unknown, C = unknown, R = unknown> {
   readonly commitNumber: OpNumber;
 }
 
+/** The status of a restarted replica, which must not vote until it has recovered the log. */
 export interface Recovering<S = unknown, C = unknown, R = unknown> {
   readonly kind: "recovering";
   readonly nonce: number;
@@ -118,6 +123,7 @@ export interface Rules<S = unknown, C = unknown, R = unknown> {
   ) => { readonly application: Application<S, R>; readonly executed: readonly Executed<C, R>[] };
 }
 
+/** The evidence from which a replica decides whether it may complete its recovery. */
 export interface RecoveryQuestion<S = unknown, C = unknown, R = unknown> {
   /** Indexed by replica. */
   readonly responses: SparseArray<RecoveryResponse<S, C, R>>;
@@ -126,6 +132,7 @@ export interface RecoveryQuestion<S = unknown, C = unknown, R = unknown> {
   readonly view: ViewNumber;
 }
 
+/** The options of `viewstampedReplication`. */
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The size of the group: 2f + 1. If more than f replicas are down at a time, the log is lost. */
   readonly replicas: number;
@@ -140,6 +147,7 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
   readonly rules?: Partial<Rules<S, C, R>>;
 }
 
+/** The heartbeat interval and the timeouts. */
 export type Timing = LeaderTiming;
 
 /** The options, with all defaults filled in. */

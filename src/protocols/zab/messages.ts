@@ -111,6 +111,7 @@ export interface Request<C = unknown> {
   readonly commands: readonly ClientCommand<C>[];
 }
 
+/** A command with the zxid that orders it. */
 export interface Transaction<C = unknown> {
   readonly zxid: Zxid;
   readonly command: ClientCommand<C>;

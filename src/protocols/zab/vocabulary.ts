@@ -38,6 +38,7 @@ export interface Zab<S = unknown, C = unknown, R = unknown> {
   readonly decision: Decision<S, C, R>;
 }
 
+/** The whole state of a process, both persistent and volatile. */
 export interface ProcessState<S = unknown, C = unknown, R = unknown> {
   /** The last epoch for which it has acknowledged a NEWEPOCH (f.p in the paper), and the leader of that epoch. */
   readonly accepted: AcceptedEpoch;
@@ -58,11 +59,13 @@ export interface ProcessState<S = unknown, C = unknown, R = unknown> {
   readonly waiting: Waiting<C>;
 }
 
+/** An epoch that a process has promised, and the leader that proposed it. */
 export interface AcceptedEpoch {
   readonly epoch: Epoch;
   readonly leader: NodeId | null;
 }
 
+/** Whether a process is electing a leader, following one or leading, with the state of that role. */
 export type Role<S = unknown, C = unknown, R = unknown> = Looking | Following<C> | Leading<S, C, R>;
 
 /** Phase 0: the process is electing a leader. */
@@ -73,6 +76,7 @@ export interface Looking {
   readonly votes: SparseArray<NodeId>;
 }
 
+/** The state of a process that has elected another as its leader. */
 export interface Following<C = unknown> {
   readonly kind: "following";
   readonly leader: NodeId;
@@ -83,6 +87,7 @@ export interface Following<C = unknown> {
   readonly committed: Zxid;
 }
 
+/** The state of a prospective or established leader. */
 export interface Leading<S = unknown, C = unknown, R = unknown> {
   readonly kind: "leading";
   readonly phase: "discovery" | "synchronisation" | "broadcast";
@@ -147,6 +152,7 @@ export interface Rules<S = unknown, C = unknown, R = unknown> {
   ) => { readonly replica: Replica<S, R>; readonly executed: readonly Executed<C, R>[] };
 }
 
+/** The options of `zab`. */
 export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The number of processes. Any majority of them is a quorum. */
   readonly processes: number;
@@ -158,6 +164,7 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
   readonly rules?: Partial<Rules<S, C, R>>;
 }
 
+/** The heartbeat interval and the timeouts. */
 export type Timing = LeaderTiming;
 
 /** The options, with all defaults filled in. */

@@ -1,22 +1,24 @@
-/** Generates docs/reference/api.md and model.md from the declarations and doc comments of the built package. */
+/** Generates the API reference and model.md from the declarations and doc comments of the built package. */
+import { basename } from "node:path";
 import ts from "typescript-5";
-import { listed } from "../../api/entry-file.ts";
-import { resolveExports, type Resolved } from "../../api/program.ts";
+import { isRepeat, listed } from "../../api/entry-file.ts";
+import { isInternalField, mentionedBy, resolveExports, type Resolved } from "../../api/program.ts";
+import { exampleOf, outputOf } from "./example.ts";
 
 const supportedIn = (specifier: string): readonly string[] =>
   listed.get(specifier)!.flatMap(({ name, heading }) => (heading === "Supported" ? name : []));
 
-/** The other entry points only repeat these. */
-const specifiers = [...listed.keys()]
-  .filter(
-    (one) =>
-      !/^paxoslab(?:$|\/protocols\/(?:core|properties|raft\/))/.test(one) && supportedIn(one).length > 0,
-  )
+/** The entry points that have a page. A name that several of them export is linked to the first. */
+export const specifiers = [...listed.keys()]
+  .filter((one) => !isRepeat(one) && supportedIn(one).length > 0)
   .toSorted((a, b) => Number(a.includes("/protocols/")) - Number(b.includes("/protocols/")));
 
 let resolved: Resolved | undefined;
+const compiled = (): Resolved => (resolved ??= resolveExports(specifiers));
 const symbolOf = (specifier: string, name: string): ts.Symbol =>
-  (resolved ??= resolveExports(specifiers)).symbols.get(specifier)!.get(name)!;
+  compiled().symbols.get(specifier)!.get(name)!;
+const typesIn = (symbol: ts.Symbol): readonly ts.Symbol[] =>
+  [...new Set(mentionedBy(compiled().checker, symbol, isInternalField))].filter((other) => other !== symbol);
 
 const withoutLinks = (text: string): string => text.replaceAll(/\{@link\s+([^\s}]+)\s*\}/g, "`$1`");
 const textOf = (comment: ts.JSDoc["comment"]): string =>
@@ -27,9 +29,20 @@ const code = (text: string): string => `\`\`\`ts\n${text}\n\`\`\``;
 
 const printer = ts.createPrinter({ newLine: ts.NewLineKind.LineFeed });
 
+const withoutInternalFields = (node: ts.Node): ts.Node =>
+  ts.visitEachChild(
+    node,
+    (child) => (isInternalField(child) ? undefined : withoutInternalFields(child)),
+    undefined,
+  );
+
 /** A declaration under its exported name, with the comments of its members but without its own. */
 function signatureOf(declaration: ts.Declaration, declared: string, name: string): string {
-  const printed = printer.printNode(ts.EmitHint.Unspecified, declaration, declaration.getSourceFile());
+  const printed = printer.printNode(
+    ts.EmitHint.Unspecified,
+    withoutInternalFields(declaration),
+    declaration.getSourceFile(),
+  );
   return withoutLinks(`${ts.isVariableDeclaration(declaration) ? "const " : ""}${printed}`)
     .replace(/^(?:\/\*[^]*?\*\/\s*)*(?:export )?(?:declare )?/, "")
     .replace(new RegExp(String.raw`\b${declared}\b`), name)
@@ -45,30 +58,97 @@ function describeTag(tag: ts.JSDocTag): string {
   return `**${tag.tagName.text.replace(/^./, (first) => first.toUpperCase())}** ${text}`;
 }
 
-function entryOf(specifier: string, name: string): readonly string[] {
-  const { declarations = [], name: declared } = symbolOf(specifier, name);
+/** A declaration on a page of the reference. A helper is one that signatures mention, but no entry point exports. */
+interface Entry {
+  readonly page: string;
+  readonly name: string;
+  readonly symbol: ts.Symbol;
+  readonly kind: "value" | "type" | "helper";
+}
+
+const exportsOf = (specifier: string): readonly Entry[] =>
+  supportedIn(specifier).map((name) => {
+    const symbol = symbolOf(specifier, name);
+    return {
+      page: basename(specifier),
+      name,
+      symbol,
+      kind: symbol.flags & ts.SymbolFlags.Value ? "value" : "type",
+    };
+  });
+
+/** Anchors ignore case, so the prefix keeps `raft` and `Raft` apart. */
+const headingOf = ({ kind, name }: Entry): string => (kind === "value" ? name : `${kind} ${name}`);
+
+const linkTo = (entry: Entry, file: string): string =>
+  `[\`${entry.name}\`](${file}#${headingOf(entry).toLowerCase().replace(" ", "-")})`;
+
+function describeEntry(entry: Entry, entries: readonly Entry[]): readonly string[] {
+  const { declarations = [], name: declared } = entry.symbol;
   const comments = declarations.flatMap(commentsOf);
+  const links = typesIn(entry.symbol)
+    .map((type) => entries.find(({ symbol }) => symbol === type)!)
+    .map((other) => linkTo(other, other.page === entry.page ? "" : `${other.page}.md`));
   return [
-    `### ${name}`,
+    `### ${headingOf(entry)}`,
     ...comments.map(({ comment }) => textOf(comment)),
-    code(declarations.map((declaration) => signatureOf(declaration, declared, name)).join("\n")),
+    code(declarations.map((declaration) => signatureOf(declaration, declared, entry.name)).join("\n")),
     ...comments.flatMap(({ tags = [] }) => tags.map(describeTag)),
+    ...(links.length > 0 ? [`See ${links.toSorted().join(", ")}.`] : []),
   ];
+}
+
+const sections = {
+  value: "## Functions and constants",
+  type: "## Types",
+  helper:
+    "## Helper types\n\nThe signatures above mention these declarations. You can rely on their fields, but you cannot import them by name.",
+};
+
+export function entryPointPage(specifier: string): string {
+  const page = basename(specifier);
+  const exported = specifiers.flatMap(exportsOf);
+  const own = [...exportsOf(specifier)];
+  for (const entry of own)
+    for (const symbol of typesIn(entry.symbol))
+      if (![...own, ...exported].some((known) => known.symbol === symbol))
+        own.push({ page, name: symbol.name, symbol, kind: "helper" });
+  own.sort((a, b) => a.name.localeCompare(b.name, "en"));
+  const [clash] = own.map(headingOf).filter((heading, index, all) => all.indexOf(heading) < index);
+  if (clash !== undefined)
+    throw new Error(`${specifier} has two sections called "${clash}". Rename one of the types.`);
+
+  const { summary, source } = exampleOf(page);
+  const output = outputOf(page);
+  return [
+    `# ${specifier}`,
+    summary,
+    code(source),
+    ...(output === null ? [] : [`This prints:\n\n\`\`\`text\n${output}\n\`\`\``]),
+    ...Object.entries(sections).flatMap(([kind, heading]) => {
+      const entries = own.filter((entry) => entry.kind === kind);
+      if (entries.length === 0) return [];
+      const contents = entries.length > 3 ? [entries.map((entry) => linkTo(entry, "")).join(", ")] : [];
+      return [
+        heading,
+        ...contents,
+        ...entries.flatMap((entry) => describeEntry(entry, [...own, ...exported])),
+      ];
+    }),
+  ].join("\n\n");
 }
 
 export function apiPage(): string {
   const rows = specifiers.map((specifier) => {
-    const names = supportedIn(specifier).map((name) => `\`${name}\``);
-    return `| [\`${specifier}\`](#${specifier.replaceAll("/", "")}) | ${names.join(", ")} |`;
+    const page = basename(specifier);
+    return `| [\`${specifier}\`](api/${page}.md) | ${exampleOf(page).summary} |`;
   });
   return [
     "# The supported API",
-    "These are the names with which you write a protocol and then simulate, verify, draw and measure it. The package exports others, which the lessons use or\nearlier releases had. Those keep working, but they are documented only in your editor. All data is immutable, so the signatures below leave out `readonly`\nbefore a field.",
-    ["| import from | names |", "|---|---|", ...rows].join("\n"),
-    ...specifiers.flatMap((specifier) => [
-      `## ${specifier}`,
-      ...supportedIn(specifier).flatMap((name) => entryOf(specifier, name)),
-    ]),
+    "With these entry points you write a protocol, and then simulate, verify, draw and measure it. Each page begins with a complete example. The entry point\n`paxoslab` combines `core`, `properties` and `sim`.",
+    ["| import from | contents |", "|---|---|", ...rows].join("\n"),
+    "All data is immutable, so the signatures leave out `readonly` before a field. They also leave out fields that only the package itself uses; if a type shows no\nfields, pass its values on without looking inside.",
+    "The package exports further names, which keep working but are documented only in your editor. Some are material for the lessons, such as `paxoslab/levels`\nand `paxoslab/systems/etcd`. The rest remain from earlier releases, and are marked either `@deprecated`, with the name to use instead, or `@internal`.",
   ].join("\n\n");
 }
 
@@ -76,10 +156,10 @@ export function modelPage(): string {
   const model = symbolOf("paxoslab/check", "Model").declarations!.find(ts.isInterfaceDeclaration)!;
   const keys = model.members.filter(ts.isPropertySignature).flatMap((member) => {
     const type = member.type!.getText();
-    const named = supportedIn("paxoslab/check")
-      .concat(supportedIn("paxoslab/core"))
-      .filter((name) => new RegExp(String.raw`\b${name}\b`).test(type));
-    const links = named.map((name) => `[\`${name}\`](api.md#${name.toLowerCase()})`);
+    const links = ["paxoslab/check", "paxoslab/core"]
+      .flatMap(exportsOf)
+      .filter(({ name }) => new RegExp(String.raw`\b${name}\b`).test(type))
+      .map((entry) => linkTo(entry, `api/${entry.page}.md`));
     return [
       `## ${member.name.getText()}`,
       code(`${member.name.getText()}${member.questionToken ? "?" : ""}: ${type}`),

@@ -173,6 +173,7 @@ function barOf<Operation, Result>(
   return { index, client, words, role, from, to, point };
 }
 
+/** The options of `historyTimeline`. */
 export interface HistoryOptions<Operation, Result> {
   /** Default: a statement of the verdict. */
   readonly title?: string;

@@ -2,6 +2,7 @@ import { escapeXml } from "../../../text/index.ts";
 import { findHost } from "../show.ts";
 import { knobMime, formatKnob, valueOf, type Knob, type KnobValue, type KnobValues } from "./knob.ts";
 
+/** The values that a numeric `knob` offers. */
 export interface KnobRange {
   readonly from: number;
   /** The maximum. Without one, the lab shows a button that increments the value, which suits a seed. */

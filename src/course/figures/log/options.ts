@@ -15,12 +15,14 @@ export interface LogReader<V extends ProtocolTypes, Command> {
   readonly event: LogLens<V>;
 }
 
+/** The part of the log that a node has in stable storage. */
 export interface LogOnDisk<Command> {
   /** Slots below this one are truncated; a snapshot replaces them. */
   readonly start: number;
   readonly entries: readonly LogEntry<Command>[];
 }
 
+/** What a node has accepted in one slot, and at which ballot. */
 export interface LogEntry<Command> {
   readonly slot: number;
   readonly ballot: Ballot;
@@ -29,6 +31,7 @@ export interface LogEntry<Command> {
   readonly other?: string;
 }
 
+/** The options of `logFigure`. */
 export interface LogOptions<V extends ProtocolTypes, Command> {
   /** How to read the protocol's log from the trace. */
   readonly see: LogReader<V, Command>;
@@ -55,11 +58,13 @@ export interface LogOptions<V extends ProtocolTypes, Command> {
   readonly columns?: number;
 }
 
+/** A label for the slots that begin at `from`. */
 export interface SlotSpan {
   readonly from: number;
   readonly words: string;
 }
 
+/** A time at which the figure shows every node's log. */
 export interface Moment {
   readonly at: Time;
   /** A label for this moment. */

@@ -6,6 +6,7 @@ import { percentile, roundStep, unitFor, type TimeUnit } from "../words.ts";
 import { formatCount } from "../../../text/index.ts";
 import { chart, ruler } from "./chart.ts";
 
+/** The options of `timeToDecide`. */
 export interface CurvesOptions {
   readonly title?: string;
   /** With `log`, milliseconds and minutes fit on one axis, and the legend gives the share of undecided runs. */

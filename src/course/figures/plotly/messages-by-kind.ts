@@ -15,6 +15,7 @@ import { hatched, okabeIto } from "../palette.ts";
 import { formatCount } from "../../../text/index.ts";
 import { chart } from "./chart.ts";
 
+/** The options of `messagesByKind`. */
 export interface MessageChartOptions {
   readonly title?: string;
   readonly roles?: MessageRoles;

@@ -24,6 +24,7 @@ export interface SpanMark {
   readonly words?: string;
 }
 
+/** The options of `spanChart`. */
 export interface SpansOptions {
   readonly title: string;
   readonly marks?: readonly SpanMark[];

@@ -75,6 +75,7 @@ export interface SpaceTimeOptions {
   readonly words?: Partial<Words>;
 }
 
+/** A labelled time in a space-time diagram, for an event that no single node observes. */
 export interface Milestone {
   readonly at: Time;
   /** A short label: "drains chosen". */

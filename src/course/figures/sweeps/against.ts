@@ -17,6 +17,7 @@ import {
   maxErrorBars,
 } from "./series.ts";
 
+/** The options of a chart that plots measures against a parameter. */
 export type AgainstOptions<P extends string, M extends string> = Omit<
   Against<P, M>,
   "kind" | "y" | "title"
@@ -35,6 +36,7 @@ export type AgainstOptions<P extends string, M extends string> = Omit<
   readonly sameColoursAs?: readonly string[];
 };
 
+/** A predicted curve to draw beside the measured ones. `at` returns null where it predicts nothing. */
 interface Expected {
   readonly name: string;
   readonly at: (x: number) => number | null;

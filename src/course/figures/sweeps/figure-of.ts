@@ -94,6 +94,7 @@ export function sweepTable<P extends Point, M extends Measures>(
 const threeDigits = (value: number): number =>
   value >= 100 ? Math.round(value) : Number(value.toPrecision(3));
 
+/** The options of `sweepDistribution`. */
 export type SpreadOptions<P extends string, M extends string> = Omit<Spread<P, M>, "kind" | "title"> & {
   readonly title?: string;
 };

@@ -18,19 +18,21 @@ export type Analysis = "limited" | "complete" | "none" | "uncounted";
 export interface SavedSearch {
   readonly format: "paxoslab-search";
   readonly version: 1;
-  /** The data fields of the model, serialised for comparison. */
+  /** The data fields of the model, serialised for comparison. @internal */
   readonly model: Readonly<Record<string, string>>;
+  /** @internal */
   readonly tables: SavedTables;
+  /** @internal */
   readonly states: SavedStates;
-  /** The first witness of each `sometimes` property on states. */
+  /** The first witness of each `sometimes` property on states. @internal */
   readonly stateSightings: readonly (readonly [index: number, arrival: PathEnd])[];
-  /** Whether the search delivers even no-op messages, because a predicate reads the messages in flight. */
+  /** Whether the search delivers even no-op messages, because a predicate reads the messages in flight. @internal */
   readonly seesMessages?: true;
-  /** The reductions that the search has abandoned. */
+  /** The reductions that the search has abandoned. @internal */
   readonly without?: readonly Reduction[];
-  /** If it is missing, the analysis was `uncounted`. */
+  /** If it is missing, the analysis was `uncounted`. @internal */
   readonly analysis?: Analysis;
-  /** Digests of the transition labels and of the states outside the constraint. Earlier versions did not save them. */
+  /** Digests of the transition labels and of the states outside the constraint. Earlier versions did not save them. @internal */
   readonly digests?: { readonly sights: number; readonly constraint: number };
 }
 

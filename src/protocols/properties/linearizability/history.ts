@@ -9,6 +9,7 @@ export type Call<Operation, Result> = ReturnedCall<Operation, Result> | PendingC
 /** The calls made on a concurrent object, listed in any order (Herlihy and Wing, *Linearizability*, section 2.1). */
 export type History<Operation, Result> = readonly Call<Operation, Result>[];
 
+/** What is known of a call before it returns. */
 interface Invoked<Operation> {
   readonly client: number;
   readonly operation: Operation;

@@ -37,6 +37,7 @@ export interface SequentialSpecification<State, Operation, Result> {
   /**
    * A specialised algorithm that avoids the search for suitable histories, such as {@link orderOfClusters} for a
    * register. Without one, many pending calls make the search intractable.
+   * @internal
    */
   readonly shortcut?: Shortcut;
   /** Formats an operation and, if it is known, its result: `get x → 3`. */
@@ -46,6 +47,7 @@ export interface SequentialSpecification<State, Operation, Result> {
 /** Inside the checker, states, operations and results have the type `unknown`, because it only compares them. */
 export type AnySpecification = SequentialSpecification<unknown, unknown, unknown>;
 
+/** The state after an operation, and the result that the operation returns. */
 export interface Outcome<State, Result> {
   readonly state: State;
   readonly result: Result;

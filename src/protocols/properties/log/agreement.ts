@@ -110,7 +110,8 @@ export interface Violation {
 export const describeViolation = (flaw: Violation | null): string | null =>
   flaw === null ? null : `node ${flaw.node} ${flaw.problem}`;
 
-interface AgreementMemory {
+/** What `logAgreement` remembers of a run. */
+interface LogAgreementMemory {
   /** The entry that was first applied in each slot, by any node. */
   readonly log: SparseArray<{ readonly entry: unknown }>;
   readonly flaw: Violation | null;
@@ -125,12 +126,12 @@ interface AgreementMemory {
 export function logAgreement<V extends ProtocolTypes>(
   lens: LogLens<V>,
   placed?: (slot: number) => string,
-): Property<V, AgreementMemory>;
-export function logAgreement<V extends ProtocolTypes>(lens: LogLens<V>): Property<V, AgreementMemory>;
+): Property<V, LogAgreementMemory>;
+export function logAgreement<V extends ProtocolTypes>(lens: LogLens<V>): Property<V, LogAgreementMemory>;
 export function logAgreement<V extends ProtocolTypes>(
   lens: LogLens<V>,
   placed?: (slot: number) => string,
-): Property<V, AgreementMemory> {
+): Property<V, LogAgreementMemory> {
   // `lenses.map(logAgreement)` passes an index as the second argument, which must be ignored.
   const formatSlot = (slot: number): string =>
     typeof placed === "function" ? placed(slot) : `in slot ${slot}`;
@@ -175,6 +176,7 @@ function executedIn(entry: unknown): string | null {
 const hasCommand = (one: unknown): one is { readonly command: unknown } =>
   typeof one === "object" && one !== null && "command" in one;
 
+/** What `appliedInOrder` remembers of a run. */
 interface OrderMemory {
   /** The next slot that each node must apply. A missing element means 0. */
   readonly next: readonly number[];
@@ -219,6 +221,7 @@ function withNext(memory: OrderMemory, node: NodeId, slot: number): OrderMemory 
   return { ...memory, next };
 }
 
+/** What `atMostOnce` remembers of a run. */
 interface OnceMemory {
   /** The first slot that no node has applied yet. */
   readonly frontier: number;

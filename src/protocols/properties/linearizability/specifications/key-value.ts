@@ -1,10 +1,12 @@
 import { brief, type Observed, type SequentialSpecification } from "../specification.ts";
 import { orderOfClusters, type Access } from "../clusters.ts";
 
+/** The key to which an operation applies. */
 interface OfKey {
   readonly key: string;
 }
 
+/** The operations of `keyValueMap`. */
 export type KeyValueOperation = OfKey &
   (
     | { readonly kind: "get" }

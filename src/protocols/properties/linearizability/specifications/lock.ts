@@ -1,9 +1,11 @@
 import type { SequentialSpecification } from "../specification.ts";
 
+/** The operations of `locks`. */
 export type LockOperation =
   | { readonly kind: "acquire"; readonly lock: string; readonly owner: string }
   | { readonly kind: "release"; readonly lock: string; readonly owner: string };
 
+/** The result of acquiring a lock (`granted` or `busy`) or of releasing it. */
 export type LockResult =
   /** The caller holds the lock. Its fencing token is higher than that of every earlier owner. */
   | { readonly kind: "granted"; readonly token: number }

@@ -1,6 +1,7 @@
 import { brief, type SequentialSpecification } from "../specification.ts";
 import { orderOfItems } from "../queue-order.ts";
 
+/** The operations of `fifoQueue`. */
 export type QueueOperation<Item> =
   | { readonly kind: "enqueue"; readonly queue: string; readonly item: Item }
   | { readonly kind: "dequeue"; readonly queue: string };

@@ -2,6 +2,7 @@ import { sameData } from "../../../core/index.ts";
 import { brief, type Observed, type SequentialSpecification, canonicalKey } from "../specification.ts";
 import { orderOfClusters, type Access } from "../clusters.ts";
 
+/** The operations of `register`. */
 export type RegisterOperation<Value> =
   | { readonly kind: "read" }
   | { readonly kind: "write"; readonly value: Value }

@@ -1,0 +1,36 @@
+// Deprecated
+export { /** @deprecated Use `runSweep`. */ sweepHere } from "../../course/experiments/index.ts";
+
+// Internal
+export {
+  /** @internal */ alarms,
+  /** @internal */ alarmSignals,
+  /** @internal */ availability,
+  /** @internal */ byzantineCost,
+  /** @internal */ catalogue,
+  /** @internal */ collisions,
+  /** @internal */ diskBytes,
+  /** @internal */ duel,
+  /** @internal */ fastOrClassic,
+  /** @internal */ flexibleQuorums,
+  /** @internal */ leaderCrash,
+  /** @internal */ littlesLaw,
+  /** @internal */ mergeShards,
+  /** @internal */ type NamedSweep,
+  /** @internal */ parseCsv,
+  /** @internal */ pipelineWindow,
+  /** @internal */ type Plan,
+  /** @internal */ planSweep,
+  /** @internal */ type Precision,
+  /** @internal */ quorumLatency,
+  /** @internal */ reads,
+  /** @internal */ reconfiguration,
+  /** @internal */ seedsNeeded,
+  /** @internal */ stickiness,
+  /** @internal */ SweepError,
+  /** @internal */ type SweepProgress,
+  /** @internal */ sweepStepwise,
+  /** @internal */ thrifty,
+  /** @internal */ wireBytes,
+  /** @internal */ wireCosts,
+} from "../../course/experiments/index.ts";

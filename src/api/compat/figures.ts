@@ -1,0 +1,77 @@
+// Deprecated
+export {
+  /** @deprecated Use `fastPaxosLabels`. */ fastPaxosLabels as fastPaxosLook,
+  /** @deprecated Use `hotStuffLabels`. */ hotStuffLabels as hotStuffLook,
+  /** @deprecated Use `ExplorerMessage`. */ type ExplorerMessage as Letter,
+  /** @deprecated Use `LogReader`. */ type LogReader as LogSight,
+  /** @deprecated Use `LogTerms`. */ type LogTerms as LogSpeech,
+  /** @deprecated Use `paxosLogTerms`. */ paxosLogTerms as paxosSpeech,
+  /** @deprecated Use `pbftLabels`. */ pbftLabels as pbftLook,
+  /** @deprecated Use `raftLogTerms`. */ raftLogTerms as raftSpeech,
+  /** @deprecated Use `withDisplay`. */ withDisplay as showsItself,
+  /** @deprecated Use `ComparedRun`. */ type ComparedRun as Trialled,
+  /** @deprecated Use `defaultLabels`. */ defaultLabels as usualWords,
+} from "../../course/figures/index.ts";
+
+// Internal
+export {
+  /** @internal */ latencyPercentiles,
+  /** @internal */ messagesOverTime,
+  /** @internal */ statesExplored,
+} from "../../course/deprecated/figures/charts.ts";
+export {
+  /** @internal */ type StripOptions,
+  /** @internal */ sweepMap,
+  /** @internal */ type SweepMapOptions,
+  /** @internal */ sweepStrip,
+} from "../../course/deprecated/figures/sweeps.ts";
+export {
+  /** @internal */ type AlarmTimelineOptions,
+  /** @internal */ availability,
+  /** @internal */ type AvailabilityOptions,
+  /** @internal */ ballotLadder,
+  /** @internal */ type BlockTreeOptions,
+  /** @internal */ type ClusterRecord,
+  /** @internal */ type ComparedRun,
+  /** @internal */ decisionsByWard,
+  /** @internal */ type DecisionsByWardOptions,
+  /** @internal */ decisionsOverTime,
+  /** @internal */ defaultLabels,
+  /** @internal */ displayOf,
+  /** @internal */ embedPlotlyAgain,
+  /** @internal */ type ExplorerData,
+  /** @internal */ type ExplorerEvent,
+  /** @internal */ explorerHtml,
+  /** @internal */ type ExplorerMessage,
+  /** @internal */ type ExplorerState,
+  /** @internal */ explorerText,
+  /** @internal */ flightsOf,
+  /** @internal */ type GapTimelineOptions,
+  /** @internal */ type Knob,
+  /** @internal */ type KnobValue,
+  /** @internal */ type KnobValues,
+  /** @internal */ type LadderBallot,
+  /** @internal */ type MapOptions,
+  /** @internal */ type MappedOutcome,
+  /** @internal */ mimeBundle,
+  /** @internal */ type NodeCondition,
+  /** @internal */ paxosLogTerms,
+  /** @internal */ paxosRoles,
+  /** @internal */ plotlyHtml,
+  /** @internal */ quorumIntersection,
+  /** @internal */ raftLabels,
+  /** @internal */ shortened,
+  /** @internal */ spaceTimeHtml,
+  /** @internal */ summary,
+  /** @internal */ viewstampedReplicationLabels,
+  /** @internal */ votesByWard,
+  /** @internal */ type VotesOptions,
+  /** @internal */ withDisplay,
+  /** @internal */ type Workload,
+  /** @internal */ zabLabels,
+} from "../../course/figures/index.ts";
+export type { /** @internal */ Explored } from "../../course/verify/index.ts";
+export {
+  /** @internal */ formatCount as count,
+  /** @internal */ escapeXml as escapeHtml,
+} from "../../text/index.ts";

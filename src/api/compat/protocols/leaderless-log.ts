@@ -1,0 +1,11 @@
+// Internal
+export {
+  /** @internal */ type Batching,
+  /** @internal */ type Configuration,
+  /** @internal */ type Decision,
+  /** @internal */ leaderlessLog,
+  /** @internal */ type LeaderlessLog,
+  /** @internal */ type NodeState,
+  /** @internal */ type Slot,
+  /** @internal */ soundBatching,
+} from "../../../protocols/leaderless-log/index.ts";

@@ -1,0 +1,25 @@
+// Deprecated
+export {
+  /** @deprecated Use `PersistentState`. */ type PersistentState as Durable,
+  /** @deprecated Use `NodeSettings`. */ type NodeSettings as Here,
+  /** @deprecated Use `defaultRules`. */ defaultRules as soundRules,
+  /** @deprecated Use `StepResult`. */ type StepResult as Turn,
+} from "../../../protocols/multi-paxos/index.ts";
+
+// Internal
+export {
+  /** @internal */ type Action,
+  /** @internal */ directly,
+  /** @internal */ electionTimer,
+  /** @internal */ formatMembership,
+  /** @internal */ heartbeatTimer,
+  /** @internal */ jointly,
+  /** @internal */ logEventIn,
+  /** @internal */ logOnDisk,
+  /** @internal */ multiPaxosMessages,
+  /** @internal */ type NodeSettings,
+  /** @internal */ oneByOne,
+  /** @internal */ sessionsOf,
+  /** @internal */ type Settings,
+  /** @internal */ type StepResult,
+} from "../../../protocols/multi-paxos/index.ts";

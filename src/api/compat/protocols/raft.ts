@@ -1,0 +1,41 @@
+// Deprecated
+export {
+  /** @deprecated Use `PersistentState`. */ type PersistentState as Durable,
+  /** @deprecated Use `NodeSettings`. */ type NodeSettings as Here,
+  /** @deprecated Use `StepResult`. */ type StepResult as RaftTurn,
+  /** @deprecated Use `defaultRules`. */ defaultRules as soundRules,
+  /** @deprecated Use `StepResult`. */ type StepResult as Turn,
+} from "../../../protocols/raft/index.ts";
+
+// Internal
+export {
+  /** @internal */ type Action,
+  /** @internal */ compacted,
+  /** @internal */ electionSafety,
+  /** @internal */ electionTimer,
+  /** @internal */ entriesFrom,
+  /** @internal */ firstOfTerm,
+  /** @internal */ freshReads,
+  /** @internal */ heartbeatTimer,
+  /** @internal */ isIdle,
+  /** @internal */ lastIndex,
+  /** @internal */ lastNotAbove,
+  /** @internal */ lastOf,
+  /** @internal */ leaderAppendOnly,
+  /** @internal */ leaderCompleteness,
+  /** @internal */ logMatching,
+  /** @internal */ matchedUpTo,
+  /** @internal */ type NodeSettings,
+  /** @internal */ positionOf,
+  /** @internal */ probedFrom,
+  /** @internal */ raftMessages,
+  /** @internal */ raftPhrases,
+  /** @internal */ type Rpc,
+  /** @internal */ sessionsOf,
+  /** @internal */ type Settings,
+  /** @internal */ type StepResult,
+  /** @internal */ termAt,
+  /** @internal */ truncated,
+  /** @internal */ unknownProgress,
+  /** @internal */ withForcedMembers,
+} from "../../../protocols/raft/index.ts";

@@ -1,0 +1,13 @@
+// Deprecated
+export type {
+  /** @deprecated Use `PersistentState`. */ PersistentState as Durable,
+} from "../../../protocols/single-decree/index.ts";
+
+// Internal
+export {
+  /** @internal */ doublingBackoff,
+  /** @internal */ type FixedRule,
+  /** @internal */ promiseIn,
+  /** @internal */ singleDecreeMessages,
+  /** @internal */ voteIn,
+} from "../../../protocols/single-decree/index.ts";

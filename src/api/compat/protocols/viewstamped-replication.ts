@@ -1,0 +1,27 @@
+// Deprecated
+export type {
+  /** @deprecated Use `PersistentState`. */ PersistentState as Durable,
+  /** @deprecated Use `NodeSettings`. */ NodeSettings as Here,
+  /** @deprecated Use `StepResult`. */ StepResult as Turn,
+} from "../../../protocols/viewstamped-replication/index.ts";
+
+// Internal
+export {
+  /** @internal */ type Action,
+  /** @internal */ blank,
+  /** @internal */ execute,
+  /** @internal */ heartbeatTimer,
+  /** @internal */ logEventIn,
+  /** @internal */ type NodeSettings,
+  /** @internal */ primaryOf,
+  /** @internal */ replicationMessages,
+  /** @internal */ replicationMonitoring,
+  /** @internal */ replicationPhrases,
+  /** @internal */ send,
+  /** @internal */ sendToOthers,
+  /** @internal */ sessionsOf,
+  /** @internal */ type Settings,
+  /** @internal */ defaultRules as soundRules,
+  /** @internal */ type StepResult,
+  /** @internal */ viewChangeTimer,
+} from "../../../protocols/viewstamped-replication/index.ts";

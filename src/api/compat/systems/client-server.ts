@@ -1,0 +1,22 @@
+// Internal
+export {
+  /** @internal */ answered,
+  /** @internal */ call,
+  /** @internal */ type Call,
+  /** @internal */ callAgain,
+  /** @internal */ type Caller,
+  /** @internal */ callerAt,
+  /** @internal */ checked,
+  /** @internal */ clientServer,
+  /** @internal */ type ClientServer,
+  /** @internal */ type ClientServerOptions,
+  /** @internal */ type Front,
+  /** @internal */ type FrontTurn,
+  /** @internal */ isAwaited,
+  /** @internal */ type Leases,
+  /** @internal */ renewed,
+  /** @internal */ type ReplicatedLog,
+  /** @internal */ type Reply,
+  /** @internal */ type ServerState,
+  /** @internal */ type ServerView,
+} from "../../../course/systems/client-server/index.ts";

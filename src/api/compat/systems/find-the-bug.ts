@@ -1,0 +1,6 @@
+// Internal
+export {
+  /** @internal */ type Replay,
+  /** @internal */ type Suspect,
+  /** @internal */ suspects,
+} from "../../../course/systems/find-the-bug/index.ts";

@@ -1,0 +1,17 @@
+// Multi-Paxos: a replicated log with batching, snapshots, reconfiguration and leases.
+import { majority, nodes, seconds } from "paxoslab/core";
+import { multiPaxos } from "paxoslab/protocols/multi-paxos";
+import { keyValueStore } from "paxoslab/protocols/services";
+import { at, simulate } from "paxoslab/sim";
+
+const command = { kind: "cas", key: "fund", expected: null, value: "drains" } as const;
+const { decisions } = simulate({
+  protocol: multiPaxos({ quorums: majority(nodes(3)), service: keyValueStore }),
+  nodes: 3,
+  seed: 1,
+  schedule: [
+    at(0, { kind: "request", node: 1, request: { kind: "execute", client: 0, sequence: 1, command } }),
+  ],
+  untilTime: seconds(2),
+});
+console.log(decisions.find(({ decision }) => decision.kind === "answered"));

@@ -20,6 +20,7 @@ const ownCatalogue = [
   "test/programs/grader/course/own-exercise",
   "test/programs/lab/server/course-exercise",
   "test/programs/study/check",
+  "test/programs/study/deleted-solutions",
   "test/programs/study/line-ends",
 ].map((name) => `${name}{,.slow}.test.ts`);
 

@@ -1,5 +1,5 @@
 import { compareClass, type AuthoredProgram } from "../../src/programs/grader/class/similarity.ts";
-import { givenTexts } from "../../src/programs/study/stubs.ts";
+import { givenTexts } from "../../src/programs/study/reference-solutions.ts";
 import { createRandom } from "../../src/protocols/core/index.ts";
 import { honestSolutions } from "../../test/programs/grader/similarity/programs.ts";
 import { formatSeconds, secondsFor } from "../measure.ts";

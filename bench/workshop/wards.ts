@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Game } from "../../src/course/evening/evening.ts";
 import type { BoardView } from "../../src/course/evening/views.ts";
 import type { GameUpdate } from "../../src/programs/lab/host/room.ts";
-import { byTheCard } from "../../test/course/evening/by-the-card.ts";
+import { answerByProtocol } from "../../test/course/evening/by-the-card.ts";
 import { SimulatedPhone, type Habit } from "./phone.ts";
 import { ask, pause } from "./room-client.ts";
 import { startRoom, type RunningRoom } from "./running-room.ts";
@@ -15,7 +15,8 @@ const minutes = Number(process.env["WORKSHOP_MINUTES"] ?? 5);
 const step = 2;
 
 /** People read a call for one to five seconds. */
-const reading: Habit = async (view) => pause(1_000 + 4_000 * Math.random()).then(() => [byTheCard(view)]);
+const reading: Habit = async (view) =>
+  pause(1_000 + 4_000 * Math.random()).then(() => [answerByProtocol(view)]);
 
 /** Two hundred people are wards, and play one evening after another. In the middle the server is killed. */
 export async function wards(): Promise<void> {

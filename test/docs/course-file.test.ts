@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { loadExercise } from "../../src/course/judge/index.ts";
 import { weigherFor } from "../../src/programs/grader/course/checks.ts";
-import { hiddenSolutionsIn, readCourse } from "../../src/programs/grader/course/course.ts";
+import { readCourse } from "../../src/programs/grader/course/course.ts";
 import { blocksIn, textOf } from "./guide.ts";
 
 const page = "docs/reference/course-file.md";
@@ -40,7 +40,7 @@ describe(page, () => {
   it("has examples that load", async () => {
     const [rules = "", students = "", times = "", ...others] = blocksIn(page, "yaml");
     expect(others).toEqual([]);
-    expect(hiddenSolutionsIn(rules, "course.yaml")).toContain("acceptor");
+    expect(readCourse(rules, "course.yaml").hiddenSolutions).toContain("acceptor");
     await loadExercise("acceptor");
     const weights = readCourse(rules, "course.yaml").weights.get("acceptor")!;
     expect(() => weigherFor("acceptor", weights)).not.toThrow();

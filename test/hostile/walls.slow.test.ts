@@ -3,12 +3,8 @@ import { existsSync, writeFileSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import {
-  sandboxCommand,
-  nodeCommand,
-  seccompFilter,
-  type Command,
-} from "../../src/programs/grader/linux/command.ts";
+import { sandboxCommand, nodeCommand, type Command } from "../../src/programs/grader/linux/command.ts";
+import { seccompFilter } from "../../src/programs/grader/linux/seccomp.ts";
 import { whyNoBubblewrap } from "../programs/grader/bubblewrap.ts";
 import { folderOfSuite } from "../folders.ts";
 import { needs } from "../needs.ts";

@@ -9,7 +9,7 @@ export const letters: StateMachine<string, string, string> = {
 };
 
 /** The letter as client 0 to 25 asks for it, the first time that it asks for anything. */
-export const wish = (letter: string) => ({
+export const clientCommand = (letter: string) => ({
   client: letter.charCodeAt(0) - "a".charCodeAt(0),
   sequence: 0,
   command: letter,
@@ -27,7 +27,7 @@ export const steadyNetwork: Network = {
 
 /** At this time, the client of the letter asks this node for it. */
 export const askAt = (time: Time, node: NodeId, letter: string) =>
-  at(time, { kind: "request", node, request: { kind: "execute", ...wish(letter) } });
+  at(time, { kind: "request", node, request: { kind: "execute", ...clientCommand(letter) } });
 
 /** Like `letters`, except that a question mark only reads the text. */
 export const readableLetters: StateMachine<string, string, string> = {

@@ -70,7 +70,7 @@ export {
   /** @internal */ type Workload,
   /** @internal */ zabLabels,
 } from "../../course/figures/index.ts";
-export type { /** @internal */ Explored } from "../../course/verify/index.ts";
+export type { /** @internal */ Explored } from "../../course/deprecated/verify.ts";
 export {
   /** @internal */ formatCount as count,
   /** @internal */ escapeXml as escapeHtml,

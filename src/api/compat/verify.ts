@@ -10,6 +10,10 @@ export { /** @deprecated Use `describeViolation`. */ problemIn } from "../../eng
 
 // Internal
 export {
+  /** @internal */ randomNights,
+  /** @internal */ stateGrowth,
+} from "../../course/deprecated/verify.ts";
+export {
   /** @internal */ allowsOtherOrder,
   /** @internal */ type AnyStormTest,
   /** @internal */ asTest,
@@ -35,7 +39,6 @@ export {
   /** @internal */ phrasesOf,
   /** @internal */ playbackOfRun,
   /** @internal */ progressInWords,
-  /** @internal */ randomNights,
   /** @internal */ type Recording,
   /** @internal */ RecordingError,
   /** @internal */ refereeOf,
@@ -44,7 +47,6 @@ export {
   /** @internal */ type SightingCounts,
   /** @internal */ type Stage,
   /** @internal */ type StagedResult,
-  /** @internal */ stateGrowth,
   /** @internal */ stateLines,
   /** @internal */ StormSightings,
   /** @internal */ type StormTest,

@@ -1,6 +1,11 @@
+import type { Model } from "../../engine/check/index.ts";
+import { swarm, type SwarmReport } from "../../engine/sim/index.ts";
 import type { ProtocolTypes } from "../../protocols/core/index.ts";
 import { resultText, type VerificationResult } from "../verify/result.ts";
 import { verificationResult, verify, type VerifyOptions } from "../verify/verify.ts";
+import { asStorms } from "../verify/storms.ts";
+import { separateRoles } from "../../protocols/single-decree/index.ts";
+import { formatCount } from "../../text/index.ts";
 
 /** @deprecated Use {@link verify}. */
 export const check = verify;
@@ -16,3 +21,63 @@ export const verdictText = resultText;
 
 /** @deprecated Use {@link VerificationResult}. */
 export type Verdict<V extends ProtocolTypes> = VerificationResult<V>;
+
+interface GrowthOptions {
+  readonly ballots: readonly number[];
+  readonly crashes: readonly number[];
+  /** Each search stops at this number of states. */
+  readonly most: number;
+}
+
+/** How many states one search has explored. */
+export interface Explored {
+  /** The group of bars: "2 ballots". */
+  readonly group: string;
+  /** The bar in its group: "one crash". */
+  readonly series: string;
+  readonly states: number;
+  /** Whether the search was exhaustive. If it was not, the chart hatches the bar and labels it "more than". */
+  readonly isAll: boolean;
+}
+
+/**
+ * Counts the states of Paxos with three acceptors and two proposers, for each pair of bounds. `statesExplored` draws
+ * the result.
+ */
+export async function stateGrowth({ ballots, crashes, most }: GrowthOptions): Promise<readonly Explored[]> {
+  const explored: Explored[] = [];
+  for (const ballot of ballots) {
+    for (const crash of crashes) {
+      const bounds = {
+        acceptors: 3,
+        proposers: 2,
+        nacks: "unsaid",
+        ballots: ballot,
+        crashes: crash,
+      } as const;
+      const { outcome, report } = await verify(separateRoles(bounds), {
+        states: most,
+        walks: "off",
+        exact: true,
+      });
+      explored.push({
+        group: formatCount(ballot, "ballot"),
+        series: `${["no", "one", "two"][crash] ?? crash} ${crash < 2 ? "crash" : "crashes"}`,
+        states: report.states,
+        isAll: outcome.kind === "held",
+      });
+    }
+  }
+  return explored;
+}
+
+/**
+ * Runs random fault schedules with the model's requests and kinds of fault, until one violates a property. After the
+ * faults, every node receives the model's first request again.
+ */
+export function randomNights<V extends ProtocolTypes>(model: Model<V>, runs: number): SwarmReport<V> {
+  const { protocol, properties = [], stepInvariants = [], requests = [] } = model;
+  const [first] = requests;
+  const late = first === undefined ? {} : { late: (): V["request"] => first.request };
+  return swarm<V>({ protocol, properties, stepInvariants, storms: { ...asStorms(model), ...late }, runs });
+}

@@ -1,3 +1,4 @@
+import { isRecord } from "../../text/index.ts";
 import {
   validatePlot,
   SweepError,
@@ -183,7 +184,7 @@ const reserved = ["seed", "error"];
  * @throws SweepError for the first problem.
  */
 export function validateExperiment(candidate: unknown): Experiment {
-  if (!isObject(candidate))
+  if (!isRecord(candidate))
     throw new SweepError("An experiment must be an object with `name`, `parameters` and `run`.");
   const { name, question, parameters, measures, seeds, plot, run } = candidate;
   if (typeof name !== "string" || !/^[a-z0-9]+(-[a-z0-9]+)*$/.test(name)) {
@@ -197,9 +198,9 @@ export function validateExperiment(candidate: unknown): Experiment {
   if (!Number.isSafeInteger(seeds) || Number(seeds) < 1) {
     throw new SweepError(`${name} needs \`seeds\`, an integer of at least 1; got ${JSON.stringify(seeds)}.`);
   }
-  if (!isObject(parameters))
+  if (!isRecord(parameters))
     throw new SweepError(`${name} needs \`parameters\`, with a list of values for each parameter.`);
-  if (!isObject(measures) || Object.keys(measures).length === 0) {
+  if (!isRecord(measures) || Object.keys(measures).length === 0) {
     throw new SweepError(`${name} needs \`measures\`, with a title and a unit for at least one measure.`);
   }
   for (const [parameter, values] of Object.entries(parameters)) requireValues(name, parameter, values);
@@ -231,10 +232,6 @@ function requireDistinctNames(experiment: string, names: readonly string[]): voi
   );
 }
 
-function isObject(candidate: unknown): candidate is Readonly<Record<string, unknown>> {
-  return typeof candidate === "object" && candidate !== null && !Array.isArray(candidate);
-}
-
 /** A run with its outcome. */
 export type RunResult<P extends Point = Point, M extends Measures = Measures> = PlannedRun<P> & Outcome<M>;
 
@@ -246,7 +243,7 @@ export type Outcome<M extends Measures = Measures> =
 
 /** Whether data from a file has the form of a run's measures. */
 export const isMeasured = (data: unknown): data is Measured<Measures> =>
-  isObject(data) && Object.values(data).every((value) => value === null || Number.isFinite(value));
+  isRecord(data) && Object.values(data).every((value) => value === null || Number.isFinite(value));
 
 /** Executes one run. An exception becomes its outcome, so that the other runs continue. */
 export function measureRun<P extends Point, M extends Measures>(

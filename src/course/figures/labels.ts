@@ -4,9 +4,10 @@ import { pbftMessages } from "../../protocols/pbft/index.ts";
 import { raftMessages } from "../../protocols/raft/index.ts";
 import { replicationMessages } from "../../protocols/viewstamped-replication/index.ts";
 import { zabMessages } from "../../protocols/zab/index.ts";
+import { isRecord } from "../../text/index.ts";
 import type { MessageRole, MessageRoles } from "./messages.ts";
 import type { SpaceTimeOptions } from "./space-time/index.ts";
-import { defaultLabels, formatValue, isRecord, kindOf } from "./words.ts";
+import { defaultLabels, formatValue, kindOf } from "./words.ts";
 
 /** Options for space-time diagrams of Fast Paxos: labels that include the round. */
 export const fastPaxosLabels: Pick<SpaceTimeOptions, "words"> = { words: { message: fastPaxosMessage } };

@@ -1,6 +1,6 @@
+import { isRecord } from "../../text/index.ts";
 import { displayOf, type MimeBundle } from "./mime.ts";
 import { isTrace, summary, table } from "./table.ts";
-import { isRecord } from "./words.ts";
 
 /** The options of `show`. */
 export interface ShowOptions {

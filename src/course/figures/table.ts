@@ -1,10 +1,10 @@
 import { formatDuration } from "../../protocols/core/index.ts";
 import type { Trace } from "../../engine/sim/index.ts";
-import { formatCount } from "../../text/index.ts";
+import { formatCount, isRecord } from "../../text/index.ts";
 import type { Cell, TableFigure } from "./figure.ts";
 import { endOf, flightsOf } from "./messages.ts";
 import { displayable } from "./mime.ts";
-import { defaultLabels, formatValue, isRecord } from "./words.ts";
+import { defaultLabels, formatValue } from "./words.ts";
 
 /**
  * Creates a table with a row for each record and a column for each field.

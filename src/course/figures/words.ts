@@ -10,6 +10,7 @@ import {
   type Time,
 } from "../../protocols/core/index.ts";
 import type { Trace } from "../../engine/sim/index.ts";
+import { isRecord } from "../../text/index.ts";
 
 /** Turns a protocol's data into text for figures. Callers may replace each function. */
 export interface Words {
@@ -78,10 +79,6 @@ export function valueIn(data: unknown): string | undefined {
 export function carriedValue(message: unknown): string | undefined {
   if (!isRecord(message)) return undefined;
   return valueIn(message) ?? valueIn(message["accepted"]) ?? valueIn(message["ask"]);
-}
-
-export function isRecord(data: unknown): data is Readonly<Record<string, unknown>> {
-  return typeof data === "object" && data !== null && !Array.isArray(data);
 }
 
 /** `Bandra, Kurla`, or `Bandra, Kurla and 4 more`. */

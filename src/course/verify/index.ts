@@ -37,7 +37,7 @@ export {
   playedText,
   endingOf,
 } from "./counterexample.ts";
-export { type Explored, type Minimised, minimise, stateGrowth, randomNights } from "./minimise.ts";
+export { type Minimised, minimise } from "./minimise.ts";
 export { families, familyNamed, modelNamed } from "../../protocols/models.ts";
 export {
   duelModel,

@@ -1,5 +1,6 @@
 import { sameData } from "../../protocols/core/index.ts";
 import { brief } from "../../protocols/properties/index.ts";
+import { isRecord } from "../../text/index.ts";
 import { nameIn, readEdn, textOf } from "./edn.ts";
 import { inferObject } from "./jepsen-objects.ts";
 import { isTransaction } from "./transactions.ts";
@@ -197,7 +198,7 @@ function parseEntry({
   value: entry,
   line,
 }: Entry): Operation | { readonly nemesis: Omit<NemesisLine, "at"> } {
-  if (typeof entry !== "object" || entry === null || Array.isArray(entry))
+  if (!isRecord(entry))
     throw lineError(line, `${quoted(entry)} is not an operation; expected something like ${example}`);
   const [process, type, f, value, key] = ["process", "type", "f", "value", "key"].map((name) =>
     fieldOf(entry, name),

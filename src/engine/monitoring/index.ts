@@ -5,12 +5,8 @@ export {
   type AlarmOptions,
   alarmsOf,
   AlarmMonitor,
-  type RuleScore,
-  type Detection,
-  scoreRule,
-  type RuleRow,
-  compareRules,
 } from "./alarms.ts";
+export { type RuleScore, type Detection, scoreRule, type RuleRow, compareRules } from "./rule-scores.ts";
 export {
   DurationHistogram,
   type Distribution,

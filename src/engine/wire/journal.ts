@@ -9,6 +9,7 @@ import {
   type SparseArray,
 } from "../../protocols/core/index.ts";
 import type { TraceEvent } from "../sim/index.ts";
+import { isRecord } from "../../text/index.ts";
 import { messagePack, type Encoding } from "./encoding.ts";
 
 /**
@@ -61,10 +62,6 @@ function changeBetween(
 function entriesOf({ set, gone }: SparseDifference<unknown>): unknown {
   const entries = set.map(({ index, item }) => [index, item]);
   return gone.length === 0 ? entries : { entries, cutBelow: Math.max(...gone) + 1 };
-}
-
-function isRecord(data: unknown): data is Readonly<Record<string, unknown>> {
-  return typeof data === "object" && data !== null && !Array.isArray(data);
 }
 
 export interface DiskReading {

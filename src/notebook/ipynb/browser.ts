@@ -13,7 +13,6 @@ export {
   type Cell,
   type Output,
   isKeptId,
-  isObject,
   type CodeCell,
   type JsonObject,
 } from "./types.ts";

@@ -5,7 +5,8 @@
 
 import type { Kernel } from "../kernel/client/index.ts";
 import { namesOf } from "../kernel/service/names.ts";
-import { isObject, type Notebook } from "./types.ts";
+import { isRecord } from "../../text/index.ts";
+import type { Notebook } from "./types.ts";
 import { type Fact, extractFacts, plainText } from "./lesson.ts";
 
 /**
@@ -163,7 +164,7 @@ export class FactCheck {
     });
     const answers = reply.content["user_expressions"];
     for (const fact of due) {
-      const problem = checkFact(fact, isObject(answers) ? answers[keyOf(fact)] : undefined);
+      const problem = checkFact(fact, isRecord(answers) ? answers[keyOf(fact)] : undefined);
       if (problem === null) continue;
       const cell = this.#notebook.cells[fact.cell]!.id ?? `${fact.cell + 1}`;
       this.untrue.push({ cell, sentence: problem });
@@ -205,11 +206,11 @@ ${expression}
 }
 
 function checkFact({ words, expression }: Fact, answer: unknown): string | null {
-  const { status, ename, evalue, data } = isObject(answer) ? answer : {};
+  const { status, ename, evalue, data } = isRecord(answer) ? answer : {};
   const subject = words === "" ? "The words" : `The words "${words}"`;
   if (status === "error")
     return `${subject} cannot be checked: ${expression} throws ${String(ename)}: ${String(evalue)}.`;
-  const json = isObject(data) ? data["application/json"] : undefined;
+  const json = isRecord(data) ? data["application/json"] : undefined;
   if (!Array.isArray(json))
     return `${subject} cannot be checked: this kernel does not evaluate ${expression}.`;
   const problem = describeMismatch(words, json[0]);

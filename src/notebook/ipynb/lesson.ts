@@ -1,7 +1,8 @@
 // The features that a lesson adds to a plain notebook: checked facts in its prose, translations, and stored outputs that
 // are kept apart from the learner's copy. This module also runs in the browser.
 import { textDigest } from "../files/text.ts";
-import { isObject, withIds, type Cell, type Notebook, type Output } from "./types.ts";
+import { isRecord } from "../../text/index.ts";
+import { withIds, type Cell, type Notebook, type Output } from "./types.ts";
 
 /** A claim in a lesson's prose, paired with the expression whose value it must match. */
 export interface Fact {
@@ -72,7 +73,7 @@ export const plainText = (markdown: string): string =>
  */
 export function prepareForLearners(lesson: Notebook): Notebook {
   const { paxoslab, ...metadata } = lesson.metadata;
-  const { resultsAfterRun = false, ...settings } = isObject(paxoslab) ? paxoslab : {};
+  const { resultsAfterRun = false, ...settings } = isRecord(paxoslab) ? paxoslab : {};
   const own = Object.keys(settings).length > 0 ? { paxoslab: settings } : {};
   const cells = lesson.cells.map((cell) => prepareCell(cell, resultsAfterRun === true));
   return { ...lesson, metadata: { ...metadata, ...own }, cells };
@@ -118,7 +119,7 @@ export const labBundleType = "application/vnd.paxoslab.bundle+json";
 export type StoredOutputs = Readonly<Record<string, readonly Output[]>>;
 
 export function storedOutputsOf({ metadata: { paxoslab }, cells }: Notebook): StoredOutputs {
-  if (!isObject(paxoslab) || paxoslab["resultsAfterRun"] !== true) return {};
+  if (!isRecord(paxoslab) || paxoslab["resultsAfterRun"] !== true) return {};
   const entries = withIds(cells).flatMap((cell) => {
     const outputs = cell.cell_type === "code" ? cell.outputs : [];
     const hasGame = outputs.flatMap(keepGame).length > 0;
@@ -129,7 +130,7 @@ export function storedOutputsOf({ metadata: { paxoslab }, cells }: Notebook): St
 
 function withLabBundle(output: Output): Output {
   const data = "data" in output ? output.data[labBundleType] : undefined;
-  return isObject(data) ? { output_type: "display_data", data, metadata: {} } : output;
+  return isRecord(data) ? { output_type: "display_data", data, metadata: {} } : output;
 }
 
 /** The translation of a cell. `of` is the digest of the English source from which it was made. */

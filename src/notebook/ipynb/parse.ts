@@ -1,9 +1,10 @@
 import { printParseErrorCode, visit, type ParseErrorCode } from "jsonc-parser";
 import { fileLimits, LimitError, requireJsonLimits } from "../files/limits.ts";
 import { positionAt } from "../kernel/language/position.ts";
+import { isRecord } from "../../text/index.ts";
 import { requireWritable } from "./limits.ts";
 import { joinBundle, joinLines } from "./serialize.ts";
-import { isId, withIds, isObject, type Cell, type JsonObject, type Notebook, type Output } from "./types.ts";
+import { isId, withIds, type Cell, type JsonObject, type Notebook, type Output } from "./types.ts";
 
 /** Receives a message that lists the missing parts which the parser filled in. */
 export type OnRepair = (message: string) => void;
@@ -21,7 +22,7 @@ export function parseNotebook(text: string, path: string, onRepair?: OnRepair): 
   const repairs: Repairs = new Map();
   failBeyondLimits(() => requireJsonLimits(path, text, fileLimits.notebook), fail);
   const value = parseJson(text, fail);
-  if (!isObject(value) || typeof value["nbformat"] !== "number") {
+  if (!isRecord(value) || typeof value["nbformat"] !== "number") {
     return fail('is JSON but not a Jupyter notebook: it has no numeric "nbformat" field');
   }
   requireVersion4(value["nbformat"], path, fail);
@@ -40,7 +41,7 @@ export function parseNotebook(text: string, path: string, onRepair?: OnRepair): 
     ...value,
     nbformat: 4,
     nbformat_minor: minor,
-    metadata: isObject(value["metadata"]) ? value["metadata"] : {},
+    metadata: isRecord(value["metadata"]) ? value["metadata"] : {},
     cells: minor >= 5 ? withRepairedIds(parsed, repairs) : parsed,
   };
   const repaired = [...repairs]
@@ -69,9 +70,9 @@ function requireVersion4(version: number, path: string, fail: Fail): void {
 }
 
 function parseCell(cell: unknown, fail: Fail, note: NoteRepair): Cell {
-  if (!isObject(cell)) return fail("it is not an object");
+  if (!isRecord(cell)) return fail("it is not an object");
   const { cell_type: type } = cell;
-  const metadata = isObject(cell["metadata"]) ? cell["metadata"] : {};
+  const metadata = isRecord(cell["metadata"]) ? cell["metadata"] : {};
   if (metadata !== cell["metadata"]) note('no "metadata"');
   const source = joinLines(cell["source"] ?? "") ?? fail('its "source" is not a string or a list of strings');
   if (cell["source"] === undefined) note('no "source"');
@@ -93,9 +94,9 @@ function parseAttachments(
 ): JsonObject & { attachments?: Record<string, JsonObject> } {
   const attachments = cell["attachments"];
   if (attachments === undefined) return {};
-  if (!isObject(attachments)) return fail('its "attachments" field is not an object');
+  if (!isRecord(attachments)) return fail('its "attachments" field is not an object');
   const joined = Object.entries(attachments).map(([name, bundle]) => {
-    if (!isObject(bundle)) return fail(`its attachment "${name}" is not an object`);
+    if (!isRecord(bundle)) return fail(`its attachment "${name}" is not an object`);
     return [name, joinBundle(bundle)] as const;
   });
   return { attachments: Object.fromEntries(joined) };
@@ -154,7 +155,7 @@ function describeJsonError(code: ParseErrorCode): string {
 
 /** Parses an output, filling in missing fields so that the notebook can still be opened. */
 function parseOutput(output: unknown, fail: Fail, note: NoteRepair): Output {
-  if (!isObject(output)) return fail("is not an object");
+  if (!isRecord(output)) return fail("is not an object");
   const type = output["output_type"];
   switch (type) {
     case "stream": {
@@ -203,8 +204,8 @@ function parseDataAndMetadata(
   note: NoteRepair,
 ): { readonly data: JsonObject; readonly metadata: JsonObject } {
   const { data, metadata } = output;
-  if (!isObject(data)) note("an output without its data");
-  return { data: isObject(data) ? joinBundle(data) : {}, metadata: isObject(metadata) ? metadata : {} };
+  if (!isRecord(data)) note("an output without its data");
+  return { data: isRecord(data) ? joinBundle(data) : {}, metadata: isRecord(metadata) ? metadata : {} };
 }
 
 /** Records a defect that was repaired in the current cell. */

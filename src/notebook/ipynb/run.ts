@@ -9,8 +9,9 @@ import {
   type Kernel,
   type Message,
 } from "../kernel/client/index.ts";
+import { isRecord } from "../../text/index.ts";
 import { FactCheck, type FalseFact } from "./fact-check.ts";
-import { tagsOf, type CodeCell, type Notebook, isObject, type JsonObject, type Output } from "./types.ts";
+import { tagsOf, type CodeCell, type Notebook, type JsonObject, type Output } from "./types.ts";
 
 export interface RunOptions {
   readonly kernel: KernelSpec;
@@ -251,7 +252,7 @@ export class OutputCollector {
   onMessage(cell: number, message: Message): void {
     const { content } = message;
     const type = message.header.msg_type;
-    const id = isObject(content["transient"]) ? content["transient"]["display_id"] : undefined;
+    const id = isRecord(content["transient"]) ? content["transient"]["display_id"] : undefined;
     const output = toOutput(type, content);
     if (output) this.#add(cell, { output, displayId: id });
     else if (type === "clear_output" && content["wait"] === true) this.#clearing.add(cell);
@@ -309,5 +310,5 @@ function dataAndMetadataOf({ data, metadata }: JsonObject): {
   readonly data: JsonObject;
   readonly metadata: JsonObject;
 } {
-  return { data: isObject(data) ? data : {}, metadata: isObject(metadata) ? metadata : {} };
+  return { data: isRecord(data) ? data : {}, metadata: isRecord(metadata) ? metadata : {} };
 }

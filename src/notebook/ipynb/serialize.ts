@@ -1,7 +1,7 @@
 import { isDeeperThan, maxJsonDepth } from "../files/limits.ts";
+import { isRecord } from "../../text/index.ts";
 import {
   isJsonMime,
-  isObject,
   type Cell,
   type JsonObject,
   type MimeBundle,
@@ -54,7 +54,7 @@ function splitOutput(output: Output): JsonObject {
 
 export function sortKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortKeys);
-  if (!isObject(value)) return value;
+  if (!isRecord(value)) return value;
   const entries = Object.entries(value).map(([key, inner]) => [key, sortKeys(inner)] as const);
   return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
 }

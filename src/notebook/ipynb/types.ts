@@ -1,3 +1,5 @@
+import { isRecord } from "../../text/index.ts";
+
 /** An nbformat 4 notebook in memory, with each list of lines joined into one string. Unknown fields are preserved. */
 export interface Notebook {
   readonly cells: readonly Cell[];
@@ -70,10 +72,6 @@ interface UnknownOutput {
 export type MimeBundle = Readonly<Record<string, unknown>>;
 
 export type JsonObject = Readonly<Record<string, unknown>>;
-
-export function isObject(value: unknown): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
 
 /** Whether a MIME type holds JSON rather than a string. */
 export function isJsonMime(mime: string): boolean {
@@ -154,7 +152,7 @@ export type OtherLanguage = (typeof otherLanguages)[number];
  */
 export function isFolded({ id = "", metadata }: Cell): boolean {
   const { jupyter } = metadata;
-  return isKeptId(id) || (isObject(jupyter) && jupyter["source_hidden"] === true);
+  return isKeptId(id) || (isRecord(jupyter) && jupyter["source_hidden"] === true);
 }
 
 /** The label shown in place of a collapsed cell's source. */

@@ -14,7 +14,7 @@ export { parseReport, type ClassReport, type Grade, type Result } from "./class/
 export { isProtectedSeed, randomClassSeed } from "./class/seeds.ts";
 export { VerdictFile, VerdictsNotWritten } from "./class/verdict-file.ts";
 export { addExercises } from "./course/own-exercises.ts";
-export { type Course, type Homework, exercisesIn, hiddenSolutionsIn, readCourse } from "./course/course.ts";
+export { type Course, type Homework, exercisesIn, readCourse } from "./course/course.ts";
 export { Semester, type GradedHomework } from "./course/semester.ts";
 export { doubtsAboutClass } from "./course/class-doubts.ts";
 export { doubtsAboutFailures, doubtsAboutWithdrawn, type Doubt } from "./course/doubts.ts";

@@ -6,7 +6,7 @@ import { usableMemory } from "../../notebook/runtime/index.ts";
 import { formatCount } from "../../text/index.ts";
 import { runnerScript } from "./inside/bundle.ts";
 import { defaultLimits } from "./limits.ts";
-import { seccompFilter } from "./linux/command.ts";
+import { seccompFilter } from "./linux/seccomp.ts";
 import { Spawner } from "./linux/spawner.ts";
 
 /** How submissions are isolated. Every report records this. */

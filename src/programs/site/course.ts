@@ -8,7 +8,8 @@ import { catalogue as allExercises, type CatalogueEntry } from "../../course/jud
 import { HttpError } from "../lab/server/http.ts";
 import { readTask } from "../lab/server/exercises/task.ts";
 import { Catalogue, type LessonFile } from "../lab/server/lessons/catalogue.ts";
-import { isOfCourse, isSolutionHidden, solutionText, stubText } from "../study/stubs.ts";
+import { isOfCourse, stubText } from "../study/stubs.ts";
+import { isSolutionHidden, solutionText } from "../study/reference-solutions.ts";
 import type { Task } from "../lab/host/exercises.ts";
 import { SiteError } from "./address.ts";
 import type { StageSummary } from "../study/ladder.ts";
@@ -17,6 +18,7 @@ import type { StageSummary } from "../study/ladder.ts";
 export interface SiteCourse {
   readonly lessons: readonly SiteLesson[];
   readonly exercises: readonly SiteExercise[];
+  readonly hiddenSolutions: readonly string[];
 }
 
 export interface SiteLesson extends LessonFile {
@@ -40,7 +42,10 @@ export interface SiteExercise
 }
 
 /** Reads the lessons in the folder `notebooks`, and all exercises. @throws SiteError if a lesson cannot be read. */
-export async function readCourse(notebooks: string): Promise<SiteCourse> {
+export async function readCourse(
+  notebooks: string,
+  hiddenSolutions: readonly string[] = [],
+): Promise<SiteCourse> {
   const catalogue = new Catalogue(notebooks);
   const lessons: SiteLesson[] = [];
   for (const lesson of await catalogue.list()) {
@@ -56,10 +61,14 @@ export async function readCourse(notebooks: string): Promise<SiteCourse> {
     }
   }
   if (lessons.length === 0) throw new SiteError(`No notebooks (*.ipynb) found in ${notebooks}.`);
-  return { lessons, exercises: await Promise.all(allExercises.map(readExercise)) };
+  const exercises = await Promise.all(allExercises.map((entry) => readExercise(entry, hiddenSolutions)));
+  return { lessons, exercises, hiddenSolutions };
 }
 
-async function readExercise(entry: CatalogueEntry): Promise<SiteExercise> {
+async function readExercise(
+  entry: CatalogueEntry,
+  hiddenSolutions: readonly string[],
+): Promise<SiteExercise> {
   const { slug, title, minutes, lesson, task, isProject, isExtra, packed } = entry;
   const texts = await readTask(slug);
   const stub = await stubText(slug);
@@ -77,7 +86,7 @@ async function readExercise(entry: CatalogueEntry): Promise<SiteExercise> {
     ...(isExtra && { isExtra }),
     ...texts,
     stub,
-    reference: isSolutionHidden(slug) ? null : await solutionText(slug),
+    reference: isSolutionHidden(slug, hiddenSolutions) ? null : await solutionText(slug),
     // Load the bundler lazily, since it is slow to import and few courses have custom exercises.
     ...(packed && { judge: await (await import("./own-judge.ts")).judgeForBrowsers(packed) }),
   };

@@ -12,32 +12,20 @@ import {
   searchFile,
   storedOutputsFile,
 } from "../lab/host/site-index.ts";
-import { licenceLinks } from "../lab/host/licence-files.ts";
 import { readText } from "../../notebook/files/index.ts";
 import { serializeNotebook, framePolicy } from "../../notebook/ipynb/index.ts";
 import { linkedSourceText } from "../study/linked-source.ts";
 import { packageRoot } from "../study/package-root.ts";
-import { escapeHtml } from "../../text/index.ts";
 import { declarations, readClient, type ClientFiles } from "./client-files.ts";
 import { framePage } from "../lab/server/pages.ts";
-import { exercisePath, lessonPath, readAddress, type SiteAddress } from "./address.ts";
+import { readAddress, type SiteAddress } from "./address.ts";
 import { readCourse, type SiteCourse } from "./course.ts";
-import {
-  renderPage,
-  type SitePage,
-  exerciseList,
-  extraPractice,
-  exerciseText,
-  header,
-  lessonText,
-} from "./text.ts";
+import { renderPage } from "./text.ts";
 import { serviceWorkerScript, type OfflineFiles } from "./service-worker.ts";
-import { formerNames } from "../lab/shared/former-names.ts";
 import { linkedSource, sourceRoute } from "../lab/shared/linked-sources.ts";
-import { lessonNumber } from "../lab/shared/paths.ts";
 import { reviewQuestions } from "../lab/shared/recall.ts";
-import { siteParts, storyHtml } from "../lab/front/text.ts";
 import { writeFiles, type FileContent, type SiteFiles } from "./write-files.ts";
+import { pagesOf, notFoundPage } from "./pages.ts";
 
 export { readCourse } from "./course.ts";
 export { SiteError } from "./address.ts";
@@ -54,6 +42,8 @@ export interface SiteOptions {
   readonly source?: string | undefined;
   /** The folder of lessons. Default: the built-in ones. */
   readonly notebooks?: string | undefined;
+  /** The exercises whose solutions are hidden from learners. */
+  readonly hiddenSolutions?: readonly string[] | undefined;
   /** Connects the pages to a workshop room, and adds the instructor and projector pages. */
   readonly isWorkshop?: boolean;
 }
@@ -68,13 +58,16 @@ export interface WrittenSite {
 
 /** Writes the site. The output is reproducible byte for byte. @throws SiteError */
 export async function writeSite(options: SiteOptions): Promise<WrittenSite> {
-  return writeCourse(await readCourse(options.notebooks ?? courseNotebooks), options);
+  return writeCourse(
+    await readCourse(options.notebooks ?? courseNotebooks, options.hiddenSolutions),
+    options,
+  );
 }
 
 /** Writes the site for a course that has already been read. @throws SiteError */
 export async function writeCourse(
   course: SiteCourse,
-  { out, base, source, isWorkshop = false }: Omit<SiteOptions, "notebooks">,
+  { out, base, source, isWorkshop = false }: Omit<SiteOptions, "notebooks" | "hiddenSolutions">,
 ): Promise<WrittenSite> {
   const address = readAddress(base, source);
   const client = await readClient(isWorkshop ? "participant" : "site");
@@ -122,7 +115,11 @@ export function filesOf(
     ...dataOf(course).map(([path, text]) => [path, () => text] as const),
     // Static hosts often declare no encoding for plain text, and then browsers rely on the byte order mark.
     ...sourcesLinkedFrom(course).map(
-      (path) => [sourceRoute(path), async () => `\uFEFF${await linkedSourceText(path)}`] as const,
+      (path) =>
+        [
+          sourceRoute(path),
+          async () => `\uFEFF${await linkedSourceText(path, course.hiddenSolutions)}`,
+        ] as const,
     ),
     [searchFile, async () => searchIndex(course, await readText(join(packageRoot, "docs", "glossary.md")))],
     [declarationsFile, async () => JSON.stringify(await declarations())],
@@ -158,36 +155,6 @@ function offlineFiles(files: SiteFiles): OfflineFiles {
     });
   const version = createHash("sha256").update(JSON.stringify(hashes)).digest("hex").slice(0, 16);
   return { version, files: Object.fromEntries(hashes) };
-}
-
-function pagesOf(course: SiteCourse, address: SiteAddress): readonly SitePage[] {
-  const { base } = address;
-  const names = course.lessons.map((lesson) => [lesson.slug, lesson] as const);
-  return [
-    frontPage(course, address),
-    {
-      path: "evening/",
-      title: "Play a node · Paxos Lab",
-      description: "Play one node of Paxos: without rules, with three rules, and with a liar.",
-      text: () => `<div class="home">${header(base, "")}<main><h1>Play a node</h1></main></div>`,
-    },
-    // Old links use the lessons' former slugs, and a static host cannot redirect, so those get pages too.
-    ...[...names, ...formerNames(course.lessons)].map(([name, lesson]) => ({
-      path: lessonPath(name),
-      title: `${lesson.title} · Paxos Lab`,
-      description: lesson.summary ?? lesson.title,
-      part: "lesson" as const,
-      data: ["course.json", `notebooks/${lesson.slug}.ipynb`, `notebooks/${lesson.slug}.hinglish.json`],
-      text: () => lessonText(lesson, course, base),
-    })),
-    ...course.exercises.map((exercise) => ({
-      path: exercisePath(exercise.slug),
-      title: `${exercise.title} · Paxos Lab`,
-      description: `An exercise in TypeScript: ${exercise.task}.`,
-      part: "exercise" as const,
-      text: () => exerciseText(exercise, course, base),
-    })),
-  ];
 }
 
 /** The data files that the pages fetch at run time. */
@@ -239,59 +206,4 @@ function dataOf({ lessons, exercises }: SiteCourse): readonly (readonly [string,
       ],
     ),
   ];
-}
-
-function lessonList({ lessons, exercises }: SiteCourse, base: string): string {
-  const rows = lessons.map(({ slug, title, summary, minutes }) => {
-    const own = exercises.filter(({ lesson, isExtra }) => lesson === slug && !isExtra);
-    return `<li><a href="${base}${lessonPath(slug)}"><span class="number" aria-hidden="true">${lessonNumber(slug)}</span>
-<span class="about"><span class="title">${escapeHtml(title)}</span><span class="summary">${escapeHtml(summary ?? "")}</span></span>
-<span class="facts"><span>${minutes} min</span></span></a>${exerciseList(own, base)}</li>`;
-  });
-  return `<section><h2 id="lab:lessons">Lessons</h2><ol class="lessons">${rows.join("\n")}</ol></section>
-<section class="extra-practice">${extraPractice(exercises, base)}</section>`;
-}
-
-/** The 404 page. */
-const notFoundPage = (course: SiteCourse, base: string): SitePage => ({
-  path: "404.html",
-  title: "Page not found · Paxos Lab",
-  description: "The course has no page at this address.",
-  text: () => `<div class="home">${header(base, "")}<main><h1>Page not found</h1>
-<p>Choose a lesson below, or <a href="${base}#lab:lessons">search the course</a>.</p>${lessonList(course, base)}</main></div>`,
-});
-
-/** The start page, with the interactive demo and the list of lessons and exercises. */
-function frontPage(course: SiteCourse, { base, source }: SiteAddress): SitePage {
-  const { lessons, exercises } = course;
-  const [first] = lessons;
-  const start = first
-    ? {
-        address: base + lessonPath(first.slug),
-        words: "Start the first lesson",
-        note: `${first.minutes} minutes, nothing to install`,
-        hasBegun: false,
-      }
-    : null;
-  const timed = lessons.map(({ slug, minutes }) => ({
-    slug,
-    minutes,
-    exercises: exercises.filter(({ lesson }) => lesson === slug),
-  }));
-  return {
-    path: "",
-    title: "Paxos Lab",
-    description:
-      "Learn distributed consensus by breaking it: lessons and exercises in TypeScript that run in your browser.",
-    text: () => `<div class="home">${header(base, "", `<nav aria-label="Sections of this page">${siteParts.links}</nav>`)}<main>
-<section>${storyHtml({ start, lessons: timed })}</section>
-${lessonList(course, base)}
-${exerciseList(
-  exercises.filter(({ judge }) => judge !== undefined),
-  base,
-)}
-<div class="afterword">${siteParts.afterword(source, `${base}evening/`)}</div>
-<footer class="colophon"><p>${licenceLinks(base)}</p></footer>
-</main></div>`,
-  };
 }

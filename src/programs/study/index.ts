@@ -20,17 +20,9 @@ export {
   type Session,
   type Wish,
 } from "./session.ts";
-export {
-  handedOut,
-  hintsOf,
-  isUntouched,
-  keepAttempt,
-  layOut,
-  reset,
-  solutionText,
-  stubText,
-  updateExercise,
-} from "./stubs.ts";
+export { handedOut, isUntouched, keepAttempt, layOut, reset, stubText, updateExercise } from "./stubs.ts";
+export { solutionText } from "./reference-solutions.ts";
+export { hintsOf } from "./hints.ts";
 export { lineOfMessage, type MessageLines } from "./solution-runner.ts";
 export { exercisesFolder, exercisesHere, solutionFile } from "./folders.ts";
 export { learnersPath, migrateSolutions } from "./migrate-solutions.ts";

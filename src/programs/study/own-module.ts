@@ -16,7 +16,8 @@ import {
 import { defaultWorkFolder, exercisesHere, solutionFile } from "./folders.ts";
 import { afterAttempt } from "./progress-record.ts";
 import { noteProgress, ProgressError } from "./progress.ts";
-import { isSolutionHidden, isUntouched, solutionPath } from "./stubs.ts";
+import { isUntouched } from "./stubs.ts";
+import { solutionPath } from "./reference-solutions.ts";
 import { migrateSolutions } from "./migrate-solutions.ts";
 
 /**
@@ -36,9 +37,9 @@ export async function ownModule<Module = object>(slug: string): Promise<OwnModul
   );
 }
 
-/** What the exercise's reference exports. */
+/** What the exercise's reference exports. If the course has deleted the solution, the judge's own copy stands in. */
 const loadReference = async (slug: string): Promise<object> =>
-  isSolutionHidden(slug) ? referenceOfJudge(slug) : importFile(solutionPath(slug));
+  existsSync(solutionPath(slug)) ? importFile(solutionPath(slug)) : referenceOfJudge(slug);
 
 /** The ledger of lesson 13 from your own solutions. Where one does not pass yet, the reference takes its place. */
 export const ownLedger = async (): Promise<OwnLedger> => ledgerFrom(ownModule);

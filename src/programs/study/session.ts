@@ -1,6 +1,6 @@
 import { catalogue, catalogued, isPass, mendFirst } from "../../course/judge/index.ts";
 import type { Checked } from "./solution-runner.ts";
-import type { Hint } from "./stubs.ts";
+import type { Hint } from "./hints.ts";
 import { noProgress, openedHints, untouched, withHint, type Progress } from "./progress-record.ts";
 
 /** The state of `paxoslab learn`. */

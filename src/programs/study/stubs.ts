@@ -142,46 +142,6 @@ async function freeName(file: string): Promise<string> {
   }
 }
 
-let hidden: readonly string[] = [];
-
-/** Hides the solutions of these exercises in this process, for the `hideSolutions` of a course file. */
-export const hideSolutions = (slugs: readonly string[]): void => void (hidden = slugs);
-
-/**
- * Whether the course hides the reference solution. A missing file counts as hidden too, because deleting it is the only way to
- * keep it from learners who can read the disk.
- */
-export const isSolutionHidden = (slug: string): boolean =>
-  hidden.includes(slug) || !existsSync(solutionPath(slug));
-
-/** The reference, including the comment that explains why it is correct. @throws RangeError if the course hides it. */
-export async function solutionText(slug: string): Promise<string> {
-  if (isSolutionHidden(slug)) throw new RangeError(`This course does not show the solution of ${slug}.`);
-  return readText(solutionPath(slug));
-}
-
-/**
- * The texts that the grader's plagiarism check compares submissions with, including a hidden solution. A text is empty if its
- * file is missing.
- */
-export function givenTexts(slug: string): Readonly<Record<"stub" | "task" | "solution", string>> {
-  const textOf = (file: string): string => (existsSync(file) ? readTextSync(file) : "");
-  const folder = handedOut(slug);
-  return {
-    stub: textOf(join(folder, `${slug}.ts`)),
-    task: textOf(join(folder, "README.md")),
-    solution: textOf(solutionPath(slug)),
-  };
-}
-
-/** The path of the reference solution. */
-export function solutionPath(slug: string): string {
-  const ofCourse = catalogued(slug).packed?.folder;
-  return ofCourse === undefined
-    ? join(packageRoot, "solutions", slug, `${slug}.ts`)
-    : join(ofCourse, "solution.ts");
-}
-
 /** The text of each file of an exercise, by name. */
 export type ExerciseFiles = Readonly<Record<string, string>>;
 
@@ -253,30 +213,3 @@ export function textsOfCourse(): ReadonlyMap<string, readonly string[]> {
 /** Whether any release has handed out this text. */
 export const isOfCourse = (text: string): boolean =>
   [...textsOfCourse().values()].some((ids) => ids.includes(idOf(text)));
-
-export interface Hint {
-  readonly title: string;
-  readonly text: string;
-}
-
-/** The hints of an exercise's README, the gentlest first. */
-export async function hintsOf(slug: string): Promise<readonly Hint[]> {
-  const folder = catalogued(slug).packed?.folder ?? join(packageRoot, "exercises", slug);
-  return hintsIn(await readText(join(folder, "README.md")));
-}
-
-export function hintsIn(markdown: string): readonly Hint[] {
-  const folded = /<details><summary>(?<title>.*?)<\/summary>(?<text>.*?)<\/details>/gs;
-  return [...markdown.matchAll(folded)].map(({ groups }) => ({
-    title: groups!["title"]!.trim(),
-    text: unfolded(groups!["text"]!.trim()),
-  }));
-}
-
-/** Joins the lines of each paragraph, so that it can be wrapped at any width. Code blocks are left alone. */
-function unfolded(markdown: string): string {
-  const parts = markdown.split(/(```.*?```)/s);
-  return parts
-    .map((part) => (part.startsWith("```") ? part : part.replace(/(?<=\S)\n(?!\s|[-*>|#] |\d+\. )/g, " ")))
-    .join("");
-}

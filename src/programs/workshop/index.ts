@@ -12,7 +12,6 @@ import { notFoundMessage, fileLimits, makeFolder, readBytes, readText } from "..
 import { LabStartError, listen, addErrorHandlers } from "../lab/server/http.ts";
 import type { SiteCourse } from "../site/course.ts";
 import { courseNotebooks, readCourse, writeCourse } from "../site/index.ts";
-import { hideSolutions } from "../study/stubs.ts";
 import { packageRoot } from "../study/package-root.ts";
 import { addGameRoutes } from "./games.ts";
 import { readPlan, type Plan, type PlannedCourse, questionsIn, minutesNeeded } from "./plan.ts";
@@ -67,8 +66,8 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   const https = tls && (await readCertificate(tls));
   const given = options.plan === undefined ? null : await planText(options.plan);
   const courseFile = options.course === undefined ? readSetting(folder, "course") : resolve(options.course);
-  if (courseFile !== undefined) await loadCourseFile(courseFile);
-  const course = await readCourse(courseNotebooks);
+  const hiddenSolutions = courseFile === undefined ? [] : await loadCourseFile(courseFile);
+  const course = await readCourse(courseNotebooks, hiddenSolutions);
   const { lessons } = course;
   const read = ({ text, name: file }: PlanText): Plan => readPlan(text, file, { lessons, exercises });
   // Validate the plan before creating the folder, so that an invalid one leaves nothing behind.
@@ -142,24 +141,21 @@ function resolveNetwork({ folder, host, port, tls, address }: WorkshopOptions): 
   return { network: before, lastPort, reuseNotice: flags.length === 0 ? null : reuseNotice };
 }
 
-/** Registers the custom exercises of a course file. @throws RangeError if the file is missing or invalid. */
-async function loadCourseFile(file: string): Promise<void> {
+/**
+ * Registers the custom exercises of a course file, and returns the exercises whose solutions it hides.
+ * @throws RangeError if the file is missing or invalid.
+ */
+async function loadCourseFile(file: string): Promise<readonly string[]> {
   if (!existsSync(file))
     throw new RangeError(
       `${notFoundMessage("File", file)}\nUse --course to specify the course file that adds your exercises.`,
     );
   // Import the grader lazily, since only rooms with a course file need it.
-  const {
-    addExercises,
-    exercisesIn,
-    hiddenSolutionsIn,
-    readCourse: validate,
-  } = await import("../grader/index.ts");
+  const { addExercises, exercisesIn, readCourse: validate } = await import("../grader/index.ts");
   const text = await readText(file, fileLimits.course);
   await addExercises(exercisesIn(text, file), file);
   // Validate the whole file, so that a misspelt key cannot publish solutions that were meant to be hidden.
-  validate(text, file);
-  hideSolutions(hiddenSolutionsIn(text, file));
+  return validate(text, file).hiddenSolutions;
 }
 
 interface Certificate {

@@ -1,3 +1,4 @@
+import { isRecord } from "../../text/index.ts";
 import { formatData, sameData } from "./data/index.ts";
 import type { NodeId } from "./nodes.ts";
 import type { ProtocolTypes } from "./vocabulary.ts";
@@ -29,7 +30,7 @@ export function brokenByStep<V extends ProtocolTypes>(
 
 /** Formats the fields of `state` that differ from those of `other`. */
 function formatChangedFields(state: unknown, other: unknown): string {
-  if (typeof state !== "object" || state === null || Array.isArray(state)) return formatData(state);
+  if (!isRecord(state)) return formatData(state);
   const fields = Object.entries(state).filter(
     ([key, value]) => !sameData(value, Reflect.get(Object(other), key)),
   );

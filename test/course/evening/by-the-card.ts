@@ -2,7 +2,7 @@ import type { Answer } from "../../../src/course/evening/moves.ts";
 import type { NodeView } from "../../../src/course/evening/views.ts";
 
 /** What somebody answers who reads the phone and nothing else, and does what it says. */
-export function byTheCard({ call, notebook, isLiar }: NodeView): Answer {
+export function answerByProtocol({ call, notebook, isLiar }: NodeView): Answer {
   if (call!.from === "You are the proposer") return isLiar ? "hide" : "yes";
   const promised = new Map(notebook).get("promised") ?? "";
   return ballotRankIn(call!.text) >= ballotRankIn(promised) ? "yes" : "no";

@@ -13,7 +13,7 @@ import {
   type ScriptAction,
 } from "../../../src/protocols/core/index.ts";
 import { singleDecreeSafety, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
-import { byTheCard } from "./by-the-card.ts";
+import { answerByProtocol } from "./by-the-card.ts";
 import { openGame } from "../../../src/course/evening/saved.ts";
 
 interface Room {
@@ -42,7 +42,11 @@ function playGame({ kind, wards, people, seed = 1, faults = [], slips = 0 }: Roo
     else {
       const seat = random.pick(called);
       const view = nodeView(evening, seat);
-      answer(evening, seat, random.chance(slips) ? random.pick(view.call!.answers)[0] : byTheCard(view));
+      answer(
+        evening,
+        seat,
+        random.chance(slips) ? random.pick(view.call!.answers)[0] : answerByProtocol(view),
+      );
     }
   }
 }

@@ -4,7 +4,7 @@ import type { Answer } from "../../../src/course/evening/moves.ts";
 import { openGame } from "../../../src/course/evening/saved.ts";
 import { nodeView } from "../../../src/course/evening/views.ts";
 import { nodes } from "../../../src/protocols/core/index.ts";
-import { byTheCard } from "./by-the-card.ts";
+import { answerByProtocol } from "./by-the-card.ts";
 import { playRace, rules } from "./simulated-room.ts";
 
 /** Plays the only player's seat to the end, and returns what it was asked. `deviations` replaces answers by index. */
@@ -12,7 +12,7 @@ function playAlone(game: Game, deviations: Readonly<Record<number, Answer>> = {}
   const asked: string[] = [];
   for (let view = nodeView(game, 0); view.call !== null; view = nodeView(game, 0)) {
     expect(asked.length).toBeLessThan(20);
-    const answer = deviations[asked.length] ?? byTheCard(view);
+    const answer = deviations[asked.length] ?? answerByProtocol(view);
     asked.push(`${view.call.text} ${answer}`);
     game.take({ kind: "reply", seat: 0, reply: { kind: "answer", call: view.call.number, answer } });
   }

@@ -2,7 +2,7 @@ import { Game } from "../../../src/course/evening/evening.ts";
 import type { Answer } from "../../../src/course/evening/moves.ts";
 import { nodeView, type NodeView } from "../../../src/course/evening/views.ts";
 import { createRandom, nodes } from "../../../src/protocols/core/index.ts";
-import { byTheCard } from "./by-the-card.ts";
+import { answerByProtocol } from "./by-the-card.ts";
 
 export const rules = ["promise", "accept", "value-selection"] as const;
 export type Rule = (typeof rules)[number];
@@ -11,8 +11,8 @@ export type Rule = (typeof rules)[number];
 function ignoring(rule: Rule, view: NodeView): Answer {
   const { from, text, answers } = view.call!;
   if (from === "You are the proposer") return rule === "value-selection" ? "hide" : "yes";
-  if (text.includes("Vote for")) return rule === "accept" ? "yes" : byTheCard(view);
-  if (rule !== "promise") return byTheCard(view);
+  if (text.includes("Vote for")) return rule === "accept" ? "yes" : answerByProtocol(view);
+  if (rule !== "promise") return answerByProtocol(view);
   return answers.some(([answer]) => answer === "hide") ? "hide" : "yes";
 }
 
@@ -47,7 +47,7 @@ export function playRace({ wards, people, seed = 1, ignores, share = 1 }: Simula
     const { seat, speed, rule } = random.pick(called);
     if (!random.chance(speed)) continue;
     const view = nodeView(game, seat);
-    const answer = rule === undefined ? byTheCard(view) : ignoring(rule, view);
+    const answer = rule === undefined ? answerByProtocol(view) : ignoring(rule, view);
     game.take({ kind: "reply", seat, reply: { kind: "answer", call: view.call!.number, answer } });
   }
   return game;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hintsOf } from "../../../src/programs/study/stubs.ts";
+import { hintsOf } from "../../../src/programs/study/hints.ts";
 import { exercisesAndProjects } from "./all-exercises.ts";
 
 it.each(exercisesAndProjects)(

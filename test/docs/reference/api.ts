@@ -114,7 +114,7 @@ export function entryPointPage(specifier: string): string {
       if (![...own, ...exported].some((known) => known.symbol === symbol))
         own.push({ page, name: symbol.name, symbol, kind: "helper" });
   own.sort((a, b) => a.name.localeCompare(b.name, "en"));
-  const [clash] = own.map(headingOf).filter((heading, index, all) => all.indexOf(heading) < index);
+  const clash = own.map(headingOf).find((heading, index, all) => all.indexOf(heading) < index);
   if (clash !== undefined)
     throw new Error(`${specifier} has two sections called "${clash}". Rename one of the types.`);
 

@@ -5,10 +5,10 @@ import { ofExercise, type unusual } from "../../programs/grader/handed-in.ts";
 import {
   judges,
   notJudged,
-  toldBy,
+  summariseVerdict,
   type HandedIn,
   type Judges,
-  type Told,
+  type VerdictSummary,
 } from "../../programs/grader/judges.ts";
 import { WorkerProgram } from "../site/worker-program.ts";
 import { needs } from "../../needs.ts";
@@ -33,17 +33,17 @@ export function compareJudges(files: typeof unusual, slugs: readonly string[]): 
       });
       afterAll(async () => all.close());
 
-      const onSite = async ({ exercise, text }: HandedIn): Promise<Told> =>
+      const onSite = async ({ exercise, text }: HandedIn): Promise<VerdictSummary> =>
         new Promise((resolve) => {
           site.onMessage = ({ kind, verdict, sentence }) => {
-            if (kind === "judged") resolve(toldBy(verdict!));
+            if (kind === "judged") resolve(summariseVerdict(verdict!));
             if (kind === "does not load") resolve(notJudged(sentence!));
           };
           site.restart();
           site.post({ slug: exercise, solution: { text }, seed: 1 });
         });
 
-      const agree = async (one: HandedIn): Promise<Told> => {
+      const agree = async (one: HandedIn): Promise<VerdictSummary> => {
         const [graded, checked, shown, inBrowser] = await Promise.all([
           all.grade(one),
           all.check(one),

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { catalogue } from "../../../src/course/judge/index.ts";
 import type { ClassReport } from "../../../src/programs/grader/index.ts";
-import { hideSolutions, solutionText, stubText } from "../../../src/programs/study/stubs.ts";
+import { stubText } from "../../../src/programs/study/stubs.ts";
+import { solutionText } from "../../../src/programs/study/reference-solutions.ts";
 import { startWorkshop } from "../../../src/programs/workshop/index.ts";
 import { folderOfSuite } from "../../folders.ts";
 import { needs } from "../../needs.ts";
@@ -65,7 +66,6 @@ it("paxoslab site omits hidden solutions, even when it overwrites a site that ha
 });
 
 it("a workshop restarted with hideSolutions serves no solutions", async () => {
-  onTestFinished(() => hideSolutions([]));
   const [room, hiding] = [join(folder, "room"), join(folder, "room.yaml")];
   writeFileSync(hiding, "hideSolutions: all\n");
   const options = { folder: room, plan: undefined, host: "127.0.0.1", port: 0 };

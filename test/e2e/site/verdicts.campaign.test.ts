@@ -6,13 +6,13 @@ import { exercises, projects } from "../../course/judge/all-exercises.ts";
 import { judged, solutionOf } from "../../course/judge/bank.ts";
 import { WorkerProgram } from "./worker-program.ts";
 
-interface Told {
+interface VerdictSummary {
   readonly kind: string;
   readonly verdict?: Verdict;
   readonly sentence?: string;
 }
 
-let worker: WorkerProgram<Told>;
+let worker: WorkerProgram<VerdictSummary>;
 
 beforeAll(() => {
   worker = new WorkerProgram("judge");

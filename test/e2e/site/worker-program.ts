@@ -8,9 +8,9 @@ import { program } from "../program.ts";
 
 /** The site's own program for workers, in a thread of Node. */
 export class WorkerProgram<Said extends { readonly kind?: string }> {
-  /** Told what the program says. */
+  /** VerdictSummary what the program says. */
   onMessage: (message: Said) => void = () => undefined;
-  /** Told what ends the program. Without this, a test would wait for its answer until its time is over. */
+  /** VerdictSummary what ends the program. Without this, a test would wait for its answer until its time is over. */
   fail = (error: Error): void => {
     throw error;
   };

@@ -9,7 +9,7 @@ import { startRoom, type RunningRoom } from "../../../bench/workshop/running-roo
 import type { BoardView, NodeView } from "../../../src/course/evening/views.ts";
 import type { GameUpdate } from "../../../src/programs/lab/host/room.ts";
 import { joinLink } from "../../../src/programs/lab/shared/room-links.ts";
-import { byTheCard } from "../../course/evening/by-the-card.ts";
+import { answerByProtocol } from "../../course/evening/by-the-card.ts";
 import { launchBrowser, whyNoBrowser } from "../browser.ts";
 import { needs } from "../../needs.ts";
 
@@ -27,11 +27,11 @@ describe("three workshop games with thirty browser pages and a server crash", ne
   let plansChosen = Promise.withResolvers<void>();
   const errors: string[] = [];
 
-  const right: Habit = async (view) => [byTheCard(view)];
+  const right: Habit = async (view) => [answerByProtocol(view)];
   const odd: readonly Habit[] = [
     async (view) => plansChosen.promise.then(async () => right(view)),
     async (view) => (view.call!.answers.some(([answer]) => answer === "no") ? ["no"] : right(view)),
-    async (view) => [byTheCard(view), "no"],
+    async (view) => [answerByProtocol(view), "no"],
     async () => [],
   ];
 
@@ -104,7 +104,9 @@ describe("three workshop games with thirty browser pages and a server crash", ne
     const view = await nodeViewOf(page);
     if (view.call === null) return false;
     const call = page.locator(`[data-call="${view.call.number}"]`);
-    const button = call.getByRole("button", { name: new Map(view.call.answers).get(byTheCard(view))! });
+    const button = call.getByRole("button", {
+      name: new Map(view.call.answers).get(answerByProtocol(view))!,
+    });
     // A caller's question goes away by itself when its ward goes on. Then the next look finds another.
     await button.click({ timeout: 2_000 }).catch((error: unknown) => {
       if (!(error instanceof playwright.TimeoutError)) throw error;

@@ -1,7 +1,18 @@
 /** The mutated files in each folder of src/protocols: the handlers and rules on which safety depends most. */
 export const mutatedFiles: Readonly<Record<string, readonly string[]>> = {
   "single-decree": ["acceptor", "proposer", "learner", "node"],
-  "multi-paxos": ["rules", "acceptor", "election", "leader", "learner", "members", "reads", "lease", "node"],
+  "multi-paxos": [
+    "rules",
+    "acceptor",
+    "election",
+    "heartbeat",
+    "leader",
+    "learner",
+    "members",
+    "reads",
+    "lease",
+    "node",
+  ],
   "fast-paxos": ["rules", "acceptor", "coordinator", "node"],
   raft: [
     "rules",

@@ -2,7 +2,7 @@ import { milliseconds, nodes, seconds } from "paxoslab/core";
 import { raft } from "paxoslab/protocols/raft";
 import { simulate } from "paxoslab/sim";
 import { expect, test } from "vitest";
-import { letters, wish } from "../../protocols/letters.ts";
+import { letters, clientCommand } from "../../protocols/letters.ts";
 import { safe, safeAnd } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 
@@ -134,7 +134,7 @@ test.each([
         ask(1_500, { kind: "reconfigure", change: "add", server: 5 }),
         crash(3_000, 2),
         ask(3_000 + delay, { kind: "reconfigure", change: "remove", server: 4 }),
-        ask(10_000, { kind: "execute", ...wish("a") }),
+        ask(10_000, { kind: "execute", ...clientCommand("a") }),
       ],
     });
     expect(decisions.some(({ decision }) => decision.kind === "answered")).toBe(recovers);

@@ -15,13 +15,13 @@ export interface HandedIn {
 }
 
 /** What somebody is told of a file: the same, whoever judges it. */
-export interface Told {
+export interface VerdictSummary {
   readonly points: number;
   /** What is wrong, each sentence once. In the order of the alphabet: the page begins with the cause. */
   readonly sentences: readonly string[];
 }
 
-export const toldBy = ({ points, cases, disqualified }: Verdict): Told => {
+export const summariseVerdict = ({ points, cases, disqualified }: Verdict): VerdictSummary => {
   if (disqualified !== null) return { points, sentences: [disqualified.sentence] };
   const sentences = cases.flatMap(({ outcome }) => {
     if (outcome.kind === "failed") return [outcome.finding.sentence];
@@ -30,13 +30,13 @@ export const toldBy = ({ points, cases, disqualified }: Verdict): Told => {
   return { points, sentences: [...new Set(sentences)].sort() };
 };
 
-export const notJudged = (sentence: string): Told => ({ points: 0, sentences: [sentence] });
+export const notJudged = (sentence: string): VerdictSummary => ({ points: 0, sentences: [sentence] });
 
 /** Each way in which a file gets its verdict on this machine: `paxoslab check`, the lab's page, and `paxoslab grade`. */
 export interface Judges {
-  readonly check: (one: HandedIn) => Promise<Told>;
-  readonly page: (one: HandedIn) => Promise<Told>;
-  readonly grade: (one: HandedIn) => Promise<Told>;
+  readonly check: (one: HandedIn) => Promise<VerdictSummary>;
+  readonly page: (one: HandedIn) => Promise<VerdictSummary>;
+  readonly grade: (one: HandedIn) => Promise<VerdictSummary>;
   readonly close: () => Promise<void>;
 }
 
@@ -54,7 +54,7 @@ export async function judges(): Promise<Judges> {
       const file = join(place, `${exercise}.ts`);
       writeFileSync(file, text);
       const checked = await checkFile(exercise, file, { seed });
-      return checked.kind === "judged" ? toldBy(checked.verdict) : notJudged(checked.sentence);
+      return checked.kind === "judged" ? summariseVerdict(checked.verdict) : notJudged(checked.sentence);
     },
     async page({ exercise, text }) {
       const url = `/lab/api/exercises/${exercise}`;
@@ -74,7 +74,7 @@ export async function judges(): Promise<Judges> {
       return { points: report.points, sentences: [...new Set(sentences)].sort() };
     },
     async grade({ exercise, text }) {
-      return toldBy((await graders.grade({ exercise, text, seed })).verdict);
+      return summariseVerdict((await graders.grade({ exercise, text, seed })).verdict);
     },
     async close() {
       await graders.close();

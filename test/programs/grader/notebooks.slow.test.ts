@@ -6,7 +6,7 @@ import {
   problemsToReview,
   VerdictFile,
 } from "../../../src/programs/grader/index.ts";
-import { givenTexts } from "../../../src/programs/study/stubs.ts";
+import { givenTexts } from "../../../src/programs/study/reference-solutions.ts";
 import { folderOfSuite } from "../../folders.ts";
 import { writeFiles, type Files } from "./fixtures.ts";
 

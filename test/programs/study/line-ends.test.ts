@@ -33,8 +33,9 @@ async function write(path: string, text: string): Promise<void> {
 
 it("a clone with CRLF gives the hints, the solution, the stub and the verdict of one with LF", async () => {
   // Imported here: they ask for the root of the package when they are loaded.
-  const { hintsIn, hintsOf, isUntouched, solutionText } =
-    await import("../../../src/programs/study/stubs.ts");
+  const { hintsIn, hintsOf } = await import("../../../src/programs/study/hints.ts");
+  const { solutionText } = await import("../../../src/programs/study/reference-solutions.ts");
+  const { isUntouched } = await import("../../../src/programs/study/stubs.ts");
   const { checkFile } = await import("../../../src/programs/study/check-exercise.ts");
   const text = (path: string): Promise<string> => readFile(join(root, path), "utf8");
 

@@ -1,10 +1,9 @@
 import { cp, mkdir, readFile, realpath, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
-import { catalogue } from "../../../src/course/judge/index.ts";
+import { afterEach, beforeEach, expect, it } from "vitest";
 import type { AcceptorRole } from "../../../src/protocols/single-decree/index.ts";
 import { check, ownModule } from "../../../src/programs/study/own-module.ts";
-import { hideSolutions, layOut } from "../../../src/programs/study/stubs.ts";
+import { layOut } from "../../../src/programs/study/stubs.ts";
 import { packageRoot } from "../../../src/programs/study/package-root.ts";
 import { server } from "../../../solutions/kv-server/kv-server.ts";
 import { folderOfTest } from "../../folders.ts";
@@ -61,19 +60,6 @@ it("ownModule falls back to the reference if the exercise has not been started",
   expect(whose).toBe("the reference");
   expect(keepsPromises(module)).toBe(true);
 });
-
-// No lesson goes on with the schedules of find-the-bug or with a project, and their judges have no reference.
-it.each(catalogue.filter(({ slug, isProject }) => slug !== "find-the-bug" && isProject !== true))(
-  "$slug: ownModule provides the same exports when the solution is hidden",
-  async ({ slug }) => {
-    const shown = await ownModule(slug);
-    hideSolutions([slug]);
-    onTestFinished(() => hideSolutions([]));
-    const { module } = await ownModule(slug);
-    expect(module).not.toBe(shown.module);
-    expect(Object.keys(module)).toEqual(expect.arrayContaining(Object.keys(shown.module)));
-  },
-);
 
 it("check runs a project's `server` through all stages and rejects other functions", async () => {
   const { isRight, holds } = await check("kv-server", { server });

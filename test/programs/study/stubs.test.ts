@@ -7,8 +7,8 @@ import {
   layOut,
   stubText,
   updateExercise,
-  hintsIn,
 } from "../../../src/programs/study/stubs.ts";
+import { hintsIn } from "../../../src/programs/study/hints.ts";
 import { folderOfTest } from "../../folders.ts";
 
 let folder: string;

@@ -6,7 +6,7 @@ import type { GameUpdate } from "../../../src/programs/lab/host/room.ts";
 import { addGameRoutes } from "../../../src/programs/workshop/games.ts";
 import { readPlan } from "../../../src/programs/workshop/plan.ts";
 import type { Room } from "../../../src/programs/workshop/room.ts";
-import { byTheCard } from "../../course/evening/by-the-card.ts";
+import { answerByProtocol } from "../../course/evening/by-the-card.ts";
 import { folderOfTest } from "../../folders.ts";
 import { openRoom } from "./course.ts";
 import type { RoomStore } from "../../../src/programs/workshop/store.ts";
@@ -76,7 +76,7 @@ it("until a game ends, only the liar knows who lies and only the instructor sees
       if (view!.isLiar) liars.add(key);
       if (view!.call === null) continue;
       isQuiet = false;
-      await answer(key, view!.call.number, byTheCard(view!));
+      await answer(key, view!.call.number, answerByProtocol(view!));
     }
   }
   await press("ask");

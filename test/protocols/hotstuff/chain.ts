@@ -3,13 +3,13 @@ import { genesisQC, type Block, type QC } from "../../../src/protocols/hotstuff/
 import { sealRequest, signNewView, signVote } from "../../../src/protocols/hotstuff/certificates.ts";
 import { hotStuff } from "../../../src/protocols/hotstuff/index.ts";
 import { started } from "../driver.ts";
-import { letters, wish } from "../letters.ts";
+import { letters, clientCommand } from "../letters.ts";
 
 // Replica 0 leads views 1 to 9, and replica 1 the next ten.
 export const protocol = hotStuff({ group: byzantineGroup(4), service: letters, tenure: 10 });
 export const signer = { authentication: signatures };
 
-export const request = (letter: string) => sealRequest(wish(letter), 2, signer);
+export const request = (letter: string) => sealRequest(clientCommand(letter), 2, signer);
 export const vote = (from: number, block: Block) => signVote(from, block.view, digestOf(block), signer);
 export const newView = (from: number, view: number, justify = genesisQC) =>
   signNewView(from, view, justify, signer);

@@ -3,7 +3,7 @@ import { digestOf } from "../../../src/protocols/byzantine/index.ts";
 import { genesisQC, type QC } from "../../../src/protocols/hotstuff/blocks.ts";
 import { signedReply, signVote } from "../../../src/protocols/hotstuff/certificates.ts";
 import { expectIgnored, started } from "../driver.ts";
-import { wish } from "../letters.ts";
+import { clientCommand } from "../letters.ts";
 import {
   a,
   b,
@@ -165,7 +165,7 @@ describe("catching up", () => {
 it("onReply answers the client after f + 1 matching replies, and onRetry asks until then", () => {
   const reply = (from: number, result: string, sequence = 0) =>
     signedReply(from, { client: 0, sequence, result }, signer);
-  const asked = replica().request({ kind: "execute", ...wish("a") });
+  const asked = replica().request({ kind: "execute", ...clientCommand("a") });
   const node = asked.receive(0, reply(0, "a"));
   for (const bad of [reply(0, "a"), reply(1, "b"), reply(1, "a", 1), forged(reply(1, "a"))])
     expect(node.receive(1, bad).decisions).toEqual([]);

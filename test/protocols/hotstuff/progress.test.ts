@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { hasBlockOf, isAttached } from "../../../src/protocols/hotstuff/blocks.ts";
 import { sealRequest, signedReply } from "../../../src/protocols/hotstuff/certificates.ts";
 import { expectIgnored, started } from "../driver.ts";
-import { wish } from "../letters.ts";
+import { clientCommand } from "../letters.ts";
 import {
   a,
   b,
@@ -84,7 +84,7 @@ describe("a leader", () => {
 });
 
 describe("a proxy", () => {
-  const execute = { kind: "execute", ...wish("a"), sequence: 1 } as const;
+  const execute = { kind: "execute", ...clientCommand("a"), sequence: 1 } as const;
 
   it("onExecute forwards a repeated request without a second timer, and drops an older one", () => {
     const node = replica().request(execute);
@@ -100,7 +100,7 @@ describe("a proxy", () => {
   });
 
   it("onCommit replies to both proxies of a client that has retried elsewhere", () => {
-    const moved = { ...forward, commands: [sealRequest(wish("a"), 1, signer)] };
+    const moved = { ...forward, commands: [sealRequest(clientCommand("a"), 1, signer)] };
     const node = replica(a, b, c).receive(1, moved).receive(0, proposal(d));
     for (const proxy of [1, 2]) expect(node.sentTo(proxy)).toMatchObject([{ result: "a" }]);
   });

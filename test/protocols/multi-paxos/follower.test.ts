@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { emptyArray, itemsFrom, withItem, type Input } from "../../../src/protocols/core/index.ts";
-import { wish } from "../letters.ts";
+import { clientCommand } from "../letters.ts";
 import {
   accept,
   after,
@@ -118,7 +118,7 @@ describe("a Multi-Paxos learner", () => {
 
 describe("a Multi-Paxos follower with client requests", () => {
   it("forwards commands to the leader, and again on a retry or a leader change", () => {
-    const forward = { kind: "forward", commands: [wish("a")] };
+    const forward = { kind: "forward", commands: [clientCommand("a")] };
     expect(sentTo(1, after(three, start, heartbeat(), ask("a")))).toEqual([forward]);
     expect(sentTo(2, after(three, start, heartbeat(), ask("a"), heartbeat(0, ballot(2, 2))))).toContainEqual(
       forward,

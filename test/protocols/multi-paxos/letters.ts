@@ -15,7 +15,7 @@ import {
   type MultiPaxos,
   type SlotProposal,
 } from "../../../src/protocols/multi-paxos/index.ts";
-import { letters, wish } from "../letters.ts";
+import { letters, clientCommand } from "../letters.ts";
 
 /** Commands are letters, and the service is the text they make. */
 export type Letters = MultiPaxos<string, string, string>;
@@ -29,12 +29,12 @@ export const ballot = (round: number, node: NodeId): Ballot => ({ round, node })
 
 export const ask = (letter: string): Input<Letters> => ({
   kind: "request",
-  request: { kind: "execute", ...wish(letter) },
+  request: { kind: "execute", ...clientCommand(letter) },
 });
 
 export const commands = (...letters: readonly string[]) => ({
   kind: "commands" as const,
-  commands: letters.map(wish),
+  commands: letters.map(clientCommand),
 });
 
 export const proposal = (slot: number, at: Ballot, letter: string): SlotProposal<string> => ({

@@ -2,14 +2,14 @@ import { describe, expect, it } from "vitest";
 import { emptyArray, milliseconds, type Ballot } from "../../../src/protocols/core/index.ts";
 import { blank, defaultRules } from "../../../src/protocols/multi-paxos/index.ts";
 import { expectIgnored, started } from "../driver.ts";
-import { letters, wish } from "../letters.ts";
+import { letters, clientCommand } from "../letters.ts";
 import { ballot, commands, decisions, lettersOn, proposal } from "./letters.ts";
 
 const [old, own, higher] = [ballot(0, 1), ballot(1, 0), ballot(2, 2)];
 const promise = { kind: "promise", ballot: own, chosenBelow: 0, accepted: [], snapshot: null } as const;
 const accepted = { kind: "accepted", ballot: own, slot: 0 } as const;
 const alive = { kind: "alive", ballot: own, sentAt: 0 } as const;
-const execute = { kind: "execute", ...wish("a") } as const;
+const execute = { kind: "execute", ...clientCommand("a") } as const;
 const snapshot = { ...blank(letters), next: 2, service: "xy" };
 const accept = (at: Ballot, letter: string) =>
   ({ kind: "accept", ...proposal(0, at, letter), chosenBelow: 0 }) as const;
@@ -58,7 +58,7 @@ it("onPromise installs a reported snapshot, so that the leader proposes after it
 it("onHeartbeatTimer retransmits each proposal in its own slot", () => {
   const node = leader()
     .request(execute)
-    .request({ kind: "execute", ...wish("b") });
+    .request({ kind: "execute", ...clientCommand("b") });
   expect(node.fire("heartbeat").fire("heartbeat").sentTo(1).slice(1)).toMatchObject([
     { slot: 0, value: commands("a") },
     { slot: 1, value: commands("b") },
@@ -171,7 +171,7 @@ describe("membership changes", () => {
 });
 
 describe("timers and retransmission", () => {
-  const second = { kind: "execute", ...wish("b") } as const;
+  const second = { kind: "execute", ...clientCommand("b") } as const;
 
   it("becomeLeader replaces the election timer with heartbeats, which carry no time without leases", () => {
     expect(leader().effects).toContainEqual({ kind: "cancel-timer", timer: "election" });
@@ -195,7 +195,7 @@ describe("timers and retransmission", () => {
       .receive(2, { kind: "prepare", ballot: higher, from: 0 });
     expect(node.sentTo(2)).toMatchObject([{ kind: "promise" }]);
     expect(node.receive(2, heartbeat).sentTo(2)).toMatchObject([{ kind: "alive" }]);
-    expectIgnored(node, 1, { kind: "forward", commands: [wish("b")] });
+    expectIgnored(node, 1, { kind: "forward", commands: [clientCommand("b")] });
   });
 
   it("onHeartbeatTimer steps down a whole election timeout after it last heard from a quorum", () => {

@@ -2,7 +2,7 @@
 import { digestOf, signatures, type Seal } from "../../../src/protocols/byzantine/index.ts";
 import { emptyArray } from "../../../src/protocols/core/index.ts";
 import * as pbft from "../../../src/protocols/pbft/messages.ts";
-import { wish } from "../letters.ts";
+import { clientCommand } from "../letters.ts";
 
 const keys = pbft.keysOf(signatures);
 
@@ -13,7 +13,7 @@ export const request = (operation: string, timestamp = 0) =>
     kind: "request",
     operation,
     timestamp,
-    client: wish(operation).client,
+    client: clientCommand(operation).client,
     proxy: 3,
   });
 

@@ -3,7 +3,7 @@ import { byzantineGroup, digestOf } from "../../../src/protocols/byzantine/index
 import { emptyArray, itemAt } from "../../../src/protocols/core/index.ts";
 import { pbft, type Message } from "../../../src/protocols/pbft/index.ts";
 import { expectIgnored, started } from "../driver.ts";
-import { letters, wish } from "../letters.ts";
+import { letters, clientCommand } from "../letters.ts";
 import {
   checkpoint,
   commit,
@@ -105,7 +105,7 @@ describe("the normal case", () => {
 
   it("onReply answers the client once, after f + 1 matching replies", () => {
     const node = replica(3)
-      .request({ kind: "execute", ...wish("a") })
+      .request({ kind: "execute", ...clientCommand("a") })
       .receive(0, reply(0, "a"));
     for (const bad of [reply(0, "a"), reply(1, "b"), reply(1, "a", 1), forged(reply(1, "a"))])
       expect(node.receive(1, bad).decisions).toEqual([]);

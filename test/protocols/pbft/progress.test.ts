@@ -3,7 +3,7 @@ import { byzantineGroup } from "../../../src/protocols/byzantine/index.ts";
 import { emptyArray, emptyQueue } from "../../../src/protocols/core/index.ts";
 import { pbft, type Message } from "../../../src/protocols/pbft/index.ts";
 import { expectIgnored, started } from "../driver.ts";
-import { letters, wish } from "../letters.ts";
+import { letters, clientCommand } from "../letters.ts";
 import {
   checkpoint,
   commit,
@@ -54,7 +54,7 @@ describe("requests", () => {
   });
 
   it("onClientRequest sends a new request to the primary, and retries at every replica", () => {
-    const execute = { kind: "execute", ...wish("a") } as const;
+    const execute = { kind: "execute", ...clientCommand("a") } as const;
     const node = replica(3).request(execute);
     expect(node.effects).toMatchObject([{ to: 0, message: request("a") }, { timer: "retry" }]);
     expect(node.request(execute).effects).toEqual([]);

@@ -10,7 +10,7 @@ import {
   type Log,
   type Raft,
 } from "../../../src/protocols/raft/index.ts";
-import { letters, wish } from "../letters.ts";
+import { letters, clientCommand } from "../letters.ts";
 
 /** Commands are letters, and the service is the text they make. */
 export type Letters = Raft<string, string, string>;
@@ -25,7 +25,10 @@ export const lettersOn = (
 /** `a1` is the letter a as a leader of term 1 put it into its log, `-2` the no-op of term 2. */
 export function entry(text: string): Entry<string> {
   const [letter, term] = [text.charAt(0), Number(text.slice(1))];
-  return { term, content: letter === "-" ? { kind: "no-op" } : { kind: "command", ...wish(letter) } };
+  return {
+    term,
+    content: letter === "-" ? { kind: "no-op" } : { kind: "command", ...clientCommand(letter) },
+  };
 }
 
 export function log(...entries: readonly string[]): Log<string> {

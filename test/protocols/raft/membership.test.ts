@@ -4,7 +4,7 @@ import { play, type Run } from "../../../src/engine/sim/index.ts";
 import type { NodeId } from "../../../src/protocols/core/index.ts";
 import { logAgreement } from "../../../src/protocols/properties/index.ts";
 import { logEventIn, raftSafety, defaultRules } from "../../../src/protocols/raft/index.ts";
-import { wish } from "../letters.ts";
+import { clientCommand } from "../letters.ts";
 import { lettersOn, type LetterRules, type Letters } from "./letters.ts";
 
 const [s1, s2, s3, s4, s5] = [0, 1, 2, 3, 4] as const;
@@ -71,7 +71,7 @@ describe("a Raft membership change", () => {
     let isHeldBack = false;
     directed({}, (director) => {
       elect(director, s1, s2, s3);
-      director.request(s1, { kind: "execute", ...wish("a") });
+      director.request(s1, { kind: "execute", ...clientCommand("a") });
       for (const follower of [s2, s3]) director.deliverBetween(s1, follower);
       director.request(s1, { kind: "reconfigure", change: "add", server: s5 });
       isHeldBack = !rules.mayReconfigure(director.state(s1));
@@ -82,7 +82,7 @@ describe("a Raft membership change", () => {
   it("replicates the log to an added server, and makes a removed leader step down", () => {
     const { states, violation } = directed({}, (director) => {
       elect(director, s1, s2, s3);
-      director.request(s1, { kind: "execute", ...wish("a") });
+      director.request(s1, { kind: "execute", ...clientCommand("a") });
       for (const follower of [s2, s3]) director.deliverBetween(s1, follower);
       director.request(s1, { kind: "reconfigure", change: "add", server: s5 });
       for (const follower of [s2, s3, s5]) director.deliverBetween(s1, follower);

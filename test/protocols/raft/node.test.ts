@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { blank, defaultRules, lastIndex } from "../../../src/protocols/raft/index.ts";
 import { expectIgnored, started } from "../driver.ts";
-import { letters, wish } from "../letters.ts";
+import { letters, clientCommand } from "../letters.ts";
 import { entry, lettersOn, log } from "./letters.ts";
 import { candidate, conflict, follower, heartbeat, leader, matched, requestVote, vote } from "./servers.ts";
 
@@ -156,7 +156,7 @@ describe("a leader", () => {
 
   it("replicate keeps to its window, and sends entries again after a conflict or two silent heartbeats", () => {
     let node = leader({ window: 2 }).receive(1, matched(4));
-    for (const letter of "ddef") node = node.request({ kind: "execute", ...wish(letter) });
+    for (const letter of "ddef") node = node.request({ kind: "execute", ...clientCommand(letter) });
     const again = { prevLogIndex: 4, entries: ["d3", "e3", "f3"].map(entry) };
     expect(node.receive(1, matched(5)).sentTo(1)).toMatchObject([{ entries: [entry("f3")] }]);
     expect(node.receive(1, conflict(5, null, 5)).sentTo(1)).toMatchObject([again]);
@@ -169,7 +169,7 @@ describe("a leader", () => {
       .receive(1, matched(4))
       .receive(2, conflict(3, null, 2));
     expect(node.sentTo(2)).toMatchObject([{ snapshot: { lastApplied: 4 } }]);
-    const busy = node.request({ kind: "execute", ...wish("d") });
+    const busy = node.request({ kind: "execute", ...clientCommand("d") });
     expect(busy.sentTo(2)).toEqual([]);
     expect(
       busy.receive(2, { kind: "install-snapshot-reply", term: 3, matchIndex: 4 }).sentTo(2),

@@ -7,7 +7,7 @@ import {
   unknownProgress,
 } from "../../../src/protocols/raft/replication.ts";
 import { expectIgnored, started } from "../driver.ts";
-import { wish } from "../letters.ts";
+import { clientCommand } from "../letters.ts";
 import { lettersOn, log } from "./letters.ts";
 import { candidate, conflict, follower, heartbeat, leader, matched, requestVote, vote } from "./servers.ts";
 
@@ -49,7 +49,7 @@ it("beginTransfer sends one TimeoutNow, when another member has the whole log", 
 
 it("step ignores a stale TimeoutNow, and forwarded commands at a follower", () => {
   expectIgnored(follower(), 1, { ...timeoutNow, term: 1 });
-  expectIgnored(follower(), 1, { kind: "forward", commands: [wish("d")] });
+  expectIgnored(follower(), 1, { kind: "forward", commands: [clientCommand("d")] });
 });
 
 it("onHeartbeatTimer rounds the election timeout up to whole heartbeats for checkQuorum and transfers", () => {

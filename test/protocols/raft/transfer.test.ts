@@ -3,7 +3,7 @@ import { explore, type Model } from "../../../src/engine/check/index.ts";
 import { at, calmNetwork, simulate, type Run } from "../../../src/engine/sim/index.ts";
 import { milliseconds, type Protocol } from "../../../src/protocols/core/index.ts";
 import { expectHolds } from "../explored.ts";
-import { askAt, wish } from "../letters.ts";
+import { askAt, clientCommand } from "../letters.ts";
 import { bounded } from "./bounded.ts";
 import { lettersOn, type Letters } from "./letters.ts";
 
@@ -15,7 +15,7 @@ function runWith(change: "transfer" | "crash" | "none", to: number | "nobody" = 
     at<Letters>(milliseconds(600 + 10 * nth), {
       kind: "request",
       node: 2,
-      request: { kind: "execute", ...wish("a"), client: nth },
+      request: { kind: "execute", ...clientCommand("a"), client: nth },
     }),
   );
   const leader = 1;

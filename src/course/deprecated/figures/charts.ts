@@ -17,7 +17,7 @@ import type { MessageChartOptions } from "../../figures/plotly/messages-by-kind.
 import { requireLatencies, describeLatencies } from "../../figures/plotly/monitoring.ts";
 import { roundStep, unitFor } from "../../figures/words.ts";
 import { formatCount } from "../../../text/index.ts";
-import type { Explored } from "../../verify/index.ts";
+import type { Explored } from "../verify.ts";
 
 const colours = [okabeIto.blue, okabeIto.orange, okabeIto.bluishGreen, okabeIto.reddishPurple];
 

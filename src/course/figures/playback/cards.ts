@@ -1,6 +1,7 @@
 import { isFaultyState } from "../../../protocols/byzantine/index.ts";
 import { formatData, type Name, type Phrasebook, type ProtocolTypes } from "../../../protocols/core/index.ts";
-import { isRecord, shortened } from "../words.ts";
+import { shortened } from "../words.ts";
+import { isRecord } from "../../../text/index.ts";
 import type { Fact, PlayerCard } from "./data.ts";
 
 /** A snapshot of a node between two steps. */

@@ -246,9 +246,9 @@ export const drawLosses = (losses: readonly Loss[], flow: Flow): string =>
 
 /** The bounding box of a cross and its count. */
 export function lossBounds({ x, y, bundles }: Loss, flow: Flow): Box {
-  const layout = pointOnPage(flow, { x, y });
+  const point = pointOnPage(flow, { x, y });
   const width = textWidth(String(countIn(bundles)), fontSize);
-  return { left: layout.x - 5, right: layout.x + 6 + width, top: layout.y - 6, bottom: layout.y + 6 };
+  return { left: point.x - 5, right: point.x + 6 + width, top: point.y - 6, bottom: point.y + 6 };
 }
 
 const countIn = (bundles: readonly Bundle[]): number => bundles.reduce((sum, { count }) => sum + count, 0);

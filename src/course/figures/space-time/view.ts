@@ -7,14 +7,8 @@ import {
 } from "../../../protocols/core/index.ts";
 import { originOf, type Trace } from "../../../engine/sim/index.ts";
 import { endOf, flightsOf, paxosRoles, roleOf, type Flight, type MessageRoles } from "../messages.ts";
-import {
-  carriedValue,
-  defaultLabels,
-  isRecord,
-  labelsFromPhrases,
-  type AnyPhrases,
-  type Words,
-} from "../words.ts";
+import { carriedValue, defaultLabels, labelsFromPhrases, type AnyPhrases, type Words } from "../words.ts";
+import { isRecord } from "../../../text/index.ts";
 import { marksOf, type Mark } from "./marks.ts";
 import { compressedScale, linearScale, type Extent, type TimeRange, type TimeScale } from "./time-scale.ts";
 

@@ -1,5 +1,6 @@
 import { type ProtocolTypes, namesOf, type Model } from "../../../protocols/core/index.ts";
 import type { StateSource } from "../report.ts";
+import { isRecord } from "../../../text/index.ts";
 import { Interner, IntList, PairMap, VectorTable } from "./collections.ts";
 import type { Event } from "./hosts.ts";
 import type { SearchTables } from "./search-tables.ts";
@@ -191,10 +192,9 @@ class Aspects<V extends ProtocolTypes> {
         const id = locals.host(vector[node]!);
         if (this.#known.has(id)) continue;
         const { isUp, disk, timers, state } = hosts.view(id);
-        const fields: readonly (readonly [string, unknown])[] =
-          typeof state === "object" && state !== null && !Array.isArray(state)
-            ? Object.entries(state).map(([key, value]: [string, unknown]) => [`\`${key}\``, value])
-            : [["the state", state]];
+        const fields: readonly (readonly [string, unknown])[] = isRecord(state)
+          ? Object.entries(state).map(([key, value]: [string, unknown]) => [`\`${key}\``, value])
+          : [["the state", state]];
         const all = [["", isUp], ["the disk", disk], ["the timers", timers], ...fields] as const;
         const aspects = new Map(all.map(([aspect, value]) => [aspect, this.#ids.id(value)]));
         this.#known.set(id, aspects);

@@ -5,7 +5,6 @@ import { tableIn, withControls } from "../../kernel/worker/display/table-control
 import {
   foldedTitle,
   isFolded,
-  isObject,
   type Cell,
   type CodeCell,
   type JsonObject,
@@ -13,7 +12,7 @@ import {
   type Notebook,
   type Output,
 } from "../types.ts";
-import { escapeHtml } from "../../../text/index.ts";
+import { escapeHtml, isRecord } from "../../../text/index.ts";
 import { inlineImages } from "./images.ts";
 import { overwriteLines } from "../terminal-lines.ts";
 import {
@@ -184,7 +183,7 @@ function renderProse(value: unknown, _metadata: JsonObject, markdown: MarkdownRe
 }
 
 function renderImage(mime: string, base64: unknown, size: unknown): string {
-  const { width, height } = isObject(size) ? size : {};
+  const { width, height } = isRecord(size) ? size : {};
   const attribute = (name: string, value: unknown): string =>
     typeof value === "number" ? ` ${name}="${value}"` : "";
   const data = escapeHtml(String(base64).replaceAll(/\s/g, ""));

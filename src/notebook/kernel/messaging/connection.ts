@@ -1,5 +1,6 @@
 import { fileLimits, isNotFound, LimitError } from "../../files/limits.ts";
 import { readJsonText } from "../../files/read.ts";
+import { isRecord } from "../../../text/index.ts";
 import type { JsonObject } from "./message.ts";
 
 /**
@@ -67,8 +68,7 @@ export function parseConnection(text: string, path: string): ConnectionInfo {
   } catch (cause) {
     return reject("it is not valid JSON", cause);
   }
-  if (typeof fields !== "object" || fields === null || Array.isArray(fields))
-    return reject("it is not a JSON object");
+  if (!isRecord(fields)) return reject("it is not a JSON object");
   const { transport = "tcp", ip, key, signature_scheme: scheme = "hmac-sha256" } = fields;
   if (transport !== "tcp" && transport !== "ipc") {
     return reject(`transport must be "tcp" or "ipc", not ${JSON.stringify(transport)}`);

@@ -1,5 +1,6 @@
 import { randomUUID, createHmac, timingSafeEqual } from "node:crypto";
 import { userInfo } from "node:os";
+import { isRecord } from "../../../text/index.ts";
 
 /** The implemented version of the Jupyter messaging protocol. */
 export const protocolVersion = "5.5";
@@ -131,10 +132,10 @@ function parse(bytes: Uint8Array): JsonObject {
   } catch (cause) {
     throw new WireError("A frame of the message is not valid JSON.", { cause });
   }
-  if (typeof value !== "object" || value === null || Array.isArray(value)) {
+  if (!isRecord(value)) {
     throw new WireError("A frame of the message is not a JSON object.");
   }
-  return value as JsonObject;
+  return value;
 }
 
 /** Validates a header. Every reply embeds it as `parent_header`, so it must be possible to serialise it again. */

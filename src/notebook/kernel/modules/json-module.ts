@@ -1,6 +1,7 @@
 // Loaded lazily, when a cell imports JSON.
 import { parse, type ParseError } from "jsonc-parser";
 import { readModule } from "../../files/read-sync.ts";
+import { isRecord } from "../../../text/index.ts";
 
 /**
  * Compiles a JSON file to an ES module that exports the value as its default and each property by name.
@@ -10,8 +11,7 @@ import { readModule } from "../../files/read-sync.ts";
 export function jsonModule(path: string): string {
   const text = readModule(path).replace(/^\uFEFF/, "");
   const value = parseJsonc(text, path);
-  const names =
-    typeof value === "object" && value !== null && !Array.isArray(value) ? Object.keys(value) : [];
+  const names = isRecord(value) ? Object.keys(value) : [];
   const exported = names
     .filter((name) => name !== "default" && name.isWellFormed())
     .map((name, index) => ({ local: `_${index}`, name: JSON.stringify(name) }));

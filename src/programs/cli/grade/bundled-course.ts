@@ -5,8 +5,9 @@ import { build } from "esbuild";
 import { stringify } from "yaml";
 import { catalogue, type PackedExercise } from "../../../course/judge/index.ts";
 import { fileLimits, readBytes } from "../../../notebook/files/index.ts";
-import { isFields, parseCourseYaml, type Fields } from "../../grader/course/fields.ts";
-import { hiddenSolutionsIn, type Course } from "../../grader/index.ts";
+import { parseCourseYaml, type Fields } from "../../grader/course/fields.ts";
+import type { Course } from "../../grader/index.ts";
+import { isRecord } from "../../../text/index.ts";
 import { loadCourse, readUserFile } from "./course.ts";
 import type { GeneratedFile } from "./deliver.ts";
 import { coursePath } from "./templates.ts";
@@ -31,7 +32,7 @@ export async function bundleCourse(file: string, graded: readonly string[]): Pro
   const course = await loadCourse(file);
   const text = await readUserFile(file, (text) => text, fileLimits.course);
   const fields = parseCourseYaml(text) as Fields;
-  const hiddenSolutions = hiddenSolutionsIn(text, file);
+  const { hiddenSolutions } = course;
   const { included = [], omitted = [] } = Object.groupBy(
     catalogue.flatMap(({ packed }) => packed ?? []),
     ({ slug }) => (graded.length === 0 || graded.includes(slug) ? "included" : "omitted"),
@@ -74,7 +75,7 @@ function sharedRules(fields: Fields, omitted: readonly string[]): Fields {
     return exercises.length === 0 ? [] : [[name, { ...(homework as Fields), exercises }]];
   };
   const kept = (key: string, value: unknown): unknown => {
-    if (!isFields(value) || key === "late") return value;
+    if (!isRecord(value) || key === "late") return value;
     const entries = Object.entries(value);
     return Object.fromEntries(
       key === "homework" ? entries.flatMap(keptHomework) : entries.filter(([slug]) => isKept(slug)),

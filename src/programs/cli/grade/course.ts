@@ -13,7 +13,6 @@ import {
 import {
   addExercises,
   exercisesIn,
-  hiddenSolutionsIn,
   mergeReports,
   oneLine,
   readCourse,
@@ -25,7 +24,6 @@ import {
   type Member,
   type RosteredReport,
 } from "../../grader/index.ts";
-import { hideSolutions } from "../../study/stubs.ts";
 import { cannotBeRead, CliError } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 
@@ -42,7 +40,6 @@ export async function loadCourse(file: string): Promise<Course> {
   await addExercises(folders, file).catch(asFileError);
   for (const folder of folders) await warnOfCopiedExample(resolve(dirname(file), folder));
   const course = orFileError(() => readCourse(text, file));
-  hideSolutions(orFileError(() => hiddenSolutionsIn(text, file)));
   // The course's weights refer to checks by name, so these exercises have to be loaded.
   await Promise.all([...course.weights.keys()].map(loadExercise));
   return course;

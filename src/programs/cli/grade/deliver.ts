@@ -20,7 +20,7 @@ import {
   type Upload,
 } from "../../grader/index.ts";
 import type { Shard } from "../arguments.ts";
-import { givenTexts } from "../../study/stubs.ts";
+import { givenTexts } from "../../study/reference-solutions.ts";
 import { badUsage, CliError, cannotBeWritten } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { warn, fileError } from "./course.ts";

@@ -5,8 +5,9 @@ import { join } from "node:path";
 import { stringify, type Document } from "yaml";
 import { fileLimits, readText } from "../../../notebook/files/index.ts";
 import { parseYamlDocument } from "../../../notebook/files/yaml/index.ts";
-import { inFile, isFields, type Fields } from "../../grader/course/fields.ts";
+import { inFile, type Fields } from "../../grader/course/fields.ts";
 import { pagesLinkedIn } from "../../grader/index.ts";
+import { isRecord } from "../../../text/index.ts";
 import { orFileError } from "./course.ts";
 import { semesterPaths } from "./semester-folder.ts";
 import { actionsCoursePath } from "./templates.ts";
@@ -141,7 +142,7 @@ async function courseFileAt(path: string): Promise<CourseFile | null> {
   if (document.errors.length > 0)
     throw Object.assign(new Error("it is not valid YAML; fix it first"), { path });
   const fields: unknown = document.toJS({ maxAliasCount: -1 });
-  return isFields(fields) ? { path, text, document, fields } : null;
+  return isRecord(fields) ? { path, text, document, fields } : null;
 }
 
 /**
@@ -149,8 +150,8 @@ async function courseFileAt(path: string): Promise<CourseFile | null> {
  * `homework` key.
  */
 function homeworkNames({ homework }: Fields): readonly string[] {
-  const entries = isFields(homework) ? Object.entries(homework) : [];
-  return entries.every(([, value]) => isFields(value) && "exercises" in value)
+  const entries = isRecord(homework) ? Object.entries(homework) : [];
+  return entries.every(([, value]) => isRecord(value) && "exercises" in value)
     ? entries.map(([name]) => name)
     : [];
 }
@@ -158,7 +159,7 @@ function homeworkNames({ homework }: Fields): readonly string[] {
 /** The students that the entries of a list name. An entry of `owners` may name several, or "nobody". */
 const studentNames = (value: unknown): readonly string[] =>
   (Array.isArray(value) ? value : [])
-    .filter(isFields)
+    .filter(isRecord)
     .flatMap((entry) => [entry["student"], entry["submission"]].flat())
     .filter((name): name is string => typeof name === "string" && name !== "nobody");
 

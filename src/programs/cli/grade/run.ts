@@ -25,7 +25,7 @@ import {
   type Isolation,
   type Limits,
 } from "../../grader/index.ts";
-import { givenTexts } from "../../study/stubs.ts";
+import { givenTexts } from "../../study/reference-solutions.ts";
 import { badUsage, CliError, describeFileError, cannotBeWritten } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { ProgressLine } from "../terminal.ts";

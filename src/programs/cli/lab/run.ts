@@ -72,7 +72,7 @@ async function startLabCommand(
   flags: LessonFlags,
   where: () => Pick<LabOptions, "host" | "port" | "starts" | "newToken" | "hub">,
 ): Promise<Lab> {
-  if (flags.course !== undefined) await loadCourse(flags.course);
+  const course = flags.course === undefined ? null : await loadCourse(flags.course);
   await provideTslab(flags.kernel, cannotStart);
   try {
     return await startLab({
@@ -80,6 +80,7 @@ async function startLabCommand(
       notebooks: flags.notebooks === undefined ? undefined : resolve(flags.notebooks),
       work: flags.work === undefined ? undefined : resolve(flags.work),
       kernelName: flags.kernel,
+      hiddenSolutions: course?.hiddenSolutions,
     });
   } catch (error) {
     if (error instanceof LabStartError) throw new CliError(error.message, cannotStart, { cause: error });

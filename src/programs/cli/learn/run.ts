@@ -1,8 +1,7 @@
-import { watch, type FSWatcher } from "node:fs";
-import { basename, dirname, resolve } from "node:path";
+import { resolve } from "node:path";
 import { emitKeypressEvents, type Key as Press } from "node:readline";
 import { catalogue } from "../../../course/judge/index.ts";
-import { isSamePath, readText } from "../../../notebook/files/index.ts";
+import { isSamePath } from "../../../notebook/files/index.ts";
 import {
   advance,
   afterAttempt,
@@ -34,9 +33,10 @@ import { followLadder } from "../../study/terminal-ladder.ts";
 import { withHint } from "../../study/progress-record.ts";
 import { badUsage, CliError, describeFileError } from "../errors.ts";
 import { checkExitCode, exitCode } from "../exit-codes.ts";
-import { isSolutionHidden } from "../../study/stubs.ts";
+import { isSolutionHidden } from "../../study/reference-solutions.ts";
 import { loadCourse } from "../grade/course.ts";
 import { typeErrorsFirst } from "./check.ts";
+import { SaveWatcher } from "./save-watcher.ts";
 
 export interface LearnFlags {
   readonly dir?: string;
@@ -86,7 +86,7 @@ function openScreen(onKey: (key: Key) => void, onResize: () => void): () => void
 
 /** Runs until the learner quits. */
 export async function learn(slug: string | undefined, { dir, course }: LearnFlags): Promise<number> {
-  if (course !== undefined) await loadCourse(course);
+  const hiddenSolutions = course === undefined ? [] : (await loadCourse(course)).hiddenSolutions;
   if (slug !== undefined && !catalogue.some((entry) => entry.slug === slug)) {
     const names = catalogue.map((entry) => entry.slug).join(", ");
     throw badUsage(`There is no exercise "${slug}". The exercises are ${names}.`);
@@ -100,7 +100,7 @@ export async function learn(slug: string | undefined, { dir, course }: LearnFlag
   const progress = await readProgress();
   const first = slug ?? nextToDo(progress) ?? catalogue[0]!.slug;
   try {
-    return await new LearnLoop(exercises).run({ ...emptySession, slug: first, progress });
+    return await new LearnLoop(exercises, hiddenSolutions).run({ ...emptySession, slug: first, progress });
   } catch (error) {
     const { syscall, path } = error as NodeJS.ErrnoException;
     if (syscall === undefined) throw error;
@@ -115,6 +115,7 @@ const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 /** Drives the session, which is a pure state machine: feeds it keys and results, and carries out its effects (`Wish`). */
 class LearnLoop {
   readonly #exercises: string;
+  readonly #hiddenSolutions: readonly string[];
   readonly #watcher = new SaveWatcher(
     () => this.#dispatch({ kind: "saved" }),
     (error) => this.#end.reject(error),
@@ -124,8 +125,9 @@ class LearnLoop {
   /** Aborts the running check when a later save makes it obsolete. */
   #latestCheck = new AbortController();
 
-  constructor(exercises: string) {
+  constructor(exercises: string, hiddenSolutions: readonly string[]) {
     this.#exercises = exercises;
+    this.#hiddenSolutions = hiddenSolutions;
   }
 
   async run(session: Session): Promise<number> {
@@ -200,7 +202,7 @@ class LearnLoop {
       slug,
       file: shownPath(file),
       hints: await hintsOf(slug),
-      isSolutionHidden: isSolutionHidden(slug),
+      isSolutionHidden: isSolutionHidden(slug, this.#hiddenSolutions),
     });
   }
 
@@ -234,52 +236,6 @@ class LearnLoop {
       if (!(error instanceof ProgressError)) throw error;
       this.#dispatch({ kind: "trouble", sentence: error.message });
     }
-  }
-}
-
-/** Debounces the events of one save, since editors write or replace a file in several steps. */
-const saveDelayMs = 40;
-
-/** Reports each change of a file's content. */
-export class SaveWatcher {
-  readonly #onSave: () => void;
-  readonly #onError: (error: unknown) => void;
-  #watcher: FSWatcher | null = null;
-  #timer: NodeJS.Timeout | undefined;
-  #content = "";
-
-  /** @param onError called if the file can no longer be read, or its folder cannot be watched. */
-  constructor(onSave: () => void, onError: (error: unknown) => void) {
-    this.#onSave = onSave;
-    this.#onError = onError;
-  }
-
-  async watch(file: string): Promise<void> {
-    this.stop();
-    this.#content = await readText(file);
-    // Watch the folder, because a watcher on the file would lose it when an editor replaces it.
-    this.#watcher = watch(dirname(file), (_, name) => {
-      if (name !== null && name !== basename(file)) return;
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => void this.#compare(file).catch(this.#onError), saveDelayMs);
-    }).on("error", this.#onError);
-  }
-
-  stop(): void {
-    this.#watcher?.close();
-    this.#watcher = null;
-    clearTimeout(this.#timer);
-  }
-
-  async #compare(file: string): Promise<void> {
-    const content = await readText(file).catch((error: NodeJS.ErrnoException) => {
-      // While an editor replaces the file, there is none for a moment.
-      if (error.code === "ENOENT") return null;
-      throw error;
-    });
-    if (content === null || content === this.#content) return;
-    this.#content = content;
-    this.#onSave();
   }
 }
 

@@ -15,12 +15,13 @@ export interface SiteFlags {
 
 /** @throws CliError */
 export async function runSite({ out, base, source, notebooks, course }: SiteFlags): Promise<void> {
-  if (course !== undefined) await (await import("../grade/course.ts")).loadCourse(course);
+  const loaded = course === undefined ? null : await (await import("../grade/course.ts")).loadCourse(course);
   try {
     const written = await writeSite({
       out: resolve(out),
       base,
       source,
+      hiddenSolutions: loaded?.hiddenSolutions,
       notebooks: notebooks === undefined ? undefined : resolve(notebooks),
     });
     console.log(

@@ -9,7 +9,8 @@
  * Invariant: a match never guesses silently. If it finds no member, or the evidence conflicts, it has a `doubt`.
  */
 import { platformOf, type Platform } from "../intake/naming.ts";
-import { nameOf, normalizedName, type Member } from "./roster.ts";
+import { nameOf, type Member } from "./roster.ts";
+import { normalizedName } from "./names.ts";
 import type { Grade } from "./schema.ts";
 
 /** What a submission, a spreadsheet row or a course file says about a student. */

@@ -1,7 +1,8 @@
 import { catalogue } from "../../../course/judge/index.ts";
 import { Directory, identityIn, matchJoined } from "./matching.ts";
 import { namesText } from "./members.ts";
-import { normalizedName, type Member } from "./roster.ts";
+import type { Member } from "./roster.ts";
+import { normalizedName } from "./names.ts";
 import type { Grade, ClassReport } from "./schema.ts";
 import { classSeedOf, inOrder, withMissing } from "./grades.ts";
 

@@ -3,6 +3,7 @@ import Papa from "papaparse";
 import { withUnixLineEnds } from "../../../notebook/files/index.ts";
 import { isTime, withoutZone, zoneOf } from "../course/times.ts";
 import titles from "./roster-titles.json" with { type: "json" };
+import { wordsIn, lastWordsFirst, transliterated, normalizedName } from "./names.ts";
 
 /** A member of a class. */
 export interface Member {
@@ -217,12 +218,6 @@ export function memberOf({
   };
 }
 
-const wordsIn = (name: string): readonly string[] =>
-  name
-    .split(/[\s,-]+/)
-    .map(normalizedName)
-    .filter((word) => word !== "");
-
 export const withoutNumber = (student: string): string => student.replace(/_\d+$/, "");
 
 /** Suffixes such as "Jr.". The comma in "Ben O'Neil, Jr." does not mean that the last name comes first. */
@@ -236,46 +231,9 @@ export function nameOf(member: Member): string {
   return first === "" ? last : [`${first} ${last}`, ...more].join(", ");
 }
 
-/**
- * Gives `O'Neil Ben` for `Ben O'Neil`. It returns every rotation, because the last name may have any number of words.
- */
-const lastWordsFirst = (name: string): readonly string[] => {
-  const words = name.split(" ");
-  return words
-    .slice(1)
-    .map((_, index) => [...words.slice(index + 1), ...words.slice(0, index + 1)].join(" "));
-};
-
-const letters: Readonly<Record<string, string>> = {
-  ä: "ae",
-  ö: "oe",
-  ü: "ue",
-  ß: "ss",
-  æ: "ae",
-  ø: "oe",
-  å: "aa",
-};
-
-/** Account names and files often have `Mueller` for `Müller`. */
-const transliterated = (text: string): string =>
-  text
-    .normalize("NFC")
-    .toLowerCase()
-    .replace(/[äöüßæøå]/g, (letter) => letters[letter]!);
-
 /** Rows of gradebooks and spreadsheets that are not students. */
 const isNotAStudent = (student: string): boolean =>
   /^(points possible|student, test|total|sum|average|mean)(_\d+)?$/i.test(student);
-
-/** Keeps only letters and digits, without accents, so that `Rao, Ásha` and `rao, asha` are equal. */
-export const normalizedName = (text: string): string =>
-  text
-    .normalize("NFKD")
-    // Removes the accents of Latin, Greek and Cyrillic letters. In other scripts, combining marks are vowels
-    // and stay.
-    .replace(/[\u0300-\u036F]/g, "")
-    .replace(/[^\p{L}\p{M}\p{N}]/gu, "")
-    .toLowerCase();
 
 /**
  * The role of a column, which is recognised by its header. Two roles depend on the other columns. An `either` column, such as

@@ -1,9 +1,9 @@
 import { roundPoints } from "../class/grades.ts";
 import type { Decision } from "../class/owners.ts";
+import { isRecord } from "../../../text/index.ts";
 import {
   fieldsOf,
   inFile,
-  isFields,
   listOf,
   parseNumber,
   parseCourseYaml,
@@ -36,6 +36,8 @@ export interface Course {
   readonly title: string | null;
   /** The folders of custom exercises, relative to the course file. */
   readonly exercises: readonly string[];
+  /** The exercises whose solutions are hidden from learners. */
+  readonly hiddenSolutions: readonly string[];
   /** The points of exercises, if they differ from the judge's. */
   readonly points: ReadonlyMap<string, number>;
   /** The homework assignments of a semester, in the order of the file. */
@@ -84,19 +86,6 @@ export interface LateRule {
 }
 
 /**
- * The exercises whose solutions are hidden from learners. Custom exercises must be registered first. @throws RangeError
- */
-export const hiddenSolutionsIn = (text: string, file: string): readonly string[] =>
-  inFile(file, () => {
-    const hidden = (parseCourseYaml(text) as Fields)["hideSolutions"] ?? [];
-    if (hidden === "all") return slugs();
-    if (!Array.isArray(hidden))
-      throw new RangeError('hideSolutions must be "all", or a list such as [acceptor, learner].');
-    for (const slug of hidden) requireKnown(String(slug), slugs(), "exercise", "hideSolutions");
-    return hidden.map(String);
-  });
-
-/**
  * The folders of a course's custom exercises, which must be registered before the rest is parsed. @throws RangeError
  */
 export const exercisesIn = (text: string, file: string): readonly string[] =>
@@ -107,6 +96,14 @@ function parseFolders(value: unknown): readonly string[] {
     if (typeof folder === "string" && folder.trim() !== "") return folder;
     throw new RangeError("exercises must be a list of folders, each with a judge.ts in it.");
   });
+}
+
+function parseHiddenSolutions(value: unknown): readonly string[] {
+  if (value === "all") return slugs();
+  if (!Array.isArray(value))
+    throw new RangeError('hideSolutions must be "all", or a list such as [acceptor, learner].');
+  for (const slug of value) requireKnown(String(slug), slugs(), "exercise", "hideSolutions");
+  return value.map(String);
 }
 
 function parseTitle(value: unknown): string {
@@ -143,6 +140,7 @@ export const readCourse = (text: string, file: string): Course =>
       file,
       title: title === undefined ? null : parseTitle(title),
       exercises: parseFolders(exercises),
+      hiddenSolutions: parseHiddenSolutions(fields["hideSolutions"] ?? []),
       points: new Map(
         Object.entries(byExercise(points, "points")).map(([slug, value]) => [slug, parsePoints(value, slug)]),
       ),
@@ -162,7 +160,7 @@ export const readCourse = (text: string, file: string): Course =>
   });
 
 function parseHomework(value: unknown = {}, order: DayOrder | null): readonly Homework[] {
-  if (!isFields(value))
+  if (!isRecord(value))
     throw new RangeError('homework must be a mapping, for example "hw1: { exercises: [ballots] }".');
   const all = Object.entries(value).map(([name, fields]): Homework => {
     if (!/^[\p{L}\p{N}][\p{L}\p{N}_-]*$/u.test(name) || name.toLowerCase() === "total")
@@ -221,7 +219,7 @@ function parseLateRule(value: unknown, where: string, known: readonly string[]):
 }
 
 function parseWeights([slug, value]: readonly [string, unknown]): [string, ReadonlyMap<string, number>] {
-  if (!isFields(value))
+  if (!isRecord(value))
     throw new RangeError(`weights of ${slug} must map checks to numbers, such as "crashes and restarts: 5".`);
   const weights = Object.entries(value).map(([name, weight]): [string, number] => {
     const number = parseNumber(weight);

@@ -2,6 +2,7 @@
 import { catalogue } from "../../../course/judge/index.ts";
 import { parseYaml } from "../../../notebook/files/yaml/index.ts";
 import { closestMatch } from "../../../protocols/core/index.ts";
+import { isRecord } from "../../../text/index.ts";
 import { isTime, ambiguousReadings, type DayOrder } from "./times.ts";
 
 /** A YAML mapping in a course file. All scalars are strings. */
@@ -23,11 +24,8 @@ export const parseCourseYaml = (text: string): unknown =>
   // Parse scalars as strings, so that student numbers keep leading zeros and the name "No" does not become false.
   parseYaml(text, { schema: "failsafe" }) ?? {};
 
-export const isFields = (value: unknown): value is Fields =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
-
 export function fieldsOf(value: unknown, where: string, known: readonly string[], noun = "key"): Fields {
-  if (!isFields(value)) throw new RangeError(`${where} must be a mapping, for example "${known[0]}: …".`);
+  if (!isRecord(value)) throw new RangeError(`${where} must be a mapping, for example "${known[0]}: …".`);
   for (const key of Object.keys(value)) requireKnown(key, known, noun, where);
   return value;
 }

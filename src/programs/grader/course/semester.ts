@@ -10,7 +10,8 @@ import {
   withoutConflicts,
   type Account,
 } from "../class/owners.ts";
-import { nameOf, normalizedName, type Member } from "../class/roster.ts";
+import { nameOf, type Member } from "../class/roster.ts";
+import { normalizedName } from "../class/names.ts";
 import type { ClassReport, Grade, TimedFiles } from "../class/schema.ts";
 import { collectWork, gradesOf, withEvidence, type CollectedWork } from "../class/work.ts";
 import type { Platform } from "../intake/naming.ts";

@@ -4,13 +4,8 @@ import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { promisify } from "node:util";
 import { Child, type ChildControl } from "./child.ts";
-import {
-  sandboxCommand,
-  nodeCommand,
-  defaultProcessorTime,
-  seccompFilter,
-  type NodeCommand,
-} from "./command.ts";
+import { sandboxCommand, nodeCommand, defaultProcessorTime, type NodeCommand } from "./command.ts";
+import { seccompFilter } from "./seccomp.ts";
 import type { SpawnerRequest, SpawnerReport } from "./spawner-process.ts";
 
 const run = promisify(execFile);

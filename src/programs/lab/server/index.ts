@@ -32,6 +32,8 @@ export interface LabOptions {
   readonly notebooks?: string | undefined;
   readonly work?: string | undefined;
   readonly kernelName?: string | undefined;
+  /** The exercises whose solutions are hidden from learners. */
+  readonly hiddenSolutions?: readonly string[] | undefined;
   /** Set if JupyterHub started this process. Overrides `host` and `port`. */
   readonly hub?: HubSettings | undefined;
 }
@@ -49,7 +51,7 @@ export interface Lab {
 
 /** @throws LabStartError if the host and port, the lessons, the work folder or the kernel are unavailable. */
 export async function startLab(options: LabOptions = {}): Promise<Lab> {
-  const { kernelName = "paxoslab", hub } = options;
+  const { kernelName = "paxoslab", hiddenSolutions, hub } = options;
   const { host = "127.0.0.1", port: wantedPort } = hub ?? options;
   const work = options.work ?? defaultWorkFolder();
   const notebooks = options.notebooks ?? join(packageRoot, "notebooks");
@@ -66,7 +68,16 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
   const starts = hub === undefined && isLoopback(host) ? options.starts : undefined;
   const last = starts === undefined ? null : await lastStart(starts, work);
   const token = options.token ?? (options.newToken ? undefined : last?.token) ?? newToken();
-  const app = await buildServer({ token, notebooks, work, exercises, kernelName, extraHosts: [host], hub });
+  const app = await buildServer({
+    token,
+    notebooks,
+    work,
+    exercises,
+    kernelName,
+    hiddenSolutions,
+    extraHosts: [host],
+    hub,
+  });
   const port = await listen(app, { host, port: wantedPort, last: last?.port });
   if (starts !== undefined)
     await saveStart(starts, work, { token, port: wantedPort === undefined ? port : last?.port });

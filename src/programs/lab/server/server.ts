@@ -37,6 +37,8 @@ export interface ServerOptions extends WorkFolders {
 
   /** The name of the kernel spec that runs lessons. */
   readonly kernelName: string;
+  /** The exercises whose solutions are hidden from learners. */
+  readonly hiddenSolutions?: readonly string[] | undefined;
   /** Host names to accept in addition to this machine's own. */
   readonly extraHosts?: readonly string[];
   /** Set if JupyterHub started this server. The Hub then handles authentication, and `token` is ignored. */
@@ -45,7 +47,7 @@ export interface ServerOptions extends WorkFolders {
 
 /** The lab's server, ready to listen. Closing it shuts down every kernel it started. */
 export async function buildServer(options: ServerOptions): Promise<FastifyInstance> {
-  const { hub } = options;
+  const { hub, hiddenSolutions = [] } = options;
   const app = Fastify({
     // Otherwise a browser's idle connections would delay shutdown.
     forceCloseConnections: true,
@@ -87,7 +89,7 @@ export async function buildServer(options: ServerOptions): Promise<FastifyInstan
   addCallRoutes(app, {
     ...lessonCalls({ catalogue, disk, copies, notebooks, registry, sessions, exercises: options.exercises }),
 
-    ...exerciseCalls(app, options),
+    ...exerciseCalls(app, options, hiddenSolutions),
     ...notebooks.calls,
     saveWork: async () => saveWork(options).then(({ text, problems }) => ({ text, problems })),
     // Hold the write queue, so that no lesson is saved between the import's reads and its writes.
@@ -98,7 +100,7 @@ export async function buildServer(options: ServerOptions): Promise<FastifyInstan
           throw new HttpError(400, message);
         }),
   });
-  serveSources(app);
+  serveSources(app, hiddenSolutions);
   servePictures(app, options.notebooks, notebooks);
   return app;
 }
@@ -146,12 +148,12 @@ function servePictures(app: FastifyInstance, lessons: string, notebooks: OwnNote
 }
 
 /** Serves the sources and pages of the manual that lessons link to, as plain text. */
-function serveSources(app: FastifyInstance): void {
+function serveSources(app: FastifyInstance, hiddenSolutions: readonly string[]): void {
   app.get<{ Params: { readonly "*": string } }>("/source/*", async ({ params }, reply) => {
     const path = params["*"].replace(/\.txt$/, "");
     if (!isLinkableSource(path) || (await fileInside(packageRoot, path)) === null)
       throw notFound(`The file ${path}`);
-    return reply.type("text/plain; charset=utf-8").send(await linkedSourceText(path));
+    return reply.type("text/plain; charset=utf-8").send(await linkedSourceText(path, hiddenSolutions));
   });
 }
 

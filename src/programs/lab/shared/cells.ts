@@ -1,6 +1,5 @@
 import {
   isFolded,
-  isObject,
   levelIn,
   withIds,
   type Cell,
@@ -19,6 +18,7 @@ import type {
   ProseCell,
   SavedRun,
 } from "../host/lessons.ts";
+import { isRecord } from "../../../text/index.ts";
 import { migrateGameAnswers } from "./game-answers.ts";
 
 /**
@@ -112,7 +112,7 @@ function readGameAnswers(cell: Cell): Pick<CodeCell, "gameAnswers"> {
   const { gameAnswers } = ourMetadata(cell.metadata);
   const isValid =
     cell.cell_type === "code" &&
-    isObject(gameAnswers) &&
+    isRecord(gameAnswers) &&
     Object.values(gameAnswers).every((answers) => Array.isArray(answers) && answers.every(Number.isInteger));
   return isValid ? { gameAnswers: migrateGameAnswers(gameAnswers as GameAnswers, cell.outputs) } : {};
 }
@@ -216,13 +216,13 @@ export type FormerChoices = Readonly<Record<string, string>>;
 /** Reads `question.formerChoices` from a cell's metadata. */
 export function formerChoicesOf({ metadata }: Pick<Cell, "metadata">): FormerChoices {
   const { question } = ourMetadata(metadata);
-  return stringsIn(isObject(question) ? question["formerChoices"] : undefined);
+  return stringsIn(isRecord(question) ? question["formerChoices"] : undefined);
 }
 
 /** The entries of a JSON object whose values are strings. */
 export const stringsIn = (value: unknown): Readonly<Record<string, string>> =>
   Object.fromEntries(
-    Object.entries(isObject(value) ? value : {}).filter(
+    Object.entries(isRecord(value) ? value : {}).filter(
       (entry): entry is [string, string] => typeof entry[1] === "string",
     ),
   );

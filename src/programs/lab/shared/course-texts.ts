@@ -4,7 +4,8 @@
  */
 
 import { textDigest } from "../../../notebook/files/browser.ts";
-import { isKeptId, isObject, withIds, type Cell, type Notebook } from "../../../notebook/ipynb/browser.ts";
+import { isKeptId, withIds, type Cell, type Notebook } from "../../../notebook/ipynb/browser.ts";
+import { isRecord } from "../../../text/index.ts";
 import { maxCellLength, lessonCells, ourMetadata } from "./cells.ts";
 import { studyMinutes, wholeMinutes } from "./study-time.ts";
 
@@ -46,7 +47,7 @@ export const cellDigests = (cells: readonly Cell[]): TextDigests =>
 /** The base digests recorded in a working copy. Copies from the first release have none. */
 export function recordedDigests({ metadata }: Notebook): TextDigests {
   const { courseTexts } = ourMetadata(metadata);
-  return isObject(courseTexts) ? (courseTexts as TextDigests) : {};
+  return isRecord(courseTexts) ? (courseTexts as TextDigests) : {};
 }
 
 export const mergeBaseFrom = (texts: TextDigests): MergeBase => ({
@@ -56,7 +57,7 @@ export const mergeBaseFrom = (texts: TextDigests): MergeBase => ({
 /** The merge base of a copy, or null if its metadata does not link it to any lesson version. */
 export function readMergeBase(copy: Notebook, lesson: LessonVersion): MergeBase | null {
   const { lesson: version, courseTexts } = ourMetadata(copy.metadata);
-  if (isObject(courseTexts)) return mergeBaseFrom(courseTexts as TextDigests);
+  if (isRecord(courseTexts)) return mergeBaseFrom(courseTexts as TextDigests);
   if (version === undefined) return null;
   if (version !== lesson.digest) return firstReleaseBase;
   const own = new Map(withIds(lesson.notebook.cells).map(({ id, source }) => [id, sourceDigest(source)]));

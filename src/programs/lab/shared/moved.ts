@@ -22,13 +22,13 @@
 
 import {
   isLearnersId,
-  isObject,
   learnerPrefix,
   withIds,
   type Cell,
   type Notebook,
   parseNotebook,
 } from "../../../notebook/ipynb/browser.ts";
+import { isRecord } from "../../../text/index.ts";
 import {
   currentAnswer,
   learnerState,
@@ -245,7 +245,7 @@ export const cellsWithArchived = (copy: Notebook): readonly IdentifiedCell[] => 
 
 function archivedCells({ metadata }: Notebook): readonly IdentifiedCell[] {
   const { left } = ourMetadata(metadata);
-  if (!isObject(left)) return [];
+  if (!isRecord(left)) return [];
   try {
     const text = JSON.stringify({ nbformat: 4, nbformat_minor: 5, metadata: {}, cells: left["cells"] });
     return withIds(parseNotebook(text, "").cells);
@@ -257,7 +257,7 @@ function archivedCells({ metadata }: Notebook): readonly IdentifiedCell[] {
 
 function archivedDigests({ metadata }: Notebook): TextDigests {
   const { left } = ourMetadata(metadata);
-  return isObject(left) && isObject(left["texts"]) ? (left["texts"] as TextDigests) : {};
+  return isRecord(left) && isRecord(left["texts"]) ? (left["texts"] as TextDigests) : {};
 }
 
 /** The merge base of an origin's copy, including its archived cells. Null if the copy has no base. */

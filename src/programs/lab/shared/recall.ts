@@ -1,4 +1,5 @@
 import type { Answer, Day, ReviewQuestion, Recall } from "../host/lessons.ts";
+import { isRecord } from "../../../text/index.ts";
 import { dueOn, type ReviewState, dayAfter, later, type ReviewHistory } from "./review-history.ts";
 import {
   titlesIn,
@@ -6,7 +7,6 @@ import {
   type Question,
   translated,
   type Translation,
-  isObject,
   withIds,
   type JsonObject,
   type Notebook,
@@ -117,9 +117,9 @@ export function reviewableQuestions(notebook: Notebook): readonly ReviewableQues
     if (type !== "markdown") return [];
     section = titlesIn(source).findLast(({ level }) => level <= 2)?.title ?? section;
     const { question } = ourMetadata(metadata);
-    if (!isObject(question) || typeof question["right"] !== "number") return [];
+    if (!isRecord(question) || typeof question["right"] !== "number") return [];
     const { right, recall } = question;
-    if (recall !== true && !isObject(recall)) return [];
+    if (recall !== true && !isRecord(recall)) return [];
     const alone = recall === true ? {} : wordingIn(recall);
     return [{ cell, source, right, section, alone, formerChoices: formerChoicesOf({ metadata }) }];
   });

@@ -1,6 +1,6 @@
 /** Copies any data, and normalises it: `undefined` fields are dropped, and -0 becomes 0. */
 import { isSparseArray } from "../sparse-array.ts";
-import { classOf, isObject, isRecord, maxDepth, type Fields } from "./kinds.ts";
+import { classOf, isObject, isPlainObject, maxDepth, type Fields } from "./kinds.ts";
 
 /**
  * A deep copy that later changes to `data` do not affect. Instances of classes other than `Map` and `Set` are shared,
@@ -37,7 +37,7 @@ function copy(data: unknown, earlier: unknown, depth: number): unknown {
   if (!isObject(data)) return data === 0 ? 0 : data;
   if (depth > maxDepth) throw tooDeep;
   if (Array.isArray(data)) return copyArray(data, Array.isArray(earlier) ? earlier : undefined, depth + 1);
-  if (!isRecord(data)) return copyCollection(data, depth + 1);
+  if (!isPlainObject(data)) return copyCollection(data, depth + 1);
   if (isSparseArray(data)) return normalise(data, earlier, depth);
   return copyFields(data, isObject(earlier) ? earlier : undefined, depth + 1);
 }
@@ -84,7 +84,9 @@ function normalise(data: unknown, earlier: unknown, depth: number): unknown {
   if (depth > maxDepth) throw tooDeep;
   if (Array.isArray(data))
     return normaliseArray(data, Array.isArray(earlier) ? earlier : undefined, depth + 1);
-  return isRecord(data) ? normaliseFields(data, isObject(earlier) ? earlier : undefined, depth + 1) : data;
+  return isPlainObject(data)
+    ? normaliseFields(data, isObject(earlier) ? earlier : undefined, depth + 1)
+    : data;
 }
 
 function normaliseArray(items: unknown[], earlier: unknown[] | undefined, depth: number): unknown[] {
@@ -124,5 +126,5 @@ const emptyLike = (data: Fields): Fields => ("toString" in data ? {} : (Object.c
 /** Key order matters, because a step can observe it. */
 function haveSameKeys(a: object, b: object): boolean {
   const [left, right] = [Object.keys(a), Object.keys(b)];
-  return isRecord(b) && left.length === right.length && left.every((key, index) => key === right[index]);
+  return isPlainObject(b) && left.length === right.length && left.every((key, index) => key === right[index]);
 }

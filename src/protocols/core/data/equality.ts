@@ -1,6 +1,14 @@
 /** Equality, keys and an order for all data. Invariant: the three agree on which values are equal. */
 import { stringify } from "safe-stable-stringify";
-import { classOf, innerValueOf, isFrozenCopy, isObject, isRecord, maxDepth, type Fields } from "./kinds.ts";
+import {
+  classOf,
+  innerValueOf,
+  isFrozenCopy,
+  isObject,
+  isPlainObject,
+  maxDepth,
+  type Fields,
+} from "./kinds.ts";
 import { PlainDataError } from "./plain.ts";
 
 /**
@@ -11,7 +19,7 @@ export function sameData(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (!isObject(a) || !isObject(b)) return Object.is(a, b);
   if (Array.isArray(a) || Array.isArray(b)) return Array.isArray(a) && Array.isArray(b) && sameItems(a, b);
-  if (isRecord(a) || isRecord(b)) return isRecord(a) && isRecord(b) && sameFields(a, b);
+  if (isPlainObject(a) || isPlainObject(b)) return isPlainObject(a) && isPlainObject(b) && sameFields(a, b);
   const parts = partsOf(a, false);
   return parts !== null && sameData(parts, partsOf(b, false));
 }
@@ -84,7 +92,7 @@ function keyOfObject(data: object, keepsOrder: boolean, depth: number): string {
   if (Array.isArray(data)) {
     for (const item of data) key += `${keyAt(item, keepsOrder, depth)},`;
     key = `[${key}]`;
-  } else if (isRecord(data)) {
+  } else if (isPlainObject(data)) {
     // Frozen copies need sorting too, because JavaScript always lists integer keys first.
     for (const name of Object.keys(data).sort()) {
       const value = (data as Fields)[name];

@@ -1,6 +1,6 @@
 import { configure } from "safe-stable-stringify";
 import { formatBallot, type Ballot } from "../ballot.ts";
-import { classOf, innerValueOf, isObject, isRecord } from "./kinds.ts";
+import { classOf, innerValueOf, isObject, isPlainObject } from "./kinds.ts";
 
 /** Formats plain data for people to read: `promise (ballot 2:1, accepted nothing)`. */
 export function formatData(data: unknown): string {
@@ -43,7 +43,7 @@ export function formatValue(value: unknown): string {
 /** JSON would show all collections as `{}`, and `NaN` as null. */
 function withVisibleContents(_: string, value: unknown): unknown {
   if (typeof value === "number" && !Number.isFinite(value)) return String(value);
-  if (!isObject(value) || Array.isArray(value) || isRecord(value)) return value;
+  if (!isObject(value) || Array.isArray(value) || isPlainObject(value)) return value;
   const inner = innerValueOf(value);
   if (inner === undefined) return `a ${classOf(value)} with private contents, which equals only itself`;
   return inner === null ? value : { [classOf(value)!]: inner };

@@ -8,7 +8,7 @@ export const maxDepth = 1_000;
 export const isObject = (data: unknown): data is Fields => typeof data === "object" && data !== null;
 
 /** Whether an object is neither an array nor an instance of a class. */
-export const isRecord = (data: object): boolean =>
+export const isPlainObject = (data: object): boolean =>
   data.constructor === Object || (!Array.isArray(data) && classOf(data) === null);
 
 /** The class name of an object; null for records and arrays. */

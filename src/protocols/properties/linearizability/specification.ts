@@ -1,4 +1,5 @@
 import { dataKey, orderedKey } from "../../core/index.ts";
+import { isRecord } from "../../../text/index.ts";
 
 /**
  * Defines how an object behaves when operations run one at a time. Linearizability judges a concurrent history against this
@@ -124,8 +125,7 @@ function shortened(items: readonly unknown[]): readonly string[] {
 }
 
 const nested = (data: unknown): string => {
-  const isRecord = typeof data === "object" && data !== null && !Array.isArray(data);
-  return isRecord ? `(${brief(data)})` : brief(data);
+  return isRecord(data) ? `(${brief(data)})` : brief(data);
 };
 
 /** A `Map` or `Set` key that equal values share. A primitive is its own key, which is faster. */

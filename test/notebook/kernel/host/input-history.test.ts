@@ -3,7 +3,8 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { SessionFiles, type Limits } from "../../../../src/notebook/kernel/host/history-files.ts";
-import { History, compileGlob } from "../../../../src/notebook/kernel/host/input-history.ts";
+import { History } from "../../../../src/notebook/kernel/host/input-history.ts";
+import { compileGlob } from "../../../../src/notebook/kernel/host/glob.ts";
 import { folderOfTest } from "../../../folders.ts";
 import { always } from "../../../always.ts";
 

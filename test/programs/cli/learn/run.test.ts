@@ -2,7 +2,8 @@ import fs from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { afterEach, expect, it, vi } from "vitest";
-import { SaveWatcher, noTerminal } from "../../../../src/programs/cli/learn/run.ts";
+import { noTerminal } from "../../../../src/programs/cli/learn/run.ts";
+import { SaveWatcher } from "../../../../src/programs/cli/learn/save-watcher.ts";
 import { folderOfTest } from "../../../folders.ts";
 
 afterEach(() => {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { likenessFields } from "../../../../src/programs/grader/class/likeness.ts";
-import { givenTexts } from "../../../../src/programs/study/stubs.ts";
+import { givenTexts } from "../../../../src/programs/study/reference-solutions.ts";
 
 const acceptor = givenTexts("acceptor");
 const withoutComments = (text: string): string => text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, "");

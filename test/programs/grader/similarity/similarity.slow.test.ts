@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { catalogue } from "../../../../src/course/judge/index.ts";
 import { compareClass } from "../../../../src/programs/grader/class/similarity.ts";
 import { parseReport, render, type ClassReport, type Grade } from "../../../../src/programs/grader/index.ts";
-import { givenTexts, solutionText } from "../../../../src/programs/study/stubs.ts";
+import { givenTexts, solutionText } from "../../../../src/programs/study/reference-solutions.ts";
 import { unjudged, reportOf } from "../fixtures.ts";
 import { disguises, honestSolutions, withAllDisguises } from "./programs.ts";
 

@@ -1,16 +1,15 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { beforeAll, expect, onTestFinished, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
 import { addExercises } from "../../../../src/programs/grader/index.ts";
 import type { CheckLine, Exercise } from "../../../../src/programs/lab/host/exercises.ts";
 import type { Course } from "../../../../src/programs/lab/host/lessons.ts";
-import { hideSolutions } from "../../../../src/programs/study/stubs.ts";
 import { serverOfSuite } from "./server-for-tests.ts";
 
 const example = join(import.meta.dirname, "../../../../docs/example-course");
 
 beforeAll(async () => await addExercises(["tickets"], join(example, "course.yaml")));
-const server = serverOfSuite();
+const server = serverOfSuite({ hiddenSolutions: ["tickets"] });
 
 const { get } = server;
 
@@ -33,8 +32,6 @@ test("an exercise that a course adds is listed, opened, saved and judged like th
 });
 
 test("the lab does not hand out a solution that the course hides", async () => {
-  hideSolutions(["tickets"]);
-  onTestFinished(() => hideSolutions([]));
   const reference = async (slug: string) => server.ask("POST", `/lab/api/exercises/${slug}/reference`);
   expect(await get<Exercise>("exercises/tickets")).toMatchObject({ isReferenceHidden: true });
   const refused = await reference("tickets");

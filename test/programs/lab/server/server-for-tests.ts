@@ -18,11 +18,11 @@ export class TestServer {
   app!: FastifyInstance;
   folder!: string;
 
-  async start(): Promise<this> {
+  async start(hiddenSolutions: readonly string[] = []): Promise<this> {
     this.folder = await mkdtemp(join(tmpdir(), "paxoslab-server-"));
     await this.reset();
     const folders = { notebooks: this.folder, work: this.path("work"), exercises: this.path("exercises") };
-    this.app = await buildServer({ token, ...folders, kernelName: "paxoslab" });
+    this.app = await buildServer({ token, ...folders, kernelName: "paxoslab", hiddenSolutions });
     return this;
   }
 
@@ -58,9 +58,12 @@ export class TestServer {
 }
 
 /** One server for the tests of a file. @param resets whether each test gets fresh files. */
-export function serverOfSuite({ resets = false } = {}): TestServer {
+export function serverOfSuite({
+  resets = false,
+  hiddenSolutions = [] as readonly string[],
+} = {}): TestServer {
   const server = new TestServer();
-  beforeAll(async () => void (await server.start()));
+  beforeAll(async () => void (await server.start(hiddenSolutions)));
   if (resets) beforeEach(async () => server.reset());
   afterAll(async () => server.close());
   return server;

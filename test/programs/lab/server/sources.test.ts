@@ -1,9 +1,9 @@
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { resolveSourceLink } from "../../../../src/programs/lab/client/address.ts";
-import { hideSolutions } from "../../../../src/programs/study/stubs.ts";
 import { known, serverOfSuite } from "./server-for-tests.ts";
 
 const server = serverOfSuite();
+const hiding = serverOfSuite({ hiddenSolutions: ["proposer"] });
 const get = async (url: string, headers = known) => server.ask("GET", url, undefined, headers);
 
 test.each([
@@ -26,10 +26,10 @@ test.each([
 });
 
 test("a course that hides a solution withholds the sources, but not the manual", async () => {
-  onTestFinished(() => hideSolutions([]));
-  hideSolutions(["proposer"]);
-  expect((await get("/source/src/protocols/single-decree/proposer.ts.txt")).body).toContain("is not shown");
-  expect((await get("/source/docs/glossary.md.txt")).body).toContain("# Glossary");
+  expect((await hiding.ask("GET", "/source/src/protocols/single-decree/proposer.ts.txt")).body).toContain(
+    "is not shown",
+  );
+  expect((await hiding.ask("GET", "/source/docs/glossary.md.txt")).body).toContain("# Glossary");
 });
 
 test("/source requires the token", async () => {

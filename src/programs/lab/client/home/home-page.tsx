@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import type { Course, LessonSummary } from "../../host/lessons.ts";
 import {
   lessonsOnPath,
@@ -18,13 +18,14 @@ import { LoadError, LoadingIndicator, useLoaded, useHost, ResetCopy } from "../u
 import { startOn, isDone } from "./next-step.ts";
 import { WorkFile } from "../ui/work-file.tsx";
 import { homeUrl, lessonUrl } from "../address.ts";
-import { Link, Button, navigate } from "../ui/controls.tsx";
+import { Link, Button } from "../ui/controls.tsx";
 import { signal } from "@preact/signals";
 import { loadString, storeString } from "../model/browser-store.ts";
 import type * as FrontParts from "../front/parts.tsx";
-import type { PageHost, NotebookFiles } from "../../host/host.ts";
+import type { PageHost } from "../../host/host.ts";
 import { licenceLinks } from "../../host/licence-files.ts";
 import { dayOf } from "../../shared/review-history.ts";
+import { OwnNotebooks } from "./own-notebooks.tsx";
 
 /** The start page: a level to play, and the lessons with the learner's progress. */
 export function HomePage() {
@@ -248,54 +249,4 @@ async function loadReviewPanel(host: PageHost): Promise<ComponentChildren> {
   } catch (error) {
     return <p class="recall-end">Your review questions could not be loaded. {(error as Error).message}</p>;
   }
-}
-
-/** A form for opening or creating a notebook in any folder, with a list of recent ones. */
-function OwnNotebooks({ files }: { readonly files: NotebookFiles }) {
-  const { state } = useLoaded(async () => files.recent(), "recent");
-  const [path, setPath] = useState<string | null>(null);
-  const [problem, setProblem] = useState("");
-  const { state: completions } = useLoaded(
-    async () => (path === null ? [] : files.complete(path)),
-    `at ${path}`,
-  );
-  const go = (action: "open" | "create") =>
-    void files[action](path ?? "").then(
-      (slug) => navigate(lessonUrl(slug)),
-      ({ message }: Error) => setProblem(message),
-    );
-  return (
-    <section class="own-notebooks" aria-labelledby="lab:notebooks">
-      <h2 id="lab:notebooks">Your own notebooks</h2>
-      {state.kind === "failed" && <p role="alert">{state.message}</p>}
-      {state.kind === "ready" && state.value.length > 0 && (
-        <ul class="exercises">
-          {state.value.map((notebook) => (
-            <li key={notebook.slug}>
-              <Link to={lessonUrl(notebook.slug)}>{notebook.path}</Link>
-            </li>
-          ))}
-        </ul>
-      )}
-      <form class="enter" onSubmit={(event) => (event.preventDefault(), go("open"))}>
-        <label>
-          Path of a notebook, in any folder
-          <input
-            list="lab:paths"
-            autocomplete="off"
-            spellcheck={false}
-            placeholder="~/sales.ipynb"
-            onFocus={({ currentTarget }) => setPath(currentTarget.value)}
-            onInput={({ currentTarget }) => (setPath(currentTarget.value), setProblem(""))}
-          />
-        </label>
-        <datalist id="lab:paths">
-          {completions.kind === "ready" && completions.value.map((one) => <option key={one} value={one} />)}
-        </datalist>
-        <Button type="submit">Open notebook</Button>
-        <Button onClick={() => go("create")}>Create notebook</Button>
-        {problem !== "" && <p role="alert">{problem}</p>}
-      </form>
-    </section>
-  );
 }

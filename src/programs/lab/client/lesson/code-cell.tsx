@@ -10,7 +10,7 @@ import { Games } from "../outputs/isolated-html.tsx";
 import type { GameMemory } from "../player/position.ts";
 import { LevelWon, Outputs } from "../outputs/outputs.tsx";
 import { CellActions, RunButton, type CodeCellProps, type CellProps } from "./cell-actions.tsx";
-import { MissingNameHelp } from "./notices.tsx";
+import { MissingNameHelp } from "./missing-name.tsx";
 import { Knobs } from "./knobs.tsx";
 import type { RefObject, VNode } from "preact";
 import { useCallback, useEffect, useMemo, useRef, useState, useLayoutEffect } from "preact/hooks";

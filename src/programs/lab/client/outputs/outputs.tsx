@@ -2,11 +2,11 @@ import type { ReadonlySignal } from "@preact/signals";
 import { createContext } from "preact";
 import { useContext, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { ErrorOutput, MimeBundle, Output } from "../../host/lessons.ts";
+import { isRecord } from "../../../../text/index.ts";
 import { type OutputState, excerpt } from "./reduce.ts";
 import { knobOf, tracebackParts, type FrameLine, type TracebackPart, bestMime, mimeText } from "./parse.ts";
 import {
   createMarkdown,
-  isObject,
   levelIn,
   type JsonObject,
   highlightCode,
@@ -178,7 +178,7 @@ const LevelOutput = ({ number }: { readonly number: number }) => (
 
 /** The width that an output asks for, such as half its pixels for a high-resolution figure. */
 const widthIn = (size: unknown): number | undefined =>
-  isObject(size) && typeof size["width"] === "number" ? size["width"] : undefined;
+  isRecord(size) && typeof size["width"] === "number" ? size["width"] : undefined;
 
 function Unsupported({ types }: { readonly types: readonly string[] }) {
   if (types.length === 0) return null;

@@ -4,6 +4,7 @@ import plotlyAddress from "plotly.js-cartesian-dist-min/plotly-cartesian.min.js?
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useMedia, NearViewport, whenLongIdle } from "../ui/hooks.ts";
 import { withTitleObjects } from "../../../../notebook/kernel/worker/display/browser.ts";
+import { isRecord } from "../../../../text/index.ts";
 import { hideOverlappingTicks } from "./parse.ts";
 
 interface Figure {
@@ -133,10 +134,7 @@ type Tree = Readonly<Record<string, unknown>>;
 function merge(under: Tree, over: Tree): Tree {
   const entries = Object.entries(over).map(([key, value]) => {
     const base = under[key];
-    return [key, isTree(base) && isTree(value) ? merge(base, value) : value] as const;
+    return [key, isRecord(base) && isRecord(value) ? merge(base, value) : value] as const;
   });
   return { ...under, ...Object.fromEntries(entries) };
 }
-
-const isTree = (value: unknown): value is Tree =>
-  typeof value === "object" && value !== null && !Array.isArray(value);

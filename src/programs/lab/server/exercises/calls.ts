@@ -21,7 +21,7 @@ import {
   type PreparedChecker,
 } from "../../../study/index.ts";
 import { withHint, type ExerciseProgress as ProgressRecord } from "../../../study/progress-record.ts";
-import { isSolutionHidden } from "../../../study/stubs.ts";
+import { isSolutionHidden } from "../../../study/reference-solutions.ts";
 import { Solutions, progressForClient } from "../../shared/solutions.ts";
 import type { Calls } from "../../host/calls.ts";
 import type { CheckLine, ExerciseProgress, CheckResult } from "../../host/exercises.ts";
@@ -39,7 +39,11 @@ type UpdateProgress = (
 ) => Promise<ExerciseProgress>;
 
 /** Implements the calls for exercises: storing solutions, judging them, and the language service. */
-export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFolders) {
+export function exerciseCalls(
+  app: FastifyInstance,
+  { exercises, work }: WorkFolders,
+  hiddenSolutions: readonly string[],
+) {
   const solutions = new Solutions(solutionFilesOnDisk(exercises));
   const checkers = new Checkers();
   const progressFile = join(work, "progress.json");
@@ -62,7 +66,7 @@ export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFol
         lesson,
         ...task,
         stub: await stubText(slug),
-        isReferenceHidden: isSolutionHidden(slug),
+        isReferenceHidden: isSolutionHidden(slug, hiddenSolutions),
         solution: await solutions.read(slug),
         attempts: await solutions.attempts(slug),
         progress: progressForClient(slug, (await readProgress(progressFile)).exercises[slug]),
@@ -77,7 +81,7 @@ export function exerciseCalls(app: FastifyInstance, { exercises, work }: WorkFol
       return text;
     },
     async reference(slug) {
-      if (isSolutionHidden(entryOf(slug).slug))
+      if (isSolutionHidden(entryOf(slug).slug, hiddenSolutions))
         throw new HttpError(403, `This course does not show the solution of ${slug}.`);
       await updateProgress(slug, (before) => ({ ...before, solutionShown: true }));
       return solutionText(slug);

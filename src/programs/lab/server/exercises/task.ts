@@ -5,7 +5,8 @@ import { readTranslationFile, translated } from "../../../../notebook/ipynb/inde
 import { packageRoot } from "../../../study/package-root.ts";
 import { stagesOf } from "../../../study/ladder.ts";
 import type { Exercise, Task } from "../../host/exercises.ts";
-import { handedOut, hintsIn } from "../../../study/stubs.ts";
+import { handedOut } from "../../../study/stubs.ts";
+import { hintsIn } from "../../../study/hints.ts";
 
 /** Splits an exercise's README into introduction, contract and hints, dropping the title. */
 export function parseTask(readme: string): Task {

@@ -18,6 +18,7 @@ import { explorer, messageSetExplorer } from "../../src/engine/check/index.ts";
 import { verifyExitCode } from "../../src/programs/cli/exit-codes.ts";
 
 const page = await readFile(new URL("../../docs/checker.md", import.meta.url), "utf8");
+const modelling = await readFile(new URL("../../docs/modelling.md", import.meta.url), "utf8");
 
 const example = async (name: string): Promise<string> =>
   readFile(new URL(`../../docs/examples/${name}`, import.meta.url), "utf8");
@@ -26,8 +27,8 @@ const [lock, desks, lease] = await Promise.all([
   example("desks.ts"),
   example("lease.ts"),
 ]);
-/** The code that the page prints. */
-const excerpts = Array.from(page.matchAll(/```ts\n(.*?)```/gs), ([, code = ""]) => code);
+/** The code that the two pages print. */
+const excerpts = Array.from((page + modelling).matchAll(/```ts\n(.*?)```/gs), ([, code = ""]) => code);
 const excerpt = (start: string): string => excerpts.find((code) => code.startsWith(start))!;
 
 let folder = "";
@@ -59,7 +60,7 @@ describe("the lock in docs/checker.md", () => {
   });
 });
 
-it("docs/checker.md quotes its examples as they are, and its invariants fit the lock", async () => {
+it("the pages' excerpts match the example files, and their invariants work in the lock's model", async () => {
   expect(lock).toContain(excerpt("export default {"));
   expect(desks).toContain(excerpt("  eventually: ["));
   const { properties } = await verifyCode(
@@ -69,7 +70,7 @@ it("docs/checker.md quotes its examples as they are, and its invariants fit the 
   expect(properties).toContain("few messages are in flight");
 });
 
-describe("the phrases in docs/checker.md", () => {
+describe("the phrases in docs/modelling.md", () => {
   const phrases = excerpt("  phrases: {");
 
   it("are a part of the model", async () => {
@@ -90,11 +91,11 @@ describe("the phrases in docs/checker.md", () => {
   });
 });
 
-describe("the two desks in docs/checker.md", () => {
+describe("the two desks in docs/modelling.md", () => {
   it("send a client in the circle that the page shows", async () => {
     const found = await verifyCode("desks.ts", desks);
     expect(found.outcome).toEqual({ kind: "violated", property: "who waits is served" });
-    const [, shown = ""] = /```text\n( {3}1\. A client asks Kurla.*?)```/s.exec(page)!;
+    const [, shown = ""] = /```text\n( {3}1\. A client asks Kurla.*?)```/s.exec(modelling)!;
     expect(resultText(found)).toContain(shown);
   });
 
@@ -105,7 +106,7 @@ describe("the two desks in docs/checker.md", () => {
   });
 });
 
-describe("the lease in docs/checker.md", () => {
+describe("the lease in docs/modelling.md", () => {
   it("holds", async () => {
     const { outcome, vacuous } = await verifyCode("lease.ts", lease);
     expect([outcome, vacuous]).toEqual([{ kind: "held" }, []]);
@@ -113,7 +114,7 @@ describe("the lease in docs/checker.md", () => {
 
   it("breaks as the page shows if it counts from the receipt", async () => {
     const wrong = lease.replace("const left = state.askedAt", "const left = now");
-    const [, shown = ""] = /```text\n(Violated: one worker at a time.*?)```/s.exec(page)!;
+    const [, shown = ""] = /```text\n(Violated: one worker at a time.*?)```/s.exec(modelling)!;
     expect(resultText(await verifyCode("wrong-lease.ts", wrong))).toContain(shown);
   });
 });

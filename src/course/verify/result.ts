@@ -112,13 +112,13 @@ const offTick = (lengths: readonly Duration[]): string =>
 const frozenClockWarning =
   "`step` depends on its clock, `context.now`, which stays at 0 during a search, so time-dependent behaviour was not checked.";
 const timeAdvice =
-  "To make clocks advance, give the model bounds on clock drift and message delay, such as `time: { tick: milliseconds(10), drift: 0.01 }` (docs/checker.md).";
+  "To make clocks advance, give the model bounds on clock drift and message delay, such as `time: { tick: milliseconds(10), drift: 0.01 }` (docs/modelling.md).";
 /** The caveats for an incomplete search or for walks in which a step read its clock. */
 export const frozenClockNotes = [frozenClockWarning, timeAdvice];
 const wrongClocks =
   "With exact clocks, neither this run nor any other violates the property: a search lets timers fire in any order, whatever their durations. The violation requires clock drift or a process pause.";
 const otherOrder =
-  "With exact clocks, these steps cannot happen in this order. Another order may still violate the property; add `time` to the model to find out (docs/checker.md).";
+  "With exact clocks, these steps cannot happen in this order. Another order may still violate the property; add `time` to the model to find out (docs/modelling.md).";
 
 /** The evidence for a result besides its bounds: the properties, witnesses and search statistics. */
 export function evidenceLines<V extends ProtocolTypes>(verdict: VerificationResult<V>): readonly string[] {

@@ -4,15 +4,18 @@ import { describe, expect, it } from "vitest";
 import { addGradeCommand } from "../../src/programs/cli/grade.ts";
 import { formats, defaultLimits } from "../../src/programs/grader/index.ts";
 
-const page = await readFile(new URL("../../docs/grading.md", import.meta.url), "utf8");
+const read = async (name: string): Promise<string> => readFile(new URL(`../../docs/${name}.md`, import.meta.url), "utf8");
+const page = await read("grading");
+const subpages = await Promise.all(["submissions", "platforms", "copies", "custom-exercises"].map(read));
 
 const program = new Command();
 addGradeCommand(program);
 const options = program.commands[0]!.options.map(({ long }) => long);
 
 describe("docs/grading.md", () => {
-  it("names every option there is, and no other", () => {
-    const named = [...page.matchAll(/--[a-z][a-z-]+/g)].map(([option]) => option);
+  it("mentions, with its subpages, exactly the options of `grade`", () => {
+    const text = [page, ...subpages].join("\n");
+ const named = [...text.matchAll(/--[a-z][a-z-]+/g)].map(([option]) => option);
     expect(new Set(named)).toEqual(new Set(options));
   });
 

@@ -118,14 +118,14 @@ describe("docs/teaching.md", () => {
   });
 });
 
-describe("docs/evening-before.md", () => {
+describe("docs/workshop.md", () => {
   it("says how long each plan takes, and how much of it can be left out", async () => {
     const sum = (steps: readonly PlannedStep[]): number =>
       steps.reduce((all, { minutes }) => all + minutes, 0);
     for (const name of planNames) {
       const { steps } = await coursePlan(name);
       const optional = steps.filter(({ isOptional }) => isOptional);
-      expect(page("docs/evening-before.md")).toContain(`| \`${name}\` | ${sum(steps)} | ${sum(optional)} |`);
+      expect(page("docs/workshop.md")).toContain(`| \`${name}\` | ${sum(steps)} | ${sum(optional)} |`);
     }
   });
 });

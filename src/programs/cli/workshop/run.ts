@@ -59,7 +59,7 @@ function announce({ address, code, link, instructorAddress, warnings }: Workshop
     `You open            ${instructorAddress}\n(keep it private: this address gives control of the room)\n`,
   );
   console.log("To test it, open the first address on your phone, using the room's network.");
-  console.log("If it does not open, see docs/evening-before.md\n");
+  console.log("If it does not open, see docs/workshop.md\n");
   for (const warning of warnings) console.log(warning);
   console.log(
     `The room is stored in ${folder}. If you restart with the same folder, participants continue where they left off.`,

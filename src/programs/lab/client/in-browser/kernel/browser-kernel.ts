@@ -83,7 +83,7 @@ export class BrowserKernel implements Kernel {
     return requestId;
   }
 
-  /** Does nothing, because cells cannot wait for input in the browser: see `docs/teaching.md`. */
+  /** Does nothing, because cells cannot wait for input in the browser: see `docs/static-site.md`. */
   answer(): void {}
 
   async interrupt(): Promise<void> {

@@ -5,10 +5,10 @@ import { afterAll, describe, expect, it } from "vitest";
 import { blocksIn, textOf } from "./guide.ts";
 import { commandsIn, expectOutput } from "./transcript.ts";
 
-const page = "docs/teaching.md";
+const page = "docs/ai-assistants.md";
 
 describe(`the check of understanding in ${page}`, { timeout: 120_000 }, () => {
-  const folder = mkdtempSync(join(tmpdir(), "teaching-page-"));
+  const folder = mkdtempSync(join(tmpdir(), "ai-assistants-page-"));
   afterAll(() => rmSync(folder, { recursive: true }));
   const env = { PAXOSLAB_WORK: join(folder, "work") };
   const [check, verify] = commandsIn(page);

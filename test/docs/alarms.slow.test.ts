@@ -26,11 +26,11 @@ function measured(
 
 const healthy = ["nothing fails", "a follower fails", "the leader fails"];
 
-describe("docs/alarms.md has the numbers of the runs", () => {
+describe("the thresholds in docs/alarms.md", () => {
   it.each([
     ["Silence", "silence", "a majority fails"],
     ["Leader changes", "changes", "a bad cable"],
-  ])("%s", (alarm, measure, failure) => {
+  ])("the threshold of “%s” separates healthy runs from failures", (alarm, measure, failure) => {
     const [most, threshold] = rowOf(alarm);
     expect(Math.max(...measured("alarm-signals", measure, { situation: healthy }))).toBe(most);
     expect(threshold).toBeGreaterThan(most!);
@@ -38,13 +38,13 @@ describe("docs/alarms.md has the numbers of the runs", () => {
     expect(threshold).toBeLessThanOrEqual(least);
   });
 
-  it("a bad cable causes less silence than the alarm needs", () => {
+  it("a flaky link stays below the threshold for silence", () => {
     const [, threshold] = rowOf("Silence");
     const most = Math.max(...measured("alarm-signals", "silence", { situation: ["a bad cable"] }));
     expect(most).toBeLessThan(threshold!);
   });
 
-  it("Spare members", () => {
+  it("the alarm on spare members fires within the stated delay, in runs that the 60% rule misses", () => {
     const five = (rule: string) => ({ nodes: [5], rule: [rule] });
     const slowest = Math.max(...measured("alarms", "delay", five("distance from quorum")));
     expect(page).toContain(` ${slowest} ms`);
@@ -52,7 +52,7 @@ describe("docs/alarms.md has the numbers of the runs", () => {
     expect(measured("alarms", "missed", five("fewer than 60 % answer"))).toEqual(Array(20).fill(100));
   });
 
-  it("Clock error", () => {
+  it("the allowed clock error and the first stale read match the lease scenario", () => {
     const [allowed] = rowOf("Clock error");
     expect(allowed).toBe(100 * bmcStaleRead.defaults.clockDrift);
     const slow = [5, 10, 20, 30, 40, 50, 60];

@@ -45,13 +45,13 @@ async function verifyCode(name: string, code: string): Promise<VerificationResul
 }
 
 describe("the lock in docs/checker.md", () => {
-  it("is broken as the page says, in as many steps", async () => {
+  it("violates “one holder” in the stated number of steps", async () => {
     const { outcome, counterexample } = await verifyCode("my-lock.ts", lock);
     expect(outcome).toEqual({ kind: "violated", property: "one holder" });
     expect(page).toContain(` ${counterexample?.script.length} steps`);
   });
 
-  it("holds once `persist` is no comment", async () => {
+  it("holds once `persist` is uncommented", async () => {
     const mended = lock.replace('// { kind: "persist"', '{ kind: "persist"');
     expect(mended).not.toBe(lock);
     const { outcome, vacuous } = await verifyCode("mended-lock.ts", mended);
@@ -73,7 +73,7 @@ it("the pages' excerpts match the example files, and their invariants work in th
 describe("the phrases in docs/modelling.md", () => {
   const phrases = excerpt("  phrases: {");
 
-  it("are a part of the model", async () => {
+  it("narrate a run when they are a key of the model", async () => {
     const said = await verifyCode("said-lock.ts", lock.replace("  crashes: {", `${phrases}  crashes: {`));
     const text = resultText(said);
     expect(text).toContain("A client asks Bandra to get the lock; Bandra sends the question → the clerk.");
@@ -82,7 +82,7 @@ describe("the phrases in docs/modelling.md", () => {
     expect(drawn).toContain('"mark":"enters"');
   });
 
-  it("or an export beside it", async () => {
+  it("narrate a run when they are a named export", async () => {
     const named = `export const phrases = ${phrases.replace("phrases:", "").trim().replace(/,$/, "")};`;
     const text = resultText(
       await verifyCode("named-lock.ts", `${lock}\n${named.replace("(message)", "(message: string)")}`),
@@ -92,7 +92,7 @@ describe("the phrases in docs/modelling.md", () => {
 });
 
 describe("the two desks in docs/modelling.md", () => {
-  it("send a client in the circle that the page shows", async () => {
+  it("violate liveness with the cycle that the page shows", async () => {
     const found = await verifyCode("desks.ts", desks);
     expect(found.outcome).toEqual({ kind: "violated", property: "who waits is served" });
     const [, shown = ""] = /```text\n( {3}1\. A client asks Kurla.*?)```/s.exec(modelling)!;
@@ -107,12 +107,12 @@ describe("the two desks in docs/modelling.md", () => {
 });
 
 describe("the lease in docs/modelling.md", () => {
-  it("holds", async () => {
+  it("satisfies its properties, and not vacuously", async () => {
     const { outcome, vacuous } = await verifyCode("lease.ts", lease);
     expect([outcome, vacuous]).toEqual([{ kind: "held" }, []]);
   });
 
-  it("breaks as the page shows if it counts from the receipt", async () => {
+  it("fails as shown if a worker measures it from the arrival of the grant", async () => {
     const wrong = lease.replace("const left = state.askedAt", "const left = now");
     const [, shown = ""] = /```text\n(Violated: one worker at a time.*?)```/s.exec(modelling)!;
     expect(resultText(await verifyCode("wrong-lease.ts", wrong))).toContain(shown);
@@ -136,7 +136,7 @@ const rows = Array.from(
 );
 
 describe("the protocols by name in docs/checker.md", () => {
-  it("are all there are, in the order of the help", () => {
+  it("include every built-in model, in the order of the help", () => {
     expect(rows.map(({ name }) => name)).toEqual(families.map(({ name }) => name));
   });
 

@@ -33,7 +33,7 @@ it("the protocol in docs/cluster.md holds, and its servers can run as a cluster"
   expect([1, 2, 3].map((attempt) => servers!.serverFor!(7, attempt))).toEqual([0, 0, 0]);
 });
 
-it("and it needs its disks", async () => {
+it("the protocol in docs/cluster.md violates linearizability if it does not persist", async () => {
   const forgetful = pair.replaceAll('{ kind: "persist", value: copy }, ', "");
   expect(forgetful).not.toBe(pair);
   expect(await verdictOn("forgetful.mjs", forgetful)).toMatch(/^Violated: linearizability/);

@@ -8,25 +8,25 @@ import { folderOfTest } from "../folders.ts";
 
 // The protocol of "Add a protocol" in docs/contributing.md.
 
-it("decides when everybody has answered, whatever arrives first or twice", async () => {
+it("the roll-call example holds under reordering and duplication", async () => {
   const { outcome, vacuous } = await verify(rollCallModel(3));
   expect(outcome).toEqual({ kind: "held" });
   expect(vacuous).toEqual([]);
 });
 
-it("has what the list of protocols asks for: a name, and words for what a node knows", () => {
+it("the roll-call example has a family name and a `card` phrase", () => {
   expect(rollCallFamily.name).toBe("roll-call");
   expect(rollCallModel(3).protocol.phrases?.card).toBeDefined();
 });
 
-it("tells its runs in its own phrases", () => {
+it("the roll-call example narrates its runs with its own phrases", () => {
   const [run] = exampleRuns(rollCallModel(3)).runs;
   expect(run!.steps[0]!.text).toMatchInlineSnapshot(
     `"A client asks Bandra to call the roll; Bandra sends “who is here?” → itself, Kurla, Andheri."`,
   );
 });
 
-it("its planted bug is found", async () => {
+it("`verify` finds a violation if the roll-call example counts duplicate answers", async () => {
   const folder = folderOfTest();
   const src = join(import.meta.dirname, "../../src").replaceAll("\\", "/");
   for (const file of ["index.ts", "model.ts"]) {

@@ -8,7 +8,7 @@ import { sourceOf } from "../source-of.ts";
 
 const page = await readFile(new URL("../../docs/experiments.md", import.meta.url), "utf8");
 
-it("the example of docs/experiments.md is an experiment, and answers its question", async () => {
+it("the experiment in docs/experiments.md shows that a longer head start decides sooner", async () => {
   const blocks = [...page.matchAll(/```ts\n(.*?)```/gs)].map(([, code]) => code);
   const code = blocks.find((code) => code?.includes("export default"));
   const folder = await mkdtemp(join(tmpdir(), "experiments-page-"));

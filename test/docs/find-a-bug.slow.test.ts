@@ -26,7 +26,7 @@ it(`${page} leads from one bug to the next, and to a protocol that holds`, async
   expect(runVitest(project)).toMatch(/Tests +1 passed \(1\)/);
 }, 120_000);
 
-it("the example in JavaScript has the same bug, and types in its comments", async () => {
+it("the JavaScript store has the same bug as the TypeScript one, and JSDoc types", async () => {
   const project = newProject();
   const code = textOf("docs/example-protocol/store.js");
   writeFileSync(join(project, "store.mjs"), code);

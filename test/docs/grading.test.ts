@@ -4,7 +4,8 @@ import { describe, expect, it } from "vitest";
 import { addGradeCommand } from "../../src/programs/cli/grade.ts";
 import { formats, defaultLimits } from "../../src/programs/grader/index.ts";
 
-const read = async (name: string): Promise<string> => readFile(new URL(`../../docs/${name}.md`, import.meta.url), "utf8");
+const read = async (name: string): Promise<string> =>
+  readFile(new URL(`../../docs/${name}.md`, import.meta.url), "utf8");
 const page = await read("grading");
 const subpages = await Promise.all(["submissions", "platforms", "copies", "custom-exercises"].map(read));
 
@@ -15,11 +16,11 @@ const options = program.commands[0]!.options.map(({ long }) => long);
 describe("docs/grading.md", () => {
   it("mentions, with its subpages, exactly the options of `grade`", () => {
     const text = [page, ...subpages].join("\n");
- const named = [...text.matchAll(/--[a-z][a-z-]+/g)].map(([option]) => option);
+    const named = [...text.matchAll(/--[a-z][a-z-]+/g)].map(([option]) => option);
     expect(new Set(named)).toEqual(new Set(options));
   });
 
-  it("tells the limits", () => {
+  it("states the default limits on processor time", () => {
     const [call, answering, whole] = [defaultLimits.call, defaultLimits.answering, defaultLimits.whole].map(
       (limit) => `${limit / 1_000} seconds`,
     );
@@ -27,7 +28,7 @@ describe("docs/grading.md", () => {
     expect(line.match(/\d+ seconds/g)).toEqual([call, answering, whole]);
   });
 
-  it("tells every format", () => {
+  it("lists every report format", () => {
     const section = page.split("\n## ").find((text) => text.startsWith("Formats"))!;
     const rows = [...section.matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name);
     expect(new Set(rows)).toEqual(new Set(formats));

@@ -66,7 +66,7 @@ const readsWithoutLimit = (source: string): boolean =>
   /import \{[^}]*\b(?:parse|parseDocument|parseAllDocuments)\b[^}]*\} from "yaml"/.test(source) ||
   /import \{[^}]*\bcreateInterface\b[^}]*\} from "node:readline"[^]*process\.stdin/.test(source);
 
-it("no other module reads a file, YAML or standard input without a limit", () => {
+it("only the exempt modules read a file, YAML or standard input without a limit", () => {
   const modules = globSync("**/*.{ts,tsx,js}", { cwd: join(root, "src") }).map((path) =>
     path.replaceAll("\\", "/"),
   );

@@ -21,7 +21,7 @@ const byName = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 const root = join(import.meta.dirname, "../..");
 const page = (name: string): string => readFileSync(join(root, name), "utf8");
 
-it("the docs name the file of this version of the package", () => {
+it("the docs name the tarball of the current version", () => {
   const texts = globSync("docs/**/*.{md,yml,yaml}", { cwd: root }).map(page).join("\n");
   const names = new Set(texts.match(/paxoslab-\d+\.\d+\.\d+\.tgz/g));
   expect([...names]).toEqual([`paxoslab-${manifest.version}.tgz`]);
@@ -55,7 +55,7 @@ describe("docs/course.md", () => {
     return Promise.all(lessons);
   };
 
-  it("says of each lesson what the start page says: `paxoslab.summary` in its metadata", async () => {
+  it("gives each lesson's `paxoslab.summary`, as the start page does", async () => {
     const summaries = (await listed()).map(({ slug, summary }) => [slug, summary]);
     expect(rows.map(({ lesson, summary }) => [lesson, summary])).toEqual(summaries);
   });
@@ -67,7 +67,7 @@ describe("docs/course.md", () => {
     expect(Math.max(...minutes)).toBeLessThanOrEqual(Number(most));
   });
 
-  it("has the paths of the start page, and their hours to within one", async () => {
+  it("lists the start page's paths, with durations that are accurate to an hour", async () => {
     const lessons = await listed();
     const number = (slug: string): string => /^\d+[a-z]?(?=-)/.exec(slug)?.[0] ?? `\`${slug}\``;
     const told = coursePaths.map((path) => {
@@ -133,7 +133,7 @@ describe("docs/workshop.md", () => {
 describe("the pages of the layers of src", () => {
   const layers = readdirSync(join(root, "src"));
 
-  it.each(layers)("src/%s/README.md has a row for every folder, but not for every protocol", (layer) => {
+  it.each(layers)("src/%s/README.md has a row for every folder that is not a protocol", (layer) => {
     const has = (name: string, file: string): boolean => existsSync(join(root, "src", layer, name, file));
     const isProtocol = (name: string): boolean =>
       name !== "core" && (has(name, "vocabulary.ts") || has(name, "model.ts"));
@@ -152,7 +152,7 @@ it("the README says how many planted bugs the model checker finds", () => {
 });
 
 describe("the catalogue of exercises", () => {
-  it("has a folder, and a solution, for each, and knows no others", () => {
+  it("matches the folders in exercises and solutions", () => {
     const slugs = catalogue.map(({ slug }) => slug).toSorted(byName);
     for (const folder of ["exercises", "solutions"]) {
       const folders = readdirSync(join(root, folder), { withFileTypes: true });
@@ -160,7 +160,7 @@ describe("the catalogue of exercises", () => {
     }
   });
 
-  it("builds nothing on extra practice, except other extra practice", () => {
+  it("makes no required exercise depend on extra practice", () => {
     const needed = catalogue.flatMap(({ after, isExtra }) => (isExtra ? [] : after));
     expect(catalogue.filter(({ slug, isExtra }) => isExtra && needed.includes(slug))).toEqual([]);
   });

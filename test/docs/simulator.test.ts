@@ -40,7 +40,7 @@ it("the examples of docs/simulator.md print what the page shows, and display the
   expect(show).toHaveBeenCalledTimes(3);
 });
 
-it("docs/simulator.md names functions that there are", () => {
+it("every function that docs/simulator.md mentions exists", () => {
   const named = Array.from(page.matchAll(/`(\w+)\(/g), ([, name = ""]) => name);
   expect(named).toContain("swarm");
   const known = { ...sim, chosenIn: scenarios.chosenIn, run: "a method of each scenario" };

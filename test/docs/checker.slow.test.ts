@@ -18,6 +18,7 @@ import { explorer, messageSetExplorer } from "../../src/engine/check/index.ts";
 import { verifyExitCode } from "../../src/programs/cli/exit-codes.ts";
 
 const page = await readFile(new URL("../../docs/checker.md", import.meta.url), "utf8");
+const modelling = await readFile(new URL("../../docs/modelling.md", import.meta.url), "utf8");
 
 const example = async (name: string): Promise<string> =>
   readFile(new URL(`../../docs/examples/${name}`, import.meta.url), "utf8");
@@ -26,8 +27,8 @@ const [lock, desks, lease] = await Promise.all([
   example("desks.ts"),
   example("lease.ts"),
 ]);
-/** The code that the page prints. */
-const excerpts = Array.from(page.matchAll(/```ts\n(.*?)```/gs), ([, code = ""]) => code);
+/** The code that the two pages print. */
+const excerpts = Array.from((page + modelling).matchAll(/```ts\n(.*?)```/gs), ([, code = ""]) => code);
 const excerpt = (start: string): string => excerpts.find((code) => code.startsWith(start))!;
 
 let folder = "";
@@ -44,13 +45,13 @@ async function verifyCode(name: string, code: string): Promise<VerificationResul
 }
 
 describe("the lock in docs/checker.md", () => {
-  it("is broken as the page says, in as many steps", async () => {
+  it("violates “one holder” in the stated number of steps", async () => {
     const { outcome, counterexample } = await verifyCode("my-lock.ts", lock);
     expect(outcome).toEqual({ kind: "violated", property: "one holder" });
     expect(page).toContain(` ${counterexample?.script.length} steps`);
   });
 
-  it("holds once `persist` is no comment", async () => {
+  it("holds once `persist` is uncommented", async () => {
     const mended = lock.replace('// { kind: "persist"', '{ kind: "persist"');
     expect(mended).not.toBe(lock);
     const { outcome, vacuous } = await verifyCode("mended-lock.ts", mended);
@@ -59,7 +60,7 @@ describe("the lock in docs/checker.md", () => {
   });
 });
 
-it("docs/checker.md quotes its examples as they are, and its invariants fit the lock", async () => {
+it("the pages' excerpts match the example files, and their invariants work in the lock's model", async () => {
   expect(lock).toContain(excerpt("export default {"));
   expect(desks).toContain(excerpt("  eventually: ["));
   const { properties } = await verifyCode(
@@ -69,10 +70,10 @@ it("docs/checker.md quotes its examples as they are, and its invariants fit the 
   expect(properties).toContain("few messages are in flight");
 });
 
-describe("the phrases in docs/checker.md", () => {
+describe("the phrases in docs/modelling.md", () => {
   const phrases = excerpt("  phrases: {");
 
-  it("are a part of the model", async () => {
+  it("narrate a run when they are a key of the model", async () => {
     const said = await verifyCode("said-lock.ts", lock.replace("  crashes: {", `${phrases}  crashes: {`));
     const text = resultText(said);
     expect(text).toContain("A client asks Bandra to get the lock; Bandra sends the question → the clerk.");
@@ -81,7 +82,7 @@ describe("the phrases in docs/checker.md", () => {
     expect(drawn).toContain('"mark":"enters"');
   });
 
-  it("or an export beside it", async () => {
+  it("narrate a run when they are a named export", async () => {
     const named = `export const phrases = ${phrases.replace("phrases:", "").trim().replace(/,$/, "")};`;
     const text = resultText(
       await verifyCode("named-lock.ts", `${lock}\n${named.replace("(message)", "(message: string)")}`),
@@ -90,11 +91,11 @@ describe("the phrases in docs/checker.md", () => {
   });
 });
 
-describe("the two desks in docs/checker.md", () => {
-  it("send a client in the circle that the page shows", async () => {
+describe("the two desks in docs/modelling.md", () => {
+  it("violate liveness with the cycle that the page shows", async () => {
     const found = await verifyCode("desks.ts", desks);
     expect(found.outcome).toEqual({ kind: "violated", property: "who waits is served" });
-    const [, shown = ""] = /```text\n( {3}1\. A client asks Kurla.*?)```/s.exec(page)!;
+    const [, shown = ""] = /```text\n( {3}1\. A client asks Kurla.*?)```/s.exec(modelling)!;
     expect(resultText(found)).toContain(shown);
   });
 
@@ -105,15 +106,15 @@ describe("the two desks in docs/checker.md", () => {
   });
 });
 
-describe("the lease in docs/checker.md", () => {
-  it("holds", async () => {
+describe("the lease in docs/modelling.md", () => {
+  it("satisfies its properties, and not vacuously", async () => {
     const { outcome, vacuous } = await verifyCode("lease.ts", lease);
     expect([outcome, vacuous]).toEqual([{ kind: "held" }, []]);
   });
 
-  it("breaks as the page shows if it counts from the receipt", async () => {
+  it("fails as shown if a worker measures it from the arrival of the grant", async () => {
     const wrong = lease.replace("const left = state.askedAt", "const left = now");
-    const [, shown = ""] = /```text\n(Violated: one worker at a time.*?)```/s.exec(page)!;
+    const [, shown = ""] = /```text\n(Violated: one worker at a time.*?)```/s.exec(modelling)!;
     expect(resultText(await verifyCode("wrong-lease.ts", wrong))).toContain(shown);
   });
 });
@@ -135,7 +136,7 @@ const rows = Array.from(
 );
 
 describe("the protocols by name in docs/checker.md", () => {
-  it("are all there are, in the order of the help", () => {
+  it("include every built-in model, in the order of the help", () => {
     expect(rows.map(({ name }) => name)).toEqual(families.map(({ name }) => name));
   });
 

@@ -12,7 +12,7 @@ import { sources } from "./test/source-of.ts";
 // Kernels and commands are started from the sources hundreds of times: each would compile all of them again.
 process.env["NODE_COMPILE_CACHE"] ??= join(import.meta.dirname, "node_modules/.cache/node");
 
-/** Tests that add to the catalogue of exercises, or replace the package's folder. Each needs a process of its own. */
+/** Tests that add to the catalogue of exercises. Each needs a process of its own. */
 const ownCatalogue = [
   "test/programs/cli/grade/bundled-course",
   "test/programs/cli/new/run",
@@ -20,9 +20,10 @@ const ownCatalogue = [
   "test/programs/grader/course/own-exercise",
   "test/programs/lab/server/course-exercise",
   "test/programs/study/check",
-  "test/programs/study/deleted-solutions",
-  "test/programs/study/line-ends",
 ].map((name) => `${name}{,.slow}.test.ts`);
+
+/** Tests that replace the package's folder with `vi.mock`, which has no effect on built modules. */
+const ownRoot = "test/programs/study/{deleted-solutions.slow,line-ends}.test.ts";
 
 const campaigns = "test/**/*.campaign.test.ts";
 
@@ -49,10 +50,11 @@ const projects = (excluded: readonly string[]): TestProjectInlineConfiguration[]
       server: { deps: { external: pureLayers } },
       setupFiles: ["test/shared-catalogue.ts"],
       include: ["test/**/*.test.ts", "exercises/**/*.test.ts"],
-      exclude: ["test/e2e/**", campaigns, ...ownCatalogue],
+      exclude: ["test/e2e/**", campaigns, ownRoot, ...ownCatalogue],
       isolate: false,
     },
     { ...built, name: "catalogue", include: ownCatalogue, exclude: [] },
+    { name: "own root", server: { deps: { external: pureLayers } }, include: [ownRoot], exclude: [] },
     {
       ...built,
       name: "e2e",

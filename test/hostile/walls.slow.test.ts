@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { existsSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -108,9 +108,9 @@ describe("the bubblewrap sandbox without Node's permission model", needs(whyNot)
     expect(megabytes.length).toBeLessThan(4 * heap);
   });
 
-  it("a process that exhausts its heap exits without a core dump", async () => {
-    await inside(nodeCommand({ script: "const all = []; for (;;) all.push([all.length]);", heap }));
-    expect(existsSync("core")).toBe(false);
+  it("the hard limit on core dumps is zero", async () => {
+    const limit = "process.report.getReport().userLimits.core_file_size_blocks.hard";
+    expect(await inside(permissive(trying(limit)))).toBe("DONE 0");
   });
 });
 

@@ -151,5 +151,5 @@ it.each([
 ])("swarm finds a violation in Paxos Commit if %s", (_, change) => {
   const { failure } = swarm({ ...inStorms, protocol: change(model.protocol), runs: 1_000 });
   expect(failure?.violation.problem).toMatch(/settled|chosen|decided|learns|commits/);
-  expect(failure!.shrunk.happenings.length).toBeLessThanOrEqual(failure!.storm.happenings.length);
+  expect(failure!.shrunk.happenings.length).toBeLessThan(failure!.storm.happenings.length);
 });

@@ -71,9 +71,11 @@ test("historyTimeline draws each linearization point within its call's bar", () 
   const { svg, text } = figureOf(fresh);
   expect(texts(svg, "rank")).toHaveLength(5);
   expect(text).toContain('client 0, 0 to 4: write "drains" (effect 1)');
-  for (const [, left, right, point] of svg.matchAll(
-    /class="bar" d="M([\d.]+) [\d.]+H([\d.]+)V[^"]*Z"\/><path class="point" d="M([\d.]+)/g,
-  )) {
+  const bars = [
+    ...svg.matchAll(/class="bar" d="M([\d.]+) [\d.]+H([\d.]+)V[^"]*Z"\/><path class="point" d="M([\d.]+)/g),
+  ];
+  expect(bars).not.toEqual([]);
+  for (const [, left, right, point] of bars) {
     expect(Number(point)).toBeGreaterThan(Number(left));
     expect(Number(point)).toBeLessThan(Number(right));
   }

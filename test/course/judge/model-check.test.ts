@@ -45,6 +45,6 @@ describe("modelCheck", () => {
     const onPrepare = (): never => {
       throw new Misbehaviour("takes too long", "onPrepare takes too long.");
     };
-    expect(() => explored({ onPrepare })).toThrow();
+    expect(() => explored({ onPrepare })).toThrow("onPrepare takes too long.");
   });
 });

@@ -56,10 +56,13 @@ describe("threeCopies", () => {
 describe("readWriteQuorums", () => {
   const sizes = [1, 2, 3].flatMap((reads) => [1, 2, 3].map((writes) => ({ reads, writes })));
 
-  it.each(sizes)("R = $reads, W = $writes: a finished write is seen if R + W > 3", ({ reads, writes }) => {
-    const { missesFinishedWrite } = readWriteQuorums.run({ reads, writes }).summary;
-    if (reads + writes > 3) expect(missesFinishedWrite).toBe(false);
-  });
+  it.each(sizes.filter(({ reads, writes }) => reads + writes > 3))(
+    "R = $reads, W = $writes: a finished write is seen if R + W > 3",
+    ({ reads, writes }) => {
+      const { missesFinishedWrite } = readWriteQuorums.run({ reads, writes }).summary;
+      expect(missesFinishedWrite).toBe(false);
+    },
+  );
 
   it("misses a completed write if the quorums need not intersect", () => {
     expect(readWriteQuorums.run({ reads: 2, writes: 1 }).summary.missesFinishedWrite).toBe(true);

@@ -190,6 +190,7 @@ it("a kernel that is paused shuts down", async () => {
   await debug.stopped();
   await kernel.shutdown();
   await ran;
+  expect(kernel.isAlive).toBe(false);
 });
 
 it("invalid debug requests are rejected with a message", async () => {

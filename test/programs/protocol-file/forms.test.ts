@@ -70,9 +70,9 @@ describe("a file that exports a `protocol` function", () => {
     const path = await file(
       "both.mjs",
       `export const protocol = ({ service }) => (${eager});
-       export default { protocol: protocol({ service: { initial: 0, apply: (state) => ({ state, result: 0 }) } }), nodes: 1 };`,
+       export default { protocol: { ...protocol({ service: { initial: 0, apply: (state) => ({ state, result: 0 }) } }), name: "of the model" }, nodes: 1 };`,
     );
-    expect(await verdictOn(path)).toMatch(/eager/);
+    expect(await verdictOn(path)).toMatch(/of the model/);
     expect((await inCluster(path)).servers).toBeUndefined();
   });
 });

@@ -34,11 +34,12 @@ async function write(path: string, text: string): Promise<void> {
 it("a clone with CRLF gives the hints, the solution, the stub and the verdict of one with LF", async () => {
   // Imported here: they ask for the root of the package when they are loaded.
   const { hintsIn, hintsOf } = await import("../../../src/programs/study/hints.ts");
-  const { solutionText } = await import("../../../src/programs/study/reference-solutions.ts");
+  const { solutionPath, solutionText } = await import("../../../src/programs/study/reference-solutions.ts");
   const { isUntouched } = await import("../../../src/programs/study/stubs.ts");
   const { checkFile } = await import("../../../src/programs/study/check-exercise.ts");
   const text = (path: string): Promise<string> => readFile(join(root, path), "utf8");
 
+  expect(await readFile(solutionPath(slug), "utf8")).toContain("\r\n");
   expect(await hintsOf(slug)).toEqual(hintsIn(await text(`exercises/${slug}/README.md`)));
   expect(await solutionText(slug)).toBe(await text(`solutions/${slug}/${slug}.ts`));
   expect(await isUntouched(slug, join(clone.packageRoot, `exercises/${slug}/${slug}.ts`))).toBe(true);

@@ -35,7 +35,7 @@ function measure(ignores?: Rule, share = 1): readonly [twoValues: number, adopte
   return [twoValues, adopted];
 }
 
-const manual = readFileSync(join(import.meta.dirname, "../../../docs/teaching.md"), "utf8");
+const manual = readFileSync(join(import.meta.dirname, "../../../bench/README.md"), "utf8");
 
 /** The numbers in a row of the manual's table. */
 const documented = (row: string): readonly number[] =>

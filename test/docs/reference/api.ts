@@ -170,7 +170,7 @@ export function modelPage(): string {
   return [
     "# The keys of a model",
     ...commentsOf(model).map(({ comment }) => textOf(comment)),
-    "A file for `paxoslab verify` exports these keys by name, or as one default export. Only `protocol` and `nodes` are required.\n[The model checker](../checker.md) shows them in use.",
+    "A file for `paxoslab verify` exports these keys by name, or as one default export. Only `protocol` and `nodes` are required.\n[The model checker](../checker.md) and [the page on modelling](../modelling.md) show them in use.",
     ...keys,
   ].join("\n\n");
 }

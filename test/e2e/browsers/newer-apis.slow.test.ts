@@ -118,7 +118,7 @@ describe("the scan for unsupported browser APIs", () => {
 });
 
 test("the manual states the oldest supported browser versions", () => {
-  const section = /^#+ Browsers$([^#]+)/m.exec(readFileSync(join(root, "docs/teaching.md"), "utf8"))?.[1];
+  const section = /^#+ Browsers$([^#]+)/m.exec(readFileSync(join(root, "docs/static-site.md"), "utf8"))?.[1];
   for (const [name, version] of Object.entries(oldestBrowsers))
     expect(section).toMatch(new RegExp(`${name.replace("safari_", "")}.*\\| ${version} \\|`, "i"));
 });

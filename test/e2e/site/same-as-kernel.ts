@@ -13,7 +13,7 @@ import { hasEnded, readStored } from "./stored-lesson.ts";
 const root = join(import.meta.dirname, "../../..");
 const timeout = 900_000;
 
-/** Cells that may differ: `docs/teaching.md` has the reasons. */
+/** Cells that may differ: `docs/static-site.md` has the reasons. */
 const exceptions = new Set(["hasty-within", "circle-found"]);
 
 /** Tests that each of these lessons shows the same outputs on the static site as in the kernel. */

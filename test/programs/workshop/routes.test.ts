@@ -34,7 +34,7 @@ const hand = (question: string, number = 1): object => ({
   reports: [{ page: "a page", number, deed: { kind: "hand", question } }],
 });
 
-/** Each line of the threat model in docs/teaching.md. */
+/** Each line of the threat model in docs/workshop.md. */
 describe("the workshop API", () => {
   it("lets nobody in without the code", async () => {
     expect((await askToJoin("Asha", "MONSOON-1")).status).toBe(403);

@@ -7,7 +7,7 @@ import { checkFile } from "../../../../src/programs/study/index.ts";
 import { judgedText } from "../../../course/judge/from-text.ts";
 import { folderOfSuite } from "../../../folders.ts";
 
-/** The example of docs/grading.md. */
+/** The example of docs/custom-exercises.md. */
 const example = join(import.meta.dirname, "../../../../docs/example-course");
 
 const right =

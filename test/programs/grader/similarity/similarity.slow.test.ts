@@ -15,7 +15,7 @@ function listedIn(slug: string, texts: readonly string[]): readonly number[] {
   return texts.flatMap((_, nth) => (authors.includes(String(nth)) ? nth : []));
 }
 
-// The table in docs/grading.md. A copy of each program joins the class in turn.
+// The table in bench/README.md. A copy of each program joins the class in turn.
 it.each([
   { slug: "ballots", students: 12, falseAlarms: 0, renamed: 12, disguised: 5 },
   { slug: "quorum", students: 12, falseAlarms: 0, renamed: 7, disguised: 3 },

@@ -81,7 +81,7 @@ interface Student {
   readonly comments: readonly string[];
 }
 
-/** The students that the rule in docs/grading.md lists, by trying all pairs. */
+/** The students that the rule in docs/copies.md lists, by trying all pairs. */
 function listedByAllPairs(students: readonly Student[]): readonly number[] {
   const distinct = (key: (one: Student) => unknown) => [
     ...new Map(students.map((one) => [JSON.stringify(key(one)), one])).values(),

@@ -6,6 +6,7 @@ on:
   schedule:
     - cron: "27 2 * * *"
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read

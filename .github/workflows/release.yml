@@ -44,8 +44,12 @@ jobs:
     needs: version
     uses: ./.github/workflows/check.yml
 
+  campaigns:
+    needs: version
+    uses: ./.github/workflows/campaigns.yml
+
   release:
-    needs: [version, check]
+    needs: [version, check, campaigns]
     runs-on: ubuntu-latest
     permissions:
       contents: write

@@ -151,6 +151,14 @@ it("the README says how many planted bugs the model checker finds", () => {
   expect(page("README.md")).toContain(`${score} planted bugs`);
 });
 
+it.each(["protocols", "lessons"])("the README says how many mutants of the %s survive", (campaign) => {
+  const file = `test/mutants/${campaign}/README.md`;
+  const rows = [...page(file).matchAll(/^\| \S+ \| (\d+) \| \d+ \| \d+ \| (\d+) \|$/gm)];
+  const total = (column: number): string =>
+    rows.reduce((sum, row) => sum + Number(row[column]), 0).toLocaleString("en");
+  expect(page("README.md")).toContain(`[${total(2)} of ${total(1)} mutants](${file})`);
+});
+
 describe("the catalogue of exercises", () => {
   it("matches the folders in exercises and solutions", () => {
     const slugs = catalogue.map(({ slug }) => slug).toSorted(byName);

@@ -33,13 +33,14 @@ export async function player(): Promise<void> {
       const time = await ProcessorTime.of(page);
       const before = await time.seconds();
       await page.goto(pathToFileURL(file).href);
-      await page.getByText(`step ${steps} of ${steps}`).waitFor();
+      await page.getByText(new RegExp(`^step \\d+ of ${steps}$`)).waitFor();
       opened.push((await time.seconds()) - before);
       const forward = page.getByRole("button", { name: "Step forward" });
       await forward.press("Home");
       const start = await time.seconds();
       for (let step = 0; step < steps; step++) await forward.press("ArrowRight");
       taken.push(((await time.seconds()) - start) / steps);
+      await page.getByText(`step ${steps} of ${steps}`).waitFor();
       await page.close();
     }
     tell(`opening a run of ${steps} steps`, median(opened), goals.openSeconds);

@@ -8,7 +8,7 @@ const lesson = "02-single-decree";
 const rounds = 3;
 const goalSeconds = 1;
 
-/** How long a learner waits for the result of a lesson's first cell. Each time, the lab has just been started. */
+/** How long a learner waits for the result of a lesson's first visible cell. Each time, the lab has just been started. */
 export async function firstResult(browser: Browser, folder: string): Promise<void> {
   for (const [words, read] of [
     ["clicked at once", 0],
@@ -31,7 +31,7 @@ async function waitIn(browser: Browser, work: string, secondsOfReading: number):
   await visitor.request.get(lab.address);
   const page = await visitor.newPage();
   await page.goto(new URL(`/lessons/${lesson}`, lab.address).href, { waitUntil: "commit" });
-  const run = page.getByRole("button", { name: "Run code cell 1", exact: true });
+  const run = page.getByRole("button", { name: "Run code cell" }).first();
   await run.waitFor();
   await sleep(secondsOfReading * 1_000);
   const begun = performance.now();

@@ -44,7 +44,8 @@ export async function cells(): Promise<void> {
     for (const [name, work] of Object.entries(works)) {
       visit.visitor = await visit.browser.newContext();
       const lesson = await visit.openLesson("02-single-decree");
-      const id = (await lesson.page.locator(".code-cell").first().getAttribute("data-cell"))!;
+      const unfolded = lesson.page.locator(".code-cell:has(.cm-content)").first();
+      const id = (await unfolded.getAttribute("data-cell"))!;
       // After the first result, the page begins to load types, and all files for use without a network.
       await lesson.type(id, "1 + 1");
       await lesson.run(id);

@@ -1,4 +1,5 @@
 import { spawn, type ChildProcess } from "node:child_process";
+import { writeFileSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
@@ -108,6 +109,16 @@ test("paxoslab lab prints a startup message first, and serves the exercises of -
   const url = await command.url();
   const answer = await fetch(new URL(`/lab/api/course${url.search}`, url));
   expect(await answer.json()).toMatchObject({ exercises: [{ slug: "tickets" }] });
+});
+
+test("paxoslab lab withholds the solutions that --course hides", async () => {
+  const course = join(work, "hiding.yaml");
+  writeFileSync(course, "hideSolutions: [acceptor]\n");
+  const url = await new Command("--port", "0", "--notebooks", fixtures, "--course", course).url();
+  const statusOf = async (slug: string): Promise<number> =>
+    (await fetch(new URL(`/lab/api/exercises/${slug}/reference${url.search}`, url), { method: "POST" }))
+      .status;
+  expect([await statusOf("acceptor"), await statusOf("quorum")]).toEqual([403, 200]);
 });
 
 test("paxoslab lab reports a port that is in use and exits with 3", async () => {

@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { copyFile, mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { copyFile, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -104,5 +104,15 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
     const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn tickets --course ${course} --dir ${folder}/exercises`;
     await tmux("respawn-pane", "-k", "-t", "learn", command);
     expect(await waitForText("0 of 3 points")).toMatch(/Tickets {2}from your course/);
+  });
+
+  it("withholds a solution that --course hides", async () => {
+    const course = join(folder, "hiding.yaml");
+    await writeFile(course, "hideSolutions: all\n");
+    const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn quorum --course ${course} --dir ${folder}/exercises`;
+    await tmux("respawn-pane", "-k", "-t", "learn", command);
+    await waitForText("quorum.ts");
+    await press("s");
+    await waitForText("This course does not show the solution.");
   });
 });

@@ -11,9 +11,6 @@ import { solutionOf } from "../../course/judge/bank.ts";
 import { whyNoBubblewrap } from "./bubblewrap.ts";
 import { needs } from "../../needs.ts";
 
-/** One that writes a function, and one that writes a node. */
-const isQuick = ({ slug }: Exercise): boolean => slug === "ballots" || slug === "acceptor";
-
 describe.concurrent("reference solutions in the sandbox", needs(whyNoBubblewrap()), () => {
   const graders = new Graders({ isolation: { kind: "bubblewrap" }, jobs: 2, limits: { call: 10_000 } });
   afterAll(async () => graders.close());
@@ -25,8 +22,7 @@ describe.concurrent("reference solutions in the sandbox", needs(whyNoBubblewrap(
     expect(verdict.cases.filter(({ outcome }) => outcome.kind !== "passed")).toEqual([]);
   };
 
-  it.each(exercises.filter(isQuick))("$slug: full marks", hasFullMarks);
-  it.each(exercises.filter((one) => !isQuick(one)))("$slug: full marks", hasFullMarks);
+  it.each(exercises)("$slug: full marks", hasFullMarks);
   it.each(projects)("$slug: full marks", { timeout: 600_000 }, hasFullMarks);
 });
 

@@ -1,4 +1,6 @@
 /** What a learner who has worked through an earlier release is told after the update. */
+import { existsSync } from "node:fs";
+import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { Catalogue } from "../../../src/programs/lab/server/lessons/catalogue.ts";
@@ -7,17 +9,22 @@ import { lessonCells } from "../../../src/programs/lab/shared/cells.ts";
 import { sectionState, splitIntoSections, toSectionCell } from "../../../src/programs/lab/shared/sections.ts";
 import { errataOf } from "../../../src/programs/lab/shared/errata.ts";
 import { WorkingCopies } from "../../../src/programs/lab/shared/working-copies.ts";
-import { folderOfTest } from "../../folders.ts";
+import { folderOfSuite, folderOfTest } from "../../folders.ts";
 import { needs, whyNoHistory } from "../../needs.ts";
 import { releases, writeReleased } from "./course.ts";
 import { lessonsIn, monthWith, todaysLessons, update } from "./outcome.ts";
 
 const lessons = await lessonsIn(todaysLessons);
 
+/** Working through a release takes seconds, so it is done once, and each test gets a copy of the result. */
+const months = folderOfSuite();
+
 /** Today's lab, for a learner who has worked through a release. */
 async function after(release: string) {
   const folder = folderOfTest();
-  await monthWith(release, folder);
+  const month = join(months, release);
+  if (!existsSync(month)) await monthWith(release, month);
+  await cp(month, folder, { recursive: true, preserveTimestamps: true });
   const work = join(folder, "work");
   const copies = new WorkingCopies(new CopiesOnDisk(work), new Catalogue(todaysLessons));
   const startPage = async () => Promise.all(lessons.map(async (lesson) => copies.summary(lesson, [])));

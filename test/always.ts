@@ -7,3 +7,13 @@ export const moreExamples = "PAXOSLAB_MORE_EXAMPLES";
 export function always<Example>(property: IRawProperty<Example, false>, numRuns = 100): void {
   assert(property, { seed: 1998, numRuns: numRuns * Number(process.env[moreExamples] ?? 1) });
 }
+
+/** The selected cases of a table that is too slow to run for every change, or all of them if a campaign imports the test. */
+export function sampled<Case>(
+  cases: readonly Case[],
+  isSelected: (one: Case, index: number) => boolean,
+): readonly Case[] {
+  const sample = cases.filter(isSelected);
+  if (sample.length === 0) throw new Error("The sample is empty. Have its cases been renamed?");
+  return process.env[moreExamples] === undefined ? sample : cases;
+}

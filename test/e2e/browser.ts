@@ -1,4 +1,4 @@
-import { chromium, type Browser, type Page } from "playwright-core";
+import { chromium, type Browser, type BrowserContextOptions, type Page } from "playwright-core";
 import { installedBrowser } from "./installed-browser.ts";
 
 const installed = installedBrowser("Chromium", "PAXOSLAB_CHROMIUM", [
@@ -17,6 +17,9 @@ export const whyNoBrowser = installed.whyNot;
 
 /** How long a page may take for one thing on a machine that is busy with others. */
 const patienceMs = 90_000;
+
+/** Otherwise each new visitor of a site or a workshop downloads the whole course for offline use, which takes seconds. */
+export const withoutOfflineCache: BrowserContextOptions = { serviceWorkers: "block" };
 
 let shared: Browser | undefined;
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { referenceOf, type AnyExercise } from "../../../src/course/judge/exercise.ts";
 import { isPass, judge, loadExercise, type Json } from "../../../src/course/judge/index.ts";
 import { inProcess, type Subject } from "../../../src/course/judge/subject.ts";
+import { sampled } from "../../always.ts";
 
 interface Effect {
   readonly kind: string;
@@ -59,7 +60,7 @@ function verdictOf(slug: string, mutation: string) {
 }
 
 describe.each(mutants)("$exercise.slug", ({ exercise: { slug }, mutations }) => {
-  it.each([...mutations.keys()])(
+  it.each(sampled([...mutations.keys()], (name) => /^omits|^repeats persist|node 99$/.test(name)))(
     "a solution that %s is not disqualified, and passes only if that is harmless",
     (mutation) => {
       // A nack is optional, and the network may duplicate any message. Only one exercise counts writes.

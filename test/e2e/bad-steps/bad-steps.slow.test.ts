@@ -10,6 +10,7 @@ import {
   serverWith,
   statusOf,
 } from "./table.ts";
+import { sampled } from "../../always.ts";
 
 const step = String.raw`(?:Server|Node) 0 failed on the (?:message|request) .+: `;
 const inModel = String.raw`counter .+ at node 0, in state .+, on input .+: `;
@@ -30,12 +31,20 @@ const messages = {
   ),
 };
 
-/** These take ten seconds each, and differ from another row of the table only inside the step. */
-const redundant = ["prints forever: cluster run", "hangs in a built-in function: cluster run"];
+/** The commands that each mistake is tried with, outside the campaign. Many of the other pairs take ten seconds or more. */
+const sample = {
+  "loops forever": /check|grade|verify/,
+  "hangs in a built-in function": /verify$/,
+  "allocates in a loop": /verify$|cluster/,
+  "keeps its earlier states": /--walk|--rounds|cluster/,
+  "prints a gigabyte": /check|verify$/,
+  "prints forever": /check|grade/,
+  "throws an object": /./,
+};
 
 describe.each(Object.keys(mistakes) as (keyof typeof mistakes)[])("a step that %s", (mistake) => {
   const message = messages[mistake];
-  const rows = Object.entries(commands).filter(([name]) => !redundant.includes(`${mistake}: ${name}`));
+  const rows = sampled(Object.entries(commands), ([name]) => sample[mistake].test(name));
 
   it.each(rows)(
     `${message === null ? "is allowed" : "is reported"} by %s`,
@@ -142,25 +151,31 @@ describe.runIf(process.platform === "linux")(
   () => {
     const files = filesWith(mistakes["hangs in a built-in function"]);
 
-    it.each([
+    const interruptions = [
       ["check", "SIGKILL"],
       ["check", "SIGINT"],
       ["grade", "SIGINT"],
       ["cluster run", "SIGINT"],
-    ] as const)("%s leaves no process behind after %s", async (name, signal) => {
-      let processes: number[] = [];
-      const interrupt = async (pid: number) => {
-        await sleep(4_000);
-        processes = [...processTree(pid).keys()];
-        process.kill(pid, signal);
-      };
+    ] as const;
 
-      await runOn(files, commands[name], (pid) => void interrupt(pid));
+    // The grader first lets the submission reach its time limit.
+    it.each(sampled(interruptions, ([name]) => name !== "grade"))(
+      "%s leaves no process behind after %s",
+      async (name, signal) => {
+        let processes: number[] = [];
+        const interrupt = async (pid: number) => {
+          await sleep(4_000);
+          processes = [...processTree(pid).keys()];
+          process.kill(pid, signal);
+        };
 
-      expect(processes.length).toBeGreaterThan(1);
-      await expect
-        .poll(() => processes.flatMap((pid) => statusOf(pid) ?? []), { timeout: 3_000 })
-        .toEqual([]);
-    });
+        await runOn(files, commands[name], (pid) => void interrupt(pid));
+
+        expect(processes.length).toBeGreaterThan(1);
+        await expect
+          .poll(() => processes.flatMap((pid) => statusOf(pid) ?? []), { timeout: 3_000 })
+          .toEqual([]);
+      },
+    );
   },
 );

@@ -1,4 +1,4 @@
-import { slugs } from "../../programs/grader/handed-in.ts";
+import { slugs, unusual } from "../../programs/grader/handed-in.ts";
 import { compareJudges } from "./one-verdict.ts";
 
-compareJudges([], slugs);
+compareJudges(unusual, slugs);

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Verdict } from "../../../src/course/judge/index.ts";
+import { loadExercise, type Verdict } from "../../../src/course/judge/index.ts";
 import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
 import { ofExercise, type unusual } from "../../programs/grader/handed-in.ts";
 import {
@@ -62,8 +62,12 @@ export function compareJudges(files: typeof unusual, slugs: readonly string[]): 
         expect((await agree(one)).points).toBe(one.points);
       });
 
-      it.each(slugs)("%s", async (slug) => {
-        for (const one of ofExercise(slug)) await agree(one);
+      it.each(slugs)("%s", { timeout: 900_000 }, async (slug) => {
+        const [reference, ...others] = ofExercise(slug);
+        const { cases } = await loadExercise(slug);
+        const fullMarks = cases.reduce((sum, { points }) => sum + points, 0);
+        expect(await agree(reference!)).toEqual({ points: fullMarks, sentences: [] });
+        for (const one of others) await agree(one);
       });
     },
   );

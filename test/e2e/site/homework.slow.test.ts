@@ -10,7 +10,7 @@ import { startWorkshop } from "../../../src/programs/workshop/index.ts";
 import { folderOfSuite } from "../../folders.ts";
 import { needs } from "../../needs.ts";
 import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
-import { launchBrowser, whyNoBrowser } from "../browser.ts";
+import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
 import { program } from "../program.ts";
 import { StaticServer } from "./static-server.ts";
 
@@ -36,27 +36,39 @@ const solutions = [
   ] as const,
 ];
 
-/** Each file of the site that has more than a third of the long lines which a solution adds to its stub. */
-function leaks(cwd = site): readonly string[] {
-  const files = globSync("**/*.{ts,js,json,html,ipynb,txt,map}", { cwd }).map(
-    (name) => [name.replaceAll("\\", "/"), lettersOf(textIn(join(cwd, name)))] as const,
-  );
-  return solutions.flatMap(([slug, solution, stub]) => {
-    const given = lettersOf(stub);
-    const lines = [...new Set(solution.split("\n").map(lettersOf))].filter(
-      (line) => line.length >= 25 && !given.includes(line),
-    );
-    const hasIt = (text: string): boolean =>
-      lines.filter((line) => text.includes(line)).length > lines.length / 3;
-    return files.filter(([, text]) => hasIt(text)).map(([name]) => `${slug} in ${name}`);
-  });
+/** The long lines that each solution adds to its stub. */
+const addedLines = solutions.map(([slug, solution, stub]) => {
+  const given = lettersOf(stub);
+  const lines = [...new Set(solution.split("\n").map(lettersOf))];
+  return { slug, lines: lines.filter((line) => line.length >= 25 && !given.includes(line)) };
+});
+
+/** Searching a site takes seconds, and the sites of these tests have most of their files in common. */
+const searched = new Map<string, readonly string[]>();
+
+/** The solutions of which the text has more than a third of the added lines. */
+function solutionsIn(text: string): readonly string[] {
+  if (searched.has(text)) return searched.get(text)!;
+  const letters = lettersOf(text);
+  const found = addedLines
+    .filter(({ lines }) => lines.filter((line) => letters.includes(line)).length > lines.length / 3)
+    .map(({ slug }) => slug);
+  searched.set(text, found);
+  return found;
 }
+
+const leaks = (cwd = site): readonly string[] =>
+  globSync("**/*.{ts,js,json,html,ipynb,txt,map}", { cwd })
+    .flatMap((name) =>
+      solutionsIn(textIn(join(cwd, name))).map((slug) => `${slug} in ${name.replaceAll("\\", "/")}`),
+    )
+    .toSorted();
 
 it("paxoslab site omits hidden solutions, even when it overwrites a site that had them", () => {
   writeFileSync(course, "exercises: [tickets]\nhideSolutions: [acceptor]\n");
   paxoslab("site", "--out", site, "--course", course);
   const shown = solutions.filter(([slug]) => slug !== "acceptor");
-  expect(leaks()).toEqual(shown.map(([slug]) => `${slug} in exercises/${slug}/reference.ts`));
+  expect(leaks()).toEqual(shown.map(([slug]) => `${slug} in exercises/${slug}/reference.ts`).toSorted());
 
   writeFileSync(course, "exercises: [tickets]\nhideSolutions: all\n");
   expect(paxoslab("site", "--out", site, "--course", course)).toContain(
@@ -98,7 +110,7 @@ it(
   async () => {
     const [server, browser] = [await StaticServer.start(site, "/"), await launchBrowser()];
     onTestFinished(async () => void (await Promise.all([browser.close(), server.stop()])));
-    const page = await (await browser.newContext({ serviceWorkers: "block" })).newPage();
+    const page = await (await browser.newContext(withoutOfflineCache)).newPage();
     await page.goto(`${server.address}exercises/tickets/`);
     const fileAfter = async (button: string) => {
       const [download] = await Promise.all([

@@ -13,7 +13,7 @@ describeInBrowser("a learner on the static site", {}, () => {
   let page: Page;
 
   beforeAll(async () => {
-    visit = await SiteVisit.begin();
+    visit = await SiteVisit.begin(undefined, { serviceWorkers: "allow" });
   });
 
   afterAll(async () => visit.end());

@@ -28,8 +28,6 @@ describeInBrowser("a new version of the site in a browser", {}, () => {
     notebooks = mkdtempSync(join(tmpdir(), "paxoslab-moved-"));
     await write("12b-notes-on-systems", markdownCell("# Systems"), vote, check);
     visit = await SiteVisit.begin(notebooks);
-    // What it keeps for a time without a network is another test's subject.
-    visit.visitor = await visit.browser.newContext({ serviceWorkers: "block" });
   });
   afterAll(async () => {
     await visit.end();

@@ -1,4 +1,4 @@
 import { compareWithKernel } from "./same-as-kernel.ts";
 
 // Between them they use the player, the model checker, the judge and the systems. The campaign compares all lessons.
-compareWithKernel(["02-single-decree", "03b-model-checker", "11-in-the-wild"]);
+compareWithKernel(["02-single-decree", "11-in-the-wild"]);

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
-import { launchBrowser } from "../browser.ts";
+import { launchBrowser, withoutOfflineCache } from "../browser.ts";
 import { LessonOnPage } from "../lab/lab-page.ts";
 import { program } from "../program.ts";
 import { StaticServer } from "./static-server.ts";
@@ -23,12 +23,12 @@ export class SiteVisit {
   }
 
   /** @param notebooks a folder of lessons; by default those of the course. */
-  static async begin(notebooks?: string): Promise<SiteVisit> {
+  static async begin(notebooks?: string, options = withoutOfflineCache): Promise<SiteVisit> {
     const folder = mkdtempSync(join(tmpdir(), "paxoslab-site-"));
     writeSite(join(folder, "site"), notebooks);
     const browser = await launchBrowser();
     const server = await StaticServer.start(join(folder, "site"), "/paxos/");
-    return new SiteVisit(folder, browser, await browser.newContext(), server);
+    return new SiteVisit(folder, browser, await browser.newContext(options), server);
   }
 
   async open(path: string): Promise<Page> {
@@ -46,7 +46,7 @@ export class SiteVisit {
   /** The server is there again, and somebody else comes. */
   async restart(port: number): Promise<void> {
     this.server = await StaticServer.start(join(this.folder, "site"), "/paxos/", port);
-    this.visitor = await this.browser.newContext();
+    this.visitor = await this.browser.newContext(withoutOfflineCache);
   }
 
   async end(): Promise<void> {
@@ -62,4 +62,15 @@ export function writeSite(out: string, notebooks?: string): void {
   execFileSync(process.execPath, [program, "site", "--out", out, "--base", "/paxos/", ...lessons], {
     stdio: "pipe",
   });
+}
+
+let sharedSite: string | undefined;
+
+/** The folder of the whole course's site, which is written once in each process. Do not change its files. */
+export function courseSite(): string {
+  if (sharedSite !== undefined) return sharedSite;
+  const folder = mkdtempSync(join(tmpdir(), "paxoslab-site-"));
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
+  writeSite(folder);
+  return (sharedSite = folder);
 }

@@ -1,16 +1,14 @@
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Worker } from "node:worker_threads";
-import { program } from "../program.ts";
+import { courseSite } from "./site-visit.ts";
 
 /** The site's own program for workers, in a thread of Node. */
 export class WorkerProgram<Said extends { readonly kind?: string }> {
-  /** VerdictSummary what the program says. */
+  /** Receives the program's messages. */
   onMessage: (message: Said) => void = () => undefined;
-  /** VerdictSummary what ends the program. Without this, a test would wait for its answer until its time is over. */
+  /** Receives the error that ends the program. Without it, a test would wait for an answer until its timeout. */
   fail = (error: Error): void => {
     throw error;
   };
@@ -19,10 +17,7 @@ export class WorkerProgram<Said extends { readonly kind?: string }> {
 
   /** @param part what the worker is for: `cells`, `knobs` or `judge`. */
   constructor(part: string) {
-    const folder = mkdtempSync(join(tmpdir(), "paxoslab-site-"));
-    process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
-    execFileSync(process.execPath, [program, "site", "--out", folder], { stdio: "pipe" });
-    const assets = join(folder, "assets");
+    const assets = join(courseSite(), "assets");
     const name = readdirSync(assets).find((file) => /^worker-.*\.js$/.test(file))!;
     const script = pathToFileURL(join(assets, name)).href;
     this.#start = () => {

@@ -10,7 +10,7 @@ import type { BoardView, NodeView } from "../../../src/course/evening/views.ts";
 import type { GameUpdate } from "../../../src/programs/lab/host/room.ts";
 import { joinLink } from "../../../src/programs/lab/shared/room-links.ts";
 import { answerByProtocol } from "../../course/evening/by-the-card.ts";
-import { launchBrowser, whyNoBrowser } from "../browser.ts";
+import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
 import { needs } from "../../needs.ts";
 
 /** A folder for a picture of each screen at each step. */
@@ -36,7 +36,11 @@ describe("three workshop games with thirty browser pages and a server crash", ne
   ];
 
   async function open(width: number, height: number, address: string): Promise<Page> {
-    const page = await browser.newPage({ viewport: { width, height }, reducedMotion: "reduce" });
+    const page = await browser.newPage({
+      ...withoutOfflineCache,
+      viewport: { width, height },
+      reducedMotion: "reduce",
+    });
     page.on("pageerror", ({ message }) => errors.push(message));
     await page.goto(address);
     return page;

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { ParticipantAction, Joined } from "../../../src/programs/lab/host/room.ts";
 import { startWorkshop, type Workshop } from "../../../src/programs/workshop/index.ts";
 import { RoomStore, databasePath } from "../../../src/programs/workshop/store.ts";
-import { launchBrowser, whyNoBrowser } from "../browser.ts";
+import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
 import { needs } from "../../needs.ts";
 
 const plan = `
@@ -74,7 +74,7 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
     room = await startWorkshop({ host: "127.0.0.1", port: 0, folder, plan: join(folder, "plan.yaml") });
     browser = await launchBrowser();
     const pageOf = async (width: number, height: number) =>
-      (await browser.newContext({ viewport: { width, height } })).newPage();
+      (await browser.newContext({ ...withoutOfflineCache, viewport: { width, height } })).newPage();
     [instructor, projector, phone] = [
       await pageOf(1280, 900),
       await pageOf(1280, 720),

@@ -7,7 +7,7 @@ import Papa from "papaparse";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { joinLink } from "../../../src/programs/lab/shared/room-links.ts";
-import { afterRedraw, launchBrowser, whyNoBrowser } from "../browser.ts";
+import { afterRedraw, launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
 import { program } from "../program.ts";
 import { needs } from "../../needs.ts";
 
@@ -129,11 +129,12 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
       join(course, "course.yaml"),
     );
     browser = await launchBrowser();
-    instructor = await (await browser.newContext()).newPage();
+    instructor = await (await browser.newContext(withoutOfflineCache)).newPage();
     await instructor.goto(server.instructor);
     people = await Promise.all(
-      names.map(async (name) => {
-        const page = await (await browser.newContext()).newPage();
+      names.map(async (name, nth) => {
+        // Browsers have an offline cache over HTTPS, but not in a room with plain HTTP. Both must survive the restart.
+        const page = await (await browser.newContext(nth === 3 ? {} : withoutOfflineCache)).newPage();
         await page.addInitScript(noteErrors);
         await page.goto(joinLink(server.address, server.code));
         await page.getByLabel("Your name").fill(name);
@@ -159,7 +160,7 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
   });
 
   it("shows the current section on the projector, and advances within the same lesson", async () => {
-    const projector = await (await browser.newContext()).newPage();
+    const projector = await (await browser.newContext(withoutOfflineCache)).newPage();
     const link = instructor.getByRole("link", { name: "Projector" });
     await projector.goto(new URL((await link.getAttribute("href"))!, server.address).href);
     const heading = (name: string | RegExp) =>

@@ -5,7 +5,7 @@ import type { Browser, Page, Route } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { joinLink } from "../../../src/programs/lab/shared/room-links.ts";
 import { startWorkshop, type Workshop } from "../../../src/programs/workshop/index.ts";
-import { afterRedraw, launchBrowser, whyNoBrowser } from "../browser.ts";
+import { afterRedraw, launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
 import { needs } from "../../needs.ts";
 
 const right = readFile(join(import.meta.dirname, "../../../solutions/quorum/quorum.ts"), "utf8");
@@ -34,7 +34,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
     });
 
   const join_ = async (name: string): Promise<Page> => {
-    const page = await (await browser.newContext()).newPage();
+    const page = await (await browser.newContext(withoutOfflineCache)).newPage();
     await page.goto(`${room.address}lessons/01-bmc-meeting/#what-does-agree-mean`);
     await page.getByLabel("Code", { exact: true }).fill(room.code);
     await page.getByLabel("Your name").fill(name);
@@ -59,9 +59,9 @@ describe("a workshop", needs(whyNoBrowser), () => {
     );
     room = await open(0);
     browser = await launchBrowser();
-    instructor = await (await browser.newContext()).newPage();
+    instructor = await (await browser.newContext(withoutOfflineCache)).newPage();
     await instructor.goto(room.instructorAddress);
-    const phone = await (await browser.newContext()).newPage();
+    const phone = await (await browser.newContext(withoutOfflineCache)).newPage();
     await phone.goto(room.address);
     greeting = await phone.locator(".reached").textContent();
     await phone.context().close();
@@ -83,7 +83,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
   });
 
   it("asks only for a name at the join link, then opens the current step", async () => {
-    const page = await (await browser.newContext()).newPage();
+    const page = await (await browser.newContext(withoutOfflineCache)).newPage();
     await page.goto(joinLink(room.address, room.code));
     await page.getByRole("heading", { name: "Monsoon" }).waitFor();
     expect(await page.getByLabel("Code", { exact: true }).count()).toBe(0);
@@ -173,7 +173,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
     await ben.getByText("All checks passed").first().waitFor();
     await ben.getByText("Another device").click();
     link = (await ben.locator(".personal-link code").textContent())!;
-    const device = await (await browser.newContext()).newPage();
+    const device = await (await browser.newContext(withoutOfflineCache)).newPage();
     await device.goto(link);
     const solution = device.locator(".cm-content", { hasText: "Math.floor(count / 2) + 1" });
     await expect
@@ -190,7 +190,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
   });
 
   it("loads without waiting for an unresponsive server, and shows a notice", async () => {
-    const device = await (await browser.newContext()).newPage();
+    const device = await (await browser.newContext(withoutOfflineCache)).newPage();
     await device.route("**/room/**", () => undefined);
     await device.goto(link);
     await device.getByRole("heading", { name: "Lessons" }).first().waitFor();

@@ -18,7 +18,7 @@ import { folderOfTest, writeFiles } from "../../folders.ts";
 import { needsPosix } from "../../needs.ts";
 
 // Shell scripts stand in for the 130 MB of a Node binary. npm is real, and the registry is a local server.
-// pinned-nodes.slow.test.ts downloads the real packages.
+// pinned-nodes.campaign.test.ts downloads the real packages.
 
 const runtime = new URL("../../../src/notebook/runtime/", import.meta.url).href;
 const pinned = nodePackages[`${process.platform}-${process.arch}`]!;

@@ -23,7 +23,8 @@ describe.concurrent("reference solutions in the sandbox", needs(whyNoBubblewrap(
   };
 
   it.each(exercises)("$slug: full marks", hasFullMarks);
-  it.each(projects)("$slug: full marks", { timeout: 600_000 }, hasFullMarks);
+  // The other projects take minutes without a JIT compiler. test/e2e/grader/one-verdict.campaign.test.ts grades them.
+  it("kv-server: full marks", async () => hasFullMarks(projects.find(({ slug }) => slug === "kv-server")!));
 });
 
 /** The size depends on the seed, so one seed with full marks does not show that all have them. */

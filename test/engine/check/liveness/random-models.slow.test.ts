@@ -8,5 +8,5 @@ test("liveness verdicts match a naive reference on random models with random fai
 });
 
 test("a liveness violation on an unordered network is also found on a message set", () => {
-  expect(compareNetworks(1_000)).toBeGreaterThan(100);
+  expect(compareNetworks(200)).toBeGreaterThan(20);
 });

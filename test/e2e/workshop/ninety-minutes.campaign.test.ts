@@ -8,7 +8,7 @@ import type { LessonCell } from "../../../src/programs/lab/host/lessons.ts";
 import { startWorkshop, type Workshop } from "../../../src/programs/workshop/index.ts";
 import { cellsOf } from "../../../src/programs/workshop/plan.ts";
 import { coursePlan, lessonsOfCourse } from "../../programs/workshop/course.ts";
-import { launchBrowser, whyNoBrowser } from "../browser.ts";
+import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
 import { LessonOnPage } from "../lab/lab-page.ts";
 import { needs } from "../../needs.ts";
 
@@ -24,7 +24,7 @@ describe("each step of the ninety-minute workshop can be completed", needs(whyNo
   let participant: Page;
 
   const join_ = async (name: string): Promise<Page> => {
-    const page = await (await browser.newContext()).newPage();
+    const page = await (await browser.newContext(withoutOfflineCache)).newPage();
     await page.goto(room.address);
     await page.getByLabel("Code", { exact: true }).fill(room.code);
     await page.getByLabel("Your name").fill(name);
@@ -38,7 +38,7 @@ describe("each step of the ninety-minute workshop can be completed", needs(whyNo
     const options = { host: "127.0.0.1", port: 0, name: "Monsoon", plan: "90-minutes", tls: undefined };
     room = await startWorkshop({ ...options, folder });
     browser = await launchBrowser();
-    instructor = await (await browser.newContext()).newPage();
+    instructor = await (await browser.newContext(withoutOfflineCache)).newPage();
     await instructor.goto(room.instructorAddress);
     participant = await join_("Asha");
   });

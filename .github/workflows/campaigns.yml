@@ -14,7 +14,7 @@ permissions:
 jobs:
   campaigns:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 360
     # The same machine as in check.yml, which gives the reasons.
     container:
       image: node:20-bookworm

@@ -10,6 +10,17 @@ import { needs, whyNoHistory } from "../../needs.ts";
 const withFacts = "01e32498";
 const releases = ["d8b131c4", "a66399b5", withFacts, "f1643c5e"];
 
+/** The cells of that release whose facts no longer hold. All but the last quote text for people that f1643c5e reworded. */
+const outdatedFacts: Readonly<Record<string, readonly string[]>> = {
+  "notebooks/01-bmc-meeting.ipynb": ["rule-continue", "turn-late-before"],
+  "notebooks/02b-why-it-is-right.ipynb": ["ballot-rows-after"],
+  "notebooks/10c-operating-a-cluster.ipynb": ["alarms-question"],
+  "notebooks/11b-ledgers-and-chains.ipynb": ["clock"],
+  "notebooks/13-capstone.ipynb": ["design"],
+  // It quotes a number of states, and `verify` now needs fewer: see docs/upgrading.md.
+  "notebooks/03b-model-checker.ipynb": ["ask-model"],
+};
+
 const whyNot = whyNoHistory(...releases);
 
 const namesIn = (release: string): readonly string[] =>
@@ -33,7 +44,9 @@ export function releasedLessonsRun(isChosen: (name: string) => boolean): void {
     await writeFile(file, execFileSync("git", ["show", `${release}:${path}`], { maxBuffer: 2 ** 26 }));
     const flags = release === withFacts ? ["--facts"] : [];
     const { code, stderr } = await paxoslab("run", file, "--out", join(folder, "out"), ...flags);
-    expect(code, stderr).toBe(0);
+    const outdated = release === withFacts ? (outdatedFacts[path] ?? []) : [];
+    expect(stderr.match(/(?<=, cell ")[^"]+(?=": The words )/g) ?? [], stderr).toEqual(outdated);
+    expect(code, stderr).toBe(outdated.length === 0 ? 0 : 1);
   });
 }
 

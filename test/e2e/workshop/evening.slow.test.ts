@@ -148,6 +148,24 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
     await projector.getByText("overlap").waitFor({ state: "detached" });
   });
 
+  it("hides an answer that the instructor unticks before the server has confirmed showing it", async () => {
+    await press("Dismiss the results");
+    await press(/^Ask the question/);
+    await shows(instructor, /0 of \d answered/);
+    await othersSay("", "2", ["intersection", "fools"]);
+    await shows(instructor, /2 of \d answered/);
+    await press("Close the question");
+    await shows(instructor, "Show the ticked answers");
+
+    const network = Promise.withResolvers<void>();
+    await instructor.route("**/moves", async (route) => network.promise.then(async () => route.continue()));
+    await press("Show the ticked answers");
+    await instructor.getByLabel("Show “fools”").uncheck();
+    network.resolve();
+
+    await expect.poll(async () => projector.getByRole("rowheader").allInnerTexts()).toEqual(["intersection"]);
+  });
+
   it("counts who has solved the exercise, and shows an incorrect solution on the projector", async () => {
     await press("Next: Quorums");
     await shows(instructor, "The exercise is still closed.");
@@ -197,7 +215,7 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
     await press(/^Ask the question/);
     await shows(phone, "without your name");
     await phone.getByRole("radio", { name: "5 (clear)" }).check();
-    await othersSay("", "2", ["2"]);
+    await othersSay("", "3", ["2"]);
     await shows(instructor, /2 of \d answered/);
     await allFit();
     await press("Close the question and show the answers");

@@ -1,5 +1,6 @@
 /** Connects the instructor's page to the room: it polls for the view and sends the instructor's actions ("moves"). */
 import type { InstructorView, InstructorCommand, NewKey } from "../../../host/room.ts";
+import { normaliseAnswer } from "../../../shared/room-links.ts";
 import { download, Button } from "../../ui/controls.tsx";
 import { room } from "../member.ts";
 import { follow } from "../parts.tsx";
@@ -20,8 +21,12 @@ const showProblem = ({ message }: Error): string => (problem.value = message);
 
 export function move(body: InstructorCommand): void {
   const { value } = view;
-  // Update optimistically, because the next click may refer to this step before the server has responded.
+  // Update optimistically, because the next click may depend on this move before the server has responded.
   if (body.kind === "step" && value?.plan) view.value = { ...value, plan: { ...value.plan, at: body.step } };
+  if (body.kind === "show answers" && value?.question) {
+    const shownAnswers = body.answers.map(normaliseAnswer);
+    view.value = { ...value, question: { ...value.question, shownAnswers } };
+  }
   moves = moves
     .then(async () => room.request("POST", "/room/instructor/moves", { key, body }))
     .catch(showProblem);

@@ -45,6 +45,7 @@ async function runCell(page) {
   const cell = page.locator("[data-cell]:has(.cm-content:visible)").first();
   await cell.scrollIntoViewIfNeeded();
   const editor = cell.locator(".cm-content[contenteditable=true]");
+  await editor.press("ControlOrMeta+a");
   await editor.fill('import * as core from "paxoslab/core"; console.log(typeof core, 6 * 7);');
   await editor.press("Control+Enter");
   await cell.and(page.locator('[data-run="finished"]')).waitFor();

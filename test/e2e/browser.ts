@@ -1,4 +1,4 @@
-import { chromium, type Browser, type BrowserContextOptions, type Page } from "playwright-core";
+import { chromium, type Browser, type BrowserContextOptions, type Locator, type Page } from "playwright-core";
 import { installedBrowser } from "./installed-browser.ts";
 
 const installed = installedBrowser("Chromium", "PAXOSLAB_CHROMIUM", [
@@ -64,4 +64,10 @@ export async function afterRedraw(page: Page): Promise<void> {
   await page.evaluate(
     async () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
   );
+}
+
+/** Replaces a code editor's text. `fill` alone selects only in the DOM, where the editor may restore its own selection. */
+export async function fillEditor(editor: Locator, text: string): Promise<void> {
+  await editor.press("ControlOrMeta+a");
+  await editor.fill(text);
 }

@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { readNotebook, renderHtml } from "../../../src/notebook/ipynb/index.ts";
+import { fillEditor } from "../browser.ts";
 import { LessonOnPage } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
 
@@ -26,9 +27,12 @@ describeLab("ordinary notebooks in the lab", (visit) => {
     await page.getByLabel("Path of a notebook").fill(file);
     await page.getByRole("button", { name: "Create notebook" }).click();
     await new LessonOnPage(page).kernelIs("idle");
-    await page.locator(".cm-content[contenteditable=true]").fill(`
+    await fillEditor(
+      page.locator(".cm-content[contenteditable=true]"),
+      `
       display({ data: [{ type: "bar", y: [1, 2] }], layout: { title: "In " + process.cwd().slice(-4) } });
-      Array.from({ length: 10_000 }, (_, votes) => ({ votes, ward: "<b>" + (votes % 10) }))`);
+      Array.from({ length: 10_000 }, (_, votes) => ({ votes, ward: "<b>" + (votes % 10) }))`,
+    );
     await page.keyboard.press("Control+Enter");
     await page.locator(".gtitle", { hasText: "In mine" }).waitFor();
     await useTable(page);

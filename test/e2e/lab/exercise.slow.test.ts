@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { typed } from "../typed.ts";
 import { describeLab } from "./suite.ts";
+import { fillEditor } from "../browser.ts";
 import { focusIn } from "./lab-page.ts";
 
 Object.assign(process.env, typed);
@@ -40,7 +41,7 @@ describeLab("an exercise in the lab", (visit) => {
   test("the printed calls scroll on a phone, and pasting them logs the result without changing the score", async () => {
     const calls = page.getByRole("group", { name: "Calls that reproduce the failure" }).first();
     const stub = await readFile(file, "utf8");
-    await editor().fill(`${stub}\n${await calls.textContent()}\n`);
+    await fillEditor(editor(), `${stub}\n${await calls.textContent()}\n`);
     await check();
     await page.getByText("Console output").click();
     expect(await page.locator(".printed pre").textContent()).toContain("kind: 'promise'");
@@ -62,7 +63,7 @@ describeLab("an exercise in the lab", (visit) => {
   });
 
   test("a type error is shown with a link to its line", async () => {
-    await editor().fill(solution.replaceAll("promised !== null &&", ""));
+    await fillEditor(editor(), solution.replaceAll("promised !== null &&", ""));
     await check();
     const first = page.locator(".answer .type-error");
     await first.getByText("'null' is not assignable").waitFor();
@@ -74,7 +75,8 @@ describeLab("an exercise in the lab", (visit) => {
   });
 
   test("a correct solution passes, is saved, and can be compared with the reference", async () => {
-    await editor().fill(
+    await fillEditor(
+      editor(),
       solution.replace("const { promised, accepted } = state;", "const { accepted, promised } = state;"),
     );
     await check();
@@ -99,7 +101,7 @@ describeLab("an exercise in the lab", (visit) => {
     await editor().getByText("// from an editor").waitFor();
     await page.evaluate(() => Object.defineProperty(document, "hidden", { value: true }));
     await writeFile(file, "// from an editor again\n");
-    await editor().fill("// <b>typed</b> here\n");
+    await fillEditor(editor(), "// <b>typed</b> here\n");
     await page.getByLabel("The version on disk").getByText("from an editor again").waitFor();
     await page.getByRole("button", { name: "Keep mine" }).click();
     await page.getByText("Saved in").waitFor();

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page, Locator } from "playwright-core";
 import { startLab, type Lab } from "../../../src/programs/lab/server/index.ts";
-import { launchBrowser } from "../browser.ts";
+import { fillEditor, launchBrowser } from "../browser.ts";
 
 const fixtures = join(import.meta.dirname, "fixtures");
 
@@ -118,10 +118,7 @@ export class LessonOnPage {
     const editor = this.editor(id);
     // An editor far from the window is suspended soon after the page has opened, unless it has the focus.
     await editor.focus();
-    const active = editor.and(this.page.locator("[contenteditable=true]"));
-    // `fill` selects only in the DOM, where the editor may restore its own selection before the text arrives.
-    await active.press("ControlOrMeta+a");
-    await active.fill(text);
+    await fillEditor(editor.and(this.page.locator("[contenteditable=true]")), text);
   }
 
   /** Types key by key, in place of what is there. */

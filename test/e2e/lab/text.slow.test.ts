@@ -2,6 +2,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import type { Locator } from "playwright-core";
+import { fillEditor } from "../browser.ts";
 import { type LessonOnPage, focusIn } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
 
@@ -51,7 +52,7 @@ describeLab("a Markdown cell in the lab", (visit) => {
   test("can be added and deleted", async () => {
     await clickIn(lesson.cell("sum"), "Add a text cell below");
     const added = lesson.page.locator('.prose-cell[data-cell^="learner-"]');
-    await added.locator(".cm-content").fill("My *note*.");
+    await fillEditor(added.locator(".cm-content"), "My *note*.");
     await added.locator(".cm-content").press("Control+Enter");
     await added.locator("em", { hasText: "note" }).waitFor();
     await lesson.isSaved();

@@ -10,7 +10,7 @@ import { startWorkshop } from "../../../src/programs/workshop/index.ts";
 import { folderOfSuite } from "../../folders.ts";
 import { needs } from "../../needs.ts";
 import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
-import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
+import { fillEditor, launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
 import { program } from "../program.ts";
 import { StaticServer } from "./static-server.ts";
 
@@ -125,9 +125,10 @@ it(
     expect(first.name).toBe("Asha Rao - tickets.ts");
     expect(first.text).toMatch(/\n\/\/ Handed in: tickets, 0 of 3 points so far, by Asha Rao\n$/);
 
-    await page
-      .getByRole("textbox", { name: "Your solution" })
-      .fill("export const nextTicket = (all: number[]) => Math.max(0, ...all) + 1;");
+    await fillEditor(
+      page.getByRole("textbox", { name: "Your solution" }),
+      "export const nextTicket = (all: number[]) => Math.max(0, ...all) + 1;",
+    );
     const { name, text } = await fileAfter("File to hand in");
     expect(text).toContain("3 of 3 points");
     await page.getByText("All checks passed.").waitFor();

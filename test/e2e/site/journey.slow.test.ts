@@ -2,6 +2,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { fillEditor } from "../browser.ts";
 import { LessonOnPage } from "../lab/lab-page.ts";
 import { SiteVisit } from "./site-visit.ts";
 import { describeInBrowser } from "../lab/suite.ts";
@@ -33,7 +34,7 @@ describeInBrowser("a learner on the static site", {}, () => {
   test("passes an exercise", async () => {
     await page.locator(".lesson-exercises").getByRole("link", { name: "The acceptor" }).click();
     const editor = page.getByRole("textbox", { name: "Your solution" });
-    await editor.fill(await readFile(join(solutions, "acceptor/acceptor.ts"), "utf8"));
+    await fillEditor(editor, await readFile(join(solutions, "acceptor/acceptor.ts"), "utf8"));
     await editor.press("Control+Enter");
     await page.getByText("All checks passed.").waitFor();
   });

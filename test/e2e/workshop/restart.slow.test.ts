@@ -7,7 +7,7 @@ import Papa from "papaparse";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { joinLink } from "../../../src/programs/lab/shared/room-links.ts";
-import { afterRedraw, launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
+import { afterRedraw, fillEditor, launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
 import { program } from "../program.ts";
 import { needs } from "../../needs.ts";
 
@@ -229,10 +229,7 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
     const some = people.slice(0, 3);
     await Promise.all(
       some.map(async (page, nth) => {
-        await page
-          .locator(".cm-content")
-          .first()
-          .fill(nth === 0 ? right : counting);
+        await fillEditor(page.locator(".cm-content").first(), nth === 0 ? right : counting);
         await page.getByRole("button", { name: /^Check/ }).click();
         await page
           .getByText(nth === 0 ? "All checks passed" : "a solution that counts the tickets")

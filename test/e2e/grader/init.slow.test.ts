@@ -14,18 +14,19 @@ import { isProtectedSeed } from "../../../src/programs/grader/index.ts";
 import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
 import { gradescopeResults } from "../../programs/grader/published.ts";
 import { folderOfSuite } from "../../folders.ts";
+import { program } from "../program.ts";
 import { fromCourse } from "./class.ts";
 import { needs } from "../../needs.ts";
 
 const run = promisify(execFile);
 
 const root = folderOfSuite();
-/** The command as these tests run it, from the sources. */
+/** A folder for the PATH, with the command `paxoslab`. */
 const bin = join(root, "bin");
 
 beforeAll(async () => {
   await mkdir(bin);
-  const command = `exec "${process.execPath}" "${fromCourse("src/programs/cli/bin.ts")}" "$@"`;
+  const command = `exec "${process.execPath}" "${program}" "$@"`;
   await writeFile(join(bin, "paxoslab"), `#!/bin/sh\n${command}\n`, { mode: 0o755 });
 });
 

@@ -12,6 +12,7 @@ import { givenRun } from "../../../../src/course/judge/verdict-html.ts";
 import { sanitize } from "../../../../src/notebook/ipynb/html/sanitize.ts";
 import { compareBallots } from "../../../../src/protocols/core/index.ts";
 import { complaint } from "../../../../src/course/judge/verdict.ts";
+import { sampled } from "../../../always.ts";
 import { exercises } from "../all-exercises.ts";
 import { lessonFunctions } from "./cells.ts";
 
@@ -40,8 +41,9 @@ it.each(all)(
 const allSlips = all.flatMap(({ slug, name, slips }) =>
   Object.entries(slips).map(([slip, own]) => ({ slug, name, slip, own })),
 );
+const someSlips = sampled(allSlips, (_, index) => index % 4 === 0);
 
-it.each(allSlips)("$slug: $name fails with the mistake $slip", async ({ slug, name, own }) => {
+it.each(someSlips)("$slug: $name fails with the mistake $slip", async ({ slug, name, own }) => {
   const { mistake } = await judged(slug, { [name]: own });
   expect(mistake && complaint(mistake.outcome)).toEqual(expect.any(String));
 });

@@ -43,7 +43,8 @@ export function releasedLessonsRun(isChosen: (name: string) => boolean): void {
     const file = join(folder, "lesson.ipynb");
     await writeFile(file, execFileSync("git", ["show", `${release}:${path}`], { maxBuffer: 2 ** 26 }));
     const flags = release === withFacts ? ["--facts"] : [];
-    const { code, stderr } = await paxoslab("run", file, "--out", join(folder, "out"), ...flags);
+    const { code, stdout, stderr } = await paxoslab("run", file, "--out", join(folder, "out"), ...flags);
+    expect(stdout, stderr).toMatch(/cells? ran in /);
     const outdated = release === withFacts ? (outdatedFacts[path] ?? []) : [];
     expect(stderr.match(/(?<=, cell ")[^"]+(?=": The words )/g) ?? [], stderr).toEqual(outdated);
     expect(code, stderr).toBe(outdated.length === 0 ? 0 : 1);

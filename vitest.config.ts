@@ -65,7 +65,7 @@ const projects = (excluded: readonly string[]): TestProjectInlineConfiguration[]
       maxWorkers: 3,
       sequence: { groupOrder: 1 },
     },
-    { name: "campaign", include: [campaigns], exclude: [] },
+    { name: "campaign", server: { deps: { external: pureLayers } }, include: [campaigns], exclude: [] },
   ].map((test) => ({
     extends: true,
     test: { ...test, globalSetup: "test/build.ts", exclude: [...test.exclude, ...excluded] },

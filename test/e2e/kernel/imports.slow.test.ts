@@ -225,7 +225,7 @@ it("the type checker finds the types of a previously missing package once it is 
 it("a cell imports a package, with its types, that %npm installs in the same cell", async () => {
   await write(greeter("greeter"));
   expect(await errorOf("import { greet } from 'greeter'")).toMatch(/npm install greeter/);
-  const install = "%npm install ./greeter --offline --no-audit --no-fund";
+  const install = "%npm install ./greeter --offline --no-audit --no-fund --loglevel=notice";
   const { result, stdout } = await run(`${install}\nimport { greet } from "greeter"\ngreet("you")`);
   expect(stdout).toContain("added 1 package");
   expect(result).toBe("'hello you'");

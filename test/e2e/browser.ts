@@ -71,3 +71,22 @@ export async function fillEditor(editor: Locator, text: string): Promise<void> {
   await editor.press("ControlOrMeta+a");
   await editor.fill(text);
 }
+
+/** Delays the next matching request, or its response, until `release` is called, so that a test decides a race. */
+export async function holdNext(page: Page, part: "request" | "response", method: string, url: string) {
+  const held = Promise.withResolvers<void>();
+  const released = Promise.withResolvers<void>();
+  let isUsed = false;
+  await page.route(url, async (route) => {
+    if (isUsed || route.request().method() !== method) return route.fallback();
+    isUsed = true;
+    // Playwright sends this request itself, without the headers by which the lab recognises its own page.
+    const headers = { ...route.request().headers(), origin: new URL(page.url()).origin };
+    const response = part === "response" ? await route.fetch({ headers }) : null;
+    if (response?.ok() === false) held.reject(new Error(`${method} ${url}: status ${response.status()}`));
+    held.resolve();
+    await released.promise;
+    return response ? route.fulfill({ response }) : route.continue();
+  });
+  return { held: held.promise, release: released.resolve };
+}

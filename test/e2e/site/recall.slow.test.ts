@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { whyNoBrowser } from "../browser.ts";
+import { afterRedraw, holdNext, whyNoBrowser } from "../browser.ts";
 import { LabVisit, type LessonOnPage } from "../lab/lab-page.ts";
 import { SiteVisit } from "./site-visit.ts";
 import { needs } from "../../needs.ts";
@@ -41,7 +41,7 @@ const hosts: readonly (readonly [string, (notebooks: string) => Promise<Visit>])
   ["the static site", async (notebooks) => SiteVisit.begin(notebooks)],
 ];
 
-describe.each(hosts)("review questions on %s", needs(whyNoBrowser), (_, begin) => {
+describe.each(hosts)("review questions on %s", needs(whyNoBrowser), (host, begin) => {
   const notebooks = mkdtempSync(join(tmpdir(), "paxoslab-recall-"));
   let visit: Visit;
   let page: Page;
@@ -105,4 +105,18 @@ describe.each(hosts)("review questions on %s", needs(whyNoBrowser), (_, begin) =
     await reloadOnDate("2026-07-03");
     expect(await panel().count()).toBe(0);
   });
+
+  // The static site saves without a request that could be delayed.
+  if (host === "the lab")
+    test("“Not today” is confirmed only after it has been saved", async () => {
+      await reloadOnDate("2026-07-04");
+      const save = await holdNext(page, "request", "POST", "**/lab/api/recall");
+      await panel().getByRole("button", { name: "Not today" }).click();
+      await save.held;
+      await afterRedraw(page);
+      const confirmation = panel().getByText("These questions will be asked again tomorrow.");
+      expect(await confirmation.count()).toBe(0);
+      save.release();
+      await confirmation.waitFor();
+    });
 });

@@ -26,12 +26,14 @@ export function RecallPanel({ day, questions }: Props) {
   }, [index, end]);
 
   const note = (event: RecallNote) => {
-    pendingSave.current = host.noteRecall(event).catch(({ message }: Error) => {
+    const save = async () => host.noteRecall(event);
+    pendingSave.current = pendingSave.current.then(save).catch(({ message }: Error) => {
       setProblem(`This could not be saved, so you may be asked the same questions again. ${message}`);
     });
   };
-  const dismiss = () => {
+  const dismiss = async () => {
     note({ kind: "put away", day });
+    await pendingSave.current;
     setEnd("These questions will be asked again tomorrow.");
   };
   const isLast = index + 1 >= questions.length;
@@ -55,7 +57,7 @@ export function RecallPanel({ day, questions }: Props) {
             <span>
               {index + 1} of {questions.length}
             </span>
-            <Button onClick={dismiss}>Not today</Button>
+            <Button onClick={() => void dismiss()}>Not today</Button>
           </header>
           <p class="from">
             {review.title} · {review.section}

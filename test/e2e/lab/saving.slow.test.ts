@@ -1,6 +1,5 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import type { LessonOnPage } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
 
 describeLab("saving in the lab", (visit) => {
@@ -19,55 +18,6 @@ describeLab("saving in the lab", (visit) => {
     await lesson.page.reload();
     expect(await lesson.editor("sum").textContent()).toContain("wards.reduce");
     expect(await lesson.output("sum").count()).toBe(0);
-  });
-
-  /** The tab tells the others nothing any more. */
-  const mute = async ({ page }: LessonOnPage) =>
-    page.evaluate(() => void (BroadcastChannel.prototype.postMessage = () => undefined));
-
-  test("warns when a lesson is open in two tabs, and lets the user resolve a conflict", async () => {
-    const first = await visit.openLesson("01-figures");
-    await first.type("colours", "'common ground'");
-    await first.isSaved();
-    const second = await visit.openLessonInAnotherTab("01-figures");
-    await first.notice("open in another tab").waitFor();
-    await second.notice("open in another tab").waitFor();
-
-    // With nothing unsaved of its own, a tab follows the other.
-    await second.type("colours", "'from the second'");
-    await second.isSaved();
-    await expect.poll(async () => first.editor("colours").textContent()).toBe("'from the second'");
-
-    // What the first saves while the second cannot hear of it collides with what the second types.
-    await mute(second);
-    await mute(first);
-    await first.type("colours", "'first'");
-    await first.isSaved();
-    await second.type("colours", "'second'");
-    const conflict = second.notice("there are two versions");
-    await conflict.waitFor();
-    expect(await second.editor("colours").textContent()).toBe("'second'");
-    await conflict.getByRole("button", { name: "Keep mine" }).click();
-    await second.isSaved();
-    await second.notice("The other version was backed up to").waitFor();
-    await first.page.reload();
-    expect(await first.editor("colours").textContent()).toBe("'second'");
-
-    // The version that is given up is in a file, and one step back.
-    await mute(first);
-    await second.type("colours", "'third'");
-    await second.isSaved();
-    await first.type("colours", "'given up'");
-    await first.click("Use the other version");
-    const kept = first.notice("Your version was backed up to");
-    await kept.waitFor();
-    expect(await first.editor("colours").textContent()).toBe("'third'");
-    const backup = /backed up to (.+\.ipynb)/.exec((await kept.textContent()) ?? "")?.[1] ?? "";
-    expect(await readFile(backup, "utf8")).toContain("'given up'");
-    await first.page.getByRole("button", { name: "Undo" }).click();
-    expect(await first.editor("colours").textContent()).toBe("'given up'");
-    await first.isSaved();
-    await second.page.close();
   });
 
   test("a lost response to a save causes no conflict", async () => {

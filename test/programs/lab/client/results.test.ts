@@ -1,7 +1,13 @@
 import { beforeEach, expect, test } from "vitest";
-import { cellData, cellModel } from "../../../../src/programs/lab/client/model/cell.ts";
-import { recoverResults, writeResults } from "../../../../src/programs/lab/client/model/results.ts";
-import type { CodeCell, LessonCell, ProseCell } from "../../../../src/programs/lab/host/lessons.ts";
+import { cellData, cellModel, type CodeCellModel } from "../../../../src/programs/lab/client/model/cell.ts";
+import { differs } from "../../../../src/programs/lab/client/model/journal.ts";
+import {
+  adoptCopy,
+  recoverResults,
+  withUnsavedResults,
+  writeResults,
+} from "../../../../src/programs/lab/client/model/results.ts";
+import type { CodeCell, Lesson, LessonCell, ProseCell } from "../../../../src/programs/lab/host/lessons.ts";
 import { openBrowserStorage } from "./browser-storage.ts";
 
 const votes = (run: string | null, text = ""): CodeCell => ({
@@ -50,4 +56,34 @@ test("recoverResults restores an unsaved answer, but does not overwrite a saved 
 test("cellModel and cellData preserve the previous run of a running cell", () => {
   const cell = { ...votes("b", "113"), run: { requestId: "b", finished: false, before: votes("a").run! } };
   expect(cellData(cellModel(cell))).toEqual(cell);
+});
+
+const copyWith = (...cells: LessonCell[]) => ({ cells }) as unknown as Lesson;
+
+test("withUnsavedResults adds unsaved outputs, answers and read marks to the other copy's text", () => {
+  const here = [
+    votes("b", "114"),
+    { ...question({ choice: "Kurla", isSettled: true }), isRead: true as const },
+  ];
+  const saved = [votes("a", "113"), question()];
+  const edit = (cell: LessonCell) => ({ ...cell, source: "edited" });
+  const merged = withUnsavedResults(copyWith(...saved.map(edit)), here.map(cellModel), saved);
+  expect(merged.cells).toEqual(here.map(edit));
+});
+
+test("withUnsavedResults keeps the other copy's newer run", () => {
+  const [saved, other] = [votes("a", "113"), copyWith(votes("c", "115"))];
+  expect(withUnsavedResults(other, [cellModel(saved)], [saved])).toEqual(other);
+});
+
+test("adoptCopy leaves a queued cell in the queue", () => {
+  const cell = cellModel(votes(null)) as CodeCellModel;
+  cell.run.value = { kind: "queued" };
+  adoptCopy([cell], copyWith(votes("a", "113")));
+  expect(cell.run.value).toEqual({ kind: "queued" });
+});
+
+test("differs counts a change of a cell's kind as an edit", () => {
+  expect(differs([question()], [question()])).toBe(false);
+  expect(differs([question()], [{ ...question(), kind: "code" }])).toBe(true);
 });

@@ -77,6 +77,18 @@ describe("SolutionText", () => {
     expect(file.kept).toEqual([choice.kept]);
   });
 
+  test("ignores the response to a poll that a save has overtaken", async () => {
+    const solution = open(file);
+    const [stale, response] = [file.current, Promise.withResolvers<Solution>()];
+    file.solution = async () => response.promise;
+    const polling = solution.poll();
+    solution.edit("mine");
+    await solution.save();
+    response.resolve(stale);
+    await polling;
+    expect(solution.text.value).toBe("mine");
+  });
+
   test("saves edits made during a save", async () => {
     const solution = open(file);
     solution.edit("first");

@@ -51,10 +51,13 @@ export function textOf(cells: readonly CellModel[]): readonly CellText[] {
   return cells.map(({ id, kind, source }) => ({ id, kind, source: source.peek() }));
 }
 
-/** Whether two cell lists differ in their ids, sources or order. */
+/** Whether two cell lists differ in their ids, kinds, sources or order. */
 export function differs(stored: readonly CellText[], cells: readonly CellText[]): boolean {
   if (stored.length !== cells.length) return true;
-  return stored.some(({ id, source }, index) => cells[index]?.id !== id || cells[index].source !== source);
+  return stored.some(
+    ({ id, kind, source }, index) =>
+      cells[index]?.id !== id || cells[index].kind !== kind || cells[index].source !== source,
+  );
 }
 
 /**

@@ -59,6 +59,8 @@ export class LessonModel {
   readonly #closed = new AbortController();
   /** The summary of a lesson update, until it has been shown. */
   #updateNotice: string | null;
+  /** Counts the saves that other tabs have announced. */
+  #otherSaves = 0;
   readonly #staleness = new Staleness(() => this.codeCells);
 
   constructor(host: PageHost, lesson: Lesson) {
@@ -69,12 +71,13 @@ export class LessonModel {
     this.hasHinglish = lesson.cells.some((cell) => cell.kind === "markdown" && cell.hinglish !== undefined);
     const cells = () => this.cells.peek();
     this.cells.value = lesson.cells.map(cellModel);
-    this.tabs = new Tabs(lesson.slug, (revision) => void this.#otherSaved(revision));
+    this.tabs = new Tabs(lesson.slug, () => void this.#followOtherTab());
     this.saver = new Saver(host, lesson, {
       cells,
-      saved: (revision) => this.tabs.saved(revision),
+      saved: () => this.tabs.saved(),
       kept: (backup) => this.#reportBackup(backup),
       savedElsewhere: (current) => mergeResults(cells(), current),
+      editedElsewhere: (merged) => this.#show(merged),
     });
     this.runner = new Runner((listener) => host.kernel(lesson.slug, listener), {
       cells,
@@ -294,11 +297,26 @@ export class LessonModel {
     this.#updateNotice = null;
   }
 
-  /** Loads what another tab has saved, unless this tab has unsaved changes. */
-  async #otherSaved(revision?: string): Promise<void> {
-    if (this.saver.isDirty || (revision !== undefined && this.saver.revision === revision)) return;
-    const lesson = await this.#host.lesson(this.slug);
-    if (this.saver.isDirty) return;
+  /** Loads what another tab has saved, once this tab has no unsaved changes. A later call supersedes this one. */
+  async #followOtherTab(): Promise<void> {
+    const call = ++this.#otherSaves;
+    const isSuperseded = () => call !== this.#otherSaves || this.#closed.signal.aborted;
+    await this.saver.whenSaved();
+    if (isSuperseded()) return;
+    const { revision } = this.saver;
+    try {
+      const lesson = await this.#host.lesson(this.slug);
+      if (isSuperseded() || lesson.revision === this.saver.revision) return;
+      // This tab has changed in the meantime, so the response may be out of date.
+      if (this.saver.isDirty || this.saver.revision !== revision) return await this.#followOtherTab();
+      this.#show(lesson);
+      this.saver.adopt(lesson);
+    } catch (error) {
+      this.message.value = `The changes from another tab could not be loaded: ${(error as Error).message}`;
+    }
+  }
+
+  #show(lesson: Lesson): void {
     const current = this.cells.peek();
     const cells = adoptCopy(current, lesson);
     if (cells.length !== current.length || cells.some((cell, index) => cell !== current[index])) {
@@ -306,7 +324,6 @@ export class LessonModel {
       this.edits.forget();
     }
     this.#staleness.scheduleUpdate();
-    this.saver.adopt(lesson);
   }
 }
 

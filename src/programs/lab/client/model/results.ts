@@ -1,7 +1,7 @@
 import type { LessonCell, ProseCell, Lesson } from "../../host/lessons.ts";
 import { array, custom, nullable, object, string } from "valibot";
 import { removeStored, loadJson, storeString } from "./browser-store.ts";
-import { cellData, showResult, type CellModel, cellModel, lessonTextOf } from "./cell.ts";
+import { cellData, showResult, type CellModel, cellModel, isPending, lessonTextOf } from "./cell.ts";
 
 /**
  * A cell's outputs or answer, kept in `localStorage` until the host has saved it, so that it survives a reload right
@@ -22,15 +22,20 @@ const maxStoredCharacters = 2_000_000;
 
 const keyOf = (slug: string): string => `paxoslab:results:${slug}`;
 
+function unsavedResults(cells: readonly CellModel[], saved: readonly LessonCell[]): readonly StoredResult[] {
+  const before = new Map(saved.map((cell) => [cell.id, cell]));
+  return cells.map(cellData).flatMap((cell) => {
+    const had = before.get(cell.id);
+    return hasUnsavedResult(cell, had) ? [{ cell, runBefore: runOf(had) }] : [];
+  });
+}
+
 /** @param saved the cells as the host last stored them. */
 export function writeResults(slug: string, cells: readonly CellModel[], saved: readonly LessonCell[]): void {
-  const before = new Map(saved.map((cell) => [cell.id, cell]));
   const texts: string[] = [];
   let size = 0;
-  for (const model of cells) {
-    const [cell, had] = [cellData(model), before.get(model.id)];
-    if (!hasUnsavedResult(cell, had)) continue;
-    const text = JSON.stringify({ cell, runBefore: runOf(had) } satisfies StoredResult);
+  for (const result of unsavedResults(cells, saved)) {
+    const text = JSON.stringify(result);
     if (size + text.length > maxStoredCharacters) continue;
     size += text.length;
     texts.push(text);
@@ -52,7 +57,27 @@ export function recoverResults(
   cells: readonly CellModel[],
   saved: readonly LessonCell[],
 ): boolean {
-  const results: readonly StoredResult[] = loadJson(keyOf(slug), schema) ?? [];
+  const hasAny = applyResults(loadJson(keyOf(slug), schema) ?? [], cells, saved);
+  if (!hasAny) dropResults(slug);
+  return hasAny;
+}
+
+/** Adds to another copy of the lesson the results that these cells have gained since they were `saved`. */
+export function withUnsavedResults(
+  copy: Lesson,
+  cells: readonly CellModel[],
+  saved: readonly LessonCell[],
+): Lesson {
+  const merged = copy.cells.map(cellModel);
+  applyResults(unsavedResults(cells, saved), merged, copy.cells);
+  return { ...copy, cells: merged.map((cell, index) => ({ ...copy.cells[index], ...cellData(cell) })) };
+}
+
+function applyResults(
+  results: readonly StoredResult[],
+  cells: readonly CellModel[],
+  saved: readonly LessonCell[],
+): boolean {
   const now = new Map(saved.map((cell) => [cell.id, cell]));
   const models = new Map(cells.map((cell) => [cell.id, cell]));
   let hasAny = false;
@@ -67,7 +92,6 @@ export function recoverResults(
     } else if (model && model.kind !== "code" && cell.kind !== "code") mergeStudyState(model, cell);
     hasAny = true;
   }
-  if (!hasAny) dropResults(slug);
   return hasAny;
 }
 
@@ -128,7 +152,7 @@ export function adoptCopy(models: readonly CellModel[], copy: Lesson): readonly 
     }
     if (cell.kind === "code" && theirs.kind === "code") {
       cell.gameAnswers.value = theirs.gameAnswers;
-      if (cell.run.peek().kind !== "running") showResult(cell, theirs);
+      if (!isPending(cell)) showResult(cell, theirs);
     }
     return cell;
   });
@@ -144,7 +168,7 @@ export function mergeResults(models: readonly CellModel[], copy: Lesson): void {
       if (other && other.kind !== "code") mergeStudyState(cell, other);
       continue;
     }
-    if (other?.kind !== "code" || cell.run.peek().kind === "running") continue;
+    if (other?.kind !== "code" || isPending(cell)) continue;
     cell.gameAnswers.value ??= other.gameAnswers;
     if ((other.executionCount ?? 0) > (cell.executionCount.peek() ?? 0)) showResult(cell, other);
   }

@@ -4,7 +4,8 @@
  * Each save carries the revision that it is based on, and the host rejects a stale one. A rejection does not always
  * mean that another tab has edited the lesson. For example, this page saves on revision r1, the host stores r2, and the
  * response is lost, so the retry on r1 is rejected. The stored text is one that this page sent, so the saver adopts r2
- * and saves again. The learner is only asked to choose if the stored text is unknown to this page.
+ * and saves again. If the stored text is unknown but this page has changed no text, say because the learner only read
+ * a section here, the page takes that text. The learner is only asked to choose if both sides have changed the text.
  *
  * Invariant: the journal is only discarded once the host has all changes, or the page adopts the host's version.
  */
@@ -14,7 +15,7 @@ import type { PageHost } from "../../host/host.ts";
 import type { Lesson, LessonCell } from "../../host/lessons.ts";
 import { cellData, type CellModel } from "./cell.ts";
 import { differs, dropJournal, textOf, writeJournal, type CellText } from "./journal.ts";
-import { dropResults, writeResults } from "./results.ts";
+import { dropResults, withUnsavedResults, writeResults } from "./results.ts";
 
 export type SaveState<Saved = Lesson> =
   | { readonly kind: "saved" | "unsaved" | "saving" }
@@ -36,12 +37,14 @@ const maxUnacknowledged = 8;
 
 export interface SaverOptions {
   readonly cells: () => readonly CellModel[];
-  /** Called with each revision that this page has saved. */
-  readonly saved: (revision: string) => void;
+  /** Called after each successful save. */
+  readonly saved: () => void;
   /** Called with the backup's path if a save made one. */
   readonly kept: (backup: string) => void;
   /** Called when the host has a newer revision with text that this page knows, so that only outputs and answers can differ. */
   readonly savedElsewhere: (current: Lesson) => void;
+  /** Called when only the host's text has changed, with its version plus this page's unsaved outputs and answers. */
+  readonly editedElsewhere: (merged: Lesson) => void;
 }
 
 export class Saver {
@@ -72,6 +75,15 @@ export class Saver {
 
   get isDirty(): boolean {
     return this.state.peek().kind !== "saved";
+  }
+
+  /** Resolves as soon as the page has no unsaved changes. */
+  async whenSaved(): Promise<void> {
+    let unsubscribe: (() => void) | undefined;
+    await new Promise<void>((resolve) => {
+      unsubscribe = this.state.subscribe(({ kind }) => kind === "saved" && resolve());
+    });
+    unsubscribe?.();
   }
 
   mayHaveSent(text: readonly CellText[]): void {
@@ -126,7 +138,7 @@ export class Saver {
       this.#unacknowledged = [];
       this.#base = cells;
       this.revision = outcome.revision;
-      this.#options.saved(outcome.revision);
+      this.#options.saved();
       if (outcome.backup !== null) this.#options.kept(outcome.backup);
       this.state.value = { kind: changes === this.#changes ? "saved" : "unsaved" };
       if (changes === this.#changes) this.#clearJournal();
@@ -138,13 +150,17 @@ export class Saver {
     }
   }
 
-  /** Handles a rejected save. It is only a real conflict if the stored text is unknown to this page. */
+  /** Handles a rejected save. It is only a real conflict if some text would be lost. */
   async #handleConflict(current: Lesson): Promise<void> {
     const known = [this.#base, ...this.#unacknowledged];
     this.#unacknowledged = [];
     this.state.value = { kind: "conflict", current };
-    if (known.every((text) => differs(text, current.cells))) return;
-    this.#options.savedElsewhere(current);
+    const cells = this.#options.cells();
+    // Without a revision, the working copy is gone, and this page may have the only text that is left of it.
+    const hasOwnText = current.revision === null || differs(this.#base, textOf(cells));
+    if (known.some((text) => !differs(text, current.cells))) this.#options.savedElsewhere(current);
+    else if (hasOwnText) return;
+    else this.#options.editedElsewhere(withUnsavedResults(current, cells, this.#base));
     await this.keepMine();
   }
 

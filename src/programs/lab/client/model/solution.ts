@@ -64,9 +64,10 @@ export class SolutionText {
   /** Polls the host for external edits. */
   async poll(): Promise<void> {
     if (this.#saving) return;
+    const revision = this.#revision;
     const current = await this.#host.solution(this.#slug);
-    // A save may have started in the meantime, and its response will be more recent.
-    if (this.#saving || current.revision === this.#revision) return;
+    // A save that has started or finished in the meantime is more recent than this response.
+    if (this.#saving || this.#revision !== revision || current.revision === revision) return;
     const { kind } = this.state.peek();
     if (kind === "saved" || current.text === this.text.peek()) this.#adopt(current);
     else this.state.value = { kind: "conflict", current };

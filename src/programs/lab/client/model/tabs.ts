@@ -1,8 +1,7 @@
 import { signal } from "@preact/signals";
 
 type TabMessage =
-  | { readonly kind: "hello" | "here" | "bye"; readonly tab: string }
-  | { readonly kind: "saved"; readonly tab: string; readonly revision: string }
+  | { readonly kind: "hello" | "here" | "saved" | "bye"; readonly tab: string }
   | { readonly kind: "brought" };
 
 const channelOf = (slug: string): BroadcastChannel => new BroadcastChannel(`paxoslab:${slug}`);
@@ -28,8 +27,8 @@ export class Tabs {
   readonly #me = String(crypto.getRandomValues(new Uint32Array(1))[0]);
   readonly #channel: BroadcastChannel;
 
-  /** @param otherSaved called when another tab has saved or imported the lesson, with the new revision if it is known. */
-  constructor(slug: string, otherSaved: (revision?: string) => void) {
+  /** @param otherSaved called when another tab has saved or imported the lesson. */
+  constructor(slug: string, otherSaved: () => void) {
     this.#channel = channelOf(slug);
     this.#channel.addEventListener("message", (event: MessageEvent<TabMessage>) => {
       const message = event.data;
@@ -37,14 +36,14 @@ export class Tabs {
       if (message.kind === "bye") return this.#forget(message.tab);
       this.others.value = new Set([...this.others.peek(), message.tab]);
       if (message.kind === "hello") this.#broadcast({ kind: "here", tab: this.#me });
-      if (message.kind === "saved") otherSaved(message.revision);
+      if (message.kind === "saved") otherSaved();
     });
     addEventListener("pagehide", this.close);
     this.#broadcast({ kind: "hello", tab: this.#me });
   }
 
-  saved(revision: string): void {
-    this.#broadcast({ kind: "saved", tab: this.#me, revision });
+  saved(): void {
+    this.#broadcast({ kind: "saved", tab: this.#me });
   }
 
   readonly close = (): void => {

@@ -58,7 +58,13 @@ test("cellModel and cellData preserve the previous run of a running cell", () =>
   expect(cellData(cellModel(cell))).toEqual(cell);
 });
 
-const copyWith = (...cells: LessonCell[]) => ({ cells }) as unknown as Lesson;
+const copyWith = (...cells: LessonCell[]): Lesson => ({
+  slug: "01",
+  title: "Votes",
+  cells,
+  revision: "r2",
+  lessonChanged: false,
+});
 
 test("withUnsavedResults adds unsaved outputs, answers and read marks to the other copy's text", () => {
   const here = [

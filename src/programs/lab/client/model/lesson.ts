@@ -25,6 +25,7 @@ import { recoverResults, adoptCopy, mergeResults } from "./results.ts";
 import { Runner } from "./runner.ts";
 import { Saver } from "./saver.ts";
 import { Tabs } from "./tabs.ts";
+import { until } from "./until.ts";
 
 /** Unsaved text from an earlier visit, and the path of its backup. */
 interface UnsavedText {
@@ -59,8 +60,8 @@ export class LessonModel {
   readonly #closed = new AbortController();
   /** The summary of a lesson update, until it has been shown. */
   #updateNotice: string | null;
-  /** Counts the saves that other tabs have announced. */
-  #otherSaves = 0;
+  /** Counts the calls of `#followOtherTab`, so that only the latest takes effect. */
+  #followCalls = 0;
   readonly #staleness = new Staleness(() => this.codeCells);
 
   constructor(host: PageHost, lesson: Lesson) {
@@ -299,9 +300,9 @@ export class LessonModel {
 
   /** Loads what another tab has saved, once this tab has no unsaved changes. A later call supersedes this one. */
   async #followOtherTab(): Promise<void> {
-    const call = ++this.#otherSaves;
-    const isSuperseded = () => call !== this.#otherSaves || this.#closed.signal.aborted;
-    await this.saver.whenSaved();
+    const call = ++this.#followCalls;
+    const isSuperseded = () => call !== this.#followCalls || this.#closed.signal.aborted;
+    await until(this.saver.state, ({ kind }) => kind === "saved");
     if (isSuperseded()) return;
     const { revision } = this.saver;
     try {

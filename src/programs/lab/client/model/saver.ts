@@ -77,15 +77,6 @@ export class Saver {
     return this.state.peek().kind !== "saved";
   }
 
-  /** Resolves as soon as the page has no unsaved changes. */
-  async whenSaved(): Promise<void> {
-    let unsubscribe: (() => void) | undefined;
-    await new Promise<void>((resolve) => {
-      unsubscribe = this.state.subscribe(({ kind }) => kind === "saved" && resolve());
-    });
-    unsubscribe?.();
-  }
-
   mayHaveSent(text: readonly CellText[]): void {
     this.#unacknowledged = [...this.#unacknowledged, text].slice(-maxUnacknowledged);
   }

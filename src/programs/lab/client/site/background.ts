@@ -1,5 +1,6 @@
 import { computed, signal, effect } from "@preact/signals";
 import type { KernelListener } from "../../host/kernel.ts";
+import { until } from "../model/until.ts";
 import { whenIdle } from "../ui/hooks.ts";
 import { homeUrl } from "../address.ts";
 import { showInCorner } from "../ui/corner-notice.ts";
@@ -12,12 +13,7 @@ const isComputing = computed(() => busyCount.value > 0);
 
 /** Resolves when no cell or check is running. */
 export async function whenNotComputing(): Promise<void> {
-  if (!isComputing.peek()) return;
-  await new Promise<void>((resolve) => {
-    const stop = isComputing.subscribe((isBusy) => {
-      if (!isBusy) queueMicrotask(() => (stop(), resolve()));
-    });
-  });
+  await until(isComputing, (isBusy) => !isBusy);
 }
 
 /** Runs a check, counting it as foreground work. */

@@ -1,6 +1,7 @@
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
+import { globIn } from "../glob.ts";
 import { sourceOf } from "../source-of.ts";
 import { parse, results } from "./calls.ts";
 
@@ -8,7 +9,7 @@ import { parse, results } from "./calls.ts";
  * Calls that programs written for a release may make give what they gave, or say why not. `record.ts` has noted them. Each function
  * of a release that takes one argument is called by `map`, which passes an index and the array after it.
  */
-const sections = globSync(join(import.meta.dirname, "calls/*.txt")).flatMap((file) =>
+const sections = globIn(import.meta.dirname, "calls/*.txt").flatMap((file) =>
   parse(readFileSync(file, "utf8")),
 );
 

@@ -1,7 +1,7 @@
 /** Opens the formats that f1643c5e was the first release to store. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Playback } from "../../src/course/figures/index.ts";
 import { loadExercise } from "../../src/course/judge/index.ts";
 import { ownSpec } from "../../src/notebook/kernel/client/index.ts";
@@ -18,79 +18,98 @@ import { needs, whyNoHistory } from "../needs.ts";
 import { writeReleased } from "./month/course.ts";
 import { unpackSamples } from "./samples.ts";
 
-let samples: string;
-let work: string;
-beforeEach(async () => {
-  samples = folderOfTest();
-  work = join(samples, "learner");
-  await unpackSamples("f1643c5e", samples);
-});
-afterEach(() => void vi.unstubAllEnvs());
-
 const foldersIn = (folder: string) => ({ work: folder, exercises: join(folder, "exercises") });
 const textOf = (...path: string[]): string => readFileSync(join(...path), "utf8");
 
-it("a saved failure is replayed by its stage", async () => {
-  vi.stubEnv("PAXOSLAB_EXERCISES", foldersIn(work).exercises);
-  const checked = await checkFile("kv-server", join(work, "exercises/kv-server/kv-server.ts"), { work });
-  expect(checkedText(checked)).toMatch(/The saved run of “.*” was replayed first, and still fails/);
-});
-
-it("course files and saved failures can name every check and stage as that release did", async () => {
-  const checks = JSON.parse(textOf(samples, "checks.json")) as Record<string, string[]>;
-  for (const [slug, names] of Object.entries(checks)) {
-    const { stageNames } = await loadExercise(slug);
-    for (const name of names) {
-      expect(() => weigherFor(slug, new Map([[name, 1]]))).not.toThrow();
-      if (stageNames) expect([...stageNames.keys()]).toContain(name.replaceAll(" ", "-"));
-    }
-  }
-});
-
-it(
-  "a game's moves are restored after its text has been corrected",
-  needs(whyNoHistory("f1643c5e")),
-  async () => {
-    // Today's lesson no longer has the game that the sample played.
-    const [name, released] = ["02-single-decree", folderOfTest()];
-    await writeReleased("f1643c5e", released);
-    const corrected = textOf(released, `${name}.ipynb`).replaceAll("Vote for the drains", "Vote for drains");
-    const course = writeFiles(folderOfTest(), { [`${name}.ipynb`]: corrected });
-    const { cells } = await new WorkingCopies(new CopiesOnDisk(work), new Catalogue(course)).calls.lesson(
-      name,
-    );
-    const cell = cells.find(({ id }) => id === "by-hand-late");
-    if (cell?.kind !== "code" || !("data" in cell.outputs[0]!)) throw new Error("The cell has no game.");
-    const game = JSON.parse(/json">([^<]*)/.exec(String(cell.outputs[0].data["text/html"]))![1]!) as Playback;
-    const { id, fromStored } = gameCodec(game);
-    const choices = choicesFrom(game, fromStored(cell.gameAnswers![id]!));
-    expect(answersIn(game, walkThrough(game, choices), choices).map(({ chosen }) => chosen.choice)).toEqual([
-      "Promise ballot 1:2 to Andheri too",
-      "Vote for drains: Bandra had my promise",
-    ]);
+const recordings = [
+  {
+    release: "f1643c5e",
+    gameCell: "by-hand-late",
+    rewording: ["Vote for the drains", "Vote for drains"],
+    answers: ["Promise ballot 1:2 to Andheri too", "Vote for drains: Bandra had my promise"],
   },
-);
+  {
+    release: "28cd3314",
+    gameCell: "by-hand-witness",
+    rewording: ["Vote again", "Accept again"],
+    answers: ["Promise, and report my vote at 1:0", "Accept again: this is a different ballot"],
+  },
+] as const;
 
-it("JupyterLab's copy is kept if it was edited, and gets its figures otherwise", async () => {
-  const edited = textOf(work, "notebooks/00-welcome.ipynb");
-  await copyCourse({ ...foldersIn(work), kernel: ownSpec() });
-  expect(textOf(work, "notebooks/00-welcome.ipynb")).toBe(edited);
-  expect(textOf(work, "notebooks/01-bmc-meeting.ipynb")).toContain("image/png");
-});
+describe.each(recordings)("from release $release", ({ release, gameCell, rewording, answers }) => {
+  let samples: string;
+  let work: string;
+  beforeEach(async () => {
+    samples = folderOfTest();
+    work = join(samples, "learner");
+    await unpackSamples(release, samples);
+  });
+  afterEach(() => void vi.unstubAllEnvs());
 
-it("a work file carries the saved failure and JupyterLab's edited copy, and backs up what they replace", async () => {
-  const { text, problems } = await saveWork(foldersIn(work));
-  const other = writeFiles(folderOfTest(), { "failures/kv-server.json": "mine" });
-  await copyCourse({ ...foldersIn(other), kernel: ownSpec() });
-  writeFileSync(join(other, "notebooks/00-welcome.ipynb"), "my lesson");
-  const opened = await openWork(foldersIn(other), text);
+  it("a saved failure is replayed by its stage", async () => {
+    vi.stubEnv("PAXOSLAB_EXERCISES", foldersIn(work).exercises);
+    const checked = await checkFile("kv-server", join(work, "exercises/kv-server/kv-server.ts"), { work });
+    expect(checkedText(checked)).toMatch(/The saved run of “.*” was replayed first, and still fails/);
+  });
 
-  const carried = ["failures/kv-server.json", "notebooks/00-welcome.ipynb"];
-  expect([...problems, ...opened.problems]).toEqual([]);
-  expect(opened.changed.filter((path) => /^(?:failures|notebooks)/.test(path))).toEqual(carried);
-  for (const path of carried) expect(textOf(other, path)).toBe(textOf(work, path));
-  expect(textOf(other, "failures/kv-server.attempt-1.json")).toBe("mine");
-  expect(readdirSync(join(other, "backups")).map((name) => textOf(other, "backups", name))).toEqual([
-    "my lesson",
-  ]);
+  it("course files and saved failures can name every check and stage as that release did", async () => {
+    const checks = JSON.parse(textOf(samples, "checks.json")) as Record<string, string[]>;
+    for (const [slug, names] of Object.entries(checks)) {
+      const { stageNames } = await loadExercise(slug);
+      for (const name of names) {
+        expect(() => weigherFor(slug, new Map([[name, 1]]))).not.toThrow();
+        if (stageNames) expect([...stageNames.keys()]).toContain(name.replaceAll(" ", "-"));
+      }
+    }
+  });
+
+  it(
+    "a game's moves are restored after its text has been corrected",
+    needs(whyNoHistory(release)),
+    async () => {
+      // Today's lesson may no longer have the game that the sample played.
+      const [name, released] = ["02-single-decree", folderOfTest()];
+      await writeReleased(release, released);
+      const [before, after] = rewording;
+      const corrected = textOf(released, `${name}.ipynb`).replaceAll(before, after);
+      const course = writeFiles(folderOfTest(), { [`${name}.ipynb`]: corrected });
+      const { cells } = await new WorkingCopies(new CopiesOnDisk(work), new Catalogue(course)).calls.lesson(
+        name,
+      );
+      const cell = cells.find(({ id }) => id === gameCell);
+      if (cell?.kind !== "code" || !("data" in cell.outputs[0]!)) throw new Error("The cell has no game.");
+      const game = JSON.parse(
+        /json">([^<]*)/.exec(String(cell.outputs[0].data["text/html"]))![1]!,
+      ) as Playback;
+      const { id, fromStored } = gameCodec(game);
+      const choices = choicesFrom(game, fromStored(cell.gameAnswers![id]!));
+      expect(answersIn(game, walkThrough(game, choices), choices).map(({ chosen }) => chosen.choice)).toEqual(
+        answers,
+      );
+    },
+  );
+
+  it("JupyterLab's copy is kept if it was edited, and gets its figures otherwise", async () => {
+    const edited = textOf(work, "notebooks/00-welcome.ipynb");
+    await copyCourse({ ...foldersIn(work), kernel: ownSpec() });
+    expect(textOf(work, "notebooks/00-welcome.ipynb")).toBe(edited);
+    expect(textOf(work, "notebooks/01-bmc-meeting.ipynb")).toContain("image/png");
+  });
+
+  it("a work file carries the saved failure and JupyterLab's edited copy, and backs up what they replace", async () => {
+    const { text, problems } = await saveWork(foldersIn(work));
+    const other = writeFiles(folderOfTest(), { "failures/kv-server.json": "mine" });
+    await copyCourse({ ...foldersIn(other), kernel: ownSpec() });
+    writeFileSync(join(other, "notebooks/00-welcome.ipynb"), "my lesson");
+    const opened = await openWork(foldersIn(other), text);
+
+    const carried = ["failures/kv-server.json", "notebooks/00-welcome.ipynb"];
+    expect([...problems, ...opened.problems]).toEqual([]);
+    expect(opened.changed.filter((path) => /^(?:failures|notebooks)/.test(path))).toEqual(carried);
+    for (const path of carried) expect(textOf(other, path)).toBe(textOf(work, path));
+    expect(textOf(other, "failures/kv-server.attempt-1.json")).toBe("mine");
+    expect(readdirSync(join(other, "backups")).map((name) => textOf(other, "backups", name))).toEqual([
+      "my lesson",
+    ]);
+  });
 });

@@ -1,6 +1,6 @@
 /** Keeps one sample of each format that a release stores, written by that release's own code. */
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Game } from "../../src/course/evening/evening.ts";
 import { gameKinds, presses, type Press } from "../../src/course/evening/moves.ts";
@@ -9,8 +9,10 @@ import type * as HandIn from "../../src/programs/grader/intake/hand-in.ts";
 import { createRandom, nodes } from "../../src/protocols/core/index.ts";
 import { launchBrowser } from "../e2e/browser.ts";
 import { outcomeOf } from "./evening-outcome.ts";
+import type * as Month from "./month/outcome.ts";
 import { run, type Place } from "./outputs/commands.ts";
 import { clientOf, served, workshopIn } from "./outputs/servers.ts";
+import { recordBrowser } from "./record-browser.ts";
 import { packSamples } from "./samples.ts";
 
 /** What `observeOutputs` and the functions below leave in their folder. */
@@ -33,6 +35,9 @@ const samples = [
   "evening-room/room.sqlite",
   "schedule.json",
   "checks.json",
+  "browser.json",
+  "updated",
+  "learner/progress.json",
   "learner/failures/kv-server.json",
   "learner/exercises/kv-server/kv-server.ts",
   "learner/02-single-decree.ipynb",
@@ -72,7 +77,8 @@ export async function recordSamples(release: string, root: string, folder: strin
   await run(place, "verify register-paxos --max-states 300 --save-search paxos.search");
   await playInRoom(place);
   await failProject(place);
-  await loseGame(place);
+  await useLab(place);
+  await updateLesson(root, folder);
   await editInJupyterLab(place);
   // The work folder has a link to the installed package.
   const filter = (path: string): boolean => !path.endsWith("node_modules");
@@ -136,7 +142,7 @@ async function failProject(place: Place): Promise<void> {
 }
 
 /** Only the lab's page records the moves of a game. A lost game is the harder case, because its cell has not run. */
-async function loseGame(place: Place): Promise<void> {
+async function useLab(place: Place): Promise<void> {
   await using lab = await served(
     place,
     "lab --no-open --port 0 --work learner",
@@ -150,6 +156,18 @@ async function loseGame(place: Place): Promise<void> {
   await game.getByRole("button", { name: "Promise, and report my vote" }).click();
   await game.getByRole("button", { name: "Vote again" }).click();
   await page.waitForResponse((response) => /"gameAnswers":[^\]]*,/.test(response.request().postData() ?? ""));
+  await recordBrowser(page, place.folder);
+}
+
+/** Only an update marks sections as completed, and leaves a backup with errors whose errata have been seen. */
+async function updateLesson(root: string, folder: string): Promise<void> {
+  const url = pathToFileURL(join(root, "test/released/month/outcome.ts")).href;
+  const { lessonsIn, monthWith, todaysLessons, update } = (await import(url)) as typeof Month;
+  const work = join(folder, "month/work");
+  await monthWith("f1643c5e", dirname(work));
+  await update(await lessonsIn(todaysLessons), work);
+  for (const file of globSync("**/12-*", { cwd: work }))
+    cpSync(join(work, file), join(folder, "updated", file));
 }
 
 /** Adds a note to the copy of lesson 00, and leaves that of lesson 01 as it was handed out. */

@@ -8,11 +8,12 @@
  * Samples that exist are kept. Without a folder, it only records what the sources give for calls that have no result yet.
  */
 import { execFileSync } from "node:child_process";
-import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import ts from "typescript-5";
+import { globIn } from "../glob.ts";
 import { format, parse, results, type Call } from "./calls.ts";
 import { observeOutputs, recordOutputs } from "./outputs/observe.ts";
 import { recordSamples } from "./record-samples.ts";
@@ -84,7 +85,7 @@ function noted(call: Call, result: string): Call {
     : { ...call, before: { ...before, [release]: result } };
 }
 
-for (const file of globSync(join(here, "calls/*.txt"))) {
+for (const file of globIn(here, "calls/*.txt")) {
   const sections = parse(readFileSync(file, "utf8"));
   for (const section of sections) {
     const given = await results(section, modules);
@@ -109,7 +110,7 @@ if (folder !== undefined) {
   const scratch = mkdtempSync(join(tmpdir(), "release-"));
   recordOutputs(release, await observeOutputs(root, scratch));
   // Earlier releases lack several of the formats.
-  const hasAllFormats = existsSync(join(root, "src/course/projects"));
+  const hasAllFormats = existsSync(join(root, "src/course/board"));
   if (hasAllFormats && !hasSamples(release)) await recordSamples(release, root, scratch);
   rmSync(scratch, { recursive: true });
 }

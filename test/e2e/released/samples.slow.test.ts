@@ -8,7 +8,7 @@ import { clientOf, labIn, workshopIn } from "../../released/outputs/servers.ts";
 import { unpackSamples } from "../../released/samples.ts";
 import { program } from "../program.ts";
 
-describe.each(["01e32498", "f1643c5e"])("files saved by release %s", (release) => {
+describe.each(["01e32498", "f1643c5e", "28cd3314"])("files saved by release %s", (release) => {
   const place = { program, folder: folderOfSuite() };
   const textOf = (file: string): string => readFileSync(join(place.folder, file), "utf8");
 

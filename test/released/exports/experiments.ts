@@ -62,6 +62,7 @@ export {
   reads,
   reconfiguration,
   relatives,
+  runSweep,
   saturation,
   seedsNeeded,
   stickiness,

@@ -1,6 +1,7 @@
 export {
   type Ending,
   type Fact,
+  type KeyMoment,
   type Letter,
   type Moment,
   type Move,

@@ -3,8 +3,16 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { packageRoot } from "../../../src/programs/study/package-root.ts";
 
+/** The releases in which running a cell counted as progress. */
+export const withoutProgressFormat: readonly [string, ...string[]] = [
+  "d8b131c4",
+  "a66399b5",
+  "01e32498",
+  "f1643c5e",
+];
+
 /** The commits of which learners have copies of lessons. */
-export const releases = ["d8b131c4", "a66399b5", "01e32498", "f1643c5e"] as const;
+export const releases = [...withoutProgressFormat, "28cd3314"] as const;
 
 const git = (...args: readonly string[]): string =>
   execFileSync("git", args, {

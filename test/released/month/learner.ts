@@ -66,7 +66,7 @@ function deedsIn(
   });
 }
 
-/** Makes a copy that today's code has saved look like one of a release, in which running a cell counted as progress. */
+/** Makes a copy that today's code has saved look like one of an early release, in which running a cell counted as progress. */
 async function removeProgressFormat(file: string): Promise<void> {
   const copy = JSON.parse(await readFile(file, "utf8"));
   delete copy.metadata.paxoslab.progressFormat;
@@ -74,7 +74,11 @@ async function removeProgressFormat(file: string): Promise<void> {
 }
 
 /** Studies all lessons of a folder. @returns what has been done, which is in the copies. */
-export async function study(lessons: string, work: string): Promise<readonly Deed[]> {
+export async function study(
+  lessons: string,
+  work: string,
+  hasProgressFormat = false,
+): Promise<readonly Deed[]> {
   const catalogue = new Catalogue(lessons);
   const store = new CopiesOnDisk(work);
   const copies = new WorkingCopies(store, catalogue);
@@ -83,7 +87,7 @@ export async function study(lessons: string, work: string): Promise<readonly Dee
     const lesson = await catalogue.read(slug);
     const cells = studied(lesson);
     await copies.save(lesson, null, cells);
-    await removeProgressFormat(store.fileOf(slug));
+    if (!hasProgressFormat) await removeProgressFormat(store.fileOf(slug));
     deeds.push(...deedsIn(slug, lessonCells(lesson.notebook), cells));
   }
   return deeds;

@@ -117,7 +117,7 @@ describe.each(releases)("a month of a learner's work on release %s", (commit) =>
       }
     });
 
-    if (commit === "01e32498" || commit === "f1643c5e") {
+    if (releases.indexOf(commit) >= releases.indexOf("01e32498")) {
       it("a workshop plan finds sections by their old headings, and warns only of moves to lesson 10a", () => {
         const steps = month.released.flatMap(({ slug, notebook }) =>
           notebook.cells
@@ -128,7 +128,8 @@ describe.each(releases)("a month of a learner's work on release %s", (commit) =>
         const { warnings } = readPlan(text, "evening.yaml", { lessons, exercises: [] });
         const missing = warnings.filter((warning) => warning.includes("has no section"));
         expect(missing.filter((warning) => !warning.endsWith("of 10a-zab-and-vr."))).toEqual([]);
-        expect(missing.join()).toContain("opens “Zab: primary order” of 10a-zab-and-vr.");
+        if (commit !== "28cd3314")
+          expect(missing.join()).toContain("opens “Zab: primary order” of 10a-zab-and-vr.");
       });
 
       it("no question that kept its id has lost the learner's answer to a rewording", () => {

@@ -11,7 +11,7 @@ import {
 } from "../../../src/programs/lab/shared/cells.ts";
 import { namesIn } from "../../../src/programs/lab/shared/needed-cells.ts";
 import { packageRoot } from "../../../src/programs/study/package-root.ts";
-import { writeReleased } from "./course.ts";
+import { withoutProgressFormat, writeReleased } from "./course.ts";
 import { study, type Deed } from "./learner.ts";
 import { CopiesOnDisk } from "../../../src/programs/lab/server/work-folder.ts";
 import { WorkingCopies } from "../../../src/programs/lab/shared/working-copies.ts";
@@ -46,7 +46,7 @@ export interface Month {
 export async function monthWith(commit: string, folder: string): Promise<Month> {
   const [lessons, work] = [join(folder, "released"), join(folder, "work")];
   await writeReleased(commit, lessons);
-  const deeds = await study(lessons, work);
+  const deeds = await study(lessons, work, !withoutProgressFormat.includes(commit));
   const released = await lessonsIn(lessons);
   return { released, deeds, before: await copiesIn(work, released) };
 }

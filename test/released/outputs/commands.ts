@@ -81,6 +81,7 @@ const chains: readonly (readonly Command[])[] = [
     ["verify throws.js"],
     ["verify missing.js"],
     ["verify single-decree --ballots 1 --proposers 1 --json", "json"],
+    ["verify single-decree --ballots 1 --proposers 1 --exact --json", "json"],
     ["verify duel --json", "json"],
     ["verify message-set-paxos --ballots 1 --json", "json"],
     ["verify message-set-paxos --replay counterexample.json"],
@@ -99,6 +100,7 @@ const chains: readonly (readonly Command[])[] = [
     ["history good.edn"],
     ["history stale.edn"],
     ["history good.edn --initial 0"],
+    ["history good.edn --unknown-initial"],
     ["history class.csv"],
     [
       "cluster run --nodes 3 --for 1s --clients 2 --rate 20 --nemesis none --history history.jsonl",

@@ -53,6 +53,7 @@ export const exceptions: Readonly<Record<string, readonly Exception[]>> = {
     },
   ],
   f1643c5e: [],
+  "28cd3314": [],
 };
 
 interface Exception {

@@ -79,6 +79,7 @@ export const exceptions: Readonly<Record<string, readonly Amendment[]>> = {
     },
   ],
   f1643c5e: [],
+  "28cd3314": [],
 };
 
 /** @throws Error for an amendment that matches nothing. */

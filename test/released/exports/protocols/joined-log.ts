@@ -7,6 +7,7 @@ export {
   type LeaderPart,
   type Leading,
   type LogNode,
+  type LogStepResult,
   type LogTurn,
   type Memory,
   type Message,

@@ -4,6 +4,7 @@ export {
   type Message,
   type NodeState,
   type Participant,
+  type PersistentState,
   type TwoPhaseCommit,
   type TwoPhaseCommitOptions,
   twoPhaseCommit,

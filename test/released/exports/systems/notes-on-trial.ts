@@ -1,5 +1,6 @@
 export {
   type Broadcast,
+  type Heard,
   type LockRules,
   type LockedLedger,
   type MayCommit,
@@ -23,6 +24,7 @@ export {
   powerFailureScene,
   rolesBy,
   sameLogs,
+  secondVoteScene,
   sequence,
   sequencePhrases,
   soundPaxosRules,

@@ -12,6 +12,7 @@ export {
   type RingNode,
   type RingService,
   type Settings,
+  type StepContext,
   oneAtWork,
   ring,
   ringDay,

@@ -1,0 +1,1 @@
+export { checkInductive, level } from "paxoslab/levels";

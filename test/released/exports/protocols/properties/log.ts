@@ -1,0 +1,17 @@
+export {
+  type AskedLens,
+  type CommandName,
+  type LogEvent,
+  type LogLens,
+  type MoneyEntry,
+  type MoneyEvent,
+  type MoneyLens,
+  type SessionLens,
+  appliedInOrder,
+  atMostOnce,
+  linearizableSessions,
+  logAgreement,
+  moneyConserved,
+  onlyAskedExecuted,
+  sessionHistory,
+} from "paxoslab/protocols/properties/log";

@@ -1,0 +1,8 @@
+export {
+  electionSafety,
+  freshReads,
+  leaderAppendOnly,
+  leaderCompleteness,
+  logMatching,
+  raftSafety,
+} from "paxoslab/protocols/raft/safety";

@@ -14,6 +14,7 @@ import { runCells } from "../../../../src/notebook/ipynb/run.ts";
 import type { Kernel } from "../../../../src/notebook/kernel/client/index.ts";
 import type { LessonVariables } from "../generated/index.ts";
 import { folder, questionOf } from "../lessons.ts";
+import { testAnswers } from "./answers.ts";
 import { testEveryLesson } from "./every-lesson.ts";
 import type { Goals } from "./goals.ts";
 import { startLessonKernel } from "./kernel.ts";
@@ -66,6 +67,7 @@ export async function runLesson<Slug extends keyof LessonVariables>(
   });
   afterAll(async () => kernel?.shutdown());
   testEveryLesson(slug, goals, lesson, () => executed);
+  await testAnswers(slug, lesson);
 
   const cellOf = (id: string) => {
     const cell = lesson.cells.find((one) => one.id === id && one.cell_type === "markdown");

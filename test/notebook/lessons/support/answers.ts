@@ -1,22 +1,20 @@
-import { readdirSync } from "node:fs";
-import { basename, join } from "node:path";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { readNotebook } from "../../../src/notebook/ipynb/index.ts";
-import { lessonCells } from "../../../src/programs/lab/shared/cells.ts";
-import { outputsAfter, thrown, type EditableCell } from "./editable-cell.ts";
+import type { Notebook } from "../../../../src/notebook/ipynb/index.ts";
+import { lessonCells } from "../../../../src/programs/lab/shared/cells.ts";
+import { outputsAfter, thrown, type EditableCell } from "../editable-cell.ts";
 
-const folder = join(import.meta.dirname, "../../../notebooks");
-const lessons = await Promise.all(
-  readdirSync(join(import.meta.dirname, "answers")).map(async (file) => {
-    const slug = basename(file, ".ts");
-    const { cells } = (await import(`./answers/${slug}.ts`)) as { readonly cells: readonly EditableCell[] };
-    return [slug, { cells, notebook: await readNotebook(join(folder, `${slug}.ipynb`)) }] as const;
-  }),
-);
+/** Defines the tests of the cells that learners edit, if the folder `answers` lists any for this lesson. */
+export async function testAnswers(slug: string, notebook: Notebook): Promise<void> {
+  if (!existsSync(join(import.meta.dirname, `../answers/${slug}.ts`))) return;
+  const { cells } = (await import(`../answers/${slug}.ts`)) as { readonly cells: readonly EditableCell[] };
+  describe("the answers in", () => testCells({ cells, notebook }));
+}
 
 const withoutSpace = (text: string): string => text.replaceAll(/\s/g, "");
 
-describe.each(lessons)("%s", (_, lesson) => {
+function testCells(lesson: { readonly cells: readonly EditableCell[]; readonly notebook: Notebook }): void {
   const answers = lesson.cells.flatMap((cell) =>
     [cell.replace, cell.solution, ...cell.mistakes.map(({ code }) => code)].map((code) => ({ cell, code })),
   );
@@ -63,4 +61,4 @@ describe.each(lessons)("%s", (_, lesson) => {
       },
     );
   });
-});
+}

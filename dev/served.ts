@@ -2,7 +2,7 @@
  * Serves the lab and the static site from their sources; Vite adds the page's program. `npm run dev` starts this process.
  * When a module changes that it has loaded, Node starts it again.
  */
-import { watch } from "node:fs";
+import { realpathSync, watch } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { filesOf, readCourse } from "../src/programs/site/index.ts";
@@ -29,7 +29,7 @@ const read = async (): Promise<ReturnType<typeof filesOf>> =>
 /** Read when somebody asks. A half-written file then makes one answer fail, and not the lab. */
 let files: ReturnType<typeof read> | undefined;
 for (const folder of ["notebooks", "exercises"])
-  watch(join(root, folder), { recursive: true }, () => (files = undefined));
+  watch(realpathSync.native(join(root, folder)), { recursive: true }, () => (files = undefined));
 
 createServer((request, response) => {
   const path = decodeURIComponent(request.url!.slice(sitePath.length).replace(/[?#].*/, ""));

@@ -20,12 +20,13 @@ export function needs(...reasons: readonly (string | undefined)[]): TestOptions 
 /** Options for a test of something that only Linux has, such as `/proc`. */
 export const needsLinux: TestOptions = skipping(process.platform === "linux" ? undefined : "they need Linux");
 
-/** Options for a test of signals, symbolic links or socket files. */
+/** Options for a test of signals, permission bits, socket files or links to files. For a link to a folder, use a junction. */
 export const needsPosix: TestOptions = skipping(
   process.platform === "win32" ? "they need Linux or macOS" : undefined,
 );
 
-function skipping(reason: string | undefined): TestOptions {
+/** Like {@link needs}, but skips in CI too. */
+export function skipping(reason: string | undefined): TestOptions {
   return reason === undefined ? {} : { skip: true, meta: { skippedBecause: reason } };
 }
 

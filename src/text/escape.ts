@@ -25,3 +25,12 @@ export function escapeMarkdown(text: string): string {
 export function escapeRegExp(text: string): string {
   return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 }
+
+/**
+ * Quotes a path, if necessary, for a command that the user is meant to copy. Double quotes work in every shell, including
+ * cmd.exe, so single quotes are used only for the characters that a POSIX shell would still interpret.
+ */
+export function shellArgument(path: string): string {
+  if (/^[\w./-]+$/.test(path)) return path;
+  return /["$`!]/.test(path) ? `'${path.replaceAll("'", String.raw`'\''`)}'` : `"${path}"`;
+}

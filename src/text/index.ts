@@ -1,4 +1,5 @@
 export { editDistance } from "./edit-distance.ts";
 export { formatCount, formatList, pluralise } from "./english.ts";
-export { escapeHtml, escapeMarkdown, escapeRegExp, escapeXml } from "./escape.ts";
+export { escapeHtml, escapeMarkdown, escapeRegExp, escapeXml, shellArgument } from "./escape.ts";
 export { isRecord } from "./record.ts";
+export { frameLocations } from "./stack-trace.ts";

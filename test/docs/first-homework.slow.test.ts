@@ -37,7 +37,7 @@ function follow(block: string, cwd: string): readonly (number | null)[] {
 it(`${page} works as shown`, { ...needs(whyNoBubblewrap()), timeout: 300_000 }, ({ onTestFinished }) => {
   const clone = mkdtempSync(join(tmpdir(), "first-homework-"));
   onTestFinished(() => rmSync(clone, { recursive: true }));
-  symlinkSync(join(import.meta.dirname, "../../docs"), join(clone, "docs"));
+  symlinkSync(join(import.meta.dirname, "../../docs"), join(clone, "docs"), "junction");
   const folder = join(clone, "my-course");
   mkdirSync(folder);
   const [rules, extension] = blocksIn(page, "yaml");

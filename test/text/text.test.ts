@@ -1,3 +1,4 @@
+import { execSync } from "node:child_process";
 import { expect, it } from "vitest";
 import {
   escapeHtml,
@@ -7,7 +8,9 @@ import {
   formatCount,
   formatList,
   pluralise,
+  shellArgument,
 } from "../../src/text/index.ts";
+import { needsPosix } from "../needs.ts";
 
 it("formatList joins items without an Oxford comma", () => {
   const lists = [[], ["a"], ["a", "b"], ["a", "b", "c"]];
@@ -36,3 +39,11 @@ it("escapeRegExp makes a string match literally", () => {
   expect(new RegExp(`^${escapeRegExp(text)}$`, "u").test(text)).toBe(true);
   expect(new RegExp(escapeRegExp("a.c")).test("abc")).toBe(false);
 });
+
+it.each(["work/kv-server.ts", "Zoë's course [2] (1)/*.ts", "it's $5", 'a "b" `c`!'])(
+  "shellArgument passes %s through a shell unchanged",
+  needsPosix,
+  (path) => {
+    expect(execSync(`printf '<%s>' ${shellArgument(path)}`, { encoding: "utf8" })).toBe(`<${path}>`);
+  },
+);

@@ -1,5 +1,5 @@
 import { sameData } from "../../protocols/core/index.ts";
-import { pluralise } from "../../text/index.ts";
+import { pluralise, shellArgument } from "../../text/index.ts";
 import { catalogue } from "./catalogue/index.ts";
 import { SweepError } from "./experiment.ts";
 import { keyOf, type Seeds } from "./plan.ts";
@@ -126,7 +126,7 @@ function commandFor({ name, sweep: { shard, seeds } }: NamedSweep, { sweep }: Na
     ...(first === 1 ? [] : [`--first-seed ${first}`]),
     `--seeds ${count}`,
     ...(shard === null ? [] : [`--shard ${shard.index}/${shard.count}`]),
-    `--out ${name}`,
+    `--out ${shellArgument(name)}`,
   ].join(" ");
 }
 

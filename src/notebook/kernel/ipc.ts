@@ -13,8 +13,9 @@
  * messages from the pipe are held back, and a message whose serial number is not new is dropped.
  */
 
-import { closeSync, openSync, readSync, rmSync } from "node:fs";
+import { closeSync, openSync, readSync } from "node:fs";
 import type { Duplex } from "node:stream";
+import { removeTemporary } from "../runtime/locked-files.js";
 
 const headerBytes = 4;
 
@@ -127,7 +128,7 @@ export class Incoming<Message extends object> {
     const reader = readFrames((numbered: Numbered<Message>) => this.#receive(numbered));
     this.#file = { descriptor: openSync(path, "r"), reader };
     // The sender keeps the file open, so it can be unlinked now.
-    rmSync(path);
+    removeTemporary(path);
     // Pausing the pipe applies backpressure if the cells are faster than this process.
     this.#pipe.pause();
     this.#pollFile(pollIntervalMs.min);

@@ -4,6 +4,7 @@
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { dirname, join, sep } from "node:path";
+import { removeTemporary, withRetries } from "./locked-files.js";
 import { npmCommand, parseFailure } from "./npm.js";
 
 /** npm is missing or has failed. The message is a clause that quotes npm's reason. */
@@ -46,9 +47,15 @@ export function download(folder, { packages, program, finish }) {
     const result = join(staging, "result");
     fs.mkdirSync(result);
     finish({ modules: join(staging, "node_modules"), result, npm });
-    moveIntoPlace(result, folder, program);
+    withRetries((isRetry) => {
+      // Another process may finish first.
+      if (fs.existsSync(join(folder, program))) return;
+      // What is left of a download whose program has been deleted would be in the way.
+      if (isRetry) fs.rmSync(folder, { recursive: true, force: true });
+      fs.renameSync(result, folder);
+    });
   } finally {
-    fs.rmSync(staging, { recursive: true, force: true, maxRetries: 5 });
+    removeTemporary(staging);
   }
 }
 
@@ -121,27 +128,6 @@ function runNpm(args) {
 }
 
 /**
- * Tries again for a few seconds, because on Windows a virus scanner locks a new program while it reads it.
- *
- * @param {string} result
- * @param {string} folder
- * @param {string} program
- */
-function moveIntoPlace(result, folder, program) {
-  // Another process may finish first.
-  for (let attempt = 1; !fs.existsSync(join(folder, program)); attempt++) {
-    try {
-      // What is left of a download whose program has been deleted would be in the way.
-      if (attempt > 1) fs.rmSync(folder, { recursive: true, force: true });
-      return fs.renameSync(result, folder);
-    } catch (error) {
-      if (attempt === 10) throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100 * attempt);
-    }
-  }
-}
-
-/**
  * Removes what interrupted downloads left behind. A recent staging folder may belong to a running process.
  *
  * @param {string} cache
@@ -150,6 +136,6 @@ function removeAbandonedDownloads(cache) {
   const anHourAgo = Date.now() - 3_600_000;
   for (const name of fs.readdirSync(cache).filter((entry) => entry.startsWith(stagingPrefix))) {
     const modified = fs.statSync(join(cache, name), { throwIfNoEntry: false })?.mtimeMs ?? Infinity;
-    if (modified < anHourAgo) fs.rmSync(join(cache, name), { recursive: true, force: true });
+    if (modified < anHourAgo) removeTemporary(join(cache, name));
   }
 }

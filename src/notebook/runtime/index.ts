@@ -5,3 +5,4 @@ export { version } from "./version.ts";
 export { fallbackVersion } from "./fallback-node.js";
 export { download, NpmError, type Staging } from "./download.js";
 export { usableMemory } from "./memory.ts";
+export { removeTemporary, withRetries } from "./locked-files.js";

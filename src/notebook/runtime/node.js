@@ -10,10 +10,14 @@ import { fallbackNode, NodeUnavailableError } from "./fallback-node.js";
 /** The exit code when Node or a part of the installation is missing (EX_UNAVAILABLE). */
 export const unavailableExitCode = 69;
 
-/** Whether our programs run on this Node. 24.2 is the first version that has `import.meta.main`. */
+/**
+ * Whether our programs run on this Node. 24.2 is the first version that has `import.meta.main`. On Windows, `rmSync` and
+ * `cpSync` fail on paths with non-ASCII letters (nodejs/node#61878), and are known to work from 24.15 and 25.9 on.
+ */
 function isNewEnough() {
   const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  return major > 24 || (major === 24 && minor >= 2);
+  const [in24, in25] = process.platform === "win32" ? [15, 9] : [2, 0];
+  return major > 25 || (major === 25 && minor >= in25) || (major === 24 && minor >= in24);
 }
 
 /**
@@ -41,10 +45,10 @@ export function runInstead(program, args, env = process.env, isLinkedToParent = 
     // Register the handlers first, since the child may already be running when spawn returns.
     for (const signal of /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"])) {
       process.on(signal, () => {
-        // Ctrl-C in a terminal reaches all processes of the foreground group. On Windows it always does, and
-        // sending it again would end the child before it has cleaned up.
-        const childHasSignal = process.stdin.isTTY || process.platform === "win32";
-        if (signal !== "SIGINT" || !childHasSignal) child.kill(signal);
+        // Windows reports Ctrl-C and a closed console to every process of that console, and forwarding either would kill
+        // the child before it has cleaned up. Elsewhere, Ctrl-C in a terminal reaches the whole foreground group.
+        const childHasSignal = process.platform === "win32" || (signal === "SIGINT" && process.stdin.isTTY);
+        if (!childHasSignal) child.kill(signal);
       });
     }
     const child = spawn(program, args, { stdio: isLinkedToParent ? [0, 1, 2, "ipc"] : "inherit", env });

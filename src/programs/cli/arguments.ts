@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { glob } from "node:fs/promises";
+import { dirname, isAbsolute, join, relative } from "node:path";
 import { InvalidArgumentError } from "commander";
 import { classSeedFromText } from "../grader/class/seeds.ts";
 
@@ -68,8 +69,12 @@ export async function expandPatterns(paths: readonly string[]): Promise<readonly
 const isPattern = (path: string): boolean => /[*?[{]/.test(path) && !existsSync(path);
 
 async function matchesOf(pattern: string): Promise<readonly string[]> {
+  // The existing folders at the start of a pattern are taken literally: `course [2]/*.ipynb`.
+  let cwd = dirname(pattern);
+  while (!existsSync(cwd) && cwd !== dirname(cwd)) cwd = dirname(cwd);
   const matches: string[] = [];
-  for await (const path of glob(pattern)) matches.push(path);
+  for await (const path of glob(relative(cwd, pattern), { cwd }))
+    matches.push(isAbsolute(path) ? path : join(cwd, path));
   return matches.length === 0 ? [pattern] : matches.sort();
 }
 

@@ -5,7 +5,7 @@ import { delimiter, join } from "node:path";
 import envPaths from "env-paths";
 import { makeFolder, writeAtomically } from "../../notebook/files/index.ts";
 import { findKernelSpecs } from "../../notebook/kernel/client/index.ts";
-import { download, NpmError, type Staging } from "../../notebook/runtime/index.ts";
+import { download, NpmError, withRetries, type Staging } from "../../notebook/runtime/index.ts";
 import { cannotBeWritten, CliError } from "./errors.ts";
 
 /** The versions that the lessons are tested with. tslab itself accepts any zeromq 6. */
@@ -60,5 +60,5 @@ function finish({ modules, result, npm }: Staging): void {
     npm("rebuild", "zeromq");
     if (!loads()) throw new NpmError("zeromq does not load even after npm has rebuilt it");
   }
-  renameSync(modules, join(result, "node_modules"));
+  withRetries(() => renameSync(modules, join(result, "node_modules")));
 }

@@ -1,12 +1,13 @@
 import { execFile } from "node:child_process";
 import { statSync } from "node:fs";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileLimits, readText } from "../../notebook/files/index.ts";
 import { codeFrame } from "../../notebook/kernel/language/index.ts";
 import { languageOf, ProjectConfigs, type ProjectConfig } from "../../notebook/kernel/project/index.ts";
 import { compilerOptions, findCompiler } from "../../notebook/kernel/service/index.ts";
+import { removeTemporary } from "../../notebook/runtime/index.ts";
 import { formatCount } from "../../text/index.ts";
 
 export interface TypeDiagnostic {
@@ -53,7 +54,7 @@ export async function typeErrorsIn(
     );
     return parseDiagnostics(await outputOf(findCompiler(), ["-p", folder, "--pretty", "false"]));
   } finally {
-    await rm(folder, { recursive: true, force: true });
+    removeTemporary(folder);
   }
 }
 

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { nodes as allNodes, type Answered, type NodeId } from "../../protocols/core/index.ts";
 import { FileError } from "../protocol-file/import.ts";
 import type { Servers } from "../protocol-file/servers.ts";
-import { overrunOf, overrunText, ranOutOfMemory } from "../step-guard/index.ts";
+import { listenToGuard, overrunText, ranOutOfMemory } from "../step-guard/index.ts";
 import { connectTo, frame, onFrames } from "./node/links.ts";
 import type { FromNode, Hello, ProtocolSource, ServiceName, ToNode } from "./node/messages.ts";
 import { entry, Processes } from "./processes.ts";
@@ -234,7 +234,7 @@ class ProtocolCluster extends Processes implements Target {
   }
 
   async #watch(self: NodeId, child: ChildProcess): Promise<void> {
-    const overrun = await overrunOf(child);
+    const overrun = await listenToGuard(child).overrun;
     if (overrun !== null) this.fail(new NodeFailed(overrunText(overrun)));
     else if (ranOutOfMemory(child)) this.fail(new NodeFailed(`Node ${self} ran out of memory.`));
     if (this.processOf(self) === undefined) this.#heardAt.delete(self);

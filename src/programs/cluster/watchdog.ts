@@ -1,5 +1,5 @@
-import { rmSync } from "node:fs";
 import { createInterface } from "node:readline";
+import { removeTemporary } from "../../notebook/runtime/index.ts";
 
 /**
  * The watchdog process, which kills a cluster's nodes when the parent process exits for any reason. It is needed because a paused
@@ -27,5 +27,5 @@ lines.on("close", () => {
       // The process has already exited.
     }
   }
-  if (folder !== undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 10, retryDelay: 50 });
+  if (folder !== undefined) removeTemporary(folder);
 });

@@ -12,7 +12,7 @@ import {
   closestMatch,
   sameData,
 } from "../../protocols/core/index.ts";
-import { formatList } from "../../text/index.ts";
+import { formatList, shellArgument } from "../../text/index.ts";
 import { FileError, importAgain, importFile, type Exported, isProtocol, isAnswer } from "./import.ts";
 import {
   linearizability,
@@ -115,7 +115,7 @@ function requireModel(exported: unknown, module: Exported, path: string): assert
   if (isModel(exported)) return;
   if (typeof module["server"] === "function")
     throw new FileError(
-      `${path} exports a function \`server\` instead of a model. Check it with \`paxoslab verify ${path} --rounds\`.`,
+      `${path} exports a function \`server\` instead of a model. Check it with \`paxoslab verify ${shellArgument(path)} --rounds\`.`,
     );
   const meant = Object.keys(module).find((name) => closestMatch(name, ["protocol"]) !== null);
   const hint = meant === undefined ? "" : ` (it exports \`${meant}\`)`;

@@ -18,6 +18,7 @@ import {
   type Protocol,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
+import { frameLocations } from "../../text/index.ts";
 
 /** A user's file cannot be loaded or lacks something. The message is a sentence that says what. */
 export class FileError extends Error {
@@ -117,9 +118,9 @@ const home = new URL("../../", import.meta.url).href;
 /** Formats an error with its location if it was thrown in a user's file rather than in this package; otherwise null. */
 export function faultInFile(error: unknown): string | null {
   if (!(error instanceof Error)) return null;
-  const [, url, line] = /\(?(file:[^\s()]+?):(\d+):\d+\)?/.exec(error.stack ?? "") ?? [];
-  if (url === undefined || url.startsWith(home)) return null;
-  return `${error.name}: ${error.message} (${fileURLToPath(url)}, line ${line})`;
+  const frame = frameLocations(error.stack ?? "").find(({ script }) => script.startsWith("file:"));
+  if (frame === undefined || frame.script.startsWith(home)) return null;
+  return `${error.name}: ${error.message} (${fileURLToPath(frame.script)}, line ${frame.line})`;
 }
 
 /**

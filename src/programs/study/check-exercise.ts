@@ -3,8 +3,7 @@ import { fileURLToPath } from "node:url";
 import { catalogued, type PackedExercise, type SavedFailures } from "../../course/judge/index.ts";
 import { notFoundMessage, fileLimits, LimitError, readText } from "../../notebook/files/index.ts";
 import { suitableNode } from "../../notebook/runtime/index.ts";
-import { processorTime } from "../grader/linux/child.ts";
-import { overrunOf, ranOutOfMemory } from "../step-guard/index.ts";
+import { listenToGuard, ranOutOfMemory } from "../step-guard/index.ts";
 import { failureFile } from "./failure-files.ts";
 import { withFinale, withSearchAdvice } from "./finale.ts";
 import { shownPath } from "./folders.ts";
@@ -121,7 +120,8 @@ const runnerOf =
     child.on("error", ({ message }) =>
       onMessage({ kind: "ended", sentence: `The checker did not start: ${message}.` }),
     );
-    void overrunOf(child).then((overrun) =>
+    const guard = listenToGuard(child);
+    void guard.overrun.then((overrun) =>
       onMessage(
         overrun === null
           ? endOf(child)
@@ -134,7 +134,7 @@ const runnerOf =
         // After sending its result the process exits by itself, which lets Node save its compile cache.
         if (!hasAnswered) child.kill("SIGKILL");
       },
-      processorTime: () => processorTime(child.pid!),
+      processorTime: guard.processorTime,
     };
   };
 

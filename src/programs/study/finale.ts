@@ -1,9 +1,8 @@
 // What to do after a project's check. The browser loads this module too, so do not import Node's modules here.
 import { isPass, longerSearch } from "../../course/judge/index.ts";
+import { shellArgument } from "../../text/index.ts";
 import { withRemarks } from "./saved-failures.ts";
 import type { Judged } from "./solution-runner.ts";
-
-const argumentOf = (path: string): string => (/^[\w./-]+$/.test(path) ? path : `"${path}"`);
 
 /**
  * Offers the longer search after a pass, and explains how a failure that it has found relates to the grade.
@@ -20,7 +19,7 @@ export function withSearchAdvice<Result extends Judged>(
     const offer = `A rare bug can survive this search. For one that is ${longerSearch} times as long as the grader's and has a new seed each time`;
     return path === null
       ? result
-      : withRemarks(result, [`${offer}: \`npx paxoslab check ${argumentOf(path)} --longer\``]);
+      : withRemarks(result, [`${offer}: \`npx paxoslab check ${shellArgument(path)} --longer\``]);
   }
   if (longerSeed === undefined) return result;
   return withRemarks(result, [
@@ -36,7 +35,7 @@ export function withSearchAdvice<Result extends Judged>(
 export function withFinale<Result extends Judged>(result: Result, slug: string, path: string | null): Result {
   if (result.kind !== "judged" || !isPass(result.verdict)) return result;
   const file = path ?? `${slug}.ts`;
-  const command = `\`npx paxoslab cluster run ${argumentOf(file)}\``;
+  const command = `\`npx paxoslab cluster run ${shellArgument(file)}\``;
   const finale = "As the finale, run the same file as real processes, and see whether it survives kill -9";
   return {
     ...result,

@@ -66,8 +66,8 @@ export type RunnerResult =
 export interface SolutionRunner {
   readonly send: (task: Task) => void;
   readonly end: () => void;
-  /** The processor time that it has used, in milliseconds; missing or null if the platform does not report it. */
-  readonly processorTime?: () => number | null;
+  /** The processor time that it has used, in milliseconds. A browser does not report it. */
+  readonly processorTime?: () => number;
 }
 
 export type StartRunner = (onMessage: (message: RunnerMessage) => void) => SolutionRunner;
@@ -189,7 +189,7 @@ async function runOnce(
     const begin = (seconds: number): void => {
       const timeout = seconds * wallClockFactor;
       stopAfter(timeout, `The check was stopped after ${timeout} s. Is your solution waiting for something?`);
-      // Processor time is available only on Linux. Elsewhere, the wall-clock limit has to suffice.
+      // In a browser, the wall-clock limit has to suffice.
       const used = (): number => runner?.processorTime?.() ?? 0;
       // Starting up and loading the exercise do not count against the solution.
       const before = used();

@@ -164,8 +164,11 @@ describe.runIf(process.platform === "linux")(
       async (name, signal) => {
         let processes: number[] = [];
         const interrupt = async (pid: number) => {
-          await sleep(4_000);
-          processes = [...processTree(pid).keys()];
+          // On a busy machine, the command may not have started its children yet.
+          do {
+            await sleep(4_000);
+            processes = [...processTree(pid).keys()];
+          } while (processes.length === 1);
           process.kill(pid, signal);
         };
 

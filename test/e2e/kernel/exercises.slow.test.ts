@@ -12,7 +12,7 @@ it("check() in a cell displays the verdict, with the calls that reproduce the fa
   const ask = `import { check } from "paxoslab/study";\nawait check("learner")`;
   const untouched = await session.run(ask);
   expect(JSON.stringify(untouched.messages)).toMatch(
-    /<p>Not started yet\. Write your solution in [^;]*learner\.ts; .*npx paxoslab check learner/,
+    /<p>Not started yet\. Write your solution in [^<]*learner\.ts; .*npx paxoslab check learner/,
   );
 
   await appendFile(join(folder, "exercises/learner/learner.ts"), "// begun\n");

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { inspect } from "node:util";
 import { expect, it } from "vitest";
 import { typed } from "../typed.ts";
 import { sharedSession } from "./session.ts";
@@ -38,9 +39,7 @@ it("import.meta is that of a file beside the notebook", async () => {
   const { folder } = session;
   const { href } = pathToFileURL(join(folder, "cell.ts"));
   expect(inOneLine(result)).toBe(
-    inOneLine(
-      `[ '${folder}', '${join(folder, "cell.ts")}', '${href}', '${href.replace("cell.ts", "x.ts")}' ]`,
-    ),
+    inOneLine(inspect([folder, join(folder, "cell.ts"), href, href.replace("cell.ts", "x.ts")])),
   );
 });
 

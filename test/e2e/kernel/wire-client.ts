@@ -281,7 +281,7 @@ async function start({ connection: given, env = {}, topic = "" }: WireKernelOpti
     client.close();
     child.kill("SIGKILL");
     await whenExited;
-    await removeConnectionFile(file);
+    removeConnectionFile(file);
   };
   return { process: child, connection, client, log: () => log, whenExited, end };
 }

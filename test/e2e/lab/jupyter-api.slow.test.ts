@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { inspect } from "node:util";
 import { Drive, KernelAPI, KernelSpecAPI, SessionAPI } from "@jupyterlab/services";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { startLab, type Lab } from "../../../src/programs/lab/server/index.ts";
@@ -28,7 +29,7 @@ describe("JupyterLab's own client", () => {
     const kernel = await startKernel(url, "paxoslab");
     expect(await evaluate(kernel, "const wards = 227; wards + 1")).toBe("228");
     // What the judge notes in a cell is what the page shows.
-    expect(await evaluate(kernel, "process.env.PAXOSLAB_WORK")).toBe(`'${work}'`);
+    expect(await evaluate(kernel, "process.env.PAXOSLAB_WORK")).toBe(inspect(work));
     await expect(evaluate(kernel, "throw new RangeError('flooded')")).rejects.toThrow("flooded");
     await kernel.restart();
     await expect(evaluate(kernel, "wards")).rejects.toThrow("wards");

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { catalogue } from "../../../src/course/judge/index.ts";
+import { shellArgument } from "../../../src/text/index.ts";
 import { needs, whyNoProgram } from "../../needs.ts";
 import { program } from "../program.ts";
 
@@ -30,10 +31,15 @@ async function waitForText(text: string): Promise<string> {
 }
 
 describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
+  const learn = (...args: string[]): string =>
+    ["env", `PAXOSLAB_WORK=${folder}/work`, "node", program, "learn", ...args, "--dir", `${folder}/exercises`]
+      .map(shellArgument)
+      .join(" ");
+
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "learn-"));
     socket = join(folder, "tmux");
-    const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn acceptor --dir ${folder}/exercises; echo "exit code $?"; sleep 60`;
+    const command = `${learn("acceptor")}; echo "exit code $?"; sleep 60`;
     await tmux(
       "-f",
       "/dev/null",
@@ -101,7 +107,7 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
 
   it("opens a custom exercise from --course that is not in the catalogue", async () => {
     const course = join(root, "docs/example-course/course.yaml");
-    const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn tickets --course ${course} --dir ${folder}/exercises`;
+    const command = learn("tickets", "--course", course);
     await tmux("respawn-pane", "-k", "-t", "learn", command);
     expect(await waitForText("0 of 3 points")).toMatch(/Tickets {2}from your course/);
   });
@@ -109,7 +115,7 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
   it("withholds a solution that --course hides", async () => {
     const course = join(folder, "hiding.yaml");
     await writeFile(course, "hideSolutions: all\n");
-    const command = `PAXOSLAB_WORK=${folder}/work node ${program} learn quorum --course ${course} --dir ${folder}/exercises`;
+    const command = learn("quorum", "--course", course);
     await tmux("respawn-pane", "-k", "-t", "learn", command);
     await waitForText("quorum.ts");
     await press("s");

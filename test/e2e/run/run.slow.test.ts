@@ -128,7 +128,7 @@ describe("the input notebooks of paxoslab run", () => {
     const copy = join(folder, "imports.ipynb");
     await cp(imports, copy);
     const linked = join(folder, "linked");
-    await symlink(folder, linked);
+    await symlink(folder, linked, "junction");
     for (const out of [folder, linked]) {
       const run = await paxoslab("run", copy, "--out", out);
       expect(run.code).toBe(2);

@@ -23,7 +23,7 @@ it(
       "package.json": "{}",
       "course.yaml": "hideSolutions: all\n",
     });
-    symlinkSync(join(root, "node_modules"), join(project, "node_modules"));
+    symlinkSync(join(root, "node_modules"), join(project, "node_modules"), "junction");
     const env = {
       ...process.env,
       BASE: "https://localhost/paxos/",

@@ -1,9 +1,9 @@
-import { globSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename } from "node:path";
 import { expect, it, test } from "vitest";
 import { readNotebook } from "../../../src/notebook/ipynb/index.ts";
 import { readQuestion } from "../../../src/notebook/ipynb/question.ts";
 import { packageRoot } from "../../../src/programs/study/package-root.ts";
+import { globIn } from "../../glob.ts";
 import {
   describeBias,
   balancePositions,
@@ -15,7 +15,7 @@ import {
 
 it("the positions of correct answers are evenly distributed (`npm run positions` balances them)", async () => {
   const places: Place[] = [];
-  for (const file of globSync(join(packageRoot, "notebooks/*.ipynb")).toSorted())
+  for (const file of globIn(packageRoot, "notebooks/*.ipynb"))
     places.push(...answerPositions(basename(file, ".ipynb"), await readNotebook(file)));
   expect(describeBias(places)).toBeNull();
 });

@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, it, test } from "vitest";
 import {
@@ -10,43 +10,48 @@ import {
 import { titlesIn } from "../../../src/notebook/ipynb/markdown.ts";
 import { readQuestion } from "../../../src/notebook/ipynb/question.ts";
 import { digestForTranslation } from "../../../src/notebook/ipynb/lesson.ts";
+import { globIn } from "../../glob.ts";
 
 const root = join(import.meta.dirname, "../../..");
-const filesIn = (pattern: string): readonly string[] => globSync(join(root, pattern)).toSorted();
 
 const levels = (text: string): readonly number[] => titlesIn(text).map(({ level }) => level);
 const links = (text: string): readonly string[] =>
   [...text.matchAll(/\]\(([^)]+)\)/g)].map(([, to = ""]) => to).toSorted();
 
-describe.each(filesIn("notebooks/hinglish/*.md").map((file) => basename(file, ".md")))("%s", (lesson) => {
-  const path = join(root, "notebooks", `${lesson}.ipynb`);
+describe.each(globIn(root, "notebooks/hinglish/*.md").map((file) => basename(file, ".md")))(
+  "%s",
+  (lesson) => {
+    const path = join(root, "notebooks", `${lesson}.ipynb`);
 
-  it("has an up-to-date Hinglish translation of every Markdown cell", async () => {
-    const { cells } = await readNotebook(path);
-    const texts = cells.filter((cell) => cell.cell_type === "markdown");
-    const translation = await readTranslation(path, "hinglish");
-    // A text that differs here has changed in English: revise its translation, and put the new digest above it.
-    expect(Object.fromEntries([...translation].map(([id, { of }]) => [id, of]))).toEqual(
-      Object.fromEntries(texts.map(({ id = "", source }) => [id, digestForTranslation(source)])),
-    );
-  });
+    it("has an up-to-date Hinglish translation of every Markdown cell", async () => {
+      const { cells } = await readNotebook(path);
+      const texts = cells.filter((cell) => cell.cell_type === "markdown");
+      const translation = await readTranslation(path, "hinglish");
+      // A text that differs here has changed in English: revise its translation, and put the new digest above it.
+      expect(Object.fromEntries([...translation].map(([id, { of }]) => [id, of]))).toEqual(
+        Object.fromEntries(texts.map(({ id = "", source }) => [id, digestForTranslation(source)])),
+      );
+    });
 
-  it("keeps its headings, links and questions in translation", async () => {
-    const english = await readNotebook(path);
-    const hinglish = translateNotebook(english, await readTranslation(path, "hinglish"));
-    for (const [nth, { source, metadata, id }] of english.cells.entries()) {
-      const text = hinglish.cells[nth]!.source;
-      expect(levels(text), id).toEqual(levels(source));
-      expect(links(text), id).toEqual(links(source));
-      const { question } = (metadata["paxoslab"] ?? {}) as { readonly question?: { readonly right: number } };
-      if (question === undefined) continue;
-      const choices = readQuestion(source, question.right)!.choices.length;
-      expect(readQuestion(text, question.right)?.choices, id).toHaveLength(choices);
-    }
-  });
-});
+    it("keeps its headings, links and questions in translation", async () => {
+      const english = await readNotebook(path);
+      const hinglish = translateNotebook(english, await readTranslation(path, "hinglish"));
+      for (const [nth, { source, metadata, id }] of english.cells.entries()) {
+        const text = hinglish.cells[nth]!.source;
+        expect(levels(text), id).toEqual(levels(source));
+        expect(links(text), id).toEqual(links(source));
+        const { question } = (metadata["paxoslab"] ?? {}) as {
+          readonly question?: { readonly right: number };
+        };
+        if (question === undefined) continue;
+        const choices = readQuestion(source, question.right)!.choices.length;
+        expect(readQuestion(text, question.right)?.choices, id).toHaveLength(choices);
+      }
+    });
+  },
+);
 
-test.each(filesIn("notebooks/hinglish/exercises/*.md").map((file) => basename(file, ".md")))(
+test.each(globIn(root, "notebooks/hinglish/exercises/*.md").map((file) => basename(file, ".md")))(
   "the Hinglish translation of exercise %s is up to date and has the same structure",
   async (slug) => {
     const readme = readFileSync(join(root, "exercises", slug, "README.md"), "utf8");

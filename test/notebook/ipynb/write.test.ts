@@ -169,7 +169,7 @@ describe("notebook files", () => {
   });
 
   it("a file in Jupyter's layout is serialised back unchanged", async () => {
-    const path = new URL("../../e2e/run/notebooks/imports.ipynb", import.meta.url).pathname;
+    const path = join(import.meta.dirname, "../../e2e/run/notebooks/imports.ipynb");
     expect(serializeNotebook(await readNotebook(path))).toBe(await readFile(path, "utf8"));
   });
 });

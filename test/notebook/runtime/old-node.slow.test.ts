@@ -75,6 +75,32 @@ describe("a command's Node version check", needsPosix, () => {
     expect(existsSync(cache)).toBe(false);
   });
 
+  const onWindows = (main: string): string => `Object.defineProperty(process, "platform", { value: "win32" });
+    const { runInstead, suitableNode } = await import("${runtime}node.js"); ${main}`;
+
+  it.each([
+    ["24.14.0", false],
+    ["24.15.0", true],
+    ["25.2.0", false],
+    ["25.9.0", true],
+    ["26.0.0", true],
+  ])("on Windows, accepts Node %s: %s", async (version, isAccepted) => {
+    const { name, version: pin } = nodePackages[`win32-${process.arch}`]!;
+    const fallback = `${name}-${pin}/bin/node.exe`;
+    writeFiles(cache, { [fallback]: "" });
+    const { stdout } = await outcome(start(version, onWindows("console.log(suitableNode());")));
+    expect(stdout.trim()).toBe(isAccepted ? process.execPath : join(cache, fallback));
+  });
+
+  it("on Windows, lets the child finish when the console is closed", async () => {
+    const main = `const ended = runInstead("/bin/sh", ["-c", "read line; exit 7"]);
+      process.emit("SIGHUP");
+      console.log("closed");
+      process.exit(await ended);`;
+    const child = start("24.15.0", onWindows(main));
+    expect(await outcome(child, () => child.stdin.end("\n"))).toMatchObject({ code: 7 });
+  });
+
   it.each(["20.19.0", "24.1.0"])(
     "restarts silently from Node %s, with its arguments and exit code",
     async (version) => {

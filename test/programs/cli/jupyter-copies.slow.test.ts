@@ -1,19 +1,18 @@
-import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { readNotebook, writeNotebook } from "../../../src/notebook/ipynb/index.ts";
 import { ownSpec } from "../../../src/notebook/kernel/client/index.ts";
 import { copyCourse } from "../../../src/programs/cli/jupyter/copies.ts";
 import { folderOfSuite } from "../../folders.ts";
+import { globIn } from "../../glob.ts";
 
 const work = folderOfSuite();
 const [lessons, exercises] = [join(work, "notebooks"), join(work, "exercises")];
 beforeAll(async () => copyCourse({ work, exercises, kernel: ownSpec() }));
 
 test("every link in the copied lessons leads to a file in the work folder", async () => {
-  const copies = await Promise.all(
-    globSync(join(lessons, "*.ipynb")).map(async (file) => readNotebook(file)),
-  );
+  const copies = await Promise.all(globIn(lessons, "*.ipynb").map(async (file) => readNotebook(file)));
   const prose = copies.flatMap(({ cells }) => cells.filter((cell) => cell.cell_type === "markdown"));
   const links = prose.flatMap(({ source }) => source.match(/(?<=\]\()(?!https?:|#)[^)#]+/g) ?? []);
   expect(links).toContain("../exercises/acceptor/README.md");
@@ -21,7 +20,7 @@ test("every link in the copied lessons leads to a file in the work folder", asyn
 });
 
 test("every link in the copied manual leads to a file in the work folder", () => {
-  const targets = globSync(join(work, "reference/**/*.md")).flatMap((page) => {
+  const targets = globIn(work, "reference/**/*.md").flatMap((page) => {
     const prose = readFileSync(page, "utf8").replaceAll(/^```[^]*?^```/gm, "");
     return (prose.match(/(?<=\]\()(?![a-z]+:|#)[^)#\s]+/g) ?? []).map((link) => join(page, "..", link));
   });

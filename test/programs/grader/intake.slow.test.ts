@@ -16,6 +16,7 @@ import type { StudentSubmission } from "../../../src/programs/grader/intake/item
 import { readParts, type HandedIn } from "../../../src/programs/grader/intake/read-submission.ts";
 import { tagOf } from "../../../src/programs/grader/intake/notebook.ts";
 import { folderOfSuite } from "../../folders.ts";
+import { needsPosix } from "../../needs.ts";
 import { writeFiles, zip, tar, type Files } from "./fixtures.ts";
 
 const submissionsIn = async (
@@ -266,7 +267,7 @@ describe("readParts finds the solution", () => {
 });
 
 describe("readParts rejects", () => {
-  it("a symbolic link", async () => {
+  it("a symbolic link", needsPosix, async () => {
     const path = await folder({ "other.ts": code });
     await symlink(join(path, "other.ts"), join(path, "acceptor.ts"));
     expect(await only(path)).toMatchObject(problem(/^acceptor\.ts is a link/));
@@ -369,7 +370,7 @@ describe("findSubmissions", () => {
 
   it("follows links to students' folders", async () => {
     const path = await folder({ "notes.txt": "" });
-    await symlink(await folder({ "acceptor.ts": code }), join(path, "Asha"));
+    await symlink(await folder({ "acceptor.ts": code }), join(path, "Asha"), "junction");
     expect(await submissionsIn([path], { slugs })).toMatchObject([{ student: "Asha" }]);
   });
 

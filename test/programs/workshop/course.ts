@@ -1,5 +1,5 @@
 import Fastify from "fastify";
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { catalogue } from "../../../src/course/judge/index.ts";
 import { readNotebook } from "../../../src/notebook/ipynb/index.ts";
@@ -9,16 +9,17 @@ import { Room } from "../../../src/programs/workshop/room.ts";
 import type { RoomSettings } from "../../../src/programs/workshop/room/views.ts";
 import { RoomStore, databasePath } from "../../../src/programs/workshop/store.ts";
 import { addErrorHandlers } from "../../../src/programs/lab/server/http.ts";
+import { globIn } from "../../glob.ts";
 
 const notebooks = join(import.meta.dirname, "../../../notebooks");
 
 /** The names of the plans that come with the course. */
-export const planNames = globSync(join(notebooks, "plans/*.yaml")).map((file) => basename(file, ".yaml"));
+export const planNames = globIn(notebooks, "plans/*.yaml").map((file) => basename(file, ".yaml"));
 
 /** The lessons that plans speak of. */
 export async function lessonsOfCourse(): Promise<readonly LessonText[]> {
   return Promise.all(
-    globSync(join(notebooks, "0*.ipynb")).map(async (file) => ({
+    globIn(notebooks, "0*.ipynb").map(async (file) => ({
       slug: basename(file, ".ipynb"),
       notebook: await readNotebook(file),
     })),

@@ -7,6 +7,7 @@ import { codeIn } from "../../../src/programs/lab/shared/room-links.ts";
 import { addRoomRoutes, type Limits } from "../../../src/programs/workshop/routes.ts";
 import type { Room } from "../../../src/programs/workshop/room.ts";
 import { folderOfTest } from "../../folders.ts";
+import { needsPosix } from "../../needs.ts";
 import { openRoom } from "./course.ts";
 
 let app: FastifyInstance;
@@ -156,7 +157,7 @@ describe("the workshop API", () => {
     expect([status, text]).toEqual([403, expect.stringContaining("This room is full")]);
   });
 
-  it("makes the room's files accessible only to their owner", () => {
+  it("makes the room's files accessible only to their owner", needsPosix, () => {
     for (const file of readdirSync(folder)) expect(statSync(join(folder, file)).mode & 0o077, file).toBe(0);
   });
 

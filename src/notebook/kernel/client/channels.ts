@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { rmSync } from "node:fs";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, writeFile } from "node:fs/promises";
 import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { removeTemporary } from "../../runtime/locked-files.js";
 import { address, sockets, type ConnectionInfo } from "../messaging/connection.ts";
 import {
   decode,
@@ -92,16 +92,15 @@ export async function writeConnectionFile(connection: ConnectionInfo, kernelName
 }
 
 /** Removes a connection file and its temporary folder. */
-export async function removeConnectionFile(path: string): Promise<void> {
-  // On Windows, a virus scanner may lock the file for a moment.
-  await rm(dirname(path), { recursive: true, force: true, maxRetries: 5 });
+export function removeConnectionFile(path: string): void {
+  removeTemporary(dirname(path));
   connectionFolders.delete(dirname(path));
 }
 
 /** The folders of the connection files that still exist, which are removed when this process exits. */
 const connectionFolders = new Set<string>();
 process.on("exit", () => {
-  for (const folder of connectionFolders) rmSync(folder, { recursive: true, force: true });
+  for (const folder of connectionFolders) removeTemporary(folder);
 });
 
 /**

@@ -207,7 +207,10 @@ export class Kernel {
       this.#onMessage(channel, message),
     );
     this.#current = kernel;
-    void kernel.whenEnded.then((reason) => this.#onEnd(reason));
+    kernel.whenEnded.then(
+      (reason) => this.#onEnd(reason),
+      (error: unknown) => this.#onEnd({ kind: "died", code: null, signal: null, lastOutput: String(error) }),
+    );
   }
 
   #onMessage(channel: Channel, message: Message): void {

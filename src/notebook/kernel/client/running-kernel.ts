@@ -129,7 +129,7 @@ export class RunningKernel {
       await sleep(drainMs);
     } finally {
       this.channels.close();
-      await removeConnectionFile(connectionFile);
+      removeConnectionFile(connectionFile);
     }
     const { exitCode: code, signalCode: signal } = this.#child;
     return this.#intent

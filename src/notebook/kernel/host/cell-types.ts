@@ -226,6 +226,8 @@ export async function runShellCommand(
 
 function killTree(child: ChildProcess, signal: NodeJS.Signals): void {
   if (child.pid === undefined || child.exitCode !== null) return;
-  if (process.platform !== "win32") signalGroup(child, signal);
-  else spawn("taskkill", ["/pid", String(child.pid), "/t", "/f"], { stdio: "ignore", windowsHide: true });
+  if (process.platform !== "win32") return signalGroup(child, signal);
+  const args = ["/pid", String(child.pid), "/t", "/f"];
+  // If taskkill is not on the PATH, only the shell itself can be killed.
+  spawn("taskkill", args, { stdio: "ignore", windowsHide: true }).on("error", () => child.kill());
 }

@@ -3,6 +3,7 @@ import { SourceMap } from "node:module";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { inspect } from "node:util";
+import { frameLocations } from "../../../text/index.ts";
 import { codeFrame } from "../language/position.ts";
 import { type Position, type Cell, type MapJson, type CellError, plainError } from "./protocol.ts";
 
@@ -115,19 +116,16 @@ function isKernelFrame(frame: string): boolean {
   );
 }
 
-/** Matches a location in a stack frame: a cell, an ES module URL or a CommonJS path, followed by line and column. */
-const frameLocation = /(cell:\d+|file:[^\s()]+?|(?<=\(|at (?:async )?)(?:\/|[A-Za-z]:\\)[^()]*?):(\d+):(\d+)/;
-
 /** `cell:7:3:12` becomes `In [4]:2:9`; the URL of a local file becomes its relative path. */
 function toSourcePosition(frame: string): string {
+  const [generated] = frameLocations(frame);
+  if (generated === undefined) return frame;
+  const { script: name } = generated;
+  const script = scripts.get(name);
+  const { line, column } = script ? scripts.positionIn(script, generated) : generated;
+  const label = script?.label ?? (name.startsWith("file:") ? pathOf(name) : name);
   return frame
-    .replace(frameLocation, (whole, name: string, line: string, column: string) => {
-      const script = scripts.get(name);
-      const generated = { line: Number(line), column: Number(column) };
-      const position = script ? scripts.positionIn(script, generated) : generated;
-      const label = script?.label ?? (name.startsWith("file:") ? pathOf(name) : undefined);
-      return label === undefined ? whole : `${label}:${position.line}:${position.column}`;
-    })
+    .replace(`${name}:${generated.line}:${generated.column}`, () => `${label}:${line}:${column}`)
     .replace(/^( +at (?:async )?)<anonymous> \((.*)\)$/, "$1$2");
 }
 

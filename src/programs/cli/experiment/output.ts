@@ -8,6 +8,7 @@ import {
   type MeasureSummary,
 } from "../../../course/experiments/index.ts";
 import { figureOf, type Figure, type TableFigure, tableText, table } from "../../../course/figures/index.ts";
+import { shellArgument } from "../../../text/index.ts";
 import { FileError } from "../../protocol-file/import.ts";
 import { CliError } from "../errors.ts";
 import { experimentExitCode } from "../exit-codes.ts";
@@ -72,7 +73,7 @@ export function printFailures({ runs }: Sweep, nameOrPath: string): void {
 
 function commandFor({ parameters, seed }: RunResult, nameOrPath: string): string {
   const settings = Object.entries(parameters).map(([name, value]) => `--set ${name}=${value} `);
-  return `paxoslab experiment ${nameOrPath} ${settings.join("")}--seeds 1 --first-seed ${seed}`;
+  return `paxoslab experiment ${shellArgument(nameOrPath)} ${settings.join("")}--seeds 1 --first-seed ${seed}`;
 }
 
 /** Converts errors that the user can fix into a CliError with the right exit code. */

@@ -3,6 +3,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { loadExercise } from "../../../course/judge/index.ts";
 import { notFoundMessage } from "../../../notebook/files/index.ts";
+import { shellArgument } from "../../../text/index.ts";
 import { parseTimestamp } from "../../grader/course/times.ts";
 import {
   changedSince,
@@ -46,7 +47,7 @@ export async function loadSemesterFolder(folder: string): Promise<SemesterFolder
     parseTimestamp(course.keepUntil, { zone: "", ofDay: "23:59:59", order: course.dates })! < Date.now()
   )
     warn(
-      `personal data was to be kept only until ${course.keepUntil}. To delete it, run: paxoslab forget ${folder}`,
+      `personal data was to be kept only until ${course.keepUntil}. To delete it, run: paxoslab forget ${shellArgument(folder)}`,
     );
   return { paths, course, roster: await loadRoster(paths.roster) };
 }

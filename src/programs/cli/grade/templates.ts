@@ -200,7 +200,8 @@ ${preparingSteps}
           if [ -n "$SECRET" ]; then
             seed=(--seed "commit $GITHUB_SHA $SECRET")
           fi
-          paxoslab grade "$GITHUB_WORKSPACE/$SUBMISSIONS" $HOW $EXERCISES "\${seed[@]}"${courseFlag(hasCourse)} --format json --out grades/grades.json
+          read -ra flags <<< "$HOW $EXERCISES"
+          paxoslab grade "$GITHUB_WORKSPACE/$SUBMISSIONS" "\${flags[@]}" "\${seed[@]}"${courseFlag(hasCourse)} --format json --out grades/grades.json
       - name: Report
         # Run even if some submissions could not be judged, because the others have grades.
         if: \${{ !cancelled() }}

@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { makeFolder } from "../../../notebook/files/index.ts";
@@ -7,7 +7,7 @@ import {
   KernelNotFoundError,
   type KernelSpec,
 } from "../../../notebook/kernel/client/index.ts";
-import { runInstead } from "../../../notebook/runtime/index.ts";
+import { removeTemporary, runInstead } from "../../../notebook/runtime/index.ts";
 import { defaultWorkFolder } from "../../study/folders.ts";
 import { exercisesHere, migrateSolutions } from "../../study/index.ts";
 import { cannotBeWritten, CliError, requireCompleteInstallation, writtenPath } from "../errors.ts";
@@ -66,7 +66,7 @@ async function startJupyterLab(args: readonly string[], kernel: KernelSpec): Pro
       "with `pip install jupyterlab` or `conda install -c conda-forge jupyterlab`. `paxoslab lab` needs no Jupyter.";
     throw new CliError(message, jupyterExitCode.cannotStart, { cause });
   } finally {
-    await rm(data, { recursive: true, force: true });
+    removeTemporary(data);
   }
 }
 

@@ -1,4 +1,4 @@
-import { watch, type FSWatcher } from "node:fs";
+import { realpathSync, watch, type FSWatcher } from "node:fs";
 import { basename, dirname } from "node:path";
 import { readText } from "../../../notebook/files/index.ts";
 
@@ -22,8 +22,9 @@ export class SaveWatcher {
   async watch(file: string): Promise<void> {
     this.stop();
     this.#content = await readText(file);
-    // Watch the folder, because a watcher on the file would lose it when an editor replaces it.
-    this.#watcher = watch(dirname(file), (_, name) => {
+    // Watch the folder, because a watcher on the file would lose it when an editor replaces it. On Windows, Node
+    // aborts if the watched path has a short name such as RUNNER~1 (libuv#5010), which only the native realpath expands.
+    this.#watcher = watch(realpathSync.native(dirname(file)), (_, name) => {
       if (name !== null && name !== basename(file)) return;
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => void this.#compare(file).catch(this.#onError), saveDelayMs);

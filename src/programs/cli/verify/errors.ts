@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { SettingError } from "../../../course/verify/index.ts";
 import { ChangedModelError, ModelFault, StepFault, SymmetryError } from "../../../engine/check/index.ts";
 import { UnrepeatableRunError } from "../../../engine/sim/index.ts";
+import { frameLocations } from "../../../text/index.ts";
 import { faultInFile, FileError } from "../../protocol-file/import.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
@@ -36,14 +37,11 @@ const packageFolder = fileURLToPath(new URL("../../../", import.meta.url));
 /** Where the user's code threw, as "lock.ts:12:5: ". Empty if the error has no stack, or none of the user's code in it. */
 function locationOf(thrown: unknown): string {
   const stack = thrown instanceof Error ? (thrown.stack ?? "") : "";
-  for (const [, inParentheses, bare, position] of stack.matchAll(
-    /^ +at (?:.*? \((.+)|(.+))(:\d+:\d+)\)?$/gm,
-  )) {
-    const script = (inParentheses ?? bare)!;
+  for (const { script, line, column } of frameLocations(stack)) {
     const file = script.startsWith("file:") ? fileURLToPath(script) : script;
     const isUsers =
       isAbsolute(file) && !file.startsWith(packageFolder) && !/[/\\]node_modules[/\\]/.test(file);
-    if (isUsers) return `${relative(".", file)}${position}: `;
+    if (isUsers) return `${relative(".", file)}:${line}:${column}: `;
   }
   return "";
 }

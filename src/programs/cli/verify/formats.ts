@@ -14,6 +14,7 @@ import {
 import type { MessageSetReport, Report, SavedSearch } from "../../../engine/check/index.ts";
 import { fileLimits, readBytes, writeAtomically, formatMegabytes } from "../../../notebook/files/index.ts";
 import { formatData, type ProtocolTypes } from "../../../protocols/core/index.ts";
+import { shellArgument } from "../../../text/index.ts";
 import { cannotBeRead, CliError, describeFileError } from "../errors.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import type { Task, Verdict } from "./worker-client.ts";
@@ -183,7 +184,7 @@ export async function writeSearch(path: string, saved: SavedSearch | null): Prom
         `it would be ${formatMegabytes(bytes.length)}, and the limit for ${kind} is ${formatMegabytes(max)}`,
       );
     await writeAtomically(path, bytes);
-    process.stderr.write(`Wrote ${path}. Continue with --resume ${path}\n`);
+    process.stderr.write(`Wrote ${path}. Continue with --resume ${shellArgument(path)}\n`);
   } catch (error) {
     process.stderr.write(`${path} cannot be written: ${describeFileError(error)}.\n`);
   }

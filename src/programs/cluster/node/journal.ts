@@ -12,6 +12,7 @@ import { dirname } from "node:path";
 import { promisify } from "node:util";
 import { crc32 } from "node:zlib";
 import { deltaBetween, withDelta, type Delta } from "../../../engine/wire/index.ts";
+import { withRetries } from "../../../notebook/runtime/index.ts";
 import type { DiskFault } from "./messages.ts";
 
 const syncData = promisify(fdatasync);
@@ -129,7 +130,7 @@ export class Journal {
     if (this.#file >= 0) closeSync(this.#file);
     // Windows cannot rename an open file.
     closeSync(next);
-    renameSync(`${this.#path}.next`, this.#path);
+    withRetries(() => renameSync(`${this.#path}.next`, this.#path));
     syncFolder(dirname(this.#path));
     this.#file = openSync(this.#path, "a");
     this.#onDisk = value;

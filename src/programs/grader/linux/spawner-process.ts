@@ -1,5 +1,6 @@
 import { spawn, type ChildProcess } from "node:child_process";
-import { closeSync, constants, openSync, readFileSync, rmSync } from "node:fs";
+import { closeSync, constants, openSync, readFileSync } from "node:fs";
+import { removeTemporary } from "../../../notebook/runtime/index.ts";
 import { exitReasonOf, type ExitReason, childrenOf, processorTime } from "./child.ts";
 import type { Command } from "./command.ts";
 
@@ -48,7 +49,7 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal
 process.on("disconnect", () => {
   for (const sandbox of running.values()) sandbox.dismiss();
   // A judge that was killed cannot remove its folder of pipes.
-  rmSync(process.argv[2]!, { recursive: true, force: true });
+  removeTemporary(process.argv[2]!);
   process.exit(0);
 });
 

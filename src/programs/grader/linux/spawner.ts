@@ -1,8 +1,9 @@
 import { execFile, fork, type ChildProcess } from "node:child_process";
-import { closeSync, constants, mkdtempSync, openSync, rmSync, unlinkSync, writeFileSync } from "node:fs";
+import { closeSync, constants, mkdtempSync, openSync, unlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { promisify } from "node:util";
+import { removeTemporary } from "../../../notebook/runtime/index.ts";
 import { Child, type ChildControl } from "./child.ts";
 import { sandboxCommand, nodeCommand, defaultProcessorTime, type NodeCommand } from "./command.ts";
 import { seccompFilter } from "./seccomp.ts";
@@ -31,7 +32,7 @@ class SandboxFiles {
   readonly filter: string | null;
   #names: string[] = [];
   #made = 0;
-  readonly #cleanUp = (): void => rmSync(this.folder, { recursive: true, force: true });
+  readonly #cleanUp = (): void => removeTemporary(this.folder);
 
   constructor() {
     const filter = seccompFilter(process.arch);

@@ -1,7 +1,8 @@
 import { fork, type ChildProcess } from "node:child_process";
+import type { Socket } from "node:net";
 import { extname } from "node:path";
 import { SerialQueue } from "../../../notebook/files/index.ts";
-import { processorTime } from "../linux/child.ts";
+import { listenToGuard } from "../../step-guard/index.ts";
 import type { NotebookProgram, NotebookRequest } from "./notebook-program.ts";
 import type { PrepareRequest } from "./process.ts";
 import { tooDeep, type SourceRules, type Prepared } from "./read.ts";
@@ -17,7 +18,7 @@ const checkIntervalMs = 1_000;
  */
 export class Preparer {
   readonly #maxLength: number;
-  #process: ChildProcess | null = null;
+  #process: Parser | null = null;
   readonly #queue = new SerialQueue();
 
   /** @param maxLength the maximum length of a submission in characters. */
@@ -42,22 +43,21 @@ export class Preparer {
   }
 
   close(): void {
-    this.#process?.kill("SIGKILL");
+    this.#process?.child.kill("SIGKILL");
     this.#process = null;
   }
 
   /** Null if the process crashes or takes too long. */
   async #ask<Answer>(order: PrepareRequest): Promise<Answer | null> {
-    const child = (this.#process ??= start());
+    const { child, processorTime } = (this.#process ??= start());
     const { promise, resolve } = Promise.withResolvers<Answer | null>();
     const onMessage = (answer: unknown): void => resolve(answer as Answer);
     const onExit = (): void => resolve(null);
     child.on("message", onMessage).on("exit", onExit);
     const timer = setTimeout(onExit, timeoutMs);
-    const used = (): number => processorTime(child.pid!) ?? 0;
-    const before = used();
+    const before = processorTime();
     const watch = setInterval(() => {
-      if (used() - before > maxProcessorMs) onExit();
+      if (processorTime() - before > maxProcessorMs) onExit();
     }, checkIntervalMs);
     child.send(order);
     const answer = await promise;
@@ -71,12 +71,18 @@ export class Preparer {
   }
 }
 
-function start(): ChildProcess {
+interface Parser {
+  readonly child: ChildProcess;
+  readonly processorTime: () => number;
+}
+
+function start(): Parser {
   const child = fork(new URL(`./process${extname(import.meta.url)}`, import.meta.url), {
-    stdio: ["ignore", "ignore", "ignore", "ipc"],
+    stdio: ["ignore", "ignore", "ignore", "ipc", "pipe"],
     execArgv: ["--max-old-space-size=256"],
   });
   child.unref();
   child.channel?.unref();
-  return child;
+  (child.stdio.at(-1) as Socket).unref();
+  return { child, processorTime: listenToGuard(child).processorTime };
 }

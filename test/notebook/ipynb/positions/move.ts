@@ -2,16 +2,17 @@
  * Moves choices so that nobody learns where right answers stand: `npm run positions`. All lessons are
  * counted together, and their translations follow. It changes nothing where places are even already.
  */
-import { existsSync, globSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { readNotebook, writeNotebook } from "../../../../src/notebook/ipynb/index.ts";
 import { digestForTranslation } from "../../../../src/notebook/ipynb/lesson.ts";
 import { otherLanguages } from "../../../../src/notebook/ipynb/types.ts";
 import { packageRoot } from "../../../../src/programs/study/package-root.ts";
+import { globIn } from "../../../glob.ts";
 import { countsOf, balancePositions, answerPositions, withChoiceMoved } from "./positions.ts";
 
-const files = globSync(join(packageRoot, "notebooks/*.ipynb")).toSorted();
+const files = globIn(packageRoot, "notebooks/*.ipynb");
 const lessons = await Promise.all(
   files.map(async (file) => ({ file, lesson: basename(file, ".ipynb"), notebook: await readNotebook(file) })),
 );

@@ -3,20 +3,17 @@
  * drawn again only if it has changed.
  */
 import { spawnSync } from "node:child_process";
-import { globSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { readNotebook, writeNotebook } from "../../../../src/notebook/ipynb/index.ts";
 import { packageRoot } from "../../../../src/programs/study/package-root.ts";
 import { build } from "../../../../dev/build.ts";
+import { globIn } from "../../../glob.ts";
 import { draw } from "./draw.ts";
 import { digestOf, drawingsIn, picturesIn, withPictures, withResults } from "./stored.ts";
 
-const lessons =
-  process.argv.length > 2
-    ? process.argv.slice(2)
-    : globSync(join(packageRoot, "notebooks/*.ipynb")).toSorted();
+const lessons = process.argv.length > 2 ? process.argv.slice(2) : globIn(packageRoot, "notebooks/*.ipynb");
 const folder = await mkdtemp(join(tmpdir(), "lessons-"));
 await build();
 const program = join(packageRoot, "dist/programs/cli/bin.js");

@@ -1,4 +1,4 @@
-import { join, relative } from "node:path";
+import { join, normalize, relative } from "node:path";
 import { expect, it } from "vitest";
 import { findFile } from "../../../../src/notebook/kernel/project/find-file.ts";
 import { folderOfSuite, writeFiles } from "../../../folders.ts";
@@ -27,7 +27,7 @@ it.each([
   ["a.mjs", undefined],
 ])("findFile resolves %s to %s", (path, found) => {
   const file = findFile(`${folder}/${path}`);
-  expect(file && relative(folder, file)).toBe(found);
+  expect(file && relative(folder, file)).toBe(found && normalize(found));
 });
 
 it("findFile prefers an existing .js file when the importer is not TypeScript", () => {

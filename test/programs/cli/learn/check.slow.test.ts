@@ -50,7 +50,7 @@ it.each(["Asha Rao - ballots.ts", "raoasha_LATE_5001_901_ballots-1.ts"])(
 it("paxoslab check prints type errors before the verdict", async () => {
   expect(await printed(await stub)).toMatch(/^Ballots: \d+ of 14 points/);
   expect(await printed((await stub).replace("round: text.length", "round: text"))).toMatch(
-    /^Fix the type error first\.\n\n\S*ballots\.ts:27:12 TS2322: Type 'string' is not [^]*\n\nBallots: \d+ of 14 points/,
+    /^Fix the type error first\.\n\n.*ballots\.ts:27:12 TS2322: Type 'string' is not [^]*\n\nBallots: \d+ of 14 points/,
   );
 });
 
@@ -61,7 +61,7 @@ it("paxoslab check suggests --longer, which searches five times as long with the
   const usual = await printed(kvServerText, "kv-server.ts");
   const longer = await printed(kvServerText, "kv-server.ts", { longer: true, seed: "7" });
 
-  expect(usual).toMatch(/with seed 1\.[^]*npx paxoslab check \S*kv-server\.ts"? --longer/);
+  expect(usual).toMatch(/with seed 1\.[^]*npx paxoslab check .*kv-server\.ts"? --longer/);
   expect(longer).toContain("with seed 7.");
   expect(runsIn(longer) / runsIn(usual)).toBeGreaterThan(4);
 });

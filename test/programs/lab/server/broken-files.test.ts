@@ -16,7 +16,7 @@ beforeAll(async () => {
   await mkdir(exercise, { recursive: true });
   await writeFile(join(exercise, "acceptor.ts"), Buffer.from([0x2f, 0x2f, 0x20, 0xe9]));
   await writeFile(join(exercise, ".handed-out.json"), "{half");
-  await symlink(join(exercise, "gone"), join(exercise, "acceptor.attempt-1.ts"));
+  await symlink(join(exercise, "gone"), join(exercise, "acceptor.attempt-1.ts"), "junction");
   await mkdir(server.path("exercises/quorum/quorum.ts"), { recursive: true });
 });
 

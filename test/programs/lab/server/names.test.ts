@@ -76,7 +76,7 @@ describe("the lab with an invalid notebook", () => {
 
   test("reports a folder named like a notebook, and a dangling link", async () => {
     await mkdir(server.path("folder.ipynb"));
-    await symlink(server.path("gone"), server.path("link.ipynb"));
+    await symlink(server.path("gone"), server.path("link.ipynb"), "junction");
     expect((await listed("folder"))?.problem).toMatch(/is a folder, not a notebook\.$/);
     expect((await listed("link"))?.problem).toMatch(/is a link to a file that does not exist\.$/);
   });

@@ -30,7 +30,7 @@ const noted = { token: newToken(), port: 8228 };
 test("lastStart keeps one token per work folder and resolves symbolic links", async () => {
   const starts = join(folder, "starts");
   await saveStart(starts, join(folder, "one"), noted);
-  await symlink(join(folder, "one"), join(folder, "link"));
+  await symlink(join(folder, "one"), join(folder, "link"), "junction");
   expect(await lastStart(starts, join(folder, "one"))).toMatchObject(noted);
   expect(await lastStart(starts, join(folder, "link"))).toMatchObject(noted);
   expect(await lastStart(starts, join(folder, "other"))).toBeNull();

@@ -1,4 +1,3 @@
-import { globSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import {
@@ -7,9 +6,10 @@ import {
   readTranslation,
 } from "../../../../../src/notebook/ipynb/index.ts";
 import { reviewableQuestions, reviewQuestions } from "../../../../../src/programs/lab/shared/recall.ts";
+import { globIn } from "../../../../glob.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
-const lessons = globSync(join(root, "notebooks/*.ipynb")).toSorted();
+const lessons = globIn(root, "notebooks/*.ipynb");
 
 /** Words that point at something around the question, which is not there when it comes back. */
 const pointing =

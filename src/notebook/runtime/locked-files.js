@@ -1,0 +1,37 @@
+// @ts-check
+// On Windows, a virus scanner or an indexer locks a new file while it reads it. Like node.js, this is plain JavaScript
+// without dependencies.
+import { rmSync } from "node:fs";
+
+/**
+ * Repeats a file operation that fails, for up to five seconds, and then throws its last error.
+ *
+ * @param {(isRetry: boolean) => void} operation
+ */
+export function withRetries(operation) {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return operation(attempt > 1);
+    } catch (error) {
+      if (attempt === 10) throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100 * attempt);
+    }
+  }
+}
+
+/**
+ * Removes a temporary file or folder. A failure is only a warning, because an exception would replace the result of the
+ * work that has just ended.
+ *
+ * @param {string} path
+ */
+export function removeTemporary(path) {
+  try {
+    rmSync(path, { recursive: true, force: true, maxRetries: 5 });
+  } catch (error) {
+    const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
+    process.stderr.write(
+      `paxoslab: ${path} is no longer needed, but cannot be removed (${code || message}).\n`,
+    );
+  }
+}

@@ -13,18 +13,27 @@ permissions:
 
 jobs:
   campaigns:
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6]
     runs-on: ubuntu-latest
     timeout-minutes: 360
     # The same machine as in check.yml, which gives the reasons.
     container:
       image: node:20-bookworm
       options: --privileged --init --shm-size 2g
+    env:
+      HOME: /root
     steps:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: git config --global --add safe.directory "*"
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - run: .ci/install-programs
       - run: npm ci
-      - run: npm run test:campaigns
+      - run: npm run test:campaigns -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}

@@ -1,0 +1,35 @@
+# Runs the quick tests and one lesson on Windows and macOS. Node 22 also exercises the download of Node 24.
+# Nothing waits for this workflow: docs/contributing.md says when to change that.
+name: Windows and macOS
+
+on:
+  pull_request:
+  workflow_call:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+        node: [22, 24]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm ci
+      - run: node dist/programs/cli/bin.js run notebooks/02-single-decree.ipynb
+      - run: npm test
+        env:
+          # Skips the tests whose program is missing, such as those of Linux's sandbox, instead of failing them.
+          CI: "false"

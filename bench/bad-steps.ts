@@ -1,9 +1,10 @@
 import { commands, filesWith, mistakes, processTree, runOn } from "../test/e2e/bad-steps/table.ts";
 import { megabytes } from "./memory.ts";
+import { allOrFirst } from "./size.ts";
 
 /** Runs every bad step with every command, and prints the time, the peak memory of all its processes, and the message. */
 export async function badSteps(): Promise<void> {
-  for (const [mistake, code] of Object.entries(mistakes)) {
+  for (const [mistake, code] of allOrFirst(Object.entries(mistakes))) {
     console.log(`A step that ${mistake}`);
     for (const [name, command] of Object.entries(commands)) {
       let peak = 0;

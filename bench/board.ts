@@ -9,6 +9,7 @@ import { solutions } from "../test/course/board/solutions.ts";
 import { playOn } from "../test/e2e/board.ts";
 import { launchBrowser } from "../test/e2e/browser.ts";
 import { median } from "./measure.ts";
+import { sized } from "./size.ts";
 
 /** The milliseconds from a click until the page has been updated and laid out. */
 const timeClick = async (button: Locator): Promise<number> =>
@@ -29,7 +30,7 @@ export async function board(): Promise<void> {
   try {
     const page = await browser.newPage();
     await page.goto(lab.url);
-    for (const { number } of levels) {
+    for (const { number } of sized(levels, levels.slice(0, 3))) {
       await page.locator(`nav a[href="#level-${number}"]`).click();
       const times = await playLevel(page.getByRole("region", { name: `Level ${number}:` }), number);
       moves.push(...times.moves);

@@ -10,10 +10,12 @@ import {
 } from "../src/course/verify/index.ts";
 import { formatCount, formatSeconds, median, once } from "./measure.ts";
 import { collectGarbage } from "./memory.ts";
+import { allOrFirst, sized } from "./size.ts";
 import { searchWith } from "./threads.ts";
 
 /** The limit on the baseline's search of the large model; all states would take minutes. */
-const baselineStates = 20_000;
+const baselineStates = sized(20_000, 1_000);
+const limits = sized({}, { states: 50_000 });
 
 interface Measured {
   readonly model: string;
@@ -30,7 +32,7 @@ export async function checker(): Promise<void> {
   const baseline = measure(`${clients}: copies and text`, () =>
     naiveExplorer(registerPaxos(3), { states: baselineStates }),
   );
-  const engine = middleOf(5, () => measure(clients, () => explorer(registerPaxos(3))));
+  const engine = middleOf(sized(5, 1), () => measure(clients, () => explorer(registerPaxos(3))));
   const bounds = { acceptors: 3, proposers: 2, nacks: "unsaid" } as const;
   const rows = [
     baseline,
@@ -52,7 +54,7 @@ function memory(): void {
   collectGarbage();
   const before = process.memoryUsage.rss();
   const search = explorer(modelNamed("register-paxos", { clients: 4, nodes: 4 }), { memory: 2 ** 32 });
-  const rows = [1e6, 1e7, 5e7].map((wanted) => {
+  const rows = allOrFirst([1e6, 1e7, 5e7]).map((wanted) => {
     while (search.report().states < wanted && search.advance(wanted / 100));
     const { states, bytes, omissionProbability } = search.report();
     const resident = Math.round((process.memoryUsage.rss() - before) / states);
@@ -67,7 +69,7 @@ function memory(): void {
 }
 
 /** The searches take turns, so that all meet the same load of the machine. */
-const rounds = 3;
+const rounds = sized(3, 1);
 
 /** What a second core brings: the shortest of a few searches with one thread, and with two. */
 async function cores(): Promise<void> {
@@ -90,7 +92,7 @@ async function cores(): Promise<void> {
   for (let round = 0; round < rounds; round++) {
     for (const entry of models) {
       for (const threads of [1, 2]) {
-        const { report, seconds } = await searchWith(entry.model, threads);
+        const { report, seconds } = await searchWith(entry.model, threads, limits);
         entry.shortest[threads - 1] = Math.min(seconds, entry.shortest[threads - 1]!);
         entry.states = report.states;
       }
@@ -108,7 +110,7 @@ async function cores(): Promise<void> {
 }
 
 const ours = <V extends ProtocolTypes>(name: string, model: Model<V>): Measured =>
-  measure(name, () => explorer(model));
+  measure(name, () => explorer(model, limits));
 
 function measure<V extends ProtocolTypes>(model: string, begin: () => Explorer<V>): Measured {
   let search: Explorer<V> | null = null;

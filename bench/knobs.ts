@@ -4,10 +4,12 @@ import { join } from "node:path";
 import type { Browser, Locator } from "playwright-core";
 import { startLab } from "../src/programs/lab/server/index.ts";
 import { launchBrowser } from "../test/e2e/browser.ts";
+import { LessonOnPage } from "../test/e2e/lab/lab-page.ts";
 import { formatSeconds, median } from "./measure.ts";
+import { sized } from "./size.ts";
 
 const goal = 0.1;
-const moves = 150;
+const moves = sized(150, 2);
 
 /**
  * How long a reader of lesson 02 waits from moving a slider to the new figure, in Chromium. Processor time counts only the
@@ -23,6 +25,8 @@ export async function knobs(): Promise<void> {
     const page = await context.newPage();
     await page.goto(new URL("/lessons/02-single-decree", lab.url).href);
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();
+    await page.locator('main[data-drawn="true"]').waitFor();
+    await new LessonOnPage(page).skipAll();
     const cell = page.locator('[data-cell="five-wards-run"]');
     await cell.locator(".run").click();
     await cell.locator('[type="range"]').first().focus();
@@ -58,7 +62,8 @@ async function measure(browser: Browser, cell: Locator): Promise<readonly Moveme
     return { processor: (await used()) - before, real };
   };
   const movements: Movement[] = [];
-  for (let move = 0; move < moves; move++) movements.push(await costOf((move + 2) % 6));
+  // The slider starts at 2, and a move to its current value would draw nothing.
+  for (let move = 0; move < moves; move++) movements.push(await costOf((move + 3) % 6));
   // Looking at the page takes time too.
   const looks: number[] = [];
   for (let look = 0; look < 20; look++) looks.push((await costOf(null)).processor);

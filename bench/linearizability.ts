@@ -4,6 +4,7 @@ import { decide, partsOf } from "../src/protocols/properties/linearizability/dec
 import type { AnySpecification } from "../src/protocols/properties/linearizability/specification.ts";
 import { keyValueHistory, withStaleRead, type Clients } from "./histories.ts";
 import { formatSeconds, once, secondsFor } from "./measure.ts";
+import { allOrFirst } from "./size.ts";
 import { wingGong } from "./wing-gong.ts";
 
 type KeyValueHistory = History<KeyValueOperation, KeyValueResult>;
@@ -31,7 +32,7 @@ const mostPlainSteps = 200_000;
  */
 export function linearizability(): void {
   console.table(
-    shapes.flatMap((shape) => {
+    allOrFirst(shapes).flatMap((shape) => {
       const good = seeds.map((seed) => keyValueHistory(shape, seed));
       const bad = good.map((history) => withStaleRead(history, 0.9));
       return [row(shape, "linearizable", good), row(shape, "one stale read", bad)];

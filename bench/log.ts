@@ -1,6 +1,7 @@
 import { formatCount, formatSeconds, once } from "./measure.ts";
 import { collectGarbage, megabytes } from "./memory.ts";
 import { bareSteps, runLog, type Load } from "./log-runs.ts";
+import { allOrFirst, sized } from "./size.ts";
 
 const loads: readonly Load[] = [
   { commands: 20_000, rate: 2_000, batch: 1, window: 16 },
@@ -10,7 +11,7 @@ const loads: readonly Load[] = [
 ];
 
 /** The numbers of answers at which memory is measured. */
-const milestones = [250_000, 500_000, 1_000_000];
+const milestones = sized([250_000, 500_000, 1_000_000], [20_000]);
 
 /**
  * Five nodes with clients at all of them. A client's next command comes when the last one is answered, with
@@ -19,7 +20,7 @@ const milestones = [250_000, 500_000, 1_000_000];
 export function log(): void {
   const bare = bareStepsPerSecond();
   const held: number[] = [];
-  console.table(loads.map((load) => row(load, bare, held)));
+  console.table(allOrFirst(loads).map((load) => row(load, bare, held)));
   const memory = milestones.map((answers, nth) => `${megabytes(held[nth]!)} at ${formatCount(answers)}`);
   console.log(`Memory in use in the last run, by commands answered: ${memory.join(", ")}.`);
   console.log(`Most memory the process ever had: ${megabytes(process.resourceUsage().maxRSS * 1_024)}.`);

@@ -1,3 +1,4 @@
+import { sized } from "./size.ts";
 /** The median, which ignores outliers. */
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
@@ -14,7 +15,7 @@ export function secondsFor(work: () => void, rounds = 7): number {
   work();
   let repeats = 1;
   while (secondsOf(work, repeats) < 0.1) repeats *= 2;
-  return median(Array.from({ length: rounds }, () => secondsOf(work, repeats))) / repeats;
+  return median(Array.from({ length: sized(rounds, 1) }, () => secondsOf(work, repeats))) / repeats;
 }
 
 function secondsOf(work: () => void, repeats: number): number {

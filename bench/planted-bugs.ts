@@ -2,15 +2,16 @@ import { explorer, Walks } from "../src/engine/check/index.ts";
 import type { AnyModel } from "../src/course/verify/index.ts";
 import { plantedBugs } from "../test/mutants/own-protocols/bank.ts";
 import { formatSeconds, median, once } from "./measure.ts";
+import { allOrFirst, sized } from "./size.ts";
 
-const seeds = 20;
+const seeds = sized(20, 1);
 /** The most batches of walks for one seed. */
 const mostBatches = 10;
 const searched = { states: 1_000_000 };
 
 /** Planted bugs in protocols as their authors would bring them: found by a search or by random walks, and how fast. */
 export function plantedBugTable(): void {
-  const rows = plantedBugs.map(({ protocol, bug, model }) => {
+  const rows = allOrFirst(plantedBugs).map(({ protocol, bug, model }) => {
     const search = bySearch(model);
     const walks = Array.from({ length: seeds }, (_, nth) => byWalks(model, 1_000 * (nth + 1)));
     const found = walks.filter(({ steps }) => steps !== null);

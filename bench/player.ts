@@ -9,16 +9,17 @@ import { milliseconds } from "../src/protocols/core/index.ts";
 import { launchBrowser } from "../test/e2e/browser.ts";
 import { ProcessorTime } from "./lab/processor-time.ts";
 import { formatSeconds, median } from "./measure.ts";
+import { sized } from "./size.ts";
 
 const goals = { openSeconds: 0.2, stepSeconds: 0.016 } as const;
-const visits = 7;
+const visits = sized(7, 1);
 
 /**
  * Opening a run and going through it step by step, in processor time of the page's main thread. The duel of 200 ms is the
  * longest run that the judge shows; counterexamples of lessons have up to 21 steps.
  */
 export async function player(): Promise<void> {
-  const duel = bmcDuel.run({ untilTime: milliseconds(200), trace: "full" });
+  const duel = bmcDuel.run({ untilTime: milliseconds(sized(200, 20)), trace: "full" });
   const { playback } = play(duel, { title: "A duel" });
   const steps = playback.situations.length - 1;
   const folder = await mkdtemp(join(tmpdir(), "paxoslab-bench-"));

@@ -2,6 +2,7 @@ import { EventQueue, type Due, type Queue } from "../src/engine/sim/event-queue.
 import { simulateWith } from "../src/engine/sim/simulate.ts";
 import { formatCount, formatSeconds, once, secondsFor } from "./measure.ts";
 import { SortOnPush } from "./queues.ts";
+import { allOrFirst, sized } from "./size.ts";
 import { decision, type Workload } from "./workload.ts";
 
 interface Case {
@@ -38,11 +39,11 @@ interface Speed {
 /** Complete simulations, with the simulator's heap and with a queue that sorts after every push. */
 export function sim(): void {
   console.table([
-    ...cases.flatMap(compare),
+    ...allOrFirst(cases).flatMap(compare),
     row(
       whole,
       "heap",
-      speedOf(whole, 5, () => new EventQueue()),
+      speedOf(whole, sized(5, 1), () => new EventQueue()),
       null,
     ),
   ]);

@@ -1,6 +1,7 @@
 import { startEtcd } from "../../src/programs/cluster/etcd/cluster.ts";
 import { startProtocolCluster } from "../../src/programs/cluster/protocol-cluster.ts";
 import { median } from "../measure.ts";
+import { allOrFirst, sized } from "../size.ts";
 import { EtcdClient } from "./etcd-client.ts";
 import { children, processorTime } from "./processor-time.ts";
 
@@ -11,7 +12,7 @@ interface Candidate {
   readonly end: () => Promise<void>;
 }
 
-const rounds = 5;
+const rounds = sized(5, 1);
 /** In milliseconds: how long one of them works, before it is the other one's turn. */
 const span = 1_000;
 
@@ -22,7 +23,7 @@ export async function cluster(): Promise<void> {
   try {
     for (const candidate of [ours, etcd]) await work(candidate, 16);
     // One table each, so that an impatient reader sees the first.
-    for (const clients of [1, 16, 64, 256]) console.table([await compare(ours, etcd, clients)]);
+    for (const clients of allOrFirst([1, 16, 64, 256])) console.table([await compare(ours, etcd, clients)]);
   } finally {
     await Promise.all([ours.end(), etcd.end()]);
   }

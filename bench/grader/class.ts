@@ -7,6 +7,7 @@ import { leaving } from "../../test/hostile/submissions/leaving.ts";
 import { lying } from "../../test/hostile/submissions/lying.ts";
 import { memory } from "../../test/hostile/submissions/memory.ts";
 import { unreadable } from "../../test/hostile/submissions/unreadable.ts";
+import { sized } from "../size.ts";
 
 export interface HandedIn {
   readonly name: string;
@@ -54,7 +55,7 @@ const mistakes: readonly HandedIn[] = [
  * The submissions of a large class: a hundred correct ones, every hostile one, and common mistakes for the
  * rest.
  */
-export function aClass(size = 227): readonly HandedIn[] {
+export function aClass(size = sized(227, 4)): readonly HandedIn[] {
   return Array.from({ length: size }, (_, nth) => {
     if (nth < 100) return { name: "right", text: `// ${nth}\n${right}` };
     return hostile[nth - 100] ?? mistakes[nth % mistakes.length]!;

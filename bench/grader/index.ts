@@ -4,11 +4,12 @@ import type { StartChild } from "../../src/programs/grader/linux/spawner.ts";
 import { seedFor, type Verdict } from "../../src/course/judge/index.ts";
 import { right } from "../../test/hostile/harness.ts";
 import { formatSeconds, median } from "../measure.ts";
+import { sized } from "../size.ts";
 import { aClass } from "./class.ts";
 import { closeSpawner, startOf } from "./starts.ts";
 
 const isolation: Isolation = { kind: "bubblewrap" };
-const rounds = 40;
+const rounds = sized(40, 1);
 const megabytes = (bytes: number): string => `${Math.round(bytes / 2 ** 20)} MB`;
 
 /**

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { isPass } from "../../src/course/judge/index.ts";
 import { Graders } from "../../src/programs/grader/index.ts";
 import { formatSeconds } from "../measure.ts";
+import { sized } from "../size.ts";
 
 const exercise = "replicated-store";
 const jobs = 2;
@@ -17,7 +18,7 @@ const designs = [`solutions/${exercise}/${exercise}.ts`, "test/course/projects/s
  * extrapolated from a sample, unless STUDENTS=200 asks for the whole class.
  */
 export async function projectGrader(): Promise<void> {
-  const students = Number(process.env["STUDENTS"] ?? 8);
+  const students = Number(process.env["STUDENTS"] ?? sized(8, 1));
   const graders = new Graders({ isolation: { kind: "bubblewrap" }, jobs });
   const began = performance.now();
   const graded = await Promise.all(

@@ -3,6 +3,7 @@ import { givenTexts } from "../../src/programs/study/reference-solutions.ts";
 import { createRandom } from "../../src/protocols/core/index.ts";
 import { honestSolutions } from "../../test/programs/grader/similarity/programs.ts";
 import { formatSeconds, secondsFor } from "../measure.ts";
+import { allOrFirst, sized } from "../size.ts";
 
 const given = givenTexts("acceptor");
 
@@ -29,7 +30,7 @@ export async function similarity(): Promise<void> {
 
 /** The processor time to compare the programs of a class, which should grow in proportion to its size. */
 function cost(): void {
-  const [small, large] = [200, 2_000].map((size) => {
+  const [small, large] = sized([200, 2_000], [20, 200]).map((size) => {
     const programs = classOf(size);
     let pairs = 0;
     const seconds = secondsFor(() => void (pairs = compareClass(programs, given).pairs.length), 3);
@@ -54,7 +55,7 @@ async function falseAlarms(): Promise<void> {
   const all = await Promise.all(
     slugs.map(async (slug) => ({ slug, texts: await honestSolutions(slug, "held-out") })),
   );
-  for (const size of [3, 5, 7, 9]) {
+  for (const size of allOrFirst([3, 5, 7, 9])) {
     const counts = all.flatMap(({ slug, texts }) =>
       Array.from({ length: 10 }, () => countListed(slug, random.shuffle(texts).slice(0, size))),
     );

@@ -1,3 +1,4 @@
+import { sized } from "../size.ts";
 import { verdicts } from "./goals.ts";
 import { measures } from "./measures.ts";
 import { deno, ours, oursWithoutTypes, tslab } from "./peers.ts";
@@ -11,7 +12,7 @@ import { openStation } from "./station.ts";
 export async function kernel(): Promise<void> {
   const peers = [ours(), oursWithoutTypes(), await tslab(), deno()];
   const rounds = new Rounds();
-  await rounds.measureStarts(peers, 7);
+  await rounds.measureStarts(peers, sized(7, 1));
   const stations = await Promise.all(peers.map(async (peer) => openStation(peer)));
   try {
     for (const measure of measures) await rounds.measure(measure, stations);

@@ -1,5 +1,6 @@
 import { KernelDiedError } from "../../src/notebook/kernel/client/index.ts";
 import { median } from "../measure.ts";
+import { sized } from "../size.ts";
 import type { Measure, Reading } from "./measures.ts";
 import type { Peer } from "./peers.ts";
 import { openStation, run, within, type Station } from "./station.ts";
@@ -41,7 +42,7 @@ export class Rounds {
 
   /** The first rounds are a warm-up and do not count. */
   async measure({ name, rounds, once }: Measure, stations: readonly Station[]): Promise<void> {
-    for (let round = 0; round < warmUps + rounds; round += 1) {
+    for (let round = 0; round < warmUps + sized(rounds, 1); round += 1) {
       for (const station of stations) {
         const reading = await patiently(station, async () => once(station, round));
         if (round >= warmUps) this.#note(name, station.peer, reading);
@@ -54,7 +55,7 @@ export class Rounds {
   }
 }
 
-const warmUps = 2;
+const warmUps = sized(2, 0);
 
 /** The time limit for one measurement, in milliseconds. */
 const patience = 20_000;

@@ -9,6 +9,7 @@ import { CheckerSession } from "../../src/notebook/kernel/service/checker-sessio
 import { complete } from "../../src/notebook/kernel/service/completion.ts";
 import { LanguageService } from "../../src/notebook/kernel/service/service.ts";
 import { secondsFor } from "../measure.ts";
+import { sized } from "../size.ts";
 import { bigClass, bigModule } from "./sources.ts";
 
 /** The parts of the kernel, in this process. */
@@ -119,7 +120,7 @@ async function completion({ service }: Parts): Promise<number> {
 }
 
 const key = "a key to sign with";
-const rounds = 40;
+const rounds = sized(40, 1);
 /**
  * The shortest realistic time between two cells, in milliseconds; the compiler uses it to prepare for the
  * next cell.

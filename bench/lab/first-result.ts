@@ -2,10 +2,11 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser } from "playwright-core";
 import { formatSeconds, median } from "../measure.ts";
+import { sized } from "../size.ts";
 import { startedLab } from "./started-lab.ts";
 
 const lesson = "02-single-decree";
-const rounds = 3;
+const rounds = sized(3, 1);
 const goalSeconds = 1;
 
 /** How long a learner waits for the result of a lesson's first visible cell. Each time, the lab has just been started. */

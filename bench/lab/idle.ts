@@ -2,13 +2,14 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser } from "playwright-core";
+import { sized } from "../size.ts";
 import { startedLab } from "./started-lab.ts";
 
 const notebooks = join(import.meta.dirname, "../../notebooks");
-const lessons = 10;
+const lessons = sized(10, 4);
 const goals = { megabytes: 500, cores: 0.01 } as const;
 /** After the last key, and then for the measurement, in seconds. */
-const [quiet, measured] = [60, 20];
+const [quiet, measured] = sized([60, 20], [2, 1]);
 
 /** What the lab costs while nobody does anything: ten lessons are open, and in one of them a cell has run. */
 export async function idle(browser: Browser, work: string): Promise<void> {

@@ -5,6 +5,7 @@ import type { Browser } from "playwright-core";
 import { startLab } from "../../src/programs/lab/server/index.ts";
 import { launchBrowser } from "../../test/e2e/browser.ts";
 import { formatSeconds, median } from "../measure.ts";
+import { sized } from "../size.ts";
 import { firstResult } from "./first-result.ts";
 import { idle } from "./idle.ts";
 import { painted, ProcessorTime } from "./processor-time.ts";
@@ -12,7 +13,7 @@ import { whileDrawn } from "./while-drawn.ts";
 
 const notebooks = join(import.meta.dirname, "../../notebooks");
 const lesson = "02-single-decree";
-const visits = 7;
+const visits = sized(7, 1);
 const goals = { keySeconds: 0.016, readableSeconds: 1 } as const;
 
 /**
@@ -60,7 +61,7 @@ async function timesOfKeys(browser: Browser, url: string, size: number): Promise
   await page.locator(`[data-cell="cell-${size / 2 - ((size / 2) % 2)}"] .cm-content`).click();
   const time = await ProcessorTime.of(page);
   const keys: number[] = [];
-  for (const key of text) {
+  for (const key of sized(text, text.slice(0, 10))) {
     const before = await time.seconds();
     await page.keyboard.press(key === "\n" ? "Enter" : key);
     await painted(page);

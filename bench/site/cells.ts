@@ -6,8 +6,9 @@ import { parseNotebook } from "../../src/notebook/ipynb/index.ts";
 import { program } from "../../test/e2e/program.ts";
 import { SiteVisit } from "../../test/e2e/site/site-visit.ts";
 import { formatSeconds, median } from "../measure.ts";
+import { sized } from "../size.ts";
 
-const rounds = 5;
+const rounds = sized(5, 1);
 /** When the second cell of a visit is run, after the first. */
 const startsAfterMs = 1_000;
 /** The browser reaches at least this part of the speed in Node. */

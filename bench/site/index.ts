@@ -5,10 +5,11 @@ import type { Browser } from "playwright-core";
 import { writeSite } from "../../src/programs/site/index.ts";
 import { launchBrowser } from "../../test/e2e/browser.ts";
 import { formatSeconds, median } from "../measure.ts";
+import { sized } from "../size.ts";
 import { cells } from "./cells.ts";
 import { SlowLine } from "./slow-line.ts";
 
-const visits = 5;
+const visits = sized(5, 1);
 const goals = { textSeconds: 1, resultSeconds: 2, kilobytes: 600 } as const;
 
 /** The first visit to a lesson of the static site, by somebody who runs its first cell as soon as that is possible. */

@@ -4,10 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { modelNamed, registerPaxos } from "../../src/course/verify/index.ts";
 import { formatCount, formatSeconds } from "../measure.ts";
+import { sized } from "../size.ts";
 import { searchWith } from "../threads.ts";
 
 /** The searches take turns, so that all meet the same load of the machine. */
-const rounds = 5;
+const rounds = sized(5, 1);
 
 interface Search {
   readonly states: number;
@@ -71,7 +72,7 @@ export async function spin(): Promise<void> {
 async function eightMillion(): Promise<void> {
   const model = modelNamed("register-paxos", { clients: 3, nodes: 4 });
   const shortest = [Infinity, Infinity];
-  for (let round = 0; round < 3; round++) {
+  for (let round = 0; round < sized(3, 1); round++) {
     for (const threads of [1, 2]) {
       const { seconds } = await searchWith(model, threads, { states: 8_000_000 });
       shortest[threads - 1] = Math.min(seconds, shortest[threads - 1]!);

@@ -8,11 +8,12 @@ import { families } from "../../src/protocols/models.ts";
 import { plantedBugs } from "../../test/mutants/own-protocols/bank.ts";
 import { brokenModels, correctModels, largeModels } from "../../test/mutants/plain/models.ts";
 import { formatSeconds } from "../measure.ts";
+import { allOrFirst, sized } from "../size.ts";
 
 const root = join(import.meta.dirname, "../..");
 /** The last release without the reduced search. */
 const release = "f1643c5e";
-const maxSeconds = { before: 20, after: 120, spin: 60 };
+const maxSeconds = { before: sized(20, 1), after: 120, spin: 60 };
 
 interface Verdict {
   readonly kind: string;
@@ -30,11 +31,11 @@ export async function verdicts(): Promise<void> {
     const builtIn = families
       .map(({ name }) => name)
       .filter((name) => subjectNamed(name, {}).kind === "protocol");
-    for (const name of [
+    for (const name of allOrFirst([
       ...Object.keys({ ...correctModels, ...largeModels, ...brokenModels }),
       ...plantedBugs.map(({ bug }) => bug),
       ...builtIn,
-    ]) {
+    ])) {
       const [before, after] = [
         verdictOf(earlier, name, maxSeconds.before),
         verdictOf(root, name, maxSeconds.after),
@@ -78,12 +79,15 @@ async function besideSpin(folder: string): Promise<void> {
   if (small.states !== states)
     throw new Error(`With two ballots, Spin counts ${small.states} states instead of ${states}.`);
   const name = "Paxos, three ballots, a crash";
-  const [spin, ours] = [bySpin(folder, 3), verdictOf(root, name, maxSeconds.after)];
+  const [spin, ours] = [
+    bySpin(folder, 3, sized(maxSeconds.spin, 5)),
+    verdictOf(root, name, maxSeconds.after),
+  ];
   console.log(`${name}\n  Spin:   ${describe(spin)}\n  after:  ${describe(ours)}, ${speedup(spin, ours)}`);
 }
 
 /** Partial-order reduction is on by default. The time to generate and compile the verifier does not count. */
-function bySpin(cwd: string, ballots: number): Verdict {
+function bySpin(cwd: string, ballots: number, timeout = maxSeconds.spin): Verdict {
   execFileSync("spin", [`-DBALLOTS=${ballots}`, "-a", join(import.meta.dirname, "paxos.pml")], { cwd });
   execFileSync("gcc", ["-O2", "-DSAFETY", "-DMEMLIM=8000", "-o", "pan", "pan.c"], { cwd });
   const start = performance.now();
@@ -92,7 +96,7 @@ function bySpin(cwd: string, ballots: number): Verdict {
   spawnSync(join(cwd, "pan"), ["-w26"], {
     cwd,
     stdio: ["ignore", log, "inherit"],
-    timeout: 1_000 * maxSeconds.spin,
+    timeout: 1_000 * timeout,
     killSignal: "SIGINT",
   });
   const seconds = (performance.now() - start) / 1_000;

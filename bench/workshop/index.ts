@@ -1,14 +1,15 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { sized } from "../size.ts";
 import { instruct } from "./instructor.ts";
 import { losses } from "./losses.ts";
 import { SimulatedParticipant } from "./participant.ts";
 import { pause } from "./room-client.ts";
 import { startRoom } from "./running-room.ts";
 
-const people = 200;
-const minutes = Number(process.env["WORKSHOP_MINUTES"] ?? 5);
+const people = sized(200, 10);
+const minutes = Number(process.env["WORKSHOP_MINUTES"] ?? sized(5, 0.3));
 
 /**
  * Two hundred participants work for some minutes, in the words that the page uses. In the middle the server is killed and

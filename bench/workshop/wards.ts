@@ -5,12 +5,13 @@ import { Game } from "../../src/course/evening/evening.ts";
 import type { BoardView } from "../../src/course/evening/views.ts";
 import type { GameUpdate } from "../../src/programs/lab/host/room.ts";
 import { answerByProtocol } from "../../test/course/evening/by-the-card.ts";
+import { sized } from "../size.ts";
 import { SimulatedPhone, type Habit } from "./phone.ts";
 import { ask, pause } from "./room-client.ts";
 import { startRoom, type RunningRoom } from "./running-room.ts";
 
-const people = 200;
-const minutes = Number(process.env["WORKSHOP_MINUTES"] ?? 5);
+const people = sized(200, 10);
+const minutes = Number(process.env["WORKSHOP_MINUTES"] ?? sized(5, 0.3));
 /** The evening with the three rules, in the plan `20-minutes`. */
 const step = 2;
 

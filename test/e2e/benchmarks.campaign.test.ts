@@ -1,0 +1,35 @@
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { expect, it } from "vitest";
+import { benchmarks } from "../../bench/benchmarks.ts";
+import { root } from "../../dev/places.ts";
+import { needs, needsLinux, whyNoHistory, whyNoProgram } from "../needs.ts";
+import { whyNoBrowser } from "./browser.ts";
+
+const options = {
+  ...needs(
+    whyNoBrowser,
+    whyNoHistory("f1643c5e"),
+    whyNoProgram("spin"),
+    whyNoProgram("etcd", "etcd-server"),
+    whyNoProgram("bwrap", "bubblewrap"),
+  ),
+  ...needsLinux,
+  timeout: 900_000,
+};
+
+it.for(Object.keys(benchmarks))(
+  "the benchmark %s runs at its smallest size, and prints numbers",
+  options,
+  async (name, { signal }) => {
+    // The other tests turn off the kernel's type checks, which are a part of what is measured.
+    const env = { ...process.env, BENCH_SIZE: "smallest", PAXOSLAB_KERNEL_TYPES: undefined };
+    const { stdout } = await promisify(execFile)(process.execPath, ["bench/main.ts", name], {
+      cwd: root,
+      env,
+      signal,
+    });
+    expect(stdout).toMatch(/\d/);
+    expect(stdout).not.toMatch(/NaN|undefined|not available/);
+  },
+);

@@ -22,8 +22,13 @@ it.for(Object.keys(benchmarks))(
   "the benchmark %s runs at its smallest size, and prints numbers",
   options,
   async (name, { signal }) => {
-    // The other tests turn off the kernel's type checks, which are a part of what is measured.
-    const env = { ...process.env, BENCH_SIZE: "smallest", PAXOSLAB_KERNEL_TYPES: undefined };
+    const env = {
+      ...process.env,
+      BENCH_SIZE: "smallest",
+      // With the tests' values of these, the kernel would check no types, and the browser would never be closed.
+      PAXOSLAB_KERNEL_TYPES: undefined,
+      VITEST: undefined,
+    };
     const { stdout } = await promisify(execFile)(process.execPath, ["bench/main.ts", name], {
       cwd: root,
       env,

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
-import { Game } from "../../src/course/evening/evening.ts";
+import { openGame } from "../../src/course/evening/saved.ts";
 import type { BoardView } from "../../src/course/evening/views.ts";
 import type { GameUpdate } from "../../src/programs/lab/host/room.ts";
 import { answerByProtocol } from "../../test/course/evening/by-the-card.ts";
@@ -88,7 +88,7 @@ async function lossesOfRound(
   await boardWhen(room, ({ believers }) => believers === people);
   await press(room, "tell");
   const { run } = (await boardWhen(room, ({ result }) => result !== null)).result!;
-  const evening = new Game(run, run.format);
+  const evening = openGame(run);
   const { names, cluster } = evening.wards;
   const kept = new Set(
     run.moves.map((move) =>

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, afterAll, afterEach, beforeAll, beforeEach, test } from "vitest";
 import { program } from "../program.ts";
@@ -8,6 +8,7 @@ import type { Browser, Page } from "playwright-core";
 import { launchBrowser } from "../browser.ts";
 import { playOn } from "../board.ts";
 import { solutions } from "../../course/board/solutions.ts";
+import { courseSite } from "./site-visit.ts";
 import { StaticServer } from "./static-server.ts";
 import { describeInBrowser } from "../lab/suite.ts";
 
@@ -25,7 +26,7 @@ const filesIn = (site: string): readonly string[] =>
     .map((name) => name.replaceAll("\\", "/"))
     .sort();
 
-const site = writeSite("first");
+const site = courseSite();
 const pages = filesIn(site).filter((name) => name.endsWith("index.html"));
 const textOf = (name: string): string => readFileSync(join(site, name), "utf8");
 
@@ -76,7 +77,8 @@ test("og:image and the sitemap use absolute URLs if the site's URL is given", ()
 });
 
 test("paxoslab site replaces an earlier site, but rejects a folder with other files", () => {
-  const out = writeSite("again");
+  const out = join(folder, "again");
+  cpSync(site, out, { recursive: true });
   writeSite("again", "/");
   expect(readFileSync(join(out, "index.html"), "utf8")).toContain('data-base="/"');
   const others = mkdtempSync(join(folder, "others-"));

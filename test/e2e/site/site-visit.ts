@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
@@ -58,19 +58,29 @@ export class SiteVisit {
 
 /** Writes a site below `/paxos/`. */
 export function writeSite(out: string, notebooks?: string): void {
-  const lessons = notebooks === undefined ? [] : ["--notebooks", notebooks];
-  execFileSync(process.execPath, [program, "site", "--out", out, "--base", "/paxos/", ...lessons], {
+  if (notebooks !== undefined) runSite(out, "--notebooks", notebooks);
+  // The benchmarks use this too, but have no temporary folder of their own in which to share a site.
+  else if (process.env["VITEST"] === undefined) runSite(out);
+  else cpSync(courseSite(), out, { recursive: true });
+}
+
+function runSite(out: string, ...options: readonly string[]): void {
+  execFileSync(process.execPath, [program, "site", "--out", out, "--base", "/paxos/", ...options], {
     stdio: "pipe",
   });
 }
 
-let sharedSite: string | undefined;
-
-/** The folder of the whole course's site, which is written once in each process. Do not change its files. */
+/** The folder of the whole course's site, which all tests of a run share (see temporary-folder.ts). Do not change its files. */
 export function courseSite(): string {
-  if (sharedSite !== undefined) return sharedSite;
-  const folder = mkdtempSync(join(tmpdir(), "paxoslab-site-"));
-  process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
-  writeSite(folder);
-  return (sharedSite = folder);
+  const shared = join(tmpdir(), "course-site");
+  if (existsSync(shared)) return shared;
+  const draft = mkdtempSync(`${shared}-`);
+  runSite(draft);
+  try {
+    renameSync(draft, shared);
+  } catch (error) {
+    // Another worker may have finished the same site first.
+    if (!existsSync(shared)) throw error;
+  }
+  return shared;
 }

@@ -232,3 +232,21 @@ it("a cell imports a package, with its types, that %npm installs in the same cel
     `"TypeScriptError: Argument of type 'number' is not assignable to parameter of type 'string'."`,
   );
 });
+
+it("a package's modules may omit extensions and index files, as bundlers allow", async () => {
+  await untyped.write({
+    "node_modules/bundled/package.json": `{ "name": "bundled", "type": "module", "main": "main.js" }`,
+    "node_modules/bundled/main.js": `export * from "./a.min"; export * from "./b"; export * from "./c"; export * from "other/d";`,
+    "node_modules/bundled/a.min.js": "export const a = 1;",
+    "node_modules/bundled/a.min.ts": "export const a = 'the source';",
+    "node_modules/bundled/b/index.js": "export const b = 2;",
+    "node_modules/bundled/c.mjs": "export const c = 3;",
+    "node_modules/bundled/broken.js": `import "./gone";`,
+    "node_modules/other/d.js": "exports.d = 4;",
+  });
+  expect(await untyped.run(`import { a, b, c, d } from "bundled"; [a, b, c, d]`)).toMatchObject({
+    error: undefined,
+    result: "[ 1, 2, 3, 4 ]",
+  });
+  expect(await untyped.errorOf(`import "bundled/broken.js"`)).toMatch(/Cannot find module .*gone/);
+});

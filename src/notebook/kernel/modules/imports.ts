@@ -11,7 +11,7 @@ import { isHttpUrl, isRemote } from "../remote/specifier.ts";
 import { modulesGlobal } from "../worker/protocol.ts";
 import { missingExport, need } from "../worker/missing-export.ts";
 import { commonJs, Loader, isEditable, isUserModule } from "./load.ts";
-import { LocalModules, Resolver } from "./resolve.ts";
+import { LocalModules, resolveInPackage, Resolver } from "./resolve.ts";
 import type { Libraries } from "../worker/display/libraries.ts";
 import { lazyRequire } from "./lazy-require.ts";
 
@@ -162,7 +162,8 @@ function installHooks(
         if (probe) probe.answer = found;
         return found;
       }
-      if (parentURL === undefined || !isEditable(parentURL)) return nextResolve(specifier, context);
+      if (parentURL === undefined || !isEditable(parentURL))
+        return resolveInPackage(specifier, context, nextResolve);
       if (!isUserFile) return local.track(nextResolve(specifier, context), parentURL);
       const resolved = resolver.resolve(name, { ...context, parentURL }, nextResolve);
       if (probe) {

@@ -218,6 +218,8 @@ const namespaces = { node: new WeakMap<object, object>(), interop: new WeakMap<o
 export function commonJs(namespace: object, isNodeStyle = false): object {
   const exports: unknown = Reflect.get(namespace, "module.exports");
   if ((typeof exports !== "object" && typeof exports !== "function") || exports === null) return namespace;
+  // An ES module inherits that export if it uses `export *` on a CommonJS module, but does not inherit the default.
+  if (Reflect.get(namespace, "default") !== exports) return namespace;
   const known = namespaces[isNodeStyle ? "node" : "interop"];
   const found = known.get(exports) ?? createNamespace(exports, isNodeStyle);
   known.set(exports, found);

@@ -3,7 +3,7 @@ import { createRequire, type ResolveFnOutput, type ResolveHookContext } from "no
 import { dirname, isAbsolute, join, resolve as resolvePath } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { ProjectConfigs } from "../project/config.ts";
-import { findFile, firstFound, fileStamp } from "../project/find-file.ts";
+import { fileStamp, findFile, firstFound, isFile } from "../project/find-file.ts";
 import { isInstalled, missingPackage, ownPackage, packageName } from "../project/packages.ts";
 
 type NextResolve = (specifier: string, context?: Partial<ResolveHookContext>) => ResolveFnOutput;
@@ -91,6 +91,27 @@ export class Resolver {
       error.message = missingPackage(name, dirname(parent));
     }
     throw error;
+  }
+}
+
+/** Resolves by Node's rules, and then as a bundler would, since some packages omit extensions and `/index.js`. */
+export function resolveInPackage(
+  specifier: string,
+  context: ResolveHookContext,
+  nextResolve: NextResolve,
+): ResolveFnOutput {
+  try {
+    return nextResolve(specifier, context);
+  } catch (error) {
+    // `require` has tried the extensions already.
+    const path = context.conditions.includes("import") ? missingFileIn(error as Error) : undefined;
+    const file =
+      path === undefined
+        ? undefined
+        : ([".js", ".mjs", "/index.js", "/index.mjs"].map((suffix) => path + suffix).find(isFile) ??
+          findFile(path));
+    if (file === undefined) throw error;
+    return nextResolve(pathToFileURL(file).href, context);
   }
 }
 

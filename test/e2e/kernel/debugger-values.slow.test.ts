@@ -198,3 +198,16 @@ it("variables can be inspected without attaching", async () => {
   const { variables } = await debug.get("inspectVariables");
   expect(variables).toMatchObject([{ name: "x", value: "[1, 2]" }]);
 });
+
+it("the debugger finds a cell's variable that has the name of a global, unless a local one hides it", async () => {
+  const session = await newDebuggedSession();
+  const { debug } = session;
+  await session.run("let JSON = 1, window = 2");
+  session.start("function here(window) {\ndebugger;\n}\nhere(3)");
+  await debug.stopped();
+  const frameId = (await topFrame(debug)).id;
+  const valueOf = async (expression: string) => (await debug.get("evaluate", { expression, frameId })).result;
+  expect(await valueOf("String([JSON, window, typeof document])")).toBe("'1,3,undefined'");
+  await valueOf("JSON = 4");
+  expect(await debug.variables("Globals")).toEqual(expect.arrayContaining(["JSON: 4", "window: 2"]));
+});

@@ -52,3 +52,16 @@ it("the browser kernel returns the value of a final if, try or block", async () 
   expect(await run('try { JSON.parse("{") } catch { "invalid" } finally { "done" }')).toBe("'invalid'");
   expect(await run("enum Phase { Prepare, Accept }\n{ Phase.Accept; }")).toBe("1");
 });
+
+it("in the browser kernel, a cell that runs again sees a global that has been shadowed since", async () => {
+  await run("function grow() {\n  const size = 1\n  window.push(size)\n}");
+  expect(await run("typeof Atomics")).toBe("'object'");
+  await run("const Atomics = 1, window = []");
+  expect(await run("typeof Atomics")).toBe("'number'");
+  expect(await run("grow(); window")).toBe("[ 1 ]");
+});
+
+it("the browser kernel runs assignments in code without semicolons", async () => {
+  await run("let round = 0");
+  expect(await run("const step = 2\nround = step\nround++\nround")).toBe("3");
+});

@@ -4,7 +4,7 @@ import type { LessonOnPage } from "../lab/lab-page.ts";
 import { SiteVisit } from "./site-visit.ts";
 import { describeInBrowser } from "../lab/suite.ts";
 
-describeInBrowser("the editor on the static site", {}, () => {
+describeInBrowser("cells on the static site", {}, () => {
   let visit: SiteVisit;
   let lesson: LessonOnPage;
 
@@ -37,5 +37,27 @@ describeInBrowser("the editor on the static site", {}, () => {
       .locator(".documentation")
       .getByText("any majority of the acceptors is a quorum")
       .waitFor();
+  });
+
+  test("a cell may declare or import every global of the worker, and only cells see it", async () => {
+    const outputOf = async (source: string) => {
+      await lesson.type("sum", source);
+      await lesson.run("sum");
+      return lesson.output("sum").innerText();
+    };
+    const listed = await outputOf(
+      "const real = globalThis; console.log(Object.getOwnPropertyNames(real).join())",
+    );
+    const names = [...listed.trim().split(","), "addEventListener"].filter(
+      (name) => !["eval", "real"].includes(name),
+    );
+    expect(names).toEqual(expect.arrayContaining(["Promise", "postMessage", "display"]));
+    await outputOf(`const ${names.map((name) => `${name} = 1`).join()}; "declared"`);
+    expect(await outputOf(`real.console.log(${names.join("+")})`)).toContain(String(names.length));
+    await outputOf(
+      `import { ${names.map((name) => `majority as ${name}`).join()} } from "paxoslab/core"; "imported"`,
+    );
+    const cell = `import "paxoslab/figures"; real.display([{ quorum: Set([0]).name }])`;
+    expect(await outputOf(cell)).toMatch(/quorum[^]*majority/);
   });
 });

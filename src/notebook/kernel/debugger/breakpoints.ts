@@ -77,8 +77,8 @@ export class Breakpoints {
   /** Sets a cell's breakpoints. Call this before the cell runs, so that it can pause on its first line. */
   async beforeCell(path: string, url: string): Promise<void> {
     const breakpoints = this.#validBreakpoints(path);
-    const unresolved = breakpoints.filter(({ location }) => !location);
-    if (unresolved.length > 0) await this.#locate(path, unresolved);
+    // The compiled code depends on which globals the earlier cells have shadowed, so the locations may have moved.
+    if (breakpoints.length > 0) await this.#locate(path, breakpoints);
     for (const breakpoint of breakpoints) await this.#setInCell(breakpoint, url);
   }
 

@@ -1,5 +1,6 @@
 import type { DebugProtocol } from "@vscode/debugprotocol";
 import { transformSync } from "oxc-transform";
+import { withAliasesInFrame } from "../language/shadowing.ts";
 import { DebugRequestError } from "./dap.ts";
 
 /**
@@ -27,7 +28,7 @@ function logArguments(message: string): string {
   return [JSON.stringify(format), ...expressions].join(", ");
 }
 
-function compileExpression(source: string): string {
+export function compileExpression(source: string): string {
   return `(${expressionToJavaScript(`(${source}\n)`).trim().replace(/;$/, "")})`;
 }
 
@@ -69,7 +70,7 @@ export function expressionToJavaScript(expression: string): string {
     transformSync("expression.ts", source, { lang: "ts", sourceType: "script", target: "esnext" }),
   );
   const valid = attempts.find(({ errors }) => errors.length === 0);
-  if (valid) return valid.code;
+  if (valid) return withAliasesInFrame(valid.code);
   throw new DebugRequestError(
     `"${expression}" is not valid TypeScript: ${attempts[1]?.errors[0]?.message ?? ""}`,
   );

@@ -43,10 +43,7 @@ export class Scripts {
   /** Each run of a cell, by script URL. The path is computed lazily. */
   readonly #runs = new Map<string, { readonly cell: Cell; path?: string }>();
   /** The code that a client has sent by `dumpCell`, by path. */
-  readonly #dumped = new Map<
-    string,
-    { readonly source: string; readonly compiled: CompiledCell | undefined }
-  >();
+  readonly #dumped = new Map<string, string>();
   readonly #byId = new Map<string, Script>();
   readonly #idByUrl = new Map<string, string>();
 
@@ -62,7 +59,7 @@ export class Scripts {
   /** Stores the code of a cell that may not have run, and returns its path. */
   dump(source: string): string {
     const path = pathOfCell(source);
-    if (!this.#dumped.has(path)) this.#dumped.set(path, { source, compiled: tryTranspile(source) });
+    this.#dumped.set(path, source);
     return path;
   }
 
@@ -114,11 +111,13 @@ export class Scripts {
   }
 
   sourceOfCell(path: string): string | undefined {
-    return (this.#dumped.get(path) ?? this.compiledCell(path))?.source;
+    return this.#dumped.get(path) ?? this.compiledCell(path)?.source;
   }
 
   compiledCell(path: string): CompiledCell | undefined {
-    return this.#runs.get(this.cellUrls(path).at(-1) ?? "")?.cell ?? this.#dumped.get(path)?.compiled;
+    const source = this.#dumped.get(path);
+    const ran = this.#runs.get(this.cellUrls(path).at(-1) ?? "")?.cell;
+    return ran ?? (source === undefined ? undefined : tryTranspile(source));
   }
 }
 

@@ -1,8 +1,10 @@
 // The DAP requests that read and set values. They only need a debug session if they refer to a stack frame.
 import { setTimeout as sleep } from "node:timers/promises";
 import { CellSyntaxError } from "../language/position.ts";
+import { needsAlias, shadowedGlobals } from "../language/shadowing.ts";
 import { transpile } from "../language/transpile.ts";
-import { expressionToJavaScript } from "./condition.ts";
+import { aliasOf } from "../worker/protocol.ts";
+import { compileExpression, expressionToJavaScript } from "./condition.ts";
 import { DebugRequestError, type Arguments } from "./dap.ts";
 import type { Debugger } from "./debugger.ts";
 import { describe, isMapOrSet, typeOf, type RemoteObject } from "./describe.ts";
@@ -69,9 +71,15 @@ export const variableHandlers: Readonly<Record<string, Handler>> = {
     const destination = args.text("dstVariableName");
     if (!isIdentifier(destination))
       throw new DebugRequestError(`"${destination}" is not a valid variable name.`);
-    const value = await evaluateInFrame(debug, args.integer("srcFrameId"), args.text("srcVariableName"));
+    const value = await evaluateInFrame(
+      debug,
+      args.integer("srcFrameId"),
+      expressionToJavaScript(args.text("srcVariableName")),
+    );
     await debug.variables.call(await globalObjectId(debug), inThread.storeValue, value);
-    const expression = `let ${destination} = globalThis[Symbol.for("paxoslab.parked")];`;
+    if (needsAlias(destination)) shadowedGlobals.add(destination);
+    const variable = needsAlias(destination) ? aliasOf(destination) : destination;
+    const expression = `let ${variable} = globalThis[Symbol.for("paxoslab.parked")];`;
     // V8 declares the variable at once, but only responds after the cell has resumed, so do not wait.
     debug.inspector.notify("Runtime.evaluate", { expression, replMode: true, silent: true });
   },
@@ -81,10 +89,9 @@ async function setVariable(debug: Debugger, args: Arguments): Promise<RemoteObje
   const [name, expression] = [args.text("name"), args.text("value")];
   const container = debug.variables.containers.get(args.integer("variablesReference"));
   const topFrameId = debug.attached?.stop?.frames[0]?.id;
-  const assignment = `${name} = (${expression})`;
   if (container?.kind === "scopes" && isIdentifier(name))
-    return evaluateInFrame(debug, container.frameId, assignment);
-  if (container?.kind === "globals") return evaluate(debug, topFrameId, assignment);
+    return evaluateInFrame(debug, container.frameId, `${name} = ${compileExpression(expression)}`);
+  if (container?.kind === "globals") return evaluate(debug, topFrameId, `${name} = (${expression})`);
   if (container?.kind !== "object" && container?.kind !== "range")
     throw new DebugRequestError(`"${name}" cannot be changed.`);
   const { subtype, objectId } = container.value;
@@ -130,7 +137,8 @@ async function evaluate(
   throwOnSideEffect = false,
 ): Promise<RemoteObject> {
   const isPaused = debug.attached?.stop !== undefined;
-  if (isPaused && frameId !== undefined) return evaluateInFrame(debug, frameId, code, throwOnSideEffect);
+  if (isPaused && frameId !== undefined)
+    return evaluateInFrame(debug, frameId, expressionToJavaScript(code), throwOnSideEffect);
   const evaluated = debug.inspector.post("Runtime.evaluate", {
     ...(isPaused
       ? { expression: expressionToJavaScript(code) }
@@ -148,7 +156,7 @@ async function evaluate(
 async function evaluateInFrame(
   { inspector, session }: Debugger,
   frameId: number,
-  code: string,
+  javaScript: string,
   throwOnSideEffect = false,
 ): Promise<RemoteObject> {
   const { call } = session.frame(frameId);
@@ -160,14 +168,16 @@ async function evaluateInFrame(
     ...evaluateOptions,
     throwOnSideEffect,
     callFrameId: call.callFrameId,
-    expression: expressionToJavaScript(code),
+    expression: javaScript,
   };
   return unwrapResult(await inspector.post("Debugger.evaluateOnCallFrame", options));
 }
 
 function compileAsCell(code: string): string {
   try {
-    return transpile(code).code;
+    const script = transpile(code);
+    for (const name of script.shadows) shadowedGlobals.add(name);
+    return script.code;
   } catch (error) {
     if (!(error instanceof CellSyntaxError)) throw error;
     throw new DebugRequestError(`SyntaxError: ${error.message}`);

@@ -1,5 +1,6 @@
 import type { DebugProtocol } from "@vscode/debugprotocol";
 import type { Protocol } from "devtools-protocol";
+import { withoutAliases } from "../worker/protocol.ts";
 import { DebugRequestError, paginate } from "./dap.ts";
 import { describe, isMapOrSet, isList, sizeOf, typeOf, type RemoteObject } from "./describe.ts";
 import * as inThread from "./in-thread.ts";
@@ -119,7 +120,7 @@ export class Variables {
   async globals(): Promise<readonly Variable[]> {
     const { names } = await this.#inspector.post("Runtime.globalLexicalScopeNames", {});
     // The getters are defined outside `readAll`, whose own local names could shadow the variables.
-    const readers = names.map((name) => `[${JSON.stringify(name)}, () => ${name}]`);
+    const readers = names.map((name) => `[${JSON.stringify(withoutAliases(name))}, () => ${name}]`);
     const expression = `(${String(inThread.readAll)})(${readers.join(", ")})`;
     const options = { expression, objectGroup, silent: true, disableBreaks: true };
     const { objectId } = (await this.#inspector.post("Runtime.evaluate", options)).result;

@@ -1,5 +1,6 @@
 import { withCleanups } from "../language/cleanups.ts";
 import { CellSyntaxError, syntaxError } from "../language/position.ts";
+import { shadowedGlobals } from "../language/shadowing.ts";
 import { transpile } from "../language/transpile.ts";
 import { type Envelope, type JsonObject, type Publish, textField } from "../messaging/message.ts";
 import type { CellText } from "../service/notebook.ts";
@@ -71,6 +72,7 @@ export class Executor {
     if (error) this.notify(error.traceback.join("\n"));
     this.#restarts += 1;
     this.#options.types.clear();
+    shadowedGlobals.clear();
   }
 
   /** Publishes on behalf of a cell, unless its request is silent. */
@@ -106,12 +108,11 @@ export class Executor {
     this.requests.latest = cellId;
     this.#publish(cellId, "execute_input", { code, execution_count: count });
     const label = silent === true ? `silent cell ${cellId}` : `In [${count}]`;
-    const expressions = userExpressions(request, () => ({ id: this.requests.newId(), shell }));
     // The cell's id in its notebook, if the client sends it (JEP 62).
     const id = request.message.metadata["cellId"];
     const text = { source: code, label, ...(typeof id === "string" && { id }) };
     const restarts = this.#restarts;
-    const rawOutcome = await this.#run(request, { id: cellId, shell }, text, expressions.cells);
+    const rawOutcome = await this.#run(request, { id: cellId, shell }, text);
     const outcome = isStored ? this.#names.record(text, rawOutcome, restarts) : rawOutcome;
     this.#options.stdin.forget(request);
     this.#outputs.flush();
@@ -124,7 +125,7 @@ export class Executor {
       if (isStored) this.#options.history.end(count, String(data["text/plain"]));
       this.#publish(cellId, "execute_result", { execution_count: count, data, metadata });
     }
-    const values = toUserExpressionsReply({ ...outcome.expressions, ...expressions.failed });
+    const values = toUserExpressionsReply(outcome.expressions);
     return { status: "ok", execution_count: count, payload: [], user_expressions: values };
   }
 
@@ -161,12 +162,7 @@ export class Executor {
     this.#outputs.flush();
   }
 
-  async #run(
-    request: Envelope,
-    { id, shell }: CellId,
-    text: CellText,
-    expressions: Cell["expressions"],
-  ): Promise<Outcome> {
+  async #run(request: Envelope, { id, shell }: CellId, text: CellText): Promise<Outcome> {
     const { cells, types, beforeCell } = this.#options;
     const { source, label } = text;
     const stop = new AbortController();
@@ -179,10 +175,9 @@ export class Executor {
       });
       if (error) return notRun(error);
       const prepared = types.prepare(text, isSilent(request));
-      const { needs, code, ...script } = transpile(prepared.source, prepared.language);
+      const { needs, code, shadows, ...script } = transpile(prepared.source, prepared.language);
       const { isTimed, hint } = prepared;
       const compiled = { ...script, code: withCleanups(code), ...(hint && { needs }) };
-      const cell: Cell = { id, shell, label, source, isTimed, expressions, ...compiled };
       const admission = await Promise.race([prepared.admission(), whenAborted(stop.signal)]);
       // Check the signal again, since an interrupt may have arrived just after the type check. None can be missed later,
       // because there is no await between here and the start of the cell.
@@ -193,12 +188,23 @@ export class Executor {
       this.requests.begin(id);
       this.#preparing.delete(shell);
       const restarts = this.#restarts;
+      // Subshells and the debugger can use the cell's names while it runs.
+      const added = shadows.filter((name) => !shadowedGlobals.has(name));
+      for (const name of added) shadowedGlobals.add(name);
+      const { cells: expressions, failed } = userExpressions(request, () => ({
+        id: this.requests.newId(),
+        shell,
+      }));
+      const cell: Cell = { id, shell, label, source, isTimed, expressions, ...compiled };
       let outcome = await cells.run(cell, beforeCell(cell));
       if (outcome.kind === "error" && outcome.hasCleanups) outcome = await this.#cleanUp(request, cell);
       const hasFailed = outcome.kind === "error";
       const definesNames = restarts === this.#restarts && !(outcome.kind === "error" && outcome.isRefused);
       if (definesNames) this.#hints.set(request, async () => hint?.(hasFailed));
-      return outcome;
+      else for (const name of added) shadowedGlobals.delete(name);
+      return outcome.kind === "ok"
+        ? { ...outcome, expressions: { ...outcome.expressions, ...failed } }
+        : outcome;
     } catch (error) {
       return notRun(stop.signal.aborted ? interrupted : toCellError(error, label));
     } finally {

@@ -4,7 +4,7 @@ import MagicString from "magic-string";
 import { transformSync, type TransformOptions } from "oxc-transform";
 import type { MapJson } from "../worker/protocol.ts";
 import { CellSyntaxError } from "./position.ts";
-import { topLevelVariables, walk } from "./walk.ts";
+import { topLevelUses, walk } from "./walk.ts";
 import { parse, parseWithRanges, programOf, type Lang } from "./parse.ts";
 
 /** Compiled JavaScript. */
@@ -90,15 +90,17 @@ let renamings = 0;
 /**
  * esbuild stores the state of a decorated class in top-level variables such as `_init`. This gives them unique names,
  * so that classes in different cells do not share them. Its helper functions (`__decorate…`) are stateless and keep
- * their names.
+ * their names. The built-ins that it uses are taken from `globalThis`, since an earlier cell may have shadowed them.
  */
 function renameHelpers(code: string, original: string): Compiled {
   const script = new MagicString(code);
-  const userNames = new Set(topLevelVariables(parseWithRanges(original)).map(({ name }) => name));
+  const userNames = new Set(topLevelUses(parseWithRanges(original)).map(({ name }) => name));
+  const userWords = new Set(original.match(/[\p{ID_Continue}$]+/gu));
   renamings += 1;
-  for (const { name, occurrences } of topLevelVariables(parseWithRanges(code))) {
-    if (userNames.has(name) || name.startsWith("__")) continue;
-    for (const { start, end } of occurrences) script.overwrite(start, end, `${name}$${renamings}`);
+  for (const { name, start, isDeclared } of topLevelUses(parseWithRanges(code))) {
+    // Scope analysis does not look inside decorators, so the names that the user only reads are found in the text.
+    if ((isDeclared ? userNames : userWords).has(name) || name.startsWith("__")) continue;
+    script.overwrite(start, start + name.length, isDeclared ? `${name}$${renamings}` : `globalThis.${name}`);
   }
   return { code: script.toString(), maps: [script.generateMap({ hires: "boundary" })] };
 }

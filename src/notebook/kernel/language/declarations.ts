@@ -12,10 +12,11 @@ import type {
   ModuleExportName,
   ParseResult,
   Program,
+  Span,
   Statement,
   VariableDeclaration,
 } from "oxc-parser";
-import { kernelGlobal } from "../worker/protocol.ts";
+import { kernelGlobal, withoutAliases } from "../worker/protocol.ts";
 
 /**
  * Rewrites a top-level declaration as `let`, so that a later cell can redeclare it. Leaves `let`, `var` and other
@@ -75,13 +76,21 @@ function declareFunction(script: MagicString, node: FunctionNode): void {
   if (!node.id) return parenthesize(script, node);
   script.remove(node.id.start, node.id.end);
   script.appendRight(node.start, `let ${node.id.name} = `);
+  const name = withoutAliases(node.id.name);
+  if (name !== node.id.name) nameFunction(script, node, name);
   script.appendLeft(node.end, ";\n");
   if (node.start > 0) script.move(node.start, node.end, 0);
+}
+
+/** Gives an anonymous function or class a name without binding it: it takes the name of the property that holds it. */
+export function nameFunction(script: MagicString, { start, end }: Span, name: string): void {
+  script.appendRight(start, `{ ${name}: `).prependLeft(end, ` }.${name}`);
 }
 
 function declareClass(script: MagicString, node: Class): void {
   if (!node.id) return parenthesize(script, node);
   script.appendRight(node.start, `let ${node.id.name} = `);
+  script.update(node.id.start, node.id.end, withoutAliases(node.id.name));
   script.appendLeft(node.end, ";");
 }
 
@@ -227,8 +236,8 @@ export function importAsLet(statement: ImportDeclaration, used: ReadonlySet<stri
   const { namespace, names, pattern } = bindingsOf(statement);
   const call = importCall(statement);
   if (names.length === 0) return namespace === undefined ? `${call};` : `let ${namespace} = ${call};`;
-  const needed = names.filter(([local]) => used.has(local)).map(([, imported]) => imported);
-  const unused = names.filter(([local]) => !used.has(local));
+  const needed = names.filter(([local]) => used.has(withoutAliases(local))).map(([, imported]) => imported);
+  const unused = names.filter(([local]) => !used.has(withoutAliases(local)));
   const args = [statement.source.value, needed, ...(unused.length > 0 ? [Object.fromEntries(unused)] : [])];
   const checked = `${kernelGlobal}.need(${call}, ${args.map((item) => JSON.stringify(item)).join(", ")})`;
   return namespace === undefined

@@ -37,6 +37,7 @@ import { resultStatements } from "./result.ts";
 import { findNeeds } from "./needs.ts";
 import { CellSyntaxError } from "./position.ts";
 import { readCell, withoutHashbang, type Insertion, parse, parseWithRanges, type Lang } from "./parse.ts";
+import { needsAlias, withAliases } from "./shadowing.ts";
 import { possibleConstantWrites, unresolvedUses, type TopLevelWrite, trackFunctions, walk } from "./walk.ts";
 
 /** A cell compiled for V8's REPL mode. */
@@ -44,6 +45,8 @@ export interface Transpiled extends Compiled {
   /** Whether the cell ends in an expression, or in a branch that does, whose value is its result. */
   readonly endsInExpression: boolean;
   readonly needs: Needs;
+  /** The globals that the cell declares (see shadowing.ts). */
+  readonly shadows: readonly string[];
 }
 
 /**
@@ -58,10 +61,15 @@ export function transpile(source: string, language: LanguageOptions = defaultOpt
     throw new CellSyntaxError(jsxDisabledMessage, source, source.search(/<[\w>]/));
   const { code: text, maps } = withInsertions(withoutHashbang(source), insertions);
   const compiled = compile(text, { lang, language, keepsImports: true });
-  const script = rewriteForRepl(compiled.code, importsUsedAsValues(text, { lang, language }));
+  const used = importsUsedAsValues(text, { lang, language });
+  const plain = rewriteForRepl(compiled.code, used);
+  // Few cells need aliases, so those are rewritten twice, which spares all others a scope analysis.
+  const aliased = withAliases(compiled.code, plain.shadows);
+  const script = aliased ? rewriteForRepl(aliased.code, used) : plain;
   return {
     ...script,
-    maps: [...script.maps, ...compiled.maps, ...maps],
+    shadows: plain.shadows,
+    maps: [...script.maps, ...(aliased?.maps ?? []), ...compiled.maps, ...maps],
     endsInExpression: script.endsInExpression && !endsInClass(text, lang),
   };
 }
@@ -120,12 +128,14 @@ function rewriteForRepl(source: string, used: ReadonlySet<string>): Transpiled {
   const vars = rewriteExpressions(script, program);
   if (/\bDeno\b/.test(source)) provideDeno(script, parseWithRanges(source));
   const declared = topLevelNames(program);
+  const names = [...declared.constants, ...declared.variables, ...vars];
   script.prepend(prologue(declared, vars, continueNamespaces(script, program)));
   return {
     code: script.toString(),
     maps: [script.generateMap({ hires: "boundary" })],
     endsInExpression: isExpression(program),
-    needs: findNeeds(source, program, [...declared.constants, ...declared.variables, ...vars, "Deno"]),
+    needs: findNeeds(source, program, [...names, "Deno"]),
+    shadows: names.filter(needsAlias),
   };
 }
 
@@ -253,7 +263,7 @@ function provideDeno(script: MagicString, program: Program): void {
   });
   for (const start of unresolvedUses(program, "Deno")) {
     const key = shorthands.has(start) ? "Deno: " : "";
-    // An earlier cell may have declared its own `Deno`.
+    // The user may have installed a shim as `globalThis.Deno`.
     script.update(
       start,
       start + "Deno".length,

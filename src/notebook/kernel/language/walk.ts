@@ -84,32 +84,44 @@ export function possibleConstantWrites(program: Program): readonly TopLevelWrite
   return all.flatMap(({ references }) => references.filter(mayHitConstant(top)).map(writeOf));
 }
 
-export interface TopLevelVariable {
-  readonly name: string;
-  /** The variable's declarations and uses. */
-  readonly occurrences: readonly { readonly start: number; readonly end: number }[];
-}
-
-/** @param program parsed with ranges. */
-export function topLevelVariables(program: Program): readonly TopLevelVariable[] {
-  return scopesOf(program).top.variables.map(({ name, identifiers, references }) => {
-    const starts = [...identifiers, ...references.map(({ identifier }) => identifier)].map(
-      ({ range }) => range?.[0] ?? 0,
-    );
-    return { name, occurrences: [...new Set(starts)].map((start) => ({ start, end: start + name.length })) };
-  });
-}
-
 /**
  * The offsets at which a program uses `name` without declaring it.
  *
  * @param program parsed with ranges.
  */
 export function unresolvedUses(program: Program, name: string): readonly number[] {
-  const references = scopesOf(program).all.flatMap(({ references }) => references);
-  return references.flatMap(({ resolved, identifier }) =>
-    !resolved && identifier.name === name ? [identifier.range?.[0] ?? 0] : [],
-  );
+  return topLevelUses(program).flatMap((use) => (use.name === name && !use.isDeclared ? use.start : []));
+}
+
+/** An occurrence of a name that the program declares at its top level, or not at all. */
+export interface TopLevelUse extends TopLevelWrite {
+  readonly isDeclared: boolean;
+  readonly isWrite: boolean;
+  readonly isInFunction: boolean;
+}
+
+/** @param program parsed with ranges. */
+export function topLevelUses(program: Program): readonly TopLevelUse[] {
+  const { top, all } = scopesOf(program);
+  const declarations = top.variables
+    .flatMap(({ identifiers }) => identifiers)
+    .map((identifier) => ({
+      ...writeOf({ identifier }),
+      isDeclared: true,
+      isWrite: true,
+      isInFunction: false,
+    }));
+  const references = all
+    .flatMap(({ references }) => references)
+    .filter(({ resolved }) => !resolved || resolved.scope === top)
+    .map((reference) => ({
+      ...writeOf(reference),
+      isDeclared: reference.resolved !== null,
+      isWrite: reference.isWrite(),
+      isInFunction: reference.from.variableScope !== top,
+    }));
+  // A declaration with an initialiser is in both lists.
+  return [...new Map([...declarations, ...references].map((use) => [use.start, use])).values()];
 }
 
 function scopesOf(program: Program): { readonly top: Scope; readonly all: readonly Scope[] } {
@@ -137,6 +149,6 @@ function mayHitConstant(top: Scope): (reference: Reference) => boolean {
   };
 }
 
-function writeOf({ identifier }: Reference): TopLevelWrite {
+function writeOf({ identifier }: Pick<Reference, "identifier">): TopLevelWrite {
   return { name: identifier.name, start: identifier.range?.[0] ?? 0 };
 }

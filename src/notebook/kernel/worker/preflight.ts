@@ -9,7 +9,14 @@ import { fileURLToPath } from "node:url";
 import { codeFrame } from "../language/position.ts";
 import type { Imports } from "../modules/imports.ts";
 
-import { kernelGlobal, type Cell, type Needs, type Outcome, type Position } from "./protocol.ts";
+import {
+  kernelGlobal,
+  withoutAliases,
+  type Cell,
+  type Needs,
+  type Outcome,
+  type Position,
+} from "./protocol.ts";
 import { similarTo } from "./missing-export.ts";
 import { scripts } from "./stack.ts";
 
@@ -55,11 +62,11 @@ function checkNames(cell: Cell, names: Needs["names"], session: Session): Outcom
   const unresolved = names.filter(({ name }) => !(name in globalThis) && !browserGlobals.test(name));
   const need = unresolved.length === 0 ? undefined : firstUndefined(session, unresolved);
   if (!need || scripts.mayDefine(need.name)) return undefined;
-  const known = [...declaredNames(session), ...Object.getOwnPropertyNames(globalThis)];
+  const known = [...declaredNames(session).map(withoutAliases), ...Object.getOwnPropertyNames(globalThis)];
   const similar = similarTo(need.name, known);
   const substitute = substitutes.get(need.name) ?? (similar && `Did you mean ${similar}?`);
   const advice = substitute === undefined ? "" : `. ${substitute}`;
-  return notRun(cell, need, "ReferenceError", `${need.name} is not defined${advice}`);
+  return notRun(cell, need, "ReferenceError", `${withoutAliases(need.name)} is not defined${advice}`);
 }
 
 /** The first of these names that no script has initialised. They must not be properties of the global object. */

@@ -197,3 +197,9 @@ export interface MapJson {
 export function plainError(ename: string, evalue: string, ...advice: readonly string[]): CellError {
   return { ename, evalue, traceback: [`${ename}: ${evalue}`, ...advice] };
 }
+
+/** The variable in which cells keep their own declaration of a global (see language/shadowing.ts). */
+export const aliasOf = (name: string): string => `${name}$cell`;
+
+/** Restores the names that the user wrote, in a name or a message. */
+export const withoutAliases = (text: string): string => text.replaceAll(/(?<=\w)\$cell\b/g, "");

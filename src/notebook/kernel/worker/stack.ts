@@ -5,7 +5,14 @@ import { fileURLToPath } from "node:url";
 import { inspect } from "node:util";
 import { frameLocations } from "../../../text/index.ts";
 import { codeFrame } from "../language/position.ts";
-import { type Position, type Cell, type MapJson, type CellError, plainError } from "./protocol.ts";
+import {
+  plainError,
+  withoutAliases,
+  type Cell,
+  type CellError,
+  type MapJson,
+  type Position,
+} from "./protocol.ts";
 
 /** A cell or a module that was compiled, kept for later stack traces. */
 export interface KnownScript {
@@ -161,7 +168,8 @@ function describe(error: Error): CellError {
   const text = withoutBrackets(inspect(error, { depth: 4 }), [`${error.name}: ${message}`, error.name]);
   // Read the stack after calling `inspect`, which in Safari and Firefox converts it to V8's format.
   const frame = codeFrameFor(String(error.stack));
-  return { ename, evalue: message, traceback: frame === undefined ? [text] : [frame, text] };
+  const evalue = typeof message === "string" ? withoutAliases(message) : message;
+  return { ename, evalue, traceback: [...(frame === undefined ? [] : [frame]), withoutAliases(text)] };
 }
 
 /** Subclasses of Error rarely set `name`, so use the name of the class. */

@@ -4,6 +4,7 @@ import { types } from "node:util";
 import { runInThisContext } from "node:vm";
 import { propertyValue } from "./display/properties.ts";
 import { declaredNames } from "./preflight.ts";
+import { aliasOf } from "./protocol.ts";
 
 /** More matches than anybody reads; a longer prefix finds the others. */
 const maxKeys = 1_000;
@@ -15,9 +16,11 @@ export function keysAt(
   prefix: string,
 ): readonly string[] {
   try {
-    let value: unknown = declaredNames(session).includes(name)
-      ? runInThisContext(name)
-      : propertyValue(globalThis, name);
+    const declared = declaredNames(session).find(
+      (variable) => variable === name || variable === aliasOf(name),
+    );
+    let value: unknown =
+      declared === undefined ? propertyValue(globalThis, name) : runInThisContext(declared);
     for (const key of keys)
       value = value === null || value === undefined ? undefined : propertyValue(Object(value) as object, key);
     const start = prefix.toLowerCase();

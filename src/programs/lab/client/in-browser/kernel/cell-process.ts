@@ -1,5 +1,6 @@
 import { format } from "node:util";
 import { syntaxError, CellSyntaxError } from "../../../../../notebook/kernel/language/position.ts";
+import { shadowedGlobals } from "../../../../../notebook/kernel/language/shadowing.ts";
 import {
   kernelGlobal,
   type FromWorker,
@@ -104,7 +105,11 @@ export class CellProcess {
   #compile(source: string, id: number): Compiled {
     const known = this.#compiled.get(source);
     if (known) return known;
-    const { code, maps } = globalScript(transpile(source));
+    const script = transpile(source);
+    // The cached cells would go on using the global instead of its alias.
+    if (script.shadows.some((name) => !shadowedGlobals.has(name))) this.#compiled.clear();
+    for (const name of script.shadows) shadowedGlobals.add(name);
+    const { code, maps } = globalScript(script);
     this.#prefetchImports(code);
     const name = scriptName({ id });
     // oxlint-disable-next-line no-eval -- running code is its purpose; cells see the global scope, and nothing of this module.

@@ -37,9 +37,11 @@ const options: Options = {
   ranges: true,
 };
 
-export function parseSync(_: string, source: string): Parsed {
+export const parseSync = (_: string, source: string): Parsed => parseWith(source, {});
+
+function parseWith(source: string, hooks: Pick<Options, "onInsertedSemicolon">): Parsed {
   try {
-    const program = parse(source, options) as unknown as Program;
+    const program = parse(source, { ...options, ...hooks }) as unknown as Program;
     return { program, errors: [], module: { staticImports: importsOf(program) } };
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
@@ -107,8 +109,9 @@ export function transformSync(_: string, source: string, { typescript }: Transfo
       sourceMapOptions: { compiledFilename: "cell.js" },
     });
     // Sucrase passes some invalid syntax through, so parse the result to find it.
-    const [error] = parseSync("cell.js", code).errors;
-    if (!error) return { code, map: sourceMap!, errors: [] };
+    const omitted: number[] = [];
+    const [error] = parseWith(code, { onInsertedSemicolon: (at) => omitted.push(at) }).errors;
+    if (!error) return { code: withSemicolons(code, omitted), map: sourceMap!, errors: [] };
     const line = code.slice(0, error.labels[0]?.start).split("\n").length;
     return { code, errors: [{ message: error.message, labels: [{ start: startOf(source, line, 1) }] }] };
   } catch (error) {
@@ -121,6 +124,15 @@ export function transformSync(_: string, source: string, { typescript }: Transfo
       errors: [{ message: reason, labels: [{ start: startOf(source, loc?.line ?? 1, loc?.column ?? 1) }] }],
     };
   }
+}
+
+/**
+ * Writes out omitted semicolons, as oxc does, because the kernel may put a parenthesis at the start of the next statement.
+ * One before a closing brace is not needed, and would shift the columns of the source map.
+ */
+function withSemicolons(code: string, omitted: readonly number[]): string {
+  const ends = omitted.filter((at) => !/^\s*\}/.test(code.slice(at)));
+  return [0, ...ends].map((start, index) => code.slice(start, ends[index])).join(";");
 }
 
 /** The offset of a one-based line and column. */

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Locator } from "playwright-core";
 import { startLab } from "../src/programs/lab/server/index.ts";
-import { launchBrowser } from "../test/e2e/browser.ts";
+import { labLink, launchBrowser } from "../test/e2e/browser.ts";
 import { LessonOnPage } from "../test/e2e/lab/lab-page.ts";
 import { formatSeconds, median } from "./measure.ts";
 import { sized } from "./size.ts";
@@ -21,9 +21,8 @@ export async function knobs(): Promise<void> {
   const browser = await launchBrowser();
   try {
     const context = await browser.newContext();
-    await context.request.get(lab.url);
     const page = await context.newPage();
-    await page.goto(new URL("/lessons/02-single-decree", lab.url).href);
+    await page.goto(labLink(lab.url, "/lessons/02-single-decree"));
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();
     await page.locator('main[data-drawn="true"]').waitFor();
     await new LessonOnPage(page).skipAll();

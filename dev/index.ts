@@ -61,7 +61,7 @@ const pages: Plugin = {
         .replace(/<script type="module".*?<\/script>/s, `<script type="module" src="${program}"></script>`)
         .replaceAll(/<(?:link rel="(?:stylesheet|modulepreload)"|meta http-equiv)[^>]*>/g, "")
         .replace(/(?<=<link rel="icon" href=")[^"]*/, "/icon.svg");
-      response.end(page.ok ? await server.transformIndexHtml(url, withSources) : text);
+      response.end(page.ok || page.status === 401 ? await server.transformIndexHtml(url, withSources) : text);
     }
   },
 };

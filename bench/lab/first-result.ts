@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser } from "playwright-core";
+import { labLink } from "../../test/e2e/browser.ts";
 import { formatSeconds, median } from "../measure.ts";
 import { sized } from "../size.ts";
 import { startedLab } from "./started-lab.ts";
@@ -29,9 +30,8 @@ export async function firstResult(browser: Browser, folder: string): Promise<voi
 async function waitIn(browser: Browser, work: string, secondsOfReading: number): Promise<number> {
   await using lab = await startedLab(work);
   const visitor = await browser.newContext();
-  await visitor.request.get(lab.address);
   const page = await visitor.newPage();
-  await page.goto(new URL(`/lessons/${lesson}`, lab.address).href, { waitUntil: "commit" });
+  await page.goto(labLink(lab.address, `/lessons/${lesson}`), { waitUntil: "commit" });
   const run = page.getByRole("button", { name: "Run code cell" }).first();
   await run.waitFor();
   await sleep(secondsOfReading * 1_000);

@@ -2,6 +2,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser } from "playwright-core";
+import { labLink } from "../../test/e2e/browser.ts";
 import { sized } from "../size.ts";
 import { startedLab } from "./started-lab.ts";
 
@@ -17,11 +18,10 @@ export async function idle(browser: Browser, work: string): Promise<void> {
     return console.log("idle: only Linux says how much memory processes share");
   await using lab = await startedLab(work);
   const visitor = await browser.newContext();
-  await visitor.request.get(lab.address);
   const names = (await readdir(notebooks)).filter((name) => /^\d.*\.ipynb$/.test(name));
   for (const name of names.slice(0, lessons)) {
     const page = await visitor.newPage();
-    await page.goto(new URL(`/lessons/${name.replace(".ipynb", "")}`, lab.address).href);
+    await page.goto(labLink(lab.address, `/lessons/${name.replace(".ipynb", "")}`));
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();
   }
   await report("nothing has run", lab.pid);

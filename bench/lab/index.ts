@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser } from "playwright-core";
 import { startLab } from "../../src/programs/lab/server/index.ts";
-import { launchBrowser } from "../../test/e2e/browser.ts";
+import { labLink, launchBrowser } from "../../test/e2e/browser.ts";
 import { formatSeconds, median } from "../measure.ts";
 import { sized } from "../size.ts";
 import { firstResult } from "./first-result.ts";
@@ -74,13 +74,12 @@ async function timesOfKeys(browser: Browser, url: string, size: number): Promise
 async function opening(browser: Browser, notebooks: string, work: string): Promise<void> {
   const opened = await startLab({ port: 0, notebooks, work });
   const visitor = await browser.newContext();
-  await visitor.request.get(opened.url);
   const times: { readonly processor: number; readonly wall: number }[] = [];
   for (let visit = 0; visit <= visits; visit += 1) {
     const page = await visitor.newPage();
     const time = await ProcessorTime.of(page);
     const begun = performance.now();
-    await page.goto(new URL(`/lessons/${lesson}`, opened.url).href, { waitUntil: "commit" });
+    await page.goto(labLink(opened.url, `/lessons/${lesson}`), { waitUntil: "commit" });
     await page.locator(".prose h1").first().waitFor();
     await painted(page);
     times.push({ processor: await time.seconds(), wall: (performance.now() - begun) / 1_000 });

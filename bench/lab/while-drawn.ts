@@ -1,5 +1,6 @@
 import type { Browser, Page } from "playwright-core";
 import { startLab } from "../../src/programs/lab/server/index.ts";
+import { labLink } from "../../test/e2e/browser.ts";
 import { LessonOnPage } from "../../test/e2e/lab/lab-page.ts";
 import { formatSeconds } from "../measure.ts";
 import { painted, ProcessorTime } from "./processor-time.ts";
@@ -14,8 +15,7 @@ const goalSeconds = 0.2;
 export async function whileDrawn(browser: Browser, notebooks: string, work: string): Promise<void> {
   const opened = await startLab({ port: 0, notebooks, work });
   const visitor = await browser.newContext();
-  await visitor.request.get(opened.url);
-  const address = new URL(`/lessons/${lesson}`, opened.url).href;
+  const address = labLink(opened.url, `/lessons/${lesson}`);
   await runAll(await visitor.newPage(), address);
   const page = await visitor.newPage();
   const time = await ProcessorTime.of(page);

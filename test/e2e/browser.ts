@@ -90,3 +90,7 @@ export async function holdNext(page: Page, part: "request" | "response", method:
   });
   return { held: held.promise, release: released.resolve };
 }
+
+/** The link that a lab has printed, changed to lead to another path. It keeps the token, which signs the browser in. */
+export const labLink = (printed: string, path: string): string =>
+  new URL(path + new URL(printed).search, printed).href;

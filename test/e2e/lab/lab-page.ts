@@ -22,9 +22,8 @@ export class LabVisit {
     this.lab = await startLab({ port: 0, notebooks: this.folder, work: join(this.folder, "work") });
     this.browser = await launchBrowser();
     this.#visitor = await this.browser.newContext();
-    // Brings the visitor's cookie; that the page with the list of lessons does so too has its own test.
-    await this.#visitor.request.get(this.lab.url);
     this.#tab = await this.#visitor.newPage();
+    await this.#tab.goto(this.lab.url);
     return this;
   }
 

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
+import { labLink } from "../browser.ts";
 import { describeLab } from "./suite.ts";
 
 describeLab("saving in the lab", (visit) => {
@@ -52,8 +53,8 @@ describeLab("saving in the lab", (visit) => {
     await expect.poll(() => sent).toContain("at the last moment");
     await lesson.page.reload();
     await lesson.kernelIs("idle");
-    const url = visit.address("/lab/api/lessons/00-first-steps");
-    const headers = { "content-type": "application/json", origin: new URL(url).origin };
+    const url = labLink(visit.lab.url, "/lab/api/lessons/00-first-steps");
+    const headers = { "content-type": "application/json" };
     expect((await lesson.page.context().request.put(url, { data: sent, headers })).status()).toBe(200);
     await lesson.page.unroute("**/lab/api/lessons/*");
     await lesson.isSaved();

@@ -2,15 +2,17 @@ import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import { hostname } from "node:os";
 import { isIP } from "node:net";
 import { domainToASCII } from "node:url";
-import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import { HttpError } from "./http.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
     /** The route needs no token, as for static assets. */
     public?: boolean;
-    /** The route serves an HTML page, so a token in its URL is exchanged for a cookie. */
+    /** The route serves an HTML page, so a token in its URL is exchanged for the page's key and a cookie. */
     page?: boolean;
+    /** Pages reach the route through `<img>` or `<a>`, which cannot send a header, so the cookie suffices. */
+    linked?: boolean;
   }
 }
 
@@ -19,33 +21,43 @@ export const newToken = (): string => randomBytes(32).toString("hex");
 /**
  * Requires the token on all but public routes, and rejects requests made by other websites. The Host check prevents DNS
  * rebinding. The Origin check stops pages served from other ports of this machine, which share the lab's cookies.
+ *
+ * A browser exchanges the token for two secrets. The page's key opens every route, and is kept in `localStorage`, which
+ * browsers separate by port. The cookie reaches every server on this machine, so it opens only pages and linked files.
+ * Both are derived from the token alone, so that they survive a restart of the lab.
  */
 export function requireToken(app: FastifyInstance, token: string, extraHosts: readonly string[]): void {
   const names = new Set(["localhost", ...extraHosts.map(normaliseHost)]);
   const cookie = new PageCookie(token);
+  const key = derive("page key", token);
   app.post<{ Body: { readonly token?: unknown } | null }>(
     "/lab/api/enter",
     { config: { public: true } },
     async ({ body }, reply) => {
       if (!sameSecret(body?.token, token))
         throw new HttpError(403, "Wrong token. Use the link that the running lab printed in the terminal.");
-      return reply.header("set-cookie", cookie.header).send({});
+      return reply.header("set-cookie", cookie.header).send({ key });
     },
   );
   app.addHook("onRequest", async (request, reply) => {
     checkHost(request, names);
     checkOrigin(request);
     if (request.routeOptions.config.public || request.is404) return;
-    const given = request.query as { readonly token?: unknown };
-    if (sameSecret(given.token, token)) {
-      if (request.routeOptions.config.page) return redirectWithCookie(request, reply, cookie);
+    const { page = false, linked = false } = request.routeOptions.config;
+    const query = request.query as { readonly token?: unknown; readonly key?: unknown };
+    if (page && sameSecret(query.token, token))
+      return reply.header("set-cookie", cookie.header).redirect(pageUrl(request, key));
+    // The page stores the key that it finds in its URL, so a link with a wrong one would sign the browser out.
+    if (page && query.key !== undefined && !sameSecret(query.key, key))
+      return reply.redirect(pageUrl(request));
+    const given = [tokenInHeader(request), query.token, query.key];
+    if (given.some((secret) => sameSecret(secret, token))) return;
+    if (given.some((secret) => sameSecret(secret, key))) {
+      if (!cookie.isIn(request)) reply.header("set-cookie", cookie.header);
       return;
     }
-    if (sameSecret(tokenInHeader(request), token)) return;
-    // The HTML page holds no secrets, so the cookie suffices. API requests must also come from the lab's own origin.
-    const { page = false } = request.routeOptions.config;
-    if (cookie.isIn(request) && (page || isFromOwnPage(request))) return;
-    // Serve the page anyway, with status 401: it asks for the token.
+    if (cookie.isIn(request) && (page || (linked && isFromOwnPage(request)))) return;
+    // Serve the page anyway, with status 401: it holds no secrets, and asks for the token unless it has the key.
     if (page) return void reply.code(401);
     throw new HttpError(
       401,
@@ -90,35 +102,35 @@ export function namesOfMachine(hostname: string): readonly string[] {
   return first === "" ? [] : [name, first, `${first}.local`];
 }
 
-/** Moves the token from the URL, where it would end up in the browser's history, into an HttpOnly cookie. */
-async function redirectWithCookie(
-  request: FastifyRequest,
-  reply: FastifyReply,
-  cookie: PageCookie,
-): Promise<FastifyReply> {
+/** The requested URL without its token, and with the given key, if any. The fragment is left to the link's anchor. */
+function pageUrl(request: FastifyRequest, key?: string): string {
   const url = new URL(request.url, "http://lab");
   url.searchParams.delete("token");
-  return reply.header("set-cookie", cookie.header).redirect(url.pathname + url.search);
+  if (key === undefined) url.searchParams.delete("key");
+  else url.searchParams.set("key", key);
+  return url.pathname + url.search;
 }
 
-/**
- * The session cookie. Cookies are not scoped by port, so the browser sends this one to every server on this machine. It
- * therefore holds a hash instead of the token, and the API accepts it only in same-origin requests.
- */
+/** A secret that reveals neither the token nor the secrets for other purposes. */
+const derive = (purpose: string, token: string): string =>
+  createHash("sha256").update(`${purpose} of ${token}`).digest("hex");
+
+/** Each token has its own cookie, so old ones have to expire. The page's key renews the current one. */
+const cookieSeconds = 30 * 24 * 60 * 60;
+
 class PageCookie {
   readonly #name: string;
   readonly #value: string;
 
-  /** The cookie is derived from the token alone, so an open page survives a restart of the lab. */
   constructor(token: string) {
-    const digest = createHash("sha256").update(`cookie of ${token}`).digest("hex");
+    const digest = derive("cookie", token);
     this.#name = `paxoslab-${digest.slice(0, 12)}`;
     this.#value = digest.slice(12);
   }
 
   /** The value of the Set-Cookie header. */
   get header(): string {
-    return `${this.#name}=${this.#value}; Path=/; HttpOnly; SameSite=Strict`;
+    return `${this.#name}=${this.#value}; Max-Age=${cookieSeconds}; Path=/; HttpOnly; SameSite=Strict`;
   }
 
   isIn(request: FastifyRequest): boolean {

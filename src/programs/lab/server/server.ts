@@ -133,7 +133,7 @@ const policy = "sandbox; default-src 'none'; style-src 'unsafe-inline'";
  */
 function servePictures(app: FastifyInstance, lessons: string, notebooks: OwnNotebooks): void {
   type Picture = { Params: { readonly "*": string }; Querystring: { readonly beside?: string } };
-  app.get<Picture>("/lab/files/*", async ({ params, query }, reply) => {
+  app.get<Picture>("/lab/files/*", { config: { linked: true } }, async ({ params, query }, reply) => {
     const path = params["*"];
     const folder = notebooks.folderOf(query.beside ?? "") ?? lessons;
     const type = pictureTypes[extname(path).toLowerCase()];
@@ -149,12 +149,16 @@ function servePictures(app: FastifyInstance, lessons: string, notebooks: OwnNote
 
 /** Serves the sources and pages of the manual that lessons link to, as plain text. */
 function serveSources(app: FastifyInstance, hiddenSolutions: readonly string[]): void {
-  app.get<{ Params: { readonly "*": string } }>("/source/*", async ({ params }, reply) => {
-    const path = params["*"].replace(/\.txt$/, "");
-    if (!isLinkableSource(path) || (await fileInside(packageRoot, path)) === null)
-      throw notFound(`The file ${path}`);
-    return reply.type("text/plain; charset=utf-8").send(await linkedSourceText(path, hiddenSolutions));
-  });
+  app.get<{ Params: { readonly "*": string } }>(
+    "/source/*",
+    { config: { linked: true } },
+    async ({ params }, reply) => {
+      const path = params["*"].replace(/\.txt$/, "");
+      if (!isLinkableSource(path) || (await fileInside(packageRoot, path)) === null)
+        throw notFound(`The file ${path}`);
+      return reply.type("text/plain; charset=utf-8").send(await linkedSourceText(path, hiddenSolutions));
+    },
+  );
 }
 
 /** The file's real path, or null if it does not exist or is outside the folder, for example through a symlink. */

@@ -1,7 +1,20 @@
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { hostname } from "node:os";
+import type { FastifyInstance } from "fastify";
 import { beforeAll, describe, expect, test } from "vitest";
 import { normaliseHost, namesOfMachine } from "../../../../src/programs/lab/server/access.ts";
 import { token, serverOfSuite } from "./server-for-tests.ts";
+
+/** Every route of the server, so that a new one cannot escape the tests. */
+const routes: { method: string; url: string }[] = [];
+beforeAll(() => {
+  const collect = (message: unknown) =>
+    (message as { fastify: FastifyInstance }).fastify.addHook("onRoute", ({ method: methods, url }) => {
+      for (const method of [methods].flat()) routes.push({ method, url });
+    });
+  subscribe("fastify.initialization", collect);
+  return () => unsubscribe("fastify.initialization", collect);
+});
 
 const server = serverOfSuite();
 
@@ -31,10 +44,10 @@ describe("the lab's access token", () => {
     expect(answer.json()).toMatchObject({ message: expect.stringContaining("send the lab's token") });
   });
 
-  test("in a URL is exchanged for an HttpOnly cookie and removed by a redirect", async () => {
+  test("in a URL is exchanged for the page's key and an HttpOnly cookie", async () => {
     const answer = await get(`/lessons/00-first-steps?token=${token}`);
     expect(answer.statusCode).toBe(302);
-    expect(answer.headers.location).toBe("/lessons/00-first-steps");
+    expect(answer.headers.location).toMatch(/^\/lessons\/00-first-steps\?key=[\da-f]{64}$/);
     const setCookie = String(answer.headers["set-cookie"]);
     expect(setCookie).toMatch(/; Path=\/; HttpOnly; SameSite=Strict$/);
     expect(setCookie).not.toContain(token);
@@ -60,7 +73,7 @@ describe("the lab's access token", () => {
   });
 });
 
-describe("the lab's session cookie", () => {
+describe("the lab's cookie", () => {
   let cookie: string;
   beforeAll(async () => {
     cookie = String((await get(`/?token=${token}`)).headers["set-cookie"]).split(";")[0] ?? "";
@@ -70,8 +83,8 @@ describe("the lab's session cookie", () => {
     ["Sec-Fetch-Site is same-origin", { "sec-fetch-site": "same-origin" }],
     ["the request has the lab's own Origin", { origin: `http://${host}` }],
     ["browsers send no Sec-Fetch-Site to the host", { host: "192.168.1.7:8227" }],
-  ])("is accepted if %s", async (_, headers) => {
-    expect((await get("/lab/api/course", { cookie, ...headers })).statusCode).toBe(200);
+  ])("opens a linked file if %s", async (_, headers) => {
+    expect((await get("/source/docs/kernel.md.txt", { cookie, ...headers })).statusCode).toBe(200);
   });
 
   test.each([
@@ -86,6 +99,26 @@ describe("the lab's session cookie", () => {
 
   test("is enough to load the start page by direct navigation", async () => {
     expect((await get("/", { cookie, "sec-fetch-site": "none" })).statusCode).toBe(200);
+  });
+
+  test("opens only pages, pictures and the package's sources, whatever headers come with it", async () => {
+    const headers = { host, origin: `http://${host}`, "sec-fetch-site": "same-origin" };
+    const opened: string[] = [];
+    for (const { method, url } of routes) {
+      const request = { method: method as "GET", url: url.replaceAll(/:\w+|\*/g, "x") };
+      const without = await server.app.inject({ ...request, headers });
+      const withCookie = await server.app.inject({ ...request, headers: { ...headers, cookie } });
+      if (without.statusCode !== withCookie.statusCode && method !== "HEAD") opened.push(`${method} ${url}`);
+    }
+    expect(routes).toContainEqual({ method: "GET", url: "/api/kernels/:id/channels" });
+    expect(opened).toEqual([
+      "GET /",
+      "GET /lessons/:slug",
+      "GET /exercises/:slug",
+      "GET /evening",
+      "GET /source/*",
+      "GET /lab/files/*",
+    ]);
   });
 
   test("is not accepted as a token", async () => {

@@ -26,6 +26,7 @@ import {
   latestOnly,
 } from "./lab-server.ts";
 import { RefusedError } from "../server.ts";
+import { pageKey } from "./page-key.ts";
 
 /** Events that show that the learner is active. */
 const activity = ["pointermove", "keydown", "scroll"] as const;
@@ -34,7 +35,13 @@ const keepAliveMs = 20_000;
 
 /** The client's connection to a lesson's kernel. It survives lost connections and restarts of the kernel or server. */
 export class KernelLink implements Kernel {
-  readonly #settings = ServerConnection.makeSettings({ baseUrl: location.origin + labPath, appUrl: "" });
+  readonly #settings: ServerConnection.ISettings = {
+    // A WebSocket cannot send a header, so `appendToken` puts the key into its URL.
+    ...ServerConnection.makeSettings({ baseUrl: location.origin + labPath, appUrl: "", appendToken: true }),
+    get token() {
+      return pageKey() ?? "";
+    },
+  };
   readonly #path: string;
   readonly #listener: KernelListener;
   readonly #complete = latestOnly();

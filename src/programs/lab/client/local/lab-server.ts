@@ -1,7 +1,8 @@
 import { labPath } from "../address.ts";
-import { Server } from "../server.ts";
+import { Server, type RequestOptions } from "../server.ts";
 import type { KernelMessage } from "@jupyterlab/services";
 import type { Completions, Explanation, CompletionCandidate, TypeProblem } from "../../host/kernel.ts";
+import { pageKey } from "./page-key.ts";
 
 /** The message for a 401 response. */
 export const unauthorizedText =
@@ -9,7 +10,13 @@ export const unauthorizedText =
     ? "This browser is not signed in to the lab."
     : "Your JupyterHub session has expired. Reload this page to log in again.";
 
-export const lab = new Server("The lab", labPath, unauthorizedText);
+class LabServer extends Server {
+  override async send(method: string, path: string, options?: RequestOptions): Promise<Response> {
+    return super.send(method, path, { ...options, key: pageKey() });
+  }
+}
+
+export const lab: Server = new LabServer("The lab", labPath, unauthorizedText);
 
 /** The timeout for the editor's requests. A reply after this long would be of no use, and a kernel may never reply. */
 const timeoutMs = 2000;

@@ -5,6 +5,7 @@ import type { Language } from "../../host/kernel.ts";
 import { labPath } from "../address.ts";
 import { KernelLink } from "./kernel-link.ts";
 import { lab, latestOnly } from "./lab-server.ts";
+import { storePageKey } from "./page-key.ts";
 
 const calls = Object.fromEntries(
   Object.entries(routes).map(([name, route]) => [name, async (...values: unknown[]) => call(route, values)]),
@@ -83,5 +84,7 @@ async function enter(given: string): Promise<void> {
   const url = /^https?:\/\/([^/]+)\S*[?&]token=([^&#\s]+)/.exec(given.trim());
   if (url && url[1] !== location.host)
     throw new Error(`This link is for a different lab, at ${url[1]}. Open it in a new tab.`);
-  await lab.request("POST", "/lab/api/enter", { body: { token: url?.[2] ?? given.trim() } });
+  const body = { token: url?.[2] ?? given.trim() };
+  const { key } = await lab.request<{ readonly key: string }>("POST", "/lab/api/enter", { body });
+  storePageKey(key);
 }

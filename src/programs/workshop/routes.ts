@@ -2,7 +2,7 @@ import rateLimit from "@fastify/rate-limit";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as v from "valibot";
 import { loadExercise } from "../../course/judge/index.ts";
-import type { NameTaken, NewKey, SequencedAction } from "../lab/host/room.ts";
+import { type NameTaken, type NewKey, roomHeader, type SequencedAction } from "../lab/host/room.ts";
 import { HttpError } from "../lab/server/http.ts";
 import type { Room } from "./room.ts";
 import { type Participant, questionKey, type RoomState } from "./room/state.ts";
@@ -65,6 +65,7 @@ export async function addRoomRoutes(
   room: Room,
   limits: Limits = defaultLimits,
 ): Promise<void> {
+  app.addHook("onRequest", async (_, reply) => void reply.header(roomHeader, "1"));
   await addEntryRoutes(app, room, limits);
   addParticipantRoutes(app, room, limits);
   addInstructorRoutes(app, room);

@@ -164,6 +164,22 @@ describe("a workshop", needs(whyNoBrowser), () => {
     await instructor.getByText("What is a <b>quorum</b>?").waitFor({ state: "detached" });
   });
 
+  it("polls again on waking, and outlasts a gateway that refuses every request", async () => {
+    for (const page of [asha, instructor]) {
+      const wake = async () => page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+      const notice = page.getByText("The room cannot be reached");
+      await page.route("**/room/**", async (route) =>
+        route.fulfill({ status: 401, json: { message: "Sign in" } }),
+      );
+      await wake();
+      await notice.waitFor();
+      await page.unroute("**/room/**");
+      await wake();
+      await notice.waitFor({ state: "detached" });
+    }
+    await asha.getByRole("button", { name: "Raise your hand" }).waitFor();
+  });
+
   it("opens the same work on another device", async () => {
     await ben.goto(`${room.address}exercises/quorum/`);
     // The editor draws only what can be seen: it has to select the rest itself.

@@ -12,6 +12,9 @@ export type {
   ShownSolution,
 } from "./room-requests.ts";
 
+/** The header that marks every response of the room, which distinguishes it from that of a proxy or a sign-in page. */
+export const roomHeader = "x-paxoslab-room";
+
 /** The name is already in use, possibly by the same person in another browser. */
 export interface NameTaken {
   readonly isTaken: true;

@@ -8,7 +8,7 @@ import {
   type NodeView,
 } from "../../../../course/evening/index.ts";
 import type { GameUpdate } from "../../host/room.ts";
-import { room } from "../room/member.ts";
+import { pause, requestIdempotent, requestOnce } from "../room/connection.ts";
 import { RefusedError } from "../server.ts";
 import { Button } from "../ui/controls.tsx";
 import { Board } from "./board.tsx";
@@ -23,14 +23,8 @@ interface Props {
   readonly roomKey: string | undefined;
 }
 
-/**
- * The timing of game requests, in milliseconds. The server answers a long poll within 20 seconds, but a phone that has
- * slept may never get that response, so the client gives up after `longestWait`.
- */
-const delays = { afterFailure: 1_000, betweenBoards: 250, longestWait: 30_000 } as const;
-
-const pause = async (milliseconds: number): Promise<void> =>
-  new Promise((resolve) => setTimeout(resolve, milliseconds));
+/** The pauses between game requests, in milliseconds. */
+const delays = { afterFailure: 1_000, betweenBoards: 250 } as const;
 
 /**
  * Long-polls a game's state while the component is mounted. Failures are retried silently, because the surrounding page
@@ -39,27 +33,17 @@ const pause = async (milliseconds: number): Promise<void> =>
 function useGameState<View>(path: string, key: string | undefined, pauseMs = 0): GameUpdate<View> | null {
   const [update, setUpdate] = useState<GameUpdate<View> | null>(null);
   useEffect(() => {
-    let isShown = true;
-    let controller = new AbortController();
-    const restartPoll = (): void => controller.abort();
+    const unmounted = new AbortController();
+    const { signal } = unmounted;
     const poll = async (seen: string): Promise<void> => {
-      controller = new AbortController();
-      const timeout = setTimeout(restartPoll, delays.longestWait);
-      const next = await room
-        .request<GameUpdate<View>>("GET", `${path}?seen=${seen}`, { key, signal: controller.signal })
-        .catch(() => null);
-      clearTimeout(timeout);
+      const url = `${path}?seen=${seen}`;
+      const next = await requestIdempotent<GameUpdate<View>>("GET", url, { key, signal }).catch(() => null);
       if (next !== null && next.mark !== seen) setUpdate(next);
       await pause(next === null ? delays.afterFailure : pauseMs);
-      if (isShown) void poll(next?.mark ?? seen);
+      if (!signal.aborted) void poll(next?.mark ?? seen);
     };
     void poll("");
-    document.addEventListener("visibilitychange", restartPoll);
-    return () => {
-      isShown = false;
-      restartPoll();
-      document.removeEventListener("visibilitychange", restartPoll);
-    };
+    return () => unmounted.abort();
   }, [path, key]);
   return update;
 }
@@ -84,11 +68,7 @@ export function WardPage({ step, roomKey: key }: Props) {
   const send = async (reply: Reply): Promise<void> => {
     setIsBusy(true);
     try {
-      await room.request("POST", path, {
-        key,
-        body: { round: update?.round, reply },
-        signal: AbortSignal.timeout(delays.longestWait),
-      });
+      await requestIdempotent("POST", path, { key, body: { round: update?.round, reply } });
       setProblem("");
     } catch (error) {
       const isFinal = error instanceof RefusedError && error.status < 500;
@@ -132,7 +112,7 @@ export function GamePanel({ step, roomKey: key }: Props) {
   const update = useGameState<BoardView>(path, key, delays.betweenBoards);
   const [problem, setProblem] = useState("");
   const send = (body: { readonly kind: Press | "begin" | "show"; readonly scene?: number | null }): void =>
-    void room.request<{ readonly counts: boolean }>("POST", path, { key, body }).then(
+    void requestOnce<{ readonly counts: boolean }>("POST", path, { key, body }).then(
       ({ counts }) =>
         setProblem(
           counts ? "" : "That had no effect: it was already done, or no acceptor is left to apply it to.",

@@ -13,7 +13,9 @@ import type {
 } from "../../host/room.ts";
 import { codeIn, keyIn, personalLink } from "../../shared/room-links.ts";
 import { storeJson, loadJson } from "../model/browser-store.ts";
-import { isUnauthorized, Server } from "../server.ts";
+import { until } from "../model/until.ts";
+import { isUnauthorized } from "../server.ts";
+import { pause, requestIdempotent, requestOnce } from "./connection.ts";
 
 /** The localStorage keys for the participant's access key and for the reports that await acknowledgement. */
 const keyName = "paxoslab:room:key";
@@ -31,12 +33,8 @@ const backoffMs = { first: 1_000, longest: 10_000 } as const;
 
 const guestPollMs = 10_000;
 
-/**
- * If the first request, or the first after a disconnection, takes longer than `offlineAfterMs`, the room is shown as
- * unreachable while the request continues. Any request is abandoned after `abortAfterMs`, which exceeds the 20 seconds
- * for which the server holds a long poll.
- */
-const timeouts = { offlineAfterMs: 5_000, abortAfterMs: 30_000 } as const;
+/** If the first request, or the first after a disconnection, takes longer than this, the room is shown as unreachable. */
+const offlineAfterMs = 5_000;
 
 /**
  * The participant's connection to the room. It long-polls for the room's view and queues reports in localStorage, so
@@ -88,7 +86,7 @@ export class Member {
    * @throws Error with a message for the participant.
    */
   async join(request: JoinRequest): Promise<CourseLocation | null | "taken"> {
-    const answer = await room.request<Joined | NameTaken>("POST", "/room/join", { body: request });
+    const answer = await requestOnce<Joined | NameTaken>("POST", "/room/join", { body: request });
     if ("isTaken" in answer) return "taken";
     const { key, present } = answer;
     localStorage.setItem(keyName, key);
@@ -120,7 +118,7 @@ export class Member {
     try {
       for (let waiting = outbox(); waiting.length > 0; waiting = outbox()) {
         const sent = waiting.slice(0, 100);
-        await room.request("POST", "/room/reports", { key: this.key, body: { reports: sent } });
+        await requestIdempotent("POST", "/room/reports", { key: this.key, body: { reports: sent } });
         const confirmed = new Set(sent.map(reportId));
         saveOutbox(outbox().filter((report) => !confirmed.has(reportId(report))));
         this.unsent.value = outbox().length;
@@ -137,19 +135,11 @@ export class Member {
     let delay: number = backoffMs.first;
     for (;;) {
       await this.#waitUntilJoined();
-      const controller = new AbortController();
-      const abort = (): void => controller.abort(new Error("The room did not respond."));
-      const timeout = setTimeout(abort, timeouts.abortAfterMs);
-      // A pending long poll would not notice that the network is gone.
-      addEventListener("offline", abort);
       try {
         // After a disconnection, ask for version 0 so that the server responds immediately.
         const after = this.isOnline.peek() ? (this.view.peek()?.version ?? 0) : 0;
-        const answer = room.request<RoomView>("GET", `/room/view?after=${after}`, {
-          key: this.key,
-          signal: controller.signal,
-        });
-        const late = setTimeout(() => after === 0 && (this.isOnline.value = false), timeouts.offlineAfterMs);
+        const answer = requestIdempotent<RoomView>("GET", `/room/view?after=${after}`, { key: this.key });
+        const late = setTimeout(() => after === 0 && (this.isOnline.value = false), offlineAfterMs);
         const view = await answer.finally(() => clearTimeout(late));
         // The instructor merged this entry into another, so reload to fetch the combined work.
         if (view.id !== (this.view.peek()?.id ?? view.id)) location.reload();
@@ -160,30 +150,20 @@ export class Member {
         delay = backoffMs.first;
       } catch (error) {
         this.#handleError(error);
-        await new Promise((resolve) => setTimeout(resolve, delay * (0.5 + Math.random())));
+        await pause(delay * (0.5 + Math.random()));
         delay = Math.min(2 * delay, backoffMs.longest);
-      } finally {
-        clearTimeout(timeout);
-        removeEventListener("offline", abort);
       }
     }
   }
 
   /** Resolves when the visitor has joined, polling the public view in the meantime. */
   async #waitUntilJoined(): Promise<void> {
+    const joined = until(this.hasJoined, (hasJoined) => hasJoined);
     while (!this.hasJoined.peek()) {
-      const front = await room.request<PublicRoomInfo>("GET", "/room/front").catch(() => null);
+      const front = await requestIdempotent<PublicRoomInfo>("GET", "/room/front").catch(() => null);
       if (front !== null) this.front.value = front;
       this.isOnline.value = front !== null;
-      await new Promise<void>((resolve) => {
-        const timer = setTimeout(() => done(), guestPollMs);
-        const stop = this.hasJoined.subscribe((hasJoined) => hasJoined && done());
-        function done(): void {
-          clearTimeout(timer);
-          queueMicrotask(() => stop());
-          resolve();
-        }
-      });
+      await Promise.race([pause(guestPollMs), joined]);
     }
   }
 
@@ -211,6 +191,3 @@ const outbox = (): readonly SequencedAction[] =>
   JSON.parse(localStorage.getItem(outboxName) ?? "[]") as readonly SequencedAction[];
 const saveOutbox = (reports: readonly SequencedAction[]): void =>
   localStorage.setItem(outboxName, JSON.stringify(reports));
-
-/** The workshop server. Lessons and exercises work without it. */
-export const room = new Server("The room");

@@ -3,7 +3,7 @@ import { signal, type Signal } from "@preact/signals";
 import { renderSVG } from "uqr";
 import type { JoinInfo, OverallView } from "../../host/room.ts";
 import { isUnauthorized } from "../server.ts";
-import { room } from "./member.ts";
+import { pause, requestIdempotent } from "./connection.ts";
 
 export function QrCode({ link, label }: { readonly link: string; readonly label?: string }) {
   const name = label ?? "QR code for joining the workshop";
@@ -55,7 +55,7 @@ export function follow<View extends OverallView>(
     try {
       const shown = view.value;
       await sent?.();
-      const latest = await room.request<View>("GET", `${path}?after=${shown?.version ?? 0}`, { key });
+      const latest = await requestIdempotent<View>("GET", `${path}?after=${shown?.version ?? 0}`, { key });
       // Discard a response that may predate an optimistic update, because it would undo that update.
       if (view.value !== shown) return await poll();
       view.value = latest;
@@ -66,7 +66,7 @@ export function follow<View extends OverallView>(
       problem.value = isRefused
         ? (error as Error).message
         : "The room cannot be reached. This page will reconnect automatically.";
-      if (!isRefused) setTimeout(() => void poll(), 1_000);
+      if (!isRefused) void pause(1_000).then(poll);
     }
   };
   void poll();

@@ -6,11 +6,14 @@ import { readWorkFile, workFile, type Work } from "../../shared/work-file.ts";
 import type { WorkFiles } from "../../host/host.ts";
 import { announceImport } from "../model/tabs.ts";
 import { RefusedError } from "../server.ts";
-import { type Member, room } from "./member.ts";
+import { GatewayError, requestIdempotent } from "./connection.ts";
+import type { Member } from "./member.ts";
 
 /** The debounce delay for uploads, in milliseconds. */
 const debounceMs = 5_000;
-/** HTTP 413 Content Too Large. */
+/** Long enough to transfer many megabytes over a crowded network. */
+const timeoutMs = 600_000;
+/** HTTP 413 Content Too Large. A proxy may have a lower limit than the room. */
 const tooLarge = 413;
 
 /** The localStorage key for the hash of each file as of the last sync. */
@@ -40,10 +43,10 @@ export class SharedWork {
     if (key === undefined || this.#remote || this.#isPulling) return;
     this.#isPulling = true;
     try {
-      const { files } = await room.request<{ readonly files: Readonly<Record<string, string>> }>(
+      const { files } = await requestIdempotent<{ readonly files: Readonly<Record<string, string>> }>(
         "GET",
         "/room/work",
-        { key },
+        { key, timeoutMs },
       );
       const remote = new Map(Object.entries(files));
       await this.#merge(changedSince(lastSyncedHashes(key), remote));
@@ -86,12 +89,13 @@ export class SharedWork {
     if (changed.length + deleted.length === 0) return;
     try {
       const files = Object.fromEntries([...changed, ...deleted]);
-      await room.request("PUT", "/room/work", { key, body: { files } });
+      await requestIdempotent("PUT", "/room/work", { key, body: { files }, timeoutMs });
       this.#markSynced(local, key);
       this.isTooLarge.value = false;
     } catch (error) {
       // Retrying would fail again, so wait for the next change, which may shrink the work.
-      this.isTooLarge.value = error instanceof RefusedError && error.status === tooLarge;
+      this.isTooLarge.value =
+        (error instanceof RefusedError || error instanceof GatewayError) && error.status === tooLarge;
       if (this.isTooLarge.value) return;
       // The work is safe in this browser. Retry after the debounce delay.
       this.changed();

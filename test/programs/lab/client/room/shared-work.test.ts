@@ -4,8 +4,13 @@ import type { Member } from "../../../../../src/programs/lab/client/room/member.
 import { SharedWork } from "../../../../../src/programs/lab/client/room/shared-work.ts";
 import { workFile } from "../../../../../src/programs/lab/shared/work-file.ts";
 import { openBrowserStorage } from "../browser-storage.ts";
+import { roomHeader } from "../../../../../src/programs/lab/host/room.ts";
+import { openPageEvents } from "./page-events.ts";
+
+const fromRoom = { [roomHeader]: "1" };
 
 beforeEach(() => {
+  openPageEvents();
   openBrowserStorage();
   vi.useFakeTimers();
 });
@@ -14,20 +19,29 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-test("SharedWork flags work that is too large and retries only after a change", async () => {
-  let sent = 0;
-  vi.stubGlobal("fetch", async (_: string, { method }: RequestInit) => {
-    if (method === "GET") return Response.json({ files: {} });
-    sent++;
-    return Response.json({ message: "Your work is larger than a room can keep." }, { status: 413 });
-  });
-  const text = workFile(new Map([["exercises/quorum/quorum.ts", "// long"]]));
-  const files: Partial<WorkFiles> = { save: async () => ({ text, problems: [] }) };
-  const work = new SharedWork({ key: "mine" } as Member, files as WorkFiles);
-  await work.pull();
-  await vi.advanceTimersByTimeAsync(60_000);
-  expect([sent, work.isTooLarge.value]).toEqual([1, true]);
-  work.changed();
-  await vi.advanceTimersByTimeAsync(60_000);
-  expect(sent).toBe(2);
-});
+test.each([
+  ["the room", fromRoom],
+  ["a proxy", {}],
+])(
+  "SharedWork flags work that is too large for %s and retries only after a change",
+  async (_server, headers) => {
+    let sent = 0;
+    vi.stubGlobal("fetch", async (_: string, { method }: RequestInit) => {
+      if (method === "GET") return Response.json({ files: {} }, { headers: fromRoom });
+      sent++;
+      return Response.json(
+        { message: "Your work is larger than a room can keep." },
+        { status: 413, headers },
+      );
+    });
+    const text = workFile(new Map([["exercises/quorum/quorum.ts", "// long"]]));
+    const files: Partial<WorkFiles> = { save: async () => ({ text, problems: [] }) };
+    const work = new SharedWork({ key: "mine" } as Member, files as WorkFiles);
+    await work.pull();
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect([sent, work.isTooLarge.value]).toEqual([1, true]);
+    work.changed();
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(sent).toBe(2);
+  },
+);

@@ -2,7 +2,7 @@
 import type { InstructorView, InstructorCommand, NewKey } from "../../../host/room.ts";
 import { normaliseAnswer } from "../../../shared/room-links.ts";
 import { download, Button } from "../../ui/controls.tsx";
-import { room } from "../member.ts";
+import { requestOnce, room } from "../connection.ts";
 import { follow } from "../parts.tsx";
 import type { ComponentChildren } from "preact";
 
@@ -17,7 +17,7 @@ export const instructor = follow<InstructorView>(
 );
 
 const { key, view, problem } = instructor;
-const showProblem = ({ message }: Error): string => (problem.value = message);
+export const showProblem = ({ message }: Error): string => (problem.value = message);
 
 export function move(body: InstructorCommand): void {
   const { value } = view;
@@ -28,18 +28,20 @@ export function move(body: InstructorCommand): void {
     view.value = { ...value, question: { ...value.question, shownAnswers } };
   }
   moves = moves
-    .then(async () => room.request("POST", "/room/instructor/moves", { key, body }))
+    .then(async () => requestOnce("POST", "/room/instructor/moves", { key, body }))
     .catch(showProblem);
 }
 
 /** Issues an additional access key for a participant's work. */
 export const newKey = async (participant: number): Promise<NewKey> =>
-  room.request("POST", "/room/instructor/link", { key, body: { participant } });
+  requestOnce("POST", "/room/instructor/link", { key, body: { participant } });
 
 export const downloadResults = (): void =>
   void room
     .send("GET", "/room/instructor/results.csv", { key })
-    .then(async (response) => download(await response.blob(), "workshop.csv"))
+    .then(async (response) =>
+      response.ok ? download(await response.blob(), "workshop.csv") : room.read(response),
+    )
     .catch(showProblem);
 
 interface MoveButtonProps {

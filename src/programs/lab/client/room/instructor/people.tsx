@@ -5,7 +5,7 @@ import { QrCode } from "../parts.tsx";
 import { formValues } from "../widgets.tsx";
 import { mergeParticipants, type InstructorProps } from "./panels.tsx";
 import { Button } from "../../ui/controls.tsx";
-import { MoveButton, move, newKey } from "./moves.tsx";
+import { MoveButton, move, newKey, showProblem } from "./moves.tsx";
 
 /** Filters that help to find bogus entries created in bulk. */
 const filters: Readonly<Record<string, (participant: ParticipantSummary) => boolean>> = {
@@ -65,7 +65,7 @@ export function People({ view }: InstructorProps) {
             key={participant.id}
             participant={participant}
             view={view}
-            showLink={() => void showLink(participant)}
+            showLink={() => void showLink(participant).catch(showProblem)}
           />
         ))}
       </ul>

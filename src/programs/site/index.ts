@@ -1,5 +1,4 @@
 /** Generates the course as a static site that any web server can host. */
-import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -21,10 +20,10 @@ import { framePage } from "../lab/server/pages.ts";
 import { readAddress, type SiteAddress } from "./address.ts";
 import { readCourse, type SiteCourse } from "./course.ts";
 import { renderPage } from "./text.ts";
-import { serviceWorkerScript, type OfflineFiles } from "./service-worker.ts";
+import { withServiceWorker } from "./service-worker.ts";
 import { linkedSource, sourceRoute } from "../lab/shared/linked-sources.ts";
 import { reviewQuestions } from "../lab/shared/recall.ts";
-import { writeFiles, type FileContent, type SiteFiles } from "./write-files.ts";
+import { writeFiles, type FileContent } from "./write-files.ts";
 import { pagesOf, notFoundPage } from "./pages.ts";
 
 export { readCourse } from "./course.ts";
@@ -77,10 +76,10 @@ export async function writeCourse(
     for (const page of ["instructor", "projector"] as const) files.set(...(await roomPage(page, address)));
   // Without this file, GitHub Pages omits paths that begin with an underscore.
   files.set(".nojekyll", "");
-  files.set("service-worker.js", serviceWorkerScript(offlineFiles(files)));
-  await writeFiles(out, files);
+  const site = withServiceWorker(files);
+  await writeFiles(out, site);
   const hidden = course.exercises.filter(({ reference }) => reference === null).length;
-  return { lessons: course.lessons.length, exercises: course.exercises.length, files: files.size, hidden };
+  return { lessons: course.lessons.length, exercises: course.exercises.length, files: site.size, hidden };
 }
 
 /** The files of the package that the lessons link to. A link to a file that does not exist stays a dead link. */
@@ -143,18 +142,6 @@ async function roomPage(
     text: () => "",
   };
   return [`${name}/index.html`, renderPage(page, address, await readClient(name))];
-}
-
-/** The manifest of files that the service worker caches for offline use. */
-function offlineFiles(files: SiteFiles): OfflineFiles {
-  const hashes = [...files]
-    .filter(([path]) => path !== "picture.png" && !path.startsWith("."))
-    .map(([path, content]) => {
-      const digest = createHash("sha256").update(content).digest("hex").slice(0, 16);
-      return [path.replace(/(^|\/)index\.html$/, "$1"), digest] as const;
-    });
-  const version = createHash("sha256").update(JSON.stringify(hashes)).digest("hex").slice(0, 16);
-  return { version, files: Object.fromEntries(hashes) };
 }
 
 /** The data files that the pages fetch at run time. */

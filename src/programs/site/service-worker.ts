@@ -1,5 +1,8 @@
+import { createHash } from "node:crypto";
+import type { FileContent, SiteFiles } from "./write-files.ts";
+
 /** The manifest of files that the service worker caches, so that the course works offline. */
-export interface OfflineFiles {
+interface OfflineFiles {
   /** Changes whenever any file changes. */
   readonly version: string;
   /** A prefix of each file's SHA-256 hash, by its path relative to the base path. */
@@ -33,14 +36,38 @@ interface WorkerEvent {
   respondWith(response: Promise<Response>): void;
 }
 
-export const serviceWorkerScript = (cached: OfflineFiles): string =>
+/** Adds the service worker to a site, and to each page the mark by which the worker recognises it. */
+export function withServiceWorker(site: SiteFiles): SiteFiles {
+  const result = new Map(site);
+  const files: Record<string, string> = {};
+  for (const [path, content] of site) {
+    if (path === "picture.png" || path.startsWith(".")) continue;
+    const digest = digestOf(content);
+    files[path.replace(/(^|\/)index\.html$/, "$1")] = digest;
+    if (path.endsWith(".html") && typeof content === "string") result.set(path, withMark(content, digest));
+  }
+  const version = digestOf(JSON.stringify(files));
+  return result.set("service-worker.js", serviceWorkerScript({ version, files }));
+}
+
+const digestOf = (content: FileContent): string =>
+  createHash("sha256").update(content).digest("hex").slice(0, 16);
+
+/**
+ * Hosts inject scripts into pages and minify them, so a page states its own hash. The mark is an element because minifiers
+ * drop comments, and it comes last so that a partly uploaded page lacks it.
+ */
+const withMark = (html: string, digest: string): string =>
+  html.replace(/(?:<\/body>\s*<\/html>\s*)?$/, `<template id="lab:version-${digest}"></template>\n$&`);
+
+const serviceWorkerScript = (cached: OfflineFiles): string =>
   `(${serviceWorker.toString()})(${JSON.stringify(cached)}, ${cacheFile.toString()});\n`;
 
 /**
  * The service worker. It is serialised with `toString`, so it cannot refer to anything else in this file.
  *
- * Invariant: each cache holds the files of exactly one version, verified by their hashes. A new version is downloaded
- * into a separate cache and waits until the learner accepts the update.
+ * Invariant: each cache holds the files of exactly one version, verified by their hashes or marks. A new version is
+ * downloaded into a separate cache and waits until the learner accepts the update.
  */
 function serviceWorker({ version, files }: OfflineFiles, store: typeof cacheFile): void {
   const worker = globalThis as unknown as Scope;
@@ -104,15 +131,15 @@ async function cacheFile(worker: Scope, cache: Cache, path: string, digest: stri
   const matchesDigest = async (response: Response): Promise<boolean> => {
     const bytes = await worker.crypto.subtle.digest("SHA-256", await response.clone().arrayBuffer());
     const found = [...new Uint8Array(bytes)].map((byte) => byte.toString(16).padStart(2, "0")).join("");
-    return found.startsWith(digest);
+    return found.startsWith(digest) || (await response.clone().text()).includes(`lab:version-${digest}`);
   };
   const url = new URL(path, worker.registration.scope).href;
   const known = await worker.caches.match(url);
   if (known && (await matchesDigest(known))) return cache.put(url, known);
   const response = await fetch(url, { cache: "no-cache" });
-  // During a deployment, the server may return a mix of old and new files.
-  if (!response.ok || !(await matchesDigest(response)))
-    throw new Error(`${url} does not match this version of the site.`);
+  // During a deployment, the server may return a mix of old and new files. Only the content counts, since some hosts
+  // serve 404.html with status 404.
+  if (!(await matchesDigest(response))) throw new Error(`${url} does not match this version of the site.`);
   // Copy the response, because browsers refuse a redirected one for a navigation.
   const { headers } = response;
   return cache.put(url, new Response(await response.arrayBuffer(), { headers }));

@@ -10,7 +10,7 @@ import { drawPlotly } from "../../../src/notebook/kernel/worker/display/plotly.t
 import { withControls } from "../../../src/notebook/kernel/worker/display/table-controls.ts";
 import { browserTargets, oldestBrowsers } from "../../../src/programs/lab/host/browsers.ts";
 import { framePage, readPage } from "../../../src/programs/lab/server/pages.ts";
-import { serviceWorkerScript } from "../../../src/programs/site/service-worker.ts";
+import { withServiceWorker } from "../../../src/programs/site/service-worker.ts";
 import { newerApisIn } from "./newer-apis.ts";
 
 /** Findings that are harmless. Where a pattern is given, it has to match the code around the use. */
@@ -53,7 +53,7 @@ describe("the oldest supported browsers have every API that is used", () => {
   test.for<readonly [string, () => string]>([
     ["the embedded board", () => readFileSync(join(root, "dist/programs/lab/board/board.js"), "utf8")],
     ["the embedded player", () => readFileSync(join(root, "dist/programs/lab/player/player.js"), "utf8")],
-    ["the service worker", () => serviceWorkerScript({ version: "", files: {} })],
+    ["the service worker", () => String(withServiceWorker(new Map()).get("service-worker.js"))],
     ["the frame for outputs", () => scriptIn(framePage(Buffer.alloc(0)))],
     ["diagrams", () => diagramScript],
     ["tables", () => scriptIn(withControls("<table></table>", {} as never))],

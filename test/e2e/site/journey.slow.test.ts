@@ -1,7 +1,8 @@
-import { readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { withServiceWorker } from "../../../src/programs/site/service-worker.ts";
 import { fillEditor } from "../browser.ts";
 import { LessonOnPage } from "../lab/lab-page.ts";
 import { SiteVisit } from "./site-visit.ts";
@@ -37,6 +38,18 @@ describeInBrowser("a learner on the static site", {}, () => {
     await fillEditor(editor, await readFile(join(solutions, "acceptor/acceptor.ts"), "utf8"));
     await editor.press("Control+Enter");
     await page.getByText("All checks passed.").waitFor();
+  });
+
+  test("is told when a new version cannot be stored", async () => {
+    await page.evaluate(async () => navigator.serviceWorker.ready);
+    await page.reload();
+    await page.getByRole("textbox", { name: "Your solution" }).waitFor();
+    const worker = join(visit.folder, "site/service-worker.js");
+    const script = await readFile(worker);
+    await writeFile(worker, withServiceWorker(new Map([["not-uploaded.js", "1"]])).get("service-worker.js")!);
+    await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+    await page.getByRole("button", { name: "Open it online" }).waitFor();
+    await writeFile(worker, script);
   });
 
   test("keeps working offline, with the server stopped", async () => {

@@ -1,11 +1,13 @@
-import { createHash } from "node:crypto";
 import { runInNewContext } from "node:vm";
 import { expect, test, vi } from "vitest";
-import { serviceWorkerScript } from "../../../src/programs/site/service-worker.ts";
+import { withServiceWorker } from "../../../src/programs/site/service-worker.ts";
 
 const scope = "https://example.org/paxos/";
 
 type Listener = (event: object) => void;
+type Files = Readonly<Record<string, string>>;
+
+const siteOf = (files: Files) => withServiceWorker(new Map(Object.entries(files)));
 
 /** The surroundings of a service worker, and a server that can be stopped. */
 class Surroundings {
@@ -14,20 +16,19 @@ class Surroundings {
   #listeners = new Map<string, Listener>();
   fetched: string[] = [];
 
-  put(files: Readonly<Record<string, string>>): void {
+  /** @param alter what the host does to each page. */
+  put(files: Files, alter = (html: string) => html): void {
     this.server.clear();
-    for (const [path, text] of Object.entries(files)) this.server.set(scope + path, text);
+    for (const [path, content] of siteOf(files)) {
+      const text = String(content);
+      this.server.set(scope + path.replace("index.html", ""), path.endsWith(".html") ? alter(text) : text);
+    }
   }
 
   /** Starts the worker of a version with these files, and waits until it is installed. */
-  async install(version: string, files: Readonly<Record<string, string>>): Promise<void> {
-    const digests = Object.entries(files).map(([path, text]) => [
-      path,
-      createHash("sha256").update(text).digest("hex").slice(0, 16),
-    ]);
+  async install(files: Files): Promise<void> {
     this.#listeners = new Map();
-    const script = serviceWorkerScript({ version, files: Object.fromEntries(digests) });
-    runInNewContext(script, this.#globals());
+    runInNewContext(String(siteOf(files).get("service-worker.js")), this.#globals());
     await this.#happen("install");
   }
 
@@ -94,39 +95,61 @@ class Surroundings {
   }
 }
 
-const first = { "": "front", "lessons/02/": "lesson", "assets/a-1.js": "old program" };
-const second = { "": "new front", "lessons/02/": "lesson", "assets/a-2.js": "new program" };
+const first = { "index.html": "front", "lessons/02/index.html": "lesson", "assets/a-1.js": "old program" };
+const second = {
+  "index.html": "new front",
+  "lessons/02/index.html": "lesson",
+  "assets/a-2.js": "new program",
+};
 
 test("the service worker serves installed pages offline", async () => {
   const browser = new Surroundings();
   browser.put(first);
-  await browser.install("1", first);
+  await browser.install(first);
   await browser.activate();
-  browser.put({});
-  expect(await browser.get("lessons/02/")).toBe("lesson");
-  expect(await browser.get("lessons/02")).toBe("lesson");
-  expect(await browser.get("lessons/02/index.html")).toBe("lesson");
-  expect(await browser.get("")).toBe("front");
+  browser.server.clear();
+  expect(await browser.get("lessons/02/")).toContain("lesson");
+  expect(await browser.get("lessons/02")).toContain("lesson");
+  expect(await browser.get("lessons/02/index.html")).toContain("lesson");
+  expect(await browser.get("")).toContain("front");
 });
 
 test("a service worker update fetches only changed files and keeps old assets for open pages", async () => {
   const browser = new Surroundings();
   browser.put(first);
-  await browser.install("1", first);
+  await browser.install(first);
   await browser.activate();
   browser.fetched = [];
   browser.put(second);
-  await browser.install("2", second);
+  await browser.install(second);
   expect(browser.fetched.toSorted()).toEqual(["", "assets/a-2.js"]);
   await browser.activate();
-  expect(await browser.get("")).toBe("new front");
+  expect(await browser.get("")).toContain("new front");
   expect(await browser.get("assets/a-1.js")).toBe("old program");
 });
 
 test("the service worker refuses to install files from two different versions", async () => {
   const browser = new Surroundings();
-  browser.put({ ...second, "": "front" });
-  await expect(browser.install("2", second)).rejects.toThrow("does not match this version of the site.");
+  browser.put({ ...second, "index.html": "front" });
+  await expect(browser.install(second)).rejects.toThrow("does not match this version of the site.");
+});
+
+test("the service worker installs pages to which the host has added something", async () => {
+  const browser = new Surroundings();
+  browser.put(second, (html) => `<script src="/analytics.js"></script>${html}<!-- served in 3 ms -->`);
+  await browser.install(second);
+  browser.server.clear();
+  expect(await browser.get("")).toContain("new front");
+});
+
+test.each([
+  ["a sign-in page", () => "<h1>Sign in</h1>"],
+  ["a partly uploaded page", (html: string) => html.slice(0, html.length / 2)],
+  ["the front page in place of a lesson", () => String(siteOf(second).get("index.html"))],
+])("the service worker refuses to install %s", async (_, alter) => {
+  const browser = new Surroundings();
+  browser.put(second, alter);
+  await expect(browser.install(second)).rejects.toThrow("does not match this version of the site.");
 });
 
 test("the service worker pauses downloads for as long as a page keeps asking it to wait", async () => {
@@ -134,7 +157,7 @@ test("the service worker pauses downloads for as long as a page keeps asking it 
   try {
     const browser = new Surroundings();
     browser.put(first);
-    const installed = browser.install("1", first);
+    const installed = browser.install(first);
     browser.say("wait");
     await vi.advanceTimersByTimeAsync(2_000);
     expect(browser.fetched).toEqual([]);

@@ -188,7 +188,13 @@ export async function siteFile(path: string): Promise<string | null> {
   const response = await fetchWithRetries(new URL(`../${path}`, scriptUrl));
   if (response.status === 404) return null;
   if (!response.ok) throw new Error(`Could not load ${path} (status ${response.status}). Try again.`);
-  return response.text();
+  const text = await response.text();
+  // These files are JSON or TypeScript. A network's sign-in page must not become a learner's starter code.
+  if (/^\s*</.test(text))
+    throw new Error(
+      `Could not load ${path}: a web page arrived instead. You may have to sign in to the network.`,
+    );
+  return text;
 }
 
 /** The path of a lesson's working copy within the learner's work. */

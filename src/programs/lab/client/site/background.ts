@@ -79,7 +79,12 @@ export function registerServiceWorker(): void {
       if (hadVersion && registration.waiting) offerUpdate(registration.waiting);
     };
     // The browser may already be installing an update.
-    const follow = (): void => registration.installing?.addEventListener("statechange", offer);
+    const follow = (): void => {
+      const { installing } = registration;
+      const onInstallEnd = (): void =>
+        hadVersion && installing?.state === "redundant" ? reportFailedUpdate(registration) : offer();
+      installing?.addEventListener("statechange", onInstallEnd, { once: true });
+    };
     offer();
     follow();
     registration.addEventListener("updatefound", follow);
@@ -106,6 +111,21 @@ function offerUpdate(next: ServiceWorker): void {
     Update: () => {
       navigator.serviceWorker.addEventListener("controllerchange", () => location.reload(), { once: true });
       next.postMessage("take over");
+    },
+    Later: (close) => close(),
+  });
+}
+
+/** The update may fail on every visit, for example if the host rewrites scripts, so offer a way out of the stored version. */
+function reportFailedUpdate(registration: ServiceWorkerRegistration): void {
+  const text =
+    "A new version of the course could not be stored for offline use. Opening it online keeps your work.";
+  showInCorner("lab:failed-update", text, {
+    "Open it online": async () => {
+      if (!navigator.onLine) return "You are offline. Try again when you are connected.";
+      await registration.unregister();
+      location.reload();
+      return undefined;
     },
     Later: (close) => close(),
   });

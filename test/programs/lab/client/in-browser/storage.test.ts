@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { blockBrowserStorage } from "../browser-storage.ts";
 import {
   changeFile,
@@ -6,6 +6,7 @@ import {
   readFile,
   readFolder,
   isStorageBlocked,
+  siteFile,
 } from "../../../../../src/programs/lab/client/in-browser/storage.ts";
 
 test("files are kept in memory if browser storage is blocked", async () => {
@@ -22,4 +23,10 @@ test("files are kept in memory if browser storage is blocked", async () => {
   const before = await changeFolder((all) => ({ write: { "progress.json": null }, result: [...all.keys()] }));
   expect(before).toEqual(["exercises/ballots/ballots.ts", "progress.json"]);
   expect(await readFile("progress.json")).toBeUndefined();
+});
+
+test("siteFile does not take a sign-in page for an exercise's starter code", async () => {
+  vi.stubGlobal("fetch", async () => new Response("<h1>Sign in</h1>"));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  await expect(siteFile("exercises/ballots/stub.ts")).rejects.toThrow("a web page arrived instead");
 });

@@ -95,6 +95,18 @@ describeLab("keyboard shortcuts in a lesson", (visit) => {
     await chosen("sum");
   });
 
+  test("Find matches full-width text, and leaves Enter and Escape to an input method", async () => {
+    await lesson.press("f");
+    const field = lesson.page.getByRole("textbox", { name: "Find in the lesson" });
+    await field.fill("ｗａｒｄｓ");
+    const place = lesson.page.locator(".find .count");
+    const before = await place.getByText("of 6").textContent();
+    for (const composing of [{ isComposing: true }, { keyCode: 229 }])
+      for (const key of ["Enter", "Escape"]) await field.dispatchEvent("keydown", { key, ...composing });
+    expect(await place.allTextContents()).toEqual([before]);
+    await lesson.press("Escape");
+  });
+
   test("the interrupt shortcut works from another cell, and a queued cell says why it did not run", async () => {
     await lesson.editor("forever").press("Control+Enter");
     await lesson.editor("after").press("Control+Enter");

@@ -132,6 +132,7 @@ describe("the search", () => {
     ["joint consensus", "07"],
     ["clock drift", "07b"],
     ["3f+1", "09"],
+    ["３ｆ＋１", "09"],
     ["3f + 1", "09"],
     ["matchIndex", "10"],
     ["nextIndex", "10"],

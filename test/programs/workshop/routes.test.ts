@@ -42,6 +42,12 @@ describe("the workshop API", () => {
     for (const path of ["view", "work"]) expect((await ask("GET", path)).status).toBe(401);
   });
 
+  it("accepts the code as a Japanese input method types it", async () => {
+    room.secrets.code = "TIDE-4827";
+    expect(await enter("ｔｉｄｅー４８２７")).toBe(200);
+    expect(await enter("ｔｉｄｅー４８２８")).toBe(403);
+  });
+
   it("denies participants the instructor and projector routes", async () => {
     const key = await keyFor("Asha");
     expect((await ask("GET", "instructor/view", key)).status).toBe(401);

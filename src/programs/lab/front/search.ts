@@ -17,9 +17,12 @@ export const searchOptions: Options = {
   idField: "id",
   fields: ["title", "about", "text", "bold"],
   storeFields: ["kind", "slug", "section", "title", "about"],
-  /** Treats `3f + 1` and `pre-vote` as single tokens. */
+  /** Treats `3f + 1` and `pre-vote` as single tokens, and full-width characters as ASCII. */
   tokenize: (text) =>
-    text.replaceAll(/\s+(?=\+\s*\d)|(?<=\+)\s+(?=\d)|(?<=\bpre)-/gi, "").split(/[^\p{L}\p{N}+]+/u),
+    text
+      .normalize("NFKC")
+      .replaceAll(/\s+(?=\+\s*\d)|(?<=\+)\s+(?=\d)|(?<=\bpre)-/gi, "")
+      .split(/[^\p{L}\p{N}+]+/u),
   /** The lessons use British spelling, and “center” is too many edits from “centre” for a fuzzy match. */
   processTerm: (word) => word.toLowerCase().replace(/^center(?=s?$)/, "centre"),
   searchOptions: {

@@ -52,7 +52,7 @@ export class RoomSecrets {
     return sameSecret(key, this.projectorKey);
   }
 
-  /** Ignores case, spaces and punctuation. */
+  /** Ignores case, character width, spaces and punctuation. */
   isCode(text: string): boolean {
     return sameSecret(normaliseCode(text), normaliseCode(this.code));
   }
@@ -75,4 +75,9 @@ export function newCode(old?: string): string {
 
 export const newKey = (): string => randomBytes(24).toString("base64url");
 
-const normaliseCode = (code: string): string => code.replaceAll(/[^\p{L}\p{N}]/gu, "").toUpperCase();
+/** Keeps only ASCII, because a Japanese input method types the hyphen as “ー”, which Unicode counts as a letter. */
+const normaliseCode = (code: string): string =>
+  code
+    .normalize("NFKC")
+    .toUpperCase()
+    .replaceAll(/[^A-Z\d]/g, "");

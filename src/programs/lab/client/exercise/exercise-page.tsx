@@ -3,6 +3,7 @@ import { formatCount } from "../../../../text/index.ts";
 import type { Exercise } from "../../host/exercises.ts";
 import type { PageHost } from "../../host/host.ts";
 import { ExerciseModel, type ExerciseProps } from "../model/exercise.ts";
+import { isComposing } from "../lesson/keys.ts";
 import { Header } from "../ui/header.tsx";
 import { LoadError, LoadingIndicator, useLoaded, useHost, TokenForm } from "../ui/loading.tsx";
 import { isDone, nextExercise } from "../home/next-step.ts";
@@ -191,7 +192,8 @@ function useCheckKey(model: ExerciseModel): void {
   useListeners(
     (signal) => {
       const press = (event: KeyboardEvent) => {
-        if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey) || event.defaultPrevented) return;
+        if (event.defaultPrevented || isComposing(event)) return;
+        if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
         event.preventDefault();
         void model.judge();
       };

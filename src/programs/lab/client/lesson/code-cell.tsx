@@ -18,6 +18,7 @@ import { highlightCode, foldedTitle } from "../../../../notebook/ipynb/browser.t
 import { editors, useEditors } from "../editor/lazy.ts";
 import { useIdle, useIsNear } from "../ui/hooks.ts";
 import { focusEditor } from "./focus.ts";
+import { isComposing } from "./keys.ts";
 import type { Question } from "../outputs/reduce.ts";
 
 interface Props extends CodeCellProps {
@@ -239,7 +240,7 @@ function Row({ question, cell, model }: CellProps<CodeCellModel> & { readonly qu
     model.runner.answer(cell, question, input.current?.value ?? "");
   };
   const decline = (event: KeyboardEvent) => {
-    if (event.key !== "Escape") return;
+    if (event.key !== "Escape" || isComposing(event)) return;
     event.preventDefault();
     model.runner.answer(cell, question, null);
   };

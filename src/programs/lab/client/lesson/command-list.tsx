@@ -2,7 +2,7 @@ import type { Signal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { lessonCommands, type CommandContext } from "./commands.ts";
 import { Button } from "../ui/controls.tsx";
-import { focusOf, isKeyOfControl, isText, KeySequence, nameOf } from "./keys.ts";
+import { focusOf, isComposing, isKeyOfControl, isText, KeySequence, nameOf } from "./keys.ts";
 import { headerHeight } from "../ui/reading-position.ts";
 import { bufferKey, bufferPaste, focusedCell } from "./focus.ts";
 import { useListeners } from "../ui/hooks.ts";
@@ -109,7 +109,7 @@ export function useCommands({
       const press = (event: KeyboardEvent): void => {
         const { target, key } = event;
         const focus = focusOf(target);
-        if (event.isComposing || key === "Shift") return;
+        if (isComposing(event) || key === "Shift") return;
         if (bufferKey(event)) return consume(event);
         if (isKeyOfControl(event)) return;
         if (key === "Escape" && (hasPopup(target) || isTermExplained())) return;

@@ -14,7 +14,7 @@ import { useMedia, useListeners } from "../ui/hooks.ts";
 import { sectionsOf, type Section } from "./sections.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { outlineOf } from "./prose.ts";
-import { focusOf } from "./keys.ts";
+import { focusOf, isComposing } from "./keys.ts";
 import type { CellModel } from "../model/cell.ts";
 
 interface ContentsProps {
@@ -216,7 +216,7 @@ export function useSlide(sections: ReadonlySignal<readonly Section[]>): readonly
       document.documentElement.dataset["presenting"] = "";
       const onKeyDown = (event: KeyboardEvent): void => {
         const step = { PageDown: 1, PageUp: -1 }[event.key];
-        if (step === undefined || focusOf(event.target) === "editor") return;
+        if (step === undefined || isComposing(event) || focusOf(event.target) === "editor") return;
         event.preventDefault();
         event.stopPropagation();
         const last = sections.peek().length - 1;

@@ -3,6 +3,7 @@ import { signal } from "@preact/signals";
 import type { Spoilers } from "../question/spoilers.ts";
 import { escapeRegExp } from "../../../../text/index.ts";
 import { cellElement, editorOf, select } from "./focus.ts";
+import { isComposing } from "./keys.ts";
 import type { CellModel } from "../model/cell.ts";
 import { Button } from "../ui/controls.tsx";
 
@@ -20,7 +21,7 @@ function OpenBar({ find }: { readonly find: Find }) {
     if (find.text.peek() !== "") find.search(find.text.peek());
   }, []);
   const press = (event: KeyboardEvent) => {
-    if (event.key !== "Enter" && event.key !== "Escape") return;
+    if (isComposing(event) || (event.key !== "Enter" && event.key !== "Escape")) return;
     event.preventDefault();
     if (event.key === "Escape") find.close();
     else find.step(event.shiftKey ? -1 : 1);
@@ -191,13 +192,17 @@ interface Match {
   readonly to: number;
 }
 
-/** All case-insensitive matches in the lesson, in order. */
+/** Converts full-width letters, digits, punctuation and spaces to ASCII. Unlike full normalisation, it preserves offsets. */
+const toHalfWidth = (text: string): string =>
+  text.replaceAll(/[\u3000\uFF01-\uFF5E]/g, (wide) => wide.normalize("NFKC"));
+
+/** All matches in the lesson, in order, ignoring case and character width. */
 function findIn(cells: readonly CellModel[], text: string): readonly Match[] {
   if (text === "") return [];
-  const pattern = new RegExp(escapeRegExp(text), "giu");
+  const pattern = new RegExp(escapeRegExp(toHalfWidth(text)), "giu");
   return cells.flatMap((cell) =>
     partsOf(cell).flatMap(([part, content]) =>
-      [...content.matchAll(pattern)].map(({ 0: { length }, index }) => ({
+      [...toHalfWidth(content).matchAll(pattern)].map(({ 0: { length }, index }) => ({
         cell,
         part,
         from: index,

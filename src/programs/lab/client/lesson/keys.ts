@@ -24,6 +24,13 @@ function characterOf(key: string, code: string, isAlt: boolean): string {
   return letter !== undefined && (isAlt || !isLatin) ? letter : key;
 }
 
+/**
+ * Whether the keystroke belongs to an input method, like the Enter that confirms a Japanese word. Safari ends the
+ * composition before it reports that key, which only the key code 229 then identifies.
+ */
+export const isComposing = (event: { readonly isComposing: boolean; readonly keyCode: number }): boolean =>
+  event.isComposing || event.keyCode === 229;
+
 /** Recognises commands of two keys, such as `d d`. */
 export class KeySequence {
   #before: { readonly name: string; readonly at: number } | null = null;

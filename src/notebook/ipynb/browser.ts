@@ -9,6 +9,7 @@ export {
   learnerPrefix,
   type Notebook,
   isFolded,
+  tagsOf,
   withIds,
   type Cell,
   type Output,

@@ -23,6 +23,15 @@ const output = (id: string, data: object) => ({
   outputs: [{ output_type: "display_data", metadata: {}, data }],
 });
 
+const code = (id: string, source: string, ...tags: readonly string[]) => ({
+  cell_type: "code",
+  id,
+  metadata: { tags },
+  source,
+  execution_count: null,
+  outputs: [],
+});
+
 const bars = (data: object) => ({
   data,
   mark: "bar",
@@ -69,6 +78,20 @@ describeLab("notebooks that were written in JupyterLab", (visit) => {
     ]);
     await lesson.cell("align").locator(".katex-display .mathcal").waitFor();
     await lesson.output("latex").locator(".katex-display .mfrac").waitFor();
+  });
+
+  test("honour the tags raises-exception and skip-execution, for dependencies and in Run all", async () => {
+    const { lesson } = await open("13-tags", [
+      code("expected", "const votes = 3; throw new Error('expected')", "raises-exception"),
+      code("skipped", "throw new Error('skipped')", "skip-execution"),
+      code("dependent", "votes + 1"),
+      code("last", "'the end'"),
+    ]);
+    await lesson.run("dependent");
+    expect(await lesson.output("dependent").textContent()).toBe("4");
+    await lesson.click("Run all");
+    await lesson.output("last").getByText("the end").waitFor();
+    expect(await lesson.cell("dependent").textContent()).not.toContain("has an error");
   });
 
   test("draw stored Vega and Vega-Lite charts without the network", async () => {

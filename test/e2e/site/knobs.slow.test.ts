@@ -22,6 +22,8 @@ async function run(code: string, rest: Partial<CellRun> = {}): Promise<string | 
   );
 }
 
+const cells = (...sources: readonly string[]) => sources.map((source) => ({ source, mayFail: false }));
+
 test("the knob worker returns a cell's output and the value of its last expression", async () => {
   expect(await run("console.log('%d wards', 5, { up: true });\n6 * 7; // the answer")).toEqual([
     "5 wards { up: true }\n",
@@ -40,25 +42,25 @@ typeof protocol.singleDecree<string>`;
 });
 
 test("the knob worker lets a cell use and redeclare names from earlier cells", async () => {
-  const earlier = [
+  const earlier = cells(
     `import { majority, nodes } from "paxoslab/core"; const wards = 3;`,
     "const wards = 5; function half() { return wards / 2; }",
-  ];
+  );
   expect(await run("majority(nodes(wards)).name", { earlier })).toEqual(["'majority, 3 of 5'"]);
   expect(await run("const wards = 7; [wards, half()]", { earlier })).toEqual(["[ 7, 3.5 ]"]);
 });
 
 test("the knob worker runs earlier cells once and hides their output", async () => {
-  const earlier = ["const box = { runs: 0 }; console.log('not to be seen');", "box.runs += 1;"];
+  const earlier = cells("const box = { runs: 0 }; console.log('not to be seen');", "box.runs += 1;");
   expect(await run("box.runs", { earlier })).toEqual(["1"]);
   expect(await run("box.runs", { earlier })).toEqual(["1"]);
-  expect(await run("box.runs", { earlier: [...earlier, "box.runs += 5"] })).toEqual(["6"]);
+  expect(await run("box.runs", { earlier: [...earlier, ...cells("box.runs += 5")] })).toEqual(["6"]);
 });
 
 test("the knob worker reruns earlier cells for a cell that depends on fewer of them", async () => {
   const [first, second] = ["const rain = 1;", "const rain = 2;"];
-  expect(await run("rain", { earlier: [first, second] })).toEqual(["2"]);
-  expect(await run("rain", { earlier: [first] })).toEqual(["1"]);
+  expect(await run("rain", { earlier: cells(first, second) })).toEqual(["2"]);
+  expect(await run("rain", { earlier: cells(first) })).toEqual(["1"]);
 });
 
 test("knob() returns the value that the user set, or else its default", async () => {
@@ -82,4 +84,9 @@ test("the knob worker reports an error and still runs the next cell", async () =
   expect(await run("const a = ; 1")).toMatch(/^SyntaxError: /);
   expect(await run("missing.name")).toBe("ReferenceError: missing is not defined");
   expect(await run("1 + 1")).toEqual(["2"]);
+});
+
+test("a dependency that is expected to throw does not stop the cell", async () => {
+  const earlier = [{ source: "const votes = 3; throw new Error('expected')", mayFail: true }];
+  expect(await run("votes", { earlier })).toEqual(["3"]);
 });

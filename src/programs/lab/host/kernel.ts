@@ -103,7 +103,7 @@ export interface Explanation {
 export interface CellRun {
   readonly code: string;
   /** The sources of its dependencies, in order. They run once, and their output is discarded. */
-  readonly earlier: readonly string[];
+  readonly earlier: readonly { readonly source: string; readonly mayFail: boolean }[];
   readonly knobs: KnobValues;
   /** The faults to inject into the simulated runs that the cell draws: one list per editable diagram, in order. */
   readonly changes: readonly (readonly Change[])[];

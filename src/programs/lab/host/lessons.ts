@@ -56,6 +56,10 @@ export interface CodeCell extends AnyCell {
   readonly isExercise?: true;
   /** The code is incidental to the lesson, and is collapsed. */
   readonly isFolded?: true;
+  /** The cell is tagged `raises-exception`, so its error does not stop the cells after it. */
+  readonly mayFail?: true;
+  /** The cell is tagged `skip-execution`, so it does not run through “Run all” or as a dependency. */
+  readonly isManual?: true;
   /** Set on a check: the words that it prints if, and only if, the learner's code passes. */
   readonly passMessage?: string;
   readonly gameAnswers?: GameAnswers;

@@ -1,6 +1,7 @@
 import {
   isFolded,
   levelIn,
+  tagsOf,
   withIds,
   type Cell,
   type Notebook,
@@ -59,6 +60,8 @@ export function lessonCells(
       ...(isExercise(cell) && { isExercise: true as const }),
       ...(ours["isRevealed"] === true && { isRevealed: true as const }),
       ...(isFolded(cell) && { isFolded: true as const }),
+      ...(tagsOf(cell).includes("raises-exception") && { mayFail: true as const }),
+      ...(tagsOf(cell).includes("skip-execution") && { isManual: true as const }),
       ...(typeof passMessage === "string" && { passMessage }),
     };
     return { kind: "code", ...text, executionCount: cell.execution_count, outputs, run, ...marks };

@@ -41,13 +41,13 @@ class CellRunner {
   }
 
   /** Runs the remaining dependencies, or all of them if the list has changed. @returns an error message, or null. */
-  async prepare(earlier: readonly string[]): Promise<string | null> {
-    const isContinued = this.#ran.every((source, index) => source === earlier[index]);
+  async prepare(earlier: CellRun["earlier"]): Promise<string | null> {
+    const isContinued = this.#ran.every((source, index) => source === earlier[index]?.source);
     if (!isContinued) this.#ran = [];
     Reflect.set(globalThis, Symbol.for("paxoslab.knobs"), {});
-    for (const source of earlier.slice(this.#ran.length)) {
+    for (const { source, mayFail } of earlier.slice(this.#ran.length)) {
       const outcome = await this.#run(source, "an earlier cell");
-      if (outcome.kind === "failed") return outcome.why;
+      if (outcome.kind === "failed" && !mayFail) return outcome.why;
       this.#ran = [...this.#ran, source];
     }
     return null;

@@ -79,6 +79,10 @@ export interface CodeCellModel {
   /** The learner has won the game or level, or passed the check. A later failure does not undo this. */
   readonly isCompleted: Signal<boolean>;
   readonly passMessage: string | null;
+  /** An error is expected, and does not stop the cells after this one. */
+  readonly mayFail: boolean;
+  /** The cell does not run through “Run all” or as a dependency. */
+  readonly isManual: boolean;
   readonly isGame: boolean;
   readonly gameAnswers: Signal<GameAnswers | undefined>;
   /** The learner has played or skipped the game. */
@@ -128,6 +132,8 @@ export function cellModel(cell: LessonCell): CellModel {
     task: taskOf(cell),
     isCompleted: signal(cell.isCompleted === true),
     passMessage: cell.passMessage ?? null,
+    mayFail: cell.mayFail === true,
+    isManual: cell.isManual === true,
     isGame: cell.outputs.some(isGame),
     isRevealed: signal(cell.isRevealed === true),
     gameAnswers: signal(cell.gameAnswers),
@@ -304,3 +310,6 @@ export const isPending = ({ run }: CodeCellModel): boolean =>
 
 export const hasError = ({ outputs }: CodeCellModel): boolean =>
   outputs.value.outputs.some(({ output_type: type }) => type === "error");
+
+/** Whether the cell threw an error that was not expected. */
+export const hasFailed = (cell: CodeCellModel): boolean => !cell.mayFail && hasError(cell);

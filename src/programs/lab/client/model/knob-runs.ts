@@ -63,7 +63,10 @@ export class KnobRuns {
   }
 
   async #run(cell: CodeCellModel, { knobs, changes }: CellOverrides): ReturnType<KnobWorker["run"]> {
-    const earlier = dependenciesOf(this.#cells(), [cell]).map(({ source }) => source.peek());
+    const earlier = dependenciesOf(this.#cells(), [cell]).map(({ source, mayFail }) => ({
+      source: source.peek(),
+      mayFail,
+    }));
     return this.#runner.run({ code: cell.source.peek(), earlier, knobs, changes });
   }
 }

@@ -124,7 +124,7 @@ export class LessonModel {
 
   runAll(): void {
     this.#staleness.update();
-    this.#runAutomatically(this.codeCells);
+    this.#runAutomatically(this.codeCells.filter((cell) => !cell.isManual));
   }
 
   /** Reruns the cells with stale outputs, and their dependencies. */

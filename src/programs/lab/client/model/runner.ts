@@ -70,7 +70,7 @@ export class Runner {
     });
   }
 
-  /** Queues cells in the order given. A cell that fails, an interrupt or a restart empties the queue. */
+  /** Queues cells in the order given. An unexpected error, an interrupt or a restart empties the queue. */
   run(cells: readonly CodeCellModel[]): void {
     const idle = cells.filter((cell) => !isPending(cell));
     if (idle.length > 0) this.isReplaced.value = false;
@@ -158,7 +158,7 @@ export class Runner {
     if (change !== null && !isForeign) this.#options.changed();
     if (this.#current !== requestId) return;
     // A failure cancels the cells queued so far, but not those that the learner queues afterwards.
-    if (change === "threw") this.#emptyQueue(`${this.#nameOf(cell)} failed`);
+    if (change === "threw" && !cell.mayFail) this.#emptyQueue(`${this.#nameOf(cell)} failed`);
     if (change !== "ended") return;
     this.announcement.value = `${hasError(cell) ? "Error in" : "Finished"} ${this.#nameOf(cell)}.`;
     this.#current = null;

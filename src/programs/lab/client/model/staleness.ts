@@ -1,4 +1,4 @@
-import { type CodeCellModel, hasError } from "./cell.ts";
+import { type CodeCellModel, hasFailed } from "./cell.ts";
 import { isPlayed } from "./games.ts";
 import {
   fingerprints,
@@ -45,7 +45,7 @@ export class Staleness {
       const hasRun = cell.run.peek().kind === "finished";
       cell.isChanged.value = hasRun && ranAs !== null && ranAs !== hash;
     }
-    const failed = new Set(cells.filter((cell) => cell.run.peek().kind === "finished" && hasError(cell)));
+    const failed = new Set(cells.filter((cell) => cell.run.peek().kind === "finished" && hasFailed(cell)));
     const texts = cells.map((cell) => ({ ...textOf(cell), cell }));
     const edited = withDependents(texts, ({ cell }) => differsFromLesson(cell));
     const personal = withDependents(texts, ({ cell }) => usesExercise(cell));
@@ -81,7 +81,9 @@ export class Staleness {
     });
     const dependents = runs.filter(({ cell }) => wanted.includes(cell) || needed.includes(cell));
     const replaced = new Set(findOverwritten(runs, dependents).map(({ cell }) => cell));
-    return needed.filter((cell) => !hasRunHere(cell) || cell.isChanged.peek() || replaced.has(cell));
+    return needed.filter(
+      (cell) => !cell.isManual && (!hasRunHere(cell) || cell.isChanged.peek() || replaced.has(cell)),
+    );
   }
 
   /** The cell's dependencies that the kernel has not run in their current form, including those that are queued. */

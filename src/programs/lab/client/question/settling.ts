@@ -9,7 +9,7 @@ import {
   type CodeCellModel,
   type ProseCellModel,
   isPending,
-  hasError,
+  hasFailed,
 } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { showsStored } from "../model/stored.ts";
@@ -80,7 +80,7 @@ export function settleAnswers(model: Asked): () => void {
 const beginsSection = ({ source }: ProseCellModel): boolean =>
   titlesIn(source.value).some(({ level }) => level <= 2);
 
-const hasRun = (cell: CodeCellModel): boolean => cell.run.value.kind === "finished" && !hasError(cell);
+const hasRun = (cell: CodeCellModel): boolean => cell.run.value.kind === "finished" && !hasFailed(cell);
 
 const hasStoredResult = (cell: CodeCellModel): boolean =>
   showsStored(cell) && cell.storedCaveat.value !== "edited";

@@ -3,7 +3,7 @@ import { useMemo } from "preact/hooks";
 import { sectionAt } from "../address.ts";
 import { useListeners } from "../ui/hooks.ts";
 import { findSpoilers, type HiddenPart, type OutlinedCell } from "../../shared/spoilers.ts";
-import { hasError, isEdited, isLearnerCell, type CellModel } from "../model/cell.ts";
+import { hasFailed, isEdited, isLearnerCell, type CellModel } from "../model/cell.ts";
 import { isPlayed } from "../model/games.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { answerTo, openQuestion } from "./settling.ts";
@@ -79,7 +79,7 @@ function roleOf(cell: CellModel): OutlinedCell["role"] {
 function hasWork(cell: CellModel): boolean {
   if (cell.kind !== "code") return cell.isEditing.value;
   if (cell.run.value.kind === "never") return false;
-  return !cell.isAutomatic.value || hasError(cell) || cell.outputs.value.question !== null;
+  return !cell.isAutomatic.value || hasFailed(cell) || cell.outputs.value.question !== null;
 }
 
 /** The spoilers of a lesson, which follow the links that the reader takes within it. */

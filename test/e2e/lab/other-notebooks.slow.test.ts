@@ -1,6 +1,9 @@
+import { execFileSync } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { withControls } from "../../../src/notebook/kernel/worker/display/table-controls.ts";
+import { needs, whyNoProgram } from "../../needs.ts";
 import { describeLab } from "./suite.ts";
 
 const png =
@@ -93,6 +96,38 @@ describeLab("notebooks that were written in JupyterLab", (visit) => {
     await lesson.output("last").getByText("the end").waitFor();
     expect(await lesson.cell("dependent").textContent()).not.toContain("has an error");
   });
+
+  test(
+    "print with the outputs that the screen defers or shortens",
+    needs(whyNoProgram("pdftotext", "poppler-utils")),
+    async () => {
+      const lines = Array.from({ length: 210 }, (_, index) => `line${index}`);
+      const wards = Array.from({ length: 11 }, (_, index) => `ward${index}`);
+      const rows = { rows: wards.map((ward) => [ward]), isNumeric: [false], count: wards.length };
+      const { lesson } = await open("14-long", [
+        ...Array.from({ length: 150 }, (_, index) => text(`text-${index}`, "Text")),
+        output("lines", { "text/plain": lines.join("\n") }),
+        output("table", {
+          "text/html": withControls("<table><tr><th>0</th><td>ward0</td></tr></table>", rows),
+        }),
+        output("plot", {
+          "application/vnd.plotly.v1+json": { data: [{ type: "bar", x: ["Andheri"], y: [1] }] },
+        }),
+      ]);
+      const { page } = lesson;
+      const printed = async () =>
+        execFileSync("pdftotext", ["-", "-"], { input: await page.pdf(), encoding: "utf8" });
+      expect((await printed()).match(/(line|ward)\d+/g)).toEqual([...lines, ...wards]);
+
+      // The shortcut waits for figures before it opens the dialog, which a headless browser lacks.
+      await page.evaluate(() => void (window.print = () => console.log("dialog")));
+      await Promise.all([
+        page.waitForEvent("console", (message) => message.text() === "dialog"),
+        lesson.press("Control+p"),
+      ]);
+      expect(await printed()).toContain("Andheri");
+    },
+  );
 
   test("draw stored Vega and Vega-Lite charts without the network", async () => {
     const values = [{ ward: "</script>", votes: 3 }];

@@ -25,6 +25,7 @@ import "./style/question.css";
 import "./style/code.css";
 import "./style/exercise.css";
 import "./style/keyboard.css";
+import "./style/print.css";
 import { useListeners } from "./ui/hooks.ts";
 
 /** A wrapper that decides whether an exercise may be opened, and renders a placeholder until then. */

@@ -4,10 +4,13 @@ import type { CellModel, CodeCellModel } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { useIdle, whenIdle, useIsNear, useListeners } from "../ui/hooks.ts";
 import { maxCellLength, isHuge } from "../../shared/cells.ts";
+import { isPrinting } from "../outputs/printing.ts";
+import { shownOutputs } from "../model/stored.ts";
+import { mayLoadLate } from "../outputs/parse.ts";
 import { CodeCell } from "./code-cell.tsx";
 import { MarkdownCell } from "./markdown-cell.tsx";
 import { TextConflict } from "./notices.tsx";
-import { untracked, useComputed, useSignal, type ReadonlySignal } from "@preact/signals";
+import { computed, untracked, useComputed, useSignal, type ReadonlySignal } from "@preact/signals";
 import type { CellProps } from "./cell-actions.tsx";
 import { initialPosition } from "../ui/reading-position.ts";
 import { focusOf } from "./keys.ts";
@@ -27,17 +30,27 @@ interface CellViewProps extends Omit<Props, "hidden"> {
   readonly spoilers: Spoilers;
   /** Whether the cell must be rendered without waiting, such as one that is in the viewport when the page opens. */
   readonly isUrgent: boolean;
+  readonly figureCells: ReadonlySignal<ReadonlySet<CellModel>>;
 }
 
 /** One cell, rendered lazily, because editors and outputs use a lot of memory. */
-export function CellView({ cell, model, position, headings, isUrgent, spoilers }: CellViewProps) {
+export function CellView({
+  cell,
+  model,
+  position,
+  headings,
+  isUrgent,
+  figureCells,
+  spoilers,
+}: CellViewProps) {
   const hidden = useComputed(() => spoilers.partOf(cell)).value;
   const open = useComputed(() => spoilers.endingAt(cell)).value;
   const host = useRef<HTMLDivElement>(null);
   const height = useRef<number | undefined>(undefined);
-  const isIdle = useIdle(rendersEagerly(model));
+  const hasFigure = useComputed(() => figureCells.value.has(cell)).value;
+  const isIdle = useIdle(rendersEagerly(model) || hasFigure);
   const isNear = useIsNear(host, !isIdle);
-  const isDrawn = isUrgent || isNear || isIdle || isInUse(cell, host.current);
+  const isDrawn = isUrgent || isNear || isIdle || isPrinting.value || isInUse(cell, host.current);
   useLayoutEffect(() => {
     if (!isDrawn) return;
     return () => (height.current = host.current?.offsetHeight);
@@ -135,7 +148,7 @@ interface PlaceholderProps extends Pick<Props, "cell" | "headings" | "hidden"> {
   readonly height: number | undefined;
 }
 
-/** The placeholder for an off-screen cell: its plain text, for searching and printing, and the anchors of its headings. */
+/** The placeholder for an off-screen cell: its plain text, for searching, and the anchors of its headings. */
 function CellPlaceholder({ cell, height, headings, hidden }: PlaceholderProps) {
   const isCode = cell.kind === "code";
   const whole = isCode ? codeShown(cell) : visibleText(cell.shown.value, hidden);
@@ -162,6 +175,18 @@ const codeShown = (cell: CodeCellModel): string =>
 const maxEagerCells = 150;
 
 const rendersEagerly = (model: LessonModel): boolean => model.cells.value.length <= maxEagerCells;
+
+/** The cells of a longer notebook that are rendered ahead all the same, because printing cannot wait for what they load. */
+export function useFigureCells(model: LessonModel): ReadonlySignal<ReadonlySet<CellModel>> {
+  const hasFigure = (cell: CellModel): boolean =>
+    cell.kind === "code" && shownOutputs(cell).some(mayLoadLate);
+  const hasFormulaOrImage = (cell: CellModel): boolean =>
+    cell.kind === "markdown" && /\$|\\begin|!\[|<img/.test(cell.source.peek());
+  const first = (matches: (cell: CellModel) => boolean) =>
+    model.cells.value.filter(matches).slice(0, maxEagerCells);
+  const find = () => (rendersEagerly(model) ? [] : [...first(hasFigure), ...first(hasFormulaOrImage)]);
+  return useMemo(() => computed(() => new Set(find())), [model]);
+}
 
 /**
  * Becomes true once all cells have been rendered and laid out with their stored outputs, after which the browser may skip

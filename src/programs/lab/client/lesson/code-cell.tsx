@@ -9,6 +9,7 @@ import { gameCodec } from "../../shared/game-answers.ts";
 import { Games } from "../outputs/isolated-html.tsx";
 import type { GameMemory } from "../player/position.ts";
 import { LevelWon, Outputs } from "../outputs/outputs.tsx";
+import { isPrinting } from "../outputs/printing.ts";
 import { CellActions, RunButton, type CodeCellProps, type CellProps } from "./cell-actions.tsx";
 import { MissingNameHelp } from "./missing-name.tsx";
 import { Knobs } from "./knobs.tsx";
@@ -185,7 +186,15 @@ function CellCode(props: CodeCellProps) {
   const isWritable = useRef(false);
   isWritable.current ||= isIdle || isNear;
   return isWritable.current ? (
-    <WritableCode {...props} />
+    <>
+      <WritableCode {...props} />
+      {/* An editor renders only the lines near the viewport. */}
+      {isPrinting.value && (
+        <div class="printed-instead">
+          <StaticCode cell={props.cell} container={container} />
+        </div>
+      )}
+    </>
   ) : (
     <StaticCode cell={props.cell} container={container} />
   );

@@ -4,6 +4,7 @@ import { anywhere, commandMode, type Command } from "./keys.ts";
 import type { CellModel } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import type { Find } from "./find-bar.tsx";
+import { printWhenDrawn } from "../outputs/printing.ts";
 import { answerTo } from "../question/settling.ts";
 import type { Spoilers } from "../question/spoilers.ts";
 import {
@@ -167,6 +168,12 @@ const others: readonly LessonCommand[] = [
     description: "Save now",
     where: anywhere,
     run: ({ model }) => void model.saver.save(),
+  },
+  {
+    keys: ["Ctrl-p"],
+    description: "Print with all outputs",
+    where: anywhere,
+    run: () => void printWhenDrawn(),
   },
   {
     keys: ["?", "h"],

@@ -7,6 +7,7 @@ import { Header, Exercises, LanguageSwitch } from "../ui/header.tsx";
 import { useHost, LoadError, LoadingIndicator, useLoaded, ResetCopy } from "../ui/loading.tsx";
 import { findLesson } from "../../shared/former-names.ts";
 import { LessonModel } from "../model/lesson.ts";
+import { isPrinting } from "../outputs/printing.ts";
 import { runOwnSolution } from "./own-solution.ts";
 import { computed, signal } from "@preact/signals";
 import { translate } from "../ui/reading-language.ts";
@@ -17,7 +18,7 @@ import type { CellModel } from "../model/cell.ts";
 import { useSettling } from "../question/settling.ts";
 import { useSpoilers } from "../question/spoilers.ts";
 import { useStoredOutputs } from "./stored-outputs.ts";
-import { CellView, useAllDrawn, useFirstCells, useHasTabbed } from "./cell-view.tsx";
+import { CellView, useAllDrawn, useFigureCells, useFirstCells, useHasTabbed } from "./cell-view.tsx";
 import { CommandList, useCommands } from "./command-list.tsx";
 import { Contents, TimeLeft, useReading, useSections, useSlide } from "./contents.tsx";
 import { FindBar, Find } from "./find-bar.tsx";
@@ -105,6 +106,7 @@ function LessonView({ model, lessons }: Props) {
   const positions = useMemo(() => codeCellPositions(cells), [cells]);
   const spoilers = useSpoilers(model);
   const firstCells = useFirstCells(model, spoilers);
+  const figureCells = useFigureCells(model);
   const hasTabbed = useHasTabbed(model);
   const page = useRef<HTMLElement>(null);
   useReadingPosition(page, model.slug);
@@ -134,7 +136,7 @@ function LessonView({ model, lessons }: Props) {
       </p>
       <div class="columns">
         <Contents headings={headings} sections={sections} lessons={lessons} slug={model.slug} />
-        <main id="lab:lesson" tabIndex={-1} ref={page} data-drawn={isAllDrawn}>
+        <main id="lab:lesson" tabIndex={-1} ref={page} data-drawn={isAllDrawn} data-printing={isPrinting}>
           <Toolbar model={model} isListOpen={isListOpen} />
           {model.hasHinglish && <LanguageSwitch corrections={`notebooks/hinglish/${model.slug}.md`} />}
           <Notices model={model} />
@@ -146,6 +148,7 @@ function LessonView({ model, lessons }: Props) {
               position={positions.get(cell) ?? 0}
               headings={outline.get(cell) ?? none}
               spoilers={spoilers}
+              figureCells={figureCells}
               isUrgent={hasTabbed || firstCells.has(cell)}
             />
           ))}

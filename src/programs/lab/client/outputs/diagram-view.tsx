@@ -75,6 +75,7 @@ sheet.replaceSync(`${style}${narrowStyle}${logStyle}${historyStyle}${treeStyle}$
 .paxoslab-st { height: auto; border-radius: 8px; outline: 1px solid var(--rule); outline-offset: -1px; }
 .paxoslab-st.fits { max-width: 100%; }
 .paxoslab-st.narrow { width: 100%; max-width: 30rem; }
+@media print { .paxoslab-figure > svg.paxoslab-st { max-width: 100% !important; } }
 .paxoslab-st .outcome { display: none; }
 .paxoslab-figure:focus-visible { outline: none; }
 .paxoslab-figure:focus-visible .paxoslab-st { outline: 2px solid var(--accent); outline-offset: -2px; }

@@ -5,7 +5,8 @@ import { mountPlayer } from "../player/mount.tsx";
 import type { GameMemory } from "../player/position.ts";
 import { sanitize } from "./sanitize.ts";
 import { frameUrl } from "../address.ts";
-import { useIsNear } from "../ui/hooks.ts";
+import { isPrinting } from "./printing.ts";
+import { useIdle, useIsNear, whenLongIdle } from "../ui/hooks.ts";
 import { FrameQueue } from "./frame-queue.ts";
 import { Button } from "../ui/controls.tsx";
 
@@ -84,8 +85,9 @@ const frameQueue = new FrameQueue();
 /** Renders HTML with scripts in a sandboxed iframe, whose opaque origin has no access to the lab. */
 export function FramedHtml({ html }: { readonly html: string }) {
   const container = useRef<HTMLDivElement>(null);
-  const isNear = useIsNear(container);
-  const [state, setState] = useState<"waiting" | "running" | "stopped">("waiting");
+  const isIdle = useIdle(true, whenLongIdle);
+  const isWanted = useIsNear(container, !isIdle) || isIdle || isPrinting.value;
+  const [state, setState] = useState<"waiting" | "running" | "shown" | "stopped">("waiting");
   const frame = useRef({
     start: () => setState("running"),
     pause: () => setState("waiting"),
@@ -98,15 +100,18 @@ export function FramedHtml({ html }: { readonly html: string }) {
       frame.pause();
     };
   };
-  useEffect(() => (isNear ? begin() : undefined), [isNear, html]);
+  useEffect(() => (isWanted ? begin() : undefined), [isWanted, html]);
   return (
-    <div class="frame-place" ref={container}>
-      {state === "running" && (
+    <div class="frame-place" ref={container} aria-busy={state === "waiting" || state === "running"}>
+      {(state === "running" || state === "shown") && (
         <Frame
           key={html}
           html={html}
           loaded={() => frameQueue.loaded(frame)}
-          shown={() => frameQueue.shown(frame)}
+          shown={() => {
+            setState("shown");
+            frameQueue.shown(frame);
+          }}
         />
       )}
       {state === "stopped" && (
@@ -139,7 +144,7 @@ function Frame({ html, loaded, shown }: FrameProps) {
       }
       if (typeof event.data.height !== "number") return;
       shown();
-      setHeight(Math.min(Math.ceil(event.data.height), 4000));
+      setHeight(Math.ceil(event.data.height));
     };
     addEventListener("message", onMessage);
     return () => removeEventListener("message", onMessage);
@@ -152,7 +157,7 @@ function Frame({ html, loaded, shown }: FrameProps) {
       onLoad={show}
       sandbox="allow-scripts"
       title="Output drawn by the cell"
-      style={{ height: `${height}px` }}
+      style={{ height: `${Math.min(height, 4000)}px`, "--whole-height": `${height}px` }}
     />
   );
 }

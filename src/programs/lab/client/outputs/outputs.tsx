@@ -18,6 +18,7 @@ import { CourseHtml, hasPlayer, FramedHtml } from "./isolated-html.tsx";
 import { LazyLevel } from "../board/lazy-level.tsx";
 import { DiagramView } from "./diagram-view.tsx";
 import { PlotlyFigure } from "./plotly-figure.tsx";
+import { isPrinting } from "./printing.ts";
 import { VegaChart } from "./vega-chart.tsx";
 import { sanitize, safeHtml } from "./sanitize.ts";
 import { plotlyMime, addTableControls, tableIn } from "../../../../notebook/kernel/worker/display/browser.ts";
@@ -39,7 +40,7 @@ export function Outputs({
   const outputs = state.value.outputs.filter((output) => knobOf(output) === null);
   const [isWhole, setIsWhole] = useState(false);
   if (outputs.length === 0) return null;
-  const hidden = isWhole ? 0 : Math.max(0, outputs.length - initialOutputCount);
+  const hidden = isWhole || isPrinting.value ? 0 : Math.max(0, outputs.length - initialOutputCount);
   return (
     <div class="outputs" role="group" aria-label={label}>
       {hidden > 0 && (
@@ -201,8 +202,31 @@ function Html({ html }: { readonly html: string }) {
   if (!safe.isWhole) return <FramedHtml html={html} />;
   // The controls mutate the table's DOM, so the key gives a new table fresh elements.
   return (
-    <div key={table && html} class="html" ref={container} dangerouslySetInnerHTML={{ __html: safe.html }} />
+    <>
+      <div key={table && html} class="html" ref={container} dangerouslySetInnerHTML={{ __html: safe.html }} />
+      {table && isPrinting.value && <WholeTable key={safe.html} html={safe.html} data={table.data} />}
+    </>
   );
+}
+
+/** A paginated table with all its rows on one page. */
+function WholeTable({
+  html,
+  data,
+}: {
+  readonly html: string;
+  readonly data: Parameters<typeof addTableControls>[1];
+}) {
+  const container = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const body = container.current!.querySelector("tbody");
+    if (!body) return;
+    // The controls take the page size from the number of rows, and fill them in.
+    for (let count = body.rows.length; count < data.rows.length; count++)
+      body.append(document.createElement("tr"));
+    addTableControls(container.current!, data);
+  }, []);
+  return <div class="html printed-instead" ref={container} dangerouslySetInnerHTML={{ __html: html }} />;
 }
 
 function Markdown({ text }: { readonly text: string }) {
@@ -216,7 +240,7 @@ const altText = (data: MimeBundle): string => mimeText(data["text/plain"] ?? "Im
 /** Terminal-style text. Only its end is rendered at first, so that a flood of output cannot freeze the page. */
 function LongText({ text }: { readonly text: string }) {
   const [isWhole, setIsWhole] = useState(false);
-  const shown = isWhole ? { text, hiddenLines: 0 } : excerpt(text);
+  const shown = isWhole || isPrinting.value ? { text, hiddenLines: 0 } : excerpt(text);
   return (
     <>
       {shown.hiddenLines > 0 && (

@@ -35,6 +35,10 @@ export function bestMime(data: MimeBundle): ShownMime | undefined {
   return preference.find((mime) => mime !== skipped && data[mime] !== undefined);
 }
 
+/** Whether drawing the output may need a library or a frame. */
+export const mayLoadLate = (output: Output): boolean =>
+  "data" in output && /html|svg|latex|\+json/.test(bestMime(output.data) ?? "");
+
 /** nbformat allows a text to be stored as a list of lines. */
 export function mimeText(value: unknown): string {
   if (Array.isArray(value)) return value.join("");

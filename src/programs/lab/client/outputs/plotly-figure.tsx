@@ -1,11 +1,12 @@
 import type * as Plotly from "plotly.js";
 import type { Config, Data, Layout } from "plotly.js";
 import plotlyAddress from "plotly.js-cartesian-dist-min/plotly-cartesian.min.js?url";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useMedia, NearViewport, whenLongIdle } from "../ui/hooks.ts";
 import { withTitleObjects } from "../../../../notebook/kernel/worker/display/browser.ts";
 import { isRecord } from "../../../../text/index.ts";
 import { hideOverlappingTicks } from "./parse.ts";
+import { isPrinting } from "./printing.ts";
 
 interface Figure {
   readonly data?: Data[];
@@ -18,10 +19,13 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
   const host = useRef<HTMLDivElement>(null);
   const isDrawn = useRef(false);
   const [problem, setProblem] = useState<string | null>(null);
-  const isDark = useMedia("(prefers-color-scheme: dark)");
+  const [isBusy, setIsBusy] = useState(true);
+  const isOnPaper = isPrinting.value;
+  const isDark = useMedia("(prefers-color-scheme: dark)") && !isOnPaper;
   const isNarrow = useMedia("(max-width: 600px)");
   const { data = [], layout = {}, config = {} } = figure as Figure;
-  useEffect(() => {
+  // An ordinary effect would come too late for printing.
+  useLayoutEffect(() => {
     const element = host.current;
     if (!element) return;
     const settings = {
@@ -31,26 +35,31 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
       showSendToCloud: false,
       ...(isTouchScreen && { displayModeBar: false }),
     };
+    let isCurrent = true;
     const draw = async () => {
       // Loading Plotly and drawing a chart each block the page for about 200 ms, or longer on a slow machine.
-      if (!isDrawn.current) await whenWanted(element);
+      if (!isDrawn.current && !isOnPaper) await whenWanted(element);
       const plotly = await loadPlotly();
-      if (!element.isConnected) return;
+      if (!isCurrent) return;
       // Plotly mutates its arguments, and the outputs are saved with the notebook.
       const own = withTitleObjects(structuredClone({ data, layout }));
       isDrawn.current = true;
       const { xaxis = {} } = own.layout;
+      const width = isOnPaper ? Math.min(layout.width ?? Infinity, paperWidthPx) : element.clientWidth;
       const fitted = {
         ...own.layout,
-        xaxis: hideOverlappingTicks(xaxis, element.clientWidth - plotMarginPx),
+        ...(isOnPaper && { width }),
+        xaxis: hideOverlappingTicks(xaxis, width - plotMarginPx),
       };
       await plotly.react(element, own.data, themed(fitted, isDark), settings);
+      setIsBusy(false);
     };
     draw().then(
       () => setProblem(null),
       (error: Error) => setProblem(error.message),
     );
-  }, [figure, isDark, isNarrow]);
+    return () => void (isCurrent = false);
+  }, [figure, isDark, isNarrow, isOnPaper]);
   useEffect(() => () => void (isDrawn.current && host.current && purge(host.current)), []);
   return (
     <>
@@ -61,11 +70,15 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
         style={{ minHeight: `${layout.height ?? 0}px` }}
         ref={host}
         role="figure"
+        aria-busy={isBusy && problem === null}
         aria-label={titleOf(layout)}
       />
     </>
   );
 }
+
+/** The width of an output on A4 or Letter paper, which cannot be measured before printing. */
+const paperWidthPx = 600;
 
 /** The typical width of the y-axis labels and the margins, in pixels. */
 const plotMarginPx = 95;
@@ -86,9 +99,13 @@ async function whenWanted(element: Element): Promise<void> {
   cancel();
 }
 
+let isLoaded = false;
+
 /** Loads Plotly's prebuilt script, which sets a global. The cartesian build has the same API as the full one. */
 async function loadPlotly(): Promise<typeof Plotly> {
-  await import(/* @vite-ignore */ plotlyAddress);
+  // Even a repeated import may take longer than printing waits.
+  if (!isLoaded) await import(/* @vite-ignore */ plotlyAddress);
+  isLoaded = true;
   return Reflect.get(globalThis, "Plotly");
 }
 

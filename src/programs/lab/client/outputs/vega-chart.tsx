@@ -15,7 +15,12 @@ export function VegaChart({ specification, isLite }: Props) {
   useEffect(() => {
     import("./vega-page.ts").then(({ vegaPage }) => setHtml(vegaPage(specification, isLite)), setHtml);
   }, [specification, isLite]);
-  if (html === null) return <div class="plain">Loading the chart…</div>;
+  if (html === null)
+    return (
+      <div class="plain" aria-busy>
+        Loading the chart…
+      </div>
+    );
   if (typeof html === "string") return <FramedHtml html={html} />;
   return <div class="plain">The library for this chart did not load. Reload the page to try again.</div>;
 }

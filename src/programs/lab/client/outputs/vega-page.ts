@@ -9,7 +9,8 @@ export function vegaPage(specification: unknown, isLite: boolean): string {
   const json = JSON.stringify(specification).replaceAll("<", "\\u003c");
   const scripts = [vegaSource, isLite ? vegaLiteSource : "", `(${draw.toString()})(${json}, ${isLite})`];
   const body = '<div id="chart" style="overflow-x: auto"></div><div id="problem" role="status"></div>';
-  return body + scripts.map((source) => `<script>${source}</script>`).join("");
+  const style = "<style>@media print { svg { max-width: 100%; height: auto } }</style>";
+  return style + body + scripts.map((source) => `<script>${source}</script>`).join("");
 }
 
 /** This function is serialised into the frame, so it cannot refer to anything else in this file. */

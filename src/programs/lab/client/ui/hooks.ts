@@ -144,8 +144,8 @@ export const whenIdle = new IdleQueue(500).use;
 export const whenLongIdle = new IdleQueue(4_000).use;
 
 /** Becomes true once the idle queue reaches this component. */
-export function useIdle(isWanted: boolean): boolean {
+export function useIdle(isWanted: boolean, schedule = whenIdle): boolean {
   const [isIdle, setIsIdle] = useState(false);
-  useEffect(() => (isWanted && !isIdle ? whenIdle(() => setIsIdle(true)) : undefined), [isWanted]);
+  useEffect(() => (isWanted && !isIdle ? schedule(() => setIsIdle(true)) : undefined), [isWanted]);
   return isWanted && isIdle;
 }

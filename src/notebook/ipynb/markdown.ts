@@ -6,6 +6,7 @@ import MarkdownIt from "markdown-it";
 import anchor from "markdown-it-anchor";
 import { escapeHtml } from "../../text/index.ts";
 import { type Attachments, inlineAttachments, withEncodedNames } from "./attachments.ts";
+import { notesPlugin } from "./notes.ts";
 import { type Macros, type Placement, renderTex, texPlugin } from "./tex.ts";
 
 hljs.registerLanguage("typescript", typescript);
@@ -37,7 +38,7 @@ export interface MarkdownRenderer {
 }
 
 /**
- * Creates a renderer for notebook Markdown: CommonMark, tables, task lists, TeX, HTML, highlighted code and
+ * Creates a renderer for notebook Markdown: CommonMark, tables, task lists, TeX, HTML, highlighted code, notes and
  * heading anchors. It runs in Node and in browsers, and its output needs KaTeX's style sheet as well as the page's.
  *
  * @param sanitize sanitizes HTML. Formulas are inserted afterwards, since they need styles that other HTML may not use.
@@ -49,6 +50,7 @@ export function createMarkdown(sanitize: (html: string) => string = (html) => ht
   const formulas = new Formulas();
   const markdown = new MarkdownIt({ html: true, linkify: true, typographer: false, highlight: highlightCode })
     .use(texPlugin, (source: string, placement: Placement) => formulas.add(source, placement))
+    .use(notesPlugin)
     .use(anchor as never, {
       slugify: (title: string) => knownSlugs[headings.length] ?? newSlug(title),
       getTokensText: headingText,
@@ -60,7 +62,8 @@ export function createMarkdown(sanitize: (html: string) => string = (html) => ht
     render: (text, slugs = [], attachments = {}) => {
       headings = [];
       knownSlugs = slugs;
-      const html = withCheckboxes(markdown.render(withEncodedNames(text, attachments)));
+      const rendered = markdown.render(withEncodedNames(text, attachments));
+      const html = withJupyterAnchors(withCheckboxes(rendered), formulas);
       return { html: formulas.restore(sanitize(inlineAttachments(html, attachments))), headings };
     },
   };
@@ -71,6 +74,27 @@ const withCheckboxes = (html: string): string =>
   html.replaceAll(
     /(<li>(?:\n<p>)?)\[([ xX])\] /g,
     (_, start: string, mark: string) => `${start}${mark === " " ? "☐" : "☑"} `,
+  );
+
+/**
+ * Gives each heading the anchor that it has in Jupyter, which is its text with hyphens for spaces. It is a `name`, because
+ * that may contain any character without colliding with the page's ids.
+ */
+const withJupyterAnchors = (html: string, formulas: Formulas): string =>
+  html.replaceAll(
+    /(<h[1-6]\b[^<>]*>)((?:(?!<\/?h[1-6])[^]){1,2000})(?=<\/h[1-6]>)/gi,
+    (_, start: string, content: string) => {
+      const text = content.replaceAll(/ <a class="anchor"[^<>]*>#|<[^<>]*>/g, "");
+      // JupyterLab takes the symbols of a formula once it is typeset, and its source until then.
+      const names = new Set([
+        formulas.asText(text, (tex) => tex.replaceAll(/[\s^_{}]/g, "")),
+        formulas.asText(text, (tex) => `$${tex}$`),
+      ]);
+      const anchors = [...names].map(
+        (name) => `<a name="${name.replaceAll(" ", "-").replaceAll('"', "&quot;")}"></a>`,
+      );
+      return start + anchors.join("") + content;
+    },
   );
 
 /** Extracts the headings from Markdown without rendering it. */
@@ -84,7 +108,7 @@ export function titlesIn(text: string): readonly Omit<Heading, "slug">[] {
   );
 }
 
-const headingParser = new MarkdownIt({ html: true }).use(texPlugin, () => "");
+const headingParser = new MarkdownIt({ html: true }).use(texPlugin, () => "").use(notesPlugin);
 
 /** A line that starts with `#`, or one that underlines a heading. */
 const mayHaveHeadings = /^[^\w\n]*(?:\d+[.)][^\w\n]*)?#|^[^\w\n]*[=-][ \t]*$/m;
@@ -113,22 +137,28 @@ export function slugger(): (title: string) => string {
 class Formulas {
   readonly #placeholderPrefix = `formula-${crypto.getRandomValues(new Uint32Array(4)).join("x")}-`;
   readonly #macros: Macros = {};
-  #rendered: string[] = [];
+  readonly #placeholders = new RegExp(`${this.#placeholderPrefix}(\\d+);`, "g");
+  #added: { readonly source: string; readonly html: string }[] = [];
 
   /** @returns a placeholder that {@link restore} replaces. */
   add(source: string, placement: Placement): string {
-    const placeholder = `${this.#placeholderPrefix}${this.#rendered.push(renderTex(source, placement, this.#macros)) - 1};`;
+    const html = renderTex(source, placement, this.#macros);
+    const placeholder = `${this.#placeholderPrefix}${this.#added.push({ source, html }) - 1};`;
     return placement === "block" ? `<p class="math">${placeholder}</p>\n` : placeholder;
   }
 
-  restore(html: string): string {
-    const formulas = this.#rendered;
-    this.#rendered = [];
-    if (formulas.length === 0) return html;
-    return html.replaceAll(
-      new RegExp(`${this.#placeholderPrefix}(\\d+);`, "g"),
-      (_, index) => formulas[Number(index)] ?? "",
+  /** Replaces each placeholder with text that is derived from its TeX. */
+  asText(html: string, format: (tex: string) => string): string {
+    return html.replaceAll(this.#placeholders, (_, index) =>
+      escapeHtml(format(this.#added[Number(index)]!.source)),
     );
+  }
+
+  restore(html: string): string {
+    const formulas = this.#added;
+    this.#added = [];
+    if (formulas.length === 0) return html;
+    return html.replaceAll(this.#placeholders, (_, index) => formulas[Number(index)]?.html ?? "");
   }
 }
 

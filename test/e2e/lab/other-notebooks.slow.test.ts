@@ -129,6 +129,19 @@ describeLab("notebooks that were written in JupyterLab", (visit) => {
     },
   );
 
+  test("follow links to headings in Jupyter's form, even in cells that are not drawn yet", async () => {
+    const { lesson } = await open("15-links", [
+      text("top", "# Phase 1: Prepare\n\n[Down](#2.-दूसरा-चरण)"),
+      ...Array.from({ length: 150 }, (_, index) => text(`filler-${index}`, "Text")),
+      text("end", "## 2. दूसरा चरण\n\n[Up](#Phase-1:-Prepare)"),
+    ]);
+    const distanceTo = async (id: string) => Math.abs((await lesson.cell(id).boundingBox())?.y ?? Infinity);
+    await lesson.cell("top").getByRole("link", { name: "Down" }).click();
+    await expect.poll(async () => distanceTo("end")).toBeLessThan(700);
+    await lesson.cell("end").getByRole("link", { name: "Up" }).click();
+    await expect.poll(async () => distanceTo("top")).toBeLessThan(700);
+  });
+
   test("draw stored Vega and Vega-Lite charts without the network", async () => {
     const values = [{ ward: "</script>", votes: 3 }];
     const box = { type: "rect", encode: { enter: { width: { value: 9 }, height: { value: 9 } } } };

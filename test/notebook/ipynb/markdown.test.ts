@@ -1,8 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { createMarkdown, highlightCode, titlesIn } from "../../../src/notebook/ipynb/markdown.ts";
+import { sanitize } from "../../../src/notebook/ipynb/html/sanitize.ts";
 import { latexAsMarkdown } from "../../../src/notebook/ipynb/tex.ts";
 
 const html = (markdown: string): string => createMarkdown().render(markdown).html;
+
+const sanitized = (markdown: string): string =>
+  createMarkdown((all) => sanitize(all).html).render(markdown).html;
 
 describe("Markdown formulas", () => {
   it("render inline between $ and as a block between $$", () => {
@@ -63,6 +67,11 @@ describe("Jupyter-style TeX in Markdown", () => {
     ["$$a$$ holds\n\nMore", "[displayed] holds More"],
     ["> \\begin{align}\n> a &= b\n> \\end{align}", "[displayed]"],
     ['<div class="alert">\nOf $n$ nodes\n</div>', "Of [inline] nodes"],
+    ["<div><code>$a$</code> if $a<b$ or $c>d$</div>", "$a$ if [inline] or [inline]"],
+    ["So $$\na\n+ b\n$$ holds", "So [displayed] holds"],
+    ["```math\na\n```", "[displayed]"],
+    [String.raw`$x = 1 $ or 3$\times$4 or $a \text{ if $b$}$`, "[inline] or 3[inline]4 or [inline]"],
+    [String.raw`$\begin{array}[t]{@{}c@{\quad}l} 1 & \bbox[red]{a} \end{array}$`, "[inline]"],
   ])("finds the formulas in %j", (markdown, expected) => expect(outline(markdown)).toBe(expected));
 
   it.each([
@@ -70,7 +79,18 @@ describe("Jupyter-style TeX in Markdown", () => {
     ["From $ 5 to $ 6", "From $ 5 to $ 6"],
     ["`\\begin{align} a \\end{align}`", String.raw`\begin{align} a \end{align}`],
     [String.raw`\begin{align} never ends`, String.raw`\begin{align} never ends`],
+    ["It costs $200 a year; see `$HOME`.", "It costs $200 a year; see $HOME."],
+    ["Set $MY_HOME and $PATH", "Set $MY_HOME and $PATH"],
+    ["$5-$6, or $5 + $6", "$5-$6, or $5 + $6"],
+    ["| cost ($) | fee ($) |\n|-|-|", "cost ($) fee ($)"],
+    ["```\n$$\n- a\n$$\n\n$|a|$ | b\n-|-\n\n```", "$$ - a $$ $|a|$ | b -|-"],
   ])("finds no formula in %j", (markdown, expected) => expect(outline(markdown)).toBe(expected));
+
+  it.each(["|Q| + 1", String.raw`\|x\|`])("keeps the bars of %s in a table", (tex) => {
+    const table = html(`| rule | name |\n|-|-|\n| $${tex}$ | majority |`);
+    expect(table).toContain(`>${tex}</annotation>`);
+    expect(table).toContain("<td>majority</td>");
+  });
 
   it("keeps the commands that an earlier cell defines, even twice", () => {
     const markdown = createMarkdown();
@@ -141,11 +161,44 @@ describe("Markdown headings", () => {
     expect(titlesIn(text)).toEqual(rendered.map(({ level, title }) => ({ level, title })));
   });
 
+  it.each([
+    ["## 3. Recovery", "3.-Recovery"],
+    ["## Phase 1: `prepare` & $n$", "Phase-1:-prepare-&amp;-$n$"],
+    ["## Of $2f + 1$", "Of-2f+1"],
+    ["## दूसरा चरण", "दूसरा-चरण"],
+    ['<h2>In "HTML"</h2>', "In-&quot;HTML&quot;"],
+  ])("carry their anchor from Jupyter: %s", (text, name) =>
+    expect(sanitized(text)).toContain(`<a name="${name}">`),
+  );
+
   it("carry their id and a link to themselves", () => {
     const rendered = html("## Two phases");
     expect(rendered).toContain('<h2 id="two-phases"');
     expect(rendered).toContain('href="#two-phases"');
   });
+});
+
+it.each([
+  ["> [!TIP]\n> Wait.", '<div class="markdown-alert markdown-alert-tip">\n<p><strong>Tip</strong>'],
+  ['<div class="alert alert-danger">Wait.</div>', '<div class="alert alert-danger">'],
+])("the note box %j keeps its classes when it is sanitized", (text, start) =>
+  expect(sanitized(text)).toContain(start),
+);
+
+describe("Markdown footnotes", () => {
+  it("link both ways, with ids that differ between cells", () => {
+    const cell = "Paxos[^a] again[^a]\n\n[^a]: By Lamport.";
+    const page = sanitized(cell) + sanitized(cell);
+    const ids = new Set(page.match(/(?<=id=")[^"]+/g));
+    expect(ids.size).toBe(6);
+    expect(new Set(page.match(/(?<=href="#)[^"]+/g))).toEqual(ids);
+    expect(outline(cell)).toContain("Paxos[1] again[1] By Lamport.");
+  });
+
+  it.each(["[^a]: By Lamport.", "Paxos[^a]", "x^[2]"])(
+    "leave %j as it is if the cell has no counterpart",
+    (text) => expect(outline(text)).toBe(text),
+  );
 });
 
 describe("code in Markdown", () => {

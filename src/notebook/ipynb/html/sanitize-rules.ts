@@ -79,7 +79,6 @@ export function sanitizeAttribute(
     }
     // The host page's own ids contain a colon, so the ids allowed here cannot collide with them.
     case "id":
-    case "name":
       return /^[\p{L}\p{M}\p{N}_.-]+$/u.test(value) ? kept(value) : dropped;
     // Scripts may focus the element, but the Tab key does not reach it.
     case "tabindex":
@@ -106,9 +105,10 @@ function isAllowed(tag: string, name: string): boolean {
 /** Attributes that have no effect without scripts and style sheets. */
 const isHarmless = (name: string): boolean => /^(?:data-|aria-|xmlns|xml:|version$|cell)/.test(name);
 
-/** Whether the Markdown renderer emits this class, for highlighted code or a display formula. */
+/** Whether the page styles this class for notebooks: highlighted code, a note box or a display formula. */
 const isRendererClass = (name: string, tag: string): boolean =>
-  /^(?:hljs(?:-[\w-]+)?|language-[\w-]+)$/.test(name) || (name === "math" && tag.toLowerCase() === "p");
+  /^(?:hljs(?:-[\w-]+)?|language-[\w-]+|(?:markdown-)?alert(?:-[a-z]+)?)$/.test(name) ||
+  (name === "math" && tag.toLowerCase() === "p");
 
 /** Whether a URL has no scheme. Browsers ignore spaces and control characters in a URL, so we do too. */
 function isRelative(url: string): boolean {

@@ -56,6 +56,12 @@ th, td { border-bottom: 1px solid var(--line); padding: .4em .9em; text-align: l
 th { font-weight: 600; }
 blockquote { margin: 1em 0; padding: .2em 1.2em; border-left: 3px solid var(--accent); color: var(--quiet); }
 blockquote > :first-child { margin-top: .3em; } blockquote > :last-child { margin-bottom: .3em; }
+:is(.alert, .markdown-alert) { margin: 1em 0; padding: .7em 1.2em; border-left: 4px solid var(--tint); border-radius: 6px;
+  --tint: var(--accent); background: color-mix(in srgb, var(--tint) 8%, transparent); }
+:is(.alert-success, .markdown-alert-tip) { --tint: var(--green); }
+:is(.alert-warning, .markdown-alert-warning) { --tint: var(--yellow); }
+:is(.alert-danger, .markdown-alert-caution) { --tint: var(--red); }
+:is(.alert, .markdown-alert) > * { margin-block: .3em; }
 hr { border: 0; border-top: 1px solid var(--line); margin: 2.5em 0; }
 .math { overflow-x: auto; overflow-y: hidden; padding: .2em 0; }
 pre, code { font-family: ui-monospace, "Cascadia Code", "JetBrains Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace; }

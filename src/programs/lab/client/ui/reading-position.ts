@@ -159,11 +159,22 @@ function topOf({ cell, below }: ReadingPosition): number | null {
   return part && part.getBoundingClientRect().top + scrollY - headerHeight() + below;
 }
 
-/** The scroll position of an anchor. `cell:…` names a cell, and anything else an element's id. */
+/** The scroll position of an anchor. `cell:…` names a cell, and anything else an element. */
 function topOfSection(name: string): number | null {
   if (name.startsWith("cell:")) return topOf({ cell: name.slice("cell:".length), below: 0 });
-  const target = document.getElementById(name);
+  const target =
+    document.getElementById(name) ??
+    document.querySelector(`a[name="${CSS.escape(name)}"]`) ??
+    headingLike(name);
   return target && target.getBoundingClientRect().top + scrollY - headerHeight();
+}
+
+/** Finds a heading by the letters and digits of its id, since a cell has no anchors in Jupyter's form until it is drawn. */
+function headingLike(name: string): Element | null {
+  const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, "");
+  const wanted = lettersOf(name);
+  const headings = document.querySelectorAll(".undrawn > [id], .prose > [id]");
+  return [...headings].find(({ id }) => lettersOf(id) === wanted) ?? null;
 }
 
 /**

@@ -24,6 +24,8 @@ export interface RunOptions {
   readonly onCell?: (progress: CellProgress) => void;
   /** Whether to check the lesson's fact comments against the run (see fact-check.ts). */
   readonly checkFacts?: boolean;
+  /** Whether to continue after any cell that fails. A timeout or a dead kernel still ends the run. */
+  readonly allowErrors?: boolean;
 }
 
 /** The progress of a run. `number` starts at 1, and both counts include only the cells that will run. */
@@ -39,6 +41,8 @@ export interface CellProgress {
 export interface RunResult {
   readonly notebook: Notebook;
   readonly end: RunEnd;
+  /** How many cells failed without the tag `raises-exception`. */
+  readonly failed: number;
   /** With `checkFacts`, the facts that do not match the run. */
   readonly untrue: readonly FalseFact[];
 }
@@ -91,6 +95,13 @@ export async function runCells(
     if (channel === "iopub") listeners.get(message.parent_header.msg_id)?.(message);
   });
   let uncaught: RunEnd | undefined;
+  const failed = new Set<CodeCell>();
+  /** Records a cell's failure, and returns whether the run continues. */
+  const tolerate = (cell: CodeCell): boolean => {
+    if (tagsOf(cell).includes("raises-exception")) return true;
+    failed.add(cell);
+    return options.allowErrors === true;
+  };
 
   const runAll = async (): Promise<RunEnd> => {
     const { onCell, timeoutPerCell: timeout, signal } = options;
@@ -100,10 +111,9 @@ export async function runCells(
       await facts?.beforeCell(kernel, index);
       const start = Date.now();
       onCell?.({ state: "started", number, total, elapsed: 0 });
-      const mayFail = tagsOf(cell).includes("raises-exception");
       const onMessage = (message: Message): void => {
         outputs.onMessage(index, message);
-        if (message.metadata["uncaught"] !== true || mayFail) return;
+        if (message.metadata["uncaught"] !== true || tolerate(cell)) return;
         uncaught ??= {
           kind: "failed",
           traceback: String(message.content["text"]).trimEnd(),
@@ -121,7 +131,8 @@ export async function runCells(
       counts.set(index, executionCount);
       onCell?.({ state: "finished", number, total, elapsed: Date.now() - start });
       if (uncaught) return uncaught;
-      if (end.kind !== "ok" && !(end.kind === "failed" && mayFail)) return { ...end, number, total, source };
+      if (end.kind !== "ok" && !(end.kind === "failed" && tolerate(cell)))
+        return { ...end, number, total, source };
     }
     await facts?.afterLastCell(kernel);
     return uncaught ?? { kind: "completed", cells: total };
@@ -133,7 +144,7 @@ export async function runCells(
     const results = counts.has(index) ? outputs.outputsOf(index) : cell.outputs;
     cells[index] = { ...cell, execution_count: counts.get(index) ?? null, outputs: results };
   }
-  return { notebook: { ...notebook, cells }, end, untrue: facts?.untrue ?? [] };
+  return { notebook: { ...notebook, cells }, end, failed: failed.size, untrue: facts?.untrue ?? [] };
 }
 
 function cellsToRun(notebook: Notebook): readonly { readonly cell: CodeCell; readonly index: number }[] {

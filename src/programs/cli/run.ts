@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { InvalidArgumentError, Option, type Command } from "commander";
 import { type Parameter, otherLanguages } from "../../notebook/ipynb/index.ts";
 import { runInstead } from "../../notebook/runtime/index.ts";
-import { requireCompleteInstallation } from "./errors.ts";
+import { badUsage, requireCompleteInstallation } from "./errors.ts";
 import { runExitCode } from "./exit-codes.ts";
 import type { RunFlags } from "./run/targets.ts";
 
@@ -20,6 +20,13 @@ export function addRunCommand(program: Command): void {
     .option("--out <dir>", "write the executed notebooks into this folder")
     .addOption(new Option("--in-place", "write the outputs into the notebooks themselves").conflicts("out"))
     .option("--html", "write a self-contained HTML page beside each executed notebook")
+    .addOption(
+      new Option("--no-execute", "with --html, write only the page, from the stored outputs").conflicts([
+        "facts",
+        "parameter",
+      ]),
+    )
+    .option("--allow-errors", "continue after a cell fails, and do not count that as a failed run")
     .option("--facts", "also check the fact comments in Markdown cells (see docs/kernel.md)")
     .option("--timeout <seconds>", "time limit for each cell (default: none)", parseSeconds)
     .addOption(
@@ -33,6 +40,8 @@ export function addRunCommand(program: Command): void {
     .action(async (files: readonly string[], flags: RunFlags) => {
       const [file = "", ...others] = files;
       if (others.length === 0 && isScript(file)) {
+        if (!flags.execute)
+          throw badUsage(`--no-execute applies only to notebooks, and ${file} is a program.`);
         process.exitCode = await runScript(file);
         return;
       }
@@ -64,6 +73,7 @@ if there is no such cell. A value is parsed as JSON, as in -p 'nodes=["A", "B"]'
 
 const helpText = `
 Nothing is written without --out or --in-place. Later notebooks still run when one fails.
+The cell tags "remove-cell", "remove-input" and "remove-output" affect only the HTML page.
 `;
 
 function isScript(path: string): boolean {

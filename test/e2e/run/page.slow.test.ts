@@ -88,6 +88,27 @@ describe("a notebook exported as HTML, in an offline browser", needs(whyNoBrowse
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(390);
   });
 
+  it("prints long and wide outputs in full", async () => {
+    const rows = "<p>row</p>".repeat(150);
+    const outputs = [
+      rows,
+      `<style></style>${rows}`,
+      `<table><tr>${"<td>commitIndex</td>".repeat(20)}</tr></table>`,
+    ].map((html): Output => ({ output_type: "display_data", data: { "text/html": html }, metadata: {} }));
+    const paper = await browser.newPage();
+    await paper.setContent(await renderHtml(notebookOf(codeCell("1", outputs))));
+    await paper.emulateMedia({ media: "print" });
+    await expect
+      .poll(async () => (await paper.locator("iframe").boundingBox())?.height)
+      .toBeGreaterThan(5_000);
+    const overflows = await paper
+      .locator(".html, table")
+      .evaluateAll((all) =>
+        all.map((box) => box.scrollHeight - box.clientHeight + box.scrollWidth - box.clientWidth),
+      );
+    expect(overflows).toEqual([0, 0, 0, 0]);
+  });
+
   it("makes no network requests, even if its outputs try to", async () => {
     const asked: string[] = [];
     const server = createServer((request, answer) => {

@@ -2,7 +2,8 @@ import { cp, mkdir, mkdtemp, readFile, readdir, rm, symlink, writeFile } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { readNotebook } from "../../../src/notebook/ipynb/index.ts";
+import { readNotebook, writeNotebook } from "../../../src/notebook/ipynb/index.ts";
+import { codeCell, notebookOf } from "../../notebook/ipynb/example.ts";
 import { paxoslab } from "./cli.ts";
 import { fails, imports, inKernel, outputsIn, printed } from "./in-kernel.ts";
 
@@ -55,6 +56,27 @@ describe("in paxoslab run, a cell's background task", () => {
 });
 
 describe("paxoslab run", () => {
+  it("continues with --allow-errors, and removes tagged cells only from the page", async () => {
+    const path = join(folder, "a.ipynb");
+    const failing = codeCell('throw new Error("no quorum")', [], ["remove-cell"]);
+    await writeNotebook(path, notebookOf(failing, codeCell('console.log("last")')));
+    const { code, stdout } = await paxoslab("run", path, "--allow-errors", "--in-place", "--html");
+    expect([code, stdout]).toEqual([0, expect.stringContaining("(1 failed)")]);
+    expect(await outputsIn(path)).toMatchObject([[{ output_type: "error" }], [printed("last\n")]]);
+    expect(await readFile(join(folder, "a.html"), "utf8")).not.toContain("no quorum");
+  });
+
+  it("writes only the page with --no-execute, and needs no kernel for it", async () => {
+    const path = join(folder, "a.ipynb");
+    const text = JSON.stringify(
+      notebookOf(codeCell("vote()", [{ output_type: "stream", name: "stdout", text: "3 votes" }])),
+    );
+    await writeFile(path, text);
+    const { code } = await paxoslab("run", path, "--no-execute", "--in-place", "--html", "--kernel=none");
+    expect([code, await readFile(path, "utf8")]).toEqual([0, text]);
+    expect(await readFile(join(folder, "a.html"), "utf8")).toContain("3 votes");
+  });
+
   it("exits with 3 for a missing file, a folder without notebooks or an unwritable --out", async () => {
     const missing = await paxoslab("run", join(folder, "a.ipynb"));
     expect(missing).toMatchObject({

@@ -133,7 +133,7 @@ export function framedHtml(html: string): string {
     `<!doctype html><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${framePolicy}">` +
     `<style>${style}</style><script>${reportHeight}</script>${html}`;
   return (
-    `<iframe class="framed" sandbox="allow-scripts" loading="lazy" title="Output drawn by the cell" ` +
+    `<iframe class="framed" sandbox="allow-scripts" title="Output drawn by the cell" ` +
     `srcdoc="${escapeHtml(page)}"></iframe>`
   );
 }
@@ -149,6 +149,6 @@ export function fitFrames(): void {
     const height = Number(data?.height);
     const frames = [...document.querySelectorAll<HTMLIFrameElement>("iframe.framed")];
     const frame = frames.find(({ contentWindow }) => contentWindow === source);
-    if (frame && height > 0) frame.style.height = `${Math.min(Math.ceil(height), 4_000)}px`;
+    if (frame && height > 0) frame.style.height = `${Math.min(Math.ceil(height), 100_000)}px`;
   });
 }

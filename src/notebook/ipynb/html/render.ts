@@ -5,6 +5,7 @@ import { tableIn, withControls } from "../../kernel/worker/display/table-control
 import {
   foldedTitle,
   isFolded,
+  tagsOf,
   type Cell,
   type CodeCell,
   type JsonObject,
@@ -43,7 +44,9 @@ export interface RenderOptions {
 export async function renderHtml(notebook: Notebook, options: RenderOptions = {}): Promise<string> {
   const markdown = createMarkdown((html) => sanitize(html).html);
   const headings: Heading[] = [];
-  const cells = notebook.cells.map((cell) => renderCell(cell, markdown, headings));
+  const cells = notebook.cells
+    .flatMap(withoutRemovedParts)
+    .map((cell) => renderCell(cell, markdown, headings));
   const body = await inlineImages(cells.join("\n"), options.folder);
   const title = headings[0]?.title ?? options.fallbackTitle ?? "Notebook";
   const hasFormulas = body.includes('class="katex');
@@ -73,6 +76,15 @@ ${hasFigures ? `<script>(${drawFigures.toString()})()</script>` : ""}
 </body>
 </html>
 `;
+}
+
+/** Applies the tags `remove-cell`, `remove-input` and `remove-output`, which are also written with an underscore. */
+function withoutRemovedParts(cell: Cell): readonly Cell[] {
+  const tags = new Set(tagsOf(cell).map((tag) => tag.replace("_", "-")));
+  if (tags.has("remove-cell")) return [];
+  if (cell.cell_type !== "code") return tags.has("remove-input") ? [] : [cell];
+  const source = tags.has("remove-input") ? "" : cell.source;
+  return [{ ...cell, source, outputs: tags.has("remove-output") ? [] : cell.outputs }];
 }
 
 /** The table of contents, which is empty if there are fewer than two sections. */

@@ -82,7 +82,7 @@ section.code [open] > summary { margin-bottom: .4rem; }
 .html, .figure, .picture { overflow-x: auto; }
 .html:not(:has(> .framed)), .picture, .prose :has(> :is(img, svg)) { max-height: 60rem; overflow: auto; }
 .prose > :is(img, svg) { max-height: 60rem; }
-.framed { display: block; width: 100%; height: 20rem; border: 0; color-scheme: light dark; }
+.framed { display: block; width: 100%; height: 20rem; max-height: 4000px; border: 0; color-scheme: light dark; }
 .unshown { color: var(--quiet); font-size: .9rem; }
 .hljs-keyword, .hljs-literal { color: var(--keyword); } .hljs-string, .hljs-regexp { color: var(--string); }
 .hljs-number { color: var(--number); } .hljs-comment { color: var(--comment); font-style: italic; }
@@ -100,7 +100,10 @@ ${["red", "green", "yellow", "blue", "magenta", "cyan"]
     --name: #0757ae; --type: #7a4d00; --blue: #0757ae; --green: #1d6b2f; --yellow: #7a5b00; --magenta: #8a2d7c; --cyan: #00636b; }
   body { font-size: 10.5pt; } .page { display: block; padding: 0; } nav, :is(h1, h2, h3, h4) > a[href^="#"]:last-child { display: none; }
   pre, .outputs pre { white-space: pre-wrap; }
-  pre, .outputs pre, .html, .picture, .prose :has(> :is(img, svg)) { overflow: visible; max-height: none; }
+  /* Paper cannot scroll, so whatever scrolls on a screen grows or wraps. */
+  main :is(pre, div, p, table), .prose :has(> :is(img, svg)) { overflow: visible !important; max-height: none !important; }
+  pre, th, td { overflow-wrap: anywhere; } th, td { padding-inline: .4em; white-space: normal !important; }
+  .framed { max-height: none; }
   h1, h2, h3, h4 { break-after: avoid; } .figure, .picture, tr { break-inside: avoid; }
 }
 `;

@@ -37,8 +37,8 @@ import { type RunFlags, planTargets, type Job, resolveNotebooks } from "./target
  */
 export async function runFiles(files: readonly string[], flags: RunFlags): Promise<number> {
   const jobs = await planTargets(await resolveNotebooks(files, flags), flags);
-  const kernel = await kernelNamed(flags.kernel);
-  if (flags.parameter && !/^(type|java)script$/i.test(kernel.language)) {
+  const kernel = flags.execute ? await kernelNamed(flags.kernel) : undefined;
+  if (kernel && flags.parameter && !/^(type|java)script$/i.test(kernel.language)) {
     const message = `--parameter sets variables in TypeScript and JavaScript; the kernel ${kernel.name} runs ${kernel.language}.`;
     throw badUsage(message);
   }
@@ -46,9 +46,13 @@ export async function runFiles(files: readonly string[], flags: RunFlags): Promi
   const results: NotebookResult[] = [];
   for (const job of jobs) {
     if (interrupt.aborted) break;
-    results.push(await runJob(job, { kernel, flags, interrupt }));
+    results.push(
+      await runJob(job, flags, async (notebook) =>
+        kernel ? runFile(job, notebook, { kernel, flags, interrupt }) : exportFile(job, notebook),
+      ),
+    );
   }
-  if (jobs.length > 1) printSummary(jobs, results);
+  if (jobs.length > 1) printSummary(jobs, results, flags);
   const firstFailure = results.find(({ exitCode }) => exitCode !== 0);
   if (firstFailure !== undefined) return firstFailure.exitCode;
   if (interrupt.aborted) return runExitCode.interrupted;
@@ -66,12 +70,16 @@ async function kernelNamed(name: string): Promise<KernelSpec> {
 }
 
 /** A failure of the notebook or its environment is returned as a result. Any other error is a bug, and is rethrown. */
-async function runJob(job: Job, context: RunContext): Promise<NotebookResult> {
+async function runJob(
+  job: Job,
+  flags: RunFlags,
+  handle: (notebook: Notebook) => Promise<NotebookResult>,
+): Promise<NotebookResult> {
   try {
     const notebook = await readNotebook(job.source, (repair) =>
       process.stderr.write(`paxoslab: ${repair}\n`),
     );
-    return await runFile(job, await inLanguage(notebook, job, context.flags), context);
+    return await handle(await inLanguage(notebook, job, flags));
   } catch (error) {
     const code = exitCodeOf(error);
     if (code === undefined) throw error;
@@ -107,9 +115,11 @@ function interruptOnSignal(): AbortSignal {
 }
 
 /** @param results in the order of `jobs`, but shorter if the run was interrupted. */
-function printSummary(jobs: readonly Job[], results: readonly NotebookResult[]): void {
+function printSummary(jobs: readonly Job[], results: readonly NotebookResult[], { execute }: RunFlags): void {
   const completed = results.filter(({ exitCode }) => exitCode === 0);
-  console.log(`\n${completed.length} of ${jobs.length} notebooks ran to the end.`);
+  console.log(
+    `\n${completed.length} of ${jobs.length} notebooks ${execute ? "ran to the end" : "were exported"}.`,
+  );
   for (const [index, { exitCode, summary }] of results.entries())
     if (exitCode !== 0) console.log(`  ${jobs[index]!.source}: ${summary}`);
 }
@@ -129,6 +139,13 @@ interface RunContext {
   readonly interrupt: AbortSignal;
 }
 
+async function exportFile(job: Job, notebook: Notebook): Promise<NotebookResult> {
+  await write(job, notebook);
+  const summary = `exported to ${job.page}`;
+  console.log(`${basename(job.source)}  ${summary}`);
+  return { exitCode: runExitCode.ok, summary };
+}
+
 /** Runs one notebook, writes the outputs even if a cell failed, and returns the result. */
 async function runFile(job: Job, notebook: Notebook, context: RunContext): Promise<NotebookResult> {
   const start = Date.now();
@@ -141,6 +158,7 @@ async function runFile(job: Job, notebook: Notebook, context: RunContext): Promi
     cwd: dirname(resolve(job.source)),
     signal: context.interrupt,
     onCell: (cell) => progress.show(cell),
+    allowErrors: context.flags.allowErrors === true,
     checkFacts: context.flags.facts === true,
     ...(timeout === undefined ? {} : { timeoutPerCell: timeout * 1_000 }),
   }).finally(() => progress.end());
@@ -153,12 +171,13 @@ async function runFile(job: Job, notebook: Notebook, context: RunContext): Promi
   return result;
 }
 
-function resultOf({ end, untrue }: RunResult, elapsed: number): NotebookResult {
+function resultOf({ end, untrue, failed }: RunResult, elapsed: number): NotebookResult {
   if (end.kind === "completed" && end.cells === 0 && untrue.length === 0)
     return { exitCode: runExitCode.ok, summary: "has no code cells, so nothing ran", isEmpty: true };
   if (end.kind === "completed") {
     const cells = formatCount(end.cells, "cell");
-    const summary = `${cells} ran in ${formatSeconds(elapsed)}`;
+    const failures = failed === 0 ? "" : ` (${failed} failed)`;
+    const summary = `${cells} ran in ${formatSeconds(elapsed)}${failures}`;
     if (untrue.length === 0) return { exitCode: runExitCode.ok, summary };
     const facts = formatCount(untrue.length, "fact in the prose does", "facts in the prose do");
     return { exitCode: runExitCode.untrue, summary: `${summary}, but ${facts} not match the outputs` };
@@ -190,8 +209,7 @@ function printResult(job: Job, end: RunEnd, result: NotebookResult): void {
 
 /** @throws NotebookFileError */
 async function write({ source, notebook: target, page }: Job, notebook: Notebook): Promise<void> {
-  if (target === undefined) return;
-  await writeNotebook(target, notebook);
+  if (target !== undefined) await writeNotebook(target, notebook);
   if (page === undefined) return;
   const fallbackTitle = basename(source, ".ipynb");
   await writeAtomically(

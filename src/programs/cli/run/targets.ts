@@ -13,6 +13,8 @@ export interface RunFlags {
   readonly kernel: string;
   readonly out?: string;
   readonly html?: true;
+  readonly execute: boolean;
+  readonly allowErrors?: true;
   readonly facts?: true;
   readonly inPlace?: true;
   /** In seconds. */
@@ -32,6 +34,7 @@ export interface Job {
 
 /** Plans the output paths before anything runs. @throws CliError if a source or another result would be overwritten. */
 export async function planTargets(files: readonly string[], flags: RunFlags): Promise<readonly Job[]> {
+  if (!flags.execute && !flags.html) throw badUsage("--no-execute writes only the HTML page. Add --html.");
   if (flags.html && flags.out === undefined && !flags.inPlace) {
     throw badUsage(
       "--html needs an output location. Add --out DIR, or --in-place to write beside the notebook.",
@@ -60,7 +63,11 @@ function jobFor(source: string, flags: RunFlags): Job {
   if (folder === undefined) return { source };
   const notebook = flags.inPlace ? source : join(folder, basename(source));
   if (!flags.html) return { source, notebook };
-  return { source, notebook, page: join(folder, `${basename(source, ".ipynb")}.html`) };
+  return {
+    source,
+    ...(flags.execute && { notebook }),
+    page: join(folder, `${basename(source, ".ipynb")}.html`),
+  };
 }
 
 async function rejectOverwriting(jobs: readonly Job[], { inPlace }: RunFlags): Promise<void> {

@@ -115,3 +115,15 @@ describe("renderHtml with images in Markdown cells", () => {
     expect(sources).toEqual([svg, "missing.svg", "https://example.org/c.svg", "100%.svg"]);
   });
 });
+
+it.each([
+  ["remove-cell", []],
+  ["remove_cell", []],
+  ["remove-input", ["theOutput"]],
+  ["remove-output", ["theProse", "theCode"]],
+])("renderHtml reduces cells tagged %s to %j", async (tag, expected) => {
+  const prose = { ...markdownCell("theProse"), metadata: { tags: [tag] } };
+  const code = codeCell("theCode", [shown({ "text/plain": "theOutput" })], [tag]);
+  const page = await renderHtml(notebookOf(prose, code));
+  expect(page.match(/the(?:Prose|Code|Output)/g) ?? []).toEqual(expected);
+});

@@ -1,3 +1,4 @@
+export { conflictProblem, findConflictMarker } from "./conflict-marker.ts";
 export { editDistance } from "./edit-distance.ts";
 export { formatCount, formatList, pluralise } from "./english.ts";
 export { escapeHtml, escapeMarkdown, escapeRegExp, escapeXml, shellArgument } from "./escape.ts";

@@ -2,6 +2,7 @@
  * The limits on the files that we read, as documented in docs/limits.md. This module does no I/O, because browser code
  * uses it too.
  */
+import { findConflictMarker } from "../../text/index.ts";
 
 export interface FileLimit {
   /** The kind of file as messages name it, such as "a notebook". */
@@ -82,7 +83,7 @@ export const maxJsonValues = 20_000_000;
 /** A notebook with more cells than this takes too long to open in a browser. */
 export const maxCellsInPage = 10_000;
 
-/** Thrown when a file exceeds one of its limits. */
+/** Thrown when a file exceeds one of its limits, or is otherwise rejected before it is parsed. */
 export class LimitError extends RangeError {
   override readonly name = "LimitError";
   /** The part of the message that follows "FILE cannot be read:". */
@@ -146,11 +147,13 @@ const [quote, backslash, comma, openList, closeList, openObject, closeObject] = 
 
 /**
  * Checks the nesting depth and the number of values of a JSON document without parsing it. Syntax errors are left to
- * the parser.
+ * the parser, except for Git's conflict markers, which valid JSON cannot contain.
  *
  * @throws LimitError
  */
 export function requireJsonLimits(path: string, text: string, { values = maxJsonValues }: FileLimit): void {
+  const conflict = findConflictMarker(text);
+  if (conflict) throw new LimitError(path, conflict.reason);
   let [depth, count] = [0, 1];
   for (let index = 0; index < text.length; index++) {
     const code = text.charCodeAt(index);

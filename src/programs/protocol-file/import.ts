@@ -18,7 +18,7 @@ import {
   type Protocol,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import { frameLocations } from "../../text/index.ts";
+import { frameLocations, findConflictMarker } from "../../text/index.ts";
 
 /** A user's file cannot be loaded or lacks something. The message is a sentence that says what. */
 export class FileError extends Error {
@@ -48,9 +48,18 @@ async function importOf(path: string, load: () => Promise<unknown>): Promise<Exp
     return (await Promise.race([load(), rejectAfterTimeout()])) as Exported;
   } catch (error) {
     if (error instanceof LimitError) throw new FileError(error.message, { cause: error });
+    if (error instanceof SyntaxError) rejectConflict(path, error);
     const why = error instanceof Error ? error.message : `it throws ${formatValue(error)}`;
     throw new FileError(`${path} cannot be loaded: ${lineOf(error)}${why}`, { cause: error });
   }
+}
+
+/** Looks for conflict markers in the file with the syntax error, which Node names only if it is TypeScript. */
+function rejectConflict(path: string, cause: SyntaxError): void {
+  const url = /^(file:.*):\d+\n/.exec(cause.stack ?? "")?.[1];
+  const file = url === undefined || url === urlOf(path) ? path : fileURLToPath(url);
+  const conflict = findConflictMarker(decodeText(readBytesSync(file, fileLimits.source)).text);
+  if (conflict) throw new FileError(`${file} cannot be loaded: ${conflict.reason}.`, { cause });
 }
 
 const formats: Readonly<Record<string, string>> = {

@@ -44,3 +44,11 @@ it("paxoslab run reports a script's error with its source file and line", async 
   await writeFile(join(folder, "fails.ts"), "const one: number = 1;\n\nthrow new Error(String(one));\n");
   expect(node(program, "run", "fails.ts").stderr).toMatch(/^Error: 1\s+at .*fails\.ts:3:7/m);
 });
+
+it.each([
+  ["history", "merged.edn"],
+  ["experiment", "merged.mjs"],
+])("paxoslab %s names the conflict markers in %s", async (command, name) => {
+  await writeFile(join(folder, name), "\n<<<<<<< HEAD\n1\n=======\n2\n>>>>>>> main\n");
+  expect(node(program, command, name).stderr).toMatch(/merged.* Git conflict markers .*line 2/);
+});

@@ -110,3 +110,8 @@ it("the grader's error messages use the submitted file's name", async () => {
     },
   });
 });
+
+it.each(["ballots.ts", "hw.ipynb"])("%s is flagged for review if it has conflict markers", async (name) => {
+  const { listed } = await graded({ [name]: `<<<<<<< HEAD\n${solution}\n=======\n>>>>>>> main\n` });
+  expect(listed).toEqual([expect.stringContaining(`${name} cannot be read: it has Git conflict markers`)]);
+});

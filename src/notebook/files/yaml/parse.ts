@@ -1,5 +1,6 @@
 import { isScalar, visit, type Document, type ParseOptions, type SchemaOptions } from "yaml";
 import { parseYamlDocument } from "./document.ts";
+import { findConflictMarker } from "../../../text/index.ts";
 
 /**
  * Parses handwritten YAML, or JSON.
@@ -16,6 +17,8 @@ export function parseYaml(text: string, options: ParseOptions & SchemaOptions = 
   const document = parseYamlDocument(plain, options);
   const [error] = document.errors;
   if (error !== undefined) {
+    const conflict = findConflictMarker(plain);
+    if (conflict) throw new RangeError(`It cannot be read: ${conflict.reason}.`);
     const line = error.linePos?.[0].line ?? 0;
     const quoted = needsQuotes.has(error.code) ? quoteValue(plain.split("\n")[line - 1] ?? "") : null;
     throw new RangeError(

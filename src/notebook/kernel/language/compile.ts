@@ -6,6 +6,7 @@ import type { MapJson } from "../worker/protocol.ts";
 import { CellSyntaxError } from "./position.ts";
 import { topLevelUses, walk } from "./walk.ts";
 import { parse, parseWithRanges, programOf, type Lang } from "./parse.ts";
+import { conflictProblem, findConflictMarker } from "../../../text/index.ts";
 
 /** Compiled JavaScript. */
 export interface Compiled {
@@ -33,6 +34,9 @@ export function compile(source: string, options: CompileOptions): Compiled {
     // oxc does not support the whole language (a namespace that exports a variable, for example), so try esbuild.
     const found = programOf(source, options.lang) ? compileWithEsbuild(source, options) : undefined;
     if (found) return found;
+    const conflict = findConflictMarker(source);
+    if (conflict)
+      throw new CellSyntaxError(`The code cannot run: ${conflictProblem}`, source, conflict.offset);
     throw new CellSyntaxError(error.message, source, error.labels[0]?.start ?? 0);
   }
   const maps = map ? [map] : [];

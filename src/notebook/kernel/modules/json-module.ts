@@ -1,7 +1,7 @@
 // Loaded lazily, when a cell imports JSON.
 import { parse, type ParseError } from "jsonc-parser";
 import { readModule } from "../../files/read-sync.ts";
-import { isRecord } from "../../../text/index.ts";
+import { isRecord, findConflictMarker } from "../../../text/index.ts";
 
 /**
  * Compiles a JSON file to an ES module that exports the value as its default and each property by name.
@@ -36,7 +36,7 @@ function parseJsonc(text: string, path: string): unknown {
     const errors: ParseError[] = [];
     const value: unknown = parse(text, errors, { allowTrailingComma: true });
     if (errors.length === 0) return value;
-    (error as Error).message = `${path}: ${(error as Error).message}`;
+    (error as Error).message = `${path}: ${findConflictMarker(text)?.reason ?? (error as Error).message}`;
     throw error;
   }
 }

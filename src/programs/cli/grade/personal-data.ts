@@ -7,7 +7,7 @@ import { fileLimits, readText } from "../../../notebook/files/index.ts";
 import { parseYamlDocument } from "../../../notebook/files/yaml/index.ts";
 import { inFile, type Fields } from "../../grader/course/fields.ts";
 import { pagesLinkedIn } from "../../grader/index.ts";
-import { isRecord } from "../../../text/index.ts";
+import { findConflictMarker, isRecord } from "../../../text/index.ts";
 import { orFileError } from "./course.ts";
 import { semesterPaths } from "./semester-folder.ts";
 import { actionsCoursePath } from "./templates.ts";
@@ -140,7 +140,10 @@ async function courseFileAt(path: string): Promise<CourseFile | null> {
   const text = await readText(path, fileLimits.course);
   const document = orFileError(() => inFile(path, () => parseYamlDocument(text, { schema: "failsafe" })));
   if (document.errors.length > 0)
-    throw Object.assign(new Error("it is not valid YAML; fix it first"), { path });
+    throw Object.assign(
+      new Error(`${findConflictMarker(text)?.reason ?? "it is not valid YAML"}; fix it first`),
+      { path },
+    );
   const fields: unknown = document.toJS({ maxAliasCount: -1 });
   return isRecord(fields) ? { path, text, document, fields } : null;
 }

@@ -33,7 +33,7 @@ import { FileError, importFile } from "../../protocol-file/import.ts";
 import { badUsage, cannotBeRead, cannotBeWritten, CliError } from "../errors.ts";
 import { historyExitCode } from "../exit-codes.ts";
 import { figureCell, reportPage } from "../report-page.ts";
-import { formatCount } from "../../../text/index.ts";
+import { formatCount, findConflictMarker } from "../../../text/index.ts";
 
 export interface HistoryFlags {
   /** A file that exports a custom specification. */
@@ -138,15 +138,20 @@ function limits(maxSeconds: number | undefined): LinearizabilityOptions {
 }
 
 async function load(file: string, own: AnySpecification | undefined): Promise<RecordedHistory> {
+  let text = "";
   try {
-    const text = await readDecompressed(file);
+    text = await readDecompressed(file);
     requireHeap(text);
     return readHistory(withUnixLineEnds(text), own);
   } catch (error) {
     if (error instanceof LimitError)
       throw new CliError(error.message, historyExitCode.file, { cause: error });
     if (!(error instanceof HistoryError)) throw cannotBeRead(file, error, historyExitCode.file);
-    throw new CliError(`${file}: ${error.message}`, historyExitCode.file, { cause: error });
+    throw new CliError(
+      `${file}: ${findConflictMarker(text)?.reason ?? error.message}`,
+      historyExitCode.file,
+      { cause: error },
+    );
   }
 }
 

@@ -1,6 +1,7 @@
 /** The judge sees every solution as `acceptor.ts`. This module relates its verdict to the file that the student handed in. */
 import { catalogued, type Verdict } from "../../../course/judge/index.ts";
 import type { Text } from "../intake/entry.ts";
+import { conflictProblem } from "../../../text/index.ts";
 
 /** Rewrites a verdict's messages to refer to the student's own file and, in a notebook, to the cell. */
 export function inOwnFile(verdict: Verdict, { file, notebook }: Text): Verdict {
@@ -69,11 +70,13 @@ export function doubtAboutJudge({ cases, points, of }: Verdict): string | null {
 }
 
 /**
- * Explains why a notebook needs manual review, if it may have lost points because of how it was read. Otherwise null.
+ * Explains why a file needs manual review: it has conflict markers, or is a notebook that may have lost points because of
+ * how it was read. Otherwise null.
  */
 export function doubtAbout(verdict: Verdict, { file, notebook }: Text): string | null {
-  if (notebook === undefined || verdict.points === verdict.of) return null;
   const { disqualified, cases, points, of } = verdict;
+  const hasConflict = disqualified?.sentence.includes(conflictProblem) === true;
+  if ((notebook === undefined && !hasConflict) || points === of) return null;
   const faults = cases.flatMap(({ outcome }) => (outcome.kind === "misbehaved" ? [outcome.fault] : []));
   const fault =
     disqualified?.kind === "does not load"
@@ -81,7 +84,7 @@ export function doubtAbout(verdict: Verdict, { file, notebook }: Text): string |
       : faults.find(({ sentence }) => sentence.includes("ReferenceError"));
   const reasons = [
     ...(fault === undefined ? [] : [fault.sentence]),
-    ...notebook.choices.slice(0, maxChoices),
+    ...(notebook?.choices.slice(0, maxChoices) ?? []),
   ];
   if (reasons.length === 0) return null;
   return `${reasons.join(" ")} That gives ${points} of ${of} points. If ${file?.path} deserves more, correct it and grade again.`;

@@ -10,6 +10,7 @@ import { maxNotebookBytes } from "./contents.ts";
 import { IntakeProblem, maxSourceBytes, textOf, type Entry, type Text } from "./entry.ts";
 import { isNotebook } from "./naming.ts";
 import { folderVersion, foldersOf, studentFileFilter } from "./pick.ts";
+import { findConflictMarker } from "../../../text/index.ts";
 
 /** The tag of a cell that holds a solution. */
 export const tagOf = (slug: string): string => `exercise:${slug}`;
@@ -137,7 +138,14 @@ function parseNotebook(
   name: string,
 ): { readonly code: readonly CodeCell[]; readonly isLesson: boolean } {
   const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), v.transform(inCurrentFormat), schema), text);
-  if (!parsed.success) throw new IntakeProblem(`${name} is not a notebook that Jupyter could open.`);
+  if (!parsed.success) {
+    const conflict = findConflictMarker(text);
+    throw new IntakeProblem(
+      conflict
+        ? `${name} cannot be read: ${conflict.reason}.`
+        : `${name} is not a notebook that Jupyter could open.`,
+    );
+  }
   const {
     cells,
     metadata: { paxoslab },

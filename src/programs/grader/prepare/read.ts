@@ -14,6 +14,7 @@ import { escapeAnalysis } from "./closures.ts";
 import { unwrapPasted, findTypographicMark } from "./source-text.ts";
 import { scriptOf } from "./script.ts";
 import type * as Ast from "oxc-parser";
+import { findConflictMarker } from "../../../text/index.ts";
 
 /** What an exercise expects of a submission's source. */
 export type SourceRules = Pick<AnyPort, "file" | "exports" | "provides" | "solvedBy">;
@@ -64,6 +65,8 @@ function compile(
     return fault(`${file} has ${text.length} characters, but the limit is ${defaultLimits.text}.`);
   }
   const unreadable = (problem: string, line: number): Prepared => {
+    const conflict = findConflictMarker(text);
+    if (conflict) return fault(`${file} cannot be read: ${conflict.reason}.`);
     const cause = findTypographicMark(text) ?? { problem: shortenMessage(problem), line };
     return fault(`${file} cannot be read: ${cause.problem} (line ${cause.line}).`);
   };

@@ -104,6 +104,13 @@ it.each([
   expect(answerOf(text)).toBe(`mine.ts cannot be read: ${sentence}`);
 });
 
+it("prepareSubmission reports conflict markers only if the program does not parse", () => {
+  expect(answerOf("\n<<<<<<< HEAD\nexport const answer = () => 5;")).toMatch(
+    /^mine.ts .* Git conflict markers .*line 2/,
+  );
+  expect(answerOf("/*\n<<<<<<< HEAD\n*/ export const answer = () => 5;")).toBe(5);
+});
+
 it("a prepared submission stops at the step limit in loops and recursion, even inside try/catch", () => {
   const tooLong =
     "answer never ends, or takes far too long: no answer within 10 million loop iterations and calls. Is there an endless loop?";

@@ -85,9 +85,9 @@ export function addTableControls(container: Element, data: TableData, sorting = 
     status.textContent = (page.length === 0 ? "No matching rows" : `${low}–${high} of ${all}`) + cut;
   };
   const filter = (): void => {
-    const words = search.value.toLowerCase().split(/\s+/).filter(Boolean);
+    const words = search.value.normalize("NFKC").toLowerCase().split(/\s+/).filter(Boolean);
     found = order.filter((index) =>
-      words.every((word) => rows[index]!.join("\n").toLowerCase().includes(word)),
+      words.every((word) => rows[index]!.join("\n").normalize("NFKC").toLowerCase().includes(word)),
     );
     show(0);
   };

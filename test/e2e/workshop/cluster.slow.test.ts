@@ -241,7 +241,9 @@ describe("three workshop games with thirty browser pages and a server crash", ne
     }));
     const text = `${scene.text} 2 of those promises hid a vote, which breaks the promise rule.`;
     const view = { ...update.view, scene: 0, result: { ...result, scenes: [{ ...scene, groups, text }] } };
-    await projector.route("**/board?seen=", async (route) => route.fulfill({ json: { ...update, view } }));
+    await projector.route("**/board?seen=", async (route) =>
+      route.fulfill({ response: await route.fetch(), json: { ...update, view } }),
+    );
     await projector.reload();
     await projector.getByText(groups.at(-1)!.label).waitFor();
     await checkLayout(`${answers}-answers`);

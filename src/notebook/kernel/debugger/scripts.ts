@@ -26,15 +26,17 @@ export interface Script {
   readonly map: SourceMapChain;
 }
 
-/** The folders of the kernel's own code: the `notebook` layer and the bundled libraries. */
-const ownFolders = ["../../", "../../../libraries/"].map((folder) => new URL(folder, import.meta.url).href);
+/** The URL prefixes of the kernel's own code: the layers `notebook` and `text`, their chunks and the bundled libraries. */
+const ownCode = ["notebook/", "text/", "chunks/text.", "chunks/rolldown-runtime.", "libraries/"].map(
+  (path) => new URL(`../../../${path}`, import.meta.url).href,
+);
 
 /**
  * V8's blackbox patterns, for the scripts that stepping skips: Node, the kernel, unnamed code and, with `isJustMyCode`,
  * packages.
  */
 export function skippedScripts(isJustMyCode: boolean): string[] {
-  const own = ownFolders.map((folder) => `^${escapeRegExp(folder)}`);
+  const own = ownCode.map((prefix) => `^${escapeRegExp(prefix)}`);
   return ["^node:", "^$", ...own, ...(isJustMyCode ? ["/node_modules/"] : [])];
 }
 
@@ -67,7 +69,7 @@ export class Scripts {
   add({ scriptId: id, url, sourceMapURL }: Protocol.Debugger.ScriptParsedEvent): Script | undefined {
     this.#idByUrl.set(url, id);
     const cell = this.#runs.get(url)?.cell;
-    const isUserFile = url.startsWith("file:") && !ownFolders.some((folder) => url.startsWith(folder));
+    const isUserFile = url.startsWith("file:") && !ownCode.some((prefix) => url.startsWith(prefix));
     if (!cell && !isUserFile) return undefined;
     const path = cell ? pathOfCell(cell.source) : fileURLToPath(url);
     const source = { name: cell?.label ?? basename(path), path };

@@ -38,6 +38,7 @@ export {
 } from "./read.ts";
 export { runNotebook, type CellProgress, type RunEnd, type RunOptions, type RunResult } from "./run.ts";
 export { serializeNotebook } from "./serialize.ts";
+export { reportHeight } from "./html/figures.ts";
 export { pagePolicy, framePolicy } from "./html/policy.ts";
 export { sanitize } from "./html/sanitize.ts";
 export { createMarkdown, highlightCode, type MarkdownRenderer, titlesIn, slugger } from "./markdown.ts";

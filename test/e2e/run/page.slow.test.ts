@@ -17,6 +17,12 @@ let browser: Browser;
 let page: Page;
 const problems: string[] = [];
 
+const shown = (html: string): Output => ({
+  output_type: "display_data",
+  data: { "text/html": html },
+  metadata: {},
+});
+
 const figure = { data: [{ type: "bar", x: ["prepare", "accept"], y: [227, 114] }], layout: { width: 400 } };
 const notebook = notebookOf(
   markdownCell("# Messages\n\nA quorum is $\\lfloor n/2 \\rfloor + 1$.\n\n## Counted\n\n## Drawn"),
@@ -26,11 +32,7 @@ const notebook = notebookOf(
       data: { "application/vnd.plotly.v1+json": figure, "text/plain": "Bars" },
       metadata: {},
     },
-    {
-      output_type: "display_data",
-      data: { "text/html": '<p id="own"></p><script>document.querySelector("#own").append("ran")</script>' },
-      metadata: {},
-    },
+    shown('<p id="own"></p><script>document.querySelector("#own").append("ran")</script>'),
   ]),
 );
 
@@ -94,7 +96,7 @@ describe("a notebook exported as HTML, in an offline browser", needs(whyNoBrowse
       rows,
       `<style></style>${rows}`,
       `<table><tr>${"<td>commitIndex</td>".repeat(20)}</tr></table>`,
-    ].map((html): Output => ({ output_type: "display_data", data: { "text/html": html }, metadata: {} }));
+    ].map(shown);
     const paper = await browser.newPage();
     await paper.setContent(await renderHtml(notebookOf(codeCell("1", outputs))));
     await paper.emulateMedia({ media: "print" });
@@ -109,6 +111,19 @@ describe("a notebook exported as HTML, in an offline browser", needs(whyNoBrowse
     expect(overflows).toEqual([0, 0, 0, 0]);
   });
 
+  it("fits a frame that grows while it is out of sight", async () => {
+    const far = ["<p>row</p>".repeat(50), "<style></style><p>row</p>"].map(shown);
+    const visit = await browser.newPage({ viewport: { width: 800, height: 300 } });
+    await visit.setContent(await renderHtml(notebookOf(codeCell("1", far))));
+    const frame = visit.locator("iframe");
+    await expect.poll(async () => (await frame.boundingBox())?.height).toBeLessThan(100);
+    await frame
+      .contentFrame()
+      .locator("body")
+      .evaluate(({ style }) => (style.height = "900px"));
+    await expect.poll(async () => (await frame.boundingBox())?.height).toBe(900);
+  });
+
   it("makes no network requests, even if its outputs try to", async () => {
     const asked: string[] = [];
     const server = createServer((request, answer) => {
@@ -117,11 +132,6 @@ describe("a notebook exported as HTML, in an offline browser", needs(whyNoBrowse
     }).listen(0, "127.0.0.1");
     await once(server, "listening");
     const there = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const shown = (html: string): Output => ({
-      output_type: "display_data",
-      data: { "text/html": html },
-      metadata: {},
-    });
     const hostile = notebookOf(
       markdownCell(`![a](${there}/markdown) <img src="${there}/html">`),
       codeCell("1", [

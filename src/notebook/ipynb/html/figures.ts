@@ -120,11 +120,19 @@ export async function plotlyScript(): Promise<string> {
 const style =
   ":root{color-scheme:light dark}body{margin:0;display:flow-root;font:16px/1.5 system-ui,sans-serif}";
 
-/** A script that posts the iframe's height to the parent page. */
-const reportHeight = `(() => {
-  const report = () => parent.postMessage({ height: document.documentElement.offsetHeight }, "*");
+/**
+ * A script that posts a frame's height to the parent page whenever it changes. It polls as well, because browsers deliver
+ * no observations to a frame that is out of sight, which may get its width only after it has loaded.
+ */
+export const reportHeight = `(() => {
+  let reported;
+  const report = () => {
+    const height = document.documentElement.offsetHeight;
+    if (height !== reported) parent.postMessage({ height: (reported = height) }, "*");
+  };
   new ResizeObserver(report).observe(document.documentElement);
-  addEventListener("load", report);
+  setInterval(report, 300);
+  report();
 })()`;
 
 /** Wraps HTML in a sandboxed iframe, so that its scripts and styles cannot affect the rest of the page. */

@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { extname, join, relative, sep } from "node:path";
 import type { FastifyInstance } from "fastify";
 import { notFoundMessage } from "../../../notebook/files/index.ts";
-import { framePolicy } from "../../../notebook/ipynb/index.ts";
+import { framePolicy, reportHeight } from "../../../notebook/ipynb/index.ts";
 import { packageRoot } from "../../study/package-root.ts";
 import { licenceFiles } from "../host/licence-files.ts";
 import { HttpError, LabStartError } from "./http.ts";
@@ -102,12 +102,7 @@ addEventListener("message", (event) => {
   document.open();
   document.write('<meta charset="utf-8"><style>${frameStyle(font)}</style>' + event.data.html);
   document.close();
-  const report = () => parent.postMessage({ height: document.documentElement.offsetHeight }, "*");
-  new ResizeObserver(report).observe(document.documentElement);
-  // A frame that is out of sight is not observed until it is scrolled to.
-  report();
-  addEventListener("load", report);
-  setTimeout(report, 300);
+  ${reportHeight};
 });
 parent.postMessage({ ready: true }, "*");
 </script>

@@ -28,6 +28,8 @@ export function modelReferee(model: Model<ProtocolTypes>): ModelReferee {
     ...(network?.kind !== "fifo" && time?.delay?.max === undefined && { loss: Infinity }),
     ...(network?.kind === "set" && { duplication: Infinity }),
   };
+  /** The FIFO links on which a delivery has been refused. That message is still in flight, so no later one may pass it. */
+  const blocked = new Set<string>();
   const referee: ModelReferee = {
     allowance: {
       requestsLeft: requests,
@@ -37,7 +39,12 @@ export function modelReferee(model: Model<ProtocolTypes>): ModelReferee {
     admits(node, input, transition) {
       if (input.kind === "timer" && model.timers === "off") return false;
       const index = input.kind === "request" ? indexOf({ node, request: input.request }) : null;
-      if (index === -1 || !isWithin(model, node, transition)) return false;
+      const link = input.kind === "message" && network?.kind === "fifo" ? `${input.from} ${node}` : null;
+      if (index === -1 || (link !== null && blocked.has(link))) return false;
+      if (!isWithin(model, node, transition)) {
+        if (link !== null) blocked.add(link);
+        return false;
+      }
       const { requestsLeft, awaited } = referee.allowance;
       if (index !== null) {
         const waits = awaited && { awaited: [...awaited, node].sort((a, b) => a - b) };

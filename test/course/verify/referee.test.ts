@@ -81,3 +81,11 @@ test.each<readonly [string, Partial<Model<Desk>>, Property<Desk>]>([
   expect(swarm(storms).failure).not.toBeNull();
   expect(swarm({ ...storms, referee: () => refereeOf(bounded) }).failure).toBeNull();
 });
+
+test("a message that `within` refuses blocks its FIFO link, but no other", () => {
+  const within = { name: "small counts", state: (count: number) => count < 2 };
+  const { admits } = refereeOf({ ...model, network: { kind: "fifo" }, within });
+  const deliver = (from: number, state: number) =>
+    admits(1, { kind: "message", from, message: "more" }, { state, effects: [] });
+  expect([deliver(0, 1), deliver(0, 2), deliver(0, 1), deliver(1, 1)]).toEqual([true, false, false, true]);
+});

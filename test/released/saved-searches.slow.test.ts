@@ -3,11 +3,14 @@ import { deserialize } from "node:v8";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { explorer, type SavedSearch } from "../../src/engine/check/index.ts";
+import { tokens } from "../engine/check/tokens.ts";
 import { oneScreen } from "../mutants/plain/one-screen.ts";
 
-const searches = deserialize(
-  gunzipSync(readFileSync(new URL("stored/paxos.searches.gz", import.meta.url))),
-) as SavedSearch[];
+const searchesIn = (name: string) =>
+  deserialize(
+    gunzipSync(readFileSync(new URL(`stored/${name}.searches.gz`, import.meta.url))),
+  ) as SavedSearch[];
+const searches = searchesIn("paxos");
 const ballotsBelow = (limit: number, name: string) => ({
   within: { name, state: ({ lastTried }: { lastTried: number }) => lastTried < limit },
 });
@@ -24,3 +27,14 @@ test.each([
     expect(search.report()).toMatchObject({ ended: "exhausted", states });
   },
 );
+
+test("a search that 28cd3314 saved without crashes during first starts says so, and starts again", () => {
+  const [saved] = searchesIn("tokens");
+  const search = explorer(tokens(1), {}, saved);
+  while (search.advance(100));
+  expect(search.report()).toMatchObject({
+    ended: "violation",
+    warning: expect.stringContaining("did not cover crashes during a node's first start"),
+  });
+  expect(() => explorer(tokens(2), {}, saved)).toThrow("of the model has changed");
+});

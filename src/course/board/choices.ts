@@ -46,7 +46,9 @@ export function choicesIn<V extends ProtocolTypes>(run: BoardRun<V>): Choices<V>
   const steps = (broken === null ? successors(model, state) : [])
     .filter(({ outcome }) => isWithin(model, outcome.state))
     .map((step) => ({ ...step, before: state }));
-  const plain = steps.filter(({ action }) => !["at", "outcome", "crashAfter"].some((key) => key in action));
+  const plain = steps.filter(
+    ({ action }) => !["at", "outcome", "crashAfter", "startEffects"].some((key) => key in action),
+  );
   const atNodes = plain.flatMap((step) => (hasNoEffect(step) ? [] : (nodeMoveOf(run, step.action) ?? [])));
   const deliveries = plain.filter(
     (step): step is Delivery<V> =>

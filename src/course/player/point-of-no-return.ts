@@ -119,7 +119,7 @@ function statesAfter<V extends ProtocolTypes>(
 
 /** Whether the action is enabled in this state, ignoring time. */
 export function isPossible<V extends ProtocolTypes>(
-  { nodes, inFlight }: SystemState<V>,
+  { nodes, inFlight, startCrashes }: SystemState<V>,
   action: ScriptAction<V>,
 ): boolean {
   switch (action.kind) {
@@ -132,8 +132,9 @@ export function isPossible<V extends ProtocolTypes>(
     case "timer":
       return nodes[action.node]!.timers.includes(action.timer);
     case "request":
-    case "crash":
       return nodes[action.node]!.isUp;
+    case "crash":
+      return nodes[action.node]!.isUp && (action.startEffects === undefined || startCrashes !== undefined);
     case "restart":
       return !nodes[action.node]!.isUp;
   }

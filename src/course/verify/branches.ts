@@ -15,6 +15,7 @@ import {
   Confirmer,
   guardedModel,
   muted,
+  startCrashesAfter,
   unlessInterrupted,
   whileWatched,
   type Violation,
@@ -95,7 +96,10 @@ export class Branches<V extends ProtocolTypes> {
     // The name of an operation picks one of a node's remaining requests.
     const operations =
       model.requestOrder === undefined || model.requestOrder === "any" ? nodes(6).map(String) : ["0"];
-    const empty: Schedule = { version: 1, servers, clients: 0, snapshotEvery: 1, seed, rounds: [] };
+    // All branches of a batch share their start, so every fourth batch begins with a crash during a first start.
+    const crashes = seed % 4 === 3 ? whileWatched(() => muted(() => startCrashesAfter(guarded, []))) : [];
+    const start = crashes.length > 0 && { startCrashes: [crashes[(seed >>> 2) % crashes.length]!] };
+    const empty: Schedule = { version: 1, servers, clients: 0, snapshotEvery: 1, seed, ...start, rounds: [] };
     this.#search = new BranchingSearch(this.#system, empty, {
       ...profile,
       workloads: [operations],

@@ -1,11 +1,12 @@
 // Describes the coverage of a verification: the model's bounds, the search's progress, and what random runs do and do
 // not show.
-import { type Model, type Waiting, type WalkEffort, namesOf } from "../../engine/check/index.ts";
+import { type Model, type Report, type Waiting, type WalkEffort, namesOf } from "../../engine/check/index.ts";
 import {
   type ProtocolTypes,
   formatDuration,
   type Time,
   constraintOf,
+  mayCrash,
   type TimeBounds,
 } from "../../protocols/core/index.ts";
 import { formatCount } from "../../text/index.ts";
@@ -127,15 +128,11 @@ export const weakEvidenceNotes = ({ properties, unseen, gaps, steps, silent = []
 ];
 
 /** Describes the bounds of a model as a list of phrases. A verdict applies only within them. */
-export function describeBounds<V extends ProtocolTypes>(model: Model<V>, until?: Time): readonly string[] {
-  const {
-    requests = [],
-    network = { kind: "unordered" },
-    timers = "any moment",
-    crashes,
-    within,
-    symmetry,
-  } = model;
+export function describeBounds<V extends ProtocolTypes>(
+  model: Model<V>,
+  { until, readsMessages }: Pick<Report<V>, "until" | "readsMessages"> = {},
+): readonly string[] {
+  const { requests = [], timers = "any moment", crashes, within, symmetry } = model;
   const isFair = (model.eventually?.length ?? 0) > 0;
   const exchanged = symmetry?.nodes.map((node) => namesOf(model)[node]) ?? [];
   return [
@@ -146,10 +143,11 @@ export function describeBounds<V extends ProtocolTypes>(model: Model<V>, until?:
     ...(requests.length === 0
       ? []
       : [`${formatCount(requests.length, "request")}, each at any moment${isFair ? "" : " or never"}`]),
-    ...networkBounds(network),
+    ...networkBounds(model, readsMessages === true),
     model.time === undefined || timers === "off" ? timerBounds[timers] : "timers fire when they are due",
     ...(model.time === undefined ? [] : timeBounds(model.time, until)),
     ...crashBounds(crashes, namesOf(model)),
+    ...(couldMissRequest(model) ? ["no request is lost in a crash"] : []),
     ...((model.stepInvariants?.length ?? 0) > 0 && (crashes?.most ?? 0) > 0
       ? ["step invariants do not compare the state before a crash with the state after it"]
       : []),
@@ -198,14 +196,35 @@ function fairnessOf<V extends ProtocolTypes>(model: Model<V>): readonly string[]
   ];
 }
 
-function networkBounds(network: NonNullable<Model<ProtocolTypes>["network"]>): readonly string[] {
-  if (network.kind === "set") return ["messages may arrive in any order, any number of times, or never"];
+/** A late message stands in for a lost one, unless it blocks something, has to arrive, or is seen by a predicate. */
+function networkBounds<V extends ProtocolTypes>(model: Model<V>, readsMessages: boolean): readonly string[] {
+  const { network = { kind: "unordered" }, timers, time, eventually = [] } = model;
+  const holdsTimeBack = timers === "when quiet" || time?.delay?.max !== undefined;
+  if (network.kind === "set") {
+    return holdsTimeBack
+      ? ["messages may arrive in any order and any number of times", "no message is lost"]
+      : ["messages may arrive in any order, any number of times, or never"];
+  }
   const { kind, loss = 0, duplication = 0 } = network;
+  const lossMatters = holdsTimeBack || kind === "fifo" || eventually.length > 0 || readsMessages;
   return [
     kind === "fifo" ? "each link delivers messages in order" : "messages may be reordered",
-    ...(loss === 0 ? [] : [`${atMost(loss)} lost`]),
+    ...(loss > 0 ? [`${atMost(loss)} lost`] : lossMatters ? ["no message is lost"] : []),
     duplication === 0 ? "no message arrives twice" : `${atMost(duplication)} delivered twice`,
   ];
+}
+
+/**
+ * A crash before the first effect of a step counts as one before the step, which leaves a request still to be made. That covers
+ * its loss, unless a later request or a liveness property waits for it.
+ */
+function couldMissRequest<V extends ProtocolTypes>(model: Model<V>): boolean {
+  const { requests = [], requestOrder = "any", crashes, eventually = [] } = model;
+  const atRisk = requests
+    .map(({ node }) => node)
+    .filter((node) => (crashes?.most ?? 0) > 0 && mayCrash(model, node));
+  if (eventually.length > 0) return atRisk.length > 0;
+  return requestOrder !== "any" && new Set(atRisk).size < atRisk.length;
 }
 
 function crashBounds(crashes: Model<ProtocolTypes>["crashes"], names: readonly string[]): readonly string[] {

@@ -13,6 +13,7 @@ import {
 } from "../../engine/check/index.ts";
 import {
   formatData,
+  isStartCrash,
   type Name,
   type NodeId,
   type Phrasebook,
@@ -129,7 +130,7 @@ function narrateRun<V extends ProtocolTypes>(
     const after = apply(model, before.state, action);
     const step = steps.length + 1;
     seen.push(...after.seen.map(({ node, event }) => ({ step, node, event })));
-    obligations = obligationsIn(model, after.state, obligations);
+    obligations = obligationsIn(model, after.state, isStartCrash(action) ? [] : obligations);
     const truths = propertyStatuses(model, after.state, obligations, seen, name);
     const learned = properties.flatMap(({ history }, nth) => {
       const hasChanged = after.state.memories[nth] !== before.state.memories[nth];

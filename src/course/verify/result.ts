@@ -21,7 +21,7 @@ export interface VerificationResult<V extends ProtocolTypes> {
   readonly report: Report<V>;
   readonly seconds: number;
   readonly statesPerSecond: number;
-  /** The `sometimes` properties without a witness. If there are any, the other properties may hold vacuously. */
+  /** The `sometimes` properties without a witness, unless a limit ended the search. If there are any, the other properties may hold vacuously. */
   readonly vacuous: readonly string[];
   /** The parts of the model that no run exercised, such as a request that was never submitted. */
   readonly gaps: readonly string[];
@@ -228,11 +228,11 @@ const stopReasons = {
 export function witnessLines<V extends ProtocolTypes>(verdict: VerificationResult<V>): readonly string[] {
   const { report, vacuous, gaps, outcome } = verdict;
   const seen = report.sometimes.filter(({ witness }) => witness !== null).map(({ name }) => name);
+  const unseen = report.sometimes.filter(({ witness }) => witness === null).map(({ name }) => name);
+  const lack = vacuous.length === 0 ? "Not reached so far" : "VACUOUS: expected but never reached";
   return [
     ...(seen.length === 0 ? [] : [`Reached at least once: ${seen.join("; ")}.`]),
-    ...(vacuous.length === 0 || "property" in outcome
-      ? []
-      : [`VACUOUS: expected but never reached: ${vacuous.join("; ")}.`]),
+    ...(unseen.length === 0 || "property" in outcome ? [] : [`${lack}: ${unseen.join("; ")}.`]),
     ...gaps.map((gap) => `VACUOUS: ${gap}`),
   ];
 }

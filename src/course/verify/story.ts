@@ -1,6 +1,7 @@
 import { namesOf, type Model, type Outcome, muted } from "../../engine/check/index.ts";
 import {
   formatData,
+  isStartCrash,
   type Phrasebook,
   type ScriptAction,
   type ProtocolTypes,
@@ -47,6 +48,7 @@ function leadingEvents<V extends ProtocolTypes>(action: ScriptAction<V>): readon
   switch (action.kind) {
     case "crash":
     case "restart":
+      if (isStartCrash(action)) return [];
       return [{ ...now, kind: "crash", node: action.node }];
     case "drop": {
       const { from: node, to, message } = action;
@@ -61,6 +63,7 @@ function leadingEvents<V extends ProtocolTypes>(action: ScriptAction<V>): readon
 }
 
 function trailingEvents<V extends ProtocolTypes>(action: ScriptAction<V>): readonly TraceEvent<V>[] {
+  if (isStartCrash(action)) return [{ ...now, kind: "crash", node: action.node }];
   if (!("crashAfter" in action) || action.crashAfter === undefined) return [];
   const node = action.kind === "deliver" || action.kind === "duplicate" ? action.to : action.node;
   return [{ ...now, kind: "crash", node }];

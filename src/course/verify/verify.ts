@@ -214,11 +214,11 @@ export function verificationResult<V extends ProtocolTypes>(
     outcome: outcomeInTime(report, counterexample),
     protocol: model.protocol.name,
     properties: propertiesOf(model),
-    bounds: describeBounds(report.search === "reduced" ? asymmetric : model, report.until),
+    bounds: describeBounds(report.search === "reduced" ? asymmetric : model, report),
     report,
     seconds,
     statesPerSecond: Math.round((report.states - before) / Math.max(seconds, 1e-6)),
-    vacuous: vacuous(report),
+    vacuous: isCutShort(report) ? [] : vacuous(report),
     gaps: report.gaps,
     counterexample,
   };
@@ -227,6 +227,10 @@ export function verificationResult<V extends ProtocolTypes>(
     "text/plain": resultText(found),
   }));
 }
+
+/** Whether a search has reached a limit, so that what it has not found may still be reachable. */
+const isCutShort = <V extends ProtocolTypes>({ ended }: Report<V>): boolean =>
+  !["exhausted", "violation", "runs cut off", "walks ended"].includes(ended);
 
 function outcomeInTime<V extends ProtocolTypes>(
   report: Report<V>,

@@ -8,6 +8,7 @@ import {
   defaultMemory,
   interruptWhen,
   whileWatched,
+  withWitnesses,
 } from "../../engine/check/index.ts";
 import type { Phrasebook, Script, ProtocolTypes } from "../../protocols/core/index.ts";
 import { Branches, canBranch } from "./branches.ts";
@@ -248,9 +249,10 @@ export class ConcurrentWalks<V extends ProtocolTypes> {
   /** Merges the results of the finished walks into the search's report, unless the search has a verdict of its own. */
   async addTo(report: Report<V>): Promise<Report<V>> {
     if (this.#batches === null || report.ended === "exhausted" || report.violation !== null) return report;
-    const { walks, violation } = reportOfWalks(await this.#batches);
+    const { walks, violation, sometimes } = reportOfWalks(await this.#batches);
     if (violation !== null) return { ...report, walks, ended: "violation", violation, growth: null };
-    return walks.walks === 0 ? report : { ...report, walks };
+    if (walks.walks === 0) return report;
+    return { ...report, walks, sometimes: withWitnesses(report.sometimes, sometimes) };
   }
 }
 
@@ -272,7 +274,10 @@ export function reportOfWalks<V extends ProtocolTypes>(
     outside: 0,
     deadMessages: "kept",
     violation,
-    sometimes: (first?.sometimes ?? []).map(({ name }) => ({ name, witness: witnessOf(name) })),
+    sometimes: (batches.find(({ sometimes }) => sometimes.length > 0)?.sometimes ?? []).map(({ name }) => ({
+      name,
+      witness: witnessOf(name),
+    })),
     gaps: (first?.gaps ?? []).filter((gap) => others.every(({ gaps }) => gaps.includes(gap))),
     readsClock: batches.some(({ readsClock }) => readsClock),
     growth: null,

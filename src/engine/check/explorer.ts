@@ -6,7 +6,13 @@ import { mayDelayListeners } from "./engine/listener-check.ts";
 import { checkPremises, unsoundReductions, without } from "./engine/premises.ts";
 import { ProtocolSpace } from "./engine/protocol-space.ts";
 import { QuotientSpace } from "./engine/quotient-space.ts";
-import { recheckStates, ChangedModelError, restore, toSavedSearch } from "./engine/saved-search.ts";
+import {
+  recheckStates,
+  ChangedModelError,
+  requireSameData,
+  restore,
+  toSavedSearch,
+} from "./engine/saved-search.ts";
 import type { Analysis, Reduction, SavedSearch } from "./engine/saved-format.ts";
 import { Search, type SearchHooks } from "./engine/search.ts";
 import { findExplosionSources } from "./engine/explosion-sources.ts";
@@ -69,6 +75,9 @@ const analysisPeriod = 2 ** 15;
 /** How far it may then go. A pair costs as much as a hundred states, and the longer an analysis runs, the less likely it is to end. */
 const pairsAfter = (generated: number): number => Math.floor(20 * Math.sqrt(generated));
 
+const discardedSearch =
+  "The saved search did not cover crashes during a node's first start, so its verdict would have been incomplete. The search started again.";
+
 /** One attempt at the search, with a particular set of reductions. */
 interface SearchAttempt<V extends ProtocolTypes> {
   readonly model: GuardedModel<V>;
@@ -106,6 +115,7 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
   #growth: string | null = null;
   #nextCheckAt = firstCheckAt;
   #sources: readonly StateSource[] | undefined;
+  #hasDiscardedSaved = false;
   #unmet: { readonly property: string; readonly state: number } | null = null;
 
   /** @throws ChangedModelError if the saved search belongs to a different model. */
@@ -145,10 +155,15 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
     };
     const search = new Search<ScriptAction<V>>(searched, this.#limits, hooks, core);
     if (saved !== undefined && space instanceof ProtocolSpace) {
+      requireSameData(model, saved);
+      // The initial state is among the saved ones.
+      this.#watched(() => searched.begin(successorSink(() => undefined)));
+      if (space.startLevels > 0 && !saved.tables.budgets.some(({ startCrashes }) => startCrashes)) {
+        this.#hasDiscardedSaved = true;
+        return this.#begin(isExact);
+      }
       this.#watched(() => {
-        // The initial state is among the saved ones.
-        searched.begin(successorSink(() => undefined));
-        restore(model, space.tables, saved);
+        restore(space.tables, saved);
         recheckStates(model, space, saved, witnesses, check);
       });
       search.resume(saved.states);
@@ -330,7 +345,7 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
     const { space, search, witnesses } = this.#attempt;
     const { waiting, ended, omissionProbability } = search;
     const sources = this.#sourcesOfStates();
-    const warning = limitWarning(this.#limits);
+    const warning = this.#hasDiscardedSaved ? discardedSearch : limitWarning(this.#limits);
     return {
       states: search.states,
       generated: search.generated,

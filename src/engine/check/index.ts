@@ -33,12 +33,20 @@ export {
   type Loop,
   type Sighting,
   vacuous,
+  withWitnesses,
 } from "./report.ts";
 export { typicalRuns, type StepCount, type TypicalRuns } from "./walk/typical-runs.ts";
 export { Confirmer } from "./walk/confirm.ts";
 export { Walks, type WalkReport } from "./walk/walks.ts";
 export { startProblem } from "./reference/start.ts";
-export { apply, arriving, initialOutcome, type Outcome, outcomeAfter } from "./reference/semantics.ts";
+export {
+  apply,
+  arriving,
+  initialOutcome,
+  type Outcome,
+  outcomeAfter,
+  startCrashesAfter,
+} from "./reference/semantics.ts";
 export { unmetIn } from "./reference/endless-run.ts";
 export type { SavedSearch } from "./engine/saved-format.ts";
 export { ChangedModelError } from "./engine/saved-search.ts";

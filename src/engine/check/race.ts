@@ -6,7 +6,7 @@ import { explorer, SafetyExplorer } from "./explorer.ts";
 import { interruptWhen } from "./interruption.ts";
 import { Inconclusive } from "./reduced/clouds.ts";
 import { ReducedSearch } from "./reduced/reduced-search.ts";
-import type { Explorer, Limits, Report } from "./report.ts";
+import { withWitnesses, type Explorer, type Limits, type Report } from "./report.ts";
 import { muted, whileWatched } from "./surroundings.ts";
 
 /**
@@ -159,14 +159,14 @@ class Race<V extends ProtocolTypes> implements Explorer<V> {
     if (exact.ended === "exhausted" || exact.violation !== null) return exact;
     if (this.#verdict !== undefined) {
       // The witnesses of the exact search are shortest ones.
-      const sometimes = this.#verdict.sometimes.map((one, index) =>
-        exact.sometimes[index]!.witness ? exact.sometimes[index]! : one,
-      );
+      const sometimes = withWitnesses(exact.sometimes, this.#verdict.sometimes);
       const warning = limitWarning(this.#limits);
       return { ...this.#verdict, sometimes, ...(warning && { warning }) };
     }
     if (this.#note !== undefined) return { ...exact, notes: [this.#note, ...(exact.notes ?? [])] };
-    return { ...exact, ...(this.#reduced && { reducedStates: this.#reduced.report().states }) };
+    if (this.#reduced === undefined) return exact;
+    const { states, sometimes } = this.#reduced.report();
+    return { ...exact, reducedStates: states, sometimes: withWitnesses(exact.sometimes, sometimes) };
   }
 
   save(): SavedSearch | null {

@@ -100,6 +100,8 @@ export interface Report<V extends ProtocolTypes> {
    * Always false in a model with `time`.
    */
   readonly readsClock: boolean;
+  /** Present if a predicate has read `inFlight`, and so can tell a lost message from a late one. @internal */
+  readonly readsMessages?: true;
   /** For a long or incomplete search, a sentence that names a field which keeps growing; otherwise null. */
   readonly growth: string | null;
   /** For a large or incomplete search, the sources of state explosion, largest first. */
@@ -187,6 +189,13 @@ export interface Sighting<V extends ProtocolTypes> {
   /** A run to the first time it held, or null. The exact search finds a shortest one. */
   readonly witness: Script<V> | null;
 }
+
+/** Fills in the witnesses that one search lacks from those of another search of the same model. */
+export const withWitnesses = <V extends ProtocolTypes>(
+  own: readonly Sighting<V>[],
+  others: readonly Sighting<V>[],
+): readonly Sighting<V>[] =>
+  own.map(({ name, witness }, index) => ({ name, witness: witness ?? others[index]?.witness ?? null }));
 
 /** Returns the names of the `sometimes` properties for which no witness was found. */
 export function vacuous<V extends ProtocolTypes>(report: Report<V>): readonly string[] {

@@ -102,6 +102,9 @@ export function parseSchedule(data: unknown, operations: readonly string[]): Sch
       ...sizes,
       snapshotEvery: integer(1, 1_000_000),
       seed: v.pipe(v.number(), v.safeInteger()),
+      startCrashes: v.exactOptional(
+        list(v.strictObject({ node: integer(0, servers - 1), startEffects: count }), servers),
+      ),
       rounds: list(roundSchema(servers, clients, operations), scheduleLimits.rounds),
     }),
     data,

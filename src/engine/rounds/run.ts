@@ -58,7 +58,7 @@ function playAll(world: World, schedule: Schedule): RunResult {
   const periods = new PeriodPlayer(world);
   let rounds = 0;
   try {
-    for (const { node } of world.cluster.hosts) world.start(node);
+    world.startAll(schedule);
     for (const round of schedule.rounds) {
       if (world.hasFailed) break;
       rounds++;

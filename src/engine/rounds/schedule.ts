@@ -1,4 +1,4 @@
-import type { Duration, NodeId } from "../../protocols/core/index.ts";
+import type { Duration, NodeId, StartCrash } from "../../protocols/core/index.ts";
 
 /**
  * Plain JSON that determines one run completely. It refers to messages and timers only by their position, never by their
@@ -12,6 +12,8 @@ export interface Schedule {
   readonly snapshotEvery: number;
   /** The seed for latencies, losses, timeouts and the results of `choose`. */
   readonly seed: number;
+  /** The servers that crash during their first start. They stay down until a round restarts them. */
+  readonly startCrashes?: readonly StartCrash[];
   readonly rounds: readonly Round[];
 }
 

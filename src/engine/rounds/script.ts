@@ -1,5 +1,6 @@
 // Converts between schedules and the scripts of the model checker, which name every message and timer.
 import {
+  isStartCrash,
   runWithChoices,
   sameData,
   type Input,
@@ -31,9 +32,13 @@ export function scriptOf(
   let current = { event: -1, end: 0 };
   for (const [index, event] of events.entries()) {
     if (event.kind === "crash") {
+      const crash = { kind: "crash", node: event.node } as const;
+      const isFirstStart = events[current.event]?.kind === "start" && !hasCrashed.has(event.node);
+      const crashAfter = index - current.event - 1;
+      if (index >= current.end) script.push(crash);
+      else if (isFirstStart) script.push({ ...crash, startEffects: crashAfter });
+      else script.push({ ...script.pop()!, crashAfter } as Action);
       hasCrashed.add(event.node);
-      if (index >= current.end) script.push({ kind: "crash", node: event.node });
-      else script.push({ ...script.pop()!, crashAfter: index - current.event - 1 } as Action);
       current = { event: index, end: 0 };
     }
     const step = steps.get(index);
@@ -89,9 +94,11 @@ const maxIndex = 50;
  *
  * @param script without requests, which the schedule must have put in flight as calls.
  */
-export function withScript(system: System, schedule: Schedule, script: Script<ProtocolTypes>): Schedule {
+export function withScript(system: System, base: Schedule, script: Script<ProtocolTypes>): Schedule {
+  const startCrashes = script.filter(isStartCrash).map(({ node, startEffects }) => ({ node, startEffects }));
+  const schedule = startCrashes.length === 0 ? base : { ...base, startCrashes };
   const rounds = [...schedule.rounds];
-  for (const action of script) {
+  for (const action of script.slice(startCrashes.length)) {
     const step = stepFor(system, { ...schedule, rounds }, action);
     if (step === null) break;
     const crashAfter = "crashAfter" in action ? action.crashAfter : undefined;

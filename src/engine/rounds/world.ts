@@ -173,6 +173,16 @@ export class World implements Environment<ProtocolTypes> {
     return this.cluster.host(node).isUp;
   }
 
+  /** Starts all nodes for the first time. */
+  startAll({ startCrashes = [] }: Schedule): void {
+    for (const { node } of this.cluster.hosts) {
+      const crash = startCrashes.find((one) => one.node === node);
+      this.plannedCrash = crash === undefined ? null : { node, counts: "effects", left: crash.startEffects };
+      this.start(node);
+    }
+    this.plannedCrash = null;
+  }
+
   /** Starts a node unless it is up. */
   start(node: NodeId): void {
     if (this.hasFailed || this.isUp(node)) return;

@@ -1,6 +1,7 @@
 import {
   normalised,
   formatData,
+  isStartCrash,
   milliseconds,
   sameData,
   type Duration,
@@ -97,11 +98,10 @@ class ScriptPlayer<V extends ProtocolTypes> implements Environment<V> {
   run(isLenient = false): Run<V> {
     const cluster = this.#cluster;
     const { script, pace = milliseconds(10) } = this.#play;
-    for (const host of cluster.hosts) {
-      if (cluster.broken === null) cluster.start(host);
-    }
+    const startCrashes = this.#startAll();
     for (const [index, action] of script.entries()) {
       if (cluster.broken !== null) break;
+      if (index < startCrashes) continue;
       cluster.now = action.at ?? (index + 1) * pace;
       try {
         this.#take(action, index + 1);
@@ -120,6 +120,20 @@ class ScriptPlayer<V extends ProtocolTypes> implements Environment<V> {
     });
   }
 
+  /** Returns the number of actions with which the script has interrupted these starts. */
+  #startAll(): number {
+    const cluster = this.#cluster;
+    let taken = 0;
+    for (const host of cluster.hosts) {
+      if (cluster.broken !== null) break;
+      const action = this.#play.script[taken];
+      const crashes = action !== undefined && isStartCrash(action) && action.node === host.node;
+      this.#step(host, crashes ? action.startEffects : undefined, () => cluster.start(host));
+      if (crashes) taken++;
+    }
+    return taken;
+  }
+
   /** Delivers the remaining messages in sending order, dropping those to crashed nodes. */
   #deliverRest(position: number, pace: Duration): void {
     const max = 200;
@@ -134,12 +148,17 @@ class ScriptPlayer<V extends ProtocolTypes> implements Environment<V> {
   }
 
   #take(action: ScriptAction<V>, position: number): void {
-    const crashAfter = "crashAfter" in action ? action.crashAfter : undefined;
-    this.#effectsLeft = crashAfter ?? Infinity;
     const host = this.#cluster.host(actor(action).node);
     if (host !== undefined && action.at !== undefined) host.clock = action.clock ?? action.at;
     if (host !== undefined) host.outcome = ("outcome" in action ? action.outcome : undefined) ?? 0;
-    this.#perform(action, position);
+    const crashAfter = "crashAfter" in action ? action.crashAfter : undefined;
+    this.#step(host, crashAfter, () => this.#perform(action, position));
+  }
+
+  /** Takes a step in which the node may crash after some of the effects. */
+  #step(host: Host<V>, crashAfter: number | undefined, take: () => void): void {
+    this.#effectsLeft = crashAfter ?? Infinity;
+    take();
     if (crashAfter !== undefined && host.isUp && this.#cluster.broken === null) this.#cluster.crash(host);
   }
 
@@ -152,6 +171,8 @@ class ScriptPlayer<V extends ProtocolTypes> implements Environment<V> {
       throw new ScriptError(sentence, position);
     };
     if (host === undefined) refuse(`there is no node ${node}`);
+    if (isStartCrash(action))
+      refuse("crashes during first starts must come first in a script, in the order of their nodes");
     if (mustBe !== undefined && host.isUp !== (mustBe === "up")) {
       refuse(`${this.#names[node]} is ${host.isUp ? "up" : "down"}`);
     }

@@ -165,6 +165,7 @@ export {
   faultsOf,
 } from "./model.ts";
 export type { MessageSetSpec, Reaction } from "./message-set.ts";
+export { type StartCrash, isStartCrash, nextStartCrashes } from "./start-crashes.ts";
 export { type StepInvariant, brokenByStep } from "./step-invariant.ts";
 export type {
   SystemState,

@@ -149,7 +149,8 @@ export type NetworkModel =
    * Messages arrive in any order. `loss` is the number that may be lost and `duplication` the number that may be
    * delivered twice. Both default to 0 and may be `Infinity`, although no fair run repeats one message forever.
    *
-   * Only `eventually` needs loss, because to all other properties a lost message looks like one that is still in flight.
+   * A lost message usually looks like one that is still in flight. `loss` is needed on FIFO links, for `eventually`, for timers
+   * that fire `when quiet`, for a bounded delay, and for a predicate that reads `inFlight`.
    */
   | { readonly kind: "unordered"; readonly loss?: number; readonly duplication?: number }
   /** Like `unordered`, except that each link delivers its messages in the order in which they were sent. */
@@ -172,7 +173,7 @@ export interface CrashModel {
   readonly disk?: "kept" | "may be lost";
   /**
    * By default a crash may fall between any two effects of a step, which exposes a message that is sent before the state
-   * it relies on is persisted. `between steps` makes steps atomic.
+   * it relies on is persisted. That includes a node's first start. `between steps` makes steps atomic.
    */
   readonly strikes?: "within steps" | "between steps";
 }

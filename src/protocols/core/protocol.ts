@@ -149,7 +149,7 @@ export function and<State, Action>(
  * One event of a scripted run, such as a delivery or a crash. A list of actions determines a run completely, so the model
  * checker reports counterexamples in this form and the simulator replays them.
  *
- * All nodes have started, in the order of their ids, before the first action.
+ * All nodes start, in the order of their ids, before the first action.
  */
 export type ScriptAction<V extends ProtocolTypes> = Moment & Happening<V>;
 
@@ -168,7 +168,12 @@ type Happening<V extends ProtocolTypes> =
   | (InFlight<V> & { readonly kind: "drop" })
   | (Interruptible & { readonly kind: "timer"; readonly node: NodeId; readonly timer: V["timer"] })
   | (Interruptible & { readonly kind: "request"; readonly node: NodeId; readonly request: V["request"] })
-  | { readonly kind: "crash"; readonly node: NodeId }
+  | {
+      readonly kind: "crash";
+      readonly node: NodeId;
+      /** Makes the node crash during its first start, after this many effects. Such crashes come first in a script, in the order of their nodes. */
+      readonly startEffects?: number;
+    }
   | (Interruptible & {
       readonly kind: "restart";
       readonly node: NodeId;

@@ -21,6 +21,8 @@ export interface SystemState<V extends ProtocolTypes> {
   readonly faultsLeft: FaultsLeft;
   /** The memory of each property, in the order in which the model lists them. */
   readonly memories: readonly unknown[];
+  /** The crashes during first starts so far. Present only at the beginning of a run, while another one is possible. @internal */
+  readonly startCrashes?: readonly { readonly node: NodeId; readonly startEffects: number }[];
   /** Present only if the model has `time`. */
   readonly time?: TimeState<V>;
 }

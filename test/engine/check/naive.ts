@@ -1,4 +1,9 @@
-import { dataKey, type ScriptAction, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
+import {
+  dataKey,
+  isStartCrash,
+  type ScriptAction,
+  type ProtocolTypes,
+} from "../../../src/protocols/core/index.ts";
 import type {
   Explorer,
   Limits,
@@ -109,17 +114,18 @@ class Naive<V extends ProtocolTypes> implements Explorer<V> {
   }
 
   #expand(found: Found<V>): void {
-    if (constraintOf(this.#model)?.holds(found.state) === false) {
-      this.#outside++;
-      return;
-    }
+    const isBeyond = constraintOf(this.#model)?.holds(found.state) === false;
+    if (isBeyond) this.#outside++;
+    if (isBeyond && found.state.startCrashes === undefined) return;
     for (const step of successors(this.#model, found.state)) {
-      const { outcome } = step;
+      const { outcome, action } = step;
+      if (isBeyond && !isStartCrash(action)) continue;
       if (this.#violation !== null) return;
       if (isNoOp(this.#model, found.state, step)) this.#lookOut(outcome, childOf(found, step));
       else if (isWithin(this.#model, outcome.state)) this.#arrive(outcome, childOf(found, step));
       else this.#outside++;
     }
+    if (isBeyond) return;
     for (const { name, holds, whenever } of this.#model.eventually ?? []) {
       if (whenever !== undefined || holds(found.state) || !isQuiescent(this.#model, found.state)) continue;
       const problem = `the system becomes quiescent, and "${name}" has not happened`;

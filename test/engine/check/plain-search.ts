@@ -26,6 +26,8 @@ interface State {
   readonly level: number;
   /** How often the timer of node 0 has expired, up to the draft's patience. */
   readonly expiries: number;
+  /** In an initial state, and if a later node can still crash in its first start: after how many effects each node did so far. */
+  readonly cuts?: readonly number[];
 }
 
 /** Something that a fair run does not put off for ever. */
@@ -81,6 +83,15 @@ class PlainSearch {
 
   /** All states that can be reached; null if there are more than `most`. */
   search(most: number): readonly Found[] | null {
+    this.#numberOf(this.#initial([]), 1);
+    for (let next = 0; next < this.#states.length; next++) {
+      if (this.#states.length > most) return null;
+      this.found.push(this.#expand(next));
+    }
+    return this.found;
+  }
+
+  #initial(cuts: readonly number[]): State {
     const { nodes, asked, crashes, network } = this.#draft;
     const down: Node = { isUp: false, mood: 0, disk: -1, hasTimer: false };
     let state: State = {
@@ -93,23 +104,36 @@ class PlainSearch {
       level: 0,
       expiries: 0,
     };
-    for (let node = 0; node < nodes; node++) state = this.#start(state, node).state;
-    this.#numberOf(state, 1);
-    for (let next = 0; next < this.#states.length; next++) {
-      if (this.#states.length > most) return null;
-      this.found.push(this.#expand(next));
+    for (let node = 0; node < nodes; node++) {
+      const cut = cuts[node] ?? Infinity;
+      state = this.#react(state, node, column.start, cut).state;
+      if (cut < Infinity) state = crashed(state, node);
     }
-    return this.found;
+    return this.#furtherCuts(state, cuts).length > 0 ? { ...state, cuts } : state;
+  }
+
+  /** The ways in which one more node can crash in its first start. A timer that nobody watches makes no difference. */
+  #furtherCuts(state: State, cuts: readonly number[]): readonly (readonly number[])[] {
+    if (state.crashes === 0 || this.#draft.crashes.strikes !== "within steps") return [];
+    const further: number[][] = [];
+    for (const before = [...cuts]; before.length < state.nodes.length; before.push(Infinity)) {
+      for (const [done, code] of entryOf(this.#draft, before.length, column.start, 0).effects.entries())
+        if (code > effects.cancelTimer || this.#draft.monitor !== undefined) further.push([...before, done]);
+    }
+    return further;
   }
 
   #expand(number: number): Found {
-    const state = this.#states[number]!;
+    const { cuts, ...state } = this.#states[number]!;
     const depth = this.#depths[number]!;
+    // These are other initial states, so no edge leads to them.
+    for (const more of cuts ? this.#furtherCuts(state, cuts) : [])
+      this.#numberOf(this.#initial(more), depth + 1);
     const isBeyond = this.#isBeyond(state);
     const edges = isBeyond
       ? []
-      : this.#steps(state).map(({ state: next, met = [], demanded = [] }) => ({
-          to: this.#numberOf(next, depth + 1),
+      : this.#steps(state).map(({ state: next, met = [], demanded = [], isIdle }) => ({
+          to: isIdle === true ? number : this.#numberOf(next, depth + 1),
           met,
           demanded,
         }));
@@ -121,7 +145,7 @@ class PlainSearch {
       ({ isUp, mood, disk, hasTimer }) => `${isUp ? mood : "x"}${disk}${hasTimer ? "t" : ""}`,
     );
     const { inFlight, requests, crashes, loss, duplication, level, expiries } = state;
-    const key = `${nodes.join()} ${inFlight.join()} ${requests.join()} ${crashes} ${loss} ${duplication} ${level} ${expiries}`;
+    const key = `${nodes.join()} ${inFlight.join()} ${requests.join()} ${crashes} ${loss} ${duplication} ${level} ${expiries} ${state.cuts?.join()}`;
     const known = this.#numbers.get(key);
     if (known !== undefined) return known;
     const number = this.#states.push(state) - 1;
@@ -183,14 +207,17 @@ class PlainSearch {
       const input = column.message + wordOf(message);
       for (const step of this.#withCrashes(gone, to, input, own)) {
         // In a message set, a message comes again for ever only if it is sent for ever.
-        steps.push(this.#isSet ? { ...step, demanded: [...(step.demanded ?? []), `sent ${message}`] } : step);
+        const demanded = [...(step.demanded ?? []), `sent ${message}`];
+        steps.push(this.#isSet ? { ...step, demanded, isIdle: this.#isSame(state, step.state) } : step);
       }
       if (state.loss > 0) steps.push({ state: { ...gone, loss: state.loss - 1 } });
       if (state.duplication > 0) {
         const spent = { ...state, duplication: state.duplication - 1 };
         // A copy is not the arrival of its original. One that changes nothing does not use up a limited number of copies.
-        for (const step of this.#withCrashes(spent, to, input, `repeated ${message}`))
-          if (state.duplication === Infinity || !this.#isSame(spent, step.state)) steps.push(step);
+        for (const step of this.#withCrashes(spent, to, input, `repeated ${message}`)) {
+          const isIdle = this.#isSame(spent, step.state);
+          if (state.duplication === Infinity || !isIdle) steps.push({ ...step, isIdle });
+        }
       }
     }
     const mayRing = this.#mayRing(state);
@@ -223,10 +250,6 @@ class PlainSearch {
       }
     }
     return steps;
-  }
-
-  #start(state: State, node: number): Step & { readonly effects: number } {
-    return this.#react(state, node, column.start);
   }
 
   #react(state: State, node: number, input: number, most = Infinity): Step & { readonly effects: number } {
@@ -292,6 +315,8 @@ interface Step {
   readonly state: State;
   readonly met?: readonly Condition[];
   readonly demanded?: readonly Condition[];
+  /** A delivery that changes nothing, and leaves its message in flight. */
+  readonly isIdle?: boolean;
 }
 
 const withNode = (state: State, node: number, change: Partial<Node>): State => ({

@@ -11,4 +11,5 @@ describe("random protocols", async () => {
   await import("./symmetry.slow.test.ts");
   await import("./search-equals-plain-search.slow.test.ts");
   await import("./simulated-runs.slow.test.ts");
+  await import("./held-in-the-simulator.slow.test.ts");
 });

@@ -115,6 +115,12 @@ const rules: Readonly<Record<string, () => void>> = {
     expect(endingsOf(diary({ sends: [] }, { requests }))).toEqual(["r"]);
     expect(happens(diary({ sends: [] }, { requests }), "r")).toBe(true);
   },
+  "It may interrupt any step, even a node's first start, unless `strikes` is `between steps`.": () => {
+    const crashes = { most: 1, nodes: [1] };
+    expect(endingsOf(diary({}, { crashes }))).toEqual(expect.arrayContaining(["", "a"]));
+    const whole = endingsOf(diary({}, { crashes: { ...crashes, strikes: "between steps" } }));
+    expect(whole.filter(({ length }) => length < 2)).toEqual([]);
+  },
   "A run ends at the first state outside it. If an `eventually` is still pending there, that property is undecided.":
     () => {
       const constraint = {

@@ -1,9 +1,15 @@
+const unfinishedSearch: Exception = {
+  because: "A corrected result: what an unfinished search has not reached yet is not vacuous.",
+  differences: ["verify counter.js --max-states 3 --save-search counter.search --json: $.vacuous[] is gone"],
+};
+
 /**
  * The differences from each release that stand, with their reasons. One is allowed only if it corrects a wrong result, or if
  * two releases already disagree: then the later one stands.
  */
 export const exceptions: Readonly<Record<string, readonly Exception[]>> = {
   a66399b5: [
+    unfinishedSearch,
     {
       because: "0.2.0 corrected this result: a work file that was not opened whole is no success.",
       differences: ["work open partly.json --work opened: ends with 1, not 0"],
@@ -46,14 +52,15 @@ export const exceptions: Readonly<Record<string, readonly Exception[]>> = {
     },
   ],
   "01e32498": [
+    unfinishedSearch,
     {
       because:
         "A corrected result: Canvas has one assignment for each homework, and matches a column by its title.",
       differences: ["file semester/grades/hw1/canvas.csv: column 4 is hw1, not acceptor"],
     },
   ],
-  f1643c5e: [],
-  "28cd3314": [],
+  f1643c5e: [unfinishedSearch],
+  "28cd3314": [unfinishedSearch],
 };
 
 interface Exception {

@@ -4,6 +4,7 @@ import {
   type Model,
   faultsOf,
   type FaultsLeft,
+  type StartCrash,
   type SystemState,
 } from "../../../protocols/core/index.ts";
 
@@ -19,6 +20,8 @@ export interface Budget {
   readonly faults: FaultsLeft;
   /** The nodes that owe a client an answer, sorted. Empty unless `requestOrder` is "one at a time". */
   readonly awaited: readonly number[];
+  /** As in {@link SystemState}. The core and the methods that spend a budget expect one without it. */
+  readonly startCrashes?: readonly StartCrash[];
 }
 
 /** Interns budgets. A budget is the part of a state that records the remaining requests and faults. */
@@ -68,14 +71,34 @@ export class Budgets<V extends ProtocolTypes> {
   }
 
   /** Interns the budget of a state that the reference semantics has reached from the same model. */
-  leftIn({ requestsLeft, faultsLeft, awaited = [] }: SystemState<V>): number {
+  leftIn({ requestsLeft, faultsLeft, awaited = [], startCrashes }: SystemState<V>): number {
     const requests: number[] = [];
     // Of equal requests, the first is submitted first, so the remaining ones are matched from the end.
     for (const left of requestsLeft.toReversed())
       requests.unshift(this.#requests.lastIndexOf(left, (requests[0] ?? this.#requests.length) - 1));
-    const id = this.#id({ requests, faults: faultsLeft, awaited });
+    const id = this.#id({ requests, faults: faultsLeft, awaited, ...(startCrashes && { startCrashes }) });
     this.afterRequests.add(id);
     return id;
+  }
+
+  /**
+   * The budget at the beginning of a run with these crashes during first starts.
+   * @param mayGoOn whether another one is possible.
+   */
+  atStart(startCrashes: readonly StartCrash[], mayGoOn: boolean): number {
+    // The model's full budget has id 0.
+    const id = startCrashes.reduce((left) => this.spend(left, "crashes"), 0);
+    return mayGoOn ? this.#id({ ...this.#budgets[id]!, startCrashes }) : id;
+  }
+
+  startCrashes(id: number): readonly StartCrash[] | undefined {
+    return this.#budgets[id]!.startCrashes;
+  }
+
+  /** The budget with which an ordinary step begins, after which no first start can be interrupted. */
+  started(id: number): number {
+    const { startCrashes: _, ...budget } = this.#budgets[id]!;
+    return this.#id(budget);
   }
 
   /** The indices of the requests that no run has submitted. */
@@ -178,7 +201,7 @@ export class Budgets<V extends ProtocolTypes> {
   #id(budget: Budget): number {
     const { crashes, loss, duplication } = budget.faults;
     // Equal requests are interchangeable.
-    const key = `${budget.requests.map((position) => this.#events[position]).join(" ")}, ${crashes} ${loss} ${duplication}, ${budget.awaited.join(" ")}`;
+    const key = `${budget.requests.map((position) => this.#events[position]).join(" ")}, ${crashes} ${loss} ${duplication}, ${budget.awaited.join(" ")}${JSON.stringify(budget.startCrashes) ?? ""}`;
     return this.#ids.get(key) ?? this.#add(budget, key);
   }
 

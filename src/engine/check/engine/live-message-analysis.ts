@@ -3,7 +3,7 @@ import { ModelFault, StepFault } from "../step-fault.ts";
 import type { Events, Hosts } from "./hosts.ts";
 import { LiveMessages } from "./live-messages.ts";
 import type { Analysis } from "./saved-format.ts";
-import type { SearchTables } from "./search-tables.ts";
+import type { Beginning, EncodedState, SearchTables } from "./search-tables.ts";
 import { isOutside, isSilent, type StepResult } from "./step-result.ts";
 import type { Steps } from "./steps.ts";
 
@@ -60,13 +60,13 @@ export class LiveMessageAnalysis<V extends ProtocolTypes> {
   #pairs = 0;
 
   /**
-   * @param starts the initial hosts and messages.
+   * @param starts the initial state.
    * @param isUncounted whether to repeat the `uncounted` analysis of a saved search.
    */
   constructor(
     model: Model<V>,
-    { events, hosts, steps }: SearchTables<V>,
-    starts: { readonly hosts: readonly number[]; readonly messages: readonly number[] },
+    { budgets, events, hosts, steps }: SearchTables<V>,
+    starts: Beginning & EncodedState,
     isUncounted: boolean,
   ) {
     const { requests = [], crashes, listeners = [] } = model;
@@ -86,6 +86,9 @@ export class LiveMessageAnalysis<V extends ProtocolTypes> {
       // Listeners send nothing, and messages to them are always kept.
       if (!listeners.includes(node)) this.#addHost(node, start, { crashes: 0, requests: 0 });
     }
+    if (budgets.startCrashes(starts.budget) === undefined) return;
+    for (const { crash, result } of starts.next)
+      this.#addHost(crash.node, result.host, { crashes: 1, requests: 0 });
   }
 
   /** Continues the analysis until it has tried this many pairs in all. Returns whether it is complete. */

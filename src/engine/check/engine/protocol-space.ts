@@ -1,4 +1,10 @@
-import type { ScriptAction, ProtocolTypes, Model, SystemState } from "../../../protocols/core/index.ts";
+import type {
+  ScriptAction,
+  ProtocolTypes,
+  Model,
+  StartCrash,
+  SystemState,
+} from "../../../protocols/core/index.ts";
 import { unlessInterrupted } from "../interruption.ts";
 import { outcomeAfter } from "../reference/semantics.ts";
 import type { Core } from "./core.ts";
@@ -15,7 +21,8 @@ import {
 } from "./search-tables.ts";
 import type { Analysis } from "./saved-format.ts";
 import { firstPairs, LiveMessageAnalysis } from "./live-message-analysis.ts";
-import { actionOf, stepKind } from "./step-kind.ts";
+import { actionOf, startCrashCode, stepKind } from "./step-kind.ts";
+import type { StepResult } from "./step-result.ts";
 import { Successors } from "./successors.ts";
 import type { Report } from "../report.ts";
 
@@ -42,6 +49,7 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
   readonly #invariants: Invariants<V> | null;
   /** Whether the last expanded state is outside the model's `constraint`, and so has no successors. */
   isOutsideConstraint = false;
+  startLevels = 0;
   #analysis: LiveMessageAnalysis<V> | undefined;
   #isAnalysisInterrupted = false;
 
@@ -71,11 +79,12 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
   }
 
   /** The fields of the report that depend on the kind of space. */
-  report(): Pick<Report<V>, "deadMessages" | "readsClock" | "warning" | "notes"> {
-    const { locals, stepper } = this.tables;
+  report(): Pick<Report<V>, "deadMessages" | "readsClock" | "readsMessages" | "warning" | "notes"> {
+    const { locals, rules, stepper } = this.tables;
     return {
       deadMessages: locals.removesDeadMessages ? "left out" : "kept",
       readsClock: stepper.readsClock,
+      ...(rules.readsMessages && { readsMessages: true }),
       ...(this.hasIncompleteAnalysis && { notes: [incompleteAnalysis] }),
       ...(this.#isAnalysisInterrupted && { warning: interruptedAnalysis }),
     };
@@ -109,17 +118,18 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
     return analysis.advanceTo(maxPairs);
   }
 
-  #start(): Beginning & EncodedState {
+  /** The initial state or, with `crashes`, the one that takes its place. */
+  #start(crashes?: readonly StartCrash[]): Beginning & EncodedState {
     const { tables } = this;
-    const { results, ...rest } = startNodes(this.#model, tables, (host, start) => {
+    const step = (host: number, start: number): readonly StepResult[] => {
       this.#successors.current = { actionCode: stepKind.restart, actionId: start };
       return tables.steps.of(host, start);
-    });
+    };
+    const { results, ...rest } = startNodes(this.#model, tables, step, crashes);
     const { startAfter } = this.#model;
     const state =
-      startAfter === undefined
-        ? // The model's full budget has id 0.
-          { hosts: results.map(({ host }) => host), messages: results.flatMap(({ sent }) => sent), budget: 0 }
+      startAfter === undefined || crashes !== undefined
+        ? { hosts: results.map(({ host }) => host), messages: results.flatMap(({ sent }) => sent) }
         : encode(tables, outcomeAfter(this.#model, startAfter).state);
     const messages = [...(tables.kind === "set" ? new Set(state.messages) : state.messages)];
     const { link } = tables.events;
@@ -130,15 +140,21 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
   begin(to: Sink): void {
     const { tables } = this;
     const sink = this.#invariants?.before(to) ?? to;
-    const { hosts, messages, monitorState, budget, sometimesBits, broken } = this.#start();
+    const start = this.#start();
+    if (tables.budgets.startCrashes(start.budget) !== undefined)
+      this.startLevels = 1 + Math.min(tables.nodes, this.#model.crashes!.most);
     if (this.firstPairs > 0) {
       const isComplete = unlessInterrupted(() => this.analyse(this.firstPairs));
       this.#isAnalysisInterrupted = isComplete === undefined;
       if (isComplete === undefined) this.analysisKind = "none";
       if (isComplete === true) tables.locals.removeDeadMessages(this.#analysis!.liveness());
     }
-    const vector = unflatten(tables, Int32Array.from([...hosts, monitorState, budget, ...messages]));
-    const { actionCode, actionId } = this.current;
+    this.#offerStart(start, this.current, sink);
+  }
+
+  #offerStart(start: Beginning & EncodedState, { actionCode, actionId }: NumberedStep, sink: Sink): void {
+    const { hosts, messages, monitorState, budget, sometimesBits, broken } = start;
+    const vector = unflatten(this.tables, Int32Array.from([...hosts, monitorState, budget, ...messages]));
     sink.offer(vector, vector.length, actionCode, actionId);
     if (sometimesBits !== 0) sink.satisfied(sometimesBits);
     if (broken !== null) sink.broken(broken.property, broken.problem);
@@ -151,12 +167,32 @@ export class ProtocolSpace<V extends ProtocolTypes> implements Space<ScriptActio
 
   expand(vector: Int32Array, _length: number, to: Sink, isDequeued?: boolean): void {
     const sink = this.#invariants?.before(to) ?? to;
-    if (this.#model.constraint === undefined) return this.#successors.expand(vector, sink, isDequeued);
+    const started = this.started(vector);
+    // These states do not follow from this one, so its `constraint` has no say.
+    if (started !== vector) this.#offerStartCrashes(vector, sink);
+    if (this.#model.constraint === undefined) return this.#successors.expand(started, sink, isDequeued);
     this.isOutsideConstraint = !this.tables.rules.isWithin(this.hostsOf(vector), () => this.view(vector));
     // Omitting `isDequeued` disables the diamond reduction (../assembly/diamonds.ts). It would be unsound here, because the other
     // side of a diamond may pass through a state outside the constraint.
     if (this.isOutsideConstraint) sink.outside();
-    else this.#successors.expand(vector, sink);
+    else this.#successors.expand(started, sink);
+  }
+
+  /** The same state once no first start can be interrupted any more. */
+  started(vector: Int32Array): Int32Array {
+    const { budgets, budgetSlot } = this.tables;
+    const budget = vector[budgetSlot]!;
+    return budgets.startCrashes(budget) === undefined
+      ? vector
+      : vector.with(budgetSlot, budgets.started(budget));
+  }
+
+  #offerStartCrashes(vector: Int32Array, sink: Sink): void {
+    const earlier = this.tables.budgets.startCrashes(vector[this.tables.budgetSlot]!)!;
+    for (const { crash } of this.#start(earlier).next) {
+      const step = { actionCode: startCrashCode(crash), actionId: crash.node };
+      this.#offerStart(this.#start([...earlier, crash]), step, sink);
+    }
   }
 
   /** The host of each node. The array is reused by the next call. */

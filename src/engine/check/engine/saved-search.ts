@@ -129,21 +129,27 @@ function tablesOf<V extends ProtocolTypes>({ listeners }: Model<V>, tables: Sear
   };
 }
 
-/**
- * Restores the ids of a saved search. It recomputes every saved step and monitor transition, so that it detects any
- * change to the model's behaviour, wherever in the code that change was made.
- * @throws ChangedModelError
- */
-export function restore<V extends ProtocolTypes>(
+/** @throws ChangedModelError if the data fields of the model differ from those of the saved search. */
+export function requireSameData<V extends ProtocolTypes>(
   model: Model<V>,
-  tables: SearchTables<V>,
-  { model: before, tables: savedTables, digests }: SavedSearch,
+  { model: before }: SavedSearch,
 ): void {
   const now = dataOf(model);
   const changed = [...new Set([...Object.keys(before), ...Object.keys(now)])].find(
     (key) => before[key] !== now[key],
   );
   if (changed !== undefined) throw changedModelError(`\`${changed}\` of the model`);
+}
+
+/**
+ * Restores the ids of a saved search. It recomputes every saved step and monitor transition, so that it detects any
+ * change to the model's behaviour, wherever in the code that change was made.
+ * @throws ChangedModelError
+ */
+export function restore<V extends ProtocolTypes>(
+  tables: SearchTables<V>,
+  { tables: savedTables, digests }: SavedSearch,
+): void {
   const { hosts, events, budgets, monitors } = tables;
   const isSame =
     savedTables.states.every((value, id) => hosts.states.id(value) === id) &&

@@ -3,6 +3,8 @@ import {
   type Effect,
   type ProtocolTypes,
   namesOf,
+  nextStartCrashes,
+  type StartCrash,
   type Envelope,
   type Model,
   type NetworkModel,
@@ -114,22 +116,27 @@ export interface Lookups {
   transition(monitorState: number, label: number): void;
 }
 
-/** The start step of each node, and the monitor state after these steps. */
+/** The start step of each node, and the monitor state and the budget after these steps. */
 export interface Beginning {
   readonly results: readonly StepResult[];
   readonly monitorState: number;
+  readonly budget: number;
   readonly sometimesBits: number;
   readonly broken: Broken | null;
+  /** The crashes during first starts that may be added, each with its result. */
+  readonly next: readonly { readonly crash: StartCrash; readonly result: StepResult }[];
 }
 
 /**
  * Starts all nodes in order of their ids.
+ * @param crashes the starts that are cut short.
  * @throws RangeError if that violates the model's `within`.
  */
 export function startNodes<V extends ProtocolTypes>(
-  { within }: Model<V>,
-  { hosts, monitors, nodes }: SearchTables<V>,
+  model: Model<V>,
+  { budgets, hosts, listeners, monitors, nodes, steps }: SearchTables<V>,
   step: (host: number, start: number) => readonly StepResult[],
+  crashes: readonly StartCrash[] = [],
 ): Beginning {
   const disk = hosts.disks.id(null);
   const down = Array.from({ length: nodes }, (_, node) =>
@@ -137,15 +144,23 @@ export function startNodes<V extends ProtocolTypes>(
   );
   let [monitorState, sometimesBits] = [monitors.initial(), 0];
   let broken: Broken | null = null;
-  const results = down.map((host) => {
-    const result = step(host, hosts.restarts[host]![0]!)[0]!;
-    if ((result.flags & isOutside) !== 0) throw initialStateOutsideError(within!.name);
+  const startOf = (node: number) => [down[node]!, hosts.restarts[down[node]!]![0]!] as const;
+  const resultOf = ({ node, startEffects }: StartCrash): StepResult =>
+    steps.interruptedStart(...startOf(node), startEffects);
+  const results = down.map((_, node) => {
+    const crash = crashes.find((one) => one.node === node);
+    const result = crash === undefined ? step(...startOf(node))[0]! : resultOf(crash);
+    if ((result.flags & isOutside) !== 0) throw initialStateOutsideError(model.within!.name);
     monitorState = monitors.after(monitorState, result.label);
     broken ??= monitors.broken;
     sometimesBits |= result.sometimesBits;
     return result;
   });
-  return { results, monitorState, sometimesBits, broken };
+  const next = nextStartCrashes(model, crashes, (node) => steps.effectsOfStart(...startOf(node)))
+    .filter(({ node }) => !listeners.isListener[node]!)
+    .map((crash) => ({ crash, result: resultOf(crash) }));
+  const budget = budgets.atStart(crashes, next.length > 0);
+  return { results, monitorState, budget, sometimesBits, broken, next };
 }
 
 /** The ids of the parts of a state. */
@@ -177,6 +192,7 @@ export function decode<V extends ProtocolTypes>(tables: SearchTables<V>, vector:
   const { events, hosts, budgets, monitors, nodes, monitorSlot, budgetSlot, base, kind } = tables;
   const budget = vector[budgetSlot]!;
   const awaited = budgets.awaited(budget);
+  const startCrashes = budgets.startCrashes(budget);
   const inFlight = [...vector.subarray(base)].map((id) => {
     const event = events.value(id);
     if (event.kind !== "message") throw new Error("Only messages are in flight.");
@@ -189,6 +205,7 @@ export function decode<V extends ProtocolTypes>(tables: SearchTables<V>, vector:
     ...(awaited && { awaited }),
     faultsLeft: budgets.faults(budget),
     memories: monitors.memories(vector[monitorSlot]!),
+    ...(startCrashes && { startCrashes }),
   };
 }
 

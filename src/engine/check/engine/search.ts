@@ -166,7 +166,7 @@ export class Search<Step> implements Sink {
   #expand(until: number): void {
     const { calls } = this.#core;
     const { onExpanded } = this.#hooks;
-    const isOwn = this.#space.core === this.#core;
+    const isOwn = this.#space.core === this.#core && this.#level > (this.#space.startLevels ?? 0);
     const isDelegated = isOwn && onExpanded === undefined && this.#space.delegateToCore?.(this) === true;
     do {
       if (isDelegated) {

@@ -19,6 +19,8 @@ export interface Space<Step> {
   readonly bytes: number;
   /** The core that generates its successors, if it uses one. */
   readonly core?: Core;
+  /** The number of levels, from the first, in which a state or its parent has steps that the core does not know. */
+  readonly startLevels?: number;
   /** Returns whether the core may store successors directly. The sink is then told only of violations and witnesses. */
   delegateToCore?(sink: Sink): boolean;
 }

@@ -1,4 +1,4 @@
-import type { ScriptAction, ProtocolTypes } from "../../../protocols/core/index.ts";
+import type { ScriptAction, ProtocolTypes, StartCrash } from "../../../protocols/core/index.ts";
 import type { Events } from "./hosts.ts";
 
 /**
@@ -7,7 +7,7 @@ import type { Events } from "./hosts.ts";
  *     kind + crashStride × (effects performed before a crash) + outcomeStride × (outcome of `choose`)
  *
  * and the id is an event id or, for a crash, a node id. For example, code 16 is a delivery whose receiver crashes after
- * two effects.
+ * two effects. A crash during a first start may come before any effect, so its count is one higher.
  */
 export const stepKind = {
   deliver: 0,
@@ -27,6 +27,11 @@ export const effectsDone = (actionCode: number): number =>
   Math.floor((actionCode % outcomeStride) / crashStride);
 export const outcomeOf = (actionCode: number): number => Math.floor(actionCode / outcomeStride);
 
+export const startCrashCode = ({ startEffects }: StartCrash): number =>
+  stepKind.crash + crashStride * (startEffects + 1);
+export const isStartCrashCode = (actionCode: number): boolean =>
+  actionCode % crashStride === stepKind.crash && effectsDone(actionCode) > 0;
+
 const kinds = Object.keys(stepKind) as readonly (keyof typeof stepKind)[];
 
 /** Decodes an action code and id into a script action. */
@@ -38,7 +43,8 @@ export function actionOf<V extends ProtocolTypes>(
   const kind = kinds[code % crashStride]!;
   const [crashAfter, outcome] = [effectsDone(code), outcomeOf(code)];
   const interrupted = { ...(outcome > 0 && { outcome }), ...(crashAfter > 0 && { crashAfter }) };
-  if (kind === "crash") return { kind, node: actionId };
+  if (kind === "crash")
+    return { kind, node: actionId, ...(crashAfter > 0 && { startEffects: crashAfter - 1 }) };
   const event = events.value(actionId);
   switch (event.kind) {
     case "message": {

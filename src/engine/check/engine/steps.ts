@@ -66,6 +66,8 @@ export class Steps<V extends ProtocolTypes> {
   readonly #awaitsAnswers: boolean;
   /** In a model with `time`, the steps that read their clock, keyed by time as well. */
   readonly #timedResults = new Map<string, readonly StepResult[]>();
+  /** By node, and then by the number of effects before the crash. */
+  readonly #interruptedStarts: StepResult[][] = [];
   /** Whether any input has had several outcomes. */
   hasChoices = false;
 
@@ -118,6 +120,27 @@ export class Steps<V extends ProtocolTypes> {
     if (known >= 0) return this.#results[known]!;
     const key = `${now} ${host} ${event}`;
     return this.#timedResults.get(key) ?? this.#compute(host, event, { now, key });
+  }
+
+  /** The effects of a first start, which {@link of} or {@link at} must already have accepted. */
+  effectsOfStart(host: number, start: number): readonly Effect<V>[] {
+    return this.#firstStart(host, start).effects;
+  }
+
+  /** The result of a first start in which the node crashes after this many effects, which may be none. */
+  interruptedStart(host: number, start: number, crashAfter: number): StepResult {
+    const { node, disk } = this.#hosts.value(host);
+    const before = { node, host, state: -1, disk, timers: none, chooses: false };
+    return ((this.#interruptedStarts[node] ??= [])[crashAfter] ??= this.#resultOf(
+      before,
+      this.#firstStart(host, start),
+      crashAfter,
+    ));
+  }
+
+  #firstStart(host: number, start: number): HandlerResult<V> {
+    const { node, disk } = this.#hosts.value(host);
+    return this.#handlers.of(this.#handlers.initial(node), start, disk, this.#model.time && 0)[0]!;
   }
 
   /** The keys of the cache, as consecutive pairs of host and event. */

@@ -158,7 +158,7 @@ export function findPendingStates<V extends ProtocolTypes>(
     for (const from of level) {
       for (let edge = starts[from]!; edge < starts[from + 1]!; edge++) {
         const to = targets[edge]!;
-        if (waits[to] === 0 || before.has(to)) continue;
+        if (waits[to] === 0 || before.has(to) || graph.replacesStart(edge)) continue;
         before.set(to, [from, edge]);
         next.push(to);
       }

@@ -211,7 +211,7 @@ function scriptOf<V extends ProtocolTypes>(graph: StateGraph<V>, edges: readonly
     const { actionCode, actionId } = graph.steps.get(steps[edge]!);
     const isCrash = actionCode % crashStride === stepKind.crash;
     const real = isCrash || graph.relative === null ? actionId : graph.relative.event(actionId, offset);
-    offset += rises[edge]!;
+    offset = rises[edge]! + (graph.replacesStart(edge) ? 0 : offset);
     return { actionCode, actionId: real };
   });
   return graph.space.script(taken);

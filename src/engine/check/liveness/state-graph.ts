@@ -2,7 +2,7 @@ import { type ProtocolTypes, faultsOf, type Model } from "../../../protocols/cor
 import { flatten, unflatten } from "../engine/search-tables.ts";
 import { ProtocolSpace } from "../engine/protocol-space.ts";
 import type { Sink } from "../engine/space.ts";
-import { outcomeStride, stepKind } from "../engine/step-kind.ts";
+import { isStartCrashCode, outcomeStride, stepKind } from "../engine/step-kind.ts";
 import { isAnswer, isSilent, isUnchanged } from "../engine/step-result.ts";
 import { IntList, VectorTable } from "../engine/collections.ts";
 import { FairSteps } from "./fair-steps.ts";
@@ -121,6 +121,11 @@ export class StateGraph<V extends ProtocolTypes> implements Sink {
     return { starts, targets, steps, rises };
   }
 
+  /** Whether an edge is a crash during a first start. Its target does not follow its source in a run, but takes its place. */
+  replacesStart(edge: number): boolean {
+    return isStartCrashCode(this.steps.get(this.#stepIds.cells[edge]!).actionCode);
+  }
+
   /** The state before this one on a shortest run; -1 for the initial state. */
   parent(state: number): number {
     return this.#parents.cells[state]!;
@@ -160,8 +165,8 @@ export class StateGraph<V extends ProtocolTypes> implements Sink {
     const hasMessages = (local: number, slot: number): boolean => slot < nodes && locals.messages(local) > 0;
     if (isSet ? this.#changing.size > 0 : vector.some(hasMessages)) this.#flag |= isBusy;
     if (this.space.isOutsideConstraint) this.#flag |= isOutsideConstraint;
-    else if (isSet) this.#addNoOps(vector);
-    else if (this.#duplicatesForEver) this.#addNoOpDuplicates(vector);
+    else if (isSet) this.#addNoOps(this.space.started(vector));
+    else if (this.#duplicatesForEver) this.#addNoOpDuplicates(this.space.started(vector));
     this.#flags.push(this.#flag);
   }
 

@@ -1,4 +1,4 @@
-import type { ProtocolTypes } from "../../../protocols/core/index.ts";
+import type { ProtocolTypes, StartCrash } from "../../../protocols/core/index.ts";
 import { revealsCrash, violated, type CloudSpace, type CloudState, type CloudStep } from "./cloud-space.ts";
 import { ExpandedStates } from "./expanded-states.ts";
 import { pausable, type Work } from "./work.ts";
@@ -10,13 +10,16 @@ const firstValidation = 64;
  * A depth-first search of a {@link CloudSpace}. Going deep first finds large states early, and these subsume many later ones.
  *
  * Invariant: every step of an expanded state is on the stack, violates a property, or leads to a state that an expanded one
- * subsumes. When the stack is empty and the guesses about dead messages hold, the expanded states therefore cover every run.
+ * subsumes. When no step or initial state is left and the guesses about dead messages hold, the expanded states therefore cover
+ * every run.
  */
 export class CloudSearch<V extends ProtocolTypes> {
   readonly expanded: ExpandedStates;
   readonly #space: CloudSpace<V>;
   readonly #stack: CloudStep[] = [];
-  generated = 1;
+  /** The initial states that are still to be searched, by their crashes during first starts. */
+  readonly #starts: (readonly StartCrash[])[] = [[]];
+  generated = 0;
   depth = 1;
 
   constructor(space: CloudSpace<V>) {
@@ -26,26 +29,31 @@ export class CloudSearch<V extends ProtocolTypes> {
 
   /** @param visit is called once for each expanded state, with its steps. */
   *run(visit: (state: CloudState, steps: readonly CloudStep[]) => Work): Work {
-    const { start } = this.#space;
     const { all } = this.expanded;
-    let state: CloudState | null = { ...start, clouds: [...start.clouds] };
-    for (let validateAt = firstValidation; ; state = yield* pausable(() => this.#nextState())) {
-      const current = state;
+    for (let validateAt = firstValidation; ;) {
+      const current = yield* pausable(() => this.#nextState());
       if (current !== null) yield* visit(current, yield* pausable(() => this.#expand(current)));
       if (current !== null && all.length < validateAt) continue;
       validateAt = 2 * all.length;
       yield* this.#repeatRefutedSteps();
-      if (this.#stack.length === 0) return;
+      if (this.#stack.length + this.#starts.length === 0) return;
     }
   }
 
-  /** Pops steps until one leads to a state that is not subsumed. */
+  /** Pops steps, and then initial states, until one leads to a state that is not subsumed. */
   #nextState(): CloudState | null {
     while (this.#stack.length > 0) {
       const state = this.#space.after(this.#stack.at(-1)!);
       this.#stack.pop();
       this.generated++;
       if (!this.expanded.subsumes(state)) return state;
+    }
+    while (this.#starts.length > 0) {
+      const state = this.#space.initial(this.#starts.at(-1)!);
+      const { crashes, next, isViolated } = state.start;
+      this.#starts.splice(-1, 1, ...next.map((crash) => [...crashes, crash]));
+      this.generated++;
+      if (isViolated || !this.expanded.subsumes(state)) return state;
     }
     return null;
   }

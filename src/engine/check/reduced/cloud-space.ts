@@ -1,4 +1,4 @@
-import type { Model, NodeId, ProtocolTypes } from "../../../protocols/core/index.ts";
+import type { Model, NodeId, ProtocolTypes, StartCrash } from "../../../protocols/core/index.ts";
 import { SearchTables, startNodes } from "../engine/search-tables.ts";
 import { Clouds, memberOf, requireSmall, type Closure, type Cloud, type Move } from "./clouds.ts";
 import { DeadMessages } from "./dead-messages.ts";
@@ -11,9 +11,18 @@ export interface CloudState {
   /** For each node, the live messages that have been sent to it. */
   readonly inboxes: IdSet[];
   readonly monitor: number;
-  /** Null for the initial state. */
+  readonly start: Start;
+  /** Null for an initial state. */
   readonly arrival: CloudStep | null;
   readonly depth: number;
+}
+
+/** The system when all nodes have started, before any silent step. Each cloud has one member. */
+export interface Start extends Pick<CloudState, "clouds" | "inboxes" | "monitor"> {
+  /** The starts that are cut short, and those that may be added. */
+  readonly crashes: readonly StartCrash[];
+  readonly next: readonly StartCrash[];
+  readonly isViolated: boolean;
 }
 
 /** All steps of a node that send the same new messages and lead to the same monitor state. */
@@ -49,8 +58,7 @@ export class CloudSpace<V extends ProtocolTypes> {
   readonly graph: NodeGraph<V>;
   readonly clouds: Clouds<V>;
   readonly dead: DeadMessages<V>;
-  /** The system when all nodes have started, before any silent step. */
-  readonly start: CloudState;
+  readonly #model: Model<V>;
   readonly #monitorStates = new Set<number>();
   /** For each label, the number of monitor states when it was last found to change none of them. */
   readonly #unobservedAmong = new Map<number, number>();
@@ -60,20 +68,29 @@ export class CloudSpace<V extends ProtocolTypes> {
     this.graph = new NodeGraph(model, tables);
     this.clouds = new Clouds(this.graph, model.crashes?.most ?? 0);
     this.dead = new DeadMessages(this.graph, this.clouds, (label) => this.#isObserved(label));
-    const { results, monitorState } = startNodes(model, tables, (host, start) =>
-      tables.steps.of(host, start),
-    );
-    const empty = results.map(() => this.graph.messageSets.empty);
-    this.start = {
-      clouds: results.map(({ host }) => this.clouds.of([memberOf(this.graph.vertex(host, 0), 0)])),
+    this.#model = model;
+  }
+
+  /** The initial state in which these first starts are cut short. It has yet to be settled. */
+  initial(crashes: readonly StartCrash[]): CloudState {
+    const { tables, graph, clouds } = this;
+    const step = (host: number, start: number) => tables.steps.of(host, start);
+    const { results, monitorState, broken, next } = startNodes(this.#model, tables, step, crashes);
+    const cloudOf = (host: number): Cloud =>
+      clouds.of([memberOf(graph.vertex(host, 0), clouds.cost({ isCrash: !tables.hosts.isUp[host]! }))]);
+    const start: Start = {
+      clouds: results.map(({ host }) => cloudOf(host)),
       inboxes: this.#withSent(
-        empty,
+        results.map(() => graph.messageSets.empty),
         results.flatMap(({ sent }) => sent),
       ),
       monitor: monitorState,
-      arrival: null,
-      depth: 1,
+      crashes,
+      next: next.map(({ crash }) => crash),
+      isViolated: broken !== null,
     };
+    const { inboxes, monitor } = start;
+    return { clouds: [...start.clouds], inboxes, monitor, start, arrival: null, depth: 1 };
   }
 
   get bytes(): number {
@@ -85,7 +102,7 @@ export class CloudSpace<V extends ProtocolTypes> {
     const { from, node, news, monitor, to } = step;
     const clouds = from.clouds.with(node, to);
     const inboxes = this.#withSent(from.inboxes, news.items);
-    const state = { clouds, inboxes, monitor, arrival: step, depth: from.depth + 1 };
+    const state = { clouds, inboxes, monitor, start: from.start, arrival: step, depth: from.depth + 1 };
     inboxes[node] = this.dead.liveSubset(to, inboxes[node]!);
     if (!revealsCrash(step)) return state;
     // Fewer crashes are left for the other nodes, so their clouds lose members.

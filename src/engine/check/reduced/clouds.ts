@@ -70,7 +70,7 @@ export class Clouds<V extends ProtocolTypes> {
   }
 
   /** How much of {@link maxCrashes} a step uses. */
-  cost({ isCrash }: Edge): number {
+  cost({ isCrash }: Pick<Edge, "isCrash">): number {
     return isCrash && this.maxCrashes > 0 ? 1 : 0;
   }
 

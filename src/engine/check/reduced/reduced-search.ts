@@ -161,6 +161,7 @@ export class ReducedSearch<V extends ProtocolTypes> {
       throw new Inconclusive("it reached the state limit");
     if (this.#listeners.some((node) => this.#isActive(state, node)))
       throw new Inconclusive("a node in `listeners` sends a message or sets a timer");
+    if (state.start.isViolated) yield* pausable(() => this.#replay(state));
     const goals = this.#stepGoals(state, steps);
     yield* pausable(() => this.#addStateGoals(state, goals));
     for (const [finding, goal] of goals) {
@@ -248,12 +249,17 @@ export class ReducedSearch<V extends ProtocolTypes> {
     );
   }
 
-  #replay(state: CloudState, goal: Goal): void {
+  /** Replays a run to a goal or, without one, only the start. */
+  #replay(state: CloudState, goal?: Goal): void {
     const { events } = this.#space.tables;
     this.#isReplaying = true;
     try {
-      const run = withDuplicates(runTo(this.#space, state, goal), faultsOf(this.#model).duplication);
-      this.#evidence.replay(run.map(({ actionCode, actionId }) => actionOf(events, actionCode, actionId)));
+      const edges = goal === undefined ? [] : runTo(this.#space, state, goal);
+      const run = withDuplicates(edges, faultsOf(this.#model).duplication);
+      this.#evidence.replay([
+        ...state.start.crashes.map((crash) => ({ kind: "crash" as const, ...crash })),
+        ...run.map(({ actionCode, actionId }) => actionOf(events, actionCode, actionId)),
+      ]);
       this.#replayedSteps += state.depth + run.length;
     } finally {
       this.#isReplaying = false;

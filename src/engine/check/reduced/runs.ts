@@ -3,7 +3,8 @@ import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import type { NumberedStep } from "../engine/space.ts";
 import { crashStride, stepKind } from "../engine/step-kind.ts";
 import { checkpoint } from "../interruption.ts";
-import { violated, type CloudSpace, type CloudState } from "./cloud-space.ts";
+import { violated, type CloudSpace, type CloudState, type Start } from "./cloud-space.ts";
+import { crashesOf } from "./clouds.ts";
 import type { Edge, Vertex } from "./node-graph.ts";
 
 /** What a run is to reach: a step, or a combination of hosts of which `hosts` is an example. */
@@ -31,7 +32,7 @@ export function runTo<V extends ProtocolTypes>(
   last: CloudState,
   goal: Goal,
 ): readonly Edge[] {
-  const { clouds, start } = space;
+  const [{ clouds }, { start }] = [space, last];
   let time = 0;
   const extensions = (
     trail: Trail,
@@ -62,7 +63,7 @@ export function runTo<V extends ProtocolTypes>(
     return [...best.values()].sort(compareTrails);
   };
   let trails = start.clouds.map(({ members }): Trail[] => [
-    { vertex: clouds.vertexOf(members[0]!), crashes: 0, steps: [] },
+    { vertex: clouds.vertexOf(members[0]!), crashes: crashesOf(members[0]!), steps: [] },
   ]);
   for (const state of pathTo(last)) {
     checkpoint();
@@ -87,6 +88,7 @@ export function runTo<V extends ProtocolTypes>(
   const steps = trails.flatMap(([trail]) => trail!.steps).sort((a, b) => a.time - b.time);
   return withoutNeedlessSteps(
     space,
+    start,
     steps.map(({ edge }) => edge),
     goal,
   );
@@ -101,13 +103,14 @@ function pathTo(last: CloudState): readonly CloudState[] {
 /** A depth-first path has many needless steps, including repeated deliveries that the model's own network may not allow. */
 function withoutNeedlessSteps<V extends ProtocolTypes>(
   space: CloudSpace<V>,
+  start: Start,
   run: readonly Edge[],
   goal: Goal,
 ): readonly Edge[] {
   let shortest = run;
   for (let at = run.length - 1; at >= 0; at = Math.min(at, shortest.length) - 1) {
     checkpoint();
-    shortest = retrace(space, shortest.toSpliced(at, 1), goal) ?? shortest;
+    shortest = retrace(space, start, shortest.toSpliced(at, 1), goal) ?? shortest;
   }
   return shortest;
 }
@@ -115,10 +118,11 @@ function withoutNeedlessSteps<V extends ProtocolTypes>(
 /** Takes those of the steps that are enabled, up to the goal. Returns null if they do not reach it. */
 function retrace<V extends ProtocolTypes>(
   space: CloudSpace<V>,
+  start: Start,
   run: readonly Edge[],
   goal: Goal,
 ): readonly Edge[] | null {
-  const { graph, clouds, start, tables } = space;
+  const { graph, clouds, tables } = space;
   const vertices = start.clouds.map(({ members }) => clouds.vertexOf(members[0]!));
   const sent = new Set(start.inboxes.flatMap(({ items }) => items));
   const taken: Edge[] = [];

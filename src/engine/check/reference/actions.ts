@@ -10,7 +10,7 @@ import {
   type Envelope,
   type SystemState,
 } from "../../../protocols/core/index.ts";
-import { arriving, apply, type Outcome } from "./semantics.ts";
+import { arriving, apply, startCrashesAfter, type Outcome } from "./semantics.ts";
 import { at, isDue, nextMoment } from "./time.ts";
 
 /** A possible next step. */
@@ -26,7 +26,8 @@ export function successors<V extends ProtocolTypes>(
 ): readonly Successor<V>[] {
   const now = [...stepsOfNodes(model, state), ...faults(model, state)];
   const next = state.time === undefined ? null : nextMoment(model, state);
-  return next === null ? now : [...now, ...successors(model, at(state, next))];
+  const { startCrashes: _, ...started } = state;
+  return next === null ? now : [...now, ...successors(model, at(started, next))];
 }
 
 /** Keeps the actions that are due, and stamps them with the current time. */
@@ -184,11 +185,13 @@ function faults<V extends ProtocolTypes>(model: Model<V>, state: SystemState<V>)
   const crashes = [...namesOf(model).keys()].filter(
     (node) => state.faultsLeft.crashes > 0 && isUp(node) && mayCrash(model, node),
   );
+  const duringStart = state.startCrashes === undefined ? [] : startCrashesAfter(model, state.startCrashes);
   const actions = timed<V, ScriptAction<V>>(model, state, [
     ...messages(model, state)
       .filter(isLost)
       .map((envelope) => ({ kind: "drop" as const, ...envelope })),
     ...crashes.map((node) => ({ kind: "crash" as const, node })),
+    ...duringStart.map((crash) => ({ kind: "crash" as const, ...crash })),
   ]);
   return actions.map((action) => ({ action, outcome: apply(model, state, action) }));
 }

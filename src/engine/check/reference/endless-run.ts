@@ -1,5 +1,6 @@
 import {
   dataKey,
+  isStartCrash,
   sameData,
   type Script,
   type ProtocolTypes,
@@ -27,7 +28,11 @@ export function unmetIn<V extends ProtocolTypes>(
   const states = [initialOutcome(model).state];
   for (const action of script) states.push(apply(model, states.at(-1)!, action).state);
   const state = states.at(-1)!;
-  const property = model.eventually?.find((one) => pendingSince(one, states) <= from);
+  // A crash during a first start replaces the state before it, which is therefore not part of the run.
+  const replaced = script.filter((action) => isStartCrash(action)).length;
+  const property = model.eventually?.find(
+    (one) => replaced + pendingSince(one, states.slice(replaced)) <= from,
+  );
   const keys = new Set(model.counters);
   if (property === undefined || !sameData(shiftCounters(states[from], keys, rise), state)) return null;
   // If counters increase, messages are compared only up to a counter offset; see `FairStateGraph`.

@@ -18,6 +18,9 @@ import {
   type SystemState,
   brokenByStep,
   runOutcome,
+  isStartCrash,
+  nextStartCrashes,
+  type StartCrash,
 } from "../../../protocols/core/index.ts";
 import { brokenInvariant, observeAll, type Broken } from "../observe.ts";
 import { pacesIn } from "../time/clocks.ts";
@@ -55,6 +58,16 @@ export function initialOutcome<V extends ProtocolTypes>(
   model: Model<V>,
   paces?: readonly number[],
 ): Outcome<V> {
+  // `models.map(initialOutcome)` passes an index as `paces`, which must be ignored.
+  return startAll(model, [], Array.isArray(paces) ? paces : undefined);
+}
+
+/** Starts all nodes, of which some may crash while they start. */
+function startAll<V extends ProtocolTypes>(
+  model: Model<V>,
+  crashes: readonly StartCrash[],
+  paces?: readonly number[],
+): Outcome<V> {
   const blank: NodeView<V> = { isUp: false, state: null, disk: null, timers: [] };
   const properties = model.properties ?? [];
   let outcome: Outcome<V> = {
@@ -65,8 +78,7 @@ export function initialOutcome<V extends ProtocolTypes>(
       ...(model.requestOrder === "one at a time" && { awaited: [] }),
       faultsLeft: faultsOf(model),
       memories: properties.map(({ initial }) => initial),
-      // `models.map(initialOutcome)` passes an index as `paces`, which must be ignored.
-      ...(model.time && { time: timeAtStart(model, Array.isArray(paces) ? paces : undefined) }),
+      ...(model.time && { time: timeAtStart(model, paces) }),
     },
     seen: [],
     broken: null,
@@ -74,10 +86,30 @@ export function initialOutcome<V extends ProtocolTypes>(
   };
   for (const node of namesOf(model).keys()) {
     const { seen, broken } = outcome;
-    outcome = applyWithTime(model, outcome.state, { kind: "restart", node, disk: "kept" });
+    const crashAfter = crashes.find((crash) => crash.node === node)?.startEffects;
+    const cut = crashAfter !== undefined && { crashAfter };
+    outcome = applyWithTime(model, outcome.state, { kind: "restart", node, disk: "kept", ...cut });
     outcome = { ...outcome, seen: [...seen, ...outcome.seen], broken: broken ?? outcome.broken };
   }
-  return checkInvariants(model, outcome);
+  const mayGoOn = startCrashesAfter(model, crashes).length > 0;
+  const state = { ...outcome.state, ...(mayGoOn && { startCrashes: crashes }) };
+  return checkInvariants(model, { ...outcome, state });
+}
+
+/** The crashes during first starts that may be added to these. */
+export function startCrashesAfter<V extends ProtocolTypes>(
+  model: Model<V>,
+  earlier: readonly StartCrash[],
+): readonly StartCrash[] {
+  const { protocol } = model;
+  const input = { kind: "start", persisted: null } as const;
+  return nextStartCrashes(
+    model,
+    earlier,
+    (self) =>
+      runOutcome(0, (choose) => protocol.step(protocol.initial(self), input, { self, now: 0, choose })).result
+        .effects,
+  );
 }
 
 /** Applies an action, which must be enabled in `state` or, if it has a later time, at that time. */
@@ -86,7 +118,13 @@ export function apply<V extends ProtocolTypes>(
   state: SystemState<V>,
   action: ScriptAction<V>,
 ): Outcome<V> {
-  const before = state.time === undefined ? state : at(state, action.at ?? state.time.now);
+  const { startCrashes = [], ...started } = state;
+  if (isStartCrash(action)) {
+    const { node, startEffects } = action;
+    const outcome = startAll(model, [...startCrashes, { node, startEffects }], state.time?.paces);
+    return { ...outcome, seen: outcome.seen.filter((one) => one.node === node) };
+  }
+  const before = state.time === undefined ? started : at(started, action.at ?? state.time.now);
   return checkInvariants(model, applyWithTime(model, before, action));
 }
 

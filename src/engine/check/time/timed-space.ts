@@ -2,16 +2,17 @@ import type {
   Model,
   NodeId,
   ScriptAction,
+  StartCrash,
   SystemState,
   ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { mayCrash, namesOf } from "../../../protocols/core/index.ts";
 import { copy } from "../engine/collections.ts";
 import type { Core } from "../engine/core.ts";
-import { SearchTables, startNodes } from "../engine/search-tables.ts";
+import { SearchTables, startNodes, type Beginning } from "../engine/search-tables.ts";
 import { isAnswer, isOutside, type StepResult } from "../engine/step-result.ts";
 import { type NumberedStep, type Sink, type Space } from "../engine/space.ts";
-import { crashStride, outcomeStride, stepKind } from "../engine/step-kind.ts";
+import { crashStride, outcomeStride, startCrashCode, stepKind } from "../engine/step-kind.ts";
 import type { Report } from "../report.ts";
 import { Agenda } from "./agenda.ts";
 import {
@@ -79,13 +80,14 @@ export class TimedSpace<V extends ProtocolTypes> implements Space<ScriptAction<V
   }
 
   /** The fields of the report that depend on the kind of space. Clocks advance here, so a step may read them. */
-  report(): Pick<Report<V>, "until" | "offTick" | "deadMessages" | "readsClock"> {
+  report(): Pick<Report<V>, "until" | "offTick" | "deadMessages" | "readsClock" | "readsMessages"> {
     const { until } = this.#bounds;
     return {
       ...(until < Infinity && { until }),
       ...(this.#after.offTick.size > 0 && { offTick: [...this.#after.offTick] }),
       deadMessages: "kept",
       readsClock: false,
+      ...(this.tables.rules.readsMessages && { readsMessages: true }),
     };
   }
 
@@ -96,32 +98,46 @@ export class TimedSpace<V extends ProtocolTypes> implements Space<ScriptAction<V
   /**
    * Starts all nodes.
    * @param paces the 1-based index of the clock paces, or 0 before they have been chosen.
+   * @param crashes the starts that are cut short. The last one is the step that is offered.
    */
-  #start(paces: number, sink: Sink): void {
-    const { base, monitorSlot } = this.tables;
+  #start(paces: number, sink: Sink, crashes: readonly StartCrash[] = []): void {
+    const { base, budgetSlot, monitorSlot } = this.tables;
     const vector = new Int32Array(this.#slots.agenda);
     const moment = { vector, timestamp: 0, wait: 0, sink };
     vector[this.#slots.paces] = paces;
-    const { results, monitorState, sometimesBits, broken } = startNodes(
-      this.#model,
-      this.tables,
-      (host, start) => this.#ask(moment, stepKind.restart, start, host),
-    );
+    const { results, monitorState, budget, sometimesBits, broken } = this.#beginning(moment, crashes);
     vector[monitorSlot] = monitorState;
+    if (paces > 0) vector[budgetSlot] = budget;
     this.#after.clear();
     for (const [node, result] of results.entries()) {
       vector[node] = result.host;
       if (paces > 0) this.#schedule(moment, node, result);
     }
-    this.#offer(moment, { actionCode: choosePaces, actionId: paces }, vector.subarray(0, base));
+    const crash = crashes.at(-1);
+    const step = crash && timedStep(this, moment, startCrashCode(crash), crash.node);
+    this.#offer(moment, step ?? { actionCode: choosePaces, actionId: paces }, vector.subarray(0, base));
     if (sometimesBits !== 0) sink.satisfied(sometimesBits);
     if (broken !== null) sink.broken(broken.property, broken.problem);
   }
 
+  #beginning(moment: Moment, crashes: readonly StartCrash[]): Beginning {
+    const step = (host: number, start: number): readonly StepResult[] =>
+      this.#ask(moment, stepKind.restart, start, host);
+    return startNodes(this.#model, this.tables, step, crashes);
+  }
+
   expand(vector: Int32Array, length: number, sink: Sink): void {
-    if (vector[this.#slots.paces] === 0) {
-      for (let paces = 1; paces <= this.paces.length; paces++) this.#start(paces, sink);
+    const { budgets, budgetSlot } = this.tables;
+    const [paces, budget] = [vector[this.#slots.paces]!, vector[budgetSlot]!];
+    if (paces === 0) {
+      for (const index of this.paces.keys()) this.#start(index + 1, sink);
       return;
+    }
+    const earlier = budgets.startCrashes(budget);
+    if (earlier !== undefined) {
+      for (const { crash } of this.#beginning({ vector, timestamp: 0, wait: 0, sink }, earlier).next)
+        this.#start(paces, sink, [...earlier, crash]);
+      return this.expand(vector.with(budgetSlot, budgets.started(budget)), length, sink);
     }
     if (!this.tables.rules.isWithin(this.hostsOf(vector), () => this.view(vector.slice(0, length))))
       return sink.outside();

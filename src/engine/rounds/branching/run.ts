@@ -142,7 +142,7 @@ export class BranchingRun {
   }
 
   start(): void {
-    for (const { node } of this.world.cluster.hosts) this.world.start(node);
+    this.world.startAll(this.#empty);
     this.observe();
   }
 

@@ -1,4 +1,4 @@
-import { dataKey, type ProtocolTypes } from "../../../../src/protocols/core/index.ts";
+import { dataKey, isStartCrash, type ProtocolTypes } from "../../../../src/protocols/core/index.ts";
 import { initialOutcome, type Eventually, type Model } from "../../../../src/engine/check/index.ts";
 import type { FairGraph } from "../../../../src/engine/check/liveness/fair-components.ts";
 import { isWithin } from "../../../../src/engine/check/reference/actions.ts";
@@ -39,12 +39,15 @@ function statesOf<V extends ProtocolTypes>(model: Model<V>, most: number): reado
     if (found.length > most) return null;
     const steps = fairSteps(model, state);
     const within = steps.filter(({ outcome }) => isWithin(model, outcome.state));
+    // A crash during a first start leads to another initial state, so it is not an edge of any run.
+    for (const { outcome } of within) numberOf(outcome.state);
+    const inRuns = within.filter(({ action }) => !isStartCrash(action));
     nodes.push({
       state,
       demanded: demandedIn(model, state),
       weak: weakDemands(model, state),
       isCut: within.length < steps.length,
-      edges: within.map(({ action, outcome }) => ({
+      edges: inRuns.map(({ action, outcome }) => ({
         to: numberOf(outcome.state),
         ...demandsOf(model, action, outcome),
       })),

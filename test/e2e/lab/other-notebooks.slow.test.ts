@@ -97,6 +97,17 @@ describeLab("notebooks that were written in JupyterLab", (visit) => {
     expect(await lesson.cell("dependent").textContent()).not.toContain("has an error");
   });
 
+  test("skip such a cell when a knob reruns one that depends on it", async () => {
+    const { lesson } = await open("13b-knob", [
+      code("first", 'import { knob } from "paxoslab/figures"; let votes = 3'),
+      code("skipped", "votes = 30", "skip-execution"),
+      code("turned", 'console.log(`${votes + knob("more", { from: 0, to: 5 })} votes`)'),
+    ]);
+    await lesson.run("turned");
+    await lesson.cell("turned").getByRole("slider").fill("2");
+    await lesson.output("turned").getByText("5 votes").waitFor();
+  });
+
   test(
     "print with the outputs that the screen defers or shortens",
     needs(whyNoProgram("pdftotext", "poppler-utils")),

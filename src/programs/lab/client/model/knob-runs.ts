@@ -63,10 +63,12 @@ export class KnobRuns {
   }
 
   async #run(cell: CodeCellModel, { knobs, changes }: CellOverrides): ReturnType<KnobWorker["run"]> {
-    const earlier = dependenciesOf(this.#cells(), [cell]).map(({ source, mayFail }) => ({
-      source: source.peek(),
-      mayFail,
-    }));
+    const earlier = dependenciesOf(this.#cells(), [cell])
+      .filter(({ isManual }) => !isManual)
+      .map(({ source, mayFail }) => ({
+        source: source.peek(),
+        mayFail,
+      }));
     return this.#runner.run({ code: cell.source.peek(), earlier, knobs, changes });
   }
 }

@@ -250,3 +250,11 @@ it("a package's modules may omit extensions and index files, as bundlers allow",
   });
   expect(await untyped.errorOf(`import "bundled/broken.js"`)).toMatch(/Cannot find module .*gone/);
 });
+
+it("an import ignores what an ES module exports for `require`, as in Node", async () => {
+  await untyped.write({
+    "node_modules/dual/package.json": `{ "name": "dual", "type": "module", "main": "main.js" }`,
+    "node_modules/dual/main.js": `const old = { one: 0 }; export { old as "module.exports" }; export const one = 1; export default 2;`,
+  });
+  expect((await untyped.run(`import two, { one } from "dual"; [one, two]`)).result).toBe("[ 1, 2 ]");
+});

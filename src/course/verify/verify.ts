@@ -1,4 +1,5 @@
 import {
+  exactSymmetry,
   explorer,
   racingExplorer,
   vacuous,
@@ -208,13 +209,13 @@ export function verificationResult<V extends ProtocolTypes>(
   findings: SearchFindings<V>,
 ): VerificationResult<V> {
   const { model, report, seconds, before = 0, counterexample, phrases } = findings;
-  // The reduced search makes no use of symmetry.
+  // The bounds mention symmetry only if it explains the exact search's count of states.
   const { symmetry: _, ...asymmetric } = model;
   const found: VerificationResult<V> = {
     outcome: outcomeInTime(report, counterexample),
     protocol: model.protocol.name,
     properties: propertiesOf(model),
-    bounds: describeBounds(report.search === "reduced" ? asymmetric : model, report),
+    bounds: describeBounds(report.search === "reduced" || !exactSymmetry(model) ? asymmetric : model, report),
     report,
     seconds,
     statesPerSecond: Math.round((report.states - before) / Math.max(seconds, 1e-6)),

@@ -1,9 +1,15 @@
-import type { Protocol, ScriptAction, ProtocolTypes, Model } from "../../protocols/core/index.ts";
+import {
+  sizeOf,
+  type Protocol,
+  type ScriptAction,
+  type ProtocolTypes,
+  type Model,
+} from "../../protocols/core/index.ts";
 import { findCoverageGaps, findUnboundedGrowth, type GrowthCache } from "./engine/diagnosis.ts";
 import { createCore, defaultMemory, limitWarning } from "./engine/limits.ts";
 import { maxAnalysedPairs } from "./engine/live-message-analysis.ts";
 import { mayDelayListeners } from "./engine/listener-check.ts";
-import { checkPremises, unsoundReductions, without } from "./engine/premises.ts";
+import { checkPremises, exactSymmetry, unsoundReductions, without } from "./engine/premises.ts";
 import { ProtocolSpace } from "./engine/protocol-space.ts";
 import { QuotientSpace } from "./engine/quotient-space.ts";
 import {
@@ -20,6 +26,7 @@ import { successorSink } from "./engine/space.ts";
 import { StateWitnesses } from "./engine/state-witnesses.ts";
 import { pathEndAt } from "./engine/state-store.ts";
 import type { SymmetryCheck } from "./engine/symmetry-check.ts";
+import { Fallback } from "./fallback.ts";
 import { guarded, type GuardedModel } from "./guards.ts";
 import { unlessInterrupted } from "./interruption.ts";
 import { LivenessExplorer } from "./liveness/liveness-explorer.ts";
@@ -53,9 +60,16 @@ export function explorer<V extends ProtocolTypes>(
       "`eventually` of the model has changed since the search was saved; start a new search.",
     );
   }
-  const safety = new SafetyExplorer(model, limits, saved);
-  return asksEventually ? new LivenessExplorer(model, limits, safety) : safety;
+  if (asksEventually) return new LivenessExplorer(model, limits, new SafetyExplorer(model, limits));
+  return withFallback(model, limits, () => new SafetyExplorer(model, limits, saved));
 }
+
+/** Backs a search that takes speculative steps with one that does not. */
+export const withFallback = <V extends ProtocolTypes>(
+  model: Model<V>,
+  limits: Limits,
+  begin: () => Explorer<V>,
+): Explorer<V> => new Fallback(begin, () => new SafetyExplorer(model, limits, undefined, ["dead messages"]));
 
 /** Explores a model until all states have been visited, a property is violated or a limit is reached. */
 export function explore<V extends ProtocolTypes>(model: Model<V>, limits: Limits = {}): Report<V> {
@@ -69,6 +83,9 @@ const manyStates = 100_000;
 
 /** The number of states at which to first look for an unbounded field. */
 const firstCheckAt = 2_000;
+
+/** The number of expanded states at which to look for an endless path. */
+const pathCheckAt = 5_000;
 
 /** An incomplete dead-message analysis continues whenever this many more states have been expanded. */
 const analysisPeriod = 2 ** 15;
@@ -119,10 +136,11 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
   #unmet: { readonly property: string; readonly state: number } | null = null;
 
   /** @throws ChangedModelError if the saved search belongs to a different model. */
-  constructor(original: Model<V>, limits: Limits, saved?: SavedSearch) {
+  constructor(original: Model<V>, limits: Limits, saved?: SavedSearch, disabled: readonly Reduction[] = []) {
     this.#original = original;
     this.#limits = limits;
-    this.#disabledReductions = saved === undefined ? unsoundReductions(original) : (saved.without ?? []);
+    this.#disabledReductions =
+      saved === undefined ? [...unsoundReductions(original), ...disabled] : (saved.without ?? []);
     this.#attempt = this.#begin(saved?.seesMessages === true || original.time?.until !== undefined, saved);
   }
 
@@ -132,7 +150,8 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
     analysis: Analysis = saved ? (saved.analysis ?? "uncounted") : "limited",
   ): SearchAttempt<V> {
     const model = guarded(without(this.#original, this.#disabledReductions));
-    const { time, symmetry, eventually } = model;
+    const { time, eventually } = model;
+    const symmetry = exactSymmetry(model);
     const core = createCore(this.#limits);
     const space =
       time === undefined
@@ -215,7 +234,8 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
       // The analysis continues at fixed points of the search, so that the result does not depend on the caller's batches.
       for (let left = states; ;) {
         const { search } = this.#attempt;
-        const batch = Math.min(left, analysisPeriod - (search.expanded % analysisPeriod));
+        const period = search.expanded < pathCheckAt ? pathCheckAt : analysisPeriod;
+        const batch = Math.min(left, period - (search.expanded % period));
         if (!this.#advanceBy(batch)) return false;
         if (search.expanded % analysisPeriod === 0) this.#continueAnalysis();
         if ((left -= batch) <= 0) return true;
@@ -246,12 +266,25 @@ export class SafetyExplorer<V extends ProtocolTypes> implements Explorer<V> {
     }
     const { search, symmetry } = this.#attempt;
     if (symmetry?.dropsLiveMessages === true) return this.#beginWithout("dead messages");
+    if (canContinue && this.#isOnEndlessPath()) [search.ended, canContinue] = ["depth limit", false];
     if (canContinue && search.states >= this.#nextCheckAt) {
       this.#growth = this.#growthSoFar(this.#attempt.cache);
       this.#nextCheckAt = 2 * search.states;
     }
     if (canContinue || this.#gaps !== null) return canContinue;
     return this.#runFinalChecks() ? false : this.#beginWithout("listeners");
+  }
+
+  /** Whether the search follows a single path on which a state gets longer, so that it would take quadratic time to fill the memory. */
+  #isOnEndlessPath(): boolean {
+    const { model, space, search } = this.#attempt;
+    const bounds = [model.within, model.constraint, this.#limits.depth, this.#limits.states];
+    if (search.expanded !== pathCheckAt || bounds.some((bound) => bound !== undefined)) return false;
+    const { values } = space.tables.hosts.states;
+    const [first, last] = [values.slice(0, 16), values.slice(-16)].map((some) =>
+      Math.max(...some.map((state) => sizeOf(state, new WeakMap()))),
+    );
+    return Math.min(search.depth, last! - first!) > pathCheckAt / 5 && this.#growthSoFar() !== null;
   }
 
   /** Restarts the search without a reduction. Returns true, as `advance` does when states are left. */

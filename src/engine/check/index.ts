@@ -92,3 +92,5 @@ export {
   type Excess,
 } from "./step-limits.ts";
 export { shapeProblem } from "./step.ts";
+export { exactSymmetry } from "./engine/premises.ts";
+export { AbandonedSpeculation, guardSpeculation } from "./speculation.ts";

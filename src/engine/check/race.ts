@@ -1,13 +1,16 @@
 import type { Model, Protocol, ProtocolTypes } from "../../protocols/core/index.ts";
 import { formatCount } from "../../text/index.ts";
 import { defaultMemory, limitWarning } from "./engine/limits.ts";
+import { exactSymmetry } from "./engine/premises.ts";
 import type { SavedSearch } from "./engine/saved-format.ts";
-import { explorer, SafetyExplorer } from "./explorer.ts";
+import { explorer, SafetyExplorer, withFallback } from "./explorer.ts";
 import { interruptWhen } from "./interruption.ts";
 import { Inconclusive } from "./reduced/clouds.ts";
 import { ReducedSearch } from "./reduced/reduced-search.ts";
 import { withWitnesses, type Explorer, type Limits, type Report } from "./report.ts";
+import { SymmetryError } from "./step-fault.ts";
 import { muted, whileWatched } from "./surroundings.ts";
+import { requireValid } from "./validate.ts";
 
 /**
  * How the searches share a thread, in units of effort that take about a microsecond. Effort is counted and not timed, so the same
@@ -27,12 +30,9 @@ const schedule = {
  * The effort of the reduced search for each unit of the exact one, after the sprint. It tends to lose where the exact search has
  * symmetry or is past its widest level, and to win on a message set, where the two consider the same runs.
  */
-function shareOfReduced<V extends ProtocolTypes>(
-  { symmetry, network }: Model<V>,
-  isGrowing: boolean,
-): number {
-  if (symmetry !== undefined || !isGrowing) return 0.2;
-  return network?.kind === "set" ? 8 : 1;
+function shareOfReduced<V extends ProtocolTypes>(model: Model<V>, isGrowing: boolean): number {
+  if (exactSymmetry(model) !== undefined || !isGrowing) return 0.2;
+  return model.network?.kind === "set" ? 8 : 1;
 }
 
 /** The length of a turn while the exact search is still in its dead-message analysis. */
@@ -50,14 +50,16 @@ export function racingExplorer<V extends ProtocolTypes>(
   limits: Limits,
   needsShortest: boolean,
 ): Explorer<V> {
-  const exact = explorer(model, limits);
-  const isReducible = [model.time, model.constraint, model.startAfter, limits.depth].every(
-    (part) => part === undefined,
-  );
-  // With `eventually`, it is another kind of explorer.
-  return isReducible && exact instanceof SafetyExplorer
-    ? new Race<V>(model, limits, exact, needsShortest)
-    : exact;
+  requireValid(model, limits);
+  const isReducible = [
+    model.time,
+    model.constraint,
+    model.startAfter,
+    model.eventually?.[0],
+    limits.depth,
+  ].every((part) => part === undefined);
+  if (!isReducible) return explorer(model, limits);
+  return withFallback(model, limits, () => new Race(model, limits, needsShortest));
 }
 
 /** Runs the exact and the reduced search in turns, until one has a verdict or the exact one reaches a limit. */
@@ -67,8 +69,12 @@ class Race<V extends ProtocolTypes> implements Explorer<V> {
   readonly #exact: SafetyExplorer<V>;
   readonly #needsShortest: boolean;
   #reduced: ReducedSearch<V> | undefined;
+  /** The model of the reduced search, which gets a second try without `symmetry`. */
+  #reducedModel: Model<V>;
+  /** Why the symmetry could not be confirmed. That is no error, because the reduced search also takes steps that no run does. */
+  #asymmetry: string | undefined;
   #verdict: Report<V> | undefined;
-  /** Why the reduced search has dropped out, in a sentence. */
+  /** Why the reduced search has dropped out. */
   #note: string | undefined;
   /** The effort that the reduced search may have spent by now. */
   #allowed = 0;
@@ -79,10 +85,10 @@ class Race<V extends ProtocolTypes> implements Explorer<V> {
   /** The effort at which the exact search yields to a verdict of the reduced one. */
   #endsAt = Infinity;
 
-  constructor(model: Model<V>, limits: Limits, exact: SafetyExplorer<V>, needsShortest: boolean) {
-    this.#model = model;
+  constructor(model: Model<V>, limits: Limits, needsShortest: boolean) {
+    this.#model = this.#reducedModel = model;
     this.#limits = limits;
-    this.#exact = exact;
+    this.#exact = new SafetyExplorer(model, limits);
     this.#needsShortest = needsShortest;
   }
 
@@ -126,14 +132,21 @@ class Race<V extends ProtocolTypes> implements Explorer<V> {
 
   #advanceReduced(): void {
     const { states, memory = defaultMemory, shouldStop = () => false } = this.#limits;
-    const reduced = (this.#reduced ??= muted(() => new ReducedSearch(this.#model, states)));
+    const reduced = (this.#reduced ??= muted(() => new ReducedSearch(this.#reducedModel, states)));
     try {
       if (!interruptWhen(shouldStop, () => reduced.advance(schedule.turn))) this.#accept(reduced.report());
       else if (reduced.report().bytes > memoryShare * memory)
         throw new Inconclusive("it reached its memory limit");
     } catch (error) {
       if (!(error instanceof Inconclusive)) throw error;
-      this.#dropOut(`The reduced search gave up, because ${error.message}.`);
+      const { symmetry, ...asymmetric } = this.#reducedModel;
+      if (symmetry === undefined)
+        return this.#dropOut(
+          [`The reduced search gave up, because ${error.message}.`, ...reduced.advice()].join(" "),
+        );
+      if (error.cause instanceof SymmetryError)
+        this.#asymmetry = `The reduced search started again without \`symmetry\`. ${error.message}`;
+      [this.#reducedModel, this.#reduced] = [asymmetric, undefined];
     }
   }
 
@@ -160,13 +173,19 @@ class Race<V extends ProtocolTypes> implements Explorer<V> {
     if (this.#verdict !== undefined) {
       // The witnesses of the exact search are shortest ones.
       const sometimes = withWitnesses(exact.sometimes, this.#verdict.sometimes);
-      const warning = limitWarning(this.#limits);
+      const warning = limitWarning(this.#limits) ?? this.#asymmetry;
       return { ...this.#verdict, sometimes, ...(warning && { warning }) };
     }
     if (this.#note !== undefined) return { ...exact, notes: [this.#note, ...(exact.notes ?? [])] };
     if (this.#reduced === undefined) return exact;
     const { states, sometimes } = this.#reduced.report();
-    return { ...exact, reducedStates: states, sometimes: withWitnesses(exact.sometimes, sometimes) };
+    const notes = exact.ended === "unfinished" ? [] : [...this.#reduced.advice(), ...(exact.notes ?? [])];
+    return {
+      ...exact,
+      ...(notes.length > 0 && { notes }),
+      reducedStates: states,
+      sometimes: withWitnesses(exact.sometimes, sometimes),
+    };
   }
 
   save(): SavedSearch | null {

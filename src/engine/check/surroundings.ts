@@ -143,6 +143,16 @@ export function muted<T>(work: () => T): T {
   }
 }
 
+/** Runs work that may be terminated from outside, which skips the `finally` blocks above. */
+export function survivingTermination<T>(work: () => T): T {
+  const before = { watchers, isInPureCall, isMuted };
+  try {
+    return work();
+  } finally {
+    ({ watchers, isInPureCall, isMuted } = before);
+  }
+}
+
 /** Exempts printing. The console reads clocks and environment variables, but that cannot affect the result of a step. */
 function allowPrinting(): readonly (() => void)[] {
   const consoleMethods = [

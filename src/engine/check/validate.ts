@@ -76,7 +76,7 @@ function listenersProblem<V extends ProtocolTypes>(model: Model<V>): string | nu
 }
 
 function symmetryProblem<V extends ProtocolTypes>(model: Model<V>, count: number): string | null {
-  const { symmetry, listeners = [], network, crashes, sometimes = [] } = model;
+  const { symmetry, listeners = [], network, sometimes = [] } = model;
   if (symmetry === undefined) return null;
   const { nodes } = symmetry;
   const different = new Set(nodes.filter((node) => isNode(node, count))).size;
@@ -88,8 +88,6 @@ function symmetryProblem<V extends ProtocolTypes>(model: Model<V>, count: number
   if (differIn((node) => mayCrash(model, node)))
     return "Either all nodes of model.symmetry must be in crashes.nodes, or none.";
   if (network?.kind === "fifo") return "model.symmetry needs a network that is not fifo.";
-  if ((crashes?.most ?? 0) > 0 && crashes?.strikes !== "between steps")
-    return 'With model.symmetry, crashes.strikes must be "between steps": a crash in the middle of a broadcast distinguishes the receivers by their order.';
   if (model.eventually === undefined && !sometimes.some((entry) => "state" in entry)) return null;
   return "With model.symmetry one state represents many, so it cannot be combined with `eventually` or a `sometimes` on states.";
 }

@@ -1,7 +1,7 @@
 // Bundles a user's code for a browser, which has no packages to import from.
 import { isBuiltin } from "node:module";
 import { fileURLToPath } from "node:url";
-import { createContext, type Context } from "node:vm";
+import { createContext, type Context, type CreateContextOptions } from "node:vm";
 import { build, type BuildOptions, type Plugin } from "esbuild";
 import { decodeText, fileLimits, licenceComment, readBytesSync } from "../../notebook/files/index.ts";
 
@@ -71,4 +71,5 @@ const browserGlobals = Object.fromEntries(
 );
 
 /** A context in which to try a bundle without Node's globals. */
-export const browserContext = (): Context => createContext({ ...browserGlobals });
+export const browserContext = (options?: CreateContextOptions): Context =>
+  createContext({ ...browserGlobals }, options);

@@ -24,7 +24,7 @@ export interface WatchedLimits {
 /** An endless loop allocates about 100 MB in this many milliseconds. */
 export const pollIntervalMs = 50;
 
-const field = { length: 0, step: 1, otherCalls: 2, stop: 3 } as const;
+const field = { length: 0, step: 1, otherCalls: 2, stop: 3, speculating: 4 } as const;
 /** A special length: a step is running, but it has no description. */
 const onlyCounted = -1;
 
@@ -43,7 +43,7 @@ export class StepRecord {
 
   constructor(buffer = new SharedArrayBuffer(2 ** 14)) {
     this.buffer = buffer;
-    this.#head = new Int32Array(buffer, 0, 4);
+    this.#head = new Int32Array(buffer, 0, 5);
     this.otherCalls = this.#head.subarray(field.otherCalls);
     this.#text = new Uint8Array(buffer, this.#head.byteLength);
   }
@@ -70,6 +70,16 @@ export class StepRecord {
     }
   }
 
+  /** Marks work whose steps may belong to no run. */
+  speculating<T>(work: () => T): T {
+    store(this.#head, field.speculating, 1);
+    try {
+      return work();
+    } finally {
+      store(this.#head, field.speculating, 0);
+    }
+  }
+
   /** Starts the limits afresh, for work that consists of many steps under one description. */
   nextStep(): void {
     this.#head[field.step]!++;
@@ -80,6 +90,10 @@ export class StepRecord {
   }
 
   // Called by the thread that watches.
+
+  get isSpeculating(): boolean {
+    return load(this.#head, field.speculating) === 1;
+  }
 
   requestStop(): void {
     store(this.#head, field.stop, 1);

@@ -139,7 +139,7 @@ describe.concurrent("paxoslab verify", () => {
   it("--json says which search decided, and --exact selects the exact one", async () => {
     const json = async (...flags: string[]): Promise<unknown> =>
       JSON.parse((await verify(["raft", "--json", ...flags])).out);
-    expect(await json()).toMatchObject({ kind: "held", search: "reduced", states: 836 });
+    expect(await json()).toMatchObject({ kind: "held", search: "reduced", states: 742 });
     expect(await json("--exact")).toMatchObject({ kind: "held", search: "exact", states: 174_541 });
   });
 
@@ -390,6 +390,32 @@ describe.concurrent("paxoslab verify with a custom model file", () => {
     const { err, code } = await verify(["hangs.ts", "--step-seconds", "1"]);
     expect(err).toContain("`step` never ends, or takes far too long: no answer within 1 second.");
     expect(code).toBe(5);
+  });
+
+  it.each(["for (;;);", "for (const all = []; ; ) all.push(new Array(1000).fill(1));"])(
+    "holds a model that would run `%s` only on a duplicate, which its network never makes",
+    async (loop) => {
+      const file = `speculative-${loop.length}.mjs`;
+      await write(
+        file,
+        `const step = (state, input) => {
+           if (input.kind === "start") return { state, effects: [{ kind: "send", to: 0, message: "once" }] };
+           if (state === 1) ${loop}
+           return { state: 1, effects: [] };
+         };
+         export default { nodes: 1, protocol: { name: "once", initial: () => 0, step }, invariants: [() => true] };`,
+      );
+      const { out, err, code } = await verify([file]);
+      expect(out + err).toContain("the exact search started again");
+      expect(code).toBe(0);
+    },
+  );
+
+  it("--explore does not wait for a model that never finishes loading in a browser", async () => {
+    await write("waits.ts", `${coin}\nawait 0; while (typeof process === "undefined");`);
+    const { err, code } = await verify(["waits.ts", "--explore", "waits.html", "--step-seconds", "2"]);
+    expect(err).toContain("does not load in a browser: Script execution timed out after 2000ms");
+    expect(code).toBe(0);
   });
 
   it("exits with 4 if the file exports no protocol", async () => {

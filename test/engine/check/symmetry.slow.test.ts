@@ -134,7 +134,6 @@ describe("explore rejects a `symmetry`", () => {
     refuse({ symmetry: { nodes: [2, 3], idsUnder: [] } }, "so node 2 must get");
     refuse({ symmetry: { nodes: [2, 5], idsUnder: [] } }, "must be listeners, or none");
     refuse({ network: { kind: "fifo" } }, "not fifo");
-    refuse({ crashes: { most: 1 } }, "between steps");
     refuse(
       { eventually: [{ name: "something", holds: () => true }] },
       "cannot be combined with `eventually`",

@@ -43,7 +43,7 @@ test("verify does not accuse a protocol that only a duplicate would break, and s
   const result = await verify(await countingPaxos(), { states: 500_000, walks: "off" });
   expect(result.outcome).toEqual({ kind: "bound reached", bound: "state limit" });
   expect(resultText(result)).toContain("could not replay that on the model's own network");
-  expect(resultText(result)).not.toContain("Send them to one node");
+  expect(resultText(result)).not.toContain("send them to one node");
 });
 
 test("verify says when a counterexample may not be a shortest one, and withholds it without walks", async () => {

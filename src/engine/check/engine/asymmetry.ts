@@ -1,5 +1,5 @@
-import { formatValue, type ProtocolTypes, constraintOf } from "../../../protocols/core/index.ts";
-import type { GuardedModel } from "../guards.ts";
+import { formatValue, type ProtocolTypes, constraintOf, type Model } from "../../../protocols/core/index.ts";
+import type { GuardedProperty } from "../guards.ts";
 import { SymmetryError, type StepFault } from "../step-fault.ts";
 import type { SearchTables } from "./search-tables.ts";
 import type { Renaming } from "./renaming.ts";
@@ -24,11 +24,11 @@ const advice =
 
 /** Builds the errors for steps, properties and predicates that do not commute with a swap of two nodes. */
 export class Asymmetry<V extends ProtocolTypes> {
-  readonly #model: GuardedModel<V>;
+  readonly #model: Model<V>;
   readonly #tables: SearchTables<V>;
   readonly #renaming: Renaming<V>;
 
-  constructor(model: GuardedModel<V>, tables: SearchTables<V>, renaming: Renaming<V>) {
+  constructor(model: Model<V>, tables: SearchTables<V>, renaming: Renaming<V>) {
     this.#model = model;
     this.#tables = tables;
     this.#renaming = renaming;
@@ -52,6 +52,10 @@ export class Asymmetry<V extends ProtocolTypes> {
   }
 
   ofProperty(swap: number, monitorState: number, label: number, mirroredLabel: number): SymmetryError {
+    if (swap === 0)
+      return new SymmetryError(
+        'A property can tell how far a broadcast got before a crash, so model.symmetry needs `strikes: "between steps"`.',
+      );
     const { monitors } = this.#tables;
     const [next, broken] = [monitors.after(monitorState, label), monitors.broken];
     const mirrored = monitors.after(this.#renaming.monitorState(monitorState, swap), mirroredLabel);
@@ -63,7 +67,7 @@ export class Asymmetry<V extends ProtocolTypes> {
     }
     const expected = monitors.partsOf(this.#renaming.monitorState(next, swap));
     const at = monitors.partsOf(mirrored).findIndex((part, index) => part !== expected[index]);
-    const { name, unguarded = {} } = this.#model.properties![at]!;
+    const { name, unguarded = {} }: Partial<GuardedProperty<V>> = this.#model.properties![at]!;
     // This is a built-in property, so the usual advice does not apply: the author cannot change the form of its memory.
     if ("judges" in unguarded) {
       return new SymmetryError(

@@ -175,7 +175,7 @@ function unansweredKinds<V extends ProtocolTypes>(
 
 const fewerMessages = (kind: string): string =>
   `No node replies to ${kind}, yet every subset of these messages that has been delivered is a separate state of the exact search. ` +
-  "Send them to one node instead of all, or to a separate node that only receives and is listed in `listeners`.";
+  "If the protocol allows it, send them to one node instead of all, or to a separate node that only receives and is listed in `listeners`.";
 
 /** Splits the sampled hosts into aspects: the disk, the timers, and each top-level field of the protocol state. */
 class Aspects<V extends ProtocolTypes> {

@@ -1,4 +1,5 @@
 import { type NodeId, type ProtocolTypes, mayCrash, type Model } from "../../../protocols/core/index.ts";
+import { speculate } from "../speculation.ts";
 import { ModelFault, StepFault } from "../step-fault.ts";
 import type { Events, Hosts } from "./hosts.ts";
 import { LiveMessages } from "./live-messages.ts";
@@ -22,6 +23,10 @@ interface WorkItem {
 
 /** The number of pairs of host and event that the analysis may try in all, as the search grows. */
 export const maxAnalysedPairs = 1_000_000;
+/** The number of pairs that share one time limit. */
+const pairsPerPiece = 1_000;
+/** Node states of this total size probably contain a list that grows forever. */
+const maxStateBytes = 2 ** 27;
 
 /**
  * A static analysis that finds the messages which can still affect their receivers.
@@ -93,12 +98,18 @@ export class LiveMessageAnalysis<V extends ProtocolTypes> {
 
   /** Continues the analysis until it has tried this many pairs in all. Returns whether it is complete. */
   advanceTo(maxPairs: number): boolean {
-    // Breadth-first, so that no node gets far ahead of the others if the analysis does not terminate.
-    for (; this.#next < this.#work.length; this.#next++) {
-      if ((this.#isUncounted ? this.#next : this.#pairs) >= maxPairs) return false;
-      this.#follow(this.#work[this.#next]!);
+    const isDue = (): boolean =>
+      this.#next < this.#work.length &&
+      this.#hosts.states.bytes < maxStateBytes &&
+      (this.#isUncounted ? this.#next : this.#pairs) < maxPairs;
+    while (isDue()) {
+      speculate(() => {
+        // Breadth-first, so that no node gets far ahead of the others if the analysis does not terminate.
+        for (const end = this.#pairs + pairsPerPiece; this.#pairs < end && isDue(); this.#next++)
+          this.#follow(this.#work[this.#next]!);
+      });
     }
-    return true;
+    return this.#next === this.#work.length;
   }
 
   /** The result of a complete analysis. */

@@ -25,6 +25,13 @@ export const unsoundReductions = <V extends ProtocolTypes>({
   timers,
 }: Model<V>): readonly Reduction[] => (listeners.length > 0 && timers === "when quiet" ? ["listeners"] : []);
 
+/** The symmetry that the exact search can use. A crash in the middle of a broadcast distinguishes the receivers by their order. */
+export const exactSymmetry = <V extends ProtocolTypes>({
+  symmetry,
+  crashes,
+}: Model<V>): Model<V>["symmetry"] =>
+  (crashes?.most ?? 0) === 0 || crashes?.strikes === "between steps" ? symmetry : undefined;
+
 /** An equivalent model that does not use these reductions. */
 export function without<V extends ProtocolTypes>(
   model: Model<V>,

@@ -124,7 +124,7 @@ export class QuotientSpace<V extends ProtocolTypes> extends SinkDecorator implem
     const outcomesIn = (vector: Int32Array, event: number, nth: number): readonly string[] =>
       steps
         .of(locals.host(vector[events.node[event]!]!), event)
-        .map((result) => this.check.signature(result, vector[monitorSlot]!, nth));
+        .map((result) => this.check.steps.signature(result, vector[monitorSlot]!, nth));
     try {
       const wanted = outcomesIn(this.#orbits.vector, actionId, undo)[stored]!;
       return Math.max(0, outcomesIn(real, realEvent, 0).indexOf(wanted));

@@ -36,8 +36,9 @@ export class CloudSearch<V extends ProtocolTypes> {
       if (current !== null && all.length < validateAt) continue;
       validateAt = 2 * all.length;
       yield* this.#repeatRefutedSteps();
-      if (this.#stack.length + this.#starts.length === 0) return;
+      if (this.#stack.length + this.#starts.length === 0) break;
     }
+    if (this.#space.images) yield* this.#space.images.confirm(all.map(({ monitor }) => monitor));
   }
 
   /** Pops steps, and then initial states, until one leads to a state that is not subsumed. */
@@ -46,16 +47,28 @@ export class CloudSearch<V extends ProtocolTypes> {
       const state = this.#space.after(this.#stack.at(-1)!);
       this.#stack.pop();
       this.generated++;
-      if (!this.expanded.subsumes(state)) return state;
+      if (!this.#isSubsumed(state)) return state;
     }
     while (this.#starts.length > 0) {
       const state = this.#space.initial(this.#starts.at(-1)!);
       const { crashes, next, isViolated } = state.start;
       this.#starts.splice(-1, 1, ...next.map((crash) => [...crashes, crash]));
       this.generated++;
-      if (isViolated || !this.expanded.subsumes(state)) return state;
+      if (isViolated || !this.#isSubsumed(state)) return state;
     }
     return null;
+  }
+
+  #isSubsumed(state: CloudState): boolean {
+    if (this.expanded.subsumes(state)) return true;
+    const { images } = this.#space;
+    if (images === undefined) return false;
+    return images.others.some((nth) => {
+      const monitor = images.monitor(state.monitor, nth);
+      if (!this.expanded.hasMonitor(monitor)) return false;
+      const [clouds, inboxes] = [images.clouds(state.clouds, nth), images.inboxes(state.inboxes, nth)];
+      return this.expanded.subsumes({ clouds, inboxes, monitor });
+    });
   }
 
   #expand(state: CloudState): readonly CloudStep[] {
@@ -67,8 +80,12 @@ export class CloudSearch<V extends ProtocolTypes> {
     return steps;
   }
 
-  /** The steps that give up the least are tried first: those that need no crash, and among them those that stay in their cloud. */
-  #push(steps: readonly CloudStep[]): void {
+  /**
+   * The steps that give up the least are tried first: those that need no crash, and among them those that stay in their cloud.
+   * Within a rank, broadcasts come before replies, because a new round makes the replies to the old one silent.
+   */
+  #push(unordered: readonly CloudStep[]): void {
+    const steps = unordered.toSorted((a, b) => b.news.items.length - a.news.items.length);
     const ranks = steps.map((step) => {
       const cloud = step.from.clouds[step.node]!;
       return revealsCrash(step) ? 0 : this.#space.clouds.union(cloud, step.to) === cloud ? 2 : 1;

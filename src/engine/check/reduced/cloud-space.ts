@@ -3,6 +3,7 @@ import { SearchTables, startNodes } from "../engine/search-tables.ts";
 import { Clouds, memberOf, requireSmall, type Closure, type Cloud, type Move } from "./clouds.ts";
 import { DeadMessages } from "./dead-messages.ts";
 import type { IdSet } from "./id-sets.ts";
+import { Images } from "./images.ts";
 import { NodeGraph, type Edge, type Vertex } from "./node-graph.ts";
 
 /** Stands for every combination of one member of each cloud whose crashes add up to no more than the model allows. */
@@ -58,6 +59,7 @@ export class CloudSpace<V extends ProtocolTypes> {
   readonly graph: NodeGraph<V>;
   readonly clouds: Clouds<V>;
   readonly dead: DeadMessages<V>;
+  readonly images: Images<V> | undefined;
   readonly #model: Model<V>;
   readonly #monitorStates = new Set<number>();
   /** For each label, the number of monitor states when it was last found to change none of them. */
@@ -68,6 +70,7 @@ export class CloudSpace<V extends ProtocolTypes> {
     this.graph = new NodeGraph(model, tables);
     this.clouds = new Clouds(this.graph, model.crashes?.most ?? 0);
     this.dead = new DeadMessages(this.graph, this.clouds, (label) => this.#isObserved(label));
+    this.images = model.symmetry && new Images(model, model.symmetry, tables, this.graph, this.clouds);
     this.#model = model;
   }
 
@@ -94,7 +97,9 @@ export class CloudSpace<V extends ProtocolTypes> {
   }
 
   get bytes(): number {
-    return this.tables.bytes + this.graph.bytes + this.clouds.bytes + this.dead.bytes;
+    return (
+      this.tables.bytes + this.graph.bytes + this.clouds.bytes + this.dead.bytes + (this.images?.bytes ?? 0)
+    );
   }
 
   /** The state right after a step, without the messages that have died. It has yet to be settled. */
@@ -117,6 +122,7 @@ export class CloudSpace<V extends ProtocolTypes> {
   settle(state: CloudState): void {
     const { clouds, monitor } = state;
     this.#monitorStates.add(monitor);
+    for (const nth of this.images?.others ?? []) this.#monitorStates.add(this.images!.monitor(monitor, nth));
     for (let node = 0, rounds = 0; node < clouds.length;) {
       const closure = this.closure(state, node);
       let { cloud } = closure;

@@ -55,6 +55,8 @@ export class Clouds<V extends ProtocolTypes> {
   #moves = 0;
   /** The number of edges followed so far. */
   followed = 0;
+  /** The members of the largest cloud. */
+  largest: readonly number[] = [];
 
   constructor(graph: NodeGraph<V>, maxCrashes: number) {
     this.#graph = graph;
@@ -84,6 +86,7 @@ export class Clouds<V extends ProtocolTypes> {
       fewestCrashes = Math.min(fewestCrashes, crashesOf(member));
       members.push(member);
     }
+    if (members.length > this.largest.length) this.largest = members;
     requireSmall(members.length);
     const id = this.#ids.id(members);
     return (this.#clouds[id] ??= { id, members, fewestCrashes });

@@ -47,7 +47,11 @@ export class ExpandedStates {
     }
   }
 
-  subsumes({ clouds, inboxes, monitor }: CloudState): boolean {
+  hasMonitor(monitor: number): boolean {
+    return this.#indices.has(monitor);
+  }
+
+  subsumes({ clouds, inboxes, monitor }: Pick<CloudState, "clouds" | "inboxes" | "monitor">): boolean {
     const index = this.#indices.get(monitor);
     if (index === undefined) return false;
     const bitmaps: Bitmap[] = [];

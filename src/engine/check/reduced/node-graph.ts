@@ -42,6 +42,8 @@ export class NodeGraph<V extends ProtocolTypes> {
   computed = 0;
   /** How many of their steps leave the model's `within`. */
   outside = 0;
+  /** Called for each new pair of a vertex and a successor. */
+  onLink: ((from: Vertex, to: Vertex) => void) | undefined;
 
   constructor(model: Model<V>, tables: SearchTables<V>) {
     this.#model = model;
@@ -83,8 +85,14 @@ export class NodeGraph<V extends ProtocolTypes> {
     if (edge.isTaken) return;
     edge.isTaken = true;
     const { from, to } = edge;
-    if (to !== from && !from.successors.includes(to)) from.successors.push(to);
+    this.link(from, to);
     if (to.budget !== from.budget) this.#tables.budgets.afterRequests.add(to.budget);
+  }
+
+  link(from: Vertex, to: Vertex): void {
+    if (to === from || from.successors.includes(to)) return;
+    from.successors.push(to);
+    this.onLink?.(from, to);
   }
 
   /** The steps that need no message: requests, timers, a crash and restarts. */

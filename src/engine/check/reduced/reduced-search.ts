@@ -1,5 +1,6 @@
 import {
   faultsOf,
+  namesOf,
   sameData,
   type Model,
   type Protocol,
@@ -11,13 +12,15 @@ import { actionOf } from "../engine/step-kind.ts";
 import { guarded, type GuardedModel } from "../guards.ts";
 import { interruptWhen, unlessInterrupted } from "../interruption.ts";
 import type { Report } from "../report.ts";
-import { ModelFault, StepFault } from "../step-fault.ts";
+import { speculate } from "../speculation.ts";
+import { ModelFault, StepFault, SymmetryError } from "../step-fault.ts";
 import { muted } from "../surroundings.ts";
 import { CloudSearch } from "./cloud-search.ts";
 import { CloudSpace, violated, type CloudState, type CloudStep } from "./cloud-space.ts";
 import { crashesOf, Inconclusive } from "./clouds.ts";
 import { Combinations } from "./combinations.ts";
 import { Evidence } from "./evidence.ts";
+import { largeCloudAdvice } from "./large-clouds.ts";
 import type { Edge } from "./node-graph.ts";
 import { runTo, withDuplicates, type Goal } from "./runs.ts";
 import { pausable, type Work } from "./work.ts";
@@ -67,8 +70,9 @@ export class ReducedSearch<V extends ProtocolTypes> {
 
   /** The work done so far, weighted so that a unit takes about a microsecond. */
   get effort(): number {
-    const { graph, clouds } = this.#space;
-    const searching = 5 * this.#search.generated + 20 * graph.computed + clouds.followed;
+    const { graph, clouds, images } = this.#space;
+    const searching =
+      5 * (this.#search.generated + (images?.computed ?? 0)) + 20 * graph.computed + clouds.followed;
     return searching + 5 * this.#combinations.visited + 200 * this.#replayedSteps;
   }
 
@@ -97,6 +101,11 @@ export class ReducedSearch<V extends ProtocolTypes> {
     this.#assumptions = assumptions ?? [];
     this.#ended = violation === null ? "exhausted" : "violation";
     return false;
+  }
+
+  /** What would make the search smaller. */
+  advice(): readonly string[] {
+    return largeCloudAdvice(this.#space, namesOf(this.#model));
   }
 
   askAgain(protocol: Protocol<V>): void {
@@ -132,9 +141,10 @@ export class ReducedSearch<V extends ProtocolTypes> {
   /** Returns whether the work is done. The model's code runs muted, because some of its steps here belong to no real run. */
   #resume(): boolean {
     try {
-      const isDone = muted(() => this.#work.next().done === true);
+      const isDone = muted(() => speculate(() => this.#work.next().done === true));
       if (!this.#readsBeyondNodes) return isDone;
     } catch (error) {
+      if (error instanceof SymmetryError) throw new Inconclusive(error.message, { cause: error });
       if (!(error instanceof StepFault || error instanceof ModelFault)) throw error;
       if (!this.#readsBeyondNodes)
         throw new Inconclusive(
@@ -216,6 +226,14 @@ export class ReducedSearch<V extends ProtocolTypes> {
       for (const [finding, isState] of tests)
         if (!goals.has(finding) && isState(hosts)) goals.set(finding, { isState, hosts: hosts.slice() });
     });
+    const { images } = this.#space;
+    if (images === undefined || goals.has("violation") || this.#sightings.has("violation")) return;
+    for (const nth of images.others) {
+      this.#combinations.forEachNew(images.clouds(clouds, nth), (hosts) => {
+        if (rules.firstFalse(hosts, beyondNodes) !== null)
+          throw new SymmetryError("An invariant distinguishes the nodes of model.symmetry.");
+      });
+    }
   }
 
   /**

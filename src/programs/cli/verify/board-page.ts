@@ -9,9 +9,13 @@ import type { Task } from "./worker-client.ts";
 
 /**
  * The body of a page that contains both the model's code and the board, and so can follow any run.
- * @throws if the model does not load without Node.
+ * @throws if the model does not load without Node in this many seconds.
  */
-export async function boardHtml(subject: Task["subject"], run: Script<ProtocolTypes>): Promise<string> {
+export async function boardHtml(
+  subject: Task["subject"],
+  run: Script<ProtocolTypes>,
+  seconds: number,
+): Promise<string> {
   const { script, missing } = await bundleForBrowsers({
     stdin: {
       contents: `${modelSource(subject)}\npaxoslabBoard.mount(model, ${json(run)});`,
@@ -23,12 +27,23 @@ export async function boardHtml(subject: Task["subject"], run: Script<ProtocolTy
     define: { "import.meta.url": json("file:///") },
   });
   if (missing !== undefined) throw new Error(`it needs “${missing}”`);
-  await runInContext(
-    `const window = globalThis, paxoslabBoard = { mount() {} }; (async () => {${script}})()`,
-    browserContext(),
-  );
+  requireLoads(script, seconds);
   const board = installedText("paxoslab/package.json", "../dist/programs/lab/board/board.js")!;
   return `<main></main><script>${inline(board)}</script><script type="module">${inline(script)}</script>`;
+}
+
+function requireLoads(script: string, seconds: number): void {
+  // In this mode the timeout also covers the code after an `await`.
+  const context = browserContext({ microtaskMode: "afterEvaluate" });
+  runInContext(
+    `const window = globalThis, paxoslabBoard = { mount() {} };
+     var paxoslabProblem = "it awaits a promise that never settles";
+     (async () => {${script}})().then(() => (paxoslabProblem = null), (error) => (paxoslabProblem = String(error?.message ?? error)))`,
+    context,
+    { timeout: Math.min(2 ** 31, Math.ceil(1000 * seconds)) },
+  );
+  const { paxoslabProblem } = context as { paxoslabProblem: string | null };
+  if (paxoslabProblem !== null) throw new Error(paxoslabProblem);
 }
 
 const json = JSON.stringify;

@@ -48,13 +48,13 @@ ${body}
  * @param nearby the states around the run, which stand in for a model that a browser cannot load.
  */
 export async function writeExplorer(
-  subject: Task["subject"],
+  { subject, stepSeconds }: Task,
   run: Script<ProtocolTypes>,
   nearby: ExplorerData,
   path: string | true,
 ): Promise<void> {
   const file = path === true ? join(await mkdtemp(join(tmpdir(), "paxoslab-")), "explorer.html") : path;
-  const body = await boardHtml(subject, run).catch(({ message }: Error) => {
+  const body = await boardHtml(subject, run, stepSeconds).catch(({ message }: Error) => {
     process.stderr.write(
       `The page has only the states near this run, because the model does not load in a browser: ${message}\n`,
     );

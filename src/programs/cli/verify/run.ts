@@ -92,7 +92,7 @@ export async function verify(nameOrPath: string | undefined, flags: VerifyFlags)
     const script = (verdict.recording ?? recording)?.script ?? [];
     const { writeExplorer } = await import("./page.ts");
     await writeExplorer(
-      subject,
+      task,
       script,
       await runInWorker<"explore">({ ...task, method: { kind: "explore", script } }),
       flags.explore,

@@ -29,7 +29,9 @@ import {
   subjectNamed,
 } from "../../../course/verify/index.ts";
 import {
+  AbandonedSpeculation,
   countCallsIn,
+  guardSpeculation,
   messageSetExplorer,
   interruptWhen,
   muted,
@@ -73,6 +75,10 @@ const record = new StepRecord(buffer);
 const describedFrom = task.describedFrom ?? (isRandom(task.method) ? Infinity : 1);
 limitOutput(record);
 countCallsIn(record.otherCalls);
+guardSpeculation((work) => {
+  if (task.avoidsSpeculation === true) throw new AbandonedSpeculation();
+  return record.speculating(work);
+});
 if (task.subject.kind === "file") keepLoopsInterruptible();
 const stop = new AbortController();
 const { signal } = stop;

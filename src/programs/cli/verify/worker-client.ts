@@ -17,6 +17,8 @@ export interface Task<Kind extends Method["kind"] = Method["kind"]> {
   readonly stepSeconds: number;
   /** The number of the first step to describe in the record, if the method would only count its steps. */
   readonly describedFrom?: number;
+  /** Set for the second try, after a step that may belong to no run has exceeded a limit. */
+  readonly avoidsSpeculation?: true;
   readonly minimise: boolean;
   /** Whether the verdict is wanted as HTML too. */
   readonly html: boolean;
@@ -102,8 +104,9 @@ interface WorkerOptions {
 /** Runs the task in a new worker thread, which is terminated afterwards. @throws CliError */
 export async function runInWorker<Kind extends Method["kind"]>(
   task: Task<Kind>,
-  { onProgress, onNotice, stop, kill }: WorkerOptions = {},
+  options: WorkerOptions = {},
 ): Promise<TaskResult<Kind>> {
+  const { onProgress, onNotice, stop, kill } = options;
   const { promise, resolve, reject } = Promise.withResolvers<TaskResult<Kind>>();
   const record = new StepRecord();
   const method: Method = task.method;
@@ -138,7 +141,9 @@ export async function runInWorker<Kind extends Method["kind"]>(
   // Walks are also stopped when the search beside them ends, which is no reason to hurry a slow step.
   const interruption = method.kind === "share of walks" ? undefined : stop;
   const watchdog = setInterval(() => {
-    const seconds = interruption?.aborted === true ? Math.min(1, task.stepSeconds) : stepSecondsOf(task);
+    const limit = interruption?.aborted === true ? Math.min(1, task.stepSeconds) : stepSecondsOf(task);
+    // If a run takes the speculative step too, the second try waits for it again.
+    const seconds = record.isSpeculating ? Math.min(limit, Math.max(1, limit / 3)) : limit;
     const overrun = record.poll({ ...stepLimits, seconds }, () => process.memoryUsage.rss());
     if (overrun !== null) overran.resolve(overrun);
     const loadSeconds = interruption?.aborted === true ? 0 : (maxSecondsOf(method) ?? Infinity);
@@ -148,7 +153,10 @@ export async function runInWorker<Kind extends Method["kind"]>(
   try {
     const first = await Promise.race([promise.then((answer) => ({ answer })), overran.promise]);
     if ("answer" in first) return first.answer;
-    void worker.terminate();
+    const { isSpeculating } = record;
+    await worker.terminate();
+    if (isSpeculating && stop?.aborted !== true)
+      return await runInWorker({ ...task, avoidsSpeculation: true }, options);
     throw await explainOverrun(task, first, { stop: interruption, ...(kill && { kill }) });
   } finally {
     clearInterval(watchdog);

@@ -69,8 +69,9 @@ function circularProblem(trail: Trail): string {
 function problemInList(list: readonly unknown[], trail: Trail, known: WeakSet<object> | null): string | null {
   const className = classOf(list);
   if (className !== null) return `a ${className}`;
-  // Extra fields of an array add keys, and holes remove them.
-  if (Reflect.ownKeys(list).length !== list.length + 1) return "an array with holes or named properties";
+  // Extra fields of an array add keys, and holes remove them. Listing the keys of a long one would make a string of each index.
+  const fields = list.length < 100 ? Reflect.ownKeys(list).length - 1 : Object.values(list).length;
+  if (fields !== list.length) return "an array with holes or named properties";
   for (let index = 0; index < list.length; index++) {
     trail.push(index);
     const problem = problemIn(list[index], trail, known);

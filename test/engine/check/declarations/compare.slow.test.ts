@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { HandlerCache } from "../../../../src/engine/check/engine/handler-cache.ts";
 import { Monitors } from "../../../../src/engine/check/engine/monitors.ts";
+import { StepSymmetry } from "../../../../src/engine/check/engine/step-symmetry.ts";
 import { SymmetryCheck } from "../../../../src/engine/check/engine/symmetry-check.ts";
 import { FairSteps } from "../../../../src/engine/check/liveness/fair-steps.ts";
 import { StateGraph } from "../../../../src/engine/check/liveness/state-graph.ts";
@@ -31,12 +32,12 @@ const faults: readonly (readonly [fault: string, kind: Kind, plant: () => unknow
   [
     "does not check the symmetry of steps",
     "false symmetry",
-    () => vi.spyOn(SymmetryCheck.prototype, "step").mockReturnValue(),
+    () => vi.spyOn(StepSymmetry.prototype, "step").mockReturnValue(),
   ],
   [
     "does not check the symmetry of properties",
     "false symmetry",
-    () => vi.spyOn(SymmetryCheck.prototype, "transition").mockReturnValue(),
+    () => vi.spyOn(StepSymmetry.prototype, "transition").mockReturnValue(),
   ],
   [
     "does not check the symmetry of invariants",

@@ -4,6 +4,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { edited, type Edit } from "../../../mutants/plain/listings.ts";
+import { compareSymmetric } from "./compare-symmetric.ts";
 import { compareSeeds } from "./compare.ts";
 
 const maxStates = 400;
@@ -22,11 +23,11 @@ test.each(Array.from({ length: 23 }, (_, nth) => nth * batch + 1))(
 const source = resolve(import.meta.dirname, "../../../../src/engine/check/reduced");
 
 /** Loads the comparison with a copy of the reduced search in which one file has been edited. */
-async function withError(name: string, edit: Edit) {
+async function withError(name: string, edit: Edit, comparison = "compare.ts") {
   const folder = mkdtempSync(join(tmpdir(), "reduced-"));
   for (const file of [
     ...readdirSync(source).map((one) => join(source, one)),
-    join(import.meta.dirname, "compare.ts"),
+    join(import.meta.dirname, comparison),
   ]) {
     const code = edited(readFileSync(file, "utf8"), basename(file, ".ts") === name ? [edit] : []);
     const moved = code.replaceAll(/(?<=from ")\.[^"]*/g, (path) => {
@@ -35,8 +36,9 @@ async function withError(name: string, edit: Edit) {
     });
     writeFileSync(join(folder, basename(file)), moved);
   }
-  return (await import(pathToFileURL(join(folder, "compare.ts")).href)) as {
+  return (await import(pathToFileURL(join(folder, comparison)).href)) as {
     compareSeeds: typeof compareSeeds;
+    compareSymmetric: typeof compareSymmetric;
   };
 }
 
@@ -83,4 +85,20 @@ test.each([
 ])("the comparison fails if %s.ts has `%s` replaced by `%s`", async (name, ...edit) => {
   const copy = await withError(name, edit);
   expect(() => copy.compareSeeds(1, 3_000, maxStates)).toThrow("The searches differ");
+});
+
+test("symmetry is refused or loses no state", () => {
+  const counts = compareSymmetric(1, 10_000);
+  console.log(JSON.stringify(counts));
+  expect(counts.withFewerStates).toBeGreaterThan(1_000);
+});
+
+test.each([
+  ["images", "check.step(asked[at]!, asked[at + 1]!)", ""],
+  ["images", "check.transition(transitions[at]!, transitions[at + 1]!)", ""],
+  ["cloud-search", "images.monitor(state.monitor, nth)", "state.monitor"],
+  ["cloud-search", "images.inboxes(state.inboxes, nth)", "state.inboxes"],
+])("the comparison with symmetry fails if %s.ts has `%s` replaced by `%s`", async (name, ...edit) => {
+  const copy = await withError(name, edit, "compare-symmetric.ts");
+  expect(() => copy.compareSymmetric(1, 10_000)).toThrow("The searches differ");
 });

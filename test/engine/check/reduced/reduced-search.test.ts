@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { explore, interruptWhen, type Model } from "../../../../src/engine/check/index.ts";
 import { ReducedSearch } from "../../../../src/engine/check/reduced/reduced-search.ts";
+import { withNode } from "../../../../src/protocols/core/index.ts";
 import { modelOf, send, type Sketch } from "../sketch.ts";
 import { reduce } from "./compare.ts";
 
@@ -114,4 +115,13 @@ describe("explore keeps a message that its receiver ignores", () => {
     );
     expect(explore(model).violation?.script).toMatchObject([{ kind: "drop" }]);
   });
+});
+
+test("the advice about a large cloud names the set that varies in it", () => {
+  const collecting = modelOf(9, {}, ({ ids = [] }, input) =>
+    input.kind === "message" ? [{ ids: withNode(ids, input.from), n: 1 }] : [{ ids }, send(0)],
+  );
+  const search = new ReducedSearch(collecting);
+  while (search.advance(10_000));
+  expect(search.advice()[0]).toContain("node 0 has 512 possible states, which differ mostly in `ids`.");
 });

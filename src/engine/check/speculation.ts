@@ -1,0 +1,30 @@
+// The dead-message analysis and the reduced search also call `step` with reordered and repeated messages. Correct code may never
+// return from such a *speculative* step. The engine cannot stop it, so the host supplies a guard that can.
+import { survivingTermination } from "./surroundings.ts";
+
+/** Runs a piece of speculative work, which normally takes milliseconds. @throws AbandonedSpeculation */
+export type SpeculationGuard = <T>(work: () => T) => T;
+
+/** The work was terminated or not begun, so the search that it belongs to must be discarded. */
+export class AbandonedSpeculation extends Error {
+  override readonly name = "AbandonedSpeculation";
+  /** Whether the process was only suspended, so that the same work may be tried again. */
+  readonly wasSuspended: boolean;
+
+  constructor(wasSuspended = false) {
+    super("A speculative step exceeded a limit.");
+    this.wasSuspended = wasSuspended;
+  }
+}
+
+let current: SpeculationGuard | undefined;
+
+/** Installs a guard, unless there is one, until the returned function is called. */
+export function guardSpeculation(guard: SpeculationGuard): () => void {
+  const outer = current;
+  current ??= guard;
+  return () => (current = outer);
+}
+
+export const speculate: SpeculationGuard = (work) =>
+  current === undefined ? work() : survivingTermination(() => current!(work));

@@ -63,7 +63,7 @@ export function explain(space: StateSpace, judgement: Judgement): Explanation {
         title: "Not decided: too many states to try",
         lead:
           "The clauses are evaluated in order, and the search branches on everything that they read. " +
-          "Put the simplest clauses first, and let each one return as soon as its result is known.",
+          "Put the clauses that exclude the most states first, and let each one return as soon as its result is known.",
       };
   }
 }

@@ -1,6 +1,10 @@
+import { excessText, stepLimits } from "../../engine/check/index.ts";
+import { createRandom } from "../../protocols/core/index.ts";
+import { TimeLimitError } from "../verify/time-limit.ts";
 import { InvalidClause, predicateOf, type Clause, type Predicate } from "./clause.ts";
 import { memoise } from "./memoise.ts";
 import { reachableStates, type Reached } from "./reachable.ts";
+import { repeatUntil } from "./repeat.ts";
 import { findCounterexample } from "./search.ts";
 import { readerOf, type State, type StateSpace } from "./states.ts";
 import { applyStep, type Step } from "./steps.ts";
@@ -22,17 +26,31 @@ const agreement: Clause = (s) =>
 export function judge(space: StateSpace, clauses: Clauses, maxCandidates = 1_500_000): Judgement {
   if (typeof clauses !== "object" || clauses === null)
     return { kind: "invalid", problem: "Pass the clauses as an object, such as { myClause: (s) => … }." };
+  let running = "";
   try {
     const named = [...Object.entries(clauses), ["agreement", agreement] as const];
-    const conjuncts = named.map(([name, clause]) => conjunctOf(name, predicateOf(space, name, clause)));
+    const conjuncts = named.map(([name, clause]) => {
+      const predicate = predicateOf(space, name, clause);
+      return conjunctOf(name, (read) => {
+        running = name;
+        return predicate(read);
+      });
+    });
     const reachable = reachableStates(space);
     const judgement = judgeConjuncts(space, conjuncts, reachable, maxCandidates);
     // A clause that depends on a counter or on chance is unlikely to repeat all of its results.
-    for (const { state } of reachable) for (const conjunct of conjuncts) conjunct.recheck(state);
+    repeatUntil(reachable.length, (index) => {
+      for (const conjunct of conjuncts) conjunct.recheck(reachable[index]!.state);
+      return false;
+    });
     return judgement;
   } catch (error) {
     if (error instanceof InvalidClause) return { kind: "invalid", problem: error.message };
-    throw error;
+    if (!(error instanceof TimeLimitError)) throw error;
+    const problem = error.wasSuspended
+      ? "The check was suspended for too long. Run it again."
+      : excessText(`The clause “${running}”`, stepLimits);
+    return { kind: "invalid", problem };
   }
 }
 
@@ -64,15 +82,26 @@ function judgeConjuncts(
   maxCandidates: number,
 ): Judgement {
   const failingIn = (state: State) => conjuncts.find(({ holds }) => !holds(readerOf(state)))?.name;
-  for (const reached of reachable) {
-    const clause = failingIn(reached.state);
-    if (clause !== undefined) return { kind: "false", clause, ...reached };
-  }
-  const result = findCounterexample(
-    space,
-    (read) => conjuncts.every(({ holds }) => holds(read)),
-    maxCandidates,
-  );
+  const random = createRandom(1, "neighbours");
+  // Each reachable state is followed by a neighbour that may not be, so that a clause cannot learn which ones to accept.
+  const excluding = new Set<string | undefined>();
+  const falseAt = repeatUntil(reachable.length, (index) => {
+    const { state } = reachable[index]!;
+    if (failingIn(state) !== undefined) return true;
+    const field = random.integer(0, state.length - 1);
+    excluding.add(failingIn(state.with(field, random.integer(0, space.maxima[field]!))));
+    return false;
+  });
+  const reached = reachable[falseAt];
+  if (reached !== undefined) return { kind: "false", clause: failingIn(reached.state)!, ...reached };
+  // The search branches on all that a clause reads, so those that have excluded nothing, such as a `typeOK`, go last in a second try.
+  const ordered = conjuncts.toSorted((a, b) => Number(excluding.has(b.name)) - Number(excluding.has(a.name)));
+  const search = (order: readonly Conjunct[]) =>
+    findCounterexample(space, (read) => order.every(({ holds }) => holds(read)), maxCandidates);
+  const first = search(conjuncts);
+  const isWorthRetrying =
+    first.kind === "not decided" && ordered.some((one, index) => one !== conjuncts[index]);
+  const result = isWorthRetrying ? search(ordered) : first;
   if (result.kind !== "not inductive") return result;
   return { ...result, clause: failingIn(applyStep(result.state, result.step))! };
 }

@@ -7,8 +7,8 @@ type Tree = boolean | undefined | { readonly field: number; readonly children: T
 /**
  * Calls `predicate` only once for all states that agree on the fields that it reads.
  *
- * Besides saving time, this makes the result a function of the state whatever the predicate does, so an impure clause
- * cannot pass by holding in the reachable states first and excluding every state afterwards.
+ * Besides saving time, this makes the result a function of the state whatever the predicate does, so a verdict of
+ * "inductive" is true of some invariant even if a clause is impure.
  *
  * @param onImpure called if the predicate reads other fields than it did before, given the same contents.
  */

@@ -1,4 +1,5 @@
 import type { Predicate } from "./clause.ts";
+import { repeatUntil } from "./repeat.ts";
 import type { Read, State, StateSpace } from "./states.ts";
 import { stepsOf, type Step } from "./steps.ts";
 
@@ -45,14 +46,14 @@ export function findCounterexample(
 
   let result: SearchResult = { kind: "inductive" };
   let smallest = Infinity;
-  for (let candidates = 0; candidates < maxCandidates; candidates++) {
+  const last = repeatUntil(maxCandidates, () => {
     const size = state.reduce((sum, content) => sum + Math.sign(content), 0);
     const step = size < smallest && invariant(read) ? steps.find(breaksInvariant) : undefined;
     if (step !== undefined) {
       result = { kind: "not inductive", state: [...state], step };
       smallest = size;
     }
-    if (!advance()) return result;
-  }
-  return { kind: "not decided" };
+    return !advance();
+  });
+  return last === -1 ? { kind: "not decided" } : result;
 }

@@ -10,11 +10,13 @@ const solution = { ...bookkeeping, neverChoosable };
 const readsEverything: Clause = (s) =>
   s.acceptors.flatMap((a) => [s.promised(a), ...s.ballots.map((b) => s.voted(a, b, "drains"))]).length > 0;
 
+const wasteful: Clause = (s) => readsEverything(s) && solution.oneValuePerBallot(s);
+
 test.each([
   ["a pass", solution, true],
   ["a clause that is too weak", { ...bookkeeping, p2b }, false],
   ["a false clause", { ...bookkeeping, noOtherVote }, false],
-  ["a search that is too large", { readsEverything, ...solution }, false],
+  ["a search that is too large", { ...solution, oneValuePerBallot: wasteful }, false],
 ])("checkInductive reports %s", (_, clauses, isInductive) => {
   const result = checkInductive(clauses);
   expect(result.isInductive).toBe(isInductive);
@@ -33,6 +35,35 @@ test.each(Object.keys(solution))(
 test("checkInductive accepts the reference invariant with its clauses reversed", () => {
   expect(checkInductive(Object.fromEntries(Object.entries(solution).toReversed())).isInductive).toBe(true);
 });
+
+test("checkInductive accepts the reference invariant after a clause that reads much and excludes nothing", () => {
+  expect(checkInductive({ readsEverything, ...solution }).isInductive).toBe(true);
+});
+
+test.each([11_592, 2 * 11_592])(
+  "a clause that accepts the first %i states that it sees does not pass",
+  (limit) => {
+    const prefixes = new Set<string>();
+    let calls = 0;
+    const memoriser: Clause = (s) => {
+      const isLearning = calls++ < limit;
+      let key = "";
+      const isKnown = (content: unknown) => {
+        key += ` ${String(content)}`;
+        return (isLearning ? prefixes.add(key) : prefixes).has(key);
+      };
+      return (
+        s.acceptors.every((a) => isKnown(s.promised(a))) &&
+        s.ballots.every((b) =>
+          s.values.every(
+            (v) => isKnown(s.proposed(b, v)) && s.acceptors.every((a) => isKnown(s.voted(a, b, v))),
+          ),
+        )
+      );
+    };
+    expect(checkInductive({ memoriser }).isInductive).toBe(false);
+  },
+);
 
 test("P2c is inductive only if its quorum has promised the ballot", () => {
   expect(checkInductive({ ...bookkeeping, p2c }).text).toContain("not inductive");
@@ -71,6 +102,13 @@ describe("checkInductive rejects a correct invariant with an extra clause that",
     ["is always false", () => false, "fails in the initial state"],
     ["is not a function", true as never, "must be a function"],
     ["throws", () => JSON.parse("{"), "throws an error (SyntaxError"],
+    [
+      "never returns",
+      (s) => {
+        while (s.ballots.includes(1));
+      },
+      "never ends",
+    ],
     ["returns nothing", () => {}, "returns undefined"],
     ["returns an array", (s) => s.ballots.map(() => true), "returns an array"],
     ["is asynchronous", async () => true, "returns a promise"],

@@ -9,11 +9,11 @@ import { plantedBugs } from "../../test/mutants/own-protocols/bank.ts";
 import { brokenModels, correctModels, largeModels } from "../../test/mutants/plain/models.ts";
 import { formatSeconds } from "../measure.ts";
 import { allOrFirst, sized } from "../size.ts";
+import { unseenModels } from "./unseen.ts";
 
 const root = join(import.meta.dirname, "../..");
-/** The last release without the reduced search. */
-const release = "f1643c5e";
-const maxSeconds = { before: sized(20, 1), after: 120, spin: 60 };
+const release = "28cd3314";
+const maxSeconds = { before: sized(120, 1), after: 120, spin: 60 };
 
 interface Verdict {
   readonly kind: string;
@@ -32,12 +32,13 @@ export async function verdicts(): Promise<void> {
       .map(({ name }) => name)
       .filter((name) => subjectNamed(name, {}).kind === "protocol");
     for (const name of allOrFirst([
-      ...Object.keys({ ...correctModels, ...largeModels, ...brokenModels }),
+      ...Object.keys({ ...unseenModels, ...correctModels, ...largeModels, ...brokenModels }),
       ...plantedBugs.map(({ bug }) => bug),
       ...builtIn,
     ])) {
       const [before, after] = [
-        verdictOf(earlier, name, maxSeconds.before),
+        // That release refuses symmetry if a crash can interrupt a step, and its reduced search never uses it.
+        verdictOf(earlier, name.replace(", with symmetry", ""), maxSeconds.before),
         verdictOf(root, name, maxSeconds.after),
       ];
       console.log(

@@ -4,12 +4,14 @@ import { pathToFileURL } from "node:url";
 import type * as Verify from "../../src/course/verify/index.ts";
 import { plantedBugs } from "../../test/mutants/own-protocols/bank.ts";
 import { brokenModels, correctModels, largeModels } from "../../test/mutants/plain/models.ts";
+import { unseenModels } from "./unseen.ts";
 
 const [checkout, name, limit] = process.argv.slice(2) as [string, string, string];
 const { verify, modelNamed } = (await import(
   pathToFileURL(join(checkout, "src/course/verify/index.ts")).href
 )) as typeof Verify;
 const plain: Readonly<Record<string, () => Promise<Verify.AnyModel>>> = {
+  ...unseenModels,
   ...correctModels,
   ...largeModels,
   ...brokenModels,

@@ -8,7 +8,7 @@ import { interruptWhen } from "./interruption.ts";
 import { Inconclusive } from "./reduced/clouds.ts";
 import { ReducedSearch } from "./reduced/reduced-search.ts";
 import { withWitnesses, type Explorer, type Limits, type Report } from "./report.ts";
-import { SymmetryError } from "./step-fault.ts";
+import { ModelFault, SymmetryError } from "./step-fault.ts";
 import { muted, whileWatched } from "./surroundings.ts";
 import { requireValid } from "./validate.ts";
 
@@ -27,12 +27,12 @@ const schedule = {
 };
 
 /**
- * The effort of the reduced search for each unit of the exact one, after the sprint. It tends to lose where the exact search has
- * symmetry or is past its widest level, and to win on a message set, where the two consider the same runs.
+ * The effort of the reduced search for each unit of the exact one, after the sprint. It tends to lose once the exact search is past its
+ * widest level. Until then it wins on a message set, where the two consider the same runs, but elsewhere gains less from symmetry.
  */
 function shareOfReduced<V extends ProtocolTypes>(model: Model<V>, isGrowing: boolean): number {
-  if (exactSymmetry(model) !== undefined || !isGrowing) return 0.2;
-  return model.network?.kind === "set" ? 8 : 1;
+  if (isGrowing && model.network?.kind === "set") return 8;
+  return isGrowing && exactSymmetry(model) === undefined ? 1 : 0.2;
 }
 
 /** The length of a turn while the exact search is still in its dead-message analysis. */
@@ -69,8 +69,8 @@ class Race<V extends ProtocolTypes> implements Explorer<V> {
   readonly #exact: SafetyExplorer<V>;
   readonly #needsShortest: boolean;
   #reduced: ReducedSearch<V> | undefined;
-  /** The model of the reduced search, which gets a second try without `symmetry`. */
-  #reducedModel: Model<V>;
+  /** The reduced search gets a second try without inferred filters and `symmetry`. */
+  #isFirstTry = true;
   /** Why the symmetry could not be confirmed. That is no error, because the reduced search also takes steps that no run does. */
   #asymmetry: string | undefined;
   #verdict: Report<V> | undefined;
@@ -86,7 +86,7 @@ class Race<V extends ProtocolTypes> implements Explorer<V> {
   #endsAt = Infinity;
 
   constructor(model: Model<V>, limits: Limits, needsShortest: boolean) {
-    this.#model = this.#reducedModel = model;
+    this.#model = model;
     this.#limits = limits;
     this.#exact = new SafetyExplorer(model, limits);
     this.#needsShortest = needsShortest;
@@ -132,21 +132,22 @@ class Race<V extends ProtocolTypes> implements Explorer<V> {
 
   #advanceReduced(): void {
     const { states, memory = defaultMemory, shouldStop = () => false } = this.#limits;
-    const reduced = (this.#reduced ??= muted(() => new ReducedSearch(this.#reducedModel, states)));
+    const { symmetry, ...asymmetric } = this.#model;
+    const model = this.#isFirstTry ? this.#model : asymmetric;
+    const reduced = (this.#reduced ??= muted(() => new ReducedSearch(model, states, this.#isFirstTry)));
     try {
       if (!interruptWhen(shouldStop, () => reduced.advance(schedule.turn))) this.#accept(reduced.report());
       else if (reduced.report().bytes > memoryShare * memory)
         throw new Inconclusive("it reached its memory limit");
     } catch (error) {
       if (!(error instanceof Inconclusive)) throw error;
-      const { symmetry, ...asymmetric } = this.#reducedModel;
-      if (symmetry === undefined)
+      if (!this.#isFirstTry || (symmetry === undefined && !(error.cause instanceof ModelFault)))
         return this.#dropOut(
           [`The reduced search gave up, because ${error.message}.`, ...reduced.advice()].join(" "),
         );
       if (error.cause instanceof SymmetryError)
         this.#asymmetry = `The reduced search started again without \`symmetry\`. ${error.message}`;
-      [this.#reducedModel, this.#reduced] = [asymmetric, undefined];
+      [this.#isFirstTry, this.#reduced] = [false, undefined];
     }
   }
 

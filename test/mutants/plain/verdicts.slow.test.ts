@@ -86,3 +86,15 @@ test("explore continues an incomplete dead-message analysis as the search grows,
   while (last.advance(1_000));
   expect(last.report()).toMatchObject({ ended: "exhausted", states: 17_088 });
 });
+
+test("the reduced search starts again if a declared symmetry or an inferred filter fails", async () => {
+  const model = await correctModels["Paxos, three ballots, a crash"]();
+  const forgetful = { name: "any", initial: {}, observe: () => null, violation: () => null };
+  const properties = [...model.properties!, forgetful];
+  const { report } = await verify({ ...model, properties }, { walks: "off" });
+  expect(report).toMatchObject({ ended: "exhausted", search: "reduced" });
+  const five = await correctModels["Paxos, five nodes, a crash"]();
+  const nodes = [0, 1, 2, 3, 4].filter((idle) => five.requests!.every(({ node }) => node !== idle));
+  const result = await verify({ ...five, symmetry: { nodes, idsUnder: [] } }, { walks: "off" });
+  expect(resultText(result)).toMatch(/^Held[^]*started again without `symmetry`/);
+});

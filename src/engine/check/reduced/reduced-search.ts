@@ -20,6 +20,7 @@ import { CloudSpace, violated, type CloudState, type CloudStep } from "./cloud-s
 import { crashesOf, Inconclusive } from "./clouds.ts";
 import { Combinations } from "./combinations.ts";
 import { Evidence } from "./evidence.ts";
+import { withInferredFilters } from "./inferred-filters.ts";
 import { largeCloudAdvice } from "./large-clouds.ts";
 import type { Edge } from "./node-graph.ts";
 import { runTo, withDuplicates, type Goal } from "./runs.ts";
@@ -56,9 +57,9 @@ export class ReducedSearch<V extends ProtocolTypes> {
   #gaps: readonly string[] = [];
   #ended: Report<V>["ended"] = "unfinished";
 
-  constructor(original: Model<V>, maxStates = Infinity) {
+  constructor(original: Model<V>, maxStates = Infinity, infersFilters = true) {
     const model = without(original, ["listeners"]);
-    this.#model = guarded(model);
+    this.#model = guarded(infersFilters ? withInferredFilters(model) : model);
     this.#space = new CloudSpace(this.#model);
     this.#search = new CloudSearch(this.#space);
     this.#combinations = new Combinations(this.#space.clouds);
@@ -149,6 +150,7 @@ export class ReducedSearch<V extends ProtocolTypes> {
       if (!this.#readsBeyondNodes)
         throw new Inconclusive(
           `the model's code fails in a state that may be unreachable (${error.message})`,
+          { cause: error },
         );
     }
     throw new Inconclusive("a predicate reads more of the state than its `nodes`");

@@ -1,0 +1,47 @@
+// A property without `watches` is shown every event, which gives almost every step a label of its own and so keeps the reduced search
+// from merging them. But if `observe` returns its memory without having looked at it, it would do so with any other object too.
+import type { Model, Property, ProtocolTypes } from "../../../protocols/core/index.ts";
+
+const isObject = (value: unknown): boolean => typeof value === "object" && value !== null;
+
+const isEligible = <V extends ProtocolTypes>({ watches, sees, needs, initial }: Property<V>): boolean =>
+  (watches ?? sees ?? needs) === undefined && isObject(initial);
+
+/** An equivalent model in which such events are hidden, or the same model. Its properties throw if a memory stops being an object. */
+export function withInferredFilters<V extends ProtocolTypes>(model: Model<V>): Model<V> {
+  if (model.properties?.some(isEligible) !== true) return model;
+  return { ...model, properties: model.properties.map((one) => (isEligible(one) ? filtered(one) : one)) };
+}
+
+const filtered = <V extends ProtocolTypes>(property: Property<V>): Property<V> => ({
+  ...property,
+  violation: (memory) => property.violation(memory),
+  sees: (node, event) => !ignores((memory) => property.observe(memory, node, event)),
+  observe(memory, node, event) {
+    const next = property.observe(memory, node, event);
+    if (!isObject(next)) throw new TypeError("The memory is no longer an object.");
+    return next;
+  },
+});
+
+function ignores(observe: (memory: object) => unknown): boolean {
+  let hasLooked = false;
+  // Every operation on a proxy first asks its handler for a trap, except `Array.isArray`, which is why there are two targets.
+  const handler = new Proxy(
+    {},
+    {
+      get() {
+        hasLooked = true;
+        throw new RangeError("This memory cannot be read.");
+      },
+    },
+  );
+  try {
+    return (
+      [{}, []].map((target) => new Proxy(target, handler)).every((spy) => observe(spy) === spy) && !hasLooked
+    );
+  } catch {
+    // The event stays visible, so an error of the property's own recurs with a real memory.
+    return false;
+  }
+}

@@ -7,6 +7,7 @@
 import { failedStep, SizeGuard, stepLimits } from "../../../../engine/check/index.ts";
 import { ContractError, type Schedule } from "../../../../engine/rounds/index.ts";
 import {
+  sizeOf,
   unchanged,
   type Chooser,
   type Input,
@@ -14,6 +15,7 @@ import {
   type Protocol,
   type ProtocolTypes,
   type Time,
+  type Transition,
 } from "../../../../protocols/core/index.ts";
 import {
   projects,
@@ -134,7 +136,9 @@ class Session {
   step(cluster: Cluster, { state, input, self, now, choices }: StepArguments): CallResult {
     const offered: number[] = [];
     const choose: Chooser = (options) => options[choices[offered.push(options.length) - 1] ?? 0]!;
-    const result = this.#call(cluster, (protocol) => protocol.step(state, input, { self, now, choose }));
+    const result = this.#call(cluster, (protocol) =>
+      withFewerWrites(protocol.step(state, input, { self, now, choose })),
+    );
     const options = offered[choices.length];
     if (options !== undefined) return { options };
     if (!("json" in result) || result.json.length <= stepLimits.bytes) return result;
@@ -175,6 +179,17 @@ class Session {
       return { problem: message + placeOf(cause, this.#file) };
     }
   }
+}
+
+/**
+ * A new leader may write its whole log once for each entry, which is too much to cross the border. Its last write then takes the
+ * place of all of them. That cannot harm a correct server, because a crash after it looks like lost messages and a later crash.
+ */
+function withFewerWrites(transition: Transition<ProtocolTypes>): Transition<ProtocolTypes> {
+  const writes = transition.effects.filter(({ kind }) => kind === "persist");
+  if (writes.length < 10 || sizeOf(writes, new WeakMap()) < stepLimits.bytes / 2) return transition;
+  const others = transition.effects.filter(({ kind }) => kind !== "persist");
+  return { ...transition, effects: [writes.at(-1)!, ...others] };
 }
 
 function frozen<T>(data: T): T {

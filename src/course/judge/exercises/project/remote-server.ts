@@ -9,6 +9,7 @@ import { failedStep } from "../../../../engine/check/index.ts";
 import type { ServerFactory } from "../../../projects/index.ts";
 import { Misbehaviour } from "../../subject.ts";
 import type { CallResult, Cluster, ProjectCalls, StepArguments } from "./port.ts";
+import { Sharing } from "./sharing.ts";
 
 /** The most calls of `choose` in one step. Each costs a question. */
 const maxChoices = 100;
@@ -21,6 +22,7 @@ export class RemoteServer {
   problem: string | null = null;
   readonly server: ServerFactory;
   readonly #calls: ProjectCalls;
+  readonly #sharing = new Sharing();
   /** An error that is not a result of the run, such as a timeout. The engine would take it for one that `step` threw. */
   #interruption: { readonly error: unknown } | null = null;
 
@@ -48,8 +50,11 @@ export class RemoteServer {
     return {
       name: "server",
       initial: (self) => this.#valueOf(() => this.#calls.initial(cluster, self)),
-      step: (state, input, context) =>
-        this.#valueOf(() => this.#step(cluster, { state, input }, context)) as Transition<ProtocolTypes>,
+      step: (state, input, context) => {
+        const result = this.#valueOf(() => this.#step(cluster, { state, input }, context));
+        this.#sharing.restore(context.self, state, result);
+        return result as Transition<ProtocolTypes>;
+      },
     };
   }
 

@@ -1,7 +1,9 @@
 import type { AnySpecification, SequentialSpecification } from "../../protocols/properties/index.ts";
 import type { ClientCall } from "../../engine/rounds/index.ts";
+import { adviceOn } from "./awkward-strings.ts";
+import { parseLiteral } from "./literals.ts";
 import type { Service } from "./project.ts";
-import { nthValue, quote } from "./values.ts";
+import { isNthValue, nthValue, quote } from "./values.ts";
 
 export interface Proposal {
   readonly kind: "propose";
@@ -16,19 +18,28 @@ const consensus: SequentialSpecification<string | null, Proposal, string> = {
   isReadOnly: ({ value }, observed) => observed !== null && observed.result !== value,
 };
 
-/** The empty string is falsy, every object inherits a `constructor`, and "01" looks like a number. */
-const awkward = new Map(["", "constructor", "01"].map((value) => [`proposal of ${quote(value)}`, value]));
+/** The value of a literal proposal, or undefined for any other name. */
+function valueIn(name: string): string | undefined {
+  const parts = parseLiteral(name);
+  return parts?.length === 2 && parts[0] === "propose" ? parts[1] : undefined;
+}
 
 export const consensusService: Service = {
   specification: consensus as AnySpecification,
   operations: ["propose"],
-  awkwardOperations: [...awkward.keys()],
+  isOperation: (name) => name === "propose" || valueIn(name) !== undefined,
   workload(valueOf = nthValue) {
     let proposals = 0;
-    return (name): Proposal => ({ kind: "propose", value: awkward.get(name) ?? valueOf(proposals++) });
+    return (name): Proposal => ({ kind: "propose", value: valueIn(name) ?? valueOf(proposals++) });
   },
   describe: (operation) => `proposal of ${quote((operation as Proposal).value)}`,
   explain,
+  advise(calls) {
+    const awkward = calls
+      .map(({ operation }) => (operation as Proposal).value)
+      .find((value) => !isNthValue(value));
+    return awkward === undefined ? undefined : `Any string may be proposed. ${adviceOn(awkward)}`;
+  },
 };
 
 function explain(calls: readonly ClientCall[]): string {

@@ -4,6 +4,8 @@ import {
   type KeyValueOperation,
 } from "../../protocols/properties/index.ts";
 import type { ClientCall } from "../../engine/rounds/index.ts";
+import { adviceOn } from "./awkward-strings.ts";
+import { parseLiteral } from "./literals.ts";
 import type { Service } from "./project.ts";
 import { nthValue, quote, valuesIn } from "./values.ts";
 
@@ -11,46 +13,38 @@ type Operation = Extract<KeyValueOperation, { readonly kind: "get" | "put" | "ap
 type Write = ClientCall & { readonly operation: { readonly kind: "put" | "append"; readonly value: string } };
 type Answered = Extract<ClientCall, { readonly result: unknown }>;
 
-/** The empty string is falsy, every object inherits a `constructor`, and "1" and "01" are the same number. */
-const awkwardKeys = ["", "constructor", "1", "01"];
+/** Only literals use other keys than these. */
+const isOrdinary = (key: string): boolean => /^(?:x|y|k\d{1,3})$/.test(key);
 
-const awkwardReads = awkwardKeys.map((key): Operation => ({ kind: "get", key }));
-const awkwardWrites: readonly Operation[] = [
-  { kind: "put", key: "", value: "0" },
-  { kind: "append", key: "constructor", value: "constructor" },
-  { kind: "append", key: "1", value: "01" },
-  { kind: "append", key: "1", value: "2" },
-  { kind: "put", key: "01", value: "null" },
-  { kind: "put", key: "01", value: "" },
-];
+/** The operation of a literal, or of a name such as "put x". Undefined if the name is neither. */
+function operationNamed(name: string, nextValue: () => string): Operation | undefined {
+  const spelled = parseLiteral(name);
+  const parts = spelled ?? name.split(" ");
+  const [kind, key = "", value] = parts;
+  const isWrite = kind === "put" || kind === "append";
+  const isWellFormed = spelled ? parts.length === (isWrite ? 3 : 2) : parts.length === 2 && isOrdinary(key);
+  if (!isWellFormed) return undefined;
+  if (isWrite) return { kind, key, value: value ?? nextValue() };
+  return kind === "get" ? { kind, key } : undefined;
+}
 
-const awkward = new Map(
-  [...awkwardReads, ...awkwardWrites].map((operation) => [describe(operation), operation]),
-);
-
-/** Writes to the awkward keys, and a read of each. */
-export const awkwardCalls = { writes: awkwardWrites.map(describe), reads: awkwardReads.map(describe) };
-
-/** Every write to x or y has its own value, so that a read reveals which writes took effect, and in which order. */
+/** Every write to an ordinary key has its own value, so that a read reveals which writes took effect, and in which order. */
 export const keyValueService: Service = {
   specification: keyValueMap as AnySpecification,
   operations: ["get x", "put x", "append x", "get y", "put y", "append y"],
-  awkwardOperations: [...awkward.keys()],
+  isOperation: (name) => operationNamed(name, () => "") !== undefined,
   workload(valueOf = nthValue) {
     let writes = 0;
-    return (name): Operation => {
-      if (awkward.has(name)) return awkward.get(name)!;
-      const [kind, key] = name.split(" ") as [Operation["kind"], string];
-      return kind === "get" ? { kind, key } : { kind, key, value: valueOf(writes++) };
-    };
+    return (name) => operationNamed(name, () => valueOf(writes++));
   },
   describe,
   explain,
+  advise,
 };
 
 function describe(untyped: unknown): string {
   const operation = untyped as Operation;
-  const key = awkwardKeys.includes(operation.key) ? `the key ${quote(operation.key)}` : operation.key;
+  const key = isOrdinary(operation.key) ? operation.key : `the key ${quote(operation.key)}`;
   return operation.kind === "get"
     ? `get of ${key}`
     : `${operation.kind} of ${quote(operation.value)} to ${key}`;
@@ -61,11 +55,20 @@ const precedes = (first: ClientCall, second: ClientCall): boolean =>
   first.returnedAt !== null && first.returnedAt < second.invokedAt;
 const operationOf = ({ operation }: ClientCall): Operation => operation as Operation;
 
+function advise(calls: readonly ClientCall[]): string | undefined {
+  const operations = calls.map(operationOf);
+  const key = operations.at(-1)?.key;
+  if (key === undefined || isOrdinary(key)) return undefined;
+  const write = operations.findLast((other) => other.key === key && other.kind !== "get");
+  const isEmptied = write?.kind !== "get" && write?.value === "";
+  return `Any string may be a key or a value. ${adviceOn(isEmptied ? "" : key)}`;
+}
+
 function explain(history: readonly ClientCall[]): string {
   const last = history.reduce((a, b) => ((b.returnedAt ?? -1) > (a.returnedAt ?? -1) ? b : a)) as Answered;
   const { kind, key } = operationOf(last);
   const calls = history.filter((call) => operationOf(call).key === key);
-  const explainGet = awkwardKeys.includes(key) ? explainAwkwardRead : explainRead;
+  const explainGet = isOrdinary(key) ? explainRead : explainAwkwardRead;
   const sentence =
     kind === "get"
       ? explainGet(last, calls)
@@ -80,7 +83,7 @@ function explainAwkwardRead(read: Answered, calls: readonly ClientCall[]): strin
     return `${returned}, which no order of the calls can explain.`;
   let value: string | null = null;
   for (const call of calls) value = keyValueMap.outcomes(value, operationOf(call))[0]!.state;
-  return `${returned} instead of ${quote(value)}. Any string may be a key or a value.`;
+  return `${returned} instead of ${quote(value)}.`;
 }
 
 /** @param calls all calls on the key of the read. */
@@ -113,6 +116,9 @@ function explainRead(read: Answered, calls: readonly ClientCall[]): string {
     return `${titleOf(lost)} was acknowledged and is ${isGone ? "gone" : "gone, or the read was stale"}: ${later}.`;
   }
   for (const [index, write] of seen.entries()) {
+    const skipped = missing.findLast((other) => precedes(other, write));
+    if (skipped !== undefined)
+      return `${titleOf(skipped)} was acknowledged before ${titleOf(write)} began, and is gone: ${returned}.`;
     const overtaken = seen.slice(index + 1).find((other) => precedes(other, write));
     if (overtaken !== undefined)
       return `${titleOf(overtaken)} was acknowledged before ${titleOf(write)} began, but took effect after it: ${returned}.`;

@@ -3,7 +3,6 @@ import { keyValueService as service } from "./key-value.ts";
 import { answerDeadline, type Project } from "./project.ts";
 import {
   answers,
-  awkwardData,
   calm,
   crashBeforeWrite,
   lossy,
@@ -13,6 +12,7 @@ import {
   storage,
 } from "./scenarios.ts";
 import { stageOf, type StagePlan } from "./stage.ts";
+import { awkwardData, generatedData, manyClients, manyKeys } from "./workloads.ts";
 
 export const appends = { write: "append x", read: "get x" };
 
@@ -52,7 +52,7 @@ const stages: readonly StagePlan[] = [
     name: "answers calls",
     points: 2,
     why: "On a network without faults, get, put and append must return what a single map would.",
-    scenarios: [scenario(1, [answers(everyOperation)]), calm(1, appends), awkwardData(1, false)],
+    scenarios: [scenario(1, [answers(everyOperation)]), calm(1, appends)],
   },
   {
     id: "executes-each-call-exactly-once",
@@ -72,16 +72,17 @@ const stages: readonly StagePlan[] = [
       repeatedCall(appends, true),
       crashBeforeWrite(appends, 0),
       crashBeforeWrite(appends, 1),
-      awkwardData(1, true),
     ],
     adversary: { profile: { ...profile, hasCrashes: true }, steps: 30_000 },
+    workloads: [manyClients(1, 5, 27), manyKeys(1, 270)],
   },
   {
     id: "keeps-its-storage-bounded",
     name: "keeps its storage bounded",
     points: 2,
-    why: "The state and the disk may grow with the data and the number of clients, but not with the number of calls.",
-    scenarios: [storage(1, [], "return")],
+    why: "The state and the disk may grow with the data and the number of clients, but not with the number of calls. This last stage also tries unusual keys and values.",
+    scenarios: [storage(1, [], "return"), awkwardData(1)],
+    workloads: [generatedData(1)],
   },
 ];
 

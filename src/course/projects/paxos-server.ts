@@ -14,11 +14,9 @@ import {
   splitBrain,
 } from "./scenarios.ts";
 import { stageOf, type StagePlan } from "./stage.ts";
+import { awkwardProposals, generatedProposals, manyProposers } from "./workloads.ts";
 
 const proposals = { write: "propose", read: "propose" };
-
-/** The first value is awkward, and must be adopted by the ordinary proposals that follow. */
-const awkwardProposals = service.awkwardOperations.map((write) => ({ write, read: "propose" }));
 
 const stages: readonly StagePlan[] = [
   {
@@ -31,7 +29,6 @@ const stages: readonly StagePlan[] = [
       calm(5, proposals),
       contention(3, proposals, 1),
       contention(5, proposals, 2),
-      ...awkwardProposals.map((calls) => calm(3, calls)),
     ],
   },
   {
@@ -60,17 +57,14 @@ const stages: readonly StagePlan[] = [
     name: "survives a power failure",
     points: 2,
     why: "All servers crash at once and only a majority returns, so the chosen value must be on their disks.",
-    scenarios: [
-      ...[3, 5].flatMap((servers) => powerFailure(servers, proposals, 1, 4)),
-      ...awkwardProposals.flatMap((calls) => powerFailure(3, calls, 1, 4)),
-    ],
+    scenarios: [3, 5].flatMap((servers) => powerFailure(servers, proposals, 1, 4)),
   },
   {
     id: "withstands-the-adversary",
     name: "withstands the adversary",
     points: 2,
-    why: "An adversary picks the order of messages, timers and crashes. No order may lead to two different values.",
-    scenarios: [],
+    why: "An adversary picks the order of messages, timers and crashes. No order may lead to two different values. This stage also tries unusual values.",
+    scenarios: awkwardProposals,
     adversary: {
       profile: {
         servers: [3, 5],
@@ -91,6 +85,7 @@ const stages: readonly StagePlan[] = [
         steps: 200_000,
       })),
     },
+    workloads: [manyProposers(20), generatedProposals],
     exhaustive: searchExhaustively,
   },
   {

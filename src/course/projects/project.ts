@@ -17,15 +17,17 @@ export type ServerFactory = (options: ServerOptions) => Protocol<ProtocolTypes>;
 /** What the clients of a project ask for, and how their results are judged. */
 export interface Service {
   readonly specification: AnySpecification;
-  /** The names by which schedules refer to operations. */
+  /** The names of the basic operations. */
   readonly operations: readonly string[];
-  /** The names of further operations, whose fixed keys and values are strings that careless JavaScript gets wrong. */
-  readonly awkwardOperations: readonly string[];
+  /** Whether a schedule may use this name, which may also be a literal. */
+  readonly isOperation: (name: string) => boolean;
   readonly workload: System["workload"];
   /** A noun phrase for an operation, such as `append of "b"`. */
   describe(operation: unknown): string;
   /** Says in a sentence what is wrong with a history that its last reply has made non-linearizable. */
   explain(calls: readonly ClientCall[]): string;
+  /** Explains the awkward string that a failing run has probably stumbled over, if it has one. */
+  advise(calls: readonly ClientCall[]): string | undefined;
 }
 
 export interface Project {
@@ -51,7 +53,7 @@ export interface Stage {
   /** The exhaustive search alone. It yields the steps taken since it last yielded, and returns a failing schedule or what it covered. */
   readonly exhaustive?: (server: ServerFactory) => Generator<number, Schedule | readonly string[]>;
   /**
-   * Runs the scenarios and then the stage's random and exhaustive searches, if it has any, and shrinks the first failure. It
+   * Runs the scenarios and then the stage's adversary, workloads and exhaustive search, if it has any, and shrinks the first failure. It
    * yields every few milliseconds, so that the caller can show progress or pause.
    */
   search(server: ServerFactory, options?: SearchOptions): Generator<SearchProgress, SearchResult>;
@@ -60,7 +62,10 @@ export interface Stage {
 export interface SearchOptions {
   /** By default 1. */
   readonly seed?: number;
-  /** The budget for the randomised searches, in steps of servers. By default it is the stage's own, multiplied by `effort`. */
+  /**
+   * The budget for the randomised searches, in steps of servers. By default it is the stage's own, multiplied by `effort`. With
+   * a very small one, a stage that has an adversary leaves out its workloads.
+   */
   readonly steps?: number;
   readonly effort?: number;
   /** For a caller that runs {@link Stage.exhaustive} itself. */

@@ -33,6 +33,8 @@ export interface Failure {
   readonly kind: "safety" | "progress" | "storage" | "contract";
   /** What a client or an operator saw. */
   readonly sentence: string;
+  /** The end of `sentence` that explains an awkward key or value, with its leading space. Usually empty. */
+  readonly advice: string;
   readonly schedule: Schedule;
   /** The number of steps that servers took. */
   readonly steps: number;
@@ -69,8 +71,12 @@ export function replay({ service }: Project, server: ServerFactory, schedule: Sc
     calls
       .slice(index + 1)
       .some(({ client, operation }) => client === call.client && sameData(operation, call.operation));
+  const explanation = service.advise(calls);
+  const advice = explanation === undefined ? "" : ` ${explanation}`;
   return {
     ...described,
+    sentence: described.sentence + advice,
+    advice,
     suspectCalls: calls.flatMap((call, index) =>
       isMentioned(call) && !isRepeated(call, index) ? [index] : [],
     ),
@@ -98,7 +104,7 @@ function landmarkOf({ problem, trace }: RecordedRun): Pick<FailingRun, "landmark
  * @throws ScheduleError
  */
 export function readSchedule({ slug, service, servers }: Project, data: unknown): Schedule {
-  const schedule = parseSchedule(data, [...service.operations, ...service.awkwardOperations]);
+  const schedule = parseSchedule(data, service.isOperation);
   if (servers.includes(schedule.servers)) return schedule;
   throw new ScheduleError(
     `The schedule has ${schedule.servers} servers, but ${slug} runs on ${servers.join(" or ")}.`,

@@ -3,7 +3,6 @@ import { appends, everyOperation, keyValueProfile } from "./kv-server.ts";
 import type { Project } from "./project.ts";
 import {
   answers,
-  awkwardData,
   blackout,
   calm,
   laggingMinority,
@@ -15,6 +14,14 @@ import {
   storageWhileCutOff,
 } from "./scenarios.ts";
 import { stageOf, type StagePlan } from "./stage.ts";
+import {
+  awkwardData,
+  generatedData,
+  longLog,
+  manyClients,
+  manyKeys,
+  retriesAfterSnapshots,
+} from "./workloads.ts";
 
 const stages: readonly StagePlan[] = [
   {
@@ -22,12 +29,7 @@ const stages: readonly StagePlan[] = [
     name: "answers calls",
     points: 2,
     why: "On a network without faults, the cluster must behave like a single map, whichever server a client calls first.",
-    scenarios: [
-      scenario(3, [answers(everyOperation)]),
-      calm(3, appends),
-      calm(5, appends),
-      awkwardData(3, false),
-    ],
+    scenarios: [scenario(3, [answers(everyOperation)]), calm(3, appends), calm(5, appends)],
   },
   {
     id: "copes-with-a-lossy-network",
@@ -62,7 +64,6 @@ const stages: readonly StagePlan[] = [
       ...powerFailure(3, appends, 3, 4),
       ...powerFailure(3, appends, 2, 1),
       ...powerFailure(5, appends, 6, 4).slice(0, 2),
-      awkwardData(3, true),
     ],
   },
   {
@@ -86,14 +87,18 @@ const stages: readonly StagePlan[] = [
         { servers: 3, clients: 9, snapshotEvery: 100, steps: 40_000 },
       ],
     },
+    workloads: [retriesAfterSnapshots, manyClients(3, 5, 27), manyKeys(3, 270), longLog(70, 300)],
   },
   {
     id: "keeps-its-storage-bounded",
     name: "keeps its storage bounded",
     points: 3,
-    why: "The state and the disk must not grow with the number of calls, even while a server is down, cut off or catching up.",
-    scenarios: [storage(3, [0], "return"), storage(3, [2], "stay down")],
-    longScenarios: storageWhileCutOff(3),
+    why: "The state and the disk must not grow with the number of calls, even while a server is down, cut off or catching up. This last stage also tries unusual keys and values.",
+    scenarios: [storage(3, [0], "return"), storage(3, [2], "stay down"), awkwardData(3)],
+    workloads: [
+      { covers: "300 calls while a server is cut off", schedules: () => storageWhileCutOff(3) },
+      generatedData(3),
+    ],
   },
 ];
 

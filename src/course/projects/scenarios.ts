@@ -1,7 +1,6 @@
 // The fixed scenarios. The judge does not know which server leads, so each fault strikes every server in turn.
 import { milliseconds, nodes, seconds, type NodeId } from "../../protocols/core/index.ts";
 import { scheduleLimits, type Period, type Round, type Schedule } from "../../engine/rounds/index.ts";
-import { awkwardCalls } from "./key-value.ts";
 import { answerDeadline } from "./project.ts";
 
 /** The names of the operations that a scenario uses to change the service's state and to look at it. */
@@ -10,7 +9,10 @@ export interface Calls {
   readonly read: string;
 }
 
-type Settings = Omit<Period, "kind" | "calls">;
+export type Settings = Omit<Period, "kind" | "calls">;
+
+const clientsIn = (round: Round): number =>
+  round.kind === "period" ? (round.concurrency ?? 1) : "client" in round ? round.client + 1 : 1;
 
 export const scenario = (
   servers: number,
@@ -20,7 +22,7 @@ export const scenario = (
 ): Schedule => ({
   version: 1,
   servers,
-  clients: Math.max(...rounds.map((round) => (round.kind === "period" ? (round.concurrency ?? 1) : 1))),
+  clients: Math.max(...rounds.map(clientsIn)),
   snapshotEvery,
   seed,
   rounds,
@@ -170,7 +172,7 @@ export const splitBrain = (servers: number, { write, read }: Calls): readonly Sc
     ),
   );
 
-const outage = (servers: number): Period =>
+export const outage = (servers: number): Period =>
   attempts([], { down: nodes(servers), duration: milliseconds(20) });
 
 /** All servers crash at once, and only a majority returns. */
@@ -194,16 +196,6 @@ export const powerFailure = (
       index + 1,
     ),
   );
-
-/** Reads the awkward keys before and after writing them. All servers may crash in between. */
-export function awkwardData(servers: number, crashes: boolean): Schedule {
-  const { reads, writes } = awkwardCalls;
-  return scenario(servers, [
-    answers([...reads, ...writes]),
-    ...(crashes ? [outage(servers)] : []),
-    answers(reads),
-  ]);
-}
 
 /** The number of calls in a storage test during which the baseline is measured, and the number that follow. */
 const storageCalls = { baseline: 100, further: 200 } as const;

@@ -1,4 +1,4 @@
-import { runSchedule, shrinkSchedule, type Schedule } from "../../engine/rounds/index.ts";
+import { passesUnguarded, runSchedule, shrinkSchedule, type Schedule } from "../../engine/rounds/index.ts";
 import { attack, budgetOf, shortFailure, type Adversary } from "./adversary.ts";
 import type {
   SearchOptions,
@@ -10,20 +10,30 @@ import type {
 } from "./project.ts";
 import { systemsOf } from "./replay.ts";
 
+/** Scripted runs that depend on the seed or would take too long across the border of a sandbox, so only the search runs them. */
+export interface ScriptedWorkload {
+  /** A noun phrase for the message of a pass. */
+  readonly covers: string;
+  readonly schedules: (seed: number) => readonly Schedule[];
+}
+
 export interface StagePlan extends Omit<Stage, "search"> {
-  /** Fixed schedules that would take too long across the border of a sandbox, so only the search runs them. */
-  readonly longScenarios?: readonly Schedule[];
+  /** They run after the adversary, whose failing runs are shorter. */
+  readonly workloads?: readonly ScriptedWorkload[];
   readonly adversary?: Adversary;
 }
 
+/** An adversary with fewer steps than this is not followed by the workloads, which would take longer than it does. */
+const briefSearch = 30_000;
+
 export function stageOf(service: Service, plan: StagePlan): Stage {
-  const { adversary: _, longScenarios: __, ...stage } = plan;
+  const { adversary: _, workloads: __, ...stage } = plan;
   return { ...stage, search: (server, options = {}) => search(service, plan, server, options) };
 }
 
 function* search(
   service: Service,
-  { scenarios, longScenarios = [], adversary, exhaustive }: StagePlan,
+  { scenarios, workloads = [], adversary, exhaustive }: StagePlan,
   server: ServerFactory,
   { seed = 1, steps: wanted, effort = 1, skipsExhaustive = false }: SearchOptions,
 ): Generator<SearchProgress, SearchResult> {
@@ -48,7 +58,7 @@ function* search(
     return { schedule, steps, coverage: [] };
   }
 
-  for (const scenario of [...scenarios, ...longScenarios]) {
+  for (const scenario of scenarios) {
     const result = runSchedule(systemFor(scenario), scenario, { checksAtEnd: true });
     yield progress("scenarios", result.steps);
     if (result.problem !== null) return yield* failing(shrinkSchedule(systemFor, scenario));
@@ -58,6 +68,18 @@ function* search(
     const result = yield* reporting("random runs", attack(systemFor, adversary, seed, budget));
     if ("rounds" in result) return yield* failing(shortFailure(systemFor, adversary, result));
     coverage.push(...result);
+  }
+  const isBrief = adversary !== undefined && budget < briefSearch;
+  if (workloads.length > 0 && !isBrief) {
+    for (const schedule of workloads.flatMap(({ schedules }) => schedules(seed))) {
+      // The guard would reject a correct leader that proposes a long log again in a single step.
+      const system = systemFor(schedule);
+      const result =
+        passesUnguarded(system, schedule) ?? runSchedule(system, schedule, { checksAtEnd: true });
+      yield progress("scenarios", result.steps);
+      if (result.problem !== null) return yield* failing(shrinkSchedule(systemFor, schedule));
+    }
+    coverage.push(`Scripted runs covered ${workloads.map(({ covers }) => covers).join("; ")}.`);
   }
   const found =
     exhaustive === undefined || skipsExhaustive

@@ -2,6 +2,8 @@
 export const nthValue = (nth: number): string =>
   String.fromCodePoint(97 + (nth % 26)) + (nth < 26 ? "" : Math.floor(nth / 26));
 
+export const isNthValue = (text: string): boolean => /^[a-z]\d*$/.test(text);
+
 /** Splits a concatenation of such values. Any other text becomes a part of its own. */
 export const valuesIn = (text: string): readonly string[] => text.match(/[a-z]\d*|[^a-z]+/g) ?? [];
 

@@ -21,6 +21,9 @@ export class ContractError extends Error {
 type AnyProtocol = Protocol<ProtocolTypes>;
 type Fields = Record<string, unknown>;
 
+/** The validated objects to remember. Without a limit, a long run would keep every state of a server that copies its log. */
+const maxKnown = 50_000;
+
 /**
  * Wraps the code of the servers for one run. Everything that a step returns is validated and frozen, so a later step cannot
  * alter the disk or a message in flight. Its `initial` and `step` throw only {@link ContractError}.
@@ -42,6 +45,7 @@ export function guardedServer(server: AnyProtocol, servers: number, nodes: numbe
       return plain(state, "the state", known, fail);
     },
     step(state, input, context) {
+      if (known.size > maxKnown) known.clear();
       const fail = (problem: string, cause?: unknown): ContractError =>
         new ContractError(`${failedStep(context.self, input, servers)}: ${problem}`, { cause });
       let result: { readonly answer: Transition<ProtocolTypes>; readonly impurity: string | null };

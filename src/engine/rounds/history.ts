@@ -40,9 +40,9 @@ export class CallHistory {
     return this.#open.has(client);
   }
 
-  /** The open call that was made first. */
-  get oldestOpen(): ClientCall | undefined {
-    for (const index of this.#open.values()) return this.calls[index];
+  /** The open call that was made first, among those of the clients with an id below `end`. */
+  oldestOpen(end: NodeId): ClientCall | undefined {
+    for (const [client, index] of this.#open) if (client < end) return this.calls[index];
     return undefined;
   }
 

@@ -5,7 +5,7 @@ import type { Round, Schedule } from "./schedule.ts";
 /** The limits of a schedule, which bound the work of running one that comes from a file or a sandbox. */
 export const scheduleLimits = {
   servers: 9,
-  clients: 9,
+  clients: 150,
   rounds: 200,
   /** The calls of all periods together. */
   calls: 1_000,
@@ -37,11 +37,15 @@ const sizes = {
 function roundSchema(
   servers: number,
   clients: number,
-  operations: readonly string[],
+  isOperation: (name: string) => boolean,
 ): v.GenericSchema<Round> {
   const node = integer(0, servers - 1);
   const group = list(node, servers);
-  const call = { operation: v.picklist(operations), client: integer(0, clients - 1) };
+  const operation = v.pipe(
+    v.string(),
+    v.check(isOperation, ({ received }) => `unknown operation ${received}`),
+  );
+  const call = { operation, client: integer(0, clients - 1) };
   const step = { kind: v.literal("step"), node, crashAfter: v.exactOptional(count) };
   const flow = {
     node,
@@ -74,7 +78,7 @@ function roundSchema(
       kind: v.literal("period"),
       down: v.exactOptional(group),
       cutOff: v.exactOptional(group),
-      calls: list(call.operation, scheduleLimits.calls),
+      calls: list(operation, scheduleLimits.calls),
       concurrency: v.exactOptional(integer(1, clients)),
       via: v.exactOptional(node),
       deadline: v.exactOptional(time),
@@ -82,6 +86,7 @@ function roundSchema(
       latency: v.exactOptional(latency),
       loss: probability,
       duplication: probability,
+      losesOtherReplies: flag,
       releases: flag,
       maxTimeout: v.exactOptional(time),
       storage: v.exactOptional(v.picklist(["baseline", "bounded"])),
@@ -92,10 +97,10 @@ function roundSchema(
 /**
  * Validates untrusted data as a schedule.
  *
- * @param operations the names of the operations that it may use.
+ * @param isOperation whether it may use an operation of this name.
  * @throws ScheduleError if it is malformed, exceeds {@link scheduleLimits}, or demands progress where none is possible.
  */
-export function parseSchedule(data: unknown, operations: readonly string[]): Schedule {
+export function parseSchedule(data: unknown, isOperation: (name: string) => boolean): Schedule {
   const { servers, clients } = parse(v.object(sizes), data);
   const schedule = parse(
     v.strictObject({
@@ -105,7 +110,7 @@ export function parseSchedule(data: unknown, operations: readonly string[]): Sch
       startCrashes: v.exactOptional(
         list(v.strictObject({ node: integer(0, servers - 1), startEffects: count }), servers),
       ),
-      rounds: list(roundSchema(servers, clients, operations), scheduleLimits.rounds),
+      rounds: list(roundSchema(servers, clients, isOperation), scheduleLimits.rounds),
     }),
     data,
   );

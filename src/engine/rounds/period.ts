@@ -22,6 +22,8 @@ export class PeriodPlayer {
   readonly #arrivals = new EventQueue<Arrival>();
   #order = 0;
   #cutOff: readonly NodeId[] = [];
+  /** The clients from this id on get no replies. */
+  #firstUnreachable = Infinity;
   #baseline: Size | null = null;
   /** The start of the current second of virtual time, and the number of steps before it. */
   #second = { since: 0, steps: 0 };
@@ -40,11 +42,11 @@ export class PeriodPlayer {
     const before = events.length;
     this.#begin(period);
     if (this.#wasFaulty || events.length > before) this.#faultsEnd = events.length;
-    this.#wasFaulty = isFaulty(period);
+    this.#wasFaulty = isFaulty(period) || period.losesOtherReplies === true;
     const start = world.cluster.now;
     for (let next = 0; !world.hasFailed;) {
       next = this.#makeCalls(period, next);
-      const call = world.history.oldestOpen;
+      const call = world.history.oldestOpen(this.#firstUnreachable);
       if (call === undefined && (deadline !== undefined || calls.length > 0)) break;
       const until = deadline === undefined ? start + duration : Math.max(start, call!.since) + deadline;
       if (this.#advance(period, until)) continue;
@@ -82,6 +84,8 @@ export class PeriodPlayer {
     }
     for (const timer of world.timers) timer.due = Math.min(timer.due, world.cluster.now + maxTimeout);
     world.period = period;
+    this.#firstUnreachable =
+      period.losesOtherReplies === true ? world.servers + (period.concurrency ?? 1) : Infinity;
     this.#second = { since: world.cluster.now, steps: world.steps };
     // A message from a server to itself does not use the network, so it cannot be lost.
     const isReleased = (sent: Message): boolean => releases || sent.node === sent.to;
@@ -147,7 +151,7 @@ export class PeriodPlayer {
       this.#arrivals.push({ at: cluster.now + delay, order: this.#order++, sent });
     if (sent.node === sent.to) return arriveAfter(0);
     if (this.#isBlocked(sent)) return cluster.drop(sent, "partition");
-    if (random.chance(loss)) return cluster.drop(sent, "loss");
+    if (sent.to >= this.#firstUnreachable || random.chance(loss)) return cluster.drop(sent, "loss");
     arriveAfter(random.integer(latency.min, latency.max));
     if (random.chance(duplication) && world.mayDuplicate())
       arriveAfter(random.integer(latency.min, latency.max));

@@ -105,6 +105,8 @@ export interface Period {
   /** The probabilities that a message is lost or duplicated; 0 by default. */
   readonly loss?: number;
   readonly duplication?: number;
+  /** Replies reach only the clients that make this period's calls. The others keep retrying, and the period does not wait for them. */
+  readonly losesOtherReplies?: boolean;
   /** Delivers the messages that earlier rounds have left in flight. */
   readonly releases?: boolean;
   /** Shortens longer timeouts to this, so that a back-off which the adversary has inflated does not count against the servers. */

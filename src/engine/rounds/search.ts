@@ -31,7 +31,8 @@ export function trySchedule(system: System, schedule: Schedule): RunResult {
   return passed ?? runSchedule(system, lenient, { checksAtEnd: true });
 }
 
-function passesUnguarded(system: System, schedule: Schedule): RunResult | null {
+/** Returns null unless the schedule passes when nothing checks what the servers return. */
+export function passesUnguarded(system: System, schedule: Schedule): RunResult | null {
   try {
     const result = runSchedule(system, schedule, { checksAtEnd: true, isTrusted: true });
     return result.problem === null ? result : null;

@@ -8,6 +8,9 @@ import type { Problem } from "./world.ts";
 /** The steps that shrinking may spend on one failure. */
 const shrinkingBudget = 100_000;
 
+/** The steps of a run with more calls than this count for more, because its states and its history take longer to check. */
+const ordinaryCalls = 40;
+
 /**
  * Shrinks a failing schedule while it keeps failing in the same way, first by removing rounds (delta debugging) and then by
  * simplifying the remaining ones. Yields the number of steps of each run. A schedule that passes is returned as it is.
@@ -92,7 +95,7 @@ class Shrinker {
     if (this.#budget <= 0 || this.#shouldStop() || schedule.rounds.length > scheduleLimits.rounds)
       return false;
     const result = runSchedule(this.#systemFor(schedule), schedule);
-    this.#budget -= result.steps;
+    this.#budget -= result.steps * Math.max(1, result.calls.length / ordinaryCalls);
     yield result.steps;
     if (kindOf(result.problem) !== kindOf(this.#result.problem) || result.steps > this.#result.steps)
       return false;
@@ -151,7 +154,16 @@ function simplerPeriods(period: Period): readonly Period[] {
       : calls.map((_, at) => calls.toSpliced(at, 1));
   return [
     ...fewerCalls.map((fewer) => ({ ...period, calls: fewer })),
-    ...without(period, ["loss", "duplication", "releases", "concurrency", "down", "cutOff", "duration"]),
+    ...without(period, [
+      "loss",
+      "losesOtherReplies",
+      "duplication",
+      "releases",
+      "concurrency",
+      "down",
+      "cutOff",
+      "duration",
+    ]),
   ];
 }
 

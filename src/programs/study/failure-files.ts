@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { playbackHtml } from "../../course/figures/index.ts";
-import { catalogued, inDisplayOrder, runOf } from "../../course/judge/index.ts";
+import { catalogued, inDisplayOrder, isPass, runOf } from "../../course/judge/index.ts";
 import {
   isSamePath,
   makeFolder,
@@ -57,9 +57,9 @@ export async function withRunPage(checked: Checked): Promise<Checked> {
 <main style="font-family: system-ui, sans-serif">${playbackHtml(playback)}</main>
 </html>
 `;
+  const run = isPass(checked.verdict) ? "the run of the optional bonus stage" : "the whole run";
   const remark = await write(path, page).then(
-    () =>
-      `To step through the whole run, with every state and message, open ${shownPath(path)} in a browser.`,
+    () => `To step through ${run}, with every state and message, open ${shownPath(path)} in a browser.`,
     (error: Error) => `The whole run could not be written to ${shownPath(path)} (${error.message}).`,
   );
   return withRemarks(checked, [remark]);

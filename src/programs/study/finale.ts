@@ -16,7 +16,7 @@ export function withSearchAdvice<Result extends Judged>(
 ): Result {
   if (result.kind !== "judged") return result;
   if (isPass(result.verdict)) {
-    const offer = `A rare bug can survive this search. For one that is ${longerSearch} times as long as the grader's and has a new seed each time`;
+    const offer = `A bug can survive if it is rare, or needs a larger run than these. For a search that is ${longerSearch} times as long as the grader's and has a new seed each time`;
     return path === null
       ? result
       : withRemarks(result, [`${offer}: \`npx paxoslab check ${shellArgument(path)} --longer\``]);

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import {
   complaint,
   isPass,
@@ -8,6 +8,9 @@ import {
   verdictText,
   type Verdict,
 } from "../../../src/course/judge/index.ts";
+import { withRunPage } from "../../../src/programs/study/failure-files.ts";
+import type { Checked } from "../../../src/programs/study/solution-runner.ts";
+import { folderOfSuite } from "../../folders.ts";
 import { stubFile } from "../../exercises/slugs.ts";
 import { kvServerWith, repliesFirst } from "../projects/kv-server-edits.ts";
 import { plantedBugs } from "../projects/planted/index.ts";
@@ -15,6 +18,7 @@ import { referenceText } from "../projects/solutions/index.ts";
 import { projects } from "./all-exercises.ts";
 import { judgedText } from "./from-text.ts";
 
+const work = folderOfSuite();
 const kvServer = await loadExercise("kv-server");
 const outcomesOf = ({ cases }: Verdict): readonly string[] => cases.map(({ outcome }) => outcome.kind);
 const firstComplaint = ({ cases }: Verdict): string | null =>
@@ -47,6 +51,13 @@ describe("the stages of a project", () => {
     });
   });
 
+  it("try inherited keys last, and explain them", async () => {
+    const { text } = plantedBugs.find(({ name }) => name === "finds the keys that every object inherits")!;
+    const verdict = await judgedText(kvServer, text);
+    expect(outcomesOf(verdict)).toEqual(["passed", "passed", "passed", "failed"]);
+    expect(firstComplaint(verdict)).toContain('Every object inherits a property "constructor"');
+  });
+
   it("report the same failure with every seed", async () => {
     const [one, other] = [
       await judgedText(kvServer, repliesFirst, { seed: 1 }),
@@ -76,6 +87,18 @@ describe("the stages of a project", () => {
     expect(verdict).toMatchObject({ points: 10, of: 10, bonus: { of: 0, outcome: { kind: "failed" } } });
     expect(verdictText(verdict)).toContain("○ decides in two message delays (bonus)");
     expect(verdictText(verdict)).not.toMatch(/✗|The failing run/);
+
+    vi.stubEnv("PAXOSLAB_WORK", work);
+    const shown = await withRunPage({
+      kind: "judged",
+      slug: "paxos-server",
+      file: "paxos-server.ts",
+      verdict,
+    } as Checked);
+    vi.unstubAllEnvs();
+    expect(shown.kind === "judged" && shown.verdict.remarks?.at(-1)).toContain(
+      "the run of the optional bonus stage",
+    );
   });
 });
 

@@ -143,6 +143,31 @@ describe("the report of a failure that clients observe", () => {
     expect(explain(...calls)).toContain(sentence);
   });
 
+  test("finds a lost write that overlaps the read but precedes a write that the read saw", () => {
+    const call = (
+      client: number,
+      operation: object,
+      result: string,
+      invokedAt: number,
+      returnedAt: number,
+    ): ClientCall => ({
+      client,
+      operation: { key: "x", ...operation },
+      result,
+      since: 0,
+      invokedAt,
+      returnedAt,
+    });
+    const history = [
+      call(1, { kind: "get" }, "f", 0, 5),
+      call(2, { kind: "append", value: "e" }, "ok", 1, 2),
+      call(3, { kind: "append", value: "f" }, "ok", 3, 4),
+    ];
+    expect(keyValueService.explain(history)).toContain(
+      `Client 2's append of "e" to x was acknowledged before client 3's append of "f" to x began, and is gone`,
+    );
+  });
+
   test("lists the steps of the shrunk run", () => {
     const { server } = plantedBugs.find(({ name }) => name === "does not persist the sessions")!;
     const { failure } = judge("kv-server", server, { steps: 0 }).failed!;

@@ -8,6 +8,7 @@ import {
 } from "../../../src/course/projects/index.ts";
 import { finish, judge } from "./judge.ts";
 import { plantedBugs } from "./planted/index.ts";
+import { kvServerBugs } from "./planted/kv-server.ts";
 import { correctSolutions } from "./solutions/index.ts";
 import { variantsOfReferences } from "./variants.ts";
 
@@ -22,7 +23,7 @@ test.each(others)("the project judge passes the correct solution $name", ({ proj
   expect(judge(project, server, { steps: 5_000 }).failed?.failure.sentence).toBeUndefined();
 });
 
-test.each(plantedBugs.filter(({ project }) => project === "kv-server"))(
+test.each([...kvServerBugs, ...["assigns to __proto__", "ignores the case of keys"].map(bugNamed)])(
   "the scenarios alone fail a server that $name",
   ({ project, server }) => {
     expect(judge(project, server, { steps: 0 }).failed).not.toBeNull();
@@ -35,7 +36,7 @@ test.each([
   ["never compacts", "keeps its storage bounded"],
   ["lagging follower", "keeps its storage bounded"],
   ["a leader that is cut off", "keeps its storage bounded"],
-  ["treats an empty value as a missing key", "answers calls"],
+  ["treats an empty value as a missing key", "keeps its storage bounded"],
 ])("the scenarios alone fail the store with the bug “%s”", (name, stage) => {
   expect(judge("replicated-store", bugNamed(name).server, { steps: 0 }).failed?.stage).toBe(stage);
 });

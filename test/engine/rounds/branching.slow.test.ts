@@ -64,7 +64,7 @@ test.each(["does not persist its promise", "plain-paxos: counts promises of an e
     let accused = null;
     while (accused === null && search.steps < 200_000) accused = search.next();
 
-    const schedule = parseSchedule(JSON.parse(JSON.stringify(accused)), service.operations);
+    const schedule = parseSchedule(JSON.parse(JSON.stringify(accused)), service.isOperation);
     expect(runSchedule(system, schedule).problem).toEqual({ kind: "not linearizable" });
   },
 );

@@ -18,7 +18,7 @@ test.each([1, 2, 3, 4, 5, 6, 7])("every random schedule for %d servers is valid"
   const schedules = randomSchedules(profile, 1);
   for (let count = 0; count < 40; count++) {
     const schedule = schedules.next().value;
-    expect(parseSchedule(JSON.parse(JSON.stringify(schedule)), ["get"])).toEqual(schedule);
+    expect(parseSchedule(JSON.parse(JSON.stringify(schedule)), (name) => name === "get")).toEqual(schedule);
   }
 });
 
@@ -36,6 +36,6 @@ test.each([
   ],
   [{ ...valid, rounds: [{ ...period, deadline: 1, down: [0], cutOff: [1] }] }, "needs a connected majority"],
 ])("rejects invalid schedule %#", (data, message) => {
-  expect(() => parseSchedule(data, ["get"])).toThrow(ScheduleError);
-  expect(() => parseSchedule(data, ["get"])).toThrow(message);
+  expect(() => parseSchedule(data, (name) => name === "get")).toThrow(ScheduleError);
+  expect(() => parseSchedule(data, (name) => name === "get")).toThrow(message);
 });

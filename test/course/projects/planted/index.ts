@@ -7,6 +7,7 @@ import { paxosServerBugs } from "./paxos-server.ts";
 import { preVoteBugs } from "./pre-vote.ts";
 import { storeBugs } from "./replicated-store.ts";
 import { textbookBugs } from "./textbook.ts";
+import { workloadBugs } from "./workloads.ts";
 
 export const plantedBugs: readonly PlantedBug[] = [
   ...kvServerBugs,
@@ -16,4 +17,5 @@ export const plantedBugs: readonly PlantedBug[] = [
   ...[...blindPaxosBugs, ...blindStoreBugs].map((bug) => ({ ...bug, name: `blind: ${bug.name}` })),
   ...preVoteBugs.map((bug) => ({ ...bug, name: `pre-vote: ${bug.name}` })),
   ...textbookBugs,
+  ...workloadBugs,
 ];

@@ -90,6 +90,9 @@ function scheduleOrError(project: Project, data: unknown): Schedule | ScheduleEr
 /** No search needs half this many slices, so one that does is only pretending to work. */
 const maxSlices = 5_000;
 
+/** More clients than any exhaustive search has. Each one adds to the cost of every step. */
+const exhaustiveClients = 9;
+
 type SearchOutcome = Extract<SearchSlice, { readonly schedule: Json }>;
 
 class StageJudge {
@@ -111,13 +114,13 @@ class StageJudge {
   }
 
   run(): Finding | null {
-    const { name, scenarios } = this.#stage;
+    const { name, scenarios, exhaustive } = this.#stage;
     if (this.#start.stage === 0) this.#previewSavedFailures();
     const saved = this.#savedFailure(name);
     const again = saved && this.#replay(saved);
     if (again) return again();
 
-    const scenarioShare = scenarios.length === 0 ? 0 : 0.8;
+    const scenarioShare = scenarios.length === 0 || exhaustive !== undefined ? 0 : 0.8;
     for (const [index, scenario] of scenarios.entries()) {
       this.#report((scenarioShare * index) / scenarios.length);
       const explain = this.#replay(scenario);
@@ -162,7 +165,7 @@ class StageJudge {
 
   /** The model checker caches steps, so it needs few enough of them to run on this side. */
   #searchExhaustively(): Schedule | readonly string[] {
-    const remote = new RemoteServer(this.#calls, scheduleLimits.clients);
+    const remote = new RemoteServer(this.#calls, exhaustiveClients);
     const search = this.#stage.exhaustive?.(remote.server);
     if (search === undefined) return [];
     for (;;) {

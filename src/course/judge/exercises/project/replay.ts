@@ -23,7 +23,10 @@ export function replayRemotely(
   const remote = new RemoteServer(calls, schedule.clients);
   const failure = remote.during(() => replay(project, remote.server, schedule));
   if (failure === null) return null;
-  const sentence = oneLine(remote.problem ?? failure.sentence, 1_000);
+  const sentence = oneLine(
+    remote.problem === null ? failure.sentence : remote.problem + failure.advice,
+    1_000,
+  );
   return () => ({
     sentence,
     schedule: schedule as unknown as Json,

@@ -51,6 +51,11 @@ export const judgeChanges: readonly JudgeChange[] = [
     ],
     reason: "The judge now tries many more inputs, and finds bugs that it used to miss.",
   },
+  {
+    since: "0.3.0+20261230.2300",
+    exercises: ["kv-server", "paxos-server", "replicated-store"],
+    reason: "The judge now tries longer runs, more clients and many more unusual strings.",
+  },
 ];
 
 const wasPassedEarlier = ({ passedAt, passedWith }: ExerciseProgress): boolean =>

@@ -13,15 +13,16 @@ export function generatedStrings(seed: number): readonly string[] {
   const letters = (count: number): string =>
     String.fromCodePoint(...nodes(count).map(() => random.integer(97, 122)));
   const [word, other, long, number] = [letters(4), letters(3), letters(longStem), random.integer(2, 999)];
-  return random.shuffle([
-    ...[word, word.toUpperCase(), ` ${word}`, `${word} `, `"${word}"`],
-    ...["", " ", "_", ".", ",", ":", ";", "=", "|", "/", "\\", "\n", "%20", "$&"].map(
+  const families = [
+    [word, word.toUpperCase(), ` ${word}`, `${word} `, `"${word}"`],
+    ["", " ", "_", ".", ",", ":", ";", "=", "|", "/", "\\", "\n", "%20", "$&"].map(
       (mark) => word + mark + other,
     ),
-    ...[other, "\u00e9", "e\u0301", "\u{1f327}", "\u{1f326}"].map((start) => start + word),
-    ...[`${long}a`, `${long}b`, `${number}`, `${number}.0`],
-    ...["0", "null", "undefined", "ok", "length", "toString", "hasOwnProperty", "toJSON"],
-  ]);
+    [other, "\u00e9", "e\u0301", "\u{1f327}", "\u{1f326}"].map((start) => start + word),
+    [`${long}a`, `${long}b`, `${number}`, `${number}.0`],
+    ["0", "null", "undefined", "ok", "length", "toString", "hasOwnProperty", "toJSON"],
+  ];
+  return random.shuffle(families.flat());
 }
 
 /** Says what is special about a string. */

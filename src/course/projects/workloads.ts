@@ -130,19 +130,17 @@ function retryAfterSnapshot(
   return scenario(order.length, rounds, restarts ? 8 : 2, seed);
 }
 
+/** All orders of three servers, twice, because timeouts decide who leads. */
+const orders = [1, 2, 1, 2].flatMap((stride) =>
+  nodes(3).map((first) => nodes(3).map((place) => (first + place * stride) % 3)),
+);
+
 export const retriesAfterSnapshots: ScriptedWorkload = {
   covers: "retries at a server that has caught up from a snapshot",
   schedules: (seed) =>
     [false, true].flatMap((restarts) =>
       ["append x", "get x"].flatMap((call) =>
-        nodes(3).map((first) =>
-          retryAfterSnapshot(
-            nodes(3).map((offset) => (first + offset) % 3),
-            call,
-            restarts,
-            seed + first,
-          ),
-        ),
+        orders.map((order, index) => retryAfterSnapshot(order, call, restarts, seed + index)),
       ),
     ),
 };

@@ -224,4 +224,6 @@ export const twoListExamples: readonly TwoLists[] = [
   // Long lists with at most one disjoint pair, which is in a corner or in the middle of the grid.
   ...[null, 0, 12, 71, 143, 155].map((hole) => grid(12, 13, hole)),
   ...[null, 79].flatMap((hole) => [grid(40, 2, hole), grid(2, 40, hole)]),
+  grid(130, 2, 259),
+  grid(2, 130, 259),
 ];

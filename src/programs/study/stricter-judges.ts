@@ -56,6 +56,14 @@ export const judgeChanges: readonly JudgeChange[] = [
     exercises: ["kv-server", "paxos-server", "replicated-store"],
     reason: "The judge now tries longer runs, more clients and many more unusual strings.",
   },
+  {
+    since: "0.3.0+20261230.2300",
+    exercises: [
+      ..."byzantine-quorum commit-rule fast-quorum flexible-quorum lease".split(" "),
+      ..."lock-service pbft-backup quorum reconfiguration replica".split(" "),
+    ],
+    reason: "The judge now tries longer lists and histories.",
+  },
 ];
 
 const wasPassedEarlier = ({ passedAt, passedWith }: ExerciseProgress): boolean =>

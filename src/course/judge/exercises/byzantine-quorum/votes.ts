@@ -67,6 +67,11 @@ const tallies = {
       },
     ])
     .concat(crowded),
+  large: [0, 1].map((choice): Tally => ({
+    family: 0,
+    votes: [...votesFor(nodes(150), 1), ...votesFor(nodes(151), 0)],
+    choice,
+  })),
   inputs: fc.record({
     family,
     votes: fc.array(fc.tuple(fc.nat(5), fc.constantFrom(0, 0, 0, 1, 1, 2, 3, 4)), {

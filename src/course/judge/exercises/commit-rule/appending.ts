@@ -74,6 +74,14 @@ const delayed = [[], [0], [1]].flatMap((leaderOnly) =>
   ),
 );
 
+/** A long common prefix, a long message, or a long tail to delete. */
+const large = ["common", "leaderOnly", "followerOnly"].map((part): Input => ({
+  ...delayed[0]!,
+  leaderOnly: [0],
+  size: Infinity,
+  [part]: Array<number>(300).fill(0),
+}));
+
 function situationOf(input: Input, word: string): readonly [Follower, AppendEntries] {
   const { long, commands, isFollowerLater, lead } = input;
   const changesIn = (part: NonNullable<Input["long"]>) =>
@@ -192,6 +200,7 @@ export const appending = generated<CommitRuleModule, Input, readonly string[]>({
   examples: delayed,
   inputs,
   count: 580,
+  large,
   faults: { onAppendEntries: "accepts" },
   play,
 });

@@ -223,6 +223,15 @@ function ends(specs: readonly QuorumSpec[], count: number): Run<LeaseCalls> {
     labels: usualOrigin,
     inputs: heartbeats(specs),
     count,
+    large: [
+      {
+        quorums: specs[0]!,
+        terms: allTerms[0]!,
+        origin: null,
+        replies: specs[0]!.acceptors.map((_, node) => ({ node, beat: 1, delay: 5_000 })),
+        padding: 130,
+      },
+    ],
     faults: { leaseUntil: rule, leaseLength: rule, leaseFrom: rule },
     play: (module, input, trial, usual) =>
       checkEnd(module, answersOf(input, usual), input.quorums, input.terms, trial),

@@ -34,12 +34,13 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 );
 
-const manyGrants = Array.from({ length: 40 }, (_, nth): readonly Step[] => [
-  { kind: "acquire", client: clients[nth % 2]! },
-  { kind: "release", age: nth },
-  { kind: "release", age: 1 },
-  { kind: "release", age: 0 },
-]).flat();
+const manyGrants = (length: number): readonly Step[] =>
+  Array.from({ length }, (_, nth): readonly Step[] => [
+    { kind: "acquire", client: clients[nth % 2]! },
+    { kind: "release", age: nth },
+    { kind: "release", age: 1 },
+    { kind: "release", age: 0 },
+  ]).flat();
 
 interface Grant {
   readonly client: NodeId;
@@ -172,9 +173,10 @@ export const lockHistories = generated<FencedLock, readonly Step[], NodeId>({
   // The long history is rare, so that a short one is usually the first to fail.
   inputs: fc.oneof(
     { arbitrary: fc.array(step, { maxLength: 14, size: "max" }), weight: 49 },
-    { arbitrary: fc.constant(manyGrants), weight: 1 },
+    { arbitrary: fc.constant(manyGrants(40)), weight: 1 },
   ),
   count: 350,
+  large: [manyGrants(130)],
   faults: { acquire: "grants", release: "late release", expire: "expiry" },
   play(module, steps, trial, outsider) {
     const monitor = new Monitor(module, trial, outsider);

@@ -131,6 +131,7 @@ export const orders = generated<PbftBackupModule, Quorum, readonly Batch[]>({
   examples: [...quorumExamples, ...contests],
   inputs: quorumInputs,
   count: 160,
+  large: [quorum([[0, 130, 1]])],
   faults: { ordersOf: "orders" },
   play(module, input, trial, batches) {
     const viewChanges = viewChangesOf(input, batches);

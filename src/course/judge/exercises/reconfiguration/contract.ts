@@ -108,6 +108,19 @@ function onTenures(
     labels: (random) => 10 * random.integer(2, 3),
     inputs,
     count,
+    // The first and the last of many tenures.
+    large: [0, 70].map((nth) => ({
+      initial: initials[0]!,
+      changes: Array.from({ length: 70 }, (_, index) => ({
+        membership: memberships.at(index < 69 ? 0 : -1)!,
+        gap: 4 as const,
+      })),
+      firstNumber: 0 as const,
+      nth,
+      offset: 0 as const,
+      someMembers: 31,
+      nonMembers: [],
+    })),
     faults: { [call]: rule },
     play(module: ReconfigurationCalls, { changes, firstNumber, nth, offset, ...rest }, trial, start: Slot) {
       const tenures: Tenure[] = firstNumber === 0 || changes.length === 0 ? [firstTenure] : [];

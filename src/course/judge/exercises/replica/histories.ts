@@ -116,6 +116,13 @@ const large: readonly History[] = [
     })),
   },
   { family: 3, slots: [{ entries: range(18).map((client) => entry(client, 1, -1)), arrivals: [0] }] },
+  // The last slot arrives first, far ahead of the others.
+  {
+    family: 0,
+    slots: range(131).map((slot) =>
+      slot < 130 ? { entries: null, arrivals: [0] } : { entries: [entry(0, 1)], arrivals: [-999] },
+    ),
+  },
 ];
 
 type Event = { readonly at: number } & ({ readonly slot: Slot } | { readonly request: ClientCommand });

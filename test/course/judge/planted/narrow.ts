@@ -1,0 +1,140 @@
+/** Edits of the reference solutions that go wrong only if some input is falsy, large or long. Each has the old code and the new. */
+export const narrowEdits: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
+  acceptor: [
+    ["accepted: { ballot, value } }", "accepted: value ? { ballot, value } : null }"],
+    ["broadcast(learners,", "broadcast(learners.filter(Boolean),"],
+    ["broadcast(learners,", "broadcast(learners.slice(0, 8),"],
+  ],
+  backoff: [["roundTrip * 2 ** Math.min(attempt - 1, mostDoublings)", "roundTrip << (attempt - 1)"]],
+  ballots: [
+    ["round: Number(match[1])", "round: Number(match[1]) | 0"],
+    ["(seen?.round ?? 0) + 1", "((seen?.round ?? 0) + 1) | 0"],
+    ["a.node - b.node", "(a.node % 256) - (b.node % 256)"],
+  ],
+  batcher: [
+    ["!busy.has(client)", "!client || !busy.has(client)"],
+    ["now - askedAt >= delay", "askedAt && now - askedAt >= delay"],
+    [">= delay", ">= (delay || 1)"],
+    [".slice(0, size)", ".slice(0, Math.min(size, 64))"],
+    ["...queue]", "...queue.slice(0, 64)]"],
+    ["a.askedAt - b.askedAt", "`${a.askedAt}`.localeCompare(`${b.askedAt}`)"],
+  ],
+  "byzantine-quorum": [
+    ["found === undefined ? null : found.digest", "found?.digest || null"],
+    ["new Set(senders)", "new Set(senders.filter(Boolean))"],
+    ["new Set(senders)", "new Set(senders.map((sender) => sender % 32))"],
+    ["votes.filter(", "votes.slice(0, 64).filter("],
+  ],
+  capstone: [
+    ["value !== null;", "value !== null && replay.length < 64;"],
+    ["slot + 1, own", "(slot || 1) + 1, own"],
+    ["promises.map(", "promises.slice(0, 3).map("],
+  ],
+  "commit-rule": [
+    ["votedFor === null ||", "!votedFor ||"],
+    [".toSorted((a, b) => b - a)", ".toSorted().reverse()"],
+    ["entries.slice(conflict)", "entries.slice(conflict, 64)"],
+    ["entries.slice(conflict)", "entries.slice(conflict).filter(({ command }) => command)"],
+    ["candidate.lastLogTerm > voter.lastLogTerm", "`${candidate.lastLogTerm}` > `${voter.lastLogTerm}`"],
+    [
+      "candidate.lastLogTerm > voter.lastLogTerm",
+      "1000 * candidate.lastLogTerm + candidate.lastLogIndex > 1000 * voter.lastLogTerm + voter.lastLogIndex",
+    ],
+  ],
+  compaction: [
+    ["first === null", "!first"],
+    ["slot < first", "`${slot}` < `${first}`"],
+    ["needs.every", "needs.slice(0, 8).every"],
+  ],
+  "durable-acceptor": [
+    ["state.accepted !== null &&", "state.accepted?.value &&"],
+    ["broadcast(learners,", "broadcast(learners.filter(Boolean),"],
+  ],
+  "fast-quorum": [
+    ["b.includes(node)", "node && b.includes(node)"],
+    ["b.includes(node)", "b.some((other) => 1 << other === 1 << node)"],
+    ["asked of phase1", "asked of phase1.slice(0, 64)"],
+  ],
+  "fast-recovery": [
+    ["picked === undefined", "!picked?.vval"],
+    ["Math.max(...reports.map(({ vrnd }) => vrnd))", "reports.map(({ vrnd }) => vrnd).sort().at(-1)"],
+    ["!heard.includes(node)", "node && !heard.includes(node)"],
+  ],
+  "flexible-quorum": [
+    ["quorum.some((node) => down", "quorum.find((node) => down"],
+    ["asked.includes(node)", "asked.some((other) => 1 << other === 1 << node)"],
+    ["asked of phase1", "asked of phase1.slice(0, 64)"],
+  ],
+  leader: [
+    ["itemsFrom(log, from)", "itemsFrom(log, from).slice(0, 64)"],
+    ["length: end - from", "length: Math.min(end - from, 64)"],
+    ["own.map(", "own.filter(({ client }) => client).map("],
+    ["own.map(", "own.filter(({ sequence }) => sequence).map("],
+    ["own.map(", "own.filter(({ command }) => command).map("],
+    ["[...highest.keys()]", "[...highest.keys()].sort().slice(-1)"],
+    ["promises.flat()", "promises.slice(0, 3).flat()"],
+  ],
+  learner: [
+    ["state.learned !== null", "state.learned?.value"],
+    ["state.learned === null", "!state.learned?.value"],
+    ["[...others,", "[...others.slice(-8),"],
+  ],
+  lease: [
+    ["role.leader?.node !== candidate", "(role.leader?.node || null) !== candidate"],
+    ["quorums.isPhase2Quorum(loyal)", "since && quorums.isPhase2Quorum(loyal)"],
+    ["since + leaseLength(terms)", "(since + leaseLength(terms)) | 0"],
+    ["other.since - one.since", "`${other.since}`.localeCompare(`${one.since}`)"],
+    ["= answers", "= answers.slice(0, 64)"],
+  ],
+  ledger: [
+    ["Object.hasOwn(book.balances, account)", "book.balances[account]"],
+    ["if (outcome !== undefined)", "if (transfer && outcome !== undefined)"],
+    ["...book.outcomes,", "...Object.fromEntries(Object.entries(book.outcomes).slice(-64)),"],
+    ["balances[account]! + amount", "(balances[account]! + amount) | 0"],
+    ["!votes.includes(null)", "!votes.slice(0, 3).includes(null)"],
+  ],
+  "lock-and-commit": [
+    ["isConsecutive ? b0", "isConsecutive && b0.view ? b0"],
+    ["isConsecutive ? b0", "isConsecutive && `${b0.view}` < `${b2.view}` ? b0"],
+  ],
+  "lock-service": [
+    ["if (lock.holder !== null)", "if (lock.holder)"],
+    ["request.balance :", "request.balance || page.balance :"],
+    ["token < page.token", "`${token}` < `${page.token}`"],
+    ["lock.token + 1", "(lock.token % 64) + 1"],
+  ],
+  "pbft-backup": [
+    ["b.view - a.view", "`${b.view}`.localeCompare(`${a.view}`)"],
+    ["a.sequence - b.sequence", "`${a.sequence}`.localeCompare(`${b.sequence}`)"],
+    ["length: high - low", "length: Math.min(high - low, 64)"],
+    ["view % (3 * faults + 1)", "view % 4"],
+    [
+      "Math.max(0, ...viewChanges.map(({ stable }) => stable))",
+      "viewChanges.map(({ stable }) => stable).sort().at(-1) ?? 0",
+    ],
+  ],
+  proposer: [
+    ["highestAccepted === null ?", "!highestAccepted?.value ?"],
+    ["state.task !== null", "state.task?.value"],
+    ["task.attempt + 1", "Math.min(task.attempt + 1, 10)"],
+    ["withNode(phase.promises, from)", "withNode(phase.promises, from).slice(0, 8)"],
+  ],
+  quorum: [
+    ["quorum.some(", "quorum.find("],
+    ["first.includes(node)", "first.some((other) => 1 << other === 1 << node)"],
+    ["first of phase1", "first of phase1.slice(0, 64)"],
+  ],
+  reconfiguration: [
+    ["from <= slot", "`${from}` <= `${slot}`"],
+    ["new Set(members)", "new Set(members.filter(Boolean))"],
+    ["tenures.findLast", "tenures.slice(0, 8).findLast"],
+  ],
+  replica: [
+    ["last !== null &&", "last?.sequence &&"],
+    ["last !== null &&", "last?.result &&"],
+    ["last !== null &&", "request.client && last !== null &&"],
+    ["request.sequence <= last.sequence", "`${request.sequence}` <= `${last.sequence}`"],
+    ["session === null ||", "!session?.result ||"],
+    ["slot < replica.next", "slot < replica.next || slot > replica.next + 64"],
+  ],
+};

@@ -11,13 +11,18 @@ const maxStepsInFlight = 10;
 /** Events are referred to by their index in the trace, which must be whole: a single node's view has no message ids. */
 export class Anomalies<V extends ProtocolTypes> {
   readonly #trace: Trace<V>;
-  readonly #taken: ReadonlyMap<number, StepTaken<V>>;
+  /** Each step, under the event that follows it. */
+  readonly #stepBefore: ReadonlyMap<number, StepTaken<V>>;
   readonly #deliveries = new Map<number, Delivery>();
 
   /** @param steps reveal the effects that a crash has cut off, which the trace does not contain. */
   constructor(trace: Trace<V>, steps: readonly StepTaken<V>[]) {
     this.#trace = trace;
-    this.#taken = new Map(steps.map((step) => [step.event, step]));
+    this.#stepBefore = new Map(
+      steps
+        .filter(({ event }) => event < trace.events.length)
+        .map((step) => [endOfStep(trace.events, step.event), step]),
+    );
     const sends = new Map<number, number>();
     const delivered = new Set<number>();
     const lastCrash = new Map<NodeId, number>();
@@ -51,12 +56,13 @@ export class Anomalies<V extends ProtocolTypes> {
    * @param numbers the numbers of this step and of the one that sent its message, if all views of the run agree on them.
    */
   annotate(text: string, event: number, numbers?: StepNumbers): string {
+    const undone = this.#cutOffBy(event);
+    if (undone.length > 0) return `${text.replace(/\.$/, "")} before it can ${formatList(undone)}.`;
     const delivery = this.#deliveries.get(event);
     return [
       ...(delivery?.isDuplicate ? [duplicateMark] : []),
       text,
       ...(delivery ? this.#origin(delivery, numbers) : []),
-      ...this.#cutOff(event),
     ].join(" ");
   }
 
@@ -69,18 +75,17 @@ export class Anomalies<V extends ProtocolTypes> {
     return when.length === 0 ? [] : [`The message it received was sent ${when.join(", ")}.`];
   }
 
-  #cutOff(event: number): readonly string[] {
-    const taken = this.#taken.get(event);
+  /** If the event is a crash within a step, what the rest of that step would have done. */
+  #cutOffBy(event: number): readonly string[] {
+    const taken = this.#stepBefore.get(event);
     if (taken === undefined) return [];
     const { events } = this.#trace;
-    const end = endOfStep(events, event);
-    const next = events[end];
+    const next = events[event];
     if (next?.kind !== "crash" || next.node !== taken.node) return [];
-    const done = events.slice(event, end).filter(isEffect);
+    const done = events.slice(taken.event, event).filter(isEffect);
     const hasWritten = done.some(({ kind }) => kind === "persist");
     const undone = taken.transition.effects.slice(done.length);
-    const actions = [...new Set(undone.flatMap((effect) => this.#action(effect, hasWritten)))];
-    return actions.length === 0 ? [] : [`It crashes before it can ${formatList(actions)}.`];
+    return [...new Set(undone.flatMap((effect) => this.#action(effect, hasWritten)))];
   }
 
   /** Timers are left out, because a crash would have cleared them anyway. */

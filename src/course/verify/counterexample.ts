@@ -13,6 +13,8 @@ import {
   exactPace,
 } from "../../engine/check/index.ts";
 import {
+  formatValue,
+  invariantsOf,
   milliseconds,
   sameData,
   type NodeId,
@@ -112,8 +114,24 @@ function replayOf<V extends ProtocolTypes>(
 ): Run<V> {
   const run = playIn(model, script, loop);
   if (run.violation === null || run.violation.property === property) return run;
-  const { broken } = outcomeAfter(model, script);
+  const broken = brokenAfter(model, script);
   return broken === null ? run : violated(run, broken);
+}
+
+/** What a script violates, in the invariant's own words if it has any. A faulty `explain` must not cost the user the counterexample. */
+function brokenAfter<V extends ProtocolTypes>(model: Model<V>, script: Script<V>): Broken | null {
+  const { broken, state } = outcomeAfter(model, script);
+  const invariant = invariantsOf(model).find(({ name, holds }) => name === broken?.property && !holds(state));
+  if (broken === null || invariant?.explain === undefined) return broken;
+  const unexplained = (why: string) => ({ ...broken, problem: `${broken.problem} (its \`explain\` ${why})` });
+  try {
+    const problem: unknown = invariant.explain(state);
+    return typeof problem === "string"
+      ? { ...broken, problem }
+      : unexplained(`returned ${formatValue(problem)}`);
+  } catch (error) {
+    return unexplained(`threw ${String(error)}`);
+  }
 }
 
 /** Describes the drifting clocks, as in "Clocks that run 10 % slow: Ann." */
@@ -229,7 +247,7 @@ function withModelViolations<V extends ProtocolTypes>(
 ): Run<V> {
   // The simulator does not evaluate invariants on the global state.
   const hasInvariants = (model.invariants ?? model.stepInvariants) !== undefined;
-  const untrue = run.violation === null && hasInvariants ? outcomeAfter(model, script).broken : null;
+  const untrue = run.violation === null && hasInvariants ? brokenAfter(model, script) : null;
   if (untrue !== null) return violated(run, untrue);
   if (run.violation !== null || model.eventually === undefined) return run;
   const unmet = unmetIn(model, script, loop);

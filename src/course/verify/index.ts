@@ -58,7 +58,7 @@ export {
   type KnobName,
   type Settings,
 } from "../../protocols/core/index.ts";
-export { phrasesOf, stateLines } from "./story.ts";
+export { phrasesOf, runLines, stateLines, statesIn } from "./story.ts";
 export {
   datedLines,
   storyLines,

@@ -4,7 +4,7 @@ import { formatDuration, formatData, type Duration, type ProtocolTypes } from ".
 import { formatCount, pluralise } from "../../text/index.ts";
 import { datedLines, storyLines } from "./drawn-run.ts";
 import { formatSeconds, leftToSearch, survivedWalks, walksInWords } from "./effort.ts";
-import { stateLines } from "./story.ts";
+import { runLines, statesIn } from "./story.ts";
 import type { Counterexample } from "./counterexample.ts";
 
 /**
@@ -70,8 +70,11 @@ export function resultText<V extends ProtocolTypes>(verdict: VerificationResult<
       : [
           ...(counterexample.history.length === 0 ? [] : ["", ...counterexample.history]),
           "",
-          ...storyLines(linesOf(counterexample), counterexample.lap),
-          ...stateLines(counterexample.run.trace, counterexample.story, counterexample.phrases),
+          ...runLines(
+            linesOf(counterexample),
+            statesIn(counterexample.run.trace, counterexample.story, counterexample.phrases),
+            counterexample.lap,
+          ),
         ]),
     "",
     `Bounds: ${verdict.bounds.join("; ")}.`,

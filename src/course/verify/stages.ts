@@ -10,7 +10,7 @@ import { adversary } from "./walk.ts";
 
 /** One model for {@link verifyInStages}. */
 export interface Stage<V extends ProtocolTypes> {
-  /** The bounds in a few words, such as "three ballots and a crash". */
+  /** The bounds and the workload in a few words, such as "two values, three ballots and a crash". */
   readonly name: string;
   readonly model: Model<V>;
   /** How many runs the branching search tries. Without this, the model is searched exhaustively. */
@@ -25,8 +25,11 @@ export interface StagedResult<V extends ProtocolTypes> {
   readonly results: readonly VerificationResult<V>[];
 }
 
-/** An edit can make a small model infinite, and the later stages must still get their turn. */
-const limits = { states: 2_000_000, seconds: 60 };
+/**
+ * An edit can make a small model infinite, and the later stages must still get their turn. The limits count work and not time, so
+ * that a slow machine reaches the same verdict.
+ */
+const limits = { states: 2_000_000, effort: 30_000_000 };
 
 /**
  * Checks several models of one protocol in turn, until one has a violation. The verdict says which were proved and which only tried.
@@ -84,6 +87,12 @@ function findingOf<V extends ProtocolTypes>(
 ): { readonly isInconclusive: boolean; readonly text: string } {
   const { outcome, report, vacuous, gaps } = result;
   const doubt = (why: string) => ({ isInconclusive: true, text: `Inconclusive for ${name}. ${why}` });
+  if (runs === undefined && ["stopped", "state limit"].includes(report.ended))
+    return doubt(
+      `The search reached its limit on work after ${statesOf(report)}, as it would on any machine. ` +
+        (report.growth ??
+          "Look for a counter or a list that can grow without bound, or make the model smaller."),
+    );
   if (outcome.kind !== (runs === undefined ? "held" : "bound reached")) return doubt(headline(result));
   if (runs !== undefined) {
     const text = `Only tried for ${name}: no violation in ${formatCount(report.walks!.walks, "random run")}.`;
@@ -106,9 +115,11 @@ function stagedResult<V extends ProtocolTypes>(
   if (last.outcome.kind === "violated") {
     const { name, runs } = stages[results.length - 1]!;
     const source = `Found with ${name}${runs === undefined ? "" : `, by random runs with seed ${seed}`}.`;
+    // Safety must not depend on timing, so a remark that exact clocks rule this run out would only cast doubt on a real bug.
+    const shown = { ...last, counterexample: { ...last.counterexample!, timing: "possible" as const } };
     return withDisplay({ verdict: "violated", results }, () => ({
-      "text/html": resultHtml(last, `<p>${escapeXml(source)}</p>`),
-      "text/plain": `${resultText(last)}\n${source}`,
+      "text/html": resultHtml(shown, `<p>${escapeXml(source)}</p>`),
+      "text/plain": `${resultText(shown)}\n${source}`,
     }));
   }
   const findings = results.map((result, index) => findingOf(stages[index]!, result));

@@ -17,6 +17,7 @@ import {
   type Trace,
 } from "../../engine/sim/index.ts";
 import { cardOf, type NodeSnapshot } from "../figures/playback/cards.ts";
+import { storyLines, type Lap } from "./drawn-run.ts";
 
 /** The phrasebook of a model, falling back to that of its protocol. */
 export const phrasesOf = <V extends ProtocolTypes>({
@@ -90,24 +91,54 @@ function asTraceEvent<V extends ProtocolTypes>({ node, event }: Outcome<V>["seen
 /** The labelled fields of a node's memory and disk. */
 type Facts = ReadonlyMap<string, string>;
 
-/**
- * Lists the state changes after each sentence of a narration, followed by the final states, for a terminal. Empty if
- * the run cannot be repeated, as when it was read from a file.
- */
+/** The nodes' states during a run, in words. Empty if the run cannot be repeated, as when it was read from a file. */
+interface States {
+  /** For each sentence of the narration, the fields that its step changed, or null. */
+  readonly changes: readonly (string | null)[];
+  /** The lines with the final states. */
+  readonly ending: readonly string[];
+}
+
+/** Numbers a narration for a terminal, with each step's changes under that step, and the final states at the end. */
+export function runLines(
+  story: readonly string[],
+  { changes, ending }: States,
+  lap?: Lap,
+): readonly string[] {
+  const indent = " ".repeat(`${story.length}. `.length);
+  const margin = (index: number): string =>
+    lap === undefined ? "" : index >= lap.sentence && index < story.length - 1 ? "│  " : "   ";
+  const steps = storyLines(story, lap).flatMap((line, index) =>
+    changes[index] ? [line, `${margin(index)}${indent}↳ ${changes[index]}`] : [line],
+  );
+  return [...steps, ...ending];
+}
+
+/** Lists the state changes apart from the narration, under its numbers, followed by the final states. */
 export function stateLines<V extends ProtocolTypes>(
   trace: Trace<V>,
   story: readonly Sentence[],
   phrases: Partial<Phrasebook<V>> = {},
 ): readonly string[] {
+  const { changes, ending } = statesIn(trace, story, phrases);
+  const numbered = storyLines(changes.map(String)).filter((_, index) => changes[index] !== null);
+  return [...(numbered.length === 0 ? [] : ["", "State changes:", ...numbered]), ...ending];
+}
+
+export function statesIn<V extends ProtocolTypes>(
+  trace: Trace<V>,
+  story: readonly Sentence[],
+  phrases: Partial<Phrasebook<V>> = {},
+): States {
   const steps = new Map<number, StepTaken<V>>();
   muted(() => originOf(trace)?.repeat({ onStep: (step) => steps.set(step.event, step) }));
-  if (steps.size === 0) return [];
+  if (steps.size === 0) return { changes: [], ending: [] };
   const name: Name = (node) => trace.names[node] ?? `node ${node}`;
   const seen: NodeSnapshot<V>[] = trace.names.map(() => ({ isUp: false, state: null, disk: null }));
   const factsOf = (node: NodeId): Facts => {
     const { role, memory, disk } = cardOf(seen[node]!, phrases, name);
-    const onDisk = disk.map(([key, value]) => [`${key} (disk)`, value] as const);
-    return new Map([...(role === "" ? [] : [["", role] as const]), ...memory, ...onDisk]);
+    const stored = disk.map(([key, value]) => [onDisk(key), value] as const);
+    return new Map([...(role === "" ? [] : [["", role] as const]), ...memory, ...stored]);
   };
   /** The index of the next event that `follow` will apply. */
   let next = 0;
@@ -123,17 +154,16 @@ export function stateLines<V extends ProtocolTypes>(
       if (event.kind === "crash") seen[node] = { ...seen[node]!, isUp: false, state: null };
     }
   };
-  const width = `${story.length}`.length;
-  const changes = story.flatMap(({ from, to }, index) => {
+  const changes = story.map(({ from, to }) => {
     follow(from);
-    const before = trace.names.map((_, node) => factsOf(node));
+    const event = trace.events[from];
+    if (event === undefined || !("node" in event)) return null;
+    const before = factsOf(event.node);
     follow(to);
-    return trace.names.flatMap((nodeNames, node) => {
-      const additions = [...factsOf(node)].filter(([key, value]) => before[node]!.get(key) !== value);
-      return additions.length === 0
-        ? []
-        : [`${`${index + 1}`.padStart(width)}. ${nodeNames}: ${formatFacts(additions)}`];
-    });
+    const additions = [...factsOf(event.node)].filter(([key, value]) => before.get(key) !== value);
+    return additions.length === 0 || event.kind === "crash"
+      ? null
+      : `${name(event.node)}: ${formatFacts(additions)}`;
   });
   // The nodes start before the first sentence, so a run without any has not been followed yet.
   if (story.length === 0) follow(trace.events.length);
@@ -141,13 +171,18 @@ export function stateLines<V extends ProtocolTypes>(
   const hasStarted = (node: NodeId): boolean => [...steps.values()].some((step) => step.node === node);
   const endOf = (node: NodeId): string =>
     hasStarted(node) ? formatFacts([...factsOf(node)]) || "nothing" : "has not started";
-  return [
-    "",
-    ...(changes.length === 0 ? [] : ["State changes:", ...changes, ""]),
-    "At the end:",
-    ...trace.names.map((nodeNames, node) => `   ${nodeNames}: ${endOf(node)}`),
-  ];
+  const finalStates = trace.names.map((_, node) => `   ${name(node)}: ${endOf(node)}`);
+  return { changes, ending: ["", "At the end:", ...finalStates] };
 }
 
-const formatFacts = (facts: readonly (readonly [string, string])[]): string =>
-  facts.map(([key, value]) => `${key} ${value}`.trim()).join(", ");
+const onDisk = (key: string): string => `${key} (disk)`;
+
+/** A field that has the same value in memory and on disk is listed once. */
+function formatFacts(facts: readonly (readonly [string, string])[]): string {
+  const values = new Map(facts);
+  const copies = facts.flatMap(([key, value]) => (values.get(onDisk(key)) === value ? [onDisk(key)] : []));
+  return facts
+    .filter(([key]) => !copies.includes(key))
+    .map(([key, value]) => `${key} ${value}${copies.includes(onDisk(key)) ? " (also on disk)" : ""}`.trim())
+    .join(", ");
+}

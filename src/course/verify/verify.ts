@@ -65,6 +65,8 @@ export interface VerifyOptions<V extends ProtocolTypes> extends SearchOptions {
   readonly exact?: boolean;
   /** Walkers, such as worker threads, that take random walks alongside the search instead. @internal */
   readonly walkers?: readonly Walker<V>[];
+  /** Stops a search for safety violations after this much counted work, in units of about a microsecond. @internal */
+  readonly effort?: number;
 }
 
 const optionKeys: Readonly<Record<keyof VerifyOptions<ProtocolTypes>, true>> = {
@@ -82,6 +84,7 @@ const optionKeys: Readonly<Record<keyof VerifyOptions<ProtocolTypes>, true>> = {
   walks: true,
   exact: true,
   walkers: true,
+  effort: true,
   help: true,
 };
 
@@ -109,6 +112,7 @@ export async function verify<V extends ProtocolTypes>(
     resume,
     keep,
     exact = false,
+    effort = Infinity,
     walks = options.depth === undefined && model.time === undefined ? "beside the search" : "off",
     walkers = [branchingWalker(model, true)],
     onProgress = (progress: Progress): void => line.show(progress),
@@ -117,7 +121,8 @@ export async function verify<V extends ProtocolTypes>(
   const shouldStop = stopCondition(options);
   let exploration!: Explorer<V>;
   let latest: Report<V>;
-  const begin = (within: Limits): Drivable<Report<V>> => {
+  const begin = (limits: Limits): Drivable<Report<V>> => {
+    const within = { ...limits, shouldStop: () => shouldStop() || (exploration?.effort ?? 0) > effort };
     exploration =
       exact || resume !== undefined
         ? explorer(model, within, resume)

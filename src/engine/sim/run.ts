@@ -115,19 +115,25 @@ export function assertNoViolation<V extends ProtocolTypes>(run: Run<V>): Run<V> 
 
 /**
  * Describes a run's violation in a sentence without a full stop, or returns null if there is none. Node ids are
- * replaced by names, and so is a client id that equals the id of the node at which the violation occurred.
+ * replaced by names, and so is a client id that equals the id of the node at which the violation occurred, unless
+ * requests carry client ids of their own.
  */
 export function problemIn<V extends ProtocolTypes>({ violation, trace }: Run<V>): string | null {
   const { names, events } = trace;
   const last = events.at(-1);
   const broken = last !== undefined && "node" in last ? last.node : null;
+  const areNodesClients = !events.some(
+    (event) => event.kind === "request" && "client" in Object(event.request),
+  );
   const nameOf = (number: string): string => names[Number(number)] ?? `node ${number}`;
   return (
     violation?.problem
       .replace(/\.$/, "")
       .replace(/\bnodes (\d+(?:(?:, | and )\d+)+)\b/g, (_, list: string) => list.replace(/\d+/g, nameOf))
       .replace(/\b(node|client) (\d+)\b/g, (whole, noun: string, number: string) =>
-        noun === "node" || Number(number) === broken ? (names[Number(number)] ?? whole) : whole,
+        noun === "node" || (areNodesClients && Number(number) === broken)
+          ? (names[Number(number)] ?? whole)
+          : whole,
       ) ?? null
   );
 }

@@ -185,6 +185,8 @@ export type StatePredicate<V extends ProtocolTypes> = (state: SystemState<V>) =>
 export interface NamedPredicate<V extends ProtocolTypes> {
   readonly name: string;
   readonly holds: StatePredicate<V>;
+  /** Says what is wrong with a state that violates the invariant, for the first line of a counterexample. "node 1" becomes that node's name. */
+  readonly explain?: (state: SystemState<V>) => string;
 }
 
 /**

@@ -105,7 +105,7 @@ describe("the stages of a project", () => {
 describe("the report of a project's failing run", () => {
   it("mentions a disk write that a crash prevented", async () => {
     expect(verdictText(await judgedText(kvServer, repliesFirst))).toMatch(
-      /sends “reply” .* It crashes before it can write to disk\./,
+      /sends “reply” .* Server 0 crashes before it can write to disk\./s,
     );
   });
 

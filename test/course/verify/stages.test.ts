@@ -1,5 +1,5 @@
-import { expect, test } from "vitest";
-import { verifyInStages, walk } from "../../../src/course/verify/index.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { resultText, verify, verifyInStages, walk } from "../../../src/course/verify/index.ts";
 import { unchanged, type Model, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 
 interface Sum extends ProtocolTypes {
@@ -60,6 +60,36 @@ test("verifyInStages is inconclusive if an expected event never happens, but sti
     "Inconclusive for one request. Expected but never reached: a decision.",
   );
   expect((await verifyInStages([vacuous, { name: "three", model: adding(3) }])).verdict).toBe("violated");
+});
+
+test("verifyInStages reaches the same verdict however much time passes", async () => {
+  let now = 0;
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => (now += 61_000));
+  onTestFinished(() => clock.mockRestore());
+  expect((await verifyInStages([{ name: "even", model: adding(2, 4, 8) }])).verdict).toBe("passed");
+  expect((await verifyInStages([{ name: "odd", model: adding(1, 2, 8) }])).verdict).toBe("violated");
+});
+
+test("verify stops at its limit on work", async () => {
+  const model = adding(...Array.from({ length: 16 }, (_, nth) => 2 << nth));
+  expect((await verify(model, { effort: 1_000 })).outcome).toEqual({
+    kind: "bound reached",
+    bound: "stopped",
+  });
+});
+
+test("verifyInStages casts no doubt on a run whose timers fire out of order", async () => {
+  const timers = [1, 2].map((ms) => ({
+    kind: "set-timer" as const,
+    timer: `${ms}`,
+    after: { min: 1_000 * ms, max: 1_000 * ms },
+  }));
+  const step: Model<Sum>["protocol"]["step"] = (sum, input) =>
+    input.kind === "timer" ? unchanged(sum || 1 + Number(input.timer)) : { state: sum, effects: timers };
+  const model = { ...adding(), protocol: { ...adding().protocol, step } };
+  const result = await verifyInStages([{ name: "two timers", model }]);
+  expect(resultText(result.results[0]!)).toContain("With exact clocks");
+  expect(Object.values(shown(result)).join()).not.toContain("With exact clocks");
 });
 
 test("verifyInStages rejects stages that would check nothing", async () => {

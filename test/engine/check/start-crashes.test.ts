@@ -86,7 +86,7 @@ describe("for liveness, a crash during a first start", () => {
 test("a crash during a first start is narrated after the effects that have happened", async () => {
   const model = tokens(1);
   const text = resultText(await verify(model));
-  expect(text).toMatch(/1\. node 0 starts and sends [^\n]*before it can write to disk/);
+  expect(text).toMatch(/1\. node 0 starts and sends .*\n2\. node 0 crashes before it can write to disk/s);
   expect(sentenceFor(model, crashOf(0), outcomeAfter(model, [crashOf(0)]))).toMatch(
     /^node 0 starts and sends .*\. node 0 crashes\.$/,
   );

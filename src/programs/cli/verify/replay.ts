@@ -5,8 +5,8 @@ import {
   phrasesOf,
   playIn,
   problemIn,
-  stateLines,
-  storyLines,
+  runLines,
+  statesIn,
   timingOf,
   type Recording,
   type AnyModel,
@@ -40,8 +40,11 @@ export function replay(author: AnyModel, { script, loop, property }: Recording):
   return {
     outcome,
     text: [
-      ...storyLines(model.time === undefined ? story : datedLines(narration), cycle),
-      ...stateLines(run.trace, narration, phrasesOf(author)),
+      ...runLines(
+        model.time === undefined ? story : datedLines(narration),
+        statesIn(run.trace, narration, phrasesOf(author)),
+        cycle,
+      ),
       "",
       endingOf(run),
       ...(isTimed ? [perhapsImpossible] : []),

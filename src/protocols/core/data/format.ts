@@ -14,10 +14,13 @@ export function formatData(data: unknown): string {
   if (isBallot(data)) return formatBallot(data);
   const entries = Object.entries(data);
   const kind = (data as { readonly kind?: unknown }).kind;
-  if (typeof kind !== "string") return entries.length === 0 ? "{}" : `(${pairs(entries, String)})`;
+  if (typeof kind !== "string") return entries.length === 0 ? "{}" : `(${pairs(entries, fieldName)})`;
   const rest = entries.filter(([key]) => key !== "kind");
-  return rest.length === 0 ? kind : `${kind} (${pairs(rest, String)})`;
+  return rest.length === 0 ? kind : `${kind} (${pairs(rest, fieldName)})`;
 }
+
+/** A number does not read as the label of what follows it, unless it has a colon. */
+const fieldName = (key: string): string => (/^-?\d+$/.test(key) ? `${key}:` : key);
 
 function pairs<Key>(entries: readonly (readonly [Key, unknown])[], name: (key: Key) => string): string {
   return entries.map(([key, value]) => `${name(key)} ${formatData(value)}`).join(", ");

@@ -96,7 +96,10 @@ export function judgedCalls<V extends ProtocolTypes, State, Operation, Result>(
     const call = lens(node, event);
     return call === null ? [] : [{ step, node, call }];
   });
-  // A client whose id is that of its node is shown with the node's name.
+  // A client whose id is that of its node is shown with the node's name, unless requests carry client ids of their own.
+  const areNodesClients = !run.some(
+    ({ event }) => event.kind === "request" && "client" in Object(event.request),
+  );
   const nodeOf = new Map(seen.map(({ node, call }) => [call.client, node]));
   const calls = historyFrom(seen.map(({ call }) => call));
   const stepAt = (index: number): number => seen[index]!.step;
@@ -112,7 +115,8 @@ export function judgedCalls<V extends ProtocolTypes, State, Operation, Result>(
       verdict.kind === "linearizable"
         ? { ...verdict, order: verdict.order.map(({ call, at }) => ({ call, at: stepAt(at) })) }
         : verdict,
-    nameOf: (client) => (nodeOf.get(client) === client ? name(client) : `client ${client}`),
+    nameOf: (client) =>
+      areNodesClients && nodeOf.get(client) === client ? name(client) : `client ${client}`,
     describe: (operation, observed) =>
       describeOperation(specification, operation as Operation, observed as Observed<Result>),
   };

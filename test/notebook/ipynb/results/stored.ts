@@ -47,7 +47,9 @@ function stored(output: Output): readonly Output[] {
   const { "text/plain": text = "", "text/html": html = "", "text/markdown": markdown } = output.data;
   const hasGame = drawing?.kind === "player" && isGame(drawing);
   // How long the checker searched, and how far until it found something, differs from run to run. Pictures show what nodes know.
-  const summary = String(text).split(/\n\n(?:State changes|At the end|Bounds)\b/, 1)[0]!;
+  const summary = String(text)
+    .split(/\n\n(?:At the end|Bounds)\b/, 1)[0]!
+    .replaceAll(/\n[ │]+↳ .*/g, "");
   // Hosting pages use no scripts and styles of notebooks.
   const isPlainHtml = drawing === null && html !== "" && !/<(?:script|style)/.test(String(html));
   const bundle = hasGame ? {} : labBundle(output.data, drawing, isPlainHtml);

@@ -71,31 +71,28 @@ test("searchInRounds shrinks a violation, and its recording replays in the simul
     "Violated: linearizability (register), in adversarial run 49: no order explains Ann's read → 1: it could have returned 2.
 
      1. A client asks Ann for write (value 1); Ann writes to disk and sends call 1: write (value 1) → server.
+        ↳ Ann: sequence 1, waiting (operation write (value 1), attempt 1), state (disk) 1
      2. server receives call 1: write (value 1) from Ann; it sends reply 1: “ok” → Ann and writes to disk.
+        ↳ server: state 1 (also on disk)
      3. Ann receives reply 1: “ok” from server; it decides “ok”.
+        ↳ Ann: waiting nothing
      4. A client asks Ann for write (value 2); Ann writes to disk and sends call 2: write (value 2) → server.
-     5. server receives call 2: write (value 2) from Ann; it sends reply 2: “ok” → Ann. It crashes before it can write to disk.
-     6. server crashes.
+        ↳ Ann: sequence 2, waiting (operation write (value 2), attempt 1), state (disk) 2
+     5. server receives call 2: write (value 2) from Ann; it sends reply 2: “ok” → Ann.
+        ↳ server: state 2
+     6. server crashes before it can write to disk.
      7. Ann receives reply 2: “ok” from server; it decides “ok”.
+        ↳ Ann: waiting nothing
      8. server restarts: it reads its disk.
+        ↳ server: state 1
      9. A client asks Ann for read; Ann writes to disk and sends call 3: read → server.
+        ↳ Ann: sequence 3, waiting (operation read, attempt 1), state (disk) 3
     10. server receives call 3: read from Ann; it sends reply 3: 1 → Ann and writes to disk.
     11. Ann receives reply 3: 1 from server; it decides 1.
-
-    State changes:
-     1. Ann: sequence 1, waiting (operation write (value 1), attempt 1), state (disk) 1
-     2. server: state 1, state (disk) 1
-     3. Ann: waiting nothing
-     4. Ann: sequence 2, waiting (operation write (value 2), attempt 1), state (disk) 2
-     5. server: state 2
-     6. server: is down
-     7. Ann: waiting nothing
-     8. server: state 1
-     9. Ann: sequence 3, waiting (operation read, attempt 1), state (disk) 3
-    11. Ann: waiting nothing
+        ↳ Ann: waiting nothing
 
     At the end:
-       server: state 1, state (disk) 1
+       server: state 1 (also on disk)
        Ann: sequence 3, waiting nothing, state (disk) 3
 
     Ann: write 1 (steps 1 to 3)
@@ -177,8 +174,8 @@ test("replayServer fails on a recorded violation until the bug is fixed", async 
     Client 1 gets null from server 0 for its get of x.
 
     1. 1 ms  A client asks client 1 for append (key “x”, value “a”); client 1 sends call 1: append (key “x”, value “a”) → server 0.
-    2. 2 ms  server 0 receives call 1: append (key “x”, value “a”) from client 1; it sends reply 1: “ok” → client 1. It crashes before it can write to disk.
-    3. 2 ms  server 0 crashes.
+    2. 2 ms  server 0 receives call 1: append (key “x”, value “a”) from client 1; it sends reply 1: “ok” → client 1.
+    3. 2 ms  server 0 crashes before it can write to disk.
     4. 3 ms  client 1 receives reply 1: “ok” from server 0; it decides “ok”.
     5. 3 ms  server 0 restarts: it has no saved state to recover.
     6. 4 ms  A client asks client 1 for get (key “x”); client 1 sends call 2: get (key “x”) → server 0.

@@ -42,6 +42,9 @@ export function excerptOf(moves: readonly Move[], suspects: readonly number[]): 
   add(limits.writes, ({ details }) => details?.disk !== undefined);
   add(limits.changes, ({ details }) => (details?.state ?? details?.timers) !== undefined);
   add(limits.printing, ({ details }) => details?.printed !== undefined);
+  // Only the crash says which effects of a step never happened.
+  for (const step of shown)
+    if (moves[step + 1]?.kind === "crash" && moves[step + 1]!.lane === moves[step]!.lane) shown.add(step + 1);
   // A single step takes no more lines than the note that it was omitted.
   return all.filter((step) => shown.has(step) || (shown.has(step - 1) && shown.has(step + 1)));
 }

@@ -30,15 +30,16 @@ it("the guide lists every input and effect of a step, with its fields", () => {
     expect(textOf(page)).toContain(`| \`${kind}\` | ${names} |`);
 });
 
-it(`the protocol of ${page} is verified, simulated and tested as shown`, () => {
+it(`the protocol of ${page} is verified, simulated, tested and bounded as shown`, () => {
   const project = newProject();
-  const [held, violated, simulated, random] = commandsIn(page);
+  const [held, violated, simulated, random, endless, bounded] = commandsIn(page);
+  const diffs = blocksIn(page, "diff");
   const [simulation, test] = blocks.slice(-2);
   const file = join(project, "election.ts");
 
   writeFileSync(file, election);
   expect(expectOutput(held!, project)).toBe(0);
-  applyDiffs(file, blocksIn(page, "diff"));
+  applyDiffs(file, diffs.slice(0, 1));
   expect(expectOutput(violated!, project)).toBe(1);
 
   writeFileSync(file, election);
@@ -47,4 +48,9 @@ it(`the protocol of ${page} is verified, simulated and tested as shown`, () => {
 
   writeFileSync(join(project, "election.test.ts"), test!);
   expect(runVitest(project)).toMatch(/Tests +2 passed \(2\)/);
+
+  applyDiffs(file, diffs.slice(1, -1));
+  expect(expectOutput(endless!, project)).not.toBe(0);
+  applyDiffs(file, diffs.slice(-1));
+  expect(expectOutput(bounded!, project)).toBe(0);
 }, 120_000);

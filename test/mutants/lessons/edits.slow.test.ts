@@ -6,7 +6,11 @@ import { listings } from "./listings/index.ts";
 /** The best-known mistakes. The campaign tries all edits. */
 const classics: Record<string, string[]> = {
   "02-single-decree": ["the last report wins", "a quorum is always two"],
-  "05-multi-paxos": ["nothing is persisted", "the lowest report wins"],
+  "05-multi-paxos": [
+    "nothing is persisted",
+    "the lowest report wins",
+    "only a client's latest command counts as a duplicate",
+  ],
   "08-fast-paxos": ["a late any reopens its round"],
   "09-byzantine": ["any pre-prepare is accepted", "the lowest view wins"],
   "09b-hotstuff": ["a replica votes twice in a view", "the first certificate commits"],

@@ -6,6 +6,11 @@ export const listing: Listing = {
   except: ["setRetryTimer", "paxos"],
   check: ["paxos-verify-run"],
   unsafe: {
+    "an empty value counts as no vote": ["highest?.value ?? state", "highest?.value || state"],
+    "reports are compared as strings": [
+      "isAbove(report.ballot, state.highest?.ballot ?? null)",
+      "(!state.highest || `${report.ballot.round}:${report.ballot.node}` > `${state.highest.ballot.round}:${state.highest.ballot.node}`)",
+    ],
     "an accept does not raise the promise": ["promised: ballot, accepted: {", "accepted: {"],
     "the last report wins": [" && isAbove(report.ballot, state.highest?.ballot ?? null)", ""],
     "the first report wins": [
@@ -56,9 +61,6 @@ export const listing: Listing = {
     "break the retry timer": [
       "startBallot: [persist(next), ...prepares, setRetryTimer()] → [persist(next), ...prepares]",
       'onAccepted: [{ kind: "cancel-timer", timer: "retry" }, { kind: "decide", decision: { ballot, value } }] → [{ kind: "decide", decision: { ballot, value } }]',
-    ],
-    "such as the empty string": [
-      "onPromise: highest?.value ?? state.wanted → ((highest?.value) || (state.wanted))",
     ],
     "make a proposer waste its ballots": [
       'onAccepted: state.phase !== "accepting" → state.phase === "accepting"',

@@ -6,6 +6,28 @@ export const listing: Listing = {
   except: ["electionTimer", "heartbeatTimer", "minimalMultiPaxos"],
   check: ["minimal-phrases", "minimal-invariants", "minimal-check"],
   unsafe: {
+    "only a client's latest command counts as a duplicate": [
+      "value.sequence > (sessions[value.client] ?? -1)",
+      "value.sequence !== sessions[value.client]",
+    ],
+    "sequence numbers are compared as strings": [
+      "value.sequence > (sessions[value.client] ?? -1)",
+      "`${value.sequence}` > `${sessions[value.client] ?? -1}`",
+    ],
+    "a session counts commands": [
+      "[value.client]: value.sequence",
+      "[value.client]: (sessions[value.client] ?? -1) + 1",
+    ],
+    "client 0 gets no session": ["sessions = { ...sessions,", "if (value.client) sessions = { ...sessions,"],
+    "a refused payment is not recorded": [
+      "sessions = { ...sessions,",
+      "if (value.amount <= state.balance) sessions = { ...sessions,",
+    ],
+    "a promise reports at most ten entries": [
+      "const entries = entriesFrom(state, firstSlot)",
+      "const entries = entriesFrom(state, firstSlot).slice(0, 10)",
+    ],
+    "reports are sorted as strings": ["b.ballot - a.ballot", "`${b.ballot}`.localeCompare(`${a.ballot}`)"],
     "nothing is persisted": ['[{ kind: "persist", value: { promised, log } }, ...effects]', "effects"],
     "the write follows the messages": [
       '[{ kind: "persist", value: { promised, log } }, ...effects]',

@@ -6,6 +6,12 @@ export const listing: Listing = {
   except: [],
   check: ["check-handlers"],
   unsafe: {
+    "an empty value is no candidate": ["candidate !== undefined", "candidate?.vval"],
+    "an empty value counts as no vote": ["if (vrnd === rnd)", "if (vval && vrnd === rnd)"],
+    "rounds are sorted as strings": [
+      "Math.max(...reports.map((report) => report.vrnd))",
+      "reports.map((report) => report.vrnd).sort().at(-1)",
+    ],
     "case 2 is missing": ["votes.length === 1", "false"],
     "the lowest round wins": ["Math.max", "Math.min"],
     "votes of all rounds count": ["report.vrnd === k", "report.vrnd > 0"],
@@ -20,6 +26,7 @@ export const listing: Listing = {
     ],
     "the promise is not persisted": ["rnd: acceptor.rnd,", "rnd: acceptor.vrnd,"],
   },
+  missedSeeds: { "rounds are sorted as strings": [3] },
   harmless: {
     "Without any votes, case 2 returns the value null, which the coordinator also treats as a free choice.": [
       "pick: k === 0 → false",

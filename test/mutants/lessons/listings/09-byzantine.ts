@@ -8,6 +8,7 @@ export const listing: Listing = {
   protocol: ["pbft-rules"],
   check: ["pbft-attacks"],
   unsafe: {
+    "views are sorted as strings": ["b.view - a.view", "`${b.view}`.localeCompare(`${a.view}`)"],
     "any pre-prepare is accepted": ["entry.prePrepare === null", "true"],
     "one prepare too few": ["2 * faults;", "2 * faults - 1;"],
     "f + 1 prepares": ["2 * faults;", "faults + 1;"],

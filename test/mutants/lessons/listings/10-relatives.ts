@@ -6,6 +6,15 @@ export const listing: Listing = {
   except: ["electionTimer", "heartbeatTimer", "smallRaft"],
   check: ["raft-invariants", "raft-check"],
   unsafe: {
+    "match indices are sorted as strings": [".sort((a, b) => b - a)", ".sort().reverse()"],
+    "a follower drops empty commands": [
+      "prevLogIndex), ...entries]",
+      "prevLogIndex), ...entries.filter(({ command }) => command)]",
+    ],
+    "last terms are compared as strings": [
+      "request.lastLogTerm > lastTerm",
+      "`${request.lastLogTerm}` > `${lastTerm}`",
+    ],
     "there is no commit rule": [
       "termAt(state.log, index) === state.currentTerm",
       "index > state.commitIndex",

@@ -6,6 +6,11 @@ export const listing: Listing = {
   except: ["invalidateTimer", "openingEntry"],
   check: ["megastore-check"],
   unsafe: {
+    "a balance of zero counts as missing": ["balance: balance - 100", "balance: (balance || 500) - 100"],
+    "positions are sorted as strings": [
+      "Math.max(site.highest, m.entry.position)",
+      "[site.highest, m.entry.position].sort()[1]!",
+    ],
     "a majority is enough": [" && isCovered", ""],
     "a write needs no majority": ["isChosen && ", ""],
     "a read returns an entry that is only accepted": [

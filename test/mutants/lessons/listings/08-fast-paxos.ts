@@ -41,12 +41,5 @@ export const listing: Listing = {
       "update: 0 → (-1)",
     ],
   },
-  surviving: {
-    "ignores a request that it could safely have answered": [
-      "acceptorStep: round <= rnd → true",
-      "acceptorStep: round <= rnd → round > rnd",
-      "acceptorStep: [from] → []",
-      "acceptorStep: round < rnd → round <= rnd",
-    ],
-  },
+  surviving: {},
 };

@@ -4,8 +4,10 @@ import type { Model, Property, ProtocolTypes } from "../../../protocols/core/ind
 
 const isObject = (value: unknown): boolean => typeof value === "object" && value !== null;
 
-const isEligible = <V extends ProtocolTypes>({ watches, sees, needs, initial }: Property<V>): boolean =>
-  (watches ?? sees ?? needs) === undefined && isObject(initial);
+const isEligible = <V extends ProtocolTypes>(property: Property<V>): boolean =>
+  (property.watches ?? property.needs) === undefined &&
+  property.sees === undefined &&
+  isObject(property.initial);
 
 /** An equivalent model in which such events are hidden, or the same model. Its properties throw if a memory stops being an object. */
 export function withInferredFilters<V extends ProtocolTypes>(model: Model<V>): Model<V> {

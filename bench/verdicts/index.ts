@@ -1,5 +1,5 @@
-import { execFileSync, spawnSync } from "node:child_process";
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { execFileSync, execSync, spawnSync } from "node:child_process";
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { subjectNamed } from "../../src/course/verify/index.ts";
@@ -54,8 +54,8 @@ export async function verdicts(): Promise<void> {
 function buildRelease(cwd: string): string {
   execFileSync("git", ["clone", "--quiet", "--no-checkout", root, cwd]);
   execFileSync("git", ["checkout", "--quiet", release], { cwd });
-  symlinkSync(join(root, "node_modules"), join(cwd, "node_modules"), "junction");
-  execFileSync(process.execPath, ["dev/build.ts"], { cwd, stdio: "pipe" });
+  // The release has dependencies of its own, and installing them also builds it.
+  execSync("npm ci", { cwd, stdio: "pipe" });
   return cwd;
 }
 

@@ -67,9 +67,9 @@ export class Asymmetry<V extends ProtocolTypes> {
     }
     const expected = monitors.partsOf(this.#renaming.monitorState(next, swap));
     const at = monitors.partsOf(mirrored).findIndex((part, index) => part !== expected[index]);
-    const { name, unguarded = {} }: Partial<GuardedProperty<V>> = this.#model.properties![at]!;
+    const { name, unguarded }: Partial<GuardedProperty<V>> = this.#model.properties![at]!;
     // This is a built-in property, so the usual advice does not apply: the author cannot change the form of its memory.
-    if ("judges" in unguarded) {
+    if (unguarded !== undefined && "judges" in unguarded) {
       return new SymmetryError(
         `"${name}" does not support model.symmetry for nodes ${this.#swapped(swap)}, because the checker cannot rename ` +
           "the calls in its memory. Leave the clients out of the symmetry.",

@@ -122,7 +122,8 @@ export async function verify<V extends ProtocolTypes>(
   let exploration!: Explorer<V>;
   let latest: Report<V>;
   const begin = (limits: Limits): Drivable<Report<V>> => {
-    const within = { ...limits, shouldStop: () => shouldStop() || (exploration?.effort ?? 0) > effort };
+    const isSpent = (): boolean => shouldStop() || (exploration?.effort ?? 0) > effort;
+    const within = effort === Infinity ? limits : { ...limits, shouldStop: isSpent };
     exploration =
       exact || resume !== undefined
         ? explorer(model, within, resume)

@@ -9,7 +9,7 @@ import { whyNoBrowser } from "./browser.ts";
 const options = {
   ...needs(
     whyNoBrowser,
-    whyNoHistory("f1643c5e"),
+    whyNoHistory("28cd3314"),
     whyNoProgram("spin"),
     whyNoProgram("etcd", "etcd-server"),
     whyNoProgram("bwrap", "bubblewrap"),

@@ -50,7 +50,6 @@ export function racingExplorer<V extends ProtocolTypes>(
   limits: Limits,
   needsShortest: boolean,
 ): Explorer<V> {
-  requireValid(model, limits);
   const isReducible = [
     model.time,
     model.constraint,
@@ -59,6 +58,7 @@ export function racingExplorer<V extends ProtocolTypes>(
     limits.depth,
   ].every((part) => part === undefined);
   if (!isReducible) return explorer(model, limits);
+  requireValid(model, limits);
   return withFallback(model, limits, () => new Race(model, limits, needsShortest));
 }
 

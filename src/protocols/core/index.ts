@@ -21,6 +21,7 @@ export {
   frozenCopy,
   hashOf,
   isFrozenCopy,
+  isObject,
   mix,
   normalised,
   orderedKey,

@@ -1,8 +1,6 @@
 // A property without `watches` is shown every event, which gives almost every step a label of its own and so keeps the reduced search
 // from merging them. But if `observe` returns its memory without having looked at it, it would do so with any other object too.
-import type { Model, Property, ProtocolTypes } from "../../../protocols/core/index.ts";
-
-const isObject = (value: unknown): boolean => typeof value === "object" && value !== null;
+import { isObject, type Model, type Property, type ProtocolTypes } from "../../../protocols/core/index.ts";
 
 const isEligible = <V extends ProtocolTypes>(property: Property<V>): boolean =>
   (property.watches ?? property.needs) === undefined &&

@@ -1,9 +1,6 @@
 // A server's successive states share most of their objects, and validation and playback skip the objects that they have seen.
 // A trip through JSON loses that sharing, so without this module a run would keep and visit a copy of the log for every step.
-
-type Fields = Record<string, unknown>;
-
-const isObject = (data: unknown): data is Fields => typeof data === "object" && data !== null;
+import { isObject } from "../../../../protocols/core/index.ts";
 
 /** Deeper parts stay as they are, because the data has not been validated yet. */
 const maxDepth = 20;

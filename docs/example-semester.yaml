@@ -20,7 +20,7 @@
 title: Distributed Systems
 hideSolutions: all # in the site, lab and workshop that you start with --course course.yaml
 
-# Deadlines are in the time zone of the machine that grades, unless they end in an offset such as +05:30.
+timeZone: Asia/Kolkata # of the deadlines, and of the times in your platform's tables
 homework:
   hw1: { exercises: [acceptor, proposer], deadline: 2026-10-18 23:59 }
   hw2: { exercises: [learner, durable-acceptor], deadline: 2026-10-25 23:59 }

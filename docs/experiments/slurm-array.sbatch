@@ -2,7 +2,7 @@
 # One sweep as an array of tasks; the results are files in a folder that all nodes see.
 # With a Node older than 24, run `npx paxoslab --version` on the login node first: it downloads a newer one.
 #   sbatch slurm-array.sbatch
-#   paxoslab experiment merge results/shard-*.json --out results/quorum-latency.json
+#   npx --no -- paxoslab experiment merge results/shard-*.json --out results/quorum-latency.json
 #SBATCH --job-name=quorum-latency
 #SBATCH --array=0-1
 #SBATCH --cpus-per-task=2

@@ -1,5 +1,6 @@
-# Grades the folder `submissions` of a private repository of the course on four machines, and puts the parts together.
+# Judges hw1 on four machines, in a private repository that holds the semester's folder, and merges the shards.
 # The repository also holds paxoslab-0.3.0.tgz, which `npm pack` makes in a clone of Paxos Lab.
+# Commit the artifact `grades` as the folder of that name, because free late days depend on the earlier homework.
 name: grade the class
 
 on: workflow_dispatch
@@ -26,17 +27,15 @@ jobs:
           # Ubuntu 24.04 keeps namespaces from programs without a profile of their own.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Grade a quarter
-        working-directory: ${{ runner.temp }}
         env:
           SEED: ${{ secrets.PAXOSLAB_SEED }}
-        run: |
-          # Exit code 5 means: graded, but look at the report.
-          npx --yes --package "$GITHUB_WORKSPACE/paxoslab-0.3.0.tgz" paxoslab grade "$GITHUB_WORKSPACE/submissions" --exercise acceptor \
-            --seed "$SEED" --shard ${{ matrix.part }}/4 --format json --out ${{ matrix.part }}.json || [ $? -eq 5 ]
+        run: >-
+          npx --yes --package ./paxoslab-0.3.0.tgz paxoslab semester grade hw1
+          --seed "$SEED" --shard ${{ matrix.part }}/4
       - uses: actions/upload-artifact@v7
         with:
           name: part-${{ matrix.part }}
-          path: ${{ runner.temp }}/${{ matrix.part }}.json
+          path: grades/hw1/shards/${{ matrix.part }}-of-4.json*
 
   whole:
     needs: part
@@ -49,11 +48,14 @@ jobs:
           package-manager-cache: false
       - uses: actions/download-artifact@v8
         with:
+          pattern: part-*
+          path: grades/hw1/shards
           merge-multiple: true
+      # Exit code 5 means that the class was graded, but the log lists items to review.
       - run: >-
-          npx --yes --package ./paxoslab-0.3.0.tgz paxoslab grade
-          --from 0.json 1.json 2.json 3.json --format csv --out grades.csv || [ $? -eq 5 ]
+          npx --yes --package ./paxoslab-0.3.0.tgz paxoslab semester grade hw1
+          --from grades/hw1/shards/*-of-4.json || [ $? -eq 5 ]
       - uses: actions/upload-artifact@v7
         with:
           name: grades
-          path: grades.csv
+          path: grades

@@ -1,6 +1,6 @@
-# Grades a class in four pods. `class` is a volume that all pods can write to, with the folder `submissions`,
-# and with paxoslab-0.3.0.tgz, which `npm pack` makes in a clone of Paxos Lab.
-# Then, on any machine with the volume: paxoslab grade --from reports/*.json --format csv --out grades.csv
+# Judges hw1 in four pods. `class` is a volume that all pods can write to. It holds the semester's folder,
+# and paxoslab-0.3.0.tgz, which `npm pack` makes in a clone of Paxos Lab. Afterwards, run this in that folder:
+#   npx --yes --package ./paxoslab-0.3.0.tgz paxoslab semester grade hw1 --from grades/hw1/shards/*-of-4.json
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -16,13 +16,13 @@ spec:
       containers:
         - name: grade
           image: node:24
+          workingDir: /class
           command: ["bash", "-c"]
           args:
-            # Pods usually allow no namespaces, so submissions run in QuickJS. Exit code 5 means: graded, but look at the report.
+            # Pods usually allow no namespaces, so submissions run in QuickJS.
             - >-
-              npx --yes --package /class/paxoslab-0.3.0.tgz paxoslab grade /class/submissions --exercise acceptor --seed "$SEED"
+              npx --yes --package ./paxoslab-0.3.0.tgz paxoslab semester grade hw1 --seed "$SEED"
               --shard "$JOB_COMPLETION_INDEX/4" --allow-weak-isolation
-              --format json --out "/class/reports/$JOB_COMPLETION_INDEX.json" || [ $? -eq 5 ]
           env:
             - name: SEED
               valueFrom:

@@ -58,7 +58,7 @@ describe(page, () => {
 
   it("gives the defaults of the late rule", () => {
     expect(readCourse("late: { perDay: 10% }", "course.yaml")).toMatchObject({
-      grace: 0,
+      grace: {},
       late: { most: Infinity, free: 0 },
     });
   });

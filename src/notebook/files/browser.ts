@@ -11,3 +11,4 @@ export {
 } from "./limits.ts";
 export { withUnixLineEnds, textDigest } from "./text.ts";
 export { notFoundMessage } from "./not-found.ts";
+export { filesInWorkFile, maxWorkFiles, workFormat } from "./work-format.ts";

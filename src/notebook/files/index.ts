@@ -24,3 +24,4 @@ export { SerialQueue } from "./serial-queue.ts";
 export { readLines } from "./lines.ts";
 export { licenceComment } from "./licences.ts";
 export { notFoundMessage } from "./not-found.ts";
+export { filesInWorkFile, workFormat } from "./work-format.ts";

@@ -63,7 +63,7 @@ export const gradeExitCode = codes({
   weak: [4, "this machine cannot isolate submissions securely"],
   look: [
     5,
-    "graded, but the listed items need review: an unreadable or unused file, or a doubtful owner, time or adjustment",
+    "graded, but the listed items need review: a file that is unreadable, unused or unchecked, or a doubtful owner, time or adjustment",
   ],
   interrupted: [130, "interrupted"],
 });

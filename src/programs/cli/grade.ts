@@ -25,11 +25,7 @@ export function addGradeCommand(program: Command): void {
       "the class's seed, from which each student's test inputs are derived (default: a random seed, recorded in the report)",
       parseSeed,
     )
-    .option(
-      "--jobs <n>",
-      "number of submissions to grade in parallel (default: one per processor)",
-      parseJobs,
-    )
+    .option("--jobs <n>", jobsHelp, parseJobs)
     .option(
       "--shard <i/n>",
       "grade only shard i of n, numbered from 0; give every shard the same --seed, and merge their JSON reports with --from",
@@ -109,6 +105,18 @@ export function addSemesterCommands(program: Command): void {
       "the class's seed, from which the test inputs are derived (default: the previous run's seed, or a random one)",
       parseSeed,
     )
+    .option("--jobs <n>", jobsHelp, parseJobs)
+    .option(
+      "--shard <i/n>",
+      "judge only shard i of n, numbered from 0, and write its report to grades/HOMEWORK/shards; give every shard the same --seed",
+      parseShard,
+    )
+    .addOption(
+      new Option(
+        "--from <report...>",
+        "take the verdicts from the JSON reports of all shards instead of judging",
+      ).conflicts("shard"),
+    )
     .option("--allow-weak-isolation", weakIsolation)
     .action(async (name: string, flags: SemesterFlags) => {
       process.exitCode = await (await load()).gradeHomework(name, flags);
@@ -131,6 +139,8 @@ export function addSemesterCommands(program: Command): void {
       await forget(folder, yes === true);
     });
 }
+
+const jobsHelp = "number of submissions to grade in parallel (default: one per processor)";
 
 const weakIsolation = "grade even if this machine cannot isolate submissions securely (see paxoslab doctor)";
 

@@ -31,7 +31,7 @@ const upTo = (count: number): readonly number[] => Array.from({ length: count },
 
 /** The command to merge by, as the comment at the head of a manifest gives it. */
 function mergeIn(manifest: string): string {
-  const [, command] = /^# +(paxoslab experiment merge .*)$/m.exec(manifest) ?? [];
+  const [, command] = /^# +(?:npx --no -- )?(paxoslab experiment merge .*)$/m.exec(manifest) ?? [];
   return `npx --no -- ${command}`;
 }
 

@@ -22,7 +22,18 @@ export interface BundledCourse {
 }
 
 /** The rules that apply to every student. Only listed keys are copied, so that a new key is private by default. */
-const sharedKeys = ["title", "homework", "points", "deadline", "dates", "grace", "late", "weights", "unsafe"];
+const sharedKeys = [
+  "title",
+  "homework",
+  "points",
+  "deadline",
+  "timeZone",
+  "dates",
+  "grace",
+  "late",
+  "weights",
+  "unsafe",
+];
 
 /** Keys that contain no personal data but are not copied verbatim into the bundle. */
 const localKeys = ["exercises", "hideSolutions", "keepUntil"];

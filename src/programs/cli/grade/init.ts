@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { catalogue } from "../../../course/judge/index.ts";
 import { makeFolder } from "../../../notebook/files/index.ts";
+import { nameOfZone } from "../../grader/course/times.ts";
 import { badUsage, cannotBeWritten } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { bundleCourse } from "./bundled-course.ts";
@@ -40,7 +41,7 @@ export async function init(
     tarball: await packSelf(hiddenSolutions),
     exercises: exercise,
     course: bundled?.files ?? [],
-    timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
+    timeZone: nameOfZone(bundled?.course.timeZone ?? ""),
     notApplied,
   });
   await withWriteErrors(folder, async () => {

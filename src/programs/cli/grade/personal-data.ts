@@ -9,7 +9,7 @@ import { inFile, type Fields } from "../../grader/course/fields.ts";
 import { pagesLinkedIn } from "../../grader/index.ts";
 import { findConflictMarker, isRecord } from "../../../text/index.ts";
 import { orFileError } from "./course.ts";
-import { semesterPaths } from "./semester-folder.ts";
+import { semesterPaths, shardFilesIn } from "./semester-folder.ts";
 import { actionsCoursePath } from "./templates.ts";
 
 /** One item in the list that `forget` prints. */
@@ -102,6 +102,7 @@ async function semesterFiles(folder: string, homework: readonly string[]): Promi
   );
   const written = graded.map(async (name) => [
     ...filesOfHomework.map((file) => join(grades, name, file)),
+    ...[join(grades, name, "shards")].filter(isFolder).flatMap(shardFilesIn),
     ...(await findReportPages(join(grades, name, "pages"))),
   ]);
   const totals = isFolder(grades)

@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as v from "valibot";
-import { isTime, parseTimestamp, zoneOf } from "../../grader/course/times.ts";
-import { oneLine, type ClassReport, type Course, type Format } from "../../grader/index.ts";
+import { isTime } from "../../grader/course/times.ts";
+import { Deadline, oneLine, type ClassReport, type Course, type Format } from "../../grader/index.ts";
 import type { BundledCourse } from "./bundled-course.ts";
 import { readUserFile, warn } from "./course.ts";
 import type { GradeFlags } from "./deliver.ts";
@@ -123,13 +123,12 @@ function extendedDueDate({ assignment, users }: Metadata): string | undefined {
 function warnOfOtherDueDate({ assignment }: Metadata, course: Course, exercises: readonly string[]): void {
   const due = assignment?.due_date ?? null;
   if (due === null) return;
-  for (const deadline of new Set(exercises.map((slug) => course.deadlines.get(slug)!))) {
-    const end = parseTimestamp(deadline, { zone: zoneOf(deadline), ofDay: "23:59:59", order: course.dates })!;
+  for (const end of new Set(exercises.map((slug) => Deadline.of(slug, course)!.end))) {
     // Gradescope's due dates are whole minutes.
     if (Math.abs(end - Date.parse(due)) >= 60_000)
       warn(
         `Gradescope's due date is ${due}, but the course's deadline takes precedence: ${new Date(end).toISOString()}. ` +
-          "Change one of them, or give the deadline an offset such as -08:00.",
+          "Change one of them, or set the course's timeZone.",
       );
   }
 }

@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { loadExercise } from "../../../course/judge/index.ts";
 import {
   comparedWith,
   withDisplayNames,
@@ -9,10 +8,9 @@ import {
   isProtectedSeed,
   isStrong,
   VerdictsNotWritten,
-  mergeReports,
+  commonFilesNote,
   NoSuchPath,
   oneLine,
-  parseReport,
   pointsText,
   randomClassSeed,
   strongestIsolation,
@@ -33,8 +31,6 @@ import {
   withCourseRules,
   loadCourse,
   rejectUnknownStudents,
-  orFileError,
-  readUserFile,
   withWholeRoster,
   loadRoster,
   warn,
@@ -50,31 +46,36 @@ import {
 } from "./deliver.ts";
 import { defaultExercises, namedExercises } from "./exercises.ts";
 import { onPlatform } from "./platform-rules.ts";
-import { dirname } from "node:path";
+import { readMerged, readReport } from "./stored-reports.ts";
+import { basename, dirname } from "node:path";
 import { makeFolder, retryWhileLocked } from "../../../notebook/files/index.ts";
 import { rm } from "node:fs/promises";
+
+export const sharedSeedText =
+  "All shards need the same seed. Pass the same secret string to each with --seed.";
 
 /** Grades submissions or, with `--from`, reformats existing reports. Resolves with the exit code. */
 export async function grade(paths: readonly string[], flags: GradeFlags): Promise<number> {
   validateFlags(paths, flags);
-  if (flags.shard !== undefined && flags.seed === undefined) {
-    throw badUsage("All shards need the same seed. Pass the same secret string to each with --seed.");
-  }
+  if (flags.shard !== undefined && flags.seed === undefined) throw badUsage(sharedSeedText);
   const course = flags.course === undefined ? null : await loadCourse(flags.course);
   const members = flags.roster === undefined ? null : await loadRoster(flags.roster);
   const exercises = await chosenExercises(paths, flags, course);
-  const earlier = flags.compare === undefined ? null : await readReports([flags.compare]);
+  const earlier = flags.compare === undefined ? null : await readReport(flags.compare);
   const wanted = { slugs: exercises, isSingle: isSingle(flags) };
   const students = flags.from === true ? [] : await listStudents(paths, wanted).catch(asMissingPath);
   if (course !== null && flags.from !== true) rejectUnknownStudents(course, students, members ?? []);
   // A single submission is quick to judge again, so it needs no verdict file.
   const verdicts = students.flat().length > 1 ? verdictPathFor(paths, flags) : null;
-  const report =
+  const judged =
     flags.from === true
-      ? await readReports(paths, members ?? [])
+      ? await readMerged(paths, members ?? [])
       : await gradeSubmissions(paths, exercises, flags, { verdictPath: verdicts, members: members ?? [] });
-  if (report === null) return gradeExitCode.interrupted;
-  for (const note of report.notes ?? []) warn(note);
+  if (judged === null) return gradeExitCode.interrupted;
+  // The roster may be among the submissions, which is where a semester keeps Moodle's worksheet.
+  const leftOut = judged.leftOut?.filter(({ path }) => path !== basename(flags.roster ?? ""));
+  const report = { ...judged, ...(leftOut && { leftOut }) };
+  for (const note of [...(report.notes ?? []), ...commonFilesNote(report)]) warn(note);
   // Exercises without submissions are dropped, unless they were requested or another shard may have submissions for them.
   const isComplete = flags.shard === undefined && flags.exercise === undefined;
   const submitted = isComplete ? withoutUnsubmitted(report) : report;
@@ -108,13 +109,6 @@ async function chosenExercises(
   if (flags.exercise !== undefined) return namedExercises(flags.exercise);
   // With --from, the reports say which exercises there are.
   return flags.from === true ? [] : defaultExercises(paths, isSingle(flags), course).catch(asMissingPath);
-}
-
-async function readReports(paths: readonly string[], members: readonly Member[] = []): Promise<ClassReport> {
-  const reports: ClassReport[] = [];
-  for (const path of paths) reports.push(await readUserFile(path, parseReport));
-  await Promise.all(reports.flatMap((report) => report.exercises).map(loadExercise));
-  return orFileError(() => mergeReports(reports, members));
 }
 
 /** Restricts a report to the exercises of `--exercise`. */
@@ -168,17 +162,19 @@ export async function gradeSubmissions(
     verdictPath,
     members,
     earlierSeed,
+    otherVerdicts,
   }: {
     readonly verdictPath: string | null;
     readonly members: readonly Member[];
     readonly earlierSeed?: number;
+    readonly otherVerdicts?: readonly string[];
   },
 ): Promise<ClassReport | null> {
   const isolation = await isolationFor(flags);
   if (flags.seed !== undefined && !isProtectedSeed(flags.seed) && !isSingle(flags)) warn(unprotectedSeedText);
   const jobs = flags.jobs ?? availableParallelism();
   const graders = new Graders({ isolation, jobs, limits: flags.format === "exercism" ? exercismLimits : {} });
-  const verdicts = await openVerdictFile(verdictPath);
+  const verdicts = await openVerdictFile(verdictPath, otherVerdicts);
   const stop = new AbortController();
   const interrupt = (): void => {
     stop.abort();
@@ -216,11 +212,14 @@ export async function gradeSubmissions(
   }
 }
 
-async function openVerdictFile(verdictPath: string | null): Promise<VerdictFile> {
+export async function openVerdictFile(
+  verdictPath: string | null,
+  others?: readonly string[],
+): Promise<VerdictFile> {
   if (verdictPath === null) return VerdictFile.open(null);
   try {
     makeFolder(dirname(verdictPath));
-    return await retryWhileLocked(() => VerdictFile.open(verdictPath));
+    return await retryWhileLocked(() => VerdictFile.open(verdictPath, others));
   } catch (error) {
     throw cannotBeWritten(verdictPath, error, gradeExitCode.file);
   }

@@ -1,14 +1,12 @@
 /** Reads a semester folder and finds what needs review in it. */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { loadExercise } from "../../../course/judge/index.ts";
 import { notFoundMessage } from "../../../notebook/files/index.ts";
 import { shellArgument } from "../../../text/index.ts";
 import { parseTimestamp } from "../../grader/course/times.ts";
 import {
   changedSince,
   correctionsFile,
-  parseReport,
   problemsToReview,
   type ClassReport,
   type Course,
@@ -19,7 +17,8 @@ import {
   type Semester,
 } from "../../grader/index.ts";
 import { CliError } from "../errors.ts";
-import { loadCourse, fileError, readUserFile, loadRoster, warn } from "./course.ts";
+import { loadCourse, fileError, loadRoster, warn } from "./course.ts";
+import { readReport } from "./stored-reports.ts";
 
 /** The paths within a semester folder. */
 export const semesterPaths = (folder: string) => ({
@@ -44,7 +43,11 @@ export async function loadSemesterFolder(folder: string): Promise<SemesterFolder
     );
   if (
     course.keepUntil !== null &&
-    parseTimestamp(course.keepUntil, { zone: "", ofDay: "23:59:59", order: course.dates })! < Date.now()
+    parseTimestamp(course.keepUntil, {
+      zone: course.timeZone ?? "",
+      ofDay: "23:59:59",
+      order: course.dates,
+    })! < Date.now()
   )
     warn(
       `personal data was to be kept only until ${course.keepUntil}. To delete it, run: paxoslab forget ${shellArgument(folder)}`,
@@ -59,10 +62,17 @@ export function filesOf({ name }: Homework, { paths }: SemesterFolder) {
     submissions: join(paths.submissions, name),
     folder,
     verdicts: join(folder, "verdicts.jsonl"),
+    shards: join(folder, "shards"),
     judged: join(folder, "judged.json"),
     grades: join(folder, "grades.json"),
   };
 }
+
+/** The reports and the verdict files that shards have written into a folder. */
+export const shardFilesIn = (folder: string): readonly string[] =>
+  (existsSync(folder) ? readdirSync(folder) : [])
+    .filter((name) => /^\d+-of-\d+\.jsonl?$/.test(name))
+    .map((name) => join(folder, name));
 
 export const isTable = (name: string): boolean => /\.[ct]sv$/i.test(name);
 
@@ -70,9 +80,7 @@ export const isTable = (name: string): boolean => /\.[ct]sv$/i.test(name);
 export async function storedReport(file: string): Promise<ClassReport | null> {
   if (!existsSync(file)) return null;
   try {
-    const report = await readUserFile(file, parseReport);
-    await Promise.all(report.exercises.map(loadExercise));
-    return report;
+    return await readReport(file);
   } catch (error) {
     // Any other error, such as a missing permission, would also prevent writing the file again.
     if (!(error instanceof CliError && error.cause instanceof RangeError)) throw error;

@@ -5,8 +5,10 @@ import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { makeFolder } from "../../../notebook/files/index.ts";
-import { isTime } from "../../grader/course/times.ts";
+import { isTime, nameOfZone } from "../../grader/course/times.ts";
 import {
+  acceptsCanvasFeedback,
+  commonFilesNote,
   comparedWith,
   doubtsAboutWithdrawn,
   isMarked,
@@ -22,14 +24,13 @@ import {
 import { badUsage } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { orFileError, warn, fileError } from "./course.ts";
-import { writeReport, write, type GradeFlags } from "./deliver.ts";
+import { writeReport, write } from "./deliver.ts";
 import { exitCodeOf } from "./doubts.ts";
-import { differencesText, gradeSubmissions } from "./run.ts";
+import { differencesText } from "./run.ts";
 import {
   findDoubts,
   doubtsInUngraded,
   filesOf,
-  isTable,
   semesterPaths,
   loadSemesterFolder,
   storedReport,
@@ -37,24 +38,25 @@ import {
   withTables,
   type SemesterFolder,
 } from "./semester-folder.ts";
+import { judgeHomework, judgeShard, type JudgingFlags } from "./semester-verdicts.ts";
 
-export interface SemesterFlags extends Pick<GradeFlags, "seed" | "allowWeakIsolation"> {
+export interface SemesterFlags extends JudgingFlags {
   readonly folder: string;
 }
 
 const example = new URL("../../../../docs/example-semester.yaml", import.meta.url);
 const firstDayOfExample = "2026-10-05";
 
-/** Writes the example with its dates moved to the given first day. */
+/** Writes the example with its dates moved to the given first day, in the machine's time zone. */
 export async function initSemester(day: string, { folder }: SemesterFlags): Promise<void> {
   if (!/^\d{4}-\d\d-\d\d$/.test(day) || !isTime(day))
     throw badUsage(`"${day}" is not a valid date. Write it like ${firstDayOfExample}.`);
   const { course, roster, submissions } = semesterPaths(folder);
   if (existsSync(course)) throw fileError(`${course} already exists. Choose another folder with --folder.`);
   const shift = Date.parse(day) - Date.parse(firstDayOfExample);
-  const text = (await readFile(example, "utf8")).replaceAll(/\d{4}-\d\d-\d\d/g, (date) =>
-    new Date(Date.parse(date) + shift).toISOString().slice(0, 10),
-  );
+  const text = (await readFile(example, "utf8"))
+    .replaceAll(/\d{4}-\d\d-\d\d/g, (date) => new Date(Date.parse(date) + shift).toISOString().slice(0, 10))
+    .replace(/(?<=^timeZone: )\S+/m, nameOfZone(""));
   await write({ kind: "text", text }, course);
   const { homework } = readCourse(text, course);
   for (const { name } of homework) makeFolder(join(submissions, name));
@@ -70,11 +72,14 @@ When ${first} is due, put the downloaded submissions into ${join(submissions, fi
 export async function gradeHomework(name: string, flags: SemesterFlags): Promise<number> {
   const semesterFolder = await loadSemesterFolder(flags.folder);
   const { file, homework } = semesterFolder.course;
-  if (!homework.some((entry) => entry.name === name))
+  const chosen = homework.find((entry) => entry.name === name);
+  if (chosen === undefined)
     throw badUsage(
       `${file} has no homework "${name}"; it has ${homework.map((entry) => entry.name).join(", ")}.`,
     );
-  return update(semesterFolder, flags, name);
+  return flags.shard === undefined
+    ? update(semesterFolder, flags, name)
+    : judgeShard(chosen, semesterFolder, flags, flags.shard);
 }
 
 /**
@@ -83,32 +88,6 @@ export async function gradeHomework(name: string, flags: SemesterFlags): Promise
  */
 export const writeTotal = async (flags: SemesterFlags): Promise<number> =>
   update(await loadSemesterFolder(flags.folder), flags, null);
-
-/**
- * Judges a homework and saves the report. Returns null if interrupted.
- * @param stored the report of an earlier run, whose seed is reused.
- */
-async function judge(
-  homework: Homework,
-  semesterFolder: SemesterFolder,
-  flags: SemesterFlags,
-  stored: ClassReport | null,
-): Promise<ClassReport | null> {
-  const files = filesOf(homework, semesterFolder);
-  // The verdict file is kept, so that a second run uses the same seed and judges only new or changed files.
-  const judged = await gradeSubmissions(
-    [files.submissions],
-    homework.exercises,
-    { ...flags, format: "json" },
-    { verdictPath: files.verdicts, members: [], ...(stored !== null && { earlierSeed: stored.seed }) },
-  );
-  if (judged === null) return null;
-  // Only the tables directly in the folder are read, so one inside a download is left over.
-  const isRead = (path: string): boolean => isTable(path) && existsSync(join(files.submissions, path));
-  const report = { ...judged, leftOut: (judged.leftOut ?? []).filter(({ path }) => !isRead(path)) };
-  await writeReport(report, { format: "json", out: files.judged }, [], { isQuiet: true });
-  return report;
-}
 
 /** A homework together with its grades from the previous run. */
 type StoredHomework = GradedHomework & { readonly earlier: ClassReport | null };
@@ -130,11 +109,11 @@ async function loadGradedHomework(
     if (!isFresh && !existsSync(files.judged))
       warn(`${files.judged} is missing, and will be computed again.`);
     const [judged, earlier] = [await storedReport(files.judged), await storedReport(files.grades)];
-    // --seed applies only to the homework that was named.
-    const { seed: _, ...unseeded } = flags;
+    // --seed and --from apply only to the homework that was named.
+    const { seed: _seed, from: _from, ...general } = flags;
     const isJudgedNow = isFresh || judged === null;
     const report = isJudgedNow
-      ? await judge(homework, semesterFolder, isFresh ? flags : unseeded, judged ?? earlier)
+      ? await judgeHomework(homework, semesterFolder, isFresh ? flags : general, judged ?? earlier)
       : judged;
     if (report === null) return null;
     const read = await withTables(homework, report, earlier, semesterFolder);
@@ -166,6 +145,7 @@ async function update(
     void doubts.push(...items.map((doubt) => ({ ...doubt, text: `${name}: ${doubt.text}` })));
   for (const homework of graded) {
     const isAsked = fresh === null || fresh === homework.name;
+    if (fresh === homework.name) for (const note of commonFilesNote(homework.report)) warn(note);
     const found = findDoubts(semester, homework, semesterFolder);
     if (isAsked) list(homework, found);
     else if (found.length > 0)
@@ -244,10 +224,18 @@ async function writeUploads(
       isQuiet,
       assignment: homework.name,
     });
-    // Canvas takes feedback only under the name of a file that the student has submitted.
-    if (platform === "moodle" || report.grades.some((grade) => isMarked(grade) && grade.download))
+    if (
+      platform === "moodle" ||
+      report.grades.some((grade) => isMarked(grade) && acceptsCanvasFeedback(grade))
+    )
       await writeReport(report, { format: "feedback", out: feedback }, [], { isQuiet });
-    else await rm(feedback, { force: true });
+    else {
+      await rm(feedback, { force: true });
+      if (!isQuiet)
+        warn(
+          `Canvas accepts feedback only for uploaded files, so send the students their pages from ${join(folder, "pages")}.`,
+        );
+    }
   }
   return hasUploads;
 }

@@ -124,7 +124,7 @@ const projectTimeout = `\
 `;
 
 const gradescopeTimes = ({ timeZone }: Bundle): string => `\
-- The course's deadline and late rule apply to Gradescope's submission time. A deadline without an offset is in the time zone
+- The course's deadline and late rule apply to Gradescope's submission time. A deadline without a zone is in the time zone
   ${timeZone}. Each submission is scored on its own, so a late one can score less than an earlier one.
 - To grant an extension, give the student a later due date in Gradescope. In a group, the longest extension counts.
 `;

@@ -9,6 +9,7 @@ import { isNamedByPlatform } from "../intake/naming.ts";
 import { lastAttempts, type Attempt as ReadAttempt, type HandedIn } from "../intake/read-submission.ts";
 import type { Isolation } from "../isolation.ts";
 import { isHandedIn } from "./attempts.ts";
+import { withCommonFiles } from "./common-files.ts";
 import type { Member } from "./roster.ts";
 import { doubtAbout, doubtAboutJudge, doubtAboutStages, inOwnFile } from "./own-file.ts";
 import { unifyNames, type JoinedGrades } from "./people.ts";
@@ -17,6 +18,7 @@ import { leftoversOf } from "./leftovers.ts";
 import { likenessFields, type ExerciseTexts } from "./likeness.ts";
 import type { Attempt, ClassReport, Grade, Result } from "./schema.ts";
 import { studentSeed } from "./seeds.ts";
+import { digestOfClass } from "./shards.ts";
 import { keyOf, VerdictsNotWritten, type VerdictFile } from "./verdict-file.ts";
 
 export interface ClassOptions {
@@ -73,7 +75,17 @@ export async function gradeClass(options: ClassOptions): Promise<ClassReport> {
     paxoslab: version,
     seed,
     exercises,
-    grades: withMissing(exercises, joined),
+    grades: withCommonFiles(withMissing(exercises, joined)),
+    shard:
+      shard.count === 1
+        ? null
+        : {
+            ...shard,
+            digest: digestOfClass(
+              exercises,
+              all.map(({ student }) => student),
+            ),
+          },
     ...(notes.length > 0 && { notes }),
     ...(leftOut.length > 0 && { leftOut }),
   };

@@ -74,7 +74,7 @@ const maxLeftoversShown = 5;
 /** Names the files and statuses that a grade does not take into account; null if there are none. */
 export function leftoversText({ leftovers = [], of }: Grade): string | null {
   const names = leftovers
-    .filter(({ kind }) => kind !== "version")
+    .filter(({ kind, isCommon }) => kind !== "version" && !isCommon)
     .sort((a, b) => Number(a.kind === "file") - Number(b.kind === "file"))
     .map(({ kind, name, points }) => {
       if (kind === "rival") return `${name} (the checks give it ${points} of ${of})`;

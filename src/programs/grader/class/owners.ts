@@ -88,7 +88,10 @@ export function matchSubmissions(
     const identity = identityIn(student, grades);
     const found = tables === undefined ? onRoster(identity, sources) : throughTables(identity, roster, lists);
     const rows = found.rows.flatMap((row) => (row.isOfMoodle && participants.get(row.number)) || row);
-    const match = applyDecision(student, grades, sources) ?? withAuthorChecked(found.match, grades, roster);
+    const match =
+      applyDecision(student, grades, sources) ??
+      asTestStudent(found) ??
+      withAuthorChecked(found.match, grades, roster);
     // A Moodle folder that only the instructor's decision identifies may carry a group's number.
     const isUnconfirmed =
       identity.platform === "moodle" && found.match.basis === "unknown" && rows.length === 0;
@@ -129,6 +132,13 @@ export function matchSubmissions(
 export const isHeldBack = ({ match: { basis }, identity, rows }: Account): boolean =>
   basis === "unknown" ? identity.platform === "moodle" && rows.length === 0 : basis !== "ambiguous";
 
+/** Whether the platform hides whose submission this is. Moodle's worksheet then has numbers but no names. */
+export const isAnonymous = ({ match, identity, rows, student }: Account): boolean =>
+  match.basis === "unknown" &&
+  (identity.platform === "canvas"
+    ? student.startsWith("anon_")
+    : rows.some(({ isOfMoodle, words, email }) => isOfMoodle && words.length === 0 && email === undefined));
+
 /** Whether the number in the submission's name is somebody else's, so that the member's grade must not be uploaded under it. */
 export const hasForeignNumber = ({ identity, match, isGroup }: Account, member: Member): boolean =>
   (isGroup || match.basis === "decision") &&
@@ -137,6 +147,13 @@ export const hasForeignNumber = ({ identity, match, isGroup }: Account, member: 
   identity.number !== member.number;
 
 type Found = Pick<Account, "identity" | "rows" | "match">;
+
+/** Canvas's Test Student is the instructor in Student View, so there is no owner to ask about. */
+function asTestStudent({ identity: { platform, name }, match }: Found): Match | undefined {
+  const isTest =
+    platform === "canvas" && match.basis === "unknown" && /^(?:studenttest|teststudent)$/.test(name);
+  return isTest ? { members: [], basis: "unknown", candidates: [] } : undefined;
+}
 
 function onRoster(identity: Identity, { roster, isJoined = false }: Sources): Found {
   if (!isJoined) return { identity, rows: [], match: roster.match(identity) };

@@ -1,4 +1,5 @@
 import { catalogue } from "../../../course/judge/index.ts";
+import { withCommonFiles } from "./common-files.ts";
 import { Directory, identityIn, matchJoined } from "./matching.ts";
 import { namesText } from "./members.ts";
 import type { Member } from "./roster.ts";
@@ -21,7 +22,8 @@ export function mergeReports(reports: readonly ClassReport[], members: readonly 
     .filter((slug) => reports.some((report) => report.exercises.includes(slug)));
   const seeds = Object.fromEntries(exercises.map((slug) => [slug, seedIn(reports, slug)]));
   const joined = unifyNames(
-    reports.map((report) => report.grades),
+    // An empty shard would pass for a separate assignment.
+    reports.map((report) => report.grades).filter((part) => part.length > 0),
     members,
   );
   const grades = joined.grades.toSorted(inOrder(exercises));
@@ -41,7 +43,8 @@ export function mergeReports(reports: readonly ClassReport[], members: readonly 
     exercises,
     ...(first.title !== undefined &&
       reports.every(({ title }) => title === first.title) && { title: first.title }),
-    grades: withMissing(exercises, grades),
+    grades: withCommonFiles(withMissing(exercises, grades)),
+    ...(reports.every(({ shard }) => shard !== undefined) && { shard: null }),
     ...(notes.length > 0 && { notes }),
     ...(leftOut.size > 0 && { leftOut: [...leftOut.values()] }),
   };

@@ -1,9 +1,12 @@
 /** Decides which grades the instructor has to review. The course's rules, if any, must have been applied to them. */
+import type { Verdict } from "../../../course/judge/index.ts";
 import { attemptsOf } from "./attempts.ts";
 import { marksOf, roundPoints } from "./grades.ts";
-import type { ClassReport, Grade } from "./schema.ts";
+import type { Attempt, ClassReport, Grade } from "./schema.ts";
 
 const isSettled = ({ marks }: Grade): boolean => marks?.of === 0 || marks?.decision !== undefined;
+
+export const isOpenToReview = (grade: Grade): boolean => !isSettled(grade) && !grade.isUnassigned;
 
 /** A bonus or another addition does not make up for points that the student should have had anyway. */
 function hasLostPoints(grade: Grade): boolean {
@@ -14,12 +17,41 @@ function hasLostPoints(grade: Grade): boolean {
 /** Any leftover could explain lost points. A rival or a draft casts doubt on full points too. */
 export function hasOpenLeftovers(grade: Grade): boolean {
   const { leftovers = [], result } = grade;
-  if (isSettled(grade) || grade.isUnassigned) return false;
-  return leftovers.some(({ kind, name }) => {
+  if (!isOpenToReview(grade)) return false;
+  return leftovers.some(({ kind, name, isCommon }) => {
     if (kind === "rival" || kind === "draft") return true;
     const isListedAlready = result.kind === "not readable" && result.sentence.includes(name);
-    return kind !== "version" && !isListedAlready && hasLostPoints(grade);
+    return kind !== "version" && !isCommon && !isListedAlready && hasLostPoints(grade);
   });
+}
+
+/** The attempts that do not count matter only if they could have been worth more. */
+const relevantAttempts = (grade: Grade): readonly Attempt[] =>
+  hasLostPoints(grade) ? attemptsOf(grade) : [grade];
+
+/** Why no check ran on a solution, unless {@link problemsToReview} already lists it. */
+export function whyUnchecked(grade: Grade): string | undefined {
+  const [reason] = relevantAttempts(grade).flatMap(({ result, doubt }) =>
+    result.kind === "judged" && doubt === undefined ? (obstacleIn(result.verdict) ?? []) : [],
+  );
+  return reason;
+}
+
+/**
+ * A check has run if it has passed, failed, or found calls on which the solution misbehaves. A missing name does not count,
+ * because it may exist outside the sandbox, as `process` does.
+ */
+function obstacleIn({ disqualified, cases }: Verdict): string | null {
+  if (disqualified !== null) return disqualified.sentence;
+  const obstacles = cases.map(({ outcome }) => {
+    if (outcome.kind === "not run") return outcome.because;
+    if (outcome.kind !== "misbehaved") return null;
+    const { calls, sentence } = outcome.fault;
+    return calls === undefined || /ReferenceError|is not available in an exercise/.test(sentence)
+      ? sentence
+      : null;
+  });
+  return obstacles.includes(null) ? null : (obstacles[0] ?? null);
 }
 
 /** The errors with which the grader has failed on a grade, unless its points no longer depend on a verdict. */
@@ -33,7 +65,7 @@ export function problemsToReview({ grades, leftOut = [] }: ClassReport): readonl
   const problems = grades
     .filter((grade) => !isSettled(grade))
     .flatMap((grade) =>
-      (hasLostPoints(grade) ? attemptsOf(grade) : [grade]).flatMap(({ result, doubt }) => {
+      relevantAttempts(grade).flatMap(({ result, doubt }) => {
         if (result.kind === "not readable") return `${grade.student}: ${result.sentence}`;
         return doubt === undefined ? [] : `${grade.student}, ${grade.exercise}: ${doubt}`;
       }),

@@ -28,6 +28,10 @@ export interface Member {
   readonly table?: string;
   /** The time of the submission, as written in the roster. */
   readonly handedInAt?: string;
+  /** The student's own deadline, which Moodle's worksheet has if the assignment has overrides. */
+  readonly dueAt?: string;
+  /** How late the submission is in Gradescope's table of scores, as in `26:03:10`. */
+  readonly lateness?: string;
   /** The column "Status", as written. */
   readonly status?: string;
   /** The maximum grade of the assignment, which Moodle's grading worksheet has in each row. */
@@ -128,7 +132,7 @@ function delimiterScore(rows: readonly (readonly string[])[]): number {
   return Math.max(0, ...known) + width / (width + 1);
 }
 
-type Cells = Partial<Record<Exclude<Role, "other" | "either" | "anyTime">, string>> & {
+type Cells = Partial<Record<Exclude<Role, "other" | "either" | "anyTime" | "timeOrDue">, string>> & {
   readonly others?: readonly string[];
   readonly unreadTimes?: readonly string[];
 };
@@ -147,6 +151,8 @@ function cellsOf(row: readonly string[], roles: readonly (Role | null)[], titles
   return {
     ...identity,
     time,
+    due: cell("due"),
+    lateness: cell("lateness"),
     account: cell("account"),
     group: cell("group"),
     status: cell("status"),
@@ -175,6 +181,8 @@ export function memberOf({
   last = "",
   number = "",
   time = "",
+  due = "",
+  lateness = "",
   account = "",
   group = "",
   status = "",
@@ -207,13 +215,15 @@ export function memberOf({
     logins: [account, ...others].filter((text) => text !== "").map((text) => text.toLowerCase()),
     number: digits,
     ...(status !== "" && { status }),
+    ...(/^\d+:\d\d:\d\d$/.test(lateness) && { lateness }),
     ...(group !== "" && { group }),
     ...(email !== "" && { email: email.toLowerCase() }),
     ...(account !== "" && { account: account.toLowerCase() }),
     // Moodle has a dash for students without a submission.
     ...(/\d/.test(time) && { handedInAt: time }),
     ...(parsePoints(maximum) > 0 && { maximum: parsePoints(maximum) }),
-    ...((participant !== "" || maximum !== "") && digits !== null && { isOfMoodle: true }),
+    ...((participant !== "" || maximum !== "") &&
+      digits !== null && { isOfMoodle: true, ...(isWrittenTime(due) && { dueAt: due }) }),
     ...(unreadTimes.length > 0 && { unreadTimes }),
   };
 }
@@ -236,9 +246,10 @@ const isNotAStudent = (student: string): boolean =>
   /^(points possible|student, test|total|sum|average|mean)(_\d+)?$/i.test(student);
 
 /**
- * The role of a column, which is recognised by its header. Two roles depend on the other columns. An `either` column, such as
+ * The role of a column, which is recognised by its header. Three roles depend on the other columns. An `either` column, such as
  * "Name", holds the last name beside a first-name column ("Name; Vorname"), the first name beside a last-name column, and
- * otherwise the full name. An `anyTime` column holds the submission time unless there is a `time` column.
+ * otherwise the full name. An `anyTime` column holds the submission time unless there is a `time` column. So does a
+ * `timeOrDue` column, which otherwise holds the deadline.
  */
 type Role = keyof typeof titles;
 
@@ -255,7 +266,8 @@ function rolesOf(header: readonly string[]): readonly (Role | null)[] {
       ? "account"
       : (roles.get(normalizedName(withoutZone(title).plain)) ?? null),
   );
-  const found = named.map((role) => (role !== "anyTime" ? role : named.includes("time") ? null : "time"));
+  const timed = named.map((role) => (role !== "timeOrDue" ? role : named.includes("time") ? "due" : "time"));
+  const found = timed.map((role) => (role !== "anyTime" ? role : timed.includes("time") ? null : "time"));
   const either = found.includes("first") ? "last" : found.includes("last") ? "first" : "name";
   const isWhole = found.includes("first") === found.includes("last");
   return found.map((role) => (role === "either" ? (isWhole ? "name" : either) : role));

@@ -63,6 +63,8 @@ const marks = object({
   bonus: v.exactOptional(v.number()),
   /** For a late submission, the free days that the student uses on each homework. */
   freeDays: v.exactOptional(v.record(v.string(), v.number())),
+  /** How the platform contradicts the course file about whether the submission is late. */
+  disagreement: optionalText,
   /** Whether the instructor has set the points, or has confirmed them with an adjustment of 0. */
   decision: v.exactOptional(v.picklist(["set", "confirmed"])),
   /** The final points. */
@@ -85,6 +87,18 @@ const submissionTime = object({
   isLate: v.exactOptional(v.literal(true)),
 });
 
+/** What a platform says about the lateness of a submission. */
+const platformLateness = object({
+  name: v.string(),
+  isLate: v.boolean(),
+  /** The platform's own time of the submission, as written. */
+  at: optionalText,
+  /** Its words for a late submission, such as "1 day 10 hours late". */
+  status: optionalText,
+  /** The minimum and maximum number of started days that those words can mean. */
+  days: v.exactOptional(v.tuple([v.number(), v.number()])),
+});
+
 const attemptEntries = {
   /** The name under which the attempt was graded, and from which its seed was derived, if the report now uses another. */
   handedInAs: optionalText,
@@ -104,6 +118,7 @@ const attemptEntries = {
   /** Absent in reports of older versions. */
   file: v.exactOptional(file),
   handedIn: v.exactOptional(submissionTime),
+  onPlatform: v.exactOptional(platformLateness),
 };
 
 /** One submission for an exercise. */
@@ -118,6 +133,8 @@ const leftover = object({
   sha256: optionalText,
   /** The judge's points for a rival. */
   points: v.exactOptional(v.number()),
+  /** Most of the class has handed in a file of this name beside their solutions. */
+  isCommon: v.exactOptional(v.literal(true)),
 });
 
 const grade = object({
@@ -138,7 +155,7 @@ const grade = object({
   /** The student's other attempts at the exercise. A course counts the one that is best after its rules. */
   others: v.exactOptional(list(attempt)),
   leftovers: v.exactOptional(list(leftover)),
-  /** The extended deadlines in Moodle's worksheet, as written. */
+  /** The student's due date and extensions in Moodle's worksheet, as written. */
   extendedTo: v.exactOptional(list(v.string())),
   /** The submission contradicts the roster. It counts for nobody, and uploads leave it out. */
   isUnassigned: v.exactOptional(v.literal(true)),
@@ -173,6 +190,13 @@ const timedFiles = object({
   leftovers: v.exactOptional(list(v.string())),
 });
 
+const shard = object({
+  index: v.pipe(v.number(), v.integer(), v.minValue(0)),
+  count: v.pipe(v.number(), v.integer(), v.minValue(1)),
+  /** A digest of the exercises and of all the students' names, which the shards of one run have in common. */
+  digest: v.string(),
+});
+
 const report = object({
   version: v.literal(1),
   /** The version of this package that did the grading. Absent before release 0.2.0. */
@@ -186,6 +210,8 @@ const report = object({
   title: optionalText,
   /** Sorted by student, then in the order of the course. */
   grades: list(grade),
+  /** Null for a whole class. Older reports do not record whether they are a shard. */
+  shard: v.exactOptional(v.nullable(shard)),
   /** Notes for the instructor about the class as a whole. */
   notes: v.exactOptional(list(v.string())),
   leftOut: v.exactOptional(list(leftOut)),
@@ -206,6 +232,7 @@ export type Change = Marks["changes"][number];
 export type Points = Pick<Marks, "points" | "of">;
 export type SubmittedFile = v.InferOutput<typeof file>;
 export type SubmissionTime = v.InferOutput<typeof submissionTime>;
+export type PlatformLateness = v.InferOutput<typeof platformLateness>;
 export type Leftover = v.InferOutput<typeof leftover>;
 export type LeftOut = v.InferOutput<typeof leftOut>;
 

@@ -25,16 +25,23 @@ export class VerdictFile {
   /** Serialises appends, which could otherwise interleave. */
   readonly #writing = new SerialQueue();
 
-  private constructor(lines: readonly Line[], file: FileHandle | null) {
-    this.#known = new Map(lines.flatMap(([key, value]) => (typeof value === "number" ? [] : [[key, value]])));
+  private constructor(lines: readonly Line[], file: FileHandle | null, borrowed: readonly Line[] = []) {
+    this.#known = new Map(
+      [...borrowed, ...lines].flatMap(([key, value]) => (typeof value === "number" ? [] : [[key, value]])),
+    );
     this.seed = lines.map(([, value]) => value).findLast((value) => typeof value === "number") ?? null;
     this.#file = file;
   }
 
-  /** @param path null to store nothing. */
-  static async open(path: string | null): Promise<VerdictFile> {
+  /**
+   * @param path null to store nothing.
+   * @param others the files of other runs, whose verdicts are reused.
+   */
+  static async open(path: string | null, others: readonly string[] = []): Promise<VerdictFile> {
     if (path === null) return new VerdictFile([], null);
-    const text = existsSync(path) ? String(await readBytes(path, fileLimits.cache)) : "";
+    const borrowed: (readonly Line[])[] = [];
+    for (const other of others) if (other !== path) borrowed.push(linesOf(await textAt(other)));
+    const text = await textAt(path);
     const file = await open(path, "a");
     // Ends an incomplete line that an interrupted run may have left.
     try {
@@ -43,7 +50,7 @@ export class VerdictFile {
       await file.close();
       throw error;
     }
-    return new VerdictFile(text.split("\n").flatMap(lineOf), file);
+    return new VerdictFile(linesOf(text), file, borrowed.flat());
   }
 
   /** Records the class seed for the verdicts that follow. */
@@ -97,6 +104,11 @@ const lineSchema = v.pipe(
 );
 
 type Line = v.InferOutput<typeof lineSchema>;
+
+const textAt = async (path: string): Promise<string> =>
+  existsSync(path) ? String(await readBytes(path, fileLimits.cache)) : "";
+
+const linesOf = (text: string): readonly Line[] => text.split("\n").flatMap(lineOf);
 
 function lineOf(text: string): readonly Line[] {
   const { success, output } = v.safeParse(lineSchema, text);

@@ -6,13 +6,10 @@ import { hasForeignNumber, type Account } from "./owners.ts";
 import { platformOf } from "../intake/naming.ts";
 import type { Member } from "./roster.ts";
 import type { Attempt, Grade } from "./schema.ts";
-import { readStatus } from "./status.ts";
+import { latenessIn, readStatus } from "./status.ts";
 
 /** The spreadsheet in which an instructor corrects times. It overrides all other sources. */
 export const correctionsFile = "times.csv";
-
-/** A placeholder for the time of a file that Canvas has not marked as late. Canvas's downloads do not contain times. */
-export const onTimeInCanvas = "on time according to Canvas";
 
 /** A submission with its time. */
 export interface Entry {
@@ -132,8 +129,7 @@ function workOf(
     const { account } = entry;
     if (!targets.includes(entry)) return timesIn(worksheetOf(account));
     if (corrections.length > 0) return timesIn(corrections);
-    const isOfCanvas = account.identity.platform === "canvas";
-    const own = account.grades.find(isHandedIn)!.handedIn?.at ?? (isOfCanvas ? onTimeInCanvas : undefined);
+    const own = account.grades.find(isHandedIn)!.handedIn?.at;
     return [
       ...(own === undefined || needsTime(entry) ? [] : [own]),
       ...timesIn([...worksheetOf(account), ...rows]),
@@ -168,14 +164,23 @@ function targetsAmong(entries: readonly Entry[]): readonly Entry[] {
 function withTime(entry: Entry, row: Member | undefined): Entry {
   if (row === undefined) return entry;
   const isLacking = needsTime(entry);
-  const handedIn = { at: row.handedInAt! };
   const grades = entry.grades.map((grade) => {
     const attempts = attemptsOf(grade).map((attempt, index) =>
-      (isLacking ? lacksTime(attempt, grade) : index === 0) ? { ...attempt, handedIn } : attempt,
+      (isLacking ? lacksTime(attempt, grade) : index === 0) ? timedBy(row, attempt, entry.account) : attempt,
     );
     return { ...withAttempts(grade, attempts), ...(grade.marks && { marks: grade.marks }) };
   });
   return { ...entry, grades, row };
+}
+
+/** Keeps the platform's opinion of the attempt's lateness, so that it can be compared with the course's deadline. */
+function timedBy(row: Member, attempt: Attempt, { identity }: Account): Attempt {
+  const at = row.handedInAt!;
+  const timed = { ...attempt, handedIn: { at } };
+  const inTable = latenessIn(row);
+  if (inTable !== null) return { ...timed, onPlatform: { ...inTable, at } };
+  if (identity.platform !== "canvas" || attempt.handedIn?.at !== undefined) return timed;
+  return { ...timed, onPlatform: { name: "Canvas", isLate: attempt.handedIn?.isLate === true } };
 }
 
 /**
@@ -211,7 +216,8 @@ export function withEvidence(grade: Grade, { grades, rows }: Evidence): Grade {
     .filter(({ kind }) => statuses.length === 0 || (kind !== "status" && kind !== "draft"));
   const { leftovers: _, extendedTo: earlier = [], ...rest } = grade;
   const leftovers = [...stored, ...statuses.flatMap((status) => status.leftovers)];
-  const extendedTo = statuses.length === 0 ? earlier : statuses.flatMap((status) => status.extendedTo);
+  const granted = statuses.length === 0 ? earlier : statuses.flatMap((status) => status.extendedTo);
+  const extendedTo = [...new Set([...granted, ...rows.flatMap(({ dueAt }) => dueAt ?? [])])];
   return {
     ...rest,
     ...(leftovers.length > 0 && { leftovers }),

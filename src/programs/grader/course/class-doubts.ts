@@ -8,14 +8,13 @@ import type { ClassReport } from "../class/schema.ts";
 import { spansAssignments, type RosteredReport } from "../class/with-roster.ts";
 import type { Course } from "./course.ts";
 import {
-  doubtsAboutLeftovers,
   doubtsAboutOwners,
-  doubtsAboutPoints,
   doubtsAboutTables,
   doubtsAboutTimes,
   type Doubt,
   type InputPaths,
 } from "./doubts.ts";
+import { doubtsAboutGrades, doubtsAboutPoints } from "./grade-doubts.ts";
 import { createLatenessCalculator } from "./late.ts";
 
 /** @param report with the roster and the course applied. */
@@ -28,7 +27,7 @@ export function doubtsAboutClass(
   const counted = report.grades.filter((grade) => marksOf(grade).of > 0);
   const ofGrades = [
     ...(course === null ? [] : doubtsAboutPoints(withDisplayNames(report).grades, course)),
-    ...doubtsAboutLeftovers(report.grades, paths),
+    ...doubtsAboutGrades(report.grades, paths),
   ];
   // The roster's times do not apply to a joined report.
   const forTimes = spansAssignments(report)

@@ -1,3 +1,4 @@
+import type { DurationLikeObject } from "luxon";
 import { roundPoints } from "../class/grades.ts";
 import type { Decision } from "../class/owners.ts";
 import { isRecord } from "../../../text/index.ts";
@@ -11,10 +12,12 @@ import {
   slugs,
   parseDayOrder,
   parseTime,
+  parseTimeZone,
   parseDays,
   parseGrace,
   numberAndUnit,
   type Fields,
+  type TimeSettings,
 } from "./fields.ts";
 import {
   parseAdjustment,
@@ -26,10 +29,9 @@ import {
   type Exemption,
   type Extension,
 } from "./records.ts";
-import type { DayOrder } from "./times.ts";
 
 /** The grading rules of a course, from a file that the instructor writes. */
-export interface Course {
+export interface Course extends TimeSettings {
   /** The file name, for messages. */
   readonly file: string;
   /** The name of the course or the assignment, for the pages of students. */
@@ -44,10 +46,8 @@ export interface Course {
   readonly homework: readonly Homework[];
   /** The deadline of each exercise, as written. */
   readonly deadlines: ReadonlyMap<string, string>;
-  /** How to read a date such as 1/12/2026, if the file specifies that. */
-  readonly dates: DayOrder | null;
-  /** How late a submission may be without a deduction, in milliseconds. */
-  readonly grace: number;
+  /** How late a submission may be without a deduction. */
+  readonly grace: DurationLikeObject;
   readonly late: LateRule | null;
   /** Extended deadlines for individual students. */
   readonly extensions: readonly Extension[];
@@ -112,18 +112,21 @@ function parseTitle(value: unknown): string {
 }
 
 const keys =
-  "title exercises hideSolutions homework points deadline dates grace late extensions excused weights unsafe adjust owners keepUntil";
+  "title exercises hideSolutions homework points deadline timeZone dates grace late extensions excused weights unsafe adjust owners keepUntil";
 
 /** Parses a course in YAML or JSON. @throws RangeError with the problem and its position. */
 export const readCourse = (text: string, file: string): Course =>
   inFile(file, () => {
     const fields = fieldsOf(parseCourseYaml(text), "the file", keys.split(" "));
     const { title, exercises, points, deadline, dates, grace, late, weights, unsafe, keepUntil } = fields;
-    const order = dates === undefined ? null : parseDayOrder(dates);
-    const homework = parseHomework(fields["homework"], order);
+    const times: TimeSettings = {
+      dates: dates === undefined ? null : parseDayOrder(dates),
+      timeZone: fields["timeZone"] === undefined ? null : parseTimeZone(fields["timeZone"]),
+    };
+    const homework = parseHomework(fields["homework"], times);
     const deadlines = new Map([
       ...forExercises(deadline, "deadline").map(
-        ([slug, time]) => [slug, parseTime(time, "deadline", order)] as const,
+        ([slug, time]) => [slug, parseTime(time, "deadline", times)] as const,
       ),
       ...homework.flatMap((entry) =>
         entry.exercises.flatMap((slug) => (entry.deadline === null ? [] : [[slug, entry.deadline] as const])),
@@ -134,7 +137,7 @@ export const readCourse = (text: string, file: string): Course =>
       read: (value: unknown, where: string, known: CourseContext) => T,
     ): readonly T[] =>
       listOf(fields[key], key).map((value, index) =>
-        read(value, `entry ${index + 1} of ${key}`, { homework, deadlines, dates: order }),
+        read(value, `entry ${index + 1} of ${key}`, { homework, deadlines, ...times }),
       );
     return {
       file,
@@ -146,8 +149,8 @@ export const readCourse = (text: string, file: string): Course =>
       ),
       homework,
       deadlines,
-      dates: order,
-      grace: grace === undefined ? 0 : parseGrace(grace),
+      ...times,
+      grace: grace === undefined ? {} : parseGrace(grace),
       late: late === undefined ? null : parseLateRule(late, "late", ["perDay", "most", "free"]),
       extensions: entries("extensions", parseExtension),
       excused: entries("excused", parseExcuse),
@@ -155,11 +158,11 @@ export const readCourse = (text: string, file: string): Course =>
       unsafe: parseUnsafeCaps(unsafe),
       adjust: entries("adjust", parseAdjustment),
       owners: entries("owners", parseDecision),
-      keepUntil: keepUntil === undefined ? null : parseTime(keepUntil, "keepUntil", order),
+      keepUntil: keepUntil === undefined ? null : parseTime(keepUntil, "keepUntil", times),
     };
   });
 
-function parseHomework(value: unknown = {}, order: DayOrder | null): readonly Homework[] {
+function parseHomework(value: unknown = {}, times: TimeSettings): readonly Homework[] {
   if (!isRecord(value))
     throw new RangeError('homework must be a mapping, for example "hw1: { exercises: [ballots] }".');
   const all = Object.entries(value).map(([name, fields]): Homework => {
@@ -173,7 +176,7 @@ function parseHomework(value: unknown = {}, order: DayOrder | null): readonly Ho
     return {
       name,
       exercises: listed.map((slug) => requireKnown(String(slug), slugs(), "exercise", name)),
-      deadline: deadline === undefined ? null : parseTime(deadline, `deadline of ${name}`, order),
+      deadline: deadline === undefined ? null : parseTime(deadline, `deadline of ${name}`, times),
       late: late === undefined ? null : parseLateRule(late, `late of ${name}`, ["perDay", "most"]),
     };
   });

@@ -5,17 +5,16 @@
 import { oneLine } from "../../../course/judge/index.ts";
 import { csvTable } from "../../../notebook/files/index.ts";
 import { attemptsOf, hasEvidence, isHandedIn } from "../class/attempts.ts";
-import { isMarked, leftoversText, marksOf, pointsText, roundPoints } from "../class/grades.ts";
 import type { Directory } from "../class/matching.ts";
 import { namesText } from "../class/members.ts";
-import type { Account } from "../class/owners.ts";
-import { failuresOf, hasOpenLeftovers } from "../class/review.ts";
+import { isAnonymous, type Account } from "../class/owners.ts";
 import type { Member } from "../class/roster.ts";
 import type { Grade } from "../class/schema.ts";
-import { lacksTime, onTimeInCanvas, correctionsFile, type CollectedWork } from "../class/work.ts";
+import { lacksTime, correctionsFile, type CollectedWork } from "../class/work.ts";
 import type { Course } from "./course.ts";
 import { lateRuleFor } from "./late.ts";
-import { isTime, type DayOrder } from "./times.ts";
+import { Deadline } from "./deadline.ts";
+import { isTime } from "./times.ts";
 
 /** An item for the instructor to review, because it could make a grade wrong. */
 export interface Doubt {
@@ -53,6 +52,10 @@ export function askForTimes(
   return { text: `${lead} their times in ${homework.times}:`, lines: table.trimEnd().split(/\r?\n/) };
 }
 
+const anonymityText =
+  "The submissions are anonymous, so they count towards nobody's total, and the course's entries about students do not apply to them. " +
+  "Once you have revealed the identities, replace the download and any worksheet with new ones, and grade again.";
+
 /** Lists the submissions with an uncertain owner, as entries to paste under `owners` in the course file. */
 export function doubtsAboutOwners(
   accounts: readonly Account[],
@@ -60,8 +63,12 @@ export function doubtsAboutOwners(
   roster: Directory,
   paths: InputPaths,
 ): readonly Doubt[] {
-  const open = accounts.filter(({ match, grades }) => match.doubt !== undefined && grades.some(hasEvidence));
-  if (open.length === 0) return [];
+  const doubtful = accounts.filter(
+    ({ match, grades }) => match.doubt !== undefined && grades.some(hasEvidence),
+  );
+  const anonymity = doubtful.some(isAnonymous) ? [{ text: anonymityText }] : [];
+  const open = doubtful.filter((account) => !isAnonymous(account));
+  if (open.length === 0) return anonymity;
   const entries = open.map(({ student, identity, homework, match, isGroup, grades }) => {
     // A student's Canvas number is the same for every homework, so the entry need not be limited to this one.
     const isLasting = identity.platform === "canvas" && !isGroup && match.members.length === 0;
@@ -78,6 +85,7 @@ export function doubtsAboutOwners(
   });
   const idle = work.flatMap(({ member, entries: own }) => (own.length === 0 ? roster.label(member) : []));
   return [
+    ...anonymity,
     {
       text:
         `The owners of these submissions are uncertain. Correct ${paths.roster}, or add these lines under "owners:" in ` +
@@ -121,9 +129,7 @@ export function doubtsAboutTables(
   );
   const rivals = work.flatMap(({ member, rivalTimes }) =>
     rivalTimes
-      .filter(
-        (times) => new Set(times.map((time) => (time === onTimeInCanvas ? 0 : daysLate(time)) ?? 0)).size > 1,
-      )
+      .filter((times) => new Set(times.map((time) => daysLate(time) ?? 0)).size > 1)
       .map((times): Doubt => {
         const student = roster.label(member);
         const text = `${student} has different times for one submission, of which the last counts: ${times.join("; ")}.`;
@@ -181,7 +187,11 @@ export function doubtsAboutTimes(
     (attempt) => attempt.lacksTime && attempt.time && lateRuleFor(attempt.exercise, course),
   );
   const timeless = due.filter((attempt) => attempt.lacksTime && attempt.time === undefined);
-  const unread = due.filter(({ time }) => time?.at !== undefined && !isReadable(time.at, course));
+  const unread = due.filter(
+    ({ exercise, time }) =>
+      time?.at !== undefined &&
+      dayOrders.every((order) => Deadline.of(exercise, course, order)!.timeOf(time.at!) === null),
+  );
   const doubts: Doubt[] = [];
   if (guessed.length > 0) {
     const needsDeadline = guessed.some(({ exercise }) => !course.deadlines.has(exercise));
@@ -202,95 +212,23 @@ export function doubtsAboutTimes(
   if (unread.length > 0) {
     const example = JSON.stringify(unread[0]!.time!.at);
     const text = `These students' times cannot be read, so they count as on time. Instead of ${example}, write 2026-12-01 23:59.`;
-    doubts.push({ ...askForTimes(`${text} Give`, studentsOf(unread), paths), isMild: true });
+    const hasUnknownWord = unread.some(({ time }) => dayOrders.some((order) => isTime(time!.at!, order)));
+    const advice = hasUnknownWord
+      ? `If they name a zone, set "timeZone" in ${course.file}. Otherwise, give`
+      : "Give";
+    doubts.push({
+      ...askForTimes(`${text} ${advice}`, studentsOf(unread), paths),
+      ...(!hasUnknownWord && { isMild: true }),
+    });
   }
   return doubts;
 }
 
-const isReadable = (at: string, { dates }: Course): boolean =>
-  [dates, "day first", "month first"].some((order) => isTime(at, order as DayOrder | null));
+const dayOrders = ["day first", "month first"] as const;
 
 function unreadColumnsText(rows: readonly Member[]): string {
   const titles = [...new Set(rows.flatMap(({ unreadTimes }) => unreadTimes ?? []))];
   if (titles.length === 0) return "";
   const columns = titles.map((title) => `"${oneLine(title)}"`).join(", ");
   return ` There are times in ${columns}, which are read if you call the right column "Handed in".`;
-}
-
-const adjustmentFor = ({ student, exercise }: Grade, amount: string): string =>
-  `- { student: ${JSON.stringify(student)}, exercise: ${exercise}, ${amount}, because: reviewed }`;
-
-/** Lists the grades that a leftover file or status could change, as entries to paste under `adjust` in the course file. */
-export function doubtsAboutLeftovers(grades: readonly Grade[], paths: InputPaths): readonly Doubt[] {
-  const lines = grades.filter(hasOpenLeftovers).map((grade) => {
-    const graded =
-      grade.file === undefined
-        ? "No solution was found"
-        : `${grade.file.path} has ${pointsText(marksOf(grade))}`;
-    return `${adjustmentFor(grade, "points: 0")} # ${graded}. ${leftoversText(grade)}`;
-  });
-  const text =
-    "These students have a file or a status that could change their grade. Rename or remove files and grade again, or add these " +
-    `lines under "adjust:" in ${paths.course}, where "points: 0" confirms a grade and "set: N" replaces it:`;
-  return lines.length === 0 ? [] : [{ text, lines }];
-}
-
-/** Lists the submissions on which the grader has failed, as entries to paste under `adjust`. */
-export function doubtsAboutFailures(grades: readonly Grade[]): readonly Doubt[] {
-  const lines = grades.flatMap((grade) => {
-    const [error] = failuresOf(grade);
-    return error === undefined ? [] : `${adjustmentFor(grade, "set: POINTS")} # ${error.split("\n", 1)[0]}`;
-  });
-  const text =
-    "the grader failed on these submissions, through no fault of the students. Grade them again. If the failure recurs, " +
-    'mark them by hand, and add these lines under "adjust:" in the course file:';
-  return lines.length === 0 ? [] : [{ text, lines }];
-}
-
-/**
- * Lists adjustments that may not do what the instructor intended.
- *
- * @param grades with the course's marks applied.
- */
-export function doubtsAboutPoints(grades: readonly Grade[], { adjust, file }: Course): readonly Doubt[] {
-  const exercises = new Set(grades.map(({ exercise }) => exercise));
-  const unsigned = adjust
-    .filter(({ kind, exercise }) => kind === "unsigned" && exercises.has(exercise))
-    .map(
-      ({ student, exercise, points }) => `${student}, ${exercise}: "points: +${points}" or "set: ${points}"`,
-    );
-  const tooHigh = grades.flatMap((grade) => {
-    const { points, of, bonus = 0 } = marksOf(grade);
-    return points > roundPoints(of + bonus) ? `${grade.student}, ${grade.exercise}: ${points} of ${of}` : [];
-  });
-  return [
-    {
-      text: `These points under "adjust:" in ${file} have no sign, and were added. Say whether to add or to set them:`,
-      lines: unsigned,
-    },
-    {
-      text: `These grades are above the maximum. Correct "adjust:" in ${file}, or write "bonus" for the points that may exceed it:`,
-      lines: tooHigh,
-    },
-  ].filter(({ lines }) => lines.length > 0);
-}
-
-/**
- * Lists the students who had a grade in the earlier report but have none now. An upload has no row for them, so the learning
- * platform would keep their old grade.
- */
-export function doubtsAboutWithdrawn(grades: readonly Grade[], earlier: readonly Grade[]): readonly Doubt[] {
-  const gradedIn = (all: readonly Grade[]): ReadonlySet<string> =>
-    new Set(
-      all.flatMap((grade) =>
-        isMarked(grade) && marksOf(grade).of > 0 && !grade.isUnassigned ? grade.student : [],
-      ),
-    );
-  const [before, now] = [gradedIn(earlier), gradedIn(grades)];
-  const students = new Set(grades.map(({ student }) => student));
-  const lines = [...students].filter((student) => before.has(student) && !now.has(student));
-  const text =
-    "These students no longer have a grade, which an upload cannot express. " +
-    "If you have uploaded their earlier grade, remove it by hand on the platform:";
-  return lines.length === 0 ? [] : [{ text, lines }];
 }

@@ -1,9 +1,10 @@
 /** Parses the values of a course file. Each function throws a RangeError that says where the problem is. */
+import type { DurationLikeObject } from "luxon";
 import { catalogue } from "../../../course/judge/index.ts";
 import { parseYaml } from "../../../notebook/files/yaml/index.ts";
 import { closestMatch } from "../../../protocols/core/index.ts";
 import { isRecord } from "../../../text/index.ts";
-import { isTime, ambiguousReadings, type DayOrder } from "./times.ts";
+import { isTime, ambiguousReadings, unknownWordIn, withoutZone, type DayOrder } from "./times.ts";
 
 /** A YAML mapping in a course file. All scalars are strings. */
 export type Fields = Readonly<Record<string, unknown>>;
@@ -58,8 +59,31 @@ export function parseDayOrder(value: unknown): DayOrder {
   throw new RangeError(`dates must be "day first" or "month first", which determines what 1/12/2026 means.`);
 }
 
-export function parseTime(value: unknown, where: string, order: DayOrder | null): string {
+export function parseTimeZone(value: unknown): string {
+  const sample = "2026-12-01 23:59";
+  const time = `${sample} ${String(value)}`;
+  const { plain, zone } = withoutZone(time);
+  if (plain === sample && zone !== "" && isTime(time)) return zone;
+  const meant = closestMatch(String(value), Intl.supportedValuesOf("timeZone")) ?? "America/New_York";
+  throw new RangeError(`timeZone must be the name of a time zone, such as ${meant}, not "${String(value)}".`);
+}
+
+/** The keys of a course file that determine how its times are read. */
+export interface TimeSettings {
+  /** How to read a date such as 1/12/2026, if the file specifies that. */
+  readonly dates: DayOrder | null;
+  /** The zone of all times that do not have their own. */
+  readonly timeZone: string | null;
+}
+
+export function parseTime(value: unknown, where: string, { dates: order, timeZone }: TimeSettings): string {
   const written = typeof value === "string" ? value.trim() : "";
+  const word = unknownWordIn(written, { zone: timeZone ?? "", ofDay: "23:59:59", order });
+  if (word !== undefined)
+    throw new RangeError(
+      `${where}: "${word}" in "${written}" is not understood. Write the time like 2026-12-01 23:59, ` +
+        'and name its zone either after it or for the whole course, as in "timeZone: America/New_York".',
+    );
   if (isTime(written, order)) return written;
   const days = ambiguousReadings(written);
   throw new RangeError(
@@ -75,15 +99,13 @@ export function parseDays(value: unknown, where: string): number {
   throw new RangeError(`${where} must be a whole number of days.`);
 }
 
-export const dayInMs = 24 * 60 * 60 * 1_000;
+const units: Readonly<Record<string, string>> = { m: "minutes", h: "hours", d: "days" };
 
-const units: Readonly<Record<string, number>> = { m: 60_000, h: 60 * 60_000, d: dayInMs };
-
-/** Converts `15 minutes`, `2 h` or `1 day` to milliseconds. */
-export function parseGrace(value: unknown): number {
+/** Parses `15 minutes`, `2 h` or `1 day`. */
+export function parseGrace(value: unknown): DurationLikeObject {
   const form = /^(\d+(?:\.\d+)?) *(m|min(?:ute)?s?|h|hours?|d|days?)$/i;
   const [, count, unit] = form.exec(typeof value === "string" ? value.trim() : "") ?? [];
-  if (unit !== undefined) return Number(count) * units[unit[0]!.toLowerCase()]!;
+  if (unit !== undefined) return { [units[unit[0]!.toLowerCase()]!]: Number(count) };
   throw new RangeError(
     `grace must be a duration with a unit, for example "15 minutes", "2 hours" or "1 day".`,
   );

@@ -11,10 +11,11 @@ import { attemptsOf, isHandedIn } from "../class/attempts.ts";
 import { roundPoints } from "../class/grades.ts";
 import type { Change, Grade, Marks, ClassReport } from "../class/schema.ts";
 import type { Member } from "../class/roster.ts";
-import { dayInMs } from "./fields.ts";
+import { Deadline } from "./deadline.ts";
+import { disagreementOf } from "./disagreement.ts";
 import type { Course, Homework, LateRule } from "./course.ts";
 import type { Extension } from "./records.ts";
-import { parseTimestamp, zoneOf, inferDayOrder, ambiguousReadings, type DayOrder } from "./times.ts";
+import { inferDayOrder, ambiguousReadings, type DayOrder } from "./times.ts";
 
 /** One attempt at an exercise, with its points before any late penalty. */
 export interface JudgedAttempt extends Pick<Marks, "judged" | "of"> {
@@ -36,12 +37,15 @@ interface TimedAttempt extends JudgedAttempt {
   /** The student's own deadline in milliseconds, or null. Exercises with the same deadline form one homework. */
   readonly until: number | null;
   readonly notices: readonly Change[];
+  readonly disagreement?: string | undefined;
   /** The rule of its homework, or else of the course. */
   readonly late: LateRule | null;
 }
 
 /** The attempt that counts for an exercise, and what the deadline changes for it. */
 export interface Choice extends Pick<Marks, "freeDays"> {
+  /** How the platform contradicts the course file about the lateness of any attempt. */
+  readonly disagreement: string | undefined;
   /** Its index among the attempts. */
   readonly attempt: number;
   readonly changes: readonly Change[];
@@ -94,6 +98,7 @@ export function chooseAttempts(
       best.grade.exercise,
       {
         attempt: attempts.indexOf(best),
+        disagreement: attempts.find(({ disagreement }) => disagreement)?.disagreement,
         changes: [...best.notices, ...penalties(best, free, use)],
         ...(best.days > 0 && use.sum > 0 && { freeDays }),
       },
@@ -157,24 +162,28 @@ function computeLateness(
   attempt: JudgedAttempt,
   { course, extensions, order }: LateRules,
 ): Omit<TimedAttempt, "late"> {
-  const { exercise, handedIn, extendedTo = [] } = attempt.grade;
-  const deadline = course.deadlines.get(exercise);
-  if (deadline === undefined)
+  const { exercise, handedIn, onPlatform, extendedTo = [] } = attempt.grade;
+  const deadline = Deadline.of(exercise, course, order);
+  if (deadline === null)
     return {
       ...attempt,
       days: course.late !== null && handedIn?.isLate === true ? 1 : 0,
       until: null,
       notices: [],
+      ...(onPlatform?.isLate === true &&
+        lateRuleFor(exercise, course) !== null && {
+          disagreement: `It is late in ${onPlatform.name}, but the course file has no deadline for it.`,
+        }),
     };
-  const zone = zoneOf(deadline);
-  const endOf = (text: string): number => parseTimestamp(text, { zone, ofDay: "23:59:59", order })!;
+  // An unreadable date from Moodle extends nothing. If that makes the student late, Moodle will disagree.
+  const endOf = (text: string): number => deadline.endOf(text) ?? deadline.end;
   const longest = [
     ...extensions.filter((extension) => extension.exercises.includes(exercise)),
     ...extendedTo.map((until) => ({ until, because: "granted in Moodle" })),
   ]
     .sort((a, b) => endOf(b.until) - endOf(a.until))
-    .find(({ until }) => endOf(until) > endOf(deadline));
-  const until = endOf(longest?.until ?? deadline);
+    .find(({ until }) => endOf(until) > deadline.end);
+  const until = longest === undefined ? deadline.end : endOf(longest.until);
   const extended = longest === undefined ? [] : [{ points: 0, because: extensionText(longest) }];
   // Canvas reports only that a submission missed the class's deadline, not when it arrived.
   if (handedIn?.at === undefined) {
@@ -186,17 +195,20 @@ function computeLateness(
       notices: isLate ? extended : [],
     };
   }
-  const at = parseTimestamp(handedIn.at, { zone, ofDay: "00:00:00", order });
+  const at = deadline.timeOf(handedIn.at);
   if (at === null) {
     const because = `not known if late: the time "${handedIn.at}" cannot be read`;
     return { ...attempt, days: 0, until, notices: [{ points: 0, because }] };
   }
-  const after = (end: number): number => daysAfter(end, at, course);
-  return { ...attempt, days: after(until), until, notices: after(endOf(deadline)) > 0 ? extended : [] };
+  const shared = Math.max(deadline.end, ...extendedTo.map(endOf));
+  return {
+    ...attempt,
+    days: deadline.daysLate(at, until),
+    until,
+    notices: deadline.daysLate(at) > 0 ? extended : [],
+    disagreement: onPlatform && disagreementOf(onPlatform, deadline, { at, until, shared }),
+  };
 }
-
-const daysAfter = (end: number, at: number, { grace }: Course): number =>
-  at <= end + grace ? 0 : Math.ceil((at - end) / dayInMs);
 
 /**
  * Returns a function that computes how many days late a time is, for the first of these exercises that has a deadline. The
@@ -207,15 +219,12 @@ export function createLatenessCalculator(
   exercises: readonly string[],
   rows: readonly Member[],
 ): (time: string) => number | null {
-  const [deadline] = exercises.flatMap((slug) => course?.deadlines.get(slug) ?? []);
-  if (course === null || deadline === undefined) return () => null;
+  if (course === null) return () => null;
   const order = course.dates ?? inferDayOrder(rows.flatMap(({ handedInAt }) => handedInAt ?? []));
-  const zone = zoneOf(deadline);
+  const [deadline] = exercises.flatMap((slug) => Deadline.of(slug, course, order) ?? []);
   return (time) => {
-    const at = parseTimestamp(time, { zone, ofDay: "00:00:00", order });
-    return at === null
-      ? null
-      : daysAfter(parseTimestamp(deadline, { zone, ofDay: "23:59:59", order })!, at, course);
+    const at = deadline?.timeOf(time) ?? null;
+    return at === null ? null : deadline!.daysLate(at);
   };
 }
 

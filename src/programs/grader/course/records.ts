@@ -8,8 +8,9 @@ import {
   requireString,
   parseTime,
   type Fields,
+  type TimeSettings,
 } from "./fields.ts";
-import type { DayOrder } from "./times.ts";
+import { zoneOf } from "./times.ts";
 
 export interface Exemption {
   readonly student: string;
@@ -32,10 +33,9 @@ export interface Adjustment {
 }
 
 /** The parts of the course to which an entry may refer. */
-export interface CourseContext {
+export interface CourseContext extends TimeSettings {
   readonly homework: readonly { readonly name: string; readonly exercises: readonly string[] }[];
   readonly deadlines: ReadonlyMap<string, string>;
-  readonly dates: DayOrder | null;
 }
 
 const exemptionKeys = ["student", "exercise", "homework", "because"];
@@ -63,14 +63,15 @@ export function parseExcuse(value: unknown, where: string, known: CourseContext)
 export function parseExtension(value: unknown, where: string, known: CourseContext): Extension {
   const fields = fieldsOf(value, where, [...exemptionKeys, "until"]);
   const base = parseExemption(fields, where, known);
-  if (!base.exercises.some((slug) => known.deadlines.has(slug))) {
+  const deadlines = new Set(base.exercises.flatMap((slug) => known.deadlines.get(slug) ?? []));
+  if (deadlines.size === 0) {
     const which = base.exercises.length === slugs().length ? "" : ` of ${base.exercises.join(", ")}`;
     throw new RangeError(`${where}: there is no deadline${which} to extend.`);
   }
-  return {
-    ...base,
-    until: parseTime(requireString(fields, "until", where), `until in ${where}`, known.dates),
-  };
+  const until = requireString(fields, "until", where);
+  for (const deadline of deadlines)
+    parseTime(until, `until in ${where}`, { ...known, timeZone: known.timeZone ?? zoneOf(deadline) });
+  return { ...base, until };
 }
 
 export function parseAdjustment(value: unknown, where: string): Adjustment {

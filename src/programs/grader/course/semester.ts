@@ -6,6 +6,7 @@ import { Directory } from "../class/matching.ts";
 import {
   matchSubmissions,
   hasForeignNumber,
+  isAnonymous,
   isHeldBack,
   withoutConflicts,
   type Account,
@@ -18,15 +19,14 @@ import type { Platform } from "../intake/naming.ts";
 import type { Course, Homework } from "./course.ts";
 import {
   doubtsAboutGroups,
-  doubtsAboutLeftovers,
   doubtsAboutOwners,
-  doubtsAboutPoints,
   doubtsAboutTables,
   doubtsAboutTimes,
   type Doubt,
   type InputPaths,
 } from "./doubts.ts";
 import { inFile } from "./fields.ts";
+import { doubtsAboutGrades, doubtsAboutPoints } from "./grade-doubts.ts";
 import { createLatenessCalculator } from "./late.ts";
 import { staleTimes } from "./stale-times.ts";
 import { withCourse } from "./with-course.ts";
@@ -182,7 +182,9 @@ export class Semester {
       return own.filter(({ exercise }) => exercisesOf.get(student)!.includes(exercise));
     });
     const daysLate = createLatenessCalculator(this.#course, homework.exercises, homework.sheets);
-    const members = new Set(this.members.values());
+    // Any other submission is listed for its owner, or counts for nobody.
+    const anonymous = collected.accounts.filter(isAnonymous).map((account) => this.#unmatched.get(account));
+    const reviewed = new Set([...this.members.values(), ...anonymous]);
     return [
       ...doubtsAboutOwners(collected.accounts, { ...collected, work }, this.#roster, paths),
       ...doubtsAboutGroups(collected.accounts, homework.sheets),
@@ -190,8 +192,8 @@ export class Semester {
       ...doubtsAboutTimes(submitted, this.#course, paths, homework.sheets),
       ...this.#staleTimes(homework).doubts(paths),
       ...doubtsAboutPoints(grades, this.#course),
-      ...doubtsAboutLeftovers(
-        grades.filter(({ student }) => members.has(student)),
+      ...doubtsAboutGrades(
+        grades.filter(({ student }) => reviewed.has(student)),
         paths,
       ),
     ];
@@ -255,6 +257,7 @@ function nameUnmatched(
     identity.platform === "moodle" ? identity.name : student;
   const namesakes = Map.groupBy(unmatched, ({ account }) => stableName(account));
   return unmatched.map(({ account }) => {
+    if (isAnonymous(account)) return [account, account.student];
     const name = stableName(account);
     const isShared =
       taken.has(name) || namesakes.get(name)!.length > 1 || account.match.candidates.length > 0;

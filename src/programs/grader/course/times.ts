@@ -1,10 +1,12 @@
 /** Parses dates and times in the formats that people, platforms and spreadsheets use. */
+import { DateTime, IANAZone } from "luxon";
+import { findUnknownWord, monthsByWord, wordsOf } from "./time-words.ts";
 
 /** Which comes first in a date such as 1/12/2026. */
 export type DayOrder = "day first" | "month first";
 
 export interface ParseOptions {
-  /** The offset for a time without one, such as `+05:30`; empty for the local time zone. */
+  /** The zone of a time without one, such as `Asia/Kolkata`, `+05:30` or `Z`; empty for the machine's. */
   readonly zone: string;
   /** The time for a date without one. It also supplies missing seconds, so that a deadline includes its last minute. */
   readonly ofDay: "00:00:00" | "23:59:59";
@@ -16,16 +18,48 @@ export interface ParseOptions {
  * Parses `2026-12-01 23:59`, `2026-12-01T23:59+05:30`, `1.12.2026 23:59`, `12/1/2026 11:59 PM`, Excel's `46357.99`, and
  * `Dienstag, 1. Dezember 2026, 23:59` in the languages of Moodle.
  *
- * @returns milliseconds; null for anything else, and for `1/12/2026` without an order.
+ * @returns milliseconds; null for anything else, for a time with an unknown word, and for `1/12/2026` without an order.
  */
-export function parseTimestamp(text: string, { zone, ofDay, order = null }: ParseOptions): number | null {
-  const { plain, offset } = withoutZone(text);
+export function parseTimestamp(text: string, options: ParseOptions): number | null {
+  const read = readTime(text, options);
+  return read === null || read.unknownWord !== undefined ? null : read.moment;
+}
+
+/** The word that keeps an otherwise valid time from being parsed. */
+export const unknownWordIn = (text: string, options: ParseOptions): string | undefined =>
+  readTime(text, options)?.unknownWord;
+
+function readTime(
+  text: string,
+  { zone: defaultZone, ofDay, order = null }: ParseOptions,
+): { readonly moment: number; readonly unknownWord: string | undefined } | null {
+  const { plain, zone } = withoutZone(text.normalize("NFC"));
   const clock = timeOfDay(plain, ofDay.slice(-2));
-  const rest = clock === null ? plain : plain.replace(clock.written, " ");
+  const rest =
+    clock === null ? plain : plain.replace(clock.written, " ").replace(morning, " ").replace(afternoon, " ");
   const day = parseExcelSerial(plain) ?? parseDate(rest, order);
   if (day === null) return null;
-  const moment = Date.parse(`${day.date}T${day.time ?? clock?.time ?? ofDay}${offset || zone}`);
-  return Number.isNaN(moment) ? null : moment;
+  const time = day.time ?? clock?.time ?? ofDay;
+  const local = DateTime.fromISO(`${day.date}T${time}`, inZone(zone || defaultZone));
+  if (!local.isValid) return null;
+  // When the clocks go back, an hour occurs twice. Students get the later deadline and the earlier submission.
+  const moment = (ofDay === "23:59:59" ? Math.max : Math.min)(...local.getPossibleOffsets().map(Number));
+  const word = findUnknownWord(rest, time, () => nameOfZone(zone || defaultZone));
+  // A misspelt zone is reported whole.
+  return { moment, unknownWord: word && (nameAtEnd.exec(rest)?.[1] ?? word) };
+}
+
+/** Luxon's options for a zone. */
+export const inZone = (zone: string): { readonly zone: string } => ({
+  zone: zone === "" ? "system" : nameOfZone(zone),
+});
+
+/** The name by which `Intl` knows a zone. */
+export function nameOfZone(zone: string): string {
+  if (zone !== "") return zone === "Z" ? "UTC" : zone;
+  // With a TZ such as ":/etc/localtime", the machine has an offset but no name.
+  const now = DateTime.local();
+  return IANAZone.create(now.zoneName).isValid ? now.zoneName : now.toFormat("ZZ");
 }
 
 /** Infers the day/month order from dates such as 13/12/2026. Returns null if there is no evidence, or it conflicts. */
@@ -39,34 +73,36 @@ export function inferDayOrder(texts: readonly string[]): DayOrder | null {
 
 const utc = { zone: "Z", ofDay: "00:00:00" } as const;
 
+/** Whether the text has the form of a time. Its words are not checked, because their meaning depends on the zone. */
 export const isTime = (text: string, order: DayOrder | null = null): boolean =>
-  parseTimestamp(text, { ...utc, order }) !== null;
+  readTime(text, { ...utc, order }) !== null;
 
 /** The two readings of an ambiguous date such as 1/12/2026, in words, or null if it is unambiguous. */
 export function ambiguousReadings(text: string): readonly [string, string] | null {
-  const day = parseTimestamp(text, { ...utc, order: "day first" });
-  const month = parseTimestamp(text, { ...utc, order: "month first" });
+  const day = readTime(text, { ...utc, order: "day first" })?.moment ?? null;
+  const month = readTime(text, { ...utc, order: "month first" })?.moment ?? null;
   return day === null || month === null || day === month ? null : [dayText(day), dayText(month)];
 }
 
 const dayText = (moment: number): string =>
   new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "long", timeZone: "UTC" }).format(moment);
 
-/** The UTC offset in a time, such as `+05:30`; empty if there is none. */
-export const zoneOf = (text: string): string => withoutZone(text).offset;
+/** The zone at the end of a time, such as `Asia/Kolkata` or `+05:30`; empty if there is none. */
+export const zoneOf = (text: string): string => withoutZone(text).zone;
 
-const zoneAtEnd =
+const offsetAtEnd =
   /(?:(?<=\d)|\s)(?:Z|\(?(?:UTC|GMT)\)?)$|(?:(?<=:\d\d(?:\.\d+)?)|\s)(?:UTC|GMT)?([+-]\d\d):?(\d\d)$/i;
+const nameAtEnd = / ?[ ([]([a-z]+(?:\/[\w+-]+)+)[)\]]?$/i;
 
-/** Splits the UTC offset from a time or from the header of a column of times. */
-export function withoutZone(text: string): { readonly plain: string; readonly offset: string } {
+/** Splits the zone from a time or from the header of a column of times. */
+export function withoutZone(text: string): { readonly plain: string; readonly zone: string } {
   const whole = text.replaceAll(/\s+/g, " ").trim();
-  const [zone, hours, minutes] = zoneAtEnd.exec(whole) ?? [];
-  if (zone === undefined) return { plain: whole, offset: "" };
-  return {
-    plain: whole.slice(0, -zone.length),
-    offset: hours === undefined ? "Z" : `${hours}:${minutes}`,
-  };
+  const named = nameAtEnd.exec(whole);
+  if (named !== null && IANAZone.create(named[1]!).isValid)
+    return { plain: whole.slice(0, named.index), zone: named[1]! };
+  const [offset, hours, minutes] = offsetAtEnd.exec(whole) ?? [];
+  if (offset === undefined) return { plain: whole, zone: "" };
+  return { plain: whole.slice(0, -offset.length), zone: hours === undefined ? "Z" : `${hours}:${minutes}` };
 }
 
 const clockForm =
@@ -74,6 +110,9 @@ const clockForm =
 
 /** `3. december 2026 kl. 14.05` */
 const clockWithDot = /(?<=\d{4}\D* )(\d{1,2})\.(\d\d)$/;
+
+/** Korean, Japanese and Chinese put these words before the hour. */
+const [morning, afternoon] = [/오전|午前|上午/, /오후|午後|下午/];
 
 /** Finds the time of day in the text, and converts it to the 24-hour clock. */
 function timeOfDay(
@@ -83,7 +122,8 @@ function timeOfDay(
   const [written, hour = "", minute, second = defaultSecond, dotted, plain] =
     clockForm.exec(text) ?? clockWithDot.exec(text) ?? [];
   if (written === undefined) return null;
-  const half = (dotted ?? plain)?.toLowerCase() ?? (/오후|午後|下午/.test(text) ? "p" : null);
+  const half =
+    (dotted ?? plain)?.toLowerCase() ?? (afternoon.test(text) ? "p" : morning.test(text) ? "a" : null);
   const hours = half === null ? Number(hour) : (Number(hour) % 12) + (half === "p" ? 12 : 0);
   return { written, time: `${pad(hours)}:${minute}:${second}` };
 }
@@ -112,9 +152,7 @@ function parseExcelSerial(text: string): Day | null {
 
 function parseDate(text: string, order: DayOrder | null): Day | null {
   const numbers = text.match(/\d+/g) ?? [];
-  const months = new Set(
-    (text.toLowerCase().match(/[\p{L}\p{M}]+/gu) ?? []).flatMap((word) => monthsByWord(word)),
-  );
+  const months = new Set(wordsOf(text.toLowerCase()).flatMap((word) => monthsByWord(word)));
   const [first, second, third] = numbers.map(Number) as [number, number, number];
   const isYear = (index: number): boolean => numbers[index]?.length === 4;
   const [month] = months;
@@ -129,31 +167,4 @@ function parseDate(text: string, order: DayOrder | null): Day | null {
   if (order === "day first" || /^\D*\d+\.\s?\d+\./.test(text)) return dayOf(year, second, first);
   if (order === "month first" || first === second) return dayOf(year, first, second);
   return null;
-}
-
-/** The Moodle languages whose month names are recognised. */
-const languages = "en de fr es it nl pl pt sv da nb fi cs sk tr ru uk el hu hi ca ro id sl et lv".split(" ");
-
-/**
- * The months that a word can mean. Some abbreviations are ambiguous (`mar` is Tuesday in Spanish), and a date with two
- * months is rejected.
- */
-const monthsByWord = (word: string): readonly number[] => (monthsByName ??= monthNames()).get(word) ?? [];
-
-let monthsByName: ReadonlyMap<string, readonly number[]> | undefined;
-
-function monthNames(): ReadonlyMap<string, readonly number[]> {
-  const names = new Map<string, number[]>();
-  for (const language of languages)
-    for (const month of ["long", "short"] as const) {
-      const form = new Intl.DateTimeFormat(language, { day: "numeric", month, timeZone: "UTC" });
-      for (let index = 1; index <= 12; index++) {
-        const parts = form.formatToParts(Date.UTC(2026, index - 1, 1));
-        const written = parts.find(({ type }) => type === "month")!.value.toLowerCase();
-        // Catalan has "de gener", and many languages put a full stop after an abbreviation.
-        const name = written.match(/[\p{L}\p{M}]+/gu)?.at(-1);
-        if (name !== undefined) names.set(name, [...(names.get(name) ?? []), index]);
-      }
-    }
-  return names;
 }

@@ -95,7 +95,12 @@ function withMarks(
     rules,
   );
   return worth.map((attempts) => {
-    const { attempt = 0, changes: late = [], freeDays } = choices.get(attempts[0]!.grade.exercise) ?? {};
+    const {
+      attempt = 0,
+      changes: late = [],
+      freeDays,
+      disagreement,
+    } = choices.get(attempts[0]!.grade.exercise) ?? {};
     const { grade, cap, ...points } = attempts[attempt]!;
     const others = attempts
       .filter((_, index) => index !== attempt)
@@ -113,6 +118,7 @@ function withMarks(
       changes,
       ...(bonus > 0 && { bonus }),
       ...(freeDays && { freeDays }),
+      ...(disagreement !== undefined && { disagreement }),
       ...decisionIn(adjustmentsOf(grade)),
       points: Math.max(0, sum(points.judged, changes)),
     };

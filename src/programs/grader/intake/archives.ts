@@ -4,20 +4,19 @@ import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
 import { extract, type Header } from "tar-stream";
 import { fromBufferPromise, openPromise, type Entry as ZipEntry, type ZipFile } from "yauzl";
-import {
-  firstBytes,
-  IntakeProblem,
-  isSkipped,
-  maxEntries,
-  tooMany,
-  type Entry,
-  type Contents,
-} from "./entry.ts";
+import { firstBytes, IntakeProblem, isSkipped, type Entry } from "./entry.ts";
 
-/** The maximum unpacked size, which guards against decompression bombs. */
-const maxUnpackedBytes = 64 * 2 ** 20;
+/** The limit on an archive's entries, which may be those of a whole class. Skipped ones count too. */
+const maxListedEntries = 200_000;
+
+const advice = "Submit only the exercises or, if it holds a whole class, unpack it.";
+
+const tooMany = (): IntakeProblem =>
+  new IntakeProblem(`It contains more than ${maxListedEntries} files and folders. ${advice}`);
 
 export interface TarOptions {
+  /** Guards against decompression bombs. */
+  readonly maxUnpackedBytes: number;
   readonly isZipped: boolean;
   /** The number of bytes to keep from each file. */
   readonly keep: number;
@@ -31,13 +30,14 @@ export interface TarOptions {
  */
 export async function entriesOfTar(
   tar: string | Uint8Array,
-  { isZipped, keep }: TarOptions,
+  { isZipped, keep, maxUnpackedBytes }: TarOptions,
 ): Promise<readonly Entry[]> {
   const found: Entry[] = [];
   const archive = extract();
   const read = async (): Promise<void> => {
+    let count = 0;
     for await (const entry of archive) {
-      if (found.length >= maxEntries) throw tooMany();
+      if (++count > maxListedEntries) throw tooMany();
       const { name: path, type } = entry.header;
       const isListed = !isSkipped(path) && type !== "directory";
       const kind = kindOf(type);
@@ -52,9 +52,7 @@ export async function entriesOfTar(
     for await (const chunk of chunks) {
       unpacked += chunk.length;
       if (unpacked > maxUnpackedBytes)
-        throw new IntakeProblem(
-          `It unpacks to more than ${maxUnpackedBytes / 2 ** 20} MB. Submit only the exercises.`,
-        );
+        throw new IntakeProblem(`It unpacks to more than ${maxUnpackedBytes / 2 ** 20} MB. ${advice}`);
       yield chunk;
     }
   }
@@ -76,35 +74,27 @@ function kindOf(type: Header["type"]): Entry["kind"] {
  *
  * @throws IntakeProblem if it is damaged, or if it contains an absolute path or `..`, which the library checks.
  */
-export async function openZip(archive: string | Buffer): Promise<Contents> {
+export function entriesOfZip(archive: string | Buffer): Promise<readonly Entry[]> {
+  return withZip(archive, async (zip) => {
+    if (zip.entryCount > maxListedEntries) throw tooMany();
+    const found: Entry[] = [];
+    for await (const entry of zip.eachEntry()) {
+      const path = nameOf(entry);
+      if (!isSkipped(path) && !path.endsWith("/")) found.push(asEntry(archive, entry, path));
+    }
+    return found;
+  });
+}
+
+/** Opening a zip file reads only its end, so it is opened for each use, and its entries hold no file descriptor. */
+function withZip<T>(archive: string | Buffer, use: (zip: ZipFile) => Promise<T>): Promise<T> {
   return orIntakeProblem("zip", async () => {
     const options = { autoClose: false, lazyEntries: true };
     const zip = await (typeof archive === "string"
       ? openPromise(archive, options)
       : fromBufferPromise(archive, options));
-    try {
-      return { entries: await contents(zip), close: () => zip.close() };
-    } catch (error) {
-      zip.close();
-      throw error;
-    }
+    return use(zip).finally(() => zip.close());
   });
-}
-
-/** The limit on entries including skipped ones, of which a zip of a whole checkout has tens of thousands. */
-const maxListedEntries = 200_000;
-
-async function contents(zip: ZipFile): Promise<readonly Entry[]> {
-  const found: Entry[] = [];
-  let count = 0;
-  for await (const entry of zip.eachEntry()) {
-    if (++count > maxListedEntries) throw tooMany();
-    const path = nameOf(entry);
-    if (isSkipped(path)) continue;
-    if (found.length >= maxEntries) throw tooMany();
-    if (!path.endsWith("/")) found.push(asEntry(zip, entry, path));
-  }
-  return found;
 }
 
 /** macOS writes UTF-8 names without setting the flag for that, so the library would decode them as code page 437. */
@@ -117,13 +107,13 @@ function nameOf({ fileName, fileNameRaw }: ZipEntry): string {
   }
 }
 
-function asEntry(zip: ZipFile, entry: ZipEntry, path: string): Entry {
+function asEntry(archive: string | Buffer, entry: ZipEntry, path: string): Entry {
   return {
     path,
     kind: zipKindOf(entry),
-    read: (maxBytes) => {
+    read: async (maxBytes) => {
       if (entry.isEncrypted()) throw new IntakeProblem(`${path} is encrypted.`);
-      return orIntakeProblem("zip", async () => firstBytes(await zip.openReadStreamPromise(entry), maxBytes));
+      return withZip(archive, async (zip) => firstBytes(await zip.openReadStreamPromise(entry), maxBytes));
     },
   };
 }

@@ -1,17 +1,10 @@
 import { constants, type Dirent } from "node:fs";
 import { open, readdir, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { entriesOfTar, openZip } from "./archives.ts";
-import {
-  IntakeProblem,
-  isSkipped,
-  maxEntries,
-  tooMany,
-  archiveFormat,
-  type Entry,
-  type Contents,
-} from "./entry.ts";
-import { isArchive, isTar, isZip } from "./naming.ts";
+import { entriesOfTar, entriesOfZip } from "./archives.ts";
+import { IntakeProblem, isSkipped, maxEntries, tooMany, archiveFormat, type Entry } from "./entry.ts";
+import { isArchive, isTar, isWorkFile, isZip } from "./naming.ts";
+import { holdsWork, solutionsInWorkFile } from "./work-file.ts";
 import type { SubmissionTime } from "../class/schema.ts";
 
 /** A submission: a folder, an archive or a file. */
@@ -32,50 +25,82 @@ export const maxNotebookBytes = 8 * 2 ** 20;
 const maxArchiveBytes = 32 * 2 ** 20;
 const maxArchiveDepth = 2;
 
-const nothingToClose = (): void => undefined;
+/** A tar file is unpacked into memory. */
+const maxTarBytes = { student: 64 * 2 ** 20, download: 512 * 2 ** 20 };
 
 /**
  * All files of a submission.
  *
- * @param options - `isFlat` does not open nested archives.
+ * @param options - `isFlat` lists what may be a whole class: it does not open nested archives, or limit an archive to one
+ * student's size.
  * @throws IntakeProblem
  */
 export async function contentsOf(
   { path, within }: Part,
   { isFlat = false }: { readonly isFlat?: boolean } = {},
-): Promise<Contents> {
-  const { entries, close } = await openPath(path);
-  try {
-    const selected =
-      within === undefined ? entries : entriesUnder(within, await unpackedAround(within, entries));
-    return { entries: isFlat ? selected : await unpackNested(selected, 1), close };
-  } catch (error) {
-    close();
-    throw error;
+): Promise<readonly Entry[]> {
+  const entries =
+    within === undefined
+      ? await openPath(path, isFlat ? maxTarBytes.download : maxTarBytes.student)
+      : await entriesWithin(path, within);
+  return isFlat ? entries : unpackNested(entries, 1);
+}
+
+/** The entries under a path in an archive. Only the nested archives that contain that path are unpacked. */
+async function entriesWithin(archive: string, within: string): Promise<readonly Entry[]> {
+  const { size, ctimeMs, ino } = await stat(archive);
+  let key = [archive, size, ctimeMs, ino].join("\n");
+  let entries = await listedOnce(key, () => openPath(archive, maxTarBytes.download));
+  for (;;) {
+    const found = entriesUnder(within, entries);
+    if (found.length > 0) return found;
+    const around = entries.find(
+      ({ path, kind }) =>
+        kind === "file" && isArchive(path) && `${within}/`.startsWith(`${unpackedName(path)}/`),
+    );
+    if (around === undefined) return [];
+    key += `\n${around.path}`;
+    entries = await listedOnce(key, () => unpackEntries(around));
   }
 }
 
-async function openPath(path: string): Promise<Contents> {
+/** The entries of recent archives, least recently used first. Listing a download for each student would take quadratic time. */
+const listings = new Map<string, Promise<readonly Entry[]>>();
+const maxListings = 4;
+
+function listedOnce(key: string, list: () => Promise<readonly Entry[]>): Promise<readonly Entry[]> {
+  const entries = listings.get(key) ?? list();
+  listings.delete(key);
+  listings.set(key, entries);
+  if (listings.size > maxListings) listings.delete(listings.keys().next().value!);
+  return entries;
+}
+
+async function openPath(path: string, maxUnpackedBytes: number): Promise<readonly Entry[]> {
   const info = await stat(path);
-  if (info.isDirectory()) return { entries: await entriesOfFolder(path), close: nothingToClose };
+  if (info.isDirectory()) return entriesOfFolder(path);
   if (!info.isFile()) throw new IntakeProblem(`${basename(path)} is not a regular file.`);
-  if (isArchive(path)) return openArchive(path, basename(path), await readFirst(path, 512));
-  const entry: Entry = { path: basename(path), kind: "file", read: (maxBytes) => readFirst(path, maxBytes) };
-  return { entries: [entry], close: nothingToClose };
+  if (isArchive(path)) return openArchive(path, basename(path), await readFirst(path, 512), maxUnpackedBytes);
+  return [{ path: basename(path), kind: "file", read: (maxBytes) => readFirst(path, maxBytes) }];
 }
 
 /** @param first the first bytes, which determine the format regardless of the file's name. */
-async function openArchive(archive: string | Buffer, name: string, first: Uint8Array): Promise<Contents> {
+async function openArchive(
+  archive: string | Buffer,
+  name: string,
+  first: Uint8Array,
+  maxUnpackedBytes: number,
+): Promise<readonly Entry[]> {
   if (first.length === 0) throw new IntakeProblem(`${name} is empty.`);
   const found = archiveFormat(first);
-  if (found?.format === "zip" || (found === null && isZip(name))) return openZip(archive);
+  if (found?.format === "zip" || (found === null && isZip(name))) return entriesOfZip(archive);
   if (found?.format === "other" || (found === null && !isTar(name))) {
     const kind = found === null ? "" : `is ${found.name}, which `;
     throw new IntakeProblem(`${name} ${kind}cannot be opened. Submit a zip file.`);
   }
-  const options = { isZipped: found?.format === "gzip", keep: maxArchiveBytes };
+  const options = { isZipped: found?.format === "gzip", keep: maxArchiveBytes, maxUnpackedBytes };
   try {
-    return { entries: await entriesOfTar(archive, options), close: nothingToClose };
+    return await entriesOfTar(archive, options);
   } catch (error) {
     if (isTar(name) || !(error instanceof IntakeProblem)) throw error;
     throw new IntakeProblem(`${name} does not contain a tar file. Submit a zip file.`, { cause: error });
@@ -96,23 +121,12 @@ function entriesUnder(within: string, entries: readonly Entry[]): readonly Entry
 export const unpackedName = (path: string): string =>
   isArchive(path) ? path.replace(/\.(?:tar\.)?[^/.]*$/i, "") : path;
 
-/** Unpacks only the nested archives that contain the path. */
-async function unpackedAround(within: string, entries: readonly Entry[]): Promise<readonly Entry[]> {
-  if (entries.some(({ path }) => path === within || path.startsWith(`${within}/`))) return entries;
-  const around = entries.find(
-    ({ path, kind }) =>
-      kind === "file" && isArchive(path) && `${within}/`.startsWith(`${unpackedName(path)}/`),
-  );
-  return around === undefined ? entries : unpackedAround(within, await unpackEntries(around));
-}
-
-/** Opens nested archives: students zip a folder, and platforms zip it again. */
+/** Opens work files and nested archives: students zip a folder, and platforms zip it again. */
 async function unpackNested(entries: readonly Entry[], depth: number): Promise<readonly Entry[]> {
   const found: Entry[] = [];
   for (const entry of entries) {
-    found.push(
-      ...(entry.kind === "file" && isArchive(entry.path) ? await unpackArchive(entry, depth) : [entry]),
-    );
+    const isPacked = entry.kind === "file" && (isArchive(entry.path) || (await holdsWork(entry)));
+    found.push(...(isPacked ? await unpackArchive(entry, depth) : [entry]));
     if (found.length > maxEntries) throw tooMany();
   }
   return found;
@@ -123,7 +137,8 @@ async function unpackArchive(archive: Entry, depth: number): Promise<readonly En
   if (depth > maxArchiveDepth)
     return [brokenEntry(archive, `${path} is nested in too many archives. Submit a single archive.`)];
   try {
-    return await unpackNested(await unpackEntries(archive), depth + 1);
+    const entries = await unpackEntries(archive);
+    return isArchive(path) ? await unpackNested(entries, depth + 1) : entries;
   } catch (error) {
     if (!(error instanceof IntakeProblem)) throw error;
     return [
@@ -138,7 +153,8 @@ async function unpackEntries(archive: Entry): Promise<readonly Entry[]> {
   const content = Buffer.from(await archive.read(maxArchiveBytes));
   if (content.length > maxArchiveBytes)
     throw new IntakeProblem(`${path} is larger than ${maxArchiveBytes / 2 ** 20} MB.`);
-  const { entries } = await openArchive(content, path, content);
+  if (!isArchive(path)) return solutionsInWorkFile(archive, content);
+  const entries = await openArchive(content, path, content, maxTarBytes.student);
   return entries
     .filter((entry) => !isSkipped(entry.path))
     .map((entry) => ({ ...entry, path: `${unpackedName(path)}/${entry.path}` }));
@@ -153,7 +169,7 @@ const brokenEntry = (archive: Entry, message: string): Entry => ({
 
 /** Why a submitted archive cannot be read; null if there is no such archive. */
 export async function findArchiveProblem(entries: readonly Entry[]): Promise<string | null> {
-  const archive = entries.find(({ path }) => isArchive(path));
+  const archive = entries.find(({ path }) => isArchive(path) || isWorkFile(path));
   if (archive === undefined) return null;
   try {
     await archive.read(1);

@@ -14,11 +14,6 @@ export interface Entry {
   read(maxBytes: number): Promise<Uint8Array>;
 }
 
-export interface Contents {
-  readonly entries: readonly Entry[];
-  readonly close: () => void;
-}
-
 /** A problem with a submission, as a sentence for the report. Other submissions are still graded. */
 export class IntakeProblem extends Error {
   override readonly name = "IntakeProblem";
@@ -53,7 +48,7 @@ const isToolFile = (name: string): boolean => skipped.has(name.toLowerCase()) ||
 /** Whether a path is skipped, because of its own name or that of a folder above it. */
 export const isSkipped = (path: string): boolean => path.split("/").some(isToolFile);
 
-/** The maximum number of entries, not counting skipped ones. No real submission comes close. */
+/** The maximum number of entries for one student, not counting skipped ones. No real submission comes close. */
 export const maxEntries = 5_000;
 
 export const tooMany = (): IntakeProblem =>

@@ -12,16 +12,12 @@ export const gradescopeFile = "submission_metadata.yml";
 export async function submittersAmong(items: readonly Item[]): Promise<Metadata | null> {
   const list = items.find(({ name, isFolder }) => !isFolder && name === gradescopeFile);
   if (list === undefined) return null;
-  const { entries, close } = await contentsOf(list.part);
-  try {
-    const { path } = list.part;
-    const name = basename(path) === gradescopeFile ? path : `${gradescopeFile} in ${path}`;
-    const bytes = await entries[0]!.read(fileLimits.gradescopeList.bytes);
-    if (bytes.length > fileLimits.gradescopeList.bytes) throw tooLarge(name, fileLimits.gradescopeList);
-    return v.parse(metadata, parseList(new TextDecoder().decode(bytes), name));
-  } finally {
-    close();
-  }
+  const entries = await contentsOf(list.part);
+  const { path } = list.part;
+  const name = basename(path) === gradescopeFile ? path : `${gradescopeFile} in ${path}`;
+  const bytes = await entries[0]!.read(fileLimits.gradescopeList.bytes);
+  if (bytes.length > fileLimits.gradescopeList.bytes) throw tooLarge(name, fileLimits.gradescopeList);
+  return v.parse(metadata, parseList(new TextDecoder().decode(bytes), name));
 }
 
 /** The limits are high because the file also contains every submission's results. */

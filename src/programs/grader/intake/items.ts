@@ -10,6 +10,7 @@ import {
   isNotebook,
   isSource,
   isVersion,
+  isWorkFile,
   nameAfterExercise,
   solutionNameOf,
   withoutExtension,
@@ -74,9 +75,7 @@ async function listPaths(
   options: { readonly isFlat?: boolean } = { isFlat: true },
 ): Promise<readonly string[]> {
   try {
-    const { entries, close } = await contentsOf(part, options);
-    close();
-    return entries.map(({ path }) => path);
+    return (await contentsOf(part, options)).map(({ path }) => path);
   } catch (error) {
     if (error instanceof IntakeProblem || (error as NodeJS.ErrnoException).code !== undefined) return [];
     throw error;
@@ -207,7 +206,7 @@ async function inFolder(item: Item, slugs: readonly string[]): Promise<Solution 
   const { name } = item;
   if (name === "exercises" || courseFolders.has(name)) return null;
   const names = await item.files();
-  const exercises = slugs.filter((slug) => candidatesAmong(slug, names).length > 0);
+  const exercises = slugs.filter((slug) => names.some(isWorkFile) || candidatesAmong(slug, names).length > 0);
   const stem = withoutExtension(name);
   const author = isVersion(stem) || folderVersion([stem]) !== "" ? null : stem;
   return exercises.length === 0 ? null : { item, exercises, author, isNamed: false, isTemplate: false };
@@ -221,7 +220,7 @@ async function inFile(item: Item, slugs: readonly string[]): Promise<Solution | 
   // If the name identifies the student, there is no need to read the contents, which may be damaged.
   if (named !== null && author !== null)
     return { item, exercises: [named.exercise], author, isNamed: true, isTemplate: false };
-  if (!isSource(name) && !isNotebook(name)) return null;
+  if (!isSource(name) && !isNotebook(name) && !isWorkFile(name)) return null;
   const exercises: string[] = [];
   let isTemplate = false;
   for (const handedIn of await readParts([part], named === null ? slugs : [named.exercise])) {

@@ -19,6 +19,10 @@ export const isNotebook = (path: string): boolean => notebookExtension.test(path
 /** Learning platforms export text that was typed or pasted into their submission form as an HTML file. */
 export const isWebPage = (path: string): boolean => /\.html?$/i.test(path);
 
+const workFileSuffix = /[ _-]{0,3}paxoslab-work[^/]*\.json(?:\.txt)?$/i;
+/** Whether it has the name under which the site saves all of a learner's work. */
+export const isWorkFile = (path: string): boolean => workFileSuffix.test(path);
+
 /** Suffixes that browsers, editors and mail programs add: `acceptor.ts.txt`, `acceptor.ts.download`, `acceptor.ts~`. */
 const addedSuffix = /(?:\.(?:txt|download|bak|backup|orig|old)|[~.\s])+$/i;
 const program = /\.[mc]?[jt]sx?$/i;
@@ -34,12 +38,13 @@ export function isSource(path: string): boolean {
 /** A file name without its extension, if that is one of a program, an archive or a notebook. */
 export function withoutExtension(name: string): string {
   if (isSource(name)) return withoutAddedSuffix(name).replace(program, "");
+  if (isWorkFile(name)) return name.replace(workFileSuffix, "") || name;
   return name.replace(archiveExtension, "").replace(notebookExtension, "");
 }
 
 /** Whether a single file can be a submission. */
 export const isSubmissionFile = (path: string): boolean =>
-  isArchive(path) || isNotebook(path) || isSource(path);
+  isArchive(path) || isNotebook(path) || isSource(path) || isWorkFile(path);
 
 /** A file name that contains the name of an exercise. */
 interface SolutionName {
@@ -124,8 +129,8 @@ function parseCopySuffix(after: string): Pick<SolutionName, "copy" | "series"> {
 
 /** The text after the name of an exercise, where Google Forms puts the student's: `acceptor - Asha Rao.ts`. */
 export function nameAfterExercise(file: string): string | null {
-  const pattern = new RegExp(`^(?:${anyExercise()})(?: ?\\(\\d+\\))?(?: - |[_ ])(.+)$`, "iu");
-  return pattern.exec(withoutExtension(file))?.[1] ?? null;
+  const pattern = new RegExp(`^(?:${anyExercise()}|paxoslab-work)(?: ?\\(\\d+\\))?(?: - |[_ ])(.+)$`, "iu");
+  return pattern.exec(withoutExtension(file).replace(/\.json$/i, ""))?.[1] ?? null;
 }
 
 /**
@@ -186,9 +191,14 @@ const brightspace =
 /** `asha_attempt_2` */
 const numberedName = /^(?<student>.+?)[ _-]+(?:attempt|version)[ _-]*(?<attempt>\d+)$/i;
 
+const platformNames = [moodle, canvasAnonymous, canvas, blackboard, brightspace];
+
+/** The name that the student gave a file, without what a platform has put before it. */
+export const uploadedName = (name: string): string =>
+  platformNames.map((form) => form.exec(name)?.groups?.["file"]).find(Boolean) ?? name;
+
 /** Whether a platform generated the name, in which case the file belongs to a student whatever its type. */
-export const isNamedByPlatform = (name: string): boolean =>
-  [moodle, canvas, canvasAnonymous, blackboard, brightspace].some((form) => form.test(name));
+export const isNamedByPlatform = (name: string): boolean => platformNames.some((form) => form.test(name));
 
 /** Platforms that import grades from a table. */
 export type Platform = "canvas" | "moodle";

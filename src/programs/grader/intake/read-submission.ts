@@ -72,6 +72,14 @@ export async function lastAttempts(
   });
   if (last.some(({ handedIn }) => handedIn.kind !== "nothing")) return accounted;
   const paths = new Set(accounted.flatMap(({ unused }) => unused.map(({ path }) => path)));
+  if (paths.size === 0) {
+    // No check will run, so even files that seem irrelevant are left over. Without any, the folder itself is.
+    const names =
+      files.length > 0
+        ? files.map(({ path }) => path)
+        : parts.map(({ path, within }) => basename(within ?? path));
+    return last.map((attempt) => ({ ...attempt, unused: names.map((path) => ({ path, text: undefined })) }));
+  }
   const sentence = otherFilesNote(slugs, [...paths]);
   if (sentence === null) return accounted;
   return accounted.map(({ handedIn: { exercise }, unused }) => ({
@@ -96,26 +104,21 @@ async function readPart(part: Part, slugs: readonly string[]): Promise<ReadPart>
     files: [{ path: name, when: part.handedIn, solutions: new Map() }],
   });
   try {
-    const { entries: all, close } = await contentsOf(part);
-    try {
-      const entries = withoutCourseFiles(all);
-      const handedIn: HandedIn[] = [];
-      for (const exercise of slugs) handedIn.push(await handedInFor(exercise, entries, slugs));
-      const timeOf = await submissionTimes(part, entries);
-      const picked = handedIn.filter((found) => found.kind === "text");
-      return {
-        attempts: handedIn.map((found) => ({
-          handedIn: found,
-          when: timeOf(found.kind === "text" ? found.file?.path : undefined),
-        })),
-        files: (await takeInventory(entries, slugs, picked)).map((file) => ({
-          ...file,
-          when: timeOf(file.path),
-        })),
-      };
-    } finally {
-      close();
-    }
+    const entries = withoutCourseFiles(await contentsOf(part));
+    const handedIn: HandedIn[] = [];
+    for (const exercise of slugs) handedIn.push(await handedInFor(exercise, entries, slugs));
+    const timeOf = await submissionTimes(part, entries);
+    const picked = handedIn.filter((found) => found.kind === "text");
+    return {
+      attempts: handedIn.map((found) => ({
+        handedIn: found,
+        when: timeOf(found.kind === "text" ? found.file?.path : undefined),
+      })),
+      files: (await takeInventory(entries, slugs, picked)).map((file) => ({
+        ...file,
+        when: timeOf(file.path),
+      })),
+    };
   } catch (error) {
     if (error instanceof IntakeProblem) return everywhere(error.message);
     const { code } = error as NodeJS.ErrnoException;

@@ -6,7 +6,14 @@ const lineEnd = /<br\s*\/?>|<\/(?:p|div|li|pre|h\d)>/gi;
 
 const entities: Readonly<Record<string, string>> = { "&lt;": "<", "&gt;": ">", "&quot;": '"', "&amp;": "&" };
 
-export function plainText(html: string): string {
+/** Canvas puts the names of the assignment and the student into a title, and repeats them in a heading. */
+function withoutWrapper(page: string): string {
+  const title = /<title\b[^>]*>[^]*?<\/title>/i;
+  return title.test(page) ? page.replace(title, "").replace(/<h1\b[^>]*>[^]*?<\/h1>/i, "") : page;
+}
+
+export function plainText(page: string): string {
+  const html = withoutWrapper(page);
   // If there is exactly one code block, ignore the text around it, which may be a greeting.
   const [block, ...others] = html.match(/<pre\b[^>]*>[\s\S]*?<\/pre>/gi) ?? [];
   const program = block === undefined || others.length > 0 ? html : block;

@@ -15,7 +15,7 @@ import {
   problemOf,
   seedsOf,
 } from "../class/grades.ts";
-import { hasOpenLeftovers } from "../class/review.ts";
+import { hasOpenLeftovers, isOpenToReview } from "../class/review.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
 import { heading, list, paragraph, table, type Block, type Document, type Row } from "./document.ts";
 import { similarPrograms, type ExerciseTexts } from "./similar-programs.ts";
@@ -172,6 +172,11 @@ function detailSections(report: ClassReport): Sections {
     ...grades
       .filter(hasOpenLeftovers)
       .map((grade) => [`${grade.student}: ${grade.exercise}`, leftoversText(grade)!]),
+    ...grades
+      .filter(isOpenToReview)
+      .flatMap(({ student, exercise, marks }) =>
+        marks?.disagreement === undefined ? [] : [[`${student}: ${exercise}`, marks.disagreement]],
+      ),
   ];
   return [
     section("Submissions without points", ["student", "exercise", "problem"], problemRows(grades)),

@@ -21,7 +21,8 @@ import { toMarkdown } from "./document.ts";
 import { canvas, moodle, type Upload } from "./gradebooks.ts";
 import type { Format } from "./formats.ts";
 import type { ExerciseTexts } from "./similar-programs.ts";
-import { feedback, folderOfPages, type Page } from "./student-pages.ts";
+import { feedback } from "./feedback.ts";
+import { folderOfPages, type Page } from "./student-pages.ts";
 import {
   testsOf,
   classroom50,

@@ -1,10 +1,9 @@
-/** The feedback for students: a folder of pages, or the files that Moodle and Canvas distribute. */
-import { catalogued, verdictHtml, verdictText, oneLine } from "../../../course/judge/index.ts";
+/** The page that explains a student's grade, and the folder of such pages for a class. */
+import { catalogued, verdictHtml, verdictText } from "../../../course/judge/index.ts";
 import { drawnRun } from "../../../course/verify/index.ts";
 import {
   changesText,
   fileText,
-  isMarked,
   leftoversText,
   marksText,
   pointsIn,
@@ -14,11 +13,9 @@ import {
   byStudent,
   seedsText,
 } from "../class/grades.ts";
-import { displayNames } from "../class/members.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
 import { classPage } from "./class-page.ts";
-import { heading, paragraph, table, toHtml, toText, type Block, type Document } from "./document.ts";
-import { platformNumber } from "./gradebooks.ts";
+import { heading, paragraph, table, toHtml, type Block, type Document } from "./document.ts";
 import type { ExerciseTexts } from "./similar-programs.ts";
 
 export interface Page {
@@ -31,7 +28,7 @@ const dayOf = (moment: Date): string =>
   new Intl.DateTimeFormat("en-GB", { dateStyle: "long" }).format(moment);
 
 /** The points, the files that were judged, and the explanations. */
-function studentPage(
+export function studentPage(
   name: string,
   grades: readonly Grade[],
   { title = "Paxos Lab" }: ClassReport,
@@ -120,81 +117,3 @@ function fileNames(students: readonly string[]): ReadonlyMap<string, string> {
 
 /** Windows reserves these names for devices. */
 const isDevice = (name: string): boolean => /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i.test(name);
-
-/** The pages of all students, for a zip file that the platform hands out. */
-interface Feedback {
-  readonly pages: readonly Page[];
-  /** Sentences for the terminal. */
-  readonly notes: readonly string[];
-}
-
-/**
- * Matches the prefix by which Canvas assigns an uploaded file to a submission. In `raoasha_LATE_4711_90210_acceptor.ts`, it
- * ends with the two numbers that identify the student and the file. With anonymous grading there is only one number.
- */
-const canvasName = /^(?:(?:late_)?anon_[a-z0-9]+_\d+|.+?_\d+_\d+)(?=_)/i;
-
-/**
- * A page for each student with a mark, with the names that Moodle ("Upload multiple feedback files in a zip")
- * and Canvas ("Upload Submissions") expect.
- *
- * @throws RangeError if the report is not about a download of Moodle or Canvas.
- */
-export function feedback(report: ClassReport, madeAt: Date): Feedback {
-  const names = displayNames(report);
-  const students = byStudent(report.grades).filter(([, grades]) => grades.some(isMarked));
-  // Older reports have no file names. Moodle's student names are enough without them, but Canvas's are not.
-  if (
-    !report.grades.some(({ download }) => download !== undefined) &&
-    !students.some(([student]) => /\s/.test(student))
-  ) {
-    throw new RangeError(
-      "--format feedback needs the file names from a Moodle or Canvas download, but this report has none. " +
-        "Grade the download again, or use --format html.",
-    );
-  }
-  const isFromCanvas = report.grades.some(({ download = "" }) => canvasName.test(download));
-  const fileNameFor = isFromCanvas ? canvasFileName : moodleFileName;
-  // Canvas gives the feedback file the name of the submitted one, such as acceptor.ts, so it must be plain text.
-  const write = isFromCanvas ? toText : toHtml;
-  const found = students.map(([student, grades]) => ({
-    called: names.get(student)!,
-    name: fileNameFor(grades, names.get(student)!),
-    grades,
-  }));
-  const pages = found.flatMap(({ called, name, grades }) =>
-    name === null ? [] : [{ name, text: write(studentPage(called, grades, report, madeAt)) }],
-  );
-  if (pages.length === 0) {
-    throw new RangeError(
-      "--format feedback is for Moodle and Canvas, but no student is named as in their downloads. Use --format html.",
-    );
-  }
-  const unplaced = found.filter(({ name }) => name === null).map(({ called }) => oneLine(called));
-  const upload = isFromCanvas
-    ? "In Canvas, upload the file in the gradebook, in the menu of the assignment: Upload Submissions."
-    : "In Moodle, upload the file in the list of submissions: Upload multiple feedback files in a zip. The assignment needs the feedback type “Feedback files”.";
-  return {
-    pages,
-    notes: [
-      upload,
-      ...(unplaced.length === 0
-        ? []
-        : [
-            `These students get no page, because none of their files has a platform ID: ${unplaced.join("; ")}.`,
-          ]),
-    ],
-  };
-}
-
-/** Moodle splits the file name at underscores into the student's name, their number, and the submission type. */
-function moodleFileName(grades: readonly Grade[], displayName: string): string | null {
-  const number = platformNumber(grades, "moodle");
-  const name = displayName.replace(/[^\p{L}\p{M}\p{N} .'-]+/gu, " ").trim() || "Student";
-  return number === null ? null : `${name}_${number}_assignsubmission_file_feedback.html`;
-}
-
-function canvasFileName(grades: readonly Grade[]): string | null {
-  const [name] = grades.flatMap(({ download = "" }) => canvasName.exec(download)?.[0] ?? []);
-  return name === undefined ? null : `${name}_feedback.txt`;
-}

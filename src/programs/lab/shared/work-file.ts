@@ -3,8 +3,10 @@ import {
   formatMegabytes,
   maxCellsInPage,
   requireCount,
-  requireJsonLimits,
   requireSize,
+  filesInWorkFile,
+  maxWorkFiles,
+  workFormat,
   type FileLimit,
 } from "../../../notebook/files/browser.ts";
 import { parseNotebook } from "../../../notebook/ipynb/browser.ts";
@@ -22,8 +24,6 @@ import { mergeHistoryFiles, historyFile, parseHistory } from "./review-history.t
 /** All of a learner's files: contents by path. Browser storage and the work file use the same paths. */
 export type Work = ReadonlyMap<string, string>;
 
-const format = "paxoslab work";
-
 /** Used in messages when the file's name is unknown. */
 const unnamed = "The work file";
 
@@ -34,12 +34,12 @@ const unnamed = "The work file";
 export function workFile(work: Work): string {
   const files = Object.fromEntries([...work].sort(([a], [b]) => (a < b ? -1 : 1)));
   try {
-    requireCount(unnamed, work.size, maxFiles, "files");
-    const text = `${JSON.stringify({ format, version: 1, paxoslab: version, files }, null, 1)}\n`;
+    requireCount(unnamed, work.size, maxWorkFiles, "files");
+    const text = `${JSON.stringify({ format: workFormat, version: 1, paxoslab: version, files }, null, 1)}\n`;
     requireSize(unnamed, new Blob([text]).size, fileLimits.workFile);
     return text;
   } catch (cause) {
-    const limits = `${formatMegabytes(fileLimits.workFile.bytes)} and ${maxFiles.toLocaleString("en")} files`;
+    const limits = `${formatMegabytes(fileLimits.workFile.bytes)} and ${maxWorkFiles.toLocaleString("en")} files`;
     throw new RangeError(`A work file holds at most ${limits}; delete some backups, and save again.`, {
       cause,
     });
@@ -48,7 +48,7 @@ export function workFile(work: Work): string {
 
 /** All files in a work file, including damaged ones. @throws Error if the text is not a work file. */
 export function readWorkFile(text: string): Work {
-  const entries = Object.entries(filesIn(text, unnamed));
+  const entries = Object.entries(filesInWorkFile(text, unnamed));
   return new Map(
     entries.filter(
       (entry): entry is [string, string] => isWorkPath(entry[0]) && typeof entry[1] === "string",
@@ -70,7 +70,7 @@ interface ImportPlan {
 export function openWorkFile(local: Work, text: string, now: Date, name = unnamed): ImportPlan {
   const imported = new Map<string, string>();
   const problems: string[] = [];
-  for (const [path, content] of Object.entries(filesIn(text, name))) {
+  for (const [path, content] of Object.entries(filesInWorkFile(text, name))) {
     const problem = whyUnusable(path, content);
     if (problem === null) imported.set(path, content as string);
     else problems.push(problem);
@@ -119,36 +119,6 @@ function errorMessageOf(check: () => void): string | null {
 /** The size limit for one of the learner's files. */
 export const limitOf = (path: string): FileLimit =>
   path.endsWith(".ipynb") ? fileLimits.notebook : fileLimits.text;
-
-const maxFiles = 20_000;
-
-function filesIn(text: string, name: string): Readonly<Record<string, unknown>> {
-  requireJsonLimits(name, text, fileLimits.workFile);
-  const { format: found, version: formatVersion, files } = parseJson(text);
-  if (found !== format || typeof files !== "object" || files === null) {
-    throw new Error("This is not a Paxos Lab work file.");
-  }
-  if (formatVersion !== 1)
-    throw new Error("This work file was saved by a newer version of Paxos Lab. Update Paxos Lab to open it.");
-  requireCount(name, Object.keys(files).length, maxFiles, "files");
-  return files as Readonly<Record<string, unknown>>;
-}
-
-function parseJson(text: string): Readonly<Record<string, unknown>> {
-  try {
-    return (JSON.parse(text) ?? {}) as Readonly<Record<string, unknown>>;
-  } catch (cause) {
-    // The file was truncated, for example by a full disk.
-    if (text.includes(`"${format}"`))
-      throw new Error(
-        "This work file is damaged and cannot be opened. Save it again on the device that it came from.",
-        {
-          cause,
-        },
-      );
-    return {};
-  }
-}
 
 /**
  * Matches the lab's working copies, JupyterLab's copies and backups. The name may not contain slashes, colons or other characters that could escape the

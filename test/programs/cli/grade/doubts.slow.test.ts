@@ -137,7 +137,7 @@ describe("paxoslab semester", () => {
       "export.csv": "ID,Submitted at\n5001,2026-10-13 10:00\n",
     });
     expect(await total()).toEqual([5, 7, 0]);
-    expect(listed()).toContain("on time according to Canvas; 2026-10-13 10:00");
+    expect(listed()).toContain("on time in Canvas, but 2 days late by the course file");
   });
 
   it.each([

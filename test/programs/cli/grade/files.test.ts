@@ -74,7 +74,7 @@ it("a course file may have CR line endings and non-breaking spaces", async () =>
   const file = join(folderOfTest(), "course.yaml");
   await writeFile(file, "points: { acceptor: 20 } # more\rgrace:\u00A015\u00A0minutes\r");
   const { points, grace } = await readUserFile(file, readCourse);
-  expect([points.get("acceptor"), grace]).toEqual([20, 900_000]);
+  expect([points.get("acceptor"), grace]).toEqual([20, { minutes: 15 }]);
 });
 
 const root = await realpath(folderOfSuite());

@@ -154,7 +154,7 @@ it("semester flags a file that was added after judging", async () => {
 });
 
 it.each([
-  ["Submitted for grading - Extension granted until: 13 October 2026", "2026-10-14", 0, 18],
+  ["Submitted for grading - 10 hours late - Extension granted until: 13 October 2026", "2026-10-14", 0, 18],
   ["Submitted for grading - Excused by the dean", "2026-10-14", 5, 14],
   ["Submitted for grading - Excused by the dean", "2026-10-11", 0, 20],
   ["Draft (not submitted)", "2026-10-11", 5, 20],
@@ -206,7 +206,7 @@ it("semester reports a grader crash to the instructor only, and accepts a manual
 
 it("semester says why a published grade has changed", async () => {
   await writeFiles(folder, { "course.yaml": rules.replace("10%", "10%, free: 1") });
-  await submit({ "learner.ts": full }, undefined, "2026-10-12");
+  await submit({ "learner.ts": full }, "Submitted for grading - 1 min late", "2026-10-12");
   expect(await total()).toEqual([0, 20]);
   await judge({ "Asha Rao 2026-10-19 quorum.ts": programWith(10) }, "hw2", ["quorum"]);
   expect(await total()).toEqual([0, 18]);

@@ -1,8 +1,9 @@
 /** Turns a generated semester into the files that platforms, students and the instructor would make of it. */
 import { stringify } from "yaml";
-import { programWith } from "./prepared.ts";
+import { forbiddenImport, programWith } from "./prepared.ts";
 import {
   deduction,
+  dueDate,
   extensionDays,
   keepsDrafts,
   namesakesOf,
@@ -34,13 +35,29 @@ export const rosterOf = ({ enrolled }: Truth): string =>
     ...enrolled.map(({ name, email, id, account }) => [name, email, id, account, `u${id}`]),
   );
 
-const due = (homework: Homework, days: number): string => `${dateOf(homework, days)} 23:59 Z`;
+export const due = (homework: Homework, days: number): string => `${dateOf(homework, days)} 23:59 Z`;
 
 export const extensionOf = ({ person, homework }: Favour): object => ({
   student: person.email,
   homework: homework.name,
   until: due(homework, extensionDays),
 });
+
+/**
+ * By how many days the course file's deadline is wrong. Canvas does not say how late a submission is, so there the error has
+ * to change whether it is late.
+ */
+function errorOfDeadline({ mishap, platform, nth }: Homework): number {
+  if (mishap !== "deadline moved") return 0;
+  return platform === "canvas" ? 7 : [-2, 2, -1][nth]!;
+}
+
+/** Whether everybody on the platform also hands in a declaration, which must not flag anyone. */
+export function hasDeclarations({ submissions, mishap }: Homework): boolean {
+  const final = submissions.filter(({ isDraft }) => !isDraft);
+  const solved = final.filter(({ isEmail, clutter }) => !isEmail && clutter !== "misnamed file").length;
+  return mishap === null && solved >= 3 && 2 * solved > final.flatMap(({ authors }) => authors).length;
+}
 
 export function courseOf({ homework, enrolled, favours, late }: Truth): string {
   const amounts = {
@@ -50,7 +67,10 @@ export function courseOf({ homework, enrolled, favours, late }: Truth): string {
   };
   return stringify({
     homework: Object.fromEntries(
-      homework.map((one) => [one.name, { exercises: one.exercises, deadline: due(one, 0) }]),
+      homework.map((one) => [
+        one.name,
+        { exercises: one.exercises, deadline: due(one, errorOfDeadline(one)) },
+      ]),
     ),
     points: Object.fromEntries(homework.flatMap(({ exercises }) => exercises.map((slug) => [slug, 10]))),
     late: { ...late, perDay: `${10 * late.perDay}%` },
@@ -117,9 +137,11 @@ function filesOf(homework: Homework, submission: Submission, isTidied: boolean):
     "misnamed file": { [["part2.txt", name.slice(1), `${slug}.test.ts`, "lease.ts"][serial % 4]!]: program },
     "better rival": { [name]: worse, [`${slug}_fixed.ts`]: program },
     "worse rival": { [name]: program, [`${slug}-v2.ts`]: worse },
+    "forbidden import": { [name]: forbiddenImport + program },
     "equal rival": { [name]: program, [`${slug}.js`]: `${program}// Compiled.` },
   };
   const files = {
+    ...(hasDeclarations(homework) && { "Declaration.pdf": "%PDF-1.7" }),
     ...(serial % 3 === 0 && { "README.md": "# Homework", [`${slug}.test.ts`]: "// The visible tests." }),
     ...(clutter === undefined || (isTidied && clutter !== "stray file")
       ? { [name]: program }
@@ -183,13 +205,17 @@ export function tablesOf(
     onPlatform(homework, moment).findLast(({ authors }) => authors.includes(person));
   const timeFor = (person: Person): string =>
     submissionOf(person) ? timeOf(homework, submissionOf(person)!) : "-";
+  const grantOf = (person: Person) =>
+    favours.find((one) => one.person === person && one.homework === homework)?.status;
+  const hasOverrides = people.some((person) => grantOf(person) === dueDate);
   const statusOf = (person: Person): string => {
     const days = submissionOf(person)?.daysLate;
-    const { status } = favours.find((one) => one.person === person && one.homework === homework) ?? {};
+    const status = grantOf(person);
+    const late = (days ?? 0) - (status ? extensionDays : 0);
     return [
       days === undefined ? "No submission - Assignment is overdue by: 9 days" : "Submitted for grading",
-      ...(days ? [`${days} days late`] : []),
-      ...(status ? [`${status} ${due(homework, extensionDays)}`] : []),
+      ...(late > 0 ? [late === 1 ? "10 hours 1 min late" : `${late - 1} days 10 hours late`] : []),
+      ...(status && status !== dueDate ? [`${status} ${due(homework, extensionDays)}`] : []),
     ].join(" - ");
   };
   const hasGroups = homework.hasGroups && mishap !== "no column of groups";
@@ -204,6 +230,7 @@ export function tablesOf(
           "Full name",
           "Email address",
           "Status",
+          ...(hasOverrides ? [dueDate] : []),
           ...group(null),
           "Maximum grade",
           "Last modified (submission)",
@@ -213,6 +240,7 @@ export function tablesOf(
           one.name,
           one.email,
           statusOf(one),
+          ...(hasOverrides ? [due(homework, grantOf(one) === dueDate ? extensionDays : 0)] : []),
           ...group(one),
           10,
           timeFor(one),

@@ -19,6 +19,7 @@ import {
 import {
   courseOf,
   downloadOf,
+  due,
   emailsOf,
   extensionOf,
   onPlatform,
@@ -37,6 +38,8 @@ export interface Outcome {
 }
 
 export const aboutLeftovers = "a file or a status";
+export const aboutChecks = "No check ran";
+export const aboutLateness = "disagree about who is late";
 
 export class Instructor {
   readonly #truth: Truth;
@@ -129,13 +132,14 @@ export class Instructor {
       await this.#judge(homework);
     } else if (text.includes('Run "paxoslab semester grade')) await this.#judge(homework);
     else if (text.includes('under "owners:"')) this.#decide(homework, lines);
-    else if (text.includes(aboutLeftovers)) await this.#review(homework, lines);
+    else if (text.includes(aboutLateness)) this.#copyDeadlines(homework);
+    else if (text.includes(aboutLeftovers) || text.includes(aboutChecks)) await this.#review(homework, lines);
     else if (
-      /If the table is older|Add Moodle's grading worksheet/.test(text) &&
-      homework.platform === "moodle"
+      text.includes("Add Moodle's grading worksheet") ||
+      (text.includes("If the table is older") && homework.platform === "moodle" && isGradedEarly(homework))
     )
       this.#replace(homework, "tables", tablesOf(homework, "end", null, this.#truth));
-    else if (isTimesWanted) this.#giveTimes(homework, isTimesWanted[1]!, lines);
+    else if (isTimesWanted) this.#giveTimes(homework, isTimesWanted[1]!, lines, text.includes("confirm"));
     else if (text.includes("or delete them")) for (const line of lines) this.#deleteRow(homework, line);
     else if (text.includes("have no sign"))
       this.#write(
@@ -147,17 +151,27 @@ export class Instructor {
 
   /** Tidies the files that are named. Where a file or a status has to stay, acts on it and confirms the grade. */
   async #review(homework: Homework, lines: readonly string[]): Promise<void> {
-    if (lines.some((line) => /account: .*\.(?:ts|txt)/.test(line))) {
+    if (lines.some((line) => /It imports|account: .*\.(?:ts|txt)/.test(line))) {
       this.#replace(homework, "download", downloadOf(homework, "end", true));
       return this.#judge(homework);
     }
-    const course = parse(this.#read("course.yaml")) as Record<"adjust" | "extensions", object[]>;
+    if (lines.some((line) => line.includes(unknownStatus))) this.#copyDeadlines(homework);
+    const course = parse(this.#read("course.yaml")) as { adjust: object[] };
+    course.adjust.push(...(parse(lines.join("\n")) as object[]));
+    this.#write("course.yaml", stringify(course));
+  }
+
+  /** Brings the course file into line with the platform. */
+  #copyDeadlines(homework: Homework): void {
+    const course = parse(this.#read("course.yaml")) as {
+      homework: Record<string, { deadline: string }>;
+      extensions: object[];
+    };
+    course.homework[homework.name]!.deadline = due(homework, 0);
     const granted = this.#truth.favours.filter(
       (one) => one.homework === homework && one.status === unknownStatus,
     );
-    if (lines.some((line) => line.includes(unknownStatus)))
-      course.extensions.push(...granted.map(extensionOf));
-    course.adjust.push(...(parse(lines.join("\n")) as object[]));
+    course.extensions.push(...granted.map(extensionOf));
     this.#write("course.yaml", stringify(course));
   }
 
@@ -174,7 +188,12 @@ export class Instructor {
     this.#write("course.yaml", `${course}${heading}${entries.map((line) => `  ${line}\n`).join("")}`);
   }
 
-  #giveTimes(homework: Homework, file: string, [header, ...rows]: readonly string[]): void {
+  #giveTimes(
+    homework: Homework,
+    file: string,
+    [header, ...rows]: readonly string[],
+    isOfPlatform: boolean,
+  ): void {
     const filled = rows.map((row) => {
       const [name] = row.split(",");
       const person = this.#truth.enrolled.find((one) => name === one.name || name!.endsWith(one.email))!;
@@ -182,7 +201,9 @@ export class Instructor {
         ({ authors, isDraft }) => authors.includes(person) && !isDraft,
       );
       const undated =
-        homework.mishap === "email without a date" ? submissions.find(({ isEmail }) => isEmail) : undefined;
+        homework.mishap === "email without a date" && !isOfPlatform
+          ? submissions.find(({ isEmail }) => isEmail)
+          : undefined;
       return row.replace("YYYY-MM-DD HH:MM", timeOf(homework, undated ?? submissions[0]!));
     });
     appendFileSync(
@@ -201,7 +222,12 @@ export class Instructor {
   }
 
   async #judge(homework: Homework): Promise<void> {
-    const report = await judgePrepared(join(this.#folder, "submissions", homework.name), homework.exercises);
+    const shards = homework.submissions.length % 3 === 0 ? 2 : 1;
+    const report = await judgePrepared(
+      join(this.#folder, "submissions", homework.name),
+      homework.exercises,
+      shards,
+    );
     this.#folders.delete(homework);
     this.#judged.set(homework, report);
   }

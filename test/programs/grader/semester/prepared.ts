@@ -3,6 +3,7 @@ import { loadedExercise } from "../../../../src/course/judge/index.ts";
 import { isTable } from "../../../../src/programs/cli/grade/semester-folder.ts";
 import {
   gradeClass,
+  mergeReports,
   SandboxError,
   VerdictFile,
   type ClassReport,
@@ -12,6 +13,8 @@ import {
 /** A program that gets so many tenths of the points. */
 export const programWith = (tenths: number, serial = 0): string =>
   `export const submission = [${serial}, ${tenths}];\n`;
+
+export const forbiddenImport = 'import "node:assert";\n';
 
 export const crashingProgram = "// The grader fails on this program.";
 
@@ -23,7 +26,8 @@ const preparedGraders: Pick<Graders, "grade"> = {
     if (text === crashingProgram) throw new SandboxError(new RangeError("The judge has crashed.").stack);
     const [questions, tenths] = JSON.parse(/\[.*\]/.exec(text)![0]) as [number, number];
     const of = loadedExercise(exercise).cases.reduce((sum, { points }) => sum + points, 0);
-    const points = (of * tenths) / 10;
+    const isRejected = text.startsWith(forbiddenImport);
+    const points = isRejected ? 0 : (of * tenths) / 10;
     const cases = [{ name: "prepared", why: "", of: points, outcome: { kind: "passed" } } as const];
     const verdict = {
       exercise,
@@ -31,7 +35,9 @@ const preparedGraders: Pick<Graders, "grade"> = {
       points,
       of,
       cases,
-      disqualified: null,
+      disqualified: isRejected
+        ? ({ kind: "does not load", sentence: "It imports node:assert." } as const)
+        : null,
       behavesLike: null,
       questions,
       harm: null,
@@ -40,16 +46,26 @@ const preparedGraders: Pick<Graders, "grade"> = {
   },
 };
 
-export async function judgePrepared(folder: string, exercises: readonly string[]): Promise<ClassReport> {
+export async function judgePrepared(
+  folder: string,
+  exercises: readonly string[],
+  count = 1,
+): Promise<ClassReport> {
   const [graders, verdicts] = [preparedGraders as Graders, await VerdictFile.open(null)];
-  const report = await gradeClass({
-    paths: [folder],
-    exercises,
-    seed: 7,
-    graders,
-    isolation,
-    jobs: 8,
-    verdicts,
-  });
+  const shards = await Promise.all(
+    Array.from({ length: count }, (_, index) =>
+      gradeClass({
+        paths: [folder],
+        exercises,
+        seed: 7,
+        graders,
+        isolation,
+        jobs: 8,
+        verdicts,
+        shard: { index, count },
+      }),
+    ),
+  );
+  const report = count === 1 ? shards[0]! : mergeReports(shards);
   return { ...report, leftOut: (report.leftOut ?? []).filter(({ path }) => !isTable(path)) };
 }

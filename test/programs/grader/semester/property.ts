@@ -3,8 +3,8 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import Papa from "papaparse";
 import { numberOf } from "../../../../src/programs/grader/reports/gradebooks.ts";
-import { onPlatform, participantOf } from "./delivery.ts";
-import { aboutLeftovers, Instructor, type Outcome } from "./instructor.ts";
+import { hasDeclarations, onPlatform, participantOf } from "./delivery.ts";
+import { aboutChecks, aboutLateness, aboutLeftovers, Instructor, type Outcome } from "./instructor.ts";
 import {
   namesakesOf,
   trueTotal,
@@ -30,6 +30,7 @@ function suspectsIn(homework: Homework, { people, enrolled, favours }: Truth): R
     if (platform === "brightspace" && authors.some(hasNamesake)) return true;
     if (
       mishap === "no column of groups" ||
+      mishap === "deadline moved" ||
       (mishap === "no times" && (platform !== "canvas" || daysLate > 0))
     )
       return true;
@@ -61,6 +62,22 @@ function leftoversIn(homework: Homework, { favours }: Truth): ReadonlyMap<Person
   ]);
 }
 
+/** The students whom a doubt may list. */
+function reasonableFor({ text, homework }: Outcome["doubts"][number], truth: Truth): ReadonlySet<Person> {
+  const leftovers = [...leftoversIn(homework, truth)];
+  const withKind = (kind: string) => leftovers.flatMap(([person, what]) => (what === kind ? person : []));
+  if (text.includes(aboutChecks))
+    return new Set(
+      homework.submissions.flatMap(({ authors, clutter }) => (clutter === "forbidden import" ? authors : [])),
+    );
+  const isOutOfStep = homework.platform === "canvas" && homework.mishap === "not judged again";
+  if (text.includes(aboutLateness) && homework.mishap !== "deadline moved" && !isOutOfStep)
+    return new Set(withKind("unknown status"));
+  return text.includes(aboutLeftovers)
+    ? new Set(leftovers.map(([person]) => person))
+    : suspectsIn(homework, truth);
+}
+
 /** Counts, for each student and homework, whether the student is listed and why. */
 function countListed(
   { doubts }: Outcome,
@@ -81,7 +98,8 @@ function countListed(
     count(`${kind}: listed`, listedBy("").size);
     count(`${kind}: listed for a leftover`, listedBy(aboutLeftovers).size);
     for (const [person, what] of leftoversIn(homework, truth))
-      if (listedBy(aboutLeftovers).has(person)) count(what);
+      if (listedBy(what === "forbidden import" ? aboutChecks : aboutLeftovers).has(person)) count(what);
+    if (hasDeclarations(homework)) count("declarations");
   }
 }
 
@@ -170,10 +188,7 @@ export async function violationsIn(
     ...[...wrong].flatMap(([person, text]) => (listed.has(person) ? [] : `silently, ${text}`)),
     ...wrongUploads(outcome, truth),
     ...outcome.doubts.flatMap((doubt) => {
-      const suspects = (doubt.text.includes(aboutLeftovers) ? leftoversIn : suspectsIn)(
-        doubt.homework,
-        truth,
-      );
+      const suspects = reasonableFor(doubt, truth);
       const innocent = listedIn(doubt, truth, instructor).filter((one) => !suspects.has(one));
       const whom = suspects.size === 0 ? ["a clean homework"] : innocent.map(({ email }) => email);
       return whom.map((one) => `needlessly, ${one} is listed: ${doubt.text} ${doubt.lines?.join(" | ")}`);

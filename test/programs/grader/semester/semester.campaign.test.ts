@@ -22,6 +22,7 @@ it(
       ...Object.keys(mishaps),
       ...clutters.filter((kind) => kind !== "equal rival"),
       "unknown status",
+      "declarations",
       ...platforms,
       "moodle groups",
       "canvas groups",

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { folderOfSuite } from "../../../folders.ts";
-import { aboutLeftovers, type Outcome } from "./instructor.ts";
+import { aboutChecks, aboutLateness, aboutLeftovers, type Outcome } from "./instructor.ts";
 import { violationsIn, type Counts } from "./property.ts";
 import type { Truth } from "./truth.ts";
 
@@ -15,13 +15,18 @@ it("every semester total is correct or flagged, and following the advice clears 
   expect(counts["tidy: listed"]).toBe(0);
 });
 
-it("the semester property fails for a grader that does not flag ungraded files", async () => {
+it.each([
+  ["ungraded files", aboutLeftovers],
+  ["a solution on which no check ran", aboutChecks],
+  ["a deadline that has moved", aboutLateness],
+])("the semester property fails for a grader that does not flag %s", async (_, about) => {
   const tamper = (outcome: Outcome): Outcome => ({
     ...outcome,
-    doubts: outcome.doubts.filter(({ text }) => !text.includes(aboutLeftovers)),
+    doubts: outcome.doubts.filter(({ text }) => !text.includes(about)),
   });
   const violations: string[] = [];
-  for (const seed of seeds) violations.push(...(await violationsIn(seed, folder, {}, tamper)));
+  for (let seed = 0; seed < 100 && violations.length === 0; seed++)
+    violations.push(...(await violationsIn(seed, folder, {}, tamper)));
   expect(violations.join("\n")).toMatch(/silently, .* points instead of/);
 });
 

@@ -32,6 +32,7 @@ export const clutters = [
   "better rival",
   "worse rival",
   "equal rival",
+  "forbidden import",
 ] as const;
 export type Clutter = (typeof clutters)[number];
 
@@ -43,6 +44,7 @@ export const mishaps = {
   "stale table": ["moodle", "github"],
   "stale download": ["moodle"],
   "not judged again": platforms,
+  "deadline moved": ["moodle", "canvas"],
   "no times": ["moodle", "canvas", "github"],
   "no column of groups": ["moodle", "canvas"],
   "email without a date": platforms,
@@ -73,6 +75,8 @@ export interface Favour {
   readonly status?: string;
 }
 
+/** An override, which the worksheet shows in a column instead of the status. */
+export const dueDate = "Due date";
 export const unknownStatus = "May submit by";
 
 export interface Truth {
@@ -142,7 +146,10 @@ export function truthOf(seed: number): Truth {
       if (favour.kind !== "extension" || platform !== "moodle" || mishap === "no times") return favour;
       return {
         ...favour,
-        status: isTidy || disorder.chance(0.5) ? "Extension granted until:" : unknownStatus,
+        status:
+          isTidy || disorder.chance(0.5)
+            ? disorder.pick(["Extension granted until:", dueDate])
+            : unknownStatus,
       };
     });
   const late = { perDay: random.integer(1, 3), most: random.integer(1, 4), free: random.integer(0, 4) };
@@ -211,6 +218,7 @@ function homeworkOf(
     .filter(() => random.chance(0.25))
     // The dates of two emails differ, so that namesakes never overwrite each other's file.
     .map((person, place) => submit([person], emailDays[place]!, { isEmail: true }));
+  const mishap = !isTidy && random.chance(0.6) ? random.pick(possible) : null;
   return {
     nth,
     name: `hw${nth + 1}`,
@@ -218,8 +226,9 @@ function homeworkOf(
     platform,
     teams,
     hasGroups,
-    submissions: [...onPlatform, ...emails],
-    mishap: !isTidy && random.chance(0.6) ? random.pick(possible) : null,
+    // No platform has an opinion of an email, so nothing would show that its deadline has moved.
+    submissions: [...onPlatform, ...(mishap === "deadline moved" ? [] : emails)],
+    mishap,
   };
 }
 

@@ -1,0 +1,95 @@
+/** Finds the grades that the instructor must review. Most are settled by an entry under `adjust` in the course file. */
+import { isMarked, leftoversText, marksOf, pointsText, roundPoints } from "../class/grades.ts";
+import { failuresOf, hasOpenLeftovers, isOpenToReview, whyUnchecked } from "../class/review.ts";
+import type { Grade } from "../class/schema.ts";
+import type { Course } from "./course.ts";
+import type { Doubt, InputPaths } from "./doubts.ts";
+
+const adjustmentFor = ({ student, exercise }: Grade, amount: string): string =>
+  `- { student: ${JSON.stringify(student)}, exercise: ${exercise}, ${amount}, because: reviewed }`;
+
+/** Lists the grades that rest on a disputed deadline, on no check at all, or on only some of the student's files. */
+export function doubtsAboutGrades(grades: readonly Grade[], paths: InputPaths): readonly Doubt[] {
+  const list = (lead: string, reasonOf: (grade: Grade) => string | undefined): readonly Doubt[] => {
+    const lines = grades.filter(isOpenToReview).flatMap((grade) => {
+      const reason = reasonOf(grade);
+      return reason === undefined ? [] : `${adjustmentFor(grade, "points: 0")} # ${reason}`;
+    });
+    const text = `${lead}, or add these lines under "adjust:" in ${paths.course}, where "points: 0" confirms a grade and "set: N" replaces it:`;
+    return lines.length === 0 ? [] : [{ text, lines }];
+  };
+  return [
+    ...list(
+      "The platform and the course file disagree about who is late. Correct the deadline or its time zone, grant an extension",
+      ({ marks }) => marks?.disagreement,
+    ),
+    ...list("No check ran on these submissions. Correct the files and grade again", whyUnchecked),
+    ...list(
+      "These students have a file or a status that could change their grade. Rename or remove files and grade again",
+      (grade) => (hasOpenLeftovers(grade) ? `${gradedText(grade)}. ${leftoversText(grade)}` : undefined),
+    ),
+  ];
+}
+
+const gradedText = (grade: Grade): string =>
+  grade.file === undefined ? "No solution was found" : `${grade.file.path} has ${pointsText(marksOf(grade))}`;
+
+/** Lists the submissions on which the grader has failed, as entries to paste under `adjust`. */
+export function doubtsAboutFailures(grades: readonly Grade[]): readonly Doubt[] {
+  const lines = grades.flatMap((grade) => {
+    const [error] = failuresOf(grade);
+    return error === undefined ? [] : `${adjustmentFor(grade, "set: POINTS")} # ${error.split("\n", 1)[0]}`;
+  });
+  const text =
+    "the grader failed on these submissions, through no fault of the students. Grade them again. If the failure recurs, " +
+    'mark them by hand, and add these lines under "adjust:" in the course file:';
+  return lines.length === 0 ? [] : [{ text, lines }];
+}
+
+/**
+ * Lists adjustments that may not do what the instructor intended.
+ *
+ * @param grades with the course's marks applied.
+ */
+export function doubtsAboutPoints(grades: readonly Grade[], { adjust, file }: Course): readonly Doubt[] {
+  const exercises = new Set(grades.map(({ exercise }) => exercise));
+  const unsigned = adjust
+    .filter(({ kind, exercise }) => kind === "unsigned" && exercises.has(exercise))
+    .map(
+      ({ student, exercise, points }) => `${student}, ${exercise}: "points: +${points}" or "set: ${points}"`,
+    );
+  const tooHigh = grades.flatMap((grade) => {
+    const { points, of, bonus = 0 } = marksOf(grade);
+    return points > roundPoints(of + bonus) ? `${grade.student}, ${grade.exercise}: ${points} of ${of}` : [];
+  });
+  return [
+    {
+      text: `These points under "adjust:" in ${file} have no sign, and were added. Say whether to add or to set them:`,
+      lines: unsigned,
+    },
+    {
+      text: `These grades are above the maximum. Correct "adjust:" in ${file}, or write "bonus" for the points that may exceed it:`,
+      lines: tooHigh,
+    },
+  ].filter(({ lines }) => lines.length > 0);
+}
+
+/**
+ * Lists the students who had a grade in the earlier report but have none now. An upload has no row for them, so the learning
+ * platform would keep their old grade.
+ */
+export function doubtsAboutWithdrawn(grades: readonly Grade[], earlier: readonly Grade[]): readonly Doubt[] {
+  const gradedIn = (all: readonly Grade[]): ReadonlySet<string> =>
+    new Set(
+      all.flatMap((grade) =>
+        isMarked(grade) && marksOf(grade).of > 0 && !grade.isUnassigned ? grade.student : [],
+      ),
+    );
+  const [before, now] = [gradedIn(earlier), gradedIn(grades)];
+  const students = new Set(grades.map(({ student }) => student));
+  const lines = [...students].filter((student) => before.has(student) && !now.has(student));
+  const text =
+    "These students no longer have a grade, which an upload cannot express. " +
+    "If you have uploaded their earlier grade, remove it by hand on the platform:";
+  return lines.length === 0 ? [] : [{ text, lines }];
+}

@@ -12,6 +12,7 @@ import { isOfCourse, stubText } from "../study/stubs.ts";
 import { isSolutionHidden, solutionText } from "../study/reference-solutions.ts";
 import type { Task } from "../lab/host/exercises.ts";
 import { SiteError } from "./address.ts";
+import type { CoursePlan } from "./plan.ts";
 import type { StageSummary } from "../study/ladder.ts";
 
 /** The content from which a site is generated. */
@@ -19,6 +20,7 @@ export interface SiteCourse {
   readonly lessons: readonly SiteLesson[];
   readonly exercises: readonly SiteExercise[];
   readonly hiddenSolutions: readonly string[];
+  readonly plan?: CoursePlan | undefined;
 }
 
 export interface SiteLesson extends LessonFile {

@@ -25,7 +25,9 @@ import { linkedSource, sourceRoute } from "../lab/shared/linked-sources.ts";
 import { reviewQuestions } from "../lab/shared/recall.ts";
 import { writeFiles, type FileContent } from "./write-files.ts";
 import { pagesOf, notFoundPage } from "./pages.ts";
+import { planHtml, type CoursePlan } from "./plan.ts";
 
+export { planOf } from "./plan.ts";
 export { readCourse } from "./course.ts";
 export { SiteError } from "./address.ts";
 
@@ -43,6 +45,7 @@ export interface SiteOptions {
   readonly notebooks?: string | undefined;
   /** The exercises whose solutions are hidden from learners. */
   readonly hiddenSolutions?: readonly string[] | undefined;
+  readonly plan?: CoursePlan | undefined;
   /** Connects the pages to a workshop room, and adds the instructor and projector pages. */
   readonly isWorkshop?: boolean;
 }
@@ -57,16 +60,14 @@ export interface WrittenSite {
 
 /** Writes the site. The output is reproducible byte for byte. @throws SiteError */
 export async function writeSite(options: SiteOptions): Promise<WrittenSite> {
-  return writeCourse(
-    await readCourse(options.notebooks ?? courseNotebooks, options.hiddenSolutions),
-    options,
-  );
+  const course = await readCourse(options.notebooks ?? courseNotebooks, options.hiddenSolutions);
+  return writeCourse({ ...course, plan: options.plan }, options);
 }
 
 /** Writes the site for a course that has already been read. @throws SiteError */
 export async function writeCourse(
   course: SiteCourse,
-  { out, base, source, isWorkshop = false }: Omit<SiteOptions, "notebooks" | "hiddenSolutions">,
+  { out, base, source, isWorkshop = false }: Omit<SiteOptions, "notebooks" | "hiddenSolutions" | "plan">,
 ): Promise<WrittenSite> {
   const address = readAddress(base, source);
   const client = await readClient(isWorkshop ? "participant" : "site");
@@ -111,7 +112,7 @@ export function filesOf(
     ...course.lessons.map(
       ({ slug, storedOutputs }) => [storedOutputsFile(slug), () => JSON.stringify(storedOutputs)] as const,
     ),
-    ...dataOf(course).map(([path, text]) => [path, () => text] as const),
+    ...dataOf(course, address.base).map(([path, text]) => [path, () => text] as const),
     // Static hosts often declare no encoding for plain text, and then browsers rely on the byte order mark.
     ...sourcesLinkedFrom(course).map(
       (path) =>
@@ -145,8 +146,12 @@ async function roomPage(
 }
 
 /** The data files that the pages fetch at run time. */
-function dataOf({ lessons, exercises }: SiteCourse): readonly (readonly [string, string])[] {
+function dataOf(
+  { lessons, exercises, plan }: SiteCourse,
+  base: string,
+): readonly (readonly [string, string])[] {
   const index: SiteIndex = {
+    ...(plan && { plan: { title: plan.title, html: planHtml(plan, base) } }),
     lessons: lessons.map(({ slug, title, summary, minutes, origins, digest }) => ({
       slug,
       title,

@@ -4,6 +4,7 @@ import { escapeHtml } from "../../text/index.ts";
 import { exercisePath, lessonPath, type SiteAddress } from "./address.ts";
 import type { SiteCourse } from "./course.ts";
 import { type SitePage, exerciseList, extraPractice, exerciseText, header, lessonText } from "./text.ts";
+import { planHtml } from "./plan.ts";
 import { formerNames } from "../lab/shared/former-names.ts";
 import { lessonNumber } from "../lab/shared/paths.ts";
 import { siteParts, storyHtml } from "../lab/front/text.ts";
@@ -77,11 +78,11 @@ function frontPage(course: SiteCourse, { base, source }: SiteAddress): SitePage 
   }));
   return {
     path: "",
-    title: "Paxos Lab",
+    title: course.plan?.title ?? "Paxos Lab",
     description:
       "Learn distributed consensus by breaking it: lessons and exercises in TypeScript that run in your browser.",
     text: () => `<div class="home">${header(base, "", `<nav aria-label="Sections of this page">${siteParts.links}</nav>`)}<main>
-<section>${storyHtml({ start, lessons: timed })}</section>
+${planHtml(course.plan, base)}<section>${storyHtml({ start, lessons: timed })}</section>
 ${lessonList(course, base)}
 ${exerciseList(
   exercises.filter(({ judge }) => judge !== undefined),

@@ -165,3 +165,33 @@ it(
     ]);
   },
 );
+
+it(
+  "the start page shows the course's plan, and the site has nothing private",
+  needs(whyNoBrowser),
+  async () => {
+    writeFileSync(
+      course,
+      `title: Systems 101 # private-comment
+exercises: [tickets]
+timeZone: America/New_York
+homework: { hw1: { exercises: [tickets], deadline: 2026-10-11 } }
+extensions: [{ student: private-name, until: 2026-10-20, because: private-reason }]`,
+    );
+    paxoslab("site", "--out", site, "--course", course);
+    const files = globSync("**/*.{js,json,html,txt,yaml}", { cwd: site });
+    expect(files.filter((name) => /private-(?:comment|name|reason)/.test(textIn(join(site, name))))).toEqual(
+      [],
+    );
+    const [server, browser] = [await StaticServer.start(site, "/"), await launchBrowser()];
+    onTestFinished(async () => void (await Promise.all([browser.close(), server.stop()])));
+    const page = await (await browser.newContext(withoutOfflineCache)).newPage();
+    await page.goto(server.address);
+    const plan = page.locator('[id="lab:page"] .course-plan');
+    const expected = /Systems 101.*hw1.*Sunday 11 October 2026, 23:59 \(America\/New_York\)/s;
+    expect(await plan.textContent()).toMatch(expected);
+    expect(textIn(join(site, "index.html"))).toMatch(expected);
+    await plan.getByRole("link").click();
+    await page.getByRole("button", { name: "File to hand in" }).waitFor();
+  },
+);

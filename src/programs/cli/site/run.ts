@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { LimitError } from "../../../notebook/files/index.ts";
 import { formatCount } from "../../../text/index.ts";
-import { SiteError, writeSite } from "../../site/index.ts";
+import { planOf, SiteError, writeSite } from "../../site/index.ts";
 import { CliError } from "../errors.ts";
 import { siteExitCode } from "../exit-codes.ts";
 
@@ -22,6 +22,7 @@ export async function runSite({ out, base, source, notebooks, course }: SiteFlag
       base,
       source,
       hiddenSolutions: loaded?.hiddenSolutions,
+      plan: loaded === null ? undefined : planOf(loaded),
       notebooks: notebooks === undefined ? undefined : resolve(notebooks),
     });
     console.log(

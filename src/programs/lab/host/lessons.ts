@@ -148,6 +148,8 @@ export interface ExerciseSummary {
 }
 
 export interface Course {
+  /** On a site that was built from a course file: its title, and the section that lists its homework. */
+  readonly plan?: { readonly title: string | null; readonly html: string } | undefined;
   readonly lessons: readonly LessonSummary[];
   /** The custom exercises that an instructor has added, which belong to no lesson. */
   readonly exercises: readonly ExerciseSummary[];

@@ -1,7 +1,7 @@
-import type { ExerciseSummary, LessonSummary } from "./lessons.ts";
+import type { Course, ExerciseSummary, LessonSummary } from "./lessons.ts";
 
 /** What `paxoslab site` writes into `course.json`. */
-export interface SiteIndex {
+export interface SiteIndex extends Pick<Course, "plan"> {
   readonly lessons: readonly (Pick<LessonSummary, "slug" | "title" | "summary" | "minutes"> & {
     /** The slugs of the lessons that this one took sections from. */
     readonly origins: readonly string[];

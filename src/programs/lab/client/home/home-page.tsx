@@ -39,9 +39,10 @@ export function HomePage() {
     ]);
     return { course, front, recall };
   }, `course ${workVersion.value} ${today.value}`);
+  const title = state.kind === "ready" ? state.value.course.plan?.title : null;
   useEffect(() => {
-    document.title = "Paxos Lab";
-  }, []);
+    document.title = title ?? "Paxos Lab";
+  }, [title]);
   return (
     <div class="home">
       <Header>{state.kind === "ready" && <state.value.front.PartLinks />}</Header>
@@ -70,6 +71,7 @@ function CourseView({ course, front, recall }: CourseProps) {
   const path = paths.includes(chosenPath.value) ? chosenPath.value : wholeCourse;
   return (
     <main ref={page}>
+      {course.plan && <div dangerouslySetInnerHTML={{ __html: course.plan.html }} />}
       <front.FrontStory lessons={course.lessons} start={startOn(path, course)} />
       {recall}
       <section aria-labelledby="lab:lessons">

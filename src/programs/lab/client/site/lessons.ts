@@ -79,7 +79,7 @@ export const lessons = {
         index.lessons.map(async (one) => copies.summary(one, exercisesIn(one.slug))),
       ),
       exercises: exercisesIn(""),
-
+      plan: index.plan,
       workFolder: isStorageBlocked() ? "this page only" : "this browser",
     };
   },

@@ -15,6 +15,7 @@ export const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   "kernel-steps": async () => (await import("./kernel/steps.ts")).kernelSteps(),
   grader: async () => (await import("./grader/index.ts")).grader(),
   "project-grader": async () => (await import("./grader/projects.ts")).projectGrader(),
+  "large-class": async () => (await import("./grader/large-class.ts")).largeClass(),
   similarity: async () => (await import("./grader/similarity.ts")).similarity(),
   lab: async () => (await import("./lab/index.ts")).lab(),
   site: async () => (await import("./site/index.ts")).site(),

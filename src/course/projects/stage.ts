@@ -72,7 +72,7 @@ function* search(
   const isBrief = adversary !== undefined && budget < briefSearch;
   if (workloads.length > 0 && !isBrief) {
     for (const schedule of workloads.flatMap(({ schedules }) => schedules(seed))) {
-      // The guard would reject a correct leader that proposes a long log again in a single step.
+      // The guard would make these runs about three times slower.
       const system = systemFor(schedule);
       const result =
         passesUnguarded(system, schedule) ?? runSchedule(system, schedule, { checksAtEnd: true });

@@ -131,7 +131,8 @@ export type SingleStep = {
 
 /** What servers may do. A run that exceeds one of these limits fails. */
 export const serverLimits = {
-  effectsPerStep: 1_000,
+  /** Leaves room for a new leader that proposes a log of several hundred entries again in a single step. */
+  effectsPerStep: 10_000,
   /** The steps of all servers together in one second of virtual time. */
   stepsPerSecond: 20_000,
   /** The factor by which a server's state and disk may exceed the baseline of a storage test. */

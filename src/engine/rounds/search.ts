@@ -2,7 +2,7 @@ import { createRandom } from "../../protocols/core/index.ts";
 import { drawSchedule } from "./draw.ts";
 import type { Profile } from "./profile.ts";
 import { runSchedule, type RunResult } from "./run.ts";
-import type { Schedule } from "./schedule.ts";
+import { serverLimits, type Schedule } from "./schedule.ts";
 import { shrinkSchedule } from "./shrink.ts";
 import type { System } from "./system.ts";
 
@@ -31,11 +31,18 @@ export function trySchedule(system: System, schedule: Schedule): RunResult {
   return passed ?? runSchedule(system, lenient, { checksAtEnd: true });
 }
 
-/** Returns null unless the schedule passes when nothing checks what the servers return. */
+/** Returns null unless the schedule passes when nothing checks what the servers return, except for the number of effects. */
 export function passesUnguarded(system: System, schedule: Schedule): RunResult | null {
   try {
-    const result = runSchedule(system, schedule, { checksAtEnd: true, isTrusted: true });
-    return result.problem === null ? result : null;
+    let maxEffects = 0;
+    const result = runSchedule(system, schedule, {
+      checksAtEnd: true,
+      isTrusted: true,
+      onStep({ transition }) {
+        maxEffects = Math.max(maxEffects, transition.effects.length);
+      },
+    });
+    return result.problem === null && maxEffects <= serverLimits.effectsPerStep ? result : null;
   } catch {
     // The guarded run meets the same error and explains it.
     return null;

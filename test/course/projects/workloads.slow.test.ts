@@ -4,8 +4,8 @@ import { generatedStrings } from "../../../src/course/projects/awkward-strings.t
 import {
   kvServer,
   readSchedule,
+  replay,
   replicatedStore,
-  systemsOf,
   type ServerFactory,
 } from "../../../src/course/projects/index.ts";
 import {
@@ -15,7 +15,7 @@ import {
   manyKeys,
   retriesAfterSnapshots,
 } from "../../../src/course/projects/workloads.ts";
-import { passesUnguarded } from "../../../src/engine/rounds/index.ts";
+import { stageOf } from "../../../src/course/projects/stage.ts";
 import { finish } from "./judge.ts";
 import { workloadBugs } from "./planted/workloads.ts";
 import { referenceText, serverIn } from "./solutions/index.ts";
@@ -28,15 +28,38 @@ test.each([
   ["saves a snapshot without the results", retriesAfterSnapshots],
 ])("a workload tells the bug “%s” from the correct store", (name, { schedules }) => {
   const passes = (server: ServerFactory): boolean =>
-    schedules(1).every((schedule) =>
-      passesUnguarded(
-        systemsOf(replicatedStore.service, server)(schedule),
-        readSchedule(replicatedStore, schedule),
-      ),
+    schedules(1).every(
+      (schedule) => replay(replicatedStore, server, readSchedule(replicatedStore, schedule)) === null,
     );
   expect(passes(workloadBugs.find((bug) => bug.name === name)!.server)).toBe(false);
   expect(passes(serverIn(referenceText("replicated-store")))).toBe(true);
 });
+
+test.each([
+  [2, undefined],
+  [40, expect.stringContaining("the limit for one step")],
+])(
+  "a long run and its replay agree on a leader that resets a timer %d times per entry",
+  (times, sentence) => {
+    const accept = "this.accept(slot, { ballot, command });\n    this.update({ role";
+    expect(referenceText("replicated-store")).toContain(accept);
+    const server = serverIn(
+      referenceText("replicated-store").replace(accept, 'this.setTimer("heartbeat");'.repeat(times) + accept),
+    );
+    const schedule = longLog(300).schedules(1)[1]!;
+    const workloads = [{ covers: "a long log", schedules: () => [schedule] }];
+    const stage = stageOf(replicatedStore.service, {
+      ...replicatedStore.stages[0]!,
+      scenarios: [],
+      workloads,
+    });
+    // A pass yields once, whereas a failure goes on to be shrunk.
+    const [, next] = stage.search(server);
+    const failure = replay(replicatedStore, server, schedule);
+    expect(next?.phase === "shrinking").toBe(failure !== null);
+    expect(failure?.sentence).toEqual(sentence);
+  },
+);
 
 test("a pass says how large its runs were", () => {
   const { coverage } = finish(kvServer.stages[2]!.search(serverIn(referenceText("kv-server"))));

@@ -278,7 +278,7 @@ export function forkingLeaderModel(rules: Partial<Rules>, { blocks }: { readonly
     network: { kind: "fifo" },
     timers: "off",
     within: {
-      name: `two branches with up to ${blocks} blocks in all, proposed one at a time and skipping views only before the second branch, to quorums that share one correct replica`,
+      name: `two branches with up to ${blocks} blocks in all, proposed one at a time and skipping views at most once per branch, to quorums that share one correct replica`,
     },
   };
 }
@@ -290,7 +290,10 @@ const sides = [
 ] as const;
 const sharedReplica: NodeId = 2;
 
-/** The views that may time out before the second branch begins. */
+/**
+ * The views that may time out before the second branch begins, and then again before the first resumes. The block after a pause is
+ * empty, and the views around it sort differently as strings.
+ */
 const pause = 100;
 
 type Branch = readonly Block<string>[];
@@ -314,13 +317,13 @@ function nextBlocks({ branches }: Fork) {
       const justify = chain.length === 0 ? genesisQC : certificateOf(chain.at(-1)!);
       const command = `${sides[side]!.command} ${chain.length + 1}`;
       const commands = [{ client: side, sequence: chain.length, command, proxy: liar, seal: 0 }];
-      const views = [
-        latest + 1,
-        ...used.filter((view) => view > justify.view),
-        ...(isNew ? [latest + pause] : []),
-      ];
-      return views.map((view) => {
-        return { name: `${command} in view ${view}`, side, isNew, chain, block: { view, commands, justify } };
+      const views = [latest + 1, ...used.filter((view) => view > justify.view)];
+      const blocks = views.map((view) => ({ view, commands, justify }));
+      if (isNew || (justify.view < pause && latest > pause))
+        blocks.push({ view: latest + pause, commands: [], justify });
+      return blocks.map((block) => {
+        const content = block.commands.length > 0 ? command : `an empty block in place of ${command}`;
+        return { name: `${content} in view ${block.view}`, side, isNew, chain, block };
       });
     });
   });

@@ -5,22 +5,35 @@ import { listings } from "./listings/index.ts";
 
 /** The best-known mistakes. The campaign tries all edits. */
 const classics: Record<string, string[]> = {
-  "02-single-decree": ["the last report wins", "a quorum is always two"],
+  "02-single-decree": [
+    "the last report wins",
+    "a quorum is always two",
+    "an acceptor skips the write when it accepts the same value again",
+  ],
   "05-multi-paxos": [
     "nothing is persisted",
     "the lowest report wins",
     "only a client's latest command counts as a duplicate",
   ],
-  "08-fast-paxos": ["a late any reopens its round"],
+  "08-fast-paxos": ["a late any reopens its round", "rounds are sorted as strings"],
   "09-byzantine": ["any pre-prepare is accepted", "the lowest view wins"],
-  "09b-hotstuff": ["a replica votes twice in a view", "the first certificate commits"],
+  "09b-hotstuff": [
+    "a replica votes twice in a view",
+    "the first certificate commits",
+    "the views of QCs are compared as strings",
+    "an empty block is always safe",
+  ],
   "10-relatives": [
     "there is no commit rule",
     "a follower always truncates",
     "nothing is persisted",
     "the longest log wins",
   ],
-  "10b-quorums-and-commit": ["an old promise counts"],
+  "10b-quorums-and-commit": [
+    "an old promise counts",
+    "an RM's own vote is taken to be prepared",
+    "ballots are compared as strings",
+  ],
   "11b-ledgers-and-chains": [
     "a read returns an entry that is only accepted",
     "a late acknowledgement counts for the next write",
@@ -32,11 +45,21 @@ describe.each(listings)("the check of $lesson", (listing) => {
   afterAll(() => checker.close());
 
   test.each(classics[listing.lesson]!)(
-    "finds a violation if %s",
+    "finds and explains a violation if %s",
     async (name) => {
       expect(await checker.check(edited(checker.code, listing.unsafe[name]!))).toMatchObject({
         verdict: "violated",
+        detail: expect.not.stringContaining("the invariant is false"),
       });
+    },
+    120_000,
+  );
+
+  test.each(Object.entries(listing.stalling ?? {}))(
+    "is inconclusive if %s",
+    async (_, edit) => {
+      const { verdict } = await checker.check(edited(checker.code, edit), { only: "exhaustive" });
+      expect(verdict).toBe("inconclusive");
     },
     120_000,
   );

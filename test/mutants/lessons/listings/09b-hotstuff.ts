@@ -7,7 +7,20 @@ export const listing: Listing = {
   lesson: "09b-hotstuff",
   protocol: ["hotstuff-rules"],
   check: ["hotstuff-forks"],
+  stalling: {
+    "the views of votes are compared as strings": ["block.view > vheight", "`${block.view}` > `${vheight}`"],
+  },
   unsafe: {
+    "the views of QCs are compared as strings": [
+      "justify.view > lockedQC.view",
+      "`${justify.view}` > `${lockedQC.view}`",
+    ],
+    "an empty block is always safe": [
+      "{ justify }",
+      "{ justify, commands }",
+      "|| hasLaterQC",
+      "|| hasLaterQC || commands.length === 0",
+    ],
     "a replica votes twice in a view": ["block.view > vheight", "true"],
     "locks are ignored": ["isChildOfLock || hasLaterQC", "true"],
     "any QC releases the lock": ["justify.view > lockedQC.view", "justify.view > 0"],

@@ -70,6 +70,51 @@ it("the pages' excerpts match the example files, and their invariants work in th
   expect(properties).toContain("few messages are in flight");
 });
 
+describe("the snippets in docs/modelling.md", () => {
+  /** One node, whose state changes whenever its timer fires. */
+  const ticking = (initial: string, next: string, keys: string): string => `
+    const effects = [{ kind: "set-timer", timer: "tick", after: { min: 1, max: 1 } }];
+    const step = (state, input) => ({ state: input.kind === "timer" ? ${next} : state, effects });
+    export default { protocol: { name: "ticks", initial: () => (${initial}), step }, nodes: ["Kurla"], ${keys} };`;
+
+  it("explain a violated invariant", async () => {
+    const model = ticking("1", "state - 1", excerpt("  invariants: [{"));
+    const result = await verifyCode("explain.ts", `const isOverdrawn = ({ state }) => state < 0; ${model}`);
+    expect(resultText(result)).toContain("after 2 steps: Kurla is overdrawn");
+  });
+
+  it.each([
+    ["ballot", "state.ballot + 1", 3],
+    ["log", "[...state.log, 0]", 4],
+  ])("bound a %s that keeps growing", async (field, next, states) => {
+    const keys = `invariants: [() => true], ${excerpt("  within: {")}`;
+    const model = ticking("{ ballot: 0, log: [] }", `{ ...state, ${field}: ${next} }`, keys);
+    expect(await verifyCode(`within-${field}.ts`, model)).toMatchObject({
+      outcome: { kind: "held" },
+      report: { states },
+    });
+  });
+
+  it.each([
+    ["protocol.step", "held"],
+    ["step", "violated"],
+  ])("make a sender equivocate: with `%s`, agreement is %s", async (step, kind) => {
+    const model = `
+      import { broadcast } from "paxoslab/core";
+      import { agreement } from "paxoslab/properties";
+      const protocol = {
+        name: "believe the first echo",
+        initial: () => false,
+        step: (hasDecided, input, { self }) => input.kind === "start"
+          ? { state: false, effects: self === 0 ? broadcast([1, 2, 3], { kind: "echo", value: "a" }) : [] }
+          : { state: true, effects: hasDecided ? [] : [{ kind: "decide", decision: { value: input.message.value } }] },
+      };
+      ${excerpt("const lies")}
+      export default { protocol: { ...protocol, step: ${step} }, nodes: 4, network: { kind: "set" }, properties: [agreement()] };`;
+    expect((await verifyCode(`byzantine-${kind}.ts`, model)).outcome.kind).toBe(kind);
+  });
+});
+
 describe("the phrases in docs/modelling.md", () => {
   const phrases = excerpt("  phrases: {");
 

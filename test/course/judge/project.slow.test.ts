@@ -56,6 +56,17 @@ describe("the stages of a project", () => {
     const verdict = await judgedText(kvServer, text);
     expect(outcomesOf(verdict)).toEqual(["passed", "passed", "passed", "failed"]);
     expect(firstComplaint(verdict)).toContain('Every object inherits a property "constructor"');
+    expect(verdictText(verdict)).toContain(
+      "this stage tests unusual strings, and that is the part that failed",
+    );
+    expect(verdictText(verdict)).not.toContain("may grow with the data");
+  });
+
+  it("explain the limit on storage to a server that exceeds it", async () => {
+    const { text } = plantedBugs.find(
+      (bug) => bug.project === "kv-server" && bug.name === "remembers every call",
+    )!;
+    expect(verdictText(await judgedText(kvServer, text))).toContain("may grow with the data");
   });
 
   it("report the same failure with every seed", async () => {

@@ -9,6 +9,9 @@ import type { ProjectCalls } from "./port.ts";
 import { RemoteServer } from "./remote-server.ts";
 import { boundedOutput, storyOf, withClientWording } from "./story.ts";
 
+const whyAwkwardStrings =
+  "Besides what its name says, this stage tests unusual strings, and that is the part that failed. Clients choose their own data, so a server must handle any string.";
+
 /**
  * Returns null if the solution passes, and otherwise a function that explains the failure, at the price of another replay.
  *
@@ -29,6 +32,7 @@ export function replayRemotely(
   );
   return () => ({
     sentence,
+    ...(failure.advice !== "" && { why: whyAwkwardStrings }),
     schedule: schedule as unknown as Json,
     ...(!judging.isScoreOnly && { counterexample: recordedRun({ ...failure, sentence }, remote, judging) }),
   });

@@ -1,5 +1,6 @@
 import type { Decided, Explanation, Trace } from "./trace.ts";
 import {
+  carriesClientId,
   formatDuration,
   type Duration,
   type Property,
@@ -122,9 +123,7 @@ export function problemIn<V extends ProtocolTypes>({ violation, trace }: Run<V>)
   const { names, events } = trace;
   const last = events.at(-1);
   const broken = last !== undefined && "node" in last ? last.node : null;
-  const areNodesClients = !events.some(
-    (event) => event.kind === "request" && "client" in Object(event.request),
-  );
+  const areNodesClients = !events.some(carriesClientId);
   const nameOf = (number: string): string => names[Number(number)] ?? `node ${number}`;
   return (
     violation?.problem

@@ -47,7 +47,14 @@ export {
   briefly,
   lastLines,
 } from "./phrasebook.ts";
-export type { Observation, Property, Unseen, StepSeen, Need } from "./property.ts";
+export {
+  type Observation,
+  type Property,
+  type Unseen,
+  type StepSeen,
+  type Need,
+  carriesClientId,
+} from "./property.ts";
 export {
   type Protocol,
   type Input,

@@ -1,4 +1,4 @@
-import type { Name, StepSeen, ProtocolTypes } from "../../core/index.ts";
+import { carriesClientId, type Name, type StepSeen, type ProtocolTypes } from "../../core/index.ts";
 import { buildCounterexample, type Counterexample } from "./counterexample.ts";
 import { decide, partsOf } from "./decide.ts";
 import { historyFrom, validateHistory, type Call, type ClientLens, type History } from "./history.ts";
@@ -97,9 +97,7 @@ export function judgedCalls<V extends ProtocolTypes, State, Operation, Result>(
     return call === null ? [] : [{ step, node, call }];
   });
   // A client whose id is that of its node is shown with the node's name, unless requests carry client ids of their own.
-  const areNodesClients = !run.some(
-    ({ event }) => event.kind === "request" && "client" in Object(event.request),
-  );
+  const areNodesClients = !run.some(({ event }) => carriesClientId(event));
   const nodeOf = new Map(seen.map(({ node, call }) => [call.client, node]));
   const calls = historyFrom(seen.map(({ call }) => call));
   const stepAt = (index: number): number => seen[index]!.step;

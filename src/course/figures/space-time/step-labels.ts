@@ -14,9 +14,9 @@ export function drawLabels(run: SteppedRun, arrows: readonly Arrow[], layout: St
   const placer = new LabelPlacer({ left: -2, top: 0, right: layout.right + 2, bottom: layout.bottom }, []);
   // Keep clear of the caption that marks the point of no return.
   const tooLate = moves.findIndex(({ isTooLate }) => isTooLate);
-  const { x, lanesEnd } = layout;
-  if (tooLate !== -1)
-    placer.block({ left: x(tooLate) - 50, right: x(tooLate), top: lanesEnd - 15, bottom: lanesEnd });
+  const { x, stride, lanesEnd } = layout;
+  const right = x(tooLate) + stride / 2;
+  if (tooLate !== -1) placer.block({ left: right - 56, right, top: lanesEnd - 15, bottom: lanesEnd });
   // Message labels would flicker while the run plays, and would distract from its final picture.
   const isQuiet = isPlaying || (layout.isRevealed && step === moves.length);
   return [

@@ -16,7 +16,7 @@ const recipe = shellArgument(join(root, "docs/many-machines/slurm-array.sbatch")
 const shards =
   process.env["SLURM"] === "1"
     ? `sbatch --wait ${recipe} hw1`
-    : `for i in 0 1 2 3; do SLURM_ARRAY_TASK_ID=$i SLURM_ARRAY_TASK_COUNT=4 SLURM_CPUS_PER_TASK=2 bash ${recipe} hw1; done`;
+    : `for i in 0 1 2 3; do SLURM_ARRAY_TASK_ID=$i SLURM_CPUS_PER_TASK=2 bash ${recipe} hw1; done`;
 const grade = "node_modules/.bin/paxoslab semester grade hw1";
 
 export async function largeClass(): Promise<void> {

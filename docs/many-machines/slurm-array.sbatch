@@ -14,4 +14,4 @@ set -euo pipefail
 # Without --no, npx would download an unrelated package if paxoslab is not installed in this folder.
 # A task that is requeued resumes from the verdicts that it has saved.
 npx --no -- paxoslab semester grade "$1" --seed "$SEED" --jobs "${SLURM_CPUS_PER_TASK:-1}" \
-  --shard "$SLURM_ARRAY_TASK_ID/$SLURM_ARRAY_TASK_COUNT"
+  --shard "$SLURM_ARRAY_TASK_ID/4"

@@ -3,6 +3,7 @@ import { catalogue, catalogued } from "../../course/judge/index.ts";
 import { escapeHtml } from "../../text/index.ts";
 import type { Course } from "../grader/course/course.ts";
 import { Deadline } from "../grader/course/deadline.ts";
+import { unknownWordIn } from "../grader/course/times.ts";
 import { exercisePath } from "./address.ts";
 
 export interface CoursePlan {
@@ -26,13 +27,24 @@ export function planOf(course: Course): CoursePlan {
     (slug) => !isDefault && !homework.some(({ exercises }) => exercises.includes(slug)),
   );
   const assignments = [...homework, { name: "", exercises: others }].flatMap(({ name, exercises: all }) =>
-    [...Map.groupBy(all, (slug) => Deadline.of(slug, course)?.toString())].map(([due, exercises]) => ({
+    [...Map.groupBy(all, (slug) => dueText(slug, course))].map(([due, exercises]) => ({
       name,
       exercises,
       due,
     })),
   );
   return { title, assignments };
+}
+
+/** A deadline that this machine cannot interpret is shown as the instructor wrote it. */
+function dueText(slug: string, course: Course): string | undefined {
+  const written = course.deadlines.get(slug) ?? "";
+  const word = unknownWordIn(written, {
+    zone: course.timeZone ?? "",
+    ofDay: "23:59:59",
+    order: course.dates,
+  });
+  return word === undefined ? Deadline.of(slug, course)?.toString() : written;
 }
 
 /** Empty if the course has nothing to show. */

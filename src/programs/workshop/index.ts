@@ -155,7 +155,7 @@ async function loadCourseFile(file: string): Promise<readonly string[]> {
   const text = await readText(file, fileLimits.course);
   await addExercises(exercisesIn(text, file), file);
   // Validate the whole file, so that a misspelt key cannot publish solutions that were meant to be hidden.
-  return validate(text, file).hiddenSolutions;
+  return validate(text, file, true).hiddenSolutions;
 }
 
 interface Certificate {

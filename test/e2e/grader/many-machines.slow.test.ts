@@ -33,7 +33,6 @@ it.for(["slurm-array.sbatch", "kubernetes-job.yaml", "github-matrix.yml"])(
       const scheduler = {
         JOB_COMPLETION_INDEX: index,
         SLURM_ARRAY_TASK_ID: index,
-        SLURM_ARRAY_TASK_COUNT: "4",
       };
       const env = {
         ...process.env,

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { readCourse } from "../../../src/programs/grader/index.ts";
 import { planHtml, planOf } from "../../../src/programs/site/plan.ts";
 
-const htmlOf = (course: string) => planHtml(planOf(readCourse(course, "course.yaml")), "/ds/");
+const htmlOf = (course: string) => planHtml(planOf(readCourse(course, "course.yaml", true)), "/ds/");
 
 it("the plan shows the title as text, and each deadline with its zone", () => {
   const html = htmlOf(`title: <b>Systems</b>
@@ -18,5 +18,6 @@ homework: { hw1: { exercises: [ballots], deadline: 2026-10-11 12:00 Z }, hw2: { 
 
 it("a course without homework shows its deadlines, if it has any", () => {
   expect(htmlOf("deadline: 2026-12-01 18:00 +05:30")).toMatch(/All exercises.*18:00 \(UTC\+05:30\)/s);
+  expect(htmlOf("timeZone: UTC\ndeadline: 2026-12-01 18:00 IST")).toContain("due 2026-12-01 18:00 IST");
   expect(htmlOf("hideSolutions: all")).toBe("");
 });

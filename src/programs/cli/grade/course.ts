@@ -34,16 +34,19 @@ export const fileError = (message: string, cause?: unknown): CliError =>
   new CliError(message, gradeExitCode.file, { cause });
 
 /** Reads the `--course` file and registers its custom exercises alongside the built-in ones. */
-export async function loadCourse(file: string): Promise<Course> {
+export async function loadCourse(file: string, allowsUnknownWords = false): Promise<Course> {
   const text = await readUserFile(file, (text) => text, fileLimits.course);
   const folders = orFileError(() => exercisesIn(text, file));
   await addExercises(folders, file).catch(asFileError);
   for (const folder of folders) await warnOfCopiedExample(resolve(dirname(file), folder));
-  const course = orFileError(() => readCourse(text, file));
+  const course = orFileError(() => readCourse(text, file, allowsUnknownWords));
   // The course's weights refer to checks by name, so these exercises have to be loaded.
   await Promise.all([...course.weights.keys()].map(loadExercise));
   return course;
 }
+
+/** Loads a course for a command that applies no deadlines. */
+export const loadCourseForLearners = (file: string): Promise<Course> => loadCourse(file, true);
 
 /** `paxoslab new exercise` copies an example, and authors easily forget to replace its task description. */
 async function warnOfCopiedExample(folder: string): Promise<void> {

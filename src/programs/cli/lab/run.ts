@@ -10,7 +10,7 @@ import {
   type LabOptions,
 } from "../../lab/server/index.ts";
 import { CliError } from "../errors.ts";
-import { loadCourse } from "../grade/course.ts";
+import { loadCourseForLearners } from "../grade/course.ts";
 import { stopOnSignal } from "../terminal.ts";
 import { provideTslab } from "../tslab.ts";
 
@@ -72,7 +72,7 @@ async function startLabCommand(
   flags: LessonFlags,
   where: () => Pick<LabOptions, "host" | "port" | "starts" | "newToken" | "hub">,
 ): Promise<Lab> {
-  const course = flags.course === undefined ? null : await loadCourse(flags.course);
+  const course = flags.course === undefined ? null : await loadCourseForLearners(flags.course);
   await provideTslab(flags.kernel, cannotStart);
   try {
     return await startLab({

@@ -22,7 +22,7 @@ import { untouched } from "../../study/progress-record.ts";
 import { stricterTaskNotice } from "../../study/stricter-judges.ts";
 import { badUsage, CliError } from "../errors.ts";
 import { checkExitCode } from "../exit-codes.ts";
-import { loadCourse, warn } from "../grade/course.ts";
+import { loadCourseForLearners, warn } from "../grade/course.ts";
 import { tryTypeCheck, typeErrorsText } from "../type-errors.ts";
 import { withRunPage } from "../../study/failure-files.ts";
 import { defaultWorkFolder, shownPath } from "../../study/folders.ts";
@@ -49,7 +49,7 @@ export async function checkOnce(
   if (!/^-?\d{1,15}$/.test(seed)) {
     throw badUsage(`--seed must be an integer, but got "${seed}".`);
   }
-  if (course !== undefined) await loadCourse(course);
+  if (course !== undefined) await loadCourseForLearners(course);
   const submitted = await solutionsIn(what);
   const codes: number[] = [];
   for (const solution of submitted.length > 0 ? submitted : [await exerciseAndFile(what)]) {

@@ -34,7 +34,7 @@ import { withHint } from "../../study/progress-record.ts";
 import { badUsage, CliError, describeFileError } from "../errors.ts";
 import { checkExitCode, exitCode } from "../exit-codes.ts";
 import { isSolutionHidden } from "../../study/reference-solutions.ts";
-import { loadCourse } from "../grade/course.ts";
+import { loadCourseForLearners } from "../grade/course.ts";
 import { typeErrorsFirst } from "./check.ts";
 import { SaveWatcher } from "./save-watcher.ts";
 
@@ -86,7 +86,7 @@ function openScreen(onKey: (key: Key) => void, onResize: () => void): () => void
 
 /** Runs until the learner quits. */
 export async function learn(slug: string | undefined, { dir, course }: LearnFlags): Promise<number> {
-  const hiddenSolutions = course === undefined ? [] : (await loadCourse(course)).hiddenSolutions;
+  const hiddenSolutions = course === undefined ? [] : (await loadCourseForLearners(course)).hiddenSolutions;
   if (slug !== undefined && !catalogue.some((entry) => entry.slug === slug)) {
     const names = catalogue.map((entry) => entry.slug).join(", ");
     throw badUsage(`There is no exercise "${slug}". The exercises are ${names}.`);

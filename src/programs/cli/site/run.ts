@@ -15,7 +15,8 @@ export interface SiteFlags {
 
 /** @throws CliError */
 export async function runSite({ out, base, source, notebooks, course }: SiteFlags): Promise<void> {
-  const loaded = course === undefined ? null : await (await import("../grade/course.ts")).loadCourse(course);
+  const loaded =
+    course === undefined ? null : await (await import("../grade/course.ts")).loadCourseForLearners(course);
   try {
     const written = await writeSite({
       out: resolve(out),

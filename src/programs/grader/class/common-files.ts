@@ -47,11 +47,18 @@ function commonNames(grades: readonly Grade[]): ReadonlySet<string> {
   return new Set(names.filter((name) => counts.get(name)!.length >= needed));
 }
 
-/** One sentence for the instructor, or none if there are no common files. */
+/** One note for the instructor, or none if there are no common files. */
 export function commonFilesNote({ grades }: ClassReport): readonly string[] {
   const common = grades.flatMap(({ leftovers = [] }) => leftovers.filter(({ isCommon }) => isCommon));
   const names = [...new Map(common.map(({ name }) => [keyOf(name), plainName(name)])).values()];
-  return names.length === 0
-    ? []
-    : [`Most students also handed in these files, which were not graded: ${namesText(names)}.`];
+  if (names.length === 0) return [];
+  const unsolved = grades.filter(
+    (grade) => !isJudged(grade) && grade.leftovers?.some(({ isCommon }) => isCommon),
+  );
+  const students = namesText([...new Set(unsolved.map(({ student }) => student))]);
+  const caveat =
+    students === ""
+      ? ""
+      : ` If they can contain code, read those of these students, who lack a solution: ${students}.`;
+  return [`Most students also handed in these files, which were not graded: ${namesText(names)}.${caveat}`];
 }

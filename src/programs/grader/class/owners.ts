@@ -137,7 +137,8 @@ export const isAnonymous = ({ match, identity, rows, student }: Account): boolea
   match.basis === "unknown" &&
   (identity.platform === "canvas"
     ? student.startsWith("anon_")
-    : rows.some(({ isOfMoodle, words, email }) => isOfMoodle && words.length === 0 && email === undefined));
+    : (identity.platform === "moodle" && identity.name === "Participant") ||
+      rows.some(({ isOfMoodle, words, email }) => isOfMoodle && words.length === 0 && email === undefined));
 
 /** Whether the number in the submission's name is somebody else's, so that the member's grade must not be uploaded under it. */
 export const hasForeignNumber = ({ identity, match, isGroup }: Account, member: Member): boolean =>

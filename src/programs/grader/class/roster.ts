@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import Papa from "papaparse";
 import { withUnixLineEnds } from "../../../notebook/files/index.ts";
-import { isTime, withoutZone, zoneOf } from "../course/times.ts";
+import { isTime, parseTimestamp, withoutZone, zoneOf } from "../course/times.ts";
 import titles from "./roster-titles.json" with { type: "json" };
 import { wordsIn, lastWordsFirst, transliterated, normalizedName } from "./names.ts";
 
@@ -28,7 +28,7 @@ export interface Member {
   readonly table?: string;
   /** The time of the submission, as written in the roster. */
   readonly handedInAt?: string;
-  /** The student's own deadline, which Moodle's worksheet has if the assignment has overrides. */
+  /** The deadline that an override in Moodle gives the student. */
   readonly dueAt?: string;
   /** How late the submission is in Gradescope's table of scores, as in `26:03:10`. */
   readonly lateness?: string;
@@ -70,8 +70,24 @@ export function readRoster(text: string, file: string, mayBeEmpty = false): read
   const members = studentRows(rows[header]!, rows.slice(header + 1))
     .map((row) => ({ ...memberOf(cellsOf(row, roles, rows[header]!)), table: basename(file) }))
     .filter(({ student }) => student !== "" && !isNotAStudent(student));
-  if (members.length > 0 || mayBeEmpty) return withoutUsualStatus(members);
+  if (members.length > 0 || mayBeEmpty) return withoutUsualStatus(withoutUsualDueDate(members));
   throw new RangeError(`${file} has a header but no students below it.`);
+}
+
+/**
+ * Moodle fills in the assignment's due date for everybody without an override, and that date must not replace the course's
+ * deadline. It is the earliest one, or one that nearly everybody has. An override that is dropped here is flagged later.
+ */
+function withoutUsualDueDate(members: readonly Member[]): readonly Member[] {
+  const byDate = Map.groupBy(members, ({ dueAt = "" }) => dueAt);
+  const momentOf = (date: string): number =>
+    parseTimestamp(date, { zone: "Z", ofDay: "23:59:59" }) ?? Infinity;
+  const earliest = Math.min(...[...byDate.keys()].map(momentOf));
+  return members.map((member) => {
+    const { dueAt, ...rest } = member;
+    if (dueAt === undefined) return member;
+    return momentOf(dueAt) === earliest || byDate.get(dueAt)!.length > 0.75 * members.length ? rest : member;
+  });
 }
 
 /** Outside Moodle's worksheet, a status that most of the class shares, such as "Enrolled", is irrelevant. */

@@ -155,7 +155,7 @@ const grade = object({
   /** The student's other attempts at the exercise. A course counts the one that is best after its rules. */
   others: v.exactOptional(list(attempt)),
   leftovers: v.exactOptional(list(leftover)),
-  /** The student's due date and extensions in Moodle's worksheet, as written. */
+  /** The extended deadlines in Moodle's worksheet, as written. */
   extendedTo: v.exactOptional(list(v.string())),
   /** The submission contradicts the roster. It counts for nobody, and uploads leave it out. */
   isUnassigned: v.exactOptional(v.literal(true)),

@@ -115,11 +115,12 @@ const keys =
   "title exercises hideSolutions homework points deadline timeZone dates grace late extensions excused weights unsafe adjust owners keepUntil";
 
 /** Parses a course in YAML or JSON. @throws RangeError with the problem and its position. */
-export const readCourse = (text: string, file: string): Course =>
+export const readCourse = (text: string, file: string, allowsUnknownWords = false): Course =>
   inFile(file, () => {
     const fields = fieldsOf(parseCourseYaml(text), "the file", keys.split(" "));
     const { title, exercises, points, deadline, dates, grace, late, weights, unsafe, keepUntil } = fields;
     const times: TimeSettings = {
+      allowsUnknownWords,
       dates: dates === undefined ? null : parseDayOrder(dates),
       timeZone: fields["timeZone"] === undefined ? null : parseTimeZone(fields["timeZone"]),
     };

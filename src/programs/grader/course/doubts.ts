@@ -97,12 +97,14 @@ export function doubtsAboutOwners(
 
 /**
  * Lists the Moodle groups whose grades cannot be uploaded. Moodle imports a grade by the student's participant number, which a
- * group's folder name lacks, so the grading worksheet is needed.
+ * group's folder name lacks, so the grading worksheet is needed. An anonymous folder could be a group's too.
  */
 export function doubtsAboutGroups(accounts: readonly Account[], tables: readonly Member[]): readonly Doubt[] {
   const lines = accounts
     .filter(
-      ({ isGroup, identity, match }) => isGroup && identity.platform === "moodle" && match.members.length > 0,
+      (account) =>
+        account.identity.platform === "moodle" &&
+        ((account.isGroup && account.match.members.length > 0) || isAnonymous(account)),
     )
     .map(({ student }) => student);
   const text =

@@ -68,21 +68,27 @@ export function parseTimeZone(value: unknown): string {
   throw new RangeError(`timeZone must be the name of a time zone, such as ${meant}, not "${String(value)}".`);
 }
 
-/** The keys of a course file that determine how its times are read. */
+/** How the times in a course file are read. */
 export interface TimeSettings {
   /** How to read a date such as 1/12/2026, if the file specifies that. */
   readonly dates: DayOrder | null;
   /** The zone of all times that do not have their own. */
   readonly timeZone: string | null;
+  /** For commands that do not grade, and may run where an abbreviation such as IST is not the machine's zone. */
+  readonly allowsUnknownWords: boolean;
 }
 
-export function parseTime(value: unknown, where: string, { dates: order, timeZone }: TimeSettings): string {
+export function parseTime(
+  value: unknown,
+  where: string,
+  { dates: order, timeZone, allowsUnknownWords }: TimeSettings,
+): string {
   const written = typeof value === "string" ? value.trim() : "";
   const word = unknownWordIn(written, { zone: timeZone ?? "", ofDay: "23:59:59", order });
-  if (word !== undefined)
+  if (word !== undefined && !allowsUnknownWords)
     throw new RangeError(
       `${where}: "${word}" in "${written}" is not understood. Write the time like 2026-12-01 23:59, ` +
-        'and name its zone either after it or for the whole course, as in "timeZone: America/New_York".',
+        'and give its zone by the full name, as in "timeZone: Asia/Kolkata", because abbreviations are ambiguous.',
     );
   if (isTime(written, order)) return written;
   const days = ambiguousReadings(written);

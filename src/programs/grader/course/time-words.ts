@@ -52,8 +52,8 @@ const namesOfClock: Readonly<Record<string, RegExp>> = {
 
 function isPartOfDate(written: string): boolean {
   const word = written.toLowerCase();
-  // These abbreviate time zones, although "pt" is also Friday in Polish.
-  if (word === "pt" || written === "AT") return false;
+  // These stand for a zone or for "p.m.", although some languages also use them for a weekday.
+  if (word === "pt" || word === "p" || written === "AT") return false;
   return monthsByWord(word).length > 0 || (fillers ??= fillerWords()).has(word);
 }
 

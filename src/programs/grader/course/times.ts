@@ -44,7 +44,9 @@ function readTime(
   if (!local.isValid) return null;
   // When the clocks go back, an hour occurs twice. Students get the later deadline and the earlier submission.
   const moment = (ofDay === "23:59:59" ? Math.max : Math.min)(...local.getPossibleOffsets().map(Number));
-  const word = findUnknownWord(rest, time, () => nameOfZone(zone || defaultZone));
+  // In "IST +05:30", the offset settles what the abbreviation means.
+  const words = /^[+-]/.test(zone) ? rest.replace(/\b(?![AP]M\b)[A-Z]{2,5}\W*$/, "") : rest;
+  const word = findUnknownWord(words, time, () => nameOfZone(zone || defaultZone));
   // A misspelt zone is reported whole.
   return { moment, unknownWord: word && (nameAtEnd.exec(rest)?.[1] ?? word) };
 }
@@ -91,7 +93,8 @@ const dayText = (moment: number): string =>
 export const zoneOf = (text: string): string => withoutZone(text).zone;
 
 const offsetAtEnd =
-  /(?:(?<=\d)|\s)(?:Z|\(?(?:UTC|GMT)\)?)$|(?:(?<=:\d\d(?:\.\d+)?)|\s)(?:UTC|GMT)?([+-]\d\d):?(\d\d)$/i;
+  /(?:(?<=\d)|\s)(?:Z|\(?(?:UTC|GMT)\)?)$|(?:(?<=:\d\d(?:\.\d+)?)|\s)(?:UTC|GMT)?([+-])(\d\d):?(\d\d)$/i;
+const shortOffsetAtEnd = / \(?(?:UTC|GMT)([+-])(\d\d?)(?::(\d\d))?\)?$/i;
 const nameAtEnd = / ?[ ([]([a-z]+(?:\/[\w+-]+)+)[)\]]?$/i;
 
 /** Splits the zone from a time or from the header of a column of times. */
@@ -100,13 +103,14 @@ export function withoutZone(text: string): { readonly plain: string; readonly zo
   const named = nameAtEnd.exec(whole);
   if (named !== null && IANAZone.create(named[1]!).isValid)
     return { plain: whole.slice(0, named.index), zone: named[1]! };
-  const [offset, hours, minutes] = offsetAtEnd.exec(whole) ?? [];
+  const [offset, sign, hours, minutes = "00"] = offsetAtEnd.exec(whole) ?? shortOffsetAtEnd.exec(whole) ?? [];
   if (offset === undefined) return { plain: whole, zone: "" };
-  return { plain: whole.slice(0, -offset.length), zone: hours === undefined ? "Z" : `${hours}:${minutes}` };
+  const plain = whole.slice(0, -offset.length);
+  return { plain, zone: hours === undefined ? "Z" : `${sign}${pad(Number(hours))}:${minutes}` };
 }
 
 const clockForm =
-  /(?:T|(?<!\d))(\d{1,2})[:h](\d\d)(?::(\d\d)(?:[.,]\d+)?)?(?!\d)(?: ?([ap])\. ?m\.| ?([ap])m\b)?/i;
+  /(?:T|(?<!\d))(\d{1,2})[:h](\d\d)(?::(\d\d)(?:[.,]\d+)?)?(?!\d)(?: ?([ap])\. ?m\.| ?([ap])(?:m\b|$))?/i;
 
 /** `3. december 2026 kl. 14.05` */
 const clockWithDot = /(?<=\d{4}\D* )(\d{1,2})\.(\d\d)$/;

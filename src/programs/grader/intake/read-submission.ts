@@ -17,6 +17,7 @@ import { pick, pickByContent, withoutCourseFiles } from "./pick.ts";
 import { takeInventory, unusedFiles, type InventoryFile, type UnusedFile } from "./inventory.ts";
 import { submissionTimes } from "./nbgrader.ts";
 import { plainText } from "./web-page.ts";
+import { isInWorkFile } from "./work-file.ts";
 
 /** What a student submitted for one exercise. */
 export type HandedIn = { readonly exercise: string } & (
@@ -56,7 +57,7 @@ export async function lastAttempts(
   const read: ReadPart[] = [];
   for (const part of parts.toReversed()) read.push(await readPart(part, slugs));
   const last = slugs.map((exercise, index): Attempt => {
-    const attempts = read.map((part) => part.attempts[index]!);
+    const attempts = withoutSupersededWork(read.map((part) => part.attempts[index]!));
     const latest = attempts.find(({ handedIn }) => handedIn.kind !== "nothing");
     if (latest === undefined) return { handedIn: { kind: "nothing", exercise } };
     const solutions = attempts.filter((attempt) => attempt === latest || attempt.handedIn.kind === "text");
@@ -86,6 +87,17 @@ export async function lastAttempts(
     handedIn: { kind: "problem", exercise, sentence },
     unused,
   }));
+}
+
+/** Among the files of one submission time, a work file counts only if no other file has the solution. */
+function withoutSupersededWork(attempts: readonly Attempt[]): readonly Attempt[] {
+  const isPacked = ({ handedIn }: Attempt): boolean =>
+    handedIn.kind === "text" && isInWorkFile(handedIn.file?.path ?? "");
+  const timeOf = ({ when }: Attempt): string => JSON.stringify(when);
+  const solved = new Set(
+    attempts.filter((one) => one.handedIn.kind === "text" && !isPacked(one)).map(timeOf),
+  );
+  return attempts.filter((one) => !isPacked(one) || !solved.has(timeOf(one)));
 }
 
 interface ReadPart {

@@ -3,6 +3,8 @@ import { decodeText, filesInWorkFile, workFormat } from "../../../notebook/files
 import { asUnreadable, IntakeProblem, type Entry } from "./entry.ts";
 import { isWorkFile } from "./naming.ts";
 
+export const isInWorkFile = (path: string): boolean => /\.json(?:\.txt)?\/[^/]+$/i.test(path);
+
 /** A work file that has been renamed is recognised by its first field. */
 export async function holdsWork(entry: Entry): Promise<boolean> {
   if (isWorkFile(entry.path)) return true;

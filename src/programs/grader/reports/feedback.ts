@@ -6,8 +6,8 @@ import { displayNames } from "../class/members.ts";
 import { normalizedName } from "../class/names.ts";
 import { withoutNumber } from "../class/roster.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
-import { platformOf } from "../intake/naming.ts";
-import { paragraph, toHtml, toText } from "./document.ts";
+import { ownerOf, platformOf } from "../intake/naming.ts";
+import { paragraph, toHtml, toText, type Document } from "./document.ts";
 import { numberOf, platformNumber } from "./gradebooks.ts";
 import { studentPage, type Page } from "./student-pages.ts";
 
@@ -28,7 +28,7 @@ const canvasName = /^(?:(?:late_)?anon_[a-z0-9]+_\d+|.+?_\d+_\d+)(?=_)/i;
 export const acceptsCanvasFeedback = ({ download = "" }: Grade): boolean => canvasName.test(download);
 
 /**
- * A page for each student or Moodle group with a mark, with the names that Moodle ("Upload multiple feedback files in a zip")
+ * A page for each student or group with a mark, with the names that Moodle ("Upload multiple feedback files in a zip")
  * and Canvas ("Upload Submissions") expect.
  *
  * @throws RangeError if the report is not about a download of Moodle or Canvas.
@@ -47,12 +47,14 @@ export function feedback(report: ClassReport, madeAt: Date): Feedback {
     );
   }
   const isFromCanvas = report.grades.some(({ download = "" }) => platformOf(download) === "canvas");
-  const groups = isFromCanvas ? new Map<string, Grade[]>() : moodleGroups(report);
+  const groups = isFromCanvas ? canvasGroups(report) : moodleGroups(report);
   const isInGroup = (grade: Grade): boolean => attemptsOf(grade).some(({ group = "" }) => groups.has(group));
   const fileNameFor = (grades: readonly Grade[], name: string): string | null => {
     if (isFromCanvas) return canvasFileName(grades);
     // In a group assignment, Moodle would take a participant's number for that of a group.
-    return groups.size > 0 && !grades.some(({ download }) => download) ? null : moodleFileName(grades, name);
+    return groups.size > 0 && !grades.some(({ download }) => download)
+      ? null
+      : moodleFileName(platformNumber(grades, "moodle"), name);
   };
   // Canvas gives the feedback file the name of the submitted one, such as acceptor.ts, so it must be plain text.
   const write = isFromCanvas ? toText : toHtml;
@@ -66,7 +68,7 @@ export function feedback(report: ClassReport, madeAt: Date): Feedback {
   const pages = found.flatMap(({ called, name, grades }) =>
     name === null ? [] : [{ name, text: write(studentPage(called, grades, report, madeAt)) }],
   );
-  for (const [group, grades] of groups) pages.push(groupPage(group, grades, report, madeAt));
+  for (const [group, name] of groups) pages.push({ name, text: write(groupPage(group, report, madeAt)) });
   if (pages.length === 0) {
     throw new RangeError(
       isFromCanvas
@@ -91,44 +93,58 @@ export function feedback(report: ClassReport, madeAt: Date): Feedback {
   };
 }
 
-/**
- * The verdicts on each group's folder. Every member reads the group's page, so this keeps nothing that concerns only one of
- * them, such as an extension or work sent by email.
- */
-function moodleGroups({ grades }: ClassReport): ReadonlyMap<string, readonly Grade[]> {
+const groupsIn = (grades: readonly Grade[]): readonly string[] =>
+  grades.flatMap(attemptsOf).flatMap(({ group }) => group ?? []);
+
+/** The file name for each group. Moodle looks up the group's ID (`mod/assign/feedback/file/importziplib.php`). */
+function moodleGroups({ grades }: ClassReport): ReadonlyMap<string, string> {
   // One participant's folder, which the instructor has credited to several students, is not a group in Moodle.
   const participants = new Set(grades.map(({ student }) => normalizedName(student.replace(/ \(\d+\)$/, ""))));
-  const shared = new Map<string, Grade>();
-  for (const grade of grades)
-    for (const { group = "", result, file, note } of attemptsOf(grade)) {
-      if (numberOf(group, "moodle") === null || participants.has(normalizedName(group))) continue;
-      const { exercise, of } = grade;
-      const own = {
+  return new Map(
+    groupsIn(grades).flatMap((group) => {
+      const name = moodleFileName(numberOf(group, "moodle"), withoutNumber(group));
+      return name === null || participants.has(normalizedName(group)) ? [] : [[group, name]];
+    }),
+  );
+}
+
+/** The file name for each group. Canvas passes the uploader's feedback on to all members (`generate_comments_from_files`). */
+function canvasGroups({ grades }: ClassReport): ReadonlyMap<string, string> {
+  const groups = new Set(groupsIn(grades));
+  const files = grades
+    .filter(acceptsCanvasFeedback)
+    .map((grade) => [ownerOf(grade.download!).student, canvasFileName([grade])!] as const);
+  return new Map(files.filter(([owner]) => groups.has(owner)));
+}
+
+/** Every member reads this page, so it has nothing that concerns only one of them, such as an extension or work sent by email. */
+function groupPage(group: string, report: ClassReport, madeAt: Date): Document {
+  const shared = report.exercises.flatMap((exercise): Grade[] => {
+    const rows = report.grades.filter((grade) => grade.exercise === exercise);
+    const attempt = rows.flatMap(attemptsOf).find((one) => one.group === group);
+    if (attempt === undefined) return [];
+    const { result, file, note } = attempt;
+    return [
+      {
         student: group,
         exercise,
-        of,
+        of: rows[0]!.of,
         result,
         ...(file && { file }),
         ...(note !== undefined && { note }),
-      };
-      shared.set(`${group}\n${exercise}`, own);
-    }
-  return Map.groupBy(shared.values(), ({ student }) => student);
-}
-
-/** Moodle finds the recipients by the group's ID (`get_participant_mapping` in `mod/assign/feedback/file/importziplib.php`). */
-function groupPage(group: string, grades: readonly Grade[], report: ClassReport, madeAt: Date): Page {
-  const all = withMissing(report.exercises, grades, [group], report.grades);
+      },
+    ];
+  });
+  const all = withMissing(report.exercises, shared, [group], report.grades);
   const { title, blocks } = studentPage(withoutNumber(group), all, report, madeAt);
   const scope = paragraph(
-    "These are the points that the checks gave your group. Your own grade, after the course's rules, is in the feedback comments in Moodle.",
+    "These are the points that the checks gave your group. Your own grade, after the course's rules, is in the gradebook.",
   );
-  return { name: moodleFileName(all, title)!, text: toHtml({ title, blocks: [...scope, ...blocks] }) };
+  return { title, blocks: [...scope, ...blocks] };
 }
 
 /** Moodle splits the file name at underscores into the student's name, their number, and the submission type. */
-function moodleFileName(grades: readonly Grade[], displayName: string): string | null {
-  const number = platformNumber(grades, "moodle");
+function moodleFileName(number: string | null, displayName: string): string | null {
   const name = displayName.replace(/[^\p{L}\p{M}\p{N} .'-]+/gu, " ").trim() || "Student";
   return number === null ? null : `${name}_${number}_assignsubmission_file_feedback.html`;
 }

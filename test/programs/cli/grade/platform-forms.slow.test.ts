@@ -99,3 +99,26 @@ Participant 12,Draft (not submitted),2026-10-10 10:00`,
   expect(said()).toMatch(/revealed the identities.*Participant_12.*Draft/s);
   expect(said() + read("pages/index.html")).not.toMatch(/WHO|not on the roster/);
 });
+
+it("a Canvas group's feedback has none of the uploader's private entries", async () => {
+  const { grade, path } = await oneHomework(
+    {
+      "teamred_101_1_ballots.ts": right,
+      "groups.csv": "Name,ID,Group\nAsha Rao,101,Team Red\nBela Sen,102,Team Red",
+    },
+    "adjust: [{ student: Asha Rao, exercise: ballots, points: -5, because: misconduct }]",
+  );
+  await grade();
+  const pages = await contentsOf({ path: path("canvas-feedback.zip") });
+  expect(pages.map((page) => page.path)).toEqual(["teamred_101_1_feedback.txt"]);
+  expect(new TextDecoder().decode(await pages[0]!.read(1e6))).not.toMatch(/misconduct|Asha/);
+});
+
+it("a solution takes precedence over a work file beside it", async () => {
+  const { grade, points } = await oneHomework({
+    "raoasha_101_1_ballots.ts": right,
+    "raoasha_101_2_paxoslab-work.json": workFile(new Map([["exercises/ballots/ballots.ts", stub]])),
+  });
+  await grade();
+  expect(points()).toEqual([10, 0, 0]);
+});

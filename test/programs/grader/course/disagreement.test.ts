@@ -11,12 +11,18 @@ function marksWith(table: string, rules = "") {
   return withCourse(report, course, members).grades[0]!.marks!;
 }
 
-const worksheet = (status: string, at: string, due = "") =>
-  `Identifier,Full name,Status,Due date,Last modified (submission)\nParticipant 11,Asha Rao,Submitted for grading - ${status},${due},2026-10-${at}`;
+const worksheet = (status: string, at: string, due = "", usual = "2026-10-11 23:59") =>
+  `Identifier,Full name,Status,Due date,Last modified (submission)\nParticipant 11,Asha Rao,Submitted for grading - ${status},${due},2026-10-${at}
+Participant 12,Bela Sen,No submission,${usual},-`;
 const extension = "extensions: [{ student: Asha Rao, until: 2026-10-12 }]";
 
 it.each([
   ["a later deadline", worksheet("Graded - resubmitted", "13 10:00"), "on time in Moodle, but 2 days late"],
+  [
+    "a later due date for everybody",
+    worksheet("", "13 10:00", "2026-10-18", "2026-10-18"),
+    "but 2 days late",
+  ],
   ["an earlier deadline", worksheet("2 hours late", "11 10:00"), "2 hours late in Moodle, but on time"],
   ["an earlier override", worksheet("10 hours late", "11 10:00", "2026-10-10 23:59"), "but on time"],
   ["an ambiguous override", worksheet("", "13 10:00", "11/10/2026 23:59"), "but 2 days late"],
@@ -45,7 +51,7 @@ it.each([
 
 it("a Spanish worksheet's due date is not taken for the submission time", () => {
   const { changes } = marksWith(
-    "Identificador,Nombre completo,Fecha de entrega,Última modificación (entrega)\nParticipante 11,Asha Rao,2026-10-18 23:59,2026-10-17 10:00",
+    "Identificador,Nombre completo,Fecha de entrega,Última modificación (entrega)\nParticipante 11,Asha Rao,2026-10-18 23:59,2026-10-17 10:00\nParticipante 12,Bela Sen,2026-10-11 23:59,-",
   );
   expect(changes).toEqual([
     { points: 0, because: "deadline extended to 2026-10-18 23:59: granted in Moodle" },

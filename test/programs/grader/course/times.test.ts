@@ -31,6 +31,10 @@ describe("parseTimestamp", () => {
     "terça-feira, 1 de dezembro de 2026 às 23:10",
     "tiistaina 1. joulukuuta 2026, 23:10",
     "вторник, 1 декабря 2026 г., 23:10",
+    "2026-12-01 11:10p",
+    "2026-12-02 04:40 IST +05:30",
+    "2026-12-02 04:40 GMT+5:30",
+    "2026-12-01 19:10 (UTC-4)",
     // Excel's number of that minute.
     "46357.965278",
   ])("parses %s", (text) => {
@@ -49,7 +53,7 @@ describe("parseTimestamp", () => {
   });
 
   it.each(
-    "EST EDT CST MST PST PT pt ET et CT MT AT IST CET CEST MEZ BST WET SAST JST AoE Berlin noon tomorrow μμ Europe/Nowhere".split(
+    "EST EDT CST MST PST PT pt ET et CT MT AT IST CET CEST MEZ BST WET SAST JST AoE Berlin p.m noon tomorrow μμ Europe/Nowhere".split(
       " ",
     ),
   )("returns null for a time in UTC that ends in %s", (word) => {

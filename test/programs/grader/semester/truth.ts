@@ -141,14 +141,14 @@ export function truthOf(seed: number): Truth {
       homework: random.pick(homework.slice(person.from)),
       kind: random.pick(kinds),
     }))
-    .map((favour): Favour => {
+    .map((favour, nth): Favour => {
       const { platform, mishap } = favour.homework;
       if (favour.kind !== "extension" || platform !== "moodle" || mishap === "no times") return favour;
       return {
         ...favour,
         status:
           isTidy || disorder.chance(0.5)
-            ? disorder.pick(["Extension granted until:", dueDate])
+            ? disorder.pick(["Extension granted until:", ...(nth === 0 ? [dueDate] : [])])
             : unknownStatus,
       };
     });

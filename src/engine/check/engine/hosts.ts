@@ -1,5 +1,5 @@
 import type { Input, NodeId, ProtocolTypes, NodeView } from "../../../protocols/core/index.ts";
-import { Interner } from "./collections.ts";
+import { Interner, VectorTable } from "./collections.ts";
 
 /** A host, with its protocol state and disk as interned ids. */
 export interface NodeParts {
@@ -18,7 +18,8 @@ export class Hosts<V extends ProtocolTypes> {
   readonly states = new Interner<V["state"]>();
   readonly disks = new Interner<V["persisted"] | null>();
   readonly #events: Events<V>;
-  readonly #ids = new Map<string, number>();
+  readonly #ids = new VectorTable();
+  readonly #timerNames = new Interner<string>();
   readonly #hosts: NodeParts[] = [];
   readonly node: NodeId[] = [];
   readonly isUp: boolean[] = [];
@@ -54,8 +55,11 @@ export class Hosts<V extends ProtocolTypes> {
   }
 
   id(host: NodeParts): number {
-    const key = `${host.node} ${host.isUp} ${host.state} ${host.disk} ${JSON.stringify(host.timers)}`;
-    return this.#ids.get(key) ?? this.#add(host, key);
+    const key = [host.node, Number(host.isUp), host.state, host.disk];
+    for (const timer of host.timers) key.push(this.#timerNames.id(timer));
+    const id = this.#ids.id(key);
+    if (id === this.#hosts.length) this.#add(host);
+    return id;
   }
 
   crashed(id: number): number {
@@ -76,14 +80,13 @@ export class Hosts<V extends ProtocolTypes> {
     return { isUp, state: isUp ? this.states.value(state) : null, disk: this.disks.value(disk), timers };
   }
 
-  #add(host: NodeParts, key: string): number {
-    const id = this.#hosts.push(host) - 1;
+  #add(host: NodeParts): void {
+    this.#hosts.push(host);
     const { node, isUp, disk } = host;
     // Frozen because the model's predicates receive this array.
     Object.freeze(host.timers);
     const restart = (found: "kept" | "lost"): number =>
       this.#events.id({ kind: "restart", node, disk: found });
-    this.#ids.set(key, id);
     this.node.push(node);
     this.isUp.push(isUp);
     this.timers.push(host.timers.map((timer) => this.#events.id({ kind: "timer", node, timer })));
@@ -91,7 +94,6 @@ export class Hosts<V extends ProtocolTypes> {
     const canFindNothing = this.#mayLoseDisk && this.disks.value(disk) !== null;
     const restarts = canFindNothing ? [restart("kept"), restart("lost")] : [restart("kept")];
     this.restarts.push(isUp || disk === forgotten ? [] : restarts);
-    return id;
   }
 }
 

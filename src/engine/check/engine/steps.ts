@@ -3,7 +3,6 @@ import {
   type Effect,
   type Input,
   type NodeId,
-  type Observation,
   type Time,
   type ProtocolTypes,
   mayCrash,
@@ -42,6 +41,16 @@ interface NodeBeforeStep {
   readonly chooses: boolean;
 }
 
+/** The effects that a node performs, which a crash may cut short. Many steps share them. */
+interface Performed<V extends ProtocolTypes> {
+  readonly effects: readonly Effect<V>[];
+  readonly sends: readonly Extract<Effect<V>, { kind: "send" }>[];
+  readonly sent: readonly number[];
+  /** The id of the last value written, if any. */
+  readonly disk: number | undefined;
+  readonly changesTimers: boolean;
+}
+
 /** A shared empty array, to save memory. */
 const none: readonly never[] = [];
 
@@ -68,6 +77,9 @@ export class Steps<V extends ProtocolTypes> {
   readonly #timedResults = new Map<string, readonly StepResult[]>();
   /** By node, and then by the number of effects before the crash. */
   readonly #interruptedStarts: StepResult[][] = [];
+  /** By node, then by the id of the effects, and then by how many of them are performed. */
+  readonly #prefixes: Performed<V>[][][] = [];
+  #prefixBytes = 0;
   /** Whether any input has had several outcomes. */
   hasChoices = false;
 
@@ -94,7 +106,7 @@ export class Steps<V extends ProtocolTypes> {
   }
 
   get bytes(): number {
-    return this.#handlers.bytes + this.#known.bytes + 160 * this.#count;
+    return this.#handlers.bytes + this.#known.bytes + this.#prefixBytes + 160 * this.#count;
   }
 
   /**
@@ -203,12 +215,12 @@ export class Steps<V extends ProtocolTypes> {
   #resultOf(before: NodeBeforeStep, answer: HandlerResult<V>, crashAfter: number | null): StepResult {
     const { node } = before;
     const isUp = crashAfter === null;
-    const performed = isUp ? answer.effects : answer.effects.slice(0, crashAfter);
-    const sends = performed.filter((effect) => effect.kind === "send");
-    const sent = answer.sent.slice(0, performed.length).filter((message) => message >= 0);
-    if (!this.#keepsOrder) sent.sort((a, b) => a - b);
+    const count = crashAfter ?? answer.effects.length;
+    const prefixes = ((this.#prefixes[node] ??= [])[answer.effectsId] ??= []);
+    const prefix = (prefixes[count] ??= this.#performed(answer, count));
+    const { effects: performed, sends, sent } = prefix;
     const isSame = isUp && performed.length === 0 && answer.state === before.state;
-    const host = isSame ? before.host : this.#hostAfter(before, isUp ? answer.state : -1, performed);
+    const host = isSame ? before.host : this.#hostAfter(before, isUp ? answer.state : -1, prefix);
     const isWithin =
       (!isUp || (this.#within.state?.(this.#handlers.states.value(answer.state), node) ?? true)) &&
       sends.every(({ to, message }) => this.#within.message?.(message, node, to) ?? true);
@@ -216,9 +228,9 @@ export class Steps<V extends ProtocolTypes> {
     this.#count++;
     return {
       host,
-      sent: sent.length === 0 ? none : sent,
+      sent,
       label: this.#monitors.label(node, answer, performed.length, stepViolation),
-      sometimesBits: satisfiedBits(this.#sometimes, node, [answer.input, ...performed]),
+      sometimesBits: satisfiedBits(this.#sometimes, node, answer.input, performed),
       flags:
         flagsOf(host === before.host, performed, isWithin) |
         (before.chooses ? isChoice : 0) |
@@ -226,6 +238,21 @@ export class Steps<V extends ProtocolTypes> {
         (this.#awaitsAnswers && performed.some(({ kind }) => kind === "decide") ? isAnswer : 0),
       timers: isUp && this.#model.time !== undefined ? this.#timerChangesIn(node, performed) : none,
       crashVariants: none,
+    };
+  }
+
+  #performed(answer: HandlerResult<V>, count: number): Performed<V> {
+    const effects = answer.effects.slice(0, count);
+    const sent = answer.sent.slice(0, count).filter((message) => message >= 0);
+    if (!this.#keepsOrder) sent.sort((a, b) => a - b);
+    this.#prefixBytes += 200 + 24 * count;
+    const write = effects.findLast((effect) => effect.kind === "persist");
+    return {
+      effects,
+      sends: effects.filter((effect) => effect.kind === "send"),
+      sent,
+      disk: write && this.#handlers.disks.id(write.value),
+      changesTimers: effects.some(({ kind }) => kind === "set-timer" || kind === "cancel-timer"),
     };
   }
 
@@ -250,20 +277,15 @@ export class Steps<V extends ProtocolTypes> {
   }
 
   /** @param state -1 after a crash. */
-  #hostAfter({ node, disk, timers }: NodeBeforeStep, state: number, performed: readonly Effect<V>[]): number {
+  #hostAfter({ node, disk, timers }: NodeBeforeStep, state: number, performed: Performed<V>): number {
     const isUp = state >= 0;
     return this.#hosts.id({
       node,
       isUp,
       state,
-      disk: this.#diskAfter(disk, performed),
-      timers: isUp ? timersAfter(timers, performed) : [],
+      disk: performed.disk ?? disk,
+      timers: !isUp ? [] : performed.changesTimers ? timersAfter(timers, performed.effects) : timers,
     });
-  }
-
-  #diskAfter(disk: number, performed: readonly Effect<V>[]): number {
-    const write = performed.findLast((effect) => effect.kind === "persist");
-    return write === undefined ? disk : this.#handlers.disks.id(write.value);
   }
 }
 
@@ -312,11 +334,17 @@ function timersAfter(
 function satisfiedBits<V extends ProtocolTypes>(
   sometimes: readonly Sometimes<V>[],
   node: NodeId,
-  seen: readonly Observation<V>[],
+  input: Input<V>,
+  performed: readonly Effect<V>[],
 ): number {
   let bits = 0;
-  for (const [index, entry] of sometimes.entries()) {
-    if ("event" in entry && seen.some((event) => entry.event(node, event))) bits |= 1 << index;
+  for (let index = 0; index < sometimes.length; index++) {
+    const entry = sometimes[index]!;
+    if (
+      "event" in entry &&
+      (entry.event(node, input) || performed.some((effect) => entry.event(node, effect)))
+    )
+      bits |= 1 << index;
   }
   return bits;
 }

@@ -47,6 +47,17 @@ export class PairMap {
     this.#put(a, b, value);
   }
 
+  /** Changes the value of a pair that has been added. */
+  replace(a: number, b: number, value: number): void {
+    const cells = this.#cells;
+    let slot = hash(a, b) >>> this.#shift;
+    while (cells[3 * slot] !== a + 1 || cells[3 * slot + 1] !== b) {
+      if (cells[3 * slot] === 0) throw new RangeError(`The pair (${a}, ${b}) has not been added.`);
+      slot = (slot + 1) & this.#mask;
+    }
+    cells[3 * slot + 2] = value;
+  }
+
   #put(a: number, b: number, value: number): void {
     const cells = this.#cells;
     let slot = hash(a, b) >>> this.#shift;

@@ -84,15 +84,23 @@ export class CloudSearch<V extends ProtocolTypes> {
    * The steps that give up the least are tried first: those that need no crash, and among them those that stay in their cloud.
    * Within a rank, broadcasts come before replies, because a new round makes the replies to the old one silent.
    */
-  #push(unordered: readonly CloudStep[]): void {
-    const steps = unordered.toSorted((a, b) => b.news.items.length - a.news.items.length);
-    const ranks = steps.map((step) => {
+  #push(steps: readonly CloudStep[]): void {
+    const stack = this.#stack;
+    const base = stack.length;
+    const priorities: number[] = [];
+    for (const step of steps) {
+      if (step.monitor === violated) continue;
       const cloud = step.from.clouds[step.node]!;
-      return revealsCrash(step) ? 0 : this.#space.clouds.union(cloud, step.to) === cloud ? 2 : 1;
-    });
-    for (let rank = 0; rank <= 2; rank++) {
-      for (let nth = steps.length - 1; nth >= 0; nth--)
-        if (ranks[nth] === rank && steps[nth]!.monitor !== violated) this.#stack.push(steps[nth]!);
+      const rank = revealsCrash(step) ? 0 : this.#space.clouds.union(cloud, step.to) === cloud ? 2 : 1;
+      const priority = (rank << 20) + step.news.items.length;
+      // An insertion sort, because a state has only a few steps.
+      let at = priorities.length;
+      for (; at > 0 && priorities[at - 1]! >= priority; at--) {
+        priorities[at] = priorities[at - 1]!;
+        stack[base + at] = stack[base + at - 1]!;
+      }
+      priorities[at] = priority;
+      stack[base + at] = step;
     }
   }
 

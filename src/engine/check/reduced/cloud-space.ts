@@ -2,7 +2,7 @@ import type { Model, NodeId, ProtocolTypes, StartCrash } from "../../../protocol
 import { SearchTables, startNodes } from "../engine/search-tables.ts";
 import { Clouds, memberOf, requireSmall, type Closure, type Cloud, type Move } from "./clouds.ts";
 import { DeadMessages } from "./dead-messages.ts";
-import type { IdSet } from "./id-sets.ts";
+import { has, type IdSet } from "./id-sets.ts";
 import { Images } from "./images.ts";
 import { NodeGraph, type Edge, type Vertex } from "./node-graph.ts";
 
@@ -105,7 +105,8 @@ export class CloudSpace<V extends ProtocolTypes> {
   /** The state right after a step, without the messages that have died. It has yet to be settled. */
   after(step: CloudStep): CloudState {
     const { from, node, news, monitor, to } = step;
-    const clouds = from.clouds.with(node, to);
+    const clouds = from.clouds.slice();
+    clouds[node] = to;
     const inboxes = this.#withSent(from.inboxes, news.items);
     const state = { clouds, inboxes, monitor, start: from.start, arrival: step, depth: from.depth + 1 };
     inboxes[node] = this.dead.liveSubset(to, inboxes[node]!);
@@ -139,16 +140,16 @@ export class CloudSpace<V extends ProtocolTypes> {
   /** The steps of a settled state that are not silent. */
   steps(from: CloudState): CloudStep[] {
     const steps: CloudStep[] = [];
-    for (const node of from.clouds.keys()) {
+    for (let node = 0; node < from.clouds.length; node++) {
+      const first = steps.length;
       for (const move of this.closure(from, node).moves) {
         const monitor = this.monitorAfter(from.monitor, move.label);
         const news = this.#news(from, move);
         if (monitor === from.monitor && news.items.length === 0) continue;
-        const same = steps.find(
-          (step) => step.news === news && step.node === node && step.monitor === monitor,
-        );
-        if (same === undefined) steps.push({ from, node, news, monitor, to: move.to });
-        else same.to = this.clouds.union(same.to, move.to);
+        let at = first;
+        while (at < steps.length && (steps[at]!.news !== news || steps[at]!.monitor !== monitor)) at++;
+        if (at === steps.length) steps.push({ from, node, news, monitor, to: move.to });
+        else steps[at]!.to = this.clouds.union(steps[at]!.to, move.to);
       }
     }
     return steps;
@@ -181,10 +182,11 @@ export class CloudSpace<V extends ProtocolTypes> {
   #news({ clouds, inboxes }: CloudState, { sent }: Move): IdSet {
     const { messageSets } = this.graph;
     let news = messageSets.empty;
-    for (const message of sent.items) {
+    for (let at = 0; at < sent.items.length; at++) {
+      const message = sent.items[at]!;
       const to = this.tables.events.node[message]!;
-      if (!inboxes[to]!.items.includes(message) && this.dead.isLive(clouds[to]!, message))
-        news = messageSets.with(news, message);
+      if (!has(inboxes[to]!, message) && this.dead.isLive(clouds[to]!, message))
+        news = sent.items.length === 1 ? sent : messageSets.with(news, message);
     }
     return news;
   }

@@ -79,8 +79,9 @@ export class Clouds<V extends ProtocolTypes> {
   /** @throws Inconclusive if the cloud is too large. */
   of(candidates: readonly number[]): Cloud {
     const members: number[] = [];
-    let [last, fewestCrashes] = [-1, this.maxCrashes];
-    for (const member of candidates.length === 1 ? candidates : new Int32Array(candidates).sort()) {
+    let last = -1;
+    let fewestCrashes = this.maxCrashes;
+    for (const member of sorted(candidates)) {
       if (vertexIdOf(member) === last) continue;
       last = vertexIdOf(member);
       fewestCrashes = Math.min(fewestCrashes, crashesOf(member));
@@ -144,6 +145,18 @@ export class Clouds<V extends ProtocolTypes> {
     this.#moves += moves.length;
     return { cloud: this.of([...members]), moves, sometimesBits };
   }
+}
+
+/** Most lists are short and almost in order, and an insertion sort is then several times faster than the built-in one. */
+function sorted(numbers: readonly number[]): readonly number[] {
+  if (numbers.length > 64) return Array.from(new Int32Array(numbers).sort());
+  const result = numbers.slice();
+  for (let next = 1; next < numbers.length; next++) {
+    let at = next;
+    for (; at > 0 && result[at - 1]! > numbers[next]!; at--) result[at] = result[at - 1]!;
+    result[at] = numbers[next]!;
+  }
+  return result;
 }
 
 export function requireSmall(members: number, silentSteps = 0): void {

@@ -1,14 +1,17 @@
 import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import { PairMap } from "../engine/collections.ts";
+import { checkpoint } from "../interruption.ts";
 import type { Cloud, Clouds } from "./clouds.ts";
 import type { IdSet } from "./id-sets.ts";
 import { isIdle, type NodeGraph, type Vertex } from "./node-graph.ts";
 import { pausable, type Work } from "./work.ts";
 
+/** A checkpoint costs more than validating a typical guess. */
+const guessesPerCheckpoint = 64;
+
 interface Guess {
   readonly cloud: Cloud;
   readonly message: number;
-  isLive: boolean;
 }
 
 /**
@@ -29,9 +32,10 @@ export class DeadMessages<V extends ProtocolTypes> {
   readonly #live: Set<Vertex>[] = [];
   /** For each message, the vertices at which it has been found dead since the last validation began. */
   #dead: Set<Vertex>[] = [];
-  /** Maps (cloud, message) to an index into `#guesses`. */
-  readonly #guessIds = new PairMap();
-  readonly #guesses: Guess[] = [];
+  /** Maps (cloud, message) to 1 if the message is live, and to 0 if it is guessed to be dead. */
+  readonly #verdicts = new PairMap();
+  /** The guesses that have not been refuted. */
+  readonly #guesses = new Set<Guess>();
   #liveSubsets = new PairMap();
 
   /** @param isObserved whether a label changes any of the monitor states that have been reached. */
@@ -42,14 +46,15 @@ export class DeadMessages<V extends ProtocolTypes> {
   }
 
   get bytes(): number {
-    return 3 * this.#guessIds.bytes + this.#liveSubsets.bytes;
+    return 3 * this.#verdicts.bytes + this.#liveSubsets.bytes;
   }
 
   isLive(cloud: Cloud, message: number): boolean {
-    const known = this.#guessIds.get(cloud.id, message);
-    if (known >= 0) return this.#guesses[known]!.isLive;
+    const known = this.#verdicts.get(cloud.id, message);
+    if (known >= 0) return known === 1;
     const isLive = this.#canAffect(cloud, message);
-    this.#guessIds.add(cloud.id, message, this.#guesses.push({ cloud, message, isLive }) - 1);
+    this.#verdicts.add(cloud.id, message, Number(isLive));
+    if (!isLive) this.#guesses.add({ cloud, message });
     return isLive;
   }
 
@@ -66,11 +71,18 @@ export class DeadMessages<V extends ProtocolTypes> {
   *validate(): Work<ReadonlySet<Cloud>> {
     const refuted = new Set<Cloud>();
     this.#dead = [];
-    for (const guess of this.#guesses) {
-      if (guess.isLive || !(yield* pausable(() => this.#canAffect(guess.cloud, guess.message)))) continue;
-      guess.isLive = true;
-      refuted.add(guess.cloud);
-    }
+    const guesses = [...this.#guesses];
+    let next = 0;
+    yield* pausable(() => {
+      for (; next < guesses.length; next++) {
+        if (next % guessesPerCheckpoint === 0) checkpoint();
+        const guess = guesses[next]!;
+        if (!this.#canAffect(guess.cloud, guess.message)) continue;
+        this.#verdicts.replace(guess.cloud.id, guess.message, 1);
+        this.#guesses.delete(guess);
+        refuted.add(guess.cloud);
+      }
+    });
     if (refuted.size > 0) this.#liveSubsets = new PairMap();
     return refuted;
   }

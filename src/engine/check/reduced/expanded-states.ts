@@ -55,17 +55,17 @@ export class ExpandedStates {
     const index = this.#indices.get(monitor);
     if (index === undefined) return false;
     const bitmaps: Bitmap[] = [];
-    return (
-      clouds.every(({ members }) => collect(index.members, members, bitmaps)) &&
-      inboxes.every(({ items }) => collect(index.messages, items, bitmaps)) &&
-      this.#intersect(bitmaps)
-    );
+    for (let node = 0; node < clouds.length; node++) {
+      if (!collect(index.members, clouds[node]!.members, bitmaps)) return false;
+      if (!collect(index.messages, inboxes[node]!.items, bitmaps)) return false;
+    }
+    return this.#intersect(bitmaps);
   }
 
   #intersect(bitmaps: Bitmap[]): boolean {
-    const { used } = bitmaps.reduce((rarest, other) =>
-      other.used.length < rarest.used.length ? other : rarest,
-    );
+    let { used } = bitmaps[0]!;
+    for (let at = 1; at < bitmaps.length; at++)
+      if (bitmaps[at]!.used.length < used.length) ({ used } = bitmaps[at]!);
     // Recent states come first, because they are the most similar.
     for (let nth = used.length - 1; nth >= 0; nth--) {
       const word = used[nth]!;
@@ -106,8 +106,8 @@ const noWords = new Int32Array(0);
 
 /** Appends the bitmap of each key. Returns false if some key has none. */
 function collect(bitmaps: ReadonlyMap<number, Bitmap>, keys: readonly number[], into: Bitmap[]): boolean {
-  for (const key of keys) {
-    const bitmap = bitmaps.get(key);
+  for (let at = 0; at < keys.length; at++) {
+    const bitmap = bitmaps.get(keys[at]!);
     if (bitmap === undefined) return false;
     into.push(bitmap);
   }

@@ -7,6 +7,12 @@ export interface IdSet {
   readonly items: readonly number[];
 }
 
+/** Unlike `includes`, this loop is inlined, and stops early. */
+export function has({ items }: IdSet, item: number): boolean {
+  for (let at = 0; at < items.length; at++) if (items[at]! >= item) return items[at] === item;
+  return false;
+}
+
 export class IdSets {
   readonly #ids = new VectorTable();
   readonly #sets: IdSet[] = [];

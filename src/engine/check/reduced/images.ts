@@ -1,6 +1,6 @@
 import type { Model, ProtocolTypes, Symmetry } from "../../../protocols/core/index.ts";
 import { Asymmetry } from "../engine/asymmetry.ts";
-import { Renaming } from "../engine/renaming.ts";
+import { Renaming, type Permutation } from "../engine/renaming.ts";
 import type { SearchTables } from "../engine/search-tables.ts";
 import { StepSymmetry } from "../engine/step-symmetry.ts";
 import { checkpoint, uninterrupted } from "../interruption.ts";
@@ -22,11 +22,10 @@ export class Images<V extends ProtocolTypes> {
   readonly others: readonly number[];
   readonly #tables: SearchTables<V>;
   readonly #graph: NodeGraph<V>;
-  readonly #clouds: Clouds<V>;
   readonly #renaming: Renaming<V>;
   readonly #check: StepSymmetry<V>;
-  readonly #ofClouds: Map<Cloud, Cloud>[];
-  readonly #ofInboxes: Map<IdSet, IdSet>[];
+  readonly #ofClouds: ImageCache<Cloud>;
+  readonly #ofInboxes: ImageCache<IdSet>;
   /** The number of images and checks so far. */
   computed = 0;
 
@@ -39,39 +38,34 @@ export class Images<V extends ProtocolTypes> {
   ) {
     this.#tables = tables;
     this.#graph = graph;
-    this.#clouds = clouds;
     const renaming = (this.#renaming = new Renaming(model, symmetry, tables));
     this.#check = new StepSymmetry(tables, renaming, new Asymmetry(model, tables, renaming));
     this.others = [...renaming.permutations.keys()].slice(1);
-    this.#ofClouds = renaming.permutations.map(() => new Map());
-    this.#ofInboxes = renaming.permutations.map(() => new Map());
+    const inverses = renaming.inverse.map((nth) => renaming.permutations[nth]!);
+    this.#ofClouds = new ImageCache(inverses, ({ members }, nth) =>
+      clouds.of(
+        members.map((member) => memberOf(this.#vertex(clouds.vertexOf(member), nth), crashesOf(member))),
+      ),
+    );
+    this.#ofInboxes = new ImageCache(inverses, ({ items }, nth) =>
+      graph.messageSets.of(items.map((message) => renaming.event(message, nth)).sort((a, b) => a - b)),
+    );
     graph.onLink = (from, to) => {
       for (const swap of renaming.swaps) graph.link(this.#vertex(from, swap), this.#vertex(to, swap));
     };
   }
 
   get bytes(): number {
-    const cached = [...this.#ofClouds, ...this.#ofInboxes].reduce((sum, { size }) => sum + size, 0);
-    return this.#renaming.bytes + this.#check.bytes + 40 * cached;
+    return this.#renaming.bytes + this.#check.bytes + this.#ofClouds.bytes + this.#ofInboxes.bytes;
   }
 
   clouds(clouds: readonly Cloud[], nth: number): Cloud[] {
     this.computed++;
-    return this.#permuted(clouds, nth, this.#ofClouds[nth]!, ({ members }) =>
-      this.#clouds.of(
-        members.map((member) =>
-          memberOf(this.#vertex(this.#clouds.vertexOf(member), nth), crashesOf(member)),
-        ),
-      ),
-    );
+    return this.#ofClouds.of(clouds, nth);
   }
 
   inboxes(inboxes: readonly IdSet[], nth: number): IdSet[] {
-    return this.#permuted(inboxes, nth, this.#ofInboxes[nth]!, ({ items }) =>
-      this.#graph.messageSets.of(
-        items.map((message) => this.#renaming.event(message, nth)).sort((a, b) => a - b),
-      ),
-    );
+    return this.#ofInboxes.of(inboxes, nth);
   }
 
   monitor(monitor: number, nth: number): number {
@@ -95,15 +89,33 @@ export class Images<V extends ProtocolTypes> {
     });
   }
 
-  #permuted<T>(byNode: readonly T[], nth: number, known: Map<T, T>, rename: (item: T) => T): T[] {
-    const { permutations, inverse } = this.#renaming;
-    return permutations[inverse[nth]!]!.map((node) => {
-      const item = byNode[node]!;
-      return known.get(item) ?? known.set(item, rename(item)).get(item)!;
-    });
-  }
-
   #vertex({ host, budget }: Vertex, nth: number): Vertex {
     return this.#graph.vertex(this.#renaming.host(host, nth), this.#renaming.budget(budget, nth));
+  }
+}
+
+/** Permutes lists that have one interned item for each node. */
+class ImageCache<T extends { readonly id: number }> {
+  readonly #inverses: readonly Permutation[];
+  readonly #rename: (item: T, nth: number) => T;
+  /** By the id of the item, and then by permutation. */
+  readonly #known: T[][] = [];
+  bytes = 0;
+
+  constructor(inverses: readonly Permutation[], rename: (item: T, nth: number) => T) {
+    this.#inverses = inverses;
+    this.#rename = rename;
+  }
+
+  of(byNode: readonly T[], nth: number): T[] {
+    const inverse = this.#inverses[nth]!;
+    const images = byNode.slice();
+    for (let node = 0; node < byNode.length; node++) {
+      const item = byNode[inverse[node]!]!;
+      const known = (this.#known[item.id] ??= []);
+      if (known[nth] === undefined) this.bytes += 40;
+      images[node] = known[nth] ??= this.#rename(item, nth);
+    }
+    return images;
   }
 }

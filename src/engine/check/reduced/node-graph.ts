@@ -68,7 +68,11 @@ export class NodeGraph<V extends ProtocolTypes> {
   /** The steps that are possible when these messages have been sent to the node. */
   edges(from: Vertex, inbox: IdSet): readonly Edge[] {
     const edges = (this.#spontaneous[from.id] ??= this.#spontaneousEdges(from)).slice();
-    for (const message of inbox.items) for (const edge of this.deliveries(from, message)) edges.push(edge);
+    if (!this.#tables.hosts.isUp[from.host]!) return edges;
+    for (let nth = 0; nth < inbox.items.length; nth++) {
+      const deliveries = this.deliveries(from, inbox.items[nth]!);
+      for (let at = 0; at < deliveries.length; at++) edges.push(deliveries[at]!);
+    }
     return edges;
   }
 

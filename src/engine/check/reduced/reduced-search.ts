@@ -49,6 +49,7 @@ export class ReducedSearch<V extends ProtocolTypes> {
   readonly #work: Work;
   readonly #maxStates: number;
   readonly #listeners: readonly number[];
+  readonly #hasStatePredicates: boolean;
   readonly #sightings = new Map<Finding, number>();
   #replayedSteps = 0;
   #isReplaying = false;
@@ -66,6 +67,8 @@ export class ReducedSearch<V extends ProtocolTypes> {
     this.#evidence = new Evidence(model);
     this.#maxStates = maxStates;
     this.#listeners = original.listeners ?? [];
+    const { rules } = this.#space.tables;
+    this.#hasStatePredicates = rules.hasInvariants || rules.sometimes.size > 0;
     this.#work = this.#run();
   }
 
@@ -175,7 +178,7 @@ export class ReducedSearch<V extends ProtocolTypes> {
       throw new Inconclusive("a node in `listeners` sends a message or sets a timer");
     if (state.start.isViolated) yield* pausable(() => this.#replay(state));
     const goals = this.#stepGoals(state, steps);
-    yield* pausable(() => this.#addStateGoals(state, goals));
+    if (this.#hasStatePredicates) yield* pausable(() => this.#addStateGoals(state, goals));
     for (const [finding, goal] of goals) {
       const count = (this.#sightings.get(finding) ?? 0) + 1;
       this.#sightings.set(finding, count);

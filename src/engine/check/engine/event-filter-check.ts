@@ -51,6 +51,7 @@ function checkProperty<V extends ProtocolTypes>(
     { readonly seen: NodeObservation<V>; readonly memories: readonly unknown[] }
   >();
   for (const seen of hidden) {
+    checkpoint();
     const left = ignoresAllObjects(property, seen) ? primitives : memories;
     if (left.length > 0) trials.set(dataKey(seen), { seen, memories: left });
   }
@@ -83,17 +84,30 @@ function checkProperty<V extends ProtocolTypes>(
   ];
 }
 
-/**
- * A stand-in for any object memory. Every use of a revoked proxy throws, so if `observe` returns this one, it has not read it and
- * would return any other object unchanged too.
- */
-const { proxy: opaque, revoke } = Proxy.revocable({}, {});
-revoke();
-
-const ignoresAllObjects = <V extends ProtocolTypes>(
+/** Whether `observe` returns an object memory without having looked at it, so that it would return any other object too. */
+export function ignoresAllObjects<V extends ProtocolTypes>(
   property: Property<V>,
-  seen: NodeObservation<V>,
-): boolean => tryObserve(property, opaque, seen) === opaque;
+  { node, event }: NodeObservation<V>,
+): boolean {
+  let hasLooked = false;
+  // Every operation on a proxy first asks its handler for a trap, except `Array.isArray`, which is why there are two targets.
+  const handler = new Proxy(
+    {},
+    {
+      get() {
+        hasLooked = true;
+        throw new RangeError("This memory cannot be read.");
+      },
+    },
+  );
+  const spies = [new Proxy({}, handler), new Proxy([], handler)];
+  try {
+    return spies.every((spy) => property.observe(spy, node, event) === spy) && !hasLooked;
+  } catch {
+    // The event is then observed with real memories, where an error of the property's own recurs.
+    return false;
+  }
+}
 
 /** The result of an `observe` that throws or returns nothing. */
 const failure = Symbol("failure");

@@ -1,6 +1,7 @@
 // A property without `watches` is shown every event, which gives almost every step a label of its own and so keeps the reduced search
 // from merging them. But if `observe` returns its memory without having looked at it, it would do so with any other object too.
 import { isObject, type Model, type Property, type ProtocolTypes } from "../../../protocols/core/index.ts";
+import { ignoresAllObjects } from "../engine/event-filter-check.ts";
 
 const isEligible = <V extends ProtocolTypes>(property: Property<V>): boolean =>
   (property.watches ?? property.needs) === undefined &&
@@ -16,32 +17,10 @@ export function withInferredFilters<V extends ProtocolTypes>(model: Model<V>): M
 const filtered = <V extends ProtocolTypes>(property: Property<V>): Property<V> => ({
   ...property,
   violation: (memory) => property.violation(memory),
-  sees: (node, event) => !ignores((memory) => property.observe(memory, node, event)),
+  sees: (node, event) => !ignoresAllObjects(property, { node, event }),
   observe(memory, node, event) {
     const next = property.observe(memory, node, event);
     if (!isObject(next)) throw new TypeError("The memory is no longer an object.");
     return next;
   },
 });
-
-function ignores(observe: (memory: object) => unknown): boolean {
-  let hasLooked = false;
-  // Every operation on a proxy first asks its handler for a trap, except `Array.isArray`, which is why there are two targets.
-  const handler = new Proxy(
-    {},
-    {
-      get() {
-        hasLooked = true;
-        throw new RangeError("This memory cannot be read.");
-      },
-    },
-  );
-  try {
-    return (
-      [{}, []].map((target) => new Proxy(target, handler)).every((spy) => observe(spy) === spy) && !hasLooked
-    );
-  } catch {
-    // The event stays visible, so an error of the property's own recurs with a real memory.
-    return false;
-  }
-}

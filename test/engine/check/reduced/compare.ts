@@ -1,14 +1,16 @@
 // Compares the reduced search with a plain search of the reference semantics.
 import assert from "node:assert/strict";
 import { explore, initialOutcome, type Model, type SystemState } from "../../../../src/engine/check/index.ts";
+import { guarded } from "../../../../src/engine/check/guards.ts";
 import { CloudSearch } from "../../../../src/engine/check/reduced/cloud-search.ts";
 import { CloudSpace } from "../../../../src/engine/check/reduced/cloud-space.ts";
 import { crashesOf, Inconclusive } from "../../../../src/engine/check/reduced/clouds.ts";
+import { withInferredFilters } from "../../../../src/engine/check/reduced/inferred-filters.ts";
 import { ReducedSearch } from "../../../../src/engine/check/reduced/reduced-search.ts";
 import { isWithin, successors } from "../../../../src/engine/check/reference/actions.ts";
 import { dataKey, sameData, type ProtocolTypes, type Script } from "../../../../src/protocols/core/index.ts";
 import { naiveExplorer } from "../naive.ts";
-import { dice, seededModel, type Numbers } from "./seeded-model.ts";
+import { dice, seededModel, seededProperty, type Numbers } from "./seeded-model.ts";
 
 /** The report of the reduced search alone, or why it gave up. The short turns make it pause in many places. */
 export function reduce<V extends ProtocolTypes>(model: Model<V>, maxStates = Infinity, turn = 300) {
@@ -187,4 +189,28 @@ export function compareSeeds(first: number, last: number, maxStates: number) {
     }
   }
   return counts;
+}
+
+/** Throws at the first difference. Returns the number of models on which the reference finished, with the same states. */
+export function compareInferredFilters(first: number, last: number, maxStates: number): number {
+  let equal = 0;
+  for (let seed = first; seed <= last; seed++) {
+    const model: Model<Numbers> = {
+      ...seededModel(seed),
+      properties: [seededProperty(seed)],
+      network: { kind: "set" },
+      timers: "any moment",
+    };
+    if (!isWithin(model, initialOutcome(model).state)) continue;
+    const filtered = withInferredFilters(model);
+    assert.notEqual(filtered, model);
+    const found = reachedByClouds(guarded(filtered), maxStates);
+    if (found === null) continue;
+    const { reached, isComplete } = reachedByReference(model, maxStates);
+    for (const key of reached.keys()) assert(found.has(key), `seed ${seed}: ${key} was missed`);
+    if (!isComplete) continue;
+    assert.equal(found.size, reached.size, `seed ${seed}: unreachable states were found`);
+    equal++;
+  }
+  return equal;
 }

@@ -5,6 +5,7 @@ import {
   mix,
   type Effect,
   type Observation,
+  type Property,
   type Protocol,
 } from "../../../../src/protocols/core/index.ts";
 
@@ -106,3 +107,28 @@ export function seededModel(seed: number): Model<Numbers> {
     }),
   };
 }
+
+/** A property without filters, which ignores half of the events and uses its memory in a random way for each of the others. */
+export const seededProperty = (seed: number): Property<Numbers, object> => ({
+  name: "memory",
+  initial: dice(seed, "memory").pick({}, []),
+  observe(memory, node, event) {
+    const { chance, pick } = dice(seed, node, event);
+    if (chance(50)) return memory;
+    const next = pick<object>({}, [], { n: 1 });
+    const read = () => ("n" in memory ? memory : next);
+    return pick(
+      read,
+      () => next,
+      () => (Array.isArray(memory) === chance(50) ? next : memory),
+      () => {
+        try {
+          return read();
+        } catch {
+          return memory;
+        }
+      },
+    )();
+  },
+  violation: () => null,
+});

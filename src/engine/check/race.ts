@@ -5,7 +5,7 @@ import { exactSymmetry } from "./engine/premises.ts";
 import type { SavedSearch } from "./engine/saved-format.ts";
 import { explorer, SafetyExplorer, withFallback } from "./explorer.ts";
 import { interruptWhen } from "./interruption.ts";
-import { Inconclusive } from "./reduced/clouds.ts";
+import { Inconclusive, LimitReached } from "./reduced/clouds.ts";
 import { ReducedSearch } from "./reduced/reduced-search.ts";
 import { withWitnesses, type Explorer, type Limits, type Report } from "./report.ts";
 import { ModelFault, SymmetryError } from "./step-fault.ts";
@@ -69,7 +69,7 @@ class Race<V extends ProtocolTypes> implements Explorer<V> {
   readonly #exact: SafetyExplorer<V>;
   readonly #needsShortest: boolean;
   #reduced: ReducedSearch<V> | undefined;
-  /** The reduced search gets a second try without inferred filters and `symmetry`. */
+  /** The reduced search gets a second try without inferred filters and `symmetry`, unless it was too large even with them. */
   #isFirstTry = true;
   /** Why the symmetry could not be confirmed. That is no error, because the reduced search also takes steps that no run does. */
   #asymmetry: string | undefined;
@@ -142,10 +142,11 @@ class Race<V extends ProtocolTypes> implements Explorer<V> {
     try {
       if (!interruptWhen(shouldStop, () => reduced.advance(schedule.turn))) this.#accept(reduced.report());
       else if (reduced.report().bytes > memoryShare * memory)
-        throw new Inconclusive("it reached its memory limit");
+        throw new LimitReached("it reached its memory limit");
     } catch (error) {
       if (!(error instanceof Inconclusive)) throw error;
-      if (!this.#isFirstTry || (symmetry === undefined && !(error.cause instanceof ModelFault)))
+      const mayDiffer = symmetry !== undefined || error.cause instanceof ModelFault;
+      if (!this.#isFirstTry || !mayDiffer || error instanceof LimitReached)
         return this.#dropOut(
           [`The reduced search gave up, because ${error.message}.`, ...reduced.advice()].join(" "),
         );

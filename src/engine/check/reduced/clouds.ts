@@ -8,6 +8,9 @@ export class Inconclusive extends Error {
   override readonly name = "Inconclusive";
 }
 
+/** The reduced search has reached its state or memory limit. */
+export class LimitReached extends Inconclusive {}
+
 /** A *member* of a cloud is a vertex and the number of crashes that it takes to get there, packed into one integer. */
 export const memberOf = ({ id }: Vertex, crashes: number): number => (id << 3) | crashes;
 export const crashesOf = (member: number): number => member & 7;

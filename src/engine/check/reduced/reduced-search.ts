@@ -17,7 +17,7 @@ import { ModelFault, StepFault, SymmetryError } from "../step-fault.ts";
 import { muted } from "../surroundings.ts";
 import { CloudSearch } from "./cloud-search.ts";
 import { CloudSpace, violated, type CloudState, type CloudStep } from "./cloud-space.ts";
-import { crashesOf, Inconclusive } from "./clouds.ts";
+import { crashesOf, Inconclusive, LimitReached } from "./clouds.ts";
 import { Combinations } from "./combinations.ts";
 import { Evidence } from "./evidence.ts";
 import { withInferredFilters } from "./inferred-filters.ts";
@@ -173,7 +173,7 @@ export class ReducedSearch<V extends ProtocolTypes> {
         `it met a run that still sends new messages or changes a property's memory after ${maxDepth} steps`,
       );
     if (this.#search.expanded.all.length > this.#maxStates)
-      throw new Inconclusive("it reached the state limit");
+      throw new LimitReached("it reached the state limit");
     if (this.#listeners.some((node) => this.#isActive(state, node)))
       throw new Inconclusive("a node in `listeners` sends a message or sets a timer");
     if (state.start.isViolated) yield* pausable(() => this.#replay(state));

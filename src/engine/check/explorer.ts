@@ -61,7 +61,7 @@ export function explorer<V extends ProtocolTypes>(
     );
   }
   if (asksEventually) return new LivenessExplorer(model, limits, new SafetyExplorer(model, limits));
-  return withFallback(model, limits, () => new SafetyExplorer(model, limits, saved));
+  return withFallback(model, limits, () => new SafetyExplorer(model, limits, saved), saved !== undefined);
 }
 
 /** Backs a search that takes speculative steps with one that does not. */
@@ -69,7 +69,9 @@ export const withFallback = <V extends ProtocolTypes>(
   model: Model<V>,
   limits: Limits,
   begin: () => Explorer<V>,
-): Explorer<V> => new Fallback(begin, () => new SafetyExplorer(model, limits, undefined, ["dead messages"]));
+  isResumed = false,
+): Explorer<V> =>
+  new Fallback(begin, () => new SafetyExplorer(model, limits, undefined, ["dead messages"]), isResumed);
 
 /** Explores a model until all states have been visited, a property is violated or a limit is reached. */
 export function explore<V extends ProtocolTypes>(model: Model<V>, limits: Limits = {}): Report<V> {

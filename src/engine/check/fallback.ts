@@ -1,7 +1,7 @@
 import type { Protocol, ProtocolTypes } from "../../protocols/core/index.ts";
 import type { SavedSearch } from "./engine/saved-format.ts";
 import type { Explorer, Report } from "./report.ts";
-import { AbandonedSpeculation } from "./speculation.ts";
+import { AbandonedSpeculation, speculations } from "./speculation.ts";
 
 /** A step that sleeps forever looks like a suspended process, so the retries are limited. */
 const maxRetries = 3;
@@ -19,11 +19,14 @@ export class Fallback<V extends ProtocolTypes> implements Explorer<V> {
   #current: Explorer<V>;
   /** A finished search that depends on the clock. Its verdict stands as soon as the plain search does so too. */
   #doubted: Explorer<V> | undefined;
+  #hasSpeculated: boolean;
   #hasFallenBack = false;
   #warning: string | undefined;
   #retries = 0;
 
-  constructor(speculative: () => Explorer<V>, plain: () => Explorer<V>) {
+  /** @param isResumed whether the search continues a saved one, which may have taken speculative steps. */
+  constructor(speculative: () => Explorer<V>, plain: () => Explorer<V>, isResumed: boolean) {
+    this.#hasSpeculated = isResumed;
     this.#speculative = speculative;
     this.#plain = plain;
     this.#current = this.#begin();
@@ -52,12 +55,14 @@ export class Fallback<V extends ProtocolTypes> implements Explorer<V> {
 
   advance(states: number): boolean {
     try {
+      const before = speculations();
       const canContinue = this.#current.advance(states);
+      this.#hasSpeculated ||= speculations() > before;
       if (this.#doubted !== undefined && this.#current.report().readsClock) {
         [this.#current, this.#doubted, this.#warning] = [this.#doubted, undefined, undefined];
         return false;
       }
-      if (canContinue || this.#hasFallenBack) return canContinue;
+      if (canContinue || this.#hasFallenBack || !this.#hasSpeculated) return canContinue;
       const { ended, readsClock } = this.#current.report();
       if (ended !== "exhausted" || !readsClock) return false;
       [this.#doubted, this.#current] = [this.#current, this.#fallBack("read `context.now`")];

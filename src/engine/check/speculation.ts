@@ -18,6 +18,10 @@ export class AbandonedSpeculation extends Error {
 }
 
 let current: SpeculationGuard | undefined;
+let pieces = 0;
+
+/** The number of pieces of speculative work that all searches together have begun. */
+export const speculations = (): number => pieces;
 
 /** Installs a guard, unless there is one, until the returned function is called. */
 export function guardSpeculation(guard: SpeculationGuard): () => void {
@@ -26,5 +30,7 @@ export function guardSpeculation(guard: SpeculationGuard): () => void {
   return () => (current = outer);
 }
 
-export const speculate: SpeculationGuard = (work) =>
-  current === undefined ? work() : survivingTermination(() => current!(work));
+export const speculate: SpeculationGuard = (work) => {
+  pieces++;
+  return current === undefined ? work() : survivingTermination(() => current!(work));
+};

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { verify } from "../../../src/course/verify/index.ts";
 import { TimeLimitError, withTimeLimit } from "../../../src/course/verify/time-limit.ts";
 import {
@@ -24,6 +24,14 @@ test.each([
   const { outcome, report } = await verify(model);
   expect(outcome.kind).toBe(kind);
   expect(report.deadMessages).toBe(duplication === 0 ? "kept" : "left out");
+});
+
+test("a search that reads the clock is not repeated if it took no speculative step", () => {
+  const model = once(({ now }) => 1 + now, { network: { kind: "set" }, deadMessages: "kept" });
+  const step = vi.spyOn(model.protocol, "step");
+  const { readsClock, handlerCalls } = explore(model);
+  expect(readsClock).toBe(true);
+  expect(step).toHaveBeenCalledTimes(handlerCalls);
 });
 
 test("verify ends a speculative step that never returns, and still notices impure steps afterwards", async () => {

@@ -6,7 +6,7 @@
 import type { Directory } from "../class/matching.ts";
 import { nameOf } from "../class/roster.ts";
 import type { TimedFiles } from "../class/schema.ts";
-import type { Work } from "../class/work.ts";
+import { correctionsFile, type Work } from "../class/work.ts";
 import { askForTimes, type Doubt, type InputPaths } from "./doubts.ts";
 
 /**
@@ -41,13 +41,19 @@ export function staleTimes(
       };
       const then = known.get(now.submission) ?? now;
       const stale = stalePart(then, now);
-      return { student: roster.label(member), stale, timed: stale === null ? now : then };
+      // A student's row in times.csv applies to a submission without a time, so it cannot also confirm this one.
+      const isRowTaken = row.isOfMoodle && entries.some((entry) => entry.row?.table === correctionsFile);
+      return { student: roster.label(member), stale, isRowTaken, timed: stale === null ? now : then };
     }),
   );
   const doubts = (paths: InputPaths): readonly Doubt[] =>
     (["time", "file"] as const).flatMap((part) => {
-      const students = found.flatMap(({ student, stale }) => (stale === part ? student : []));
-      return students.length === 0 ? [] : askForTimes(texts[part], students, paths);
+      const affected = found.filter(({ stale }) => stale === part);
+      const verb = affected.some(({ isRowTaken }) => isRowTaken)
+        ? `move the dates of emailed files from ${correctionsFile} into the files' names, and confirm`
+        : "confirm";
+      const students = affected.map(({ student }) => student);
+      return students.length === 0 ? [] : askForTimes(`${texts[part]} ${verb}`, students, paths);
     });
   return { timed: found.map(({ timed }) => timed), doubts };
 }
@@ -56,8 +62,8 @@ export function staleTimes(
 const worksheet = "Moodle's worksheet";
 
 const texts = {
-  time: "These students' files have changed, but their times have not. If the table is older than the download, replace it. Otherwise, confirm",
-  file: "These students' times in Moodle's worksheet have changed, but their files have not. If the download is older than the worksheet, replace it. Otherwise, confirm",
+  time: "These students' files have changed, but their times have not. If the table is older than the download, replace it. Otherwise,",
+  file: "These students' times in Moodle's worksheet have changed, but their files have not. If the download is older than the worksheet, replace it. Otherwise,",
 };
 
 function stalePart(then: TimedFiles, now: TimedFiles): "time" | "file" | null {

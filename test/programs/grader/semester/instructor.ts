@@ -121,6 +121,11 @@ export class Instructor {
   async follow({ text, lines = [], homework }: Outcome["doubts"][number]): Promise<void> {
     if (!text.includes('under "owners:"')) this.#folders.delete(homework);
     const isTimesWanted = /their times in (.*):$/.exec(text);
+    if (text.includes("move the dates of emailed files")) {
+      rmSync(isTimesWanted![1]!);
+      this.#replace(homework, "emails", emailsOf(homework, this.#truth, null));
+      await this.#judge(homework);
+    }
     if (/Download the submissions again|If the download is older/.test(text)) {
       this.#replace(homework, "download", downloadOf(homework, "end"));
       await this.#judge(homework);

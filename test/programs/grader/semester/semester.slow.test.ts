@@ -5,7 +5,8 @@ import { violationsIn, type Counts } from "./property.ts";
 import type { Truth } from "./truth.ts";
 
 const folder = folderOfSuite();
-const seeds = Array.from({ length: 20 }, (_, seed) => seed);
+/** In semester 1212, a student has both an undated email and a file that the instructor corrects. */
+const seeds = [...Array.from({ length: 20 }, (_, seed) => seed), 1212];
 
 it("every semester total is correct or flagged, and following the advice clears all warnings", async () => {
   const counts: Counts = {};

@@ -68,7 +68,9 @@ export function feedback(report: ClassReport, madeAt: Date): Feedback {
   const pages = found.flatMap(({ called, name, grades }) =>
     name === null ? [] : [{ name, text: write(studentPage(called, grades, report, madeAt)) }],
   );
-  for (const [group, name] of groups) pages.push({ name, text: write(groupPage(group, report, madeAt)) });
+  const shared = Map.groupBy(report.grades.flatMap(groupGradesIn), ({ student }) => student);
+  for (const [group, name] of groups)
+    pages.push({ name, text: write(groupPage(group, shared.get(group)!, report, madeAt)) });
   if (pages.length === 0) {
     throw new RangeError(
       isFromCanvas
@@ -117,24 +119,19 @@ function canvasGroups({ grades }: ClassReport): ReadonlyMap<string, string> {
   return new Map(files.filter(([owner]) => groups.has(owner)));
 }
 
-/** Every member reads this page, so it has nothing that concerns only one of them, such as an extension or work sent by email. */
-function groupPage(group: string, report: ClassReport, madeAt: Date): Document {
-  const shared = report.exercises.flatMap((exercise): Grade[] => {
-    const rows = report.grades.filter((grade) => grade.exercise === exercise);
-    const attempt = rows.flatMap(attemptsOf).find((one) => one.group === group);
-    if (attempt === undefined) return [];
-    const { result, file, note } = attempt;
-    return [
-      {
-        student: group,
-        exercise,
-        of: rows[0]!.of,
-        result,
-        ...(file && { file }),
-        ...(note !== undefined && { note }),
-      },
-    ];
-  });
+/** Every member reads a group's page, so this keeps nothing that concerns only one of them, such as an extension or an email. */
+function groupGradesIn(grade: Grade): readonly Grade[] {
+  const { exercise, of } = grade;
+  return attemptsOf(grade).flatMap(({ group, result, file, note }) =>
+    group === undefined
+      ? []
+      : { student: group, exercise, of, result, ...(file && { file }), ...(note !== undefined && { note }) },
+  );
+}
+
+/** @param grades the group's grades, once for each member. */
+function groupPage(group: string, grades: readonly Grade[], report: ClassReport, madeAt: Date): Document {
+  const shared = report.exercises.flatMap((slug) => grades.find(({ exercise }) => exercise === slug) ?? []);
   const all = withMissing(report.exercises, shared, [group], report.grades);
   const { title, blocks } = studentPage(withoutNumber(group), all, report, madeAt);
   const scope = paragraph(

@@ -1,7 +1,9 @@
 import { namesOf, type Model } from "../../engine/check/index.ts";
 import { formatDuration, sameData, type NodeId, type ProtocolTypes } from "../../protocols/core/index.ts";
-import type { Move, Playback, Situation } from "../figures/playback/data.ts";
-import { defaultLabels, labelsFromPhrases } from "../figures/words.ts";
+import type { Move, Playback, Refusal, Situation } from "../figures/playback/data.ts";
+import { withPicture } from "../figures/playback/pictures.ts";
+import { refusalOf } from "../player/refusals.ts";
+import { defaultLabels, nameIn, labelsFromPhrases } from "../figures/words.ts";
 import { requestMark } from "../player/request-mark.ts";
 import { Store } from "../player/store.ts";
 import { phrasesOf, sentenceFor } from "../verify/story.ts";
@@ -25,7 +27,7 @@ export const narrate = <V extends ProtocolTypes>(model: Model<V>, step: Step<V>)
 export function boardPlayback<V extends ProtocolTypes>(run: BoardRun<V>, title: string): Playback {
   const { model, steps, broken } = run;
   const [names, lanes] = [namesOf(model), lanesOf(run)];
-  const store = new Store(phrasesOf(model) ?? {}, names);
+  const store = new Store(withPicture(phrasesOf(model) ?? {}, model.protocol), names);
   const seen = steps.flatMap(({ outcome }, step) => outcome.seen.map((one) => ({ ...one, step })));
   const milestones = (model.properties ?? []).flatMap((property) => property.unseen?.(seen) ?? []);
   const situations = steps.map((step, index): Situation => {
@@ -44,7 +46,7 @@ export function boardPlayback<V extends ProtocolTypes>(run: BoardRun<V>, title: 
     lanes: lanes.map((node) => names[node]!),
     others: 0,
     you: null,
-    beginning: lanes.map((node) => store.card((steps[0]?.before ?? run.state).nodes[node]!)),
+    beginning: lanes.map((node) => store.card((steps[0]?.before ?? run.state).nodes[node]!, node)),
     cards: store.cards,
     letters: store.letters,
     values: store.values,
@@ -78,7 +80,7 @@ function moveOf<V extends ProtocolTypes>(
         : [],
     ),
     ...(mark && { mark }),
-    cards: [[lane, store.card(outcome.state.nodes[node]!)]],
+    cards: [[lane, store.card(outcome.state.nodes[node]!, node)]],
   };
 }
 
@@ -113,4 +115,20 @@ export function replayCorrectly<V extends ProtocolTypes>(won: BoardRun<V>, corre
   const text = `In your run: ${narrate(won.model, won.steps[step]!)} With the correct line:`;
   const end = { moves: [], reveal: { step, lane, label: "differs here", text } };
   return { ...playback, isCounterexample: true, situations: playback.situations.with(step + 1, end) };
+}
+
+/** Why the node did not act on the message of the given step; undefined if it did. */
+export function refusalIn<V extends ProtocolTypes>(
+  { model, steps }: BoardRun<V>,
+  index: number,
+): Refusal | undefined {
+  const { action, before } = steps[index]!;
+  if (action.kind !== "deliver" && action.kind !== "duplicate") return undefined;
+  // The step cannot be repeated without the node's clock or its choices.
+  if (model.time !== undefined || "outcome" in action) return undefined;
+  const { from, to: self, message } = action;
+  const earlier = () => steps.slice(0, index).map((step) => step.before.nodes[self]!.state);
+  const delivery = { state: before.nodes[self]!.state, message, from, self, now: 0, earlier };
+  const phrases = withPicture(phrasesOf(model) ?? {}, model.protocol);
+  return refusalOf(delivery, model.protocol, phrases, nameIn(namesOf(model)));
 }

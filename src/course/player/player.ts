@@ -3,6 +3,7 @@ import { originOf, type Origin, type Run, type StepTaken, type Trace } from "../
 import { withDisplay } from "../figures/index.ts";
 import type { Ending, Move, Playback, Reveal } from "../figures/playback/data.ts";
 import { playbackHtml, playbackText } from "../figures/playback/html.ts";
+import { withPicture } from "../figures/playback/pictures.ts";
 import { nameIn } from "../figures/words.ts";
 import type { Turn } from "../scenarios/scene.ts";
 import { closingOf, type Answer } from "./grades.ts";
@@ -106,8 +107,11 @@ class PlaybackBuilder<V extends ProtocolTypes> {
         ? { trace, steps: [], run: null, protocol: null }
         : recordRun(this.#origin, this.#origin.protocol);
     const { names } = this.#baseline.trace;
-    this.#phrases =
-      options.phrases ?? (this.#origin?.protocol.phrases as Partial<Phrasebook<V>> | undefined) ?? {};
+    const protocol = this.#origin?.protocol;
+    this.#phrases = withPicture(
+      options.phrases ?? (protocol?.phrases as Partial<Phrasebook<V>> | undefined) ?? {},
+      protocol,
+    );
     this.#name = nameIn(names);
     const asked = [...(options.nodes ?? []), ...(options.you === undefined ? [] : [options.you])];
     const unknown = asked.find((name) => !names.includes(name));

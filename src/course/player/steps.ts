@@ -58,10 +58,13 @@ export function initialCard<V extends ProtocolTypes>(
   store: Store<V>,
 ): number {
   const start = steps.find((step) => step.node === node);
-  if (start === undefined) return store.card({ isUp: true, state: null, disk: null });
+  if (start === undefined) return store.card({ isUp: true, state: null, disk: null }, node);
   const { input, transition } = start;
   const found = input.kind === "start" ? input.persisted : null;
-  return store.card({ isUp: true, state: transition.state, disk: lastWrite(transition)?.value ?? found });
+  return store.card(
+    { isUp: true, state: transition.state, disk: lastWrite(transition)?.value ?? found },
+    node,
+  );
 }
 
 class StepBuilder<V extends ProtocolTypes> {
@@ -162,7 +165,7 @@ class StepBuilder<V extends ProtocolTypes> {
       if (after === before) continue;
       this.#nodes[traceEvent.node] = after;
       const lane = this.#options.lanes.get(traceEvent.node);
-      if (lane !== undefined) this.#changed.set(lane, this.#options.store.card(after));
+      if (lane !== undefined) this.#changed.set(lane, this.#options.store.card(after, traceEvent.node));
     }
   }
 

@@ -1,4 +1,4 @@
-import type { Name, Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
+import type { Glyph, Name, NodeId, Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
 import {
   carriedValue,
   defaultLabels,
@@ -9,6 +9,7 @@ import {
 } from "../figures/words.ts";
 import { cardOf, type NodeSnapshot } from "../figures/playback/cards.ts";
 import type { Letter, PlayerCard } from "../figures/playback/data.ts";
+import { faceOf, nodePictureOf, valuesIn } from "../figures/playback/pictures.ts";
 
 /** Longer values get no colour, since readers would not scan the text for them. */
 const maxValueLength = 24;
@@ -35,22 +36,36 @@ export class Store<V extends ProtocolTypes> {
         : defaultLabel(message);
   }
 
-  card(snapshot: NodeSnapshot<V>): number {
-    return this.#intern(this.cards, cardOf(snapshot, this.#phrases, this.#name));
+  card(snapshot: NodeSnapshot<V>, node: NodeId): number {
+    const picture = nodePictureOf(snapshot, node, this.#phrases, this.#name);
+    if (picture) this.#addValues([...picture.disk, ...picture.memory].map(([, glyph]) => glyph));
+    return this.#intern(this.cards, {
+      ...cardOf(snapshot, this.#phrases, this.#name),
+      ...(picture && { picture }),
+    });
   }
 
   letter(message: V["message"]): number {
     const carried = carriedValue(message);
     const hasColour = carried !== undefined && carried.length <= maxValueLength;
+    const face = faceOf(message, this.#phrases, this.#name);
+    // An author's label says more than a face that was guessed from the data.
+    const hasFace = this.#phrases.picture !== undefined || (!this.#phrases.label && face.glyphs.length > 0);
+    this.#addValues(face.glyphs);
     return this.#intern(this.letters, {
       text: shortened(this.#label(message), 48),
       ...(hasColour && { value: this.value(carried) }),
       ...(kindOf(message) === "nack" && { isRefusal: true as const }),
+      ...(hasFace && { face }),
     });
   }
 
   value(carried: string): number {
     return this.#intern(this.values, carried);
+  }
+
+  #addValues(glyphs: readonly Glyph[]): void {
+    for (const value of glyphs.flatMap(valuesIn)) if (value.length <= maxValueLength) this.value(value);
   }
 
   #intern<Item>(list: Item[], item: Item): number {

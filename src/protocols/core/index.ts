@@ -200,3 +200,15 @@ export {
 export { markPure, isKnownPure } from "./purity.ts";
 export { runOutcome, runWithChoices, maxOutcomes } from "./outcomes.ts";
 export { closestMatch } from "./nearest.ts";
+export type {
+  Arrival,
+  Face,
+  Glyph,
+  Glyphs,
+  LogBox,
+  Meter,
+  MeteredRun,
+  Obstacle,
+  Picture,
+  Voter,
+} from "./picture.ts";

@@ -1,5 +1,6 @@
 import { formatData } from "./data/index.ts";
 import type { NodeId } from "./nodes.ts";
+import type { Picture } from "./picture.ts";
 import type { ProtocolTypes } from "./vocabulary.ts";
 import { itemsFrom, type SparseArray } from "./sparse-array.ts";
 
@@ -26,6 +27,11 @@ export interface Phrasebook<V extends ProtocolTypes> {
   readonly decision: (decision: V["decision"], name: Name) => string;
   /** Summarises a node's state for the card that is shown beside a run. By default the card lists the raw data. */
   readonly card?: CardWords<V["state"], V["persisted"]>;
+  /**
+   * Draws nodes and messages on the stage, which otherwise shows the lines of `card` or the raw data. It takes a `Picture<V>`,
+   * but is typed with `never` so that a phrasebook can be spread into that of another protocol.
+   */
+  readonly picture?: Picture<never>;
 }
 
 /** How the player summarises a node's disk and memory. */

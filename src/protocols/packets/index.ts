@@ -162,7 +162,7 @@ function packets<V extends ProtocolTypes>(
 
 /** Adapts a protocol's phrasebook to packets. */
 export function packedPhrases<V extends ProtocolTypes>(phrases: Phrasebook<V>): Phrasebook<Packed<V>> {
-  const { card, ...words } = phrases;
+  const { card, picture: _, ...words } = phrases;
   return {
     ...words,
     ...(card && { card: { ...card, memory: ({ inner }, name) => card.memory(inner, name) } }),

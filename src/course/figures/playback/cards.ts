@@ -54,5 +54,5 @@ const formatFact = (value: unknown): string =>
   shortened(typeof value === "string" ? value : formatData(value), 60);
 
 /** `highestBallot` → `highest ballot`. */
-const splitCamelCase = (key: string): string =>
+export const splitCamelCase = (key: string): string =>
   key.replaceAll(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);

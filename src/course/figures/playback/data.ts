@@ -1,3 +1,4 @@
+import type { Face, Glyph } from "../../../protocols/core/index.ts";
 import type { StoredTree, TreeChange } from "./trees.ts";
 
 /**
@@ -44,6 +45,8 @@ export interface Playback {
   readonly isRiddle?: true;
   /** Marks a failing run, which opens at its last step. */
   readonly isCounterexample?: true;
+  /** Marks a run in which what a node does depends on its clock. */
+  readonly isTimed?: true;
   /** A remark about the whole run, for example that there is no shorter counterexample. */
   readonly note?: string;
   /** Marks a run to debug, in which every move has `details`. */
@@ -139,6 +142,15 @@ export interface Move {
   /** The message that is delivered. `from` is null if its sender is not drawn. */
   readonly hears?: { readonly from: number | null; readonly letter: number };
   readonly sends?: readonly Sent[];
+  /** The messages that the node sends to itself. They are not among `sends`, by which saved games are identified. */
+  readonly toSelf?: readonly number[];
+  /** The messages that have left the network by the end of this step, without getting a step of their own. */
+  readonly skipped?: readonly (readonly [from: number, to: number, letter: number])[];
+  /** The message of `hears` is an extra copy, so its delivery removes nothing from the network. */
+  readonly isDuplicate?: true;
+  readonly refusal?: Refusal;
+  /** If the node crashes within a step, what it has left undone: `write to disk`. */
+  readonly undone?: string;
   /** Describes which of the messages sent in this step are lost. */
   readonly loss?: string;
   /** The message that is lost. */
@@ -166,6 +178,18 @@ export interface Move {
   readonly details?: StepDetails;
 }
 
+/** A node did not act on a message. */
+export interface Refusal {
+  /** Whether the node replies with a refusal, or does nothing at all. */
+  readonly kind: "refuses" | "ignores";
+  /** The node's own words. Invariant: without the obstacle that they name, the node acts on the message. */
+  readonly reason?: string;
+  /** The label of the fact that shows the obstacle. */
+  readonly label?: string;
+  /** The reason only names a field that has changed, because the protocol describes none that applies. */
+  readonly isClue?: true;
+}
+
 export interface Sent {
   readonly to: number;
   readonly letter: number;
@@ -178,6 +202,8 @@ export interface Letter {
   /** The index in `values` of the value that it carries. */
   readonly value?: number;
   readonly isRefusal?: true;
+  /** How the stage draws it. Default: as its text. */
+  readonly face?: Face;
 }
 
 /** A node's state, as labelled fields on its disk and in its memory. */
@@ -186,6 +212,17 @@ export interface PlayerCard {
   readonly isUp: boolean;
   readonly disk: readonly Fact[];
   readonly memory: readonly Fact[];
+  /** How the stage draws it. Default: as the lines above. */
+  readonly picture?: NodePicture;
 }
+
+export interface NodePicture {
+  readonly role: string;
+  readonly isLeader?: true;
+  readonly disk: readonly DrawnFact[];
+  readonly memory: readonly DrawnFact[];
+}
+
+export type DrawnFact = readonly [label: string, glyph: Glyph];
 
 export type Fact = readonly [name: string, value: string];

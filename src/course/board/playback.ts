@@ -1,13 +1,19 @@
 import { namesOf, type Model } from "../../engine/check/index.ts";
-import { formatDuration, sameData, type NodeId, type ProtocolTypes } from "../../protocols/core/index.ts";
+import {
+  formatDuration,
+  type NodeId,
+  type Phrasebook,
+  type ProtocolTypes,
+} from "../../protocols/core/index.ts";
 import type { Move, Playback, Refusal, Situation } from "../figures/playback/data.ts";
-import { withPicture } from "../figures/playback/pictures.ts";
+import { faceOf, withPicture } from "../figures/playback/pictures.ts";
+import { valuesIn } from "../figures/playback/values.ts";
 import { refusalOf } from "../player/refusals.ts";
 import { defaultLabels, nameIn, labelsFromPhrases } from "../figures/words.ts";
 import { requestMark } from "../player/request-mark.ts";
 import { Store } from "../player/store.ts";
 import { phrasesOf, sentenceFor } from "../verify/story.ts";
-import { hasNoEffect, runOf, take, type BoardRun, type Step } from "./run.ts";
+import { type BoardRun, type Step } from "./run.ts";
 
 /** The nodes that are drawn. A passive listener appears only once it has received something. */
 export const lanesOf = <V extends ProtocolTypes>({ model, steps }: BoardRun<V>): readonly NodeId[] =>
@@ -15,25 +21,55 @@ export const lanesOf = <V extends ProtocolTypes>({ model, steps }: BoardRun<V>):
     (node) => !model.listeners?.includes(node) || steps.some((step) => actorOf(step) === node),
   );
 
-const actorOf = <V extends ProtocolTypes>({ action }: Step<V>): NodeId =>
+export const actorOf = <V extends ProtocolTypes>({ action }: Step<V>): NodeId =>
   "to" in action ? action.to : action.node;
 
 export const narrate = <V extends ProtocolTypes>(model: Model<V>, step: Step<V>): string =>
   (step.action.at === undefined ? "" : `${formatDuration(step.action.at)}: `) +
-  sentenceFor(model, step.action, step.outcome) +
-  (hasNoEffect(step) ? " This has no effect." : "");
+  sentenceFor(model, step.action, step.outcome);
+
+export const boardPhrases = <V extends ProtocolTypes>(model: Model<V>): Partial<Phrasebook<V>> =>
+  withPicture(phrasesOf(model) ?? {}, model.protocol);
+
+/** The value in a request, under any of the conventional names. */
+export function valuesAskedFor(request: unknown): readonly string[] {
+  const { value, command, operation } = Object(request) as Readonly<Record<string, unknown>>;
+  return [value, command, operation].filter((one) => typeof one === "string");
+}
+
+/** The values that a run can be about. They are known from the start, so their colours do not depend on the moves. */
+export function competingValues<V extends ProtocolTypes>({
+  model,
+  steps,
+  state,
+}: BoardRun<V>): readonly string[] {
+  const asked = (model.requests ?? []).flatMap(({ request }) => valuesAskedFor(request));
+  const carried = (steps[0]?.before ?? state).inFlight.flatMap(({ message }) =>
+    faceOf(message, boardPhrases(model), nameIn(namesOf(model))).glyphs.flatMap(valuesIn),
+  );
+  return [...new Set([...asked, ...carried.toSorted()])];
+}
 
 /** The run as the player draws it, with one move for each step. */
 export function boardPlayback<V extends ProtocolTypes>(run: BoardRun<V>, title: string): Playback {
   const { model, steps, broken } = run;
   const [names, lanes] = [namesOf(model), lanesOf(run)];
-  const store = new Store(withPicture(phrasesOf(model) ?? {}, model.protocol), names);
+  const store = new Store(boardPhrases(model), names);
+  for (const value of competingValues(run)) store.value(value);
   const seen = steps.flatMap(({ outcome }, step) => outcome.seen.map((one) => ({ ...one, step })));
   const milestones = (model.properties ?? []).flatMap((property) => property.unseen?.(seen) ?? []);
   const situations = steps.map((step, index): Situation => {
     const milestone = milestones.find((one) => one.step === index)?.words;
+    const refusal = refusalIn(run, index);
     return {
-      moves: [{ ...moveOf(model, step, lanes, store), to: index + 1, ...(milestone && { milestone }) }],
+      moves: [
+        {
+          ...moveOf(model, step, lanes, store),
+          to: index + 1,
+          ...(refusal && { refusal }),
+          ...(milestone && { milestone }),
+        },
+      ],
     };
   });
   const problem = broken?.problem.replaceAll(
@@ -63,8 +99,6 @@ function moveOf<V extends ProtocolTypes>(
   const { action, outcome } = step;
   const node = actorOf(step);
   const [lane, text] = [lanes.indexOf(node), narrate(model, step)];
-  // A command inside a batch is not a message's value, but deserves a colour in the text too.
-  for (const [, quoted] of text.matchAll(/“(\w{4,24})”/g)) store.value(quoted!);
   const arrival =
     "to" in action ? { from: lanes.indexOf(action.from), letter: store.letter(action.message) } : null;
   if (action.kind === "drop") return { text, lane: null, kind: "loss", loses: { ...arrival!, to: lane } };
@@ -74,6 +108,8 @@ function moveOf<V extends ProtocolTypes>(
     lane,
     kind: outcome.state.nodes[node]!.isUp ? ("to" in action ? "message" : action.kind) : "crash",
     ...(arrival && { hears: arrival }),
+    ...(action.kind === "duplicate" && { isDuplicate: true as const }),
+    ...("crashAfter" in action && { undone: "finish the step" }),
     sends: outcome.seen.flatMap(({ event }) =>
       event.kind === "send" && event.to !== node && lanes.includes(event.to)
         ? [{ to: lanes.indexOf(event.to), letter: store.letter(event.message) }]
@@ -94,29 +130,6 @@ function markOf<V extends ProtocolTypes>(model: Model<V>, step: Step<V>): string
   return action.kind === "restart" ? "restarts" : undefined;
 }
 
-/**
- * Replays a winning run on the correct protocol, up to the first step that sends or decides something else. A node's state may
- * differ earlier, but no other node can tell.
- */
-export function replayCorrectly<V extends ProtocolTypes>(won: BoardRun<V>, correct: Model<V>): Playback {
-  const outputs = ({ outcome }: Step<V>) =>
-    outcome.seen.filter(({ event }) => event.kind === "send" || event.kind === "decide");
-  let run = runOf({ ...correct, startAfter: [] });
-  for (const step of won.steps) {
-    run = take(run, step.action);
-    if (!sameData(outputs(step), outputs(run.steps.at(-1)!))) break;
-  }
-  const step = run.steps.length - 1;
-  const playback = boardPlayback(
-    run,
-    `With the correct line, the same moves go differently at step ${step + 1}.`,
-  );
-  const { lane } = playback.situations[step]!.moves[0]!;
-  const text = `In your run: ${narrate(won.model, won.steps[step]!)} With the correct line:`;
-  const end = { moves: [], reveal: { step, lane, label: "differs here", text } };
-  return { ...playback, isCounterexample: true, situations: playback.situations.with(step + 1, end) };
-}
-
 /** Why the node did not act on the message of the given step; undefined if it did. */
 export function refusalIn<V extends ProtocolTypes>(
   { model, steps }: BoardRun<V>,
@@ -129,6 +142,5 @@ export function refusalIn<V extends ProtocolTypes>(
   const { from, to: self, message } = action;
   const earlier = () => steps.slice(0, index).map((step) => step.before.nodes[self]!.state);
   const delivery = { state: before.nodes[self]!.state, message, from, self, now: 0, earlier };
-  const phrases = withPicture(phrasesOf(model) ?? {}, model.protocol);
-  return refusalOf(delivery, model.protocol, phrases, nameIn(namesOf(model)));
+  return refusalOf(delivery, model.protocol, boardPhrases(model), nameIn(namesOf(model)));
 }

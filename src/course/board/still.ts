@@ -1,10 +1,11 @@
 import { escapeXml } from "../../text/index.ts";
 import { withDisplay } from "../figures/index.ts";
-import { imageHtml } from "../figures/still/image.ts";
-import { drawStillRun } from "../figures/still/run.ts";
+import { stillStageHtml, stillStageRoom } from "../figures/still/stage.ts";
+import { choicesIn } from "./choices.ts";
+import { offersIn } from "./items.ts";
 import { levelNumbered } from "./levels/catalogue.ts";
-import { boardPlayback } from "./playback.ts";
 import { runOf } from "./run.ts";
+import { boardView, columnsFor, layOutBoard } from "./view.ts";
 
 /** The lab's default address. */
 const labUrl = "http://127.0.0.1:8227/";
@@ -22,17 +23,15 @@ export async function level(number: number): Promise<{ readonly title: string }>
   const { goal, briefing, model, bug } = await load();
   const heading = `Level ${number} · ${title}. ${goal}`;
   const diff = bug ? [`${bug.where}:\n- ${bug.correctLine}\n+ ${bug.wrongLine}`] : [];
-  const playback = boardPlayback(runOf(model), title);
-  const picture = drawStillRun(
-    playback,
-    playback.situations.flatMap(({ moves }) => moves),
-  );
+  const run = runOf(model);
+  const view = boardView(run, [], offersIn(run, choicesIn(run)));
+  const layout = layOutBoard(view, { ...stillStageRoom, columns: columnsFor(model) });
   const url = `${labUrl}#level-${number}`;
   return withDisplay({ title }, () => ({
     "text/html":
       `<div class="paxoslab-level" data-level="${number}"><p><strong>${escapeXml(heading)}</strong></p><p>${escapeXml(briefing)}</p>` +
       diff.map((text) => `<pre>${escapeXml(text)}</pre>`).join("") +
-      imageHtml(picture, "The nodes, and the messages that they have exchanged when the level begins.") +
+      stillStageHtml(view, layout) +
       `<p>To play, start the lab with <code>npx paxoslab lab</code>, and open <a href="${url}">level ${number}</a>.</p></div>`,
     "text/plain": [
       heading,

@@ -4,6 +4,7 @@ import { compareBallots, formatBallot, nodes, type NodeId, type Time } from "../
 import { singleDecreePhrases as phrases } from "../../protocols/single-decree/index.ts";
 import type { Playback } from "../figures/playback/data.ts";
 import { initialCard, stepsOf } from "../player/steps.ts";
+import { staged } from "../player/staging.ts";
 import { Store } from "../player/store.ts";
 import { describeDeviation } from "../player/turns.ts";
 import { isRequest, refuses, type Paxos } from "./answers.ts";
@@ -58,14 +59,16 @@ export function review(saved: SavedGame): Review {
   // Register the values in the projector's order, so that they get the same colours.
   for (const plan of plans) store.value(plan);
   const sentences = tell(run.trace, phrases, "brief");
-  const steps = stepsOf(run, {
+  const lanes = new Map(shown.map((nodeId, lane) => [nodeId, lane]));
+  const told = stepsOf(run, {
     store,
     phrases,
     sentences,
-    lanes: new Map(shown.map((nodeId, lane) => [nodeId, lane])),
+    lanes,
     kept: new Set(mistakes.map(({ event }) => event)),
     milestones: chosen.map(({ plan, chosenAt }) => ({ at: chosenAt!, words: `chosen: ${plan}` })),
   });
+  const steps = staged(run, told, { store, phrases, lanes });
   const situations = steps.map(({ move, event }, index) => {
     const mistake = mistakes.find((mistake) => mistake.event === event)?.text;
     const text = networkEvents[events[event]!.kind] ?? move.text;

@@ -56,7 +56,7 @@ export class Anomalies<V extends ProtocolTypes> {
    * @param numbers the numbers of this step and of the one that sent its message, if all views of the run agree on them.
    */
   annotate(text: string, event: number, numbers?: StepNumbers): string {
-    const undone = this.#cutOffBy(event);
+    const undone = this.cutOffBy(event);
     if (undone.length > 0) return `${text.replace(/\.$/, "")} before it can ${formatList(undone)}.`;
     const delivery = this.#deliveries.get(event);
     return [
@@ -64,6 +64,10 @@ export class Anomalies<V extends ProtocolTypes> {
       text,
       ...(delivery ? this.#origin(delivery, numbers) : []),
     ].join(" ");
+  }
+
+  isDuplicate(event: number): boolean {
+    return this.#deliveries.get(event)?.isDuplicate ?? false;
   }
 
   #origin({ isDuplicate, isOvertaken, restarted }: Delivery, numbers?: StepNumbers): readonly string[] {
@@ -76,7 +80,7 @@ export class Anomalies<V extends ProtocolTypes> {
   }
 
   /** If the event is a crash within a step, what the rest of that step would have done. */
-  #cutOffBy(event: number): readonly string[] {
+  cutOffBy(event: number): readonly string[] {
     const taken = this.#stepBefore.get(event);
     if (taken === undefined) return [];
     const { events } = this.#trace;

@@ -10,6 +10,7 @@ import { closingOf, type Answer } from "./grades.ts";
 import type { PlayerOptions } from "./options.ts";
 import { selectLanes, maxLanes, localPlayback, localView } from "./local-view.ts";
 import { initialCard, stepsOf, type TracedRun, type Step, type StepOptions } from "./steps.ts";
+import { dependsOnClock, staged } from "./staging.ts";
 import { Store } from "./store.ts";
 import { revealOf } from "./reveal.ts";
 import { findPointOfNoReturn } from "./point-of-no-return.ts";
@@ -127,12 +128,25 @@ class PlaybackBuilder<V extends ProtocolTypes> {
     this.#store = new Store(this.#phrases, names);
   }
 
+  /** The protocol, if its steps may be tried on altered states. That of a counterexample may be a solution under examination. */
+  get #repeatable(): Protocol<V> | undefined {
+    return this.#isCounterexample ? undefined : this.#origin?.protocol;
+  }
+
+  #timing({ steps }: TracedRun<V>): Pick<Playback, "isTimed"> {
+    const drawn = steps.filter(({ node }) => this.#lanes.includes(node));
+    return this.#repeatable && dependsOnClock(drawn, this.#repeatable) ? { isTimed: true } : {};
+  }
+
   build(): Playback {
     const { title, goal, you, diagnose, note } = this.#options;
     const { names } = this.#baseline.trace;
     const turns = this.#turns().map((turn) => {
-      const { taken } = turn;
-      return { ...turn, seen: localPlayback(localView(this.#baseline, taken), taken.node, this.#phrases) };
+      const view = localView(this.#baseline, turn.taken);
+      return {
+        ...turn,
+        seen: { ...localPlayback(view, turn.taken.node, this.#phrases), ...this.#timing(view) },
+      };
     });
     // Register the values of the local view first, so that they keep their colours when the whole run is revealed.
     for (const value of turns.at(-1)?.seen.values ?? []) this.#store.value(value);
@@ -163,6 +177,7 @@ class PlaybackBuilder<V extends ProtocolTypes> {
         (node, lane) => this.#initialCards.get(lane) ?? initialCard(this.#baseline, node, this.#store),
       ),
       situations: this.#situations,
+      ...this.#timing(this.#baseline),
       ...(this.#isCounterexample && { isCounterexample: true as const }),
       ...(diagnose && { isRiddle: true as const }),
       ...(note !== undefined && { note }),
@@ -175,7 +190,8 @@ class PlaybackBuilder<V extends ProtocolTypes> {
     const options: StepOptions<V> = { store: this.#store, phrases: this.#phrases, lanes, kept, milestones };
     const { events } = seen.trace;
     const isShown = ({ event }: Step): boolean => events[event]!.at >= from && events[event]!.at <= until;
-    const steps = stepsOf(seen, { ...options, marksAnomalies: this.#isCounterexample });
+    const told = stepsOf(seen, { ...options, marksAnomalies: this.#isCounterexample });
+    const steps = staged(seen, told, options, this.#repeatable);
     // Steps before the shown period determine the initial cards.
     for (const step of steps.filter(({ event }) => events[event]!.at < from))
       for (const [lane, card] of step.move.cards ?? []) this.#initialCards.set(lane, card);

@@ -9,7 +9,8 @@ import {
 } from "../figures/words.ts";
 import { cardOf, type NodeSnapshot } from "../figures/playback/cards.ts";
 import type { Letter, PlayerCard } from "../figures/playback/data.ts";
-import { faceOf, nodePictureOf, valuesIn } from "../figures/playback/pictures.ts";
+import { faceOf, nodePictureOf } from "../figures/playback/pictures.ts";
+import { valuesIn } from "../figures/playback/values.ts";
 
 /** Longer values get no colour, since readers would not scan the text for them. */
 const maxValueLength = 24;

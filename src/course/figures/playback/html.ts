@@ -2,6 +2,8 @@ import type { Move, Playback } from "./data.ts";
 import { installedText } from "../mime.ts";
 import { imageHtml } from "../still/image.ts";
 import { drawStillRun } from "../still/run.ts";
+import { stillStageHtml, stillStageRoom } from "../still/stage.ts";
+import { itemsAt, layOutStage, opensOnDiagram, planRows, rowsAt } from "../stage/index.ts";
 import { escapeXml } from "../../../text/index.ts";
 
 /**
@@ -24,11 +26,26 @@ function stillHtml(playback: Playback): string {
   const items = steps.map((text) => `<li>${escapeXml(text)}</li>`).join("");
   return (
     `<div class="plain"><p><strong>${escapeXml(title)}</strong></p>` +
-    imageHtml(drawStillRun(shown, moves), "A space-time diagram of the steps that are listed below.") +
+    pictureHtml(shown, moves) +
     `<details><summary>The steps of this run</summary><ol class="story">${items}</ol></details>` +
     [ending, note].map((text) => (text === undefined ? "" : `<p>${escapeXml(text)}</p>`)).join("") +
     `<p><strong>Run this cell to ${isGame ? "play" : "step through the run"}.</strong></p></div>`
   );
+}
+
+/** A still picture has no controls, so a run that is there to be stepped through shows all of its steps in the diagram. */
+function pictureHtml(playback: Playback, moves: readonly Move[]): string {
+  if (!playback.isFog || opensOnDiagram(playback, moves))
+    return imageHtml(
+      drawStillRun(playback, moves),
+      "A space-time diagram of the steps that are listed below.",
+    );
+  const frame = {
+    ...playback,
+    rows: rowsAt(playback, moves, moves.length),
+    items: itemsAt(playback, moves, moves.length),
+  };
+  return stillStageHtml(frame, layOutStage(planRows(playback, moves), stillStageRoom, playback));
 }
 
 /** The run as text, for hosts without HTML. */

@@ -115,10 +115,3 @@ export function faceOf(message: unknown, phrases: AnyPhrases, name: Name): Face 
     ...(word === "nack" && { isRefusal: true }),
   };
 }
-
-/** The values that a glyph shows. */
-export function valuesIn(glyph: Glyph): readonly string[] {
-  if (typeof glyph === "string" || "badge" in glyph) return [];
-  if ("token" in glyph) return glyph.token === null ? [] : [glyph.token];
-  return ("log" in glyph ? glyph.log : glyph.tally).flatMap((part) => part?.value ?? []);
-}

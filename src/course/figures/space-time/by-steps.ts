@@ -9,7 +9,7 @@ import {
   type SteppedRun,
   type StepLayout,
 } from "./step-layout.ts";
-import { drawCross, drawHead, element, group, line, text, tip } from "./svg.ts";
+import { drawCross, drawHead, element, group, line, round, text, tip } from "./svg.ts";
 
 /**
  * Draws a lane for each node and an arrow for each message. Future steps are faded, or hidden while the run plays. The
@@ -51,6 +51,9 @@ export function drawSteps(run: SteppedRun, width: number) {
       ...arrows.map((arrow) => drawMessage(arrow, messages[arrow.letter]!, layout, isPlaying)),
       isFog || answered > 0 ? drawFog(playback, isFog ? right : x(answered) - stride / 2, layout) : "",
       ...shown.map((move, index) => (first + index <= last ? drawMark(move, first + index, layout) : "")),
+      ...shown.map((move, index) =>
+        first + index <= last ? drawLoop(move, first + index, messages, layout) : "",
+      ),
       ...drawLabels(run, arrows, layout),
       isFog ? turn(now) : "",
       isAsking ? group("open", [element("rect", column(moves.length, right)), turn(moves.length)]) : "",
@@ -136,6 +139,26 @@ function drawMessage(
     tip(message.text),
     line("line", x1, y1, x2, y2),
     isMoving ? element("circle", { class: "head", cx: x2, cy: y2, r: 4.5 }) : head,
+  ]);
+}
+
+/** Draws a node's message to itself as a loop below its lane, and marks a duplicate where it arrives. */
+function drawLoop(
+  { lane, hears, isDuplicate }: Move,
+  at: number,
+  messages: readonly Letter[],
+  { x, y, now }: StepLayout,
+): string {
+  if (lane === null || hears === undefined || (hears.from !== lane && !isDuplicate)) return "";
+  const message = messages[hears.letter]!;
+  const loop = element("path", {
+    class: "line",
+    d: `M${round(x(at) - 12)} ${round(y(lane))}c-3 18 15 18 12 0`,
+  });
+  return group(`message ${at > now ? "later" : at === now ? "current" : "before"} ${colourOf(message)}`, [
+    tip(message.text),
+    hears.from === lane ? loop + drawHead(x(at), y(lane) + 9, x(at), y(lane), 7) : "",
+    isDuplicate ? text("label", x(at) + 4, y(lane) + 16, "×2") : "",
   ]);
 }
 

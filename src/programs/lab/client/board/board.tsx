@@ -1,14 +1,29 @@
 import type { ComponentChildren } from "preact";
-import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { boardPlayback, choicesIn, lanesOf, runOf } from "../../../../course/board/index.ts";
-import type { Playback } from "../../../../course/figures/index.ts";
+import { useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import {
+  columnsFor,
+  firstTaps,
+  layOutBoard,
+  metersOf,
+  type Pointer,
+  type Replay,
+} from "../../../../course/board/index.ts";
 import type { Model, ProtocolTypes, Script } from "../../../../protocols/core/index.ts";
-import { Cards, Coloured } from "../player/panels.tsx";
-import { Diagram } from "../player/player.tsx";
-import { walkThrough, type Walk } from "../player/walk.ts";
-import { Messages, OtherEvents } from "./messages.tsx";
+import { Coloured } from "../player/panels.tsx";
+import { nearestItem } from "../stage/focus.ts";
+import { Stage } from "../stage/stage.tsx";
+import { useWidth } from "../ui/use-width.ts";
+import { History, Meters, OtherEvents } from "./panels.tsx";
+import { useGame } from "./use-game.ts";
 
 export type Moves = readonly Script<ProtocolTypes>[];
+
+/** A hint or a warning, which takes the place of the caption. */
+export interface BoardAdvice {
+  readonly text: string;
+  readonly isWarning?: boolean;
+  readonly pointer?: Pointer<ProtocolTypes>;
+}
 
 export interface BoardProps {
   readonly title: string;
@@ -16,119 +31,167 @@ export interface BoardProps {
   readonly moves: Moves;
   readonly onChange: (moves: Moves) => void;
   readonly header: ComponentChildren;
+  /** The rules of the game. On a phone they cover the stage until they are dismissed. */
+  readonly briefing?: ComponentChildren;
   /** Whether to offer every step of the model, and not only deliveries, requests, timeouts and reboots. */
   readonly offersAll?: boolean;
-  /** Shown above the violation, in place of the messages. */
+  readonly opensOnHistory?: boolean;
+  readonly advice?: BoardAdvice | undefined;
+  /** Shown after a violation, in place of its description. */
   readonly onViolation?: ComponentChildren;
-  /** Further contents of the bottom bar. */
+  /** A run to show instead of the game. */
+  readonly replay?: Replay<ProtocolTypes> | undefined;
+  /** Further buttons for the bottom bar. */
   readonly children?: ComponentChildren;
 }
 
-/** The player's diagram and cards for a run that the user extends move by move. */
-export function Board({
-  title,
-  model,
-  moves,
-  onChange,
-  header,
-  offersAll,
-  onViolation,
-  children,
-}: BoardProps) {
-  const run = useMemo(() => runOf(model, moves.flat()), [model, moves]);
-  const choices = useMemo(() => choicesIn(run), [run]);
-  const playback = useMemo(() => boardPlayback(run, title), [run]);
-  const walk = useMemo(() => walkThrough(playback), [playback]);
-  const since = walk.moves.length - (moves.at(-1)?.length ?? 0);
-  const play = (move: Moves[number]): void => onChange([...moves, move]);
-  const keep = (count: number): void => void (moves.length > 0 && onChange(moves.slice(0, count)));
-  const buttonsOf = (lane: number) =>
-    choices.atNodes
-      .filter(({ node }) => node === lanesOf(run)[lane])
-      .map(({ label, move }) => (
-        <button key={label} type="button" onClick={() => play(move)}>
-          {label}
-        </button>
-      ));
-  const area = useFocusKeeper(moves);
+/** The stage for a run that the user extends tap by tap. They can reach states that no search has seen, so a step may throw. */
+export function Board(props: BoardProps) {
+  const { title, header, moves, onChange } = props;
+  const [error, clearError] = useErrorBoundary() as [unknown, () => void];
+  const keep = (taps: number): void => {
+    if (moves.length > 0) onChange(firstTaps(moves, taps));
+    clearError();
+  };
+  const isAtStart = moves.length === 0 && error === undefined;
+  const rewind = (
+    <>
+      <button type="button" aria-disabled={isAtStart} onClick={() => keep(-1)}>
+        Undo
+      </button>
+      <button type="button" aria-disabled={isAtStart} onClick={() => keep(0)}>
+        Start again
+      </button>
+    </>
+  );
+  if (error === undefined) return <Game {...props} rewind={rewind} />;
   return (
     <section class="player board" aria-label={title}>
       <header>{header}</header>
-      <History playback={playback} walk={walk} since={since} />
-      <div class="controls" ref={area} tabIndex={-1}>
-        <Cards playback={playback} walk={walk} step={walk.moves.length} since={since} footer={buttonsOf} />
-        <div class="network">
-          <div class="outcome" role="status">
-            {walk.end.ending && onViolation}
-            {walk.end.ending && <p class="soft">{walk.end.ending.text}</p>}
-          </div>
-          {!walk.end.ending && <Messages run={run} choices={choices} values={playback.values} play={play} />}
-          {offersAll && <OtherEvents run={run} choices={choices} values={playback.values} play={play} />}
+      <p class="floor warning" role="alert">
+        The model throws in one of the steps that are possible next:{" "}
+        {error instanceof Error ? error.message : JSON.stringify(error)}
+      </p>
+      <div class="bar">{rewind}</div>
+    </section>
+  );
+}
+
+function Game(props: BoardProps & { readonly rewind: ComponentChildren }) {
+  const { title, moves, header, briefing, offersAll, onViolation, replay, rewind, children } = props;
+  const game = useGame(props);
+  const { run, view, withReplies } = game;
+  const [isHistory, setIsHistory] = useState(props.opensOnHistory ?? false);
+  const [isBriefing, setIsBriefing] = useState(briefing !== undefined && moves.length === 0);
+  const { ending } = view.playback.situations.at(-1)!;
+  const isOver = ending !== undefined || replay !== undefined;
+  const advice = game.isProbe ? undefined : props.advice;
+  const classes = [
+    "player board",
+    briefing && "briefed",
+    isBriefing && "reading-rules",
+    isOver && "over",
+    replay && "replay",
+  ];
+  return (
+    <section
+      class={classes.filter(Boolean).join(" ")}
+      aria-label={title}
+      ref={useFocusKeeper()}
+      tabIndex={-1}
+    >
+      <header>
+        <div>{header}</div>
+        {briefing && (
+          <button
+            type="button"
+            class="on-phone"
+            aria-expanded={isBriefing}
+            onClick={() => setIsBriefing(!isBriefing)}
+          >
+            Rules
+          </button>
+        )}
+      </header>
+      {briefing && (
+        <div class="briefing">
+          {briefing}
+          <button type="button" class="on-phone primary" onClick={() => setIsBriefing(false)}>
+            Play
+          </button>
         </div>
+      )}
+      <Meters meters={useMemo(() => metersOf(run), [run])} legend={view} />
+      <Floor {...game} model={props.model} isHistory={isHistory} isOver={isOver} />
+      <p class={(advice ? advice.isWarning : game.isRefusal) ? "caption warning" : "caption"} role="status">
+        <Coloured text={advice?.text ?? (game.caption || opening)} values={view.values} />
+      </p>
+      <div class="outcome" role="status">
+        {isOver && (onViolation ?? <p class="warning">{ending?.text}</p>)}
       </div>
-      <div class="bar">
-        <button type="button" aria-disabled={moves.length === 0} onClick={() => keep(moves.length - 1)}>
-          Undo
-        </button>
-        <button type="button" aria-disabled={moves.length === 0} onClick={() => keep(0)}>
-          Start again
-        </button>
+      {offersAll && <OtherEvents {...game} values={view.values} />}
+      <div class="bar" onClick={() => setIsBriefing(false)}>
+        {rewind}
         {children}
+        <button type="button" onClick={() => setIsHistory(!isHistory)}>
+          {isHistory ? "Stage" : "History"}
+        </button>
+        {!isOver && (
+          <label title="Deliver the reply to a message as soon as it is sent">
+            <input type="checkbox" checked={withReplies} onChange={() => game.setWithReplies(!withReplies)} />
+            Deliver replies
+          </label>
+        )}
       </div>
     </section>
   );
 }
 
-/** A move usually removes the button that made it. The focus then goes to the element before the first control. */
-function useFocusKeeper(moves: Moves) {
-  const area = useRef<HTMLDivElement>(null);
-  const focused = () => (area.current?.getRootNode() as ShadowRoot | undefined)?.activeElement ?? null;
-  const hadFocus = focused() !== null;
-  useLayoutEffect(() => {
-    if (hadFocus && focused() === null) area.current!.focus({ preventScroll: true });
-  }, [moves]);
-  return area;
-}
+const opening = "You are the network. Tap anything that waits at a node, in any order, to let it in.";
 
-interface HistoryProps {
-  readonly playback: Playback;
-  readonly walk: Walk;
-  /** The number of steps before the last move. */
-  readonly since: number;
-}
+/** The height of the page's header and of the board's own parts, which have to share the screen with the stage. */
+const reservedHeight = 284;
+const maxStageHeight = 580;
 
-/** The diagram and the narration of the whole run. A click on a step of the diagram scrolls to its sentence. */
-function History({ playback, walk, since }: HistoryProps) {
-  const { moves } = walk;
-  const [clicked, setClicked] = useState<{ readonly walk: Walk; readonly step: number } | null>(null);
-  const step = clicked?.walk === walk ? clicked.step : moves.length;
-  const list = useRef<HTMLOListElement>(null);
-  useLayoutEffect(() => {
-    const item = list.current!.children[step - 1] as HTMLElement | undefined;
-    list.current!.scrollTop = item ? item.offsetTop + item.offsetHeight - list.current!.clientHeight : 0;
-  }, [walk, step]);
-  const facts = moves.flatMap(({ milestone }) => (milestone ? `★ ${milestone}` : []));
+type FloorProps = ReturnType<typeof useGame> &
+  Pick<BoardProps, "model"> & { readonly isHistory: boolean; readonly isOver: boolean };
+
+/** The stage, or the history in the same space. */
+function Floor({ model, view, step, onTap, isHistory, isOver }: FloorProps) {
+  const host = useRef<HTMLDivElement>(null);
+  const width = useWidth(host);
+  // A phone's height changes as its browser's bars come and go, which must not move the targets.
+  const room = useMemo(
+    () => ({
+      width,
+      height: Math.min(maxStageHeight, innerHeight - reservedHeight),
+      columns: columnsFor(model),
+    }),
+    [width, model],
+  );
+  const layout = useMemo(() => (width === 0 ? null : layOutBoard(view, room, isOver)), [view, room]);
   return (
-    <div class="history">
-      <Diagram
-        playback={playback}
-        walk={walk}
-        time={step}
-        go={(to) => setClicked({ walk, step: to })}
-        isCompact
-      />
-      <div class="story">
-        <ol ref={list} tabIndex={0} aria-label="The steps so far" aria-live="polite">
-          {moves.map(({ text }, index) => (
-            <li key={index} class={index >= since || index === step - 1 ? undefined : "soft"}>
-              <Coloured text={text} values={playback.values} />
-            </li>
-          ))}
-        </ol>
-        <strong class="milestone" aria-live="polite">
-          {facts.join("  ")}
-        </strong>
-      </div>
+    <div class="floor" ref={host} style={{ minHeight: layout?.height }}>
+      {isHistory ? (
+        <History {...view} />
+      ) : (
+        layout && <Stage frame={view} layout={layout} step={step} onTap={onTap} />
+      )}
     </div>
   );
+}
+
+/** A tap usually removes the button that made it. The focus then passes to the nearest item, or to what follows a win. */
+function useFocusKeeper() {
+  const board = useRef<HTMLElement>(null);
+  const focused = () => (board.current?.getRootNode() as ShadowRoot | undefined)?.activeElement;
+  const before = focused()?.getBoundingClientRect();
+  useLayoutEffect(() => {
+    if (before === undefined || focused()?.checkVisibility()) return;
+    const next =
+      board.current!.querySelector<HTMLElement>(".outcome :is(button, a)") ??
+      nearestItem(board.current!, before);
+    (next ?? board.current!).focus({ preventScroll: true });
+  });
+  return board;
 }

@@ -8,11 +8,10 @@ import {
   type Puzzle,
 } from "../../../../course/board/index.ts";
 import { formatCount } from "../../../../text/index.ts";
-import { Player } from "../player/player.tsx";
-import { Board, type Moves } from "./board.tsx";
+import { Board, type BoardProps, type Moves } from "./board.tsx";
 import { loadLevel, saveLevel } from "./results.ts";
 import { Shadow } from "./shadow.tsx";
-import { useAdvice, type Answer } from "./use-advice.ts";
+import { useHelp } from "./use-help.ts";
 
 export interface LevelProps {
   readonly onWin?: (() => void) | undefined;
@@ -38,56 +37,81 @@ interface GameProps {
 
 function Game({ level, puzzle, onWin, next }: GameProps & LevelProps) {
   const { model, bug } = puzzle;
-  const [moves, setMoves] = useState(() => possibleMoves(model, loadLevel(level.number).moves));
+  const [saved] = useState(() => loadLevel(level.number).moves);
+  const [restored] = useState(() => possibleMoves(model, saved));
+  const [moves, setMoves] = useState(restored);
   const run = useMemo(() => runOf(model, moves.flat()), [moves]);
   const isWon = run.broken !== null;
-  const replay = useMemo(() => (isWon && bug ? replayCorrectly(run, bug.correctModel) : null), [run]);
+  const [replay, setReplay] = useState<BoardProps["replay"]>();
   const change = (changed: Moves): void => {
     setMoves(changed);
+    setReplay(undefined);
     saveLevel(level.number, changed, runOf(model, changed.flat()).broken !== null);
   };
   useEffect(() => void (isWon && onWin?.()), [isWon]);
-  const success = (
+  const help = useHelp(level, puzzle, moves, isWon, change);
+  const isShortened = moves === restored && restored.length < saved.length;
+  const header = (
     <>
-      <p class="ending met">
-        ✓ You broke it in {formatCount(moves.length, "move")}. Par is {level.par}.
-      </p>
-      <p>{puzzle.explanation}</p>
-      {next && <a href={next}>Next level</a>}
-    </>
-  );
-  return (
-    <>
-      <Board
-        title={`Level ${level.number}: ${level.title}`}
-        model={model}
-        moves={moves}
-        onChange={change}
-        header={<Briefing level={level} puzzle={puzzle} />}
-        onViolation={success}
-      >
-        {!isWon && <Help level={level} puzzle={puzzle} moves={moves} change={change} />}
+      <p class="heading soft">
+        <span>
+          Level {level.number} · {level.title}
+        </span>
         <span class="score">
           {formatCount(moves.length, "move")} · par {level.par}
         </span>
-      </Board>
-      {replay && <Player playback={replay} />}
+      </p>
+      <p class="stake">{replay ? "The same moves, on the correct code" : puzzle.goal}</p>
     </>
+  );
+  const success = (
+    <>
+      {!replay && <p class="ending met">✓ You broke it in {formatCount(moves.length, "move")}.</p>}
+      <p>{puzzle.explanation}</p>
+      <p class="choices">
+        {bug && (
+          <button
+            type="button"
+            class={replay ? "" : "primary"}
+            onClick={() => setReplay(replay ? undefined : replayCorrectly(run, bug.correctModel))}
+          >
+            {replay ? "Back to your run" : "Try the correct code"}
+          </button>
+        )}
+        {next && (
+          <a href={next} class={replay || !bug ? "primary" : ""}>
+            Next level
+          </a>
+        )}
+      </p>
+    </>
+  );
+  return (
+    <Board
+      title={`Level ${level.number}: ${level.title}`}
+      {...{ model, moves, header, replay }}
+      onChange={change}
+      briefing={<Briefing {...puzzle} />}
+      advice={help.advice ?? (isShortened ? shortenedGame : undefined)}
+      onViolation={success}
+    >
+      {!isWon && (
+        <button type="button" class="help" onClick={help.act}>
+          {help.label}
+        </button>
+      )}
+    </Board>
   );
 }
 
-function Briefing({ level: { number, title }, puzzle: { goal, briefing, bug } }: GameProps) {
+const shortenedGame = {
+  text: "Your saved game no longer fits this level, so it resumes after its last possible move.",
+};
+
+function Briefing({ briefing, bug }: Puzzle) {
   return (
     <>
-      <div>
-        <p class="stake">
-          <span class="soft">
-            Level {number} · {title}.
-          </span>{" "}
-          {goal}
-        </p>
-        <p>{briefing}</p>
-      </div>
+      <p>{briefing}</p>
       {bug && (
         <p class="diff">
           <span class="soft">{bug.where}:</span>
@@ -101,49 +125,4 @@ function Briefing({ level: { number, title }, puzzle: { goal, briefing, bug } }:
       )}
     </>
   );
-}
-
-interface HelpProps extends GameProps {
-  readonly moves: Moves;
-  readonly change: (moves: Moves) => void;
-}
-
-/** Warns of a lost game unasked. The first hint gives the level's idea, and each later one gives the checker's next move. */
-function Help({ level, puzzle, moves, change }: HelpProps) {
-  const [isNudged, setIsNudged] = useState(false);
-  const [hintedAt, setHintedAt] = useState<Moves | null>(null);
-  const advice = useAdvice(level.number, moves, moves.length > 0 || isNudged);
-  const isShown = hintedAt === moves || (advice !== null && advice.kind !== "winnable");
-  const [label, act] =
-    advice?.kind === "lost"
-      ? [
-          `Take back ${formatCount(moves.length - advice.keep, "move")}`,
-          () => change(moves.slice(0, advice.keep)),
-        ]
-      : isNudged
-        ? ["Show a move", () => setHintedAt(moves)]
-        : ["Hint", () => setIsNudged(true)];
-  return (
-    <>
-      <button type="button" onClick={act}>
-        {label}
-      </button>
-      <p role="status" class={advice?.kind === "lost" ? "advice warning" : "advice"}>
-        {isShown ? adviceText(advice) : isNudged && puzzle.nudge}
-      </p>
-    </>
-  );
-}
-
-function adviceText(advice: Answer | null): string {
-  switch (advice?.kind) {
-    case undefined:
-      return "The checker is searching…";
-    case "winnable":
-      return advice.text;
-    case "lost":
-      return `Since move ${advice.keep + 1}, this level can no longer be won.`;
-    case "failed":
-      return `The checker failed, so it cannot advise you. ${advice.message}`;
-  }
 }

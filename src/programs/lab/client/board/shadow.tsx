@@ -1,6 +1,6 @@
 import { render, type ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import playerCss from "../player/player.css?inline";
+import { playerStyle } from "../player/style.ts";
 import boardCss from "./board.css?inline";
 
 /** Renders a board in a shadow root with the player's styles, which isolates it from those of the page. */
@@ -13,7 +13,7 @@ export function Shadow({ children }: { readonly children: ComponentChildren }) {
   useLayoutEffect(() => {
     render(
       <>
-        <style>{playerCss + boardCss}</style>
+        <style>{playerStyle + boardCss}</style>
         {children}
       </>,
       host.current!.shadowRoot!,

@@ -1,6 +1,6 @@
 /** The script of the page that `paxoslab verify --explore` writes. The page supplies the model. */
 import { render } from "preact";
-import { useErrorBoundary, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import type { Model, ProtocolTypes, Script } from "../../../../protocols/core/index.ts";
 import { Board, type Moves } from "./board.tsx";
 import { Shadow } from "./shadow.tsx";
@@ -18,17 +18,6 @@ export function mount(model: Model<ProtocolTypes>, script: Script<ProtocolTypes>
 
 function Explorer({ model, first }: { readonly model: Model<ProtocolTypes>; readonly first: Moves }) {
   const [moves, setMoves] = useState(first);
-  // The user can reach states that the search never saw.
-  const [error, clearError] = useErrorBoundary() as [unknown, () => void];
-  if (error !== undefined)
-    return (
-      <p role="alert">
-        The model throws in one of the steps that are possible next: {(error as Error).message}{" "}
-        <button type="button" onClick={() => (setMoves(moves.slice(0, -1)), clearError())}>
-          Undo
-        </button>
-      </p>
-    );
   const title = `${model.protocol.name}, step by step`;
   return (
     <Board
@@ -38,6 +27,7 @@ function Explorer({ model, first }: { readonly model: Model<ProtocolTypes>; read
       onChange={setMoves}
       header={<p class="stake">{title}</p>}
       offersAll
+      opensOnHistory={first.length > 0 || model.time !== undefined}
     >
       {first.length > 0 && moves !== first && (
         <button type="button" onClick={() => setMoves(first)}>

@@ -15,7 +15,7 @@ export function ScheduleBoard({ model: { solution, message } }: ExerciseProps) {
   const text = solution.text.value;
   const schedule = useMemo(() => readSchedule(text, name), [text, name]);
   const header = (
-    <div class="receivers" role="group" aria-label="Implementation">
+    <div class="choices after" role="group" aria-label="Implementation">
       <p class="stake">Get two values chosen in:</p>
       {Object.values(suspects).map((suspect) => (
         <button
@@ -48,17 +48,15 @@ export function ScheduleBoard({ model: { solution, message } }: ExerciseProps) {
   return (
     <Shadow>
       <Board
+        key={name}
         title={`The schedule for ${name}`}
         model={suspects[name].model as unknown as BoardProps["model"]}
         moves={schedule.moves}
         onChange={change}
         header={header}
         onViolation={<p class="ending met">✓ You broke it. Press Check to have the schedule graded.</p>}
-      >
-        <p class="advice warning" role="status">
-          {schedule.impossible}
-        </p>
-      </Board>
+        advice={schedule.impossible ? { text: schedule.impossible, isWarning: true } : undefined}
+      />
     </Shadow>
   );
 }

@@ -1,4 +1,4 @@
-import { useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { levels, type Level } from "../../../../course/board/index.ts";
 import { formatCount } from "../../../../text/index.ts";
 import { lessonNumber } from "../../shared/paths.ts";
@@ -27,6 +27,7 @@ export function Levels() {
     };
     addEventListener("hashchange", follow, { signal });
   }, []);
+  useEffect(() => void (linkedLevel() && place.current!.scrollIntoView()), []);
   return (
     <div class="levels" ref={place} tabIndex={-1}>
       <LazyLevel

@@ -1,7 +1,8 @@
 /** The buttons, the slider and the keys that move through a run. */
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { prefersReducedMotion, type Position } from "./position.ts";
+import { prefersReducedMotion } from "../stage/motion.ts";
+import type { Position } from "./position.ts";
 
 /** Steps through the run with the arrow keys, and keeps the focus in the player when the focused button disappears. */
 export function useKeyboard({ playback, step, moves, choices, isPlaying, go }: Position) {

@@ -10,10 +10,10 @@ import {
   type Move,
   type Tree,
 } from "../../../../course/figures/index.ts";
+import { cardAt } from "../../../../course/figures/stage/index.ts";
 import { formatDuration } from "../../../../protocols/core/index.ts";
 import { formatCount } from "../../../../text/index.ts";
 import type { Position } from "./position.ts";
-import { cardAt } from "./walk.ts";
 
 type Props = Position & { readonly debug: Debug };
 
@@ -71,7 +71,7 @@ function historyOf(lane: number, moves: readonly Move[], trees: readonly Tree[])
   return history;
 }
 
-export function Inspector({ playback, walk, moves, step, debug }: Props) {
+export function Inspector({ playback, moves, step, debug }: Props) {
   const trees = useMemo(() => expandTrees(debug.trees), [debug]);
   const histories = useMemo(
     () => debug.inspected.map((lane) => historyOf(lane, moves, trees)),
@@ -90,7 +90,7 @@ export function Inspector({ playback, walk, moves, step, debug }: Props) {
         const at = history.findLastIndex((snapshot) => snapshot.step <= step);
         const now = history[at]!;
         const before = (now.step === step && history[at - 1]) || now;
-        const { isUp, role } = cardAt(playback, walk, lane, step).card;
+        const { isUp, role } = cardAt(playback, moves, lane, step);
         const classes = ["card", lane === move?.lane && "acting", !isUp && "down"].filter(Boolean).join(" ");
         return (
           <section key={lane} class={classes} aria-label={playback.lanes[lane]}>

@@ -2,14 +2,14 @@ import { render } from "preact";
 import type { Playback } from "../../../../course/figures/index.ts";
 import { Player, type PlayerProps } from "./player.tsx";
 import inspectorCss from "./inspector.css?inline";
-import css from "./player.css?inline";
+import { playerStyle } from "./style.ts";
 
 /** Renders the player in a shadow root, which isolates it from the styles of the surrounding page. */
 export function mountPlayer(host: HTMLElement, props: PlayerProps): void {
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   if (root.childNodes.length === 0) {
     const style = document.createElement("style");
-    style.textContent = css + inspectorCss;
+    style.textContent = playerStyle + inspectorCss;
     root.append(style, document.createElement("div"));
   }
   const container = root.lastElementChild!;

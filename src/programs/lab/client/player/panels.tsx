@@ -1,9 +1,8 @@
-/** The panels around the player's diagram: the learner's choices, the outcome and the state of each node. */
-import type { ComponentChildren } from "preact";
+/** The panels around the player's stage: the learner's choices and the outcome. */
 import { useState } from "preact/hooks";
-import type { Ending, Move, Playback, Fact, PlayerCard } from "../../../../course/figures/index.ts";
+import type { Ending, Move, Playback } from "../../../../course/figures/index.ts";
 import { formatCount } from "../../../../text/index.ts";
-import { cardAt, type Grade, type Walk } from "./walk.ts";
+import type { Grade } from "./walk.ts";
 
 const gradeIcons = { met: "✓", missed: "○", harmful: "✗" } as const;
 const gradeWords = { met: "Goal met.", missed: "Goal missed.", harmful: "That did harm." } as const;
@@ -105,70 +104,13 @@ export function SpotTheBug({ move, name }: { readonly move: Move; readonly name:
   );
 }
 
-interface Props {
-  readonly playback: Playback;
-  readonly walk: Walk;
-  readonly step: number;
-  /** The step since which changes are highlighted. Default: the previous one. */
-  readonly since?: number;
-  readonly footer?: (lane: number) => ComponentChildren;
-}
-
-/** Shows the state of each node, highlighting what the current step changed. */
-export function Cards({ playback, walk, step, since, footer }: Props) {
-  const { lanes, others, you } = playback;
-  const acting = walk.moves[step - 1]?.lane;
-  return (
-    <div class="cards">
-      {lanes.map((name, lane) => {
-        if (playback.isFog && lane !== you)
-          return (
-            <section key={name} class="card covered" aria-label={name}>
-              <p class="name">{name}</p>
-              <p>you cannot see this</p>
-            </section>
-          );
-        const { card, before } = cardAt(playback, walk, lane, step, since);
-        const classes = ["card", lane === acting && "acting", !card.isUp && "down", lane === you && "mine"];
-        return (
-          <section key={name} class={classes.filter(Boolean).join(" ")} aria-label={name}>
-            <p class="name">
-              {name} <span>{lane === you ? "you" : card.role}</span>
-            </p>
-            <Facts facts={card.disk} before={before} part="disk" values={playback.values} />
-            <Facts facts={card.memory} before={before} part="memory" values={playback.values} />
-            {footer?.(lane)}
-          </section>
-        );
-      })}
-      {others > 0 && <p class="others">and {formatCount(others, "more node")}</p>}
-    </div>
-  );
-}
-
-interface FactsProps {
-  readonly facts: readonly Fact[];
-  readonly before: PlayerCard;
-  readonly part: "disk" | "memory";
-  readonly values: readonly string[];
-}
-
-function Facts({ facts, before, part, values }: FactsProps) {
-  if (facts.length === 0) return null;
-  const old = new Map(before[part]);
-  return (
-    <dl class={part} title={part === "disk" ? "on disk: survives a crash" : "in memory: lost in a crash"}>
-      {facts.map(([name, value]) => (
-        <div key={name} class={old.get(name) === value ? "" : "changed"}>
-          <dt>{name}</dt>
-          <dd>
-            <Coloured text={value} values={values} />
-          </dd>
-        </div>
-      ))}
-    </dl>
-  );
-}
+/** Follows the sentence of a step, which already says so if the node has sent a refusal. */
+export const RefusalText = ({ kind, reason }: NonNullable<Move["refusal"]>) => (
+  <>
+    {kind === "ignores" && ` It ignores the message${reason === undefined ? "." : ":"}`}
+    {reason !== undefined && ` ‘${reason}’`}
+  </>
+);
 
 /** Renders a string with each of the run's values in its colour. */
 export function Coloured({ text, values }: { readonly text: string; readonly values: readonly string[] }) {

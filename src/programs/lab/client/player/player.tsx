@@ -1,11 +1,13 @@
-import { useEffect, useRef } from "preact/hooks";
-import { type Debug, type Move, type Playback, drawSteps } from "../../../../course/figures/index.ts";
+import { useEffect, useState } from "preact/hooks";
+import type { Move, Playback } from "../../../../course/figures/index.ts";
+import { opensOnDiagram } from "../../../../course/figures/stage/index.ts";
 import { formatDuration } from "../../../../protocols/core/index.ts";
-import { useWidth } from "../ui/use-width.ts";
 import { BackToFirstRun, Bar, FullScreenButton, GameButtons, useKeyboard } from "./controls.tsx";
+import { Diagram } from "./diagram.tsx";
 import { Inspector, Jumps } from "./inspector.tsx";
-import { Cards, Coloured, Events, Outcome, Question, SpotTheBug } from "./panels.tsx";
+import { Coloured, Events, Outcome, Question, RefusalText, SpotTheBug } from "./panels.tsx";
 import { usePosition, type GameMemory, type Position } from "./position.ts";
+import { RunStage } from "./run-stage.tsx";
 import { gradeOf, ruleOfGoal, ruleText } from "./walk.ts";
 
 export interface PlayerProps {
@@ -23,11 +25,13 @@ export interface PlayerProps {
  */
 export function Player({ playback: whole, onStep, isTold = false, memory }: PlayerProps) {
   const position = usePosition(whole, memory);
-  const { playback, walk, moves, step, here, isExplored, tried, choose } = position;
+  const { playback, moves, step } = position;
   const { text, onKeyDown, onClickCapture } = useKeyboard(position);
   const move = moves[step - 1] ?? null;
   useEffect(() => onStep?.(move, step), [move, step]);
   const { debug } = playback;
+  const [wantsDiagram, setWantsDiagram] = useState<boolean | null>(null);
+  const isDiagram = debug !== undefined || (wantsDiagram ?? opensOnDiagram(playback, moves));
   return (
     <section
       class={playback.isFog ? "player fog" : debug ? "player debug" : "player"}
@@ -40,10 +44,8 @@ export function Player({ playback: whole, onStep, isTold = false, memory }: Play
           <p class="stake">{whole.goal ?? playback.title}</p>
         </header>
       )}
-      <div class={playback.lanes.length > 4 ? "stage many" : "stage"}>
-        <Diagram {...position} />
-        {!debug && <Cards playback={playback} walk={walk} step={step} />}
-      </div>
+      {isDiagram && <Diagram {...position} />}
+      {!debug && <RunStage {...position} hasOnlyCards={isDiagram} />}
       {debug && (
         <Bar {...position}>
           <FullScreenButton />
@@ -52,82 +54,51 @@ export function Player({ playback: whole, onStep, isTold = false, memory }: Play
       <div class="turn" ref={text} tabIndex={-1}>
         {debug && <Jumps {...position} debug={debug} />}
         <Narration {...position} />
-        {playback.isRiddle && move !== null && (
-          <SpotTheBug key={step} move={move} name={playback.lanes[move.lane ?? 0]!} />
-        )}
-        {here.question !== undefined && (
-          <Question
-            playback={playback}
-            question={here.question}
-            moves={here.moves}
-            tried={tried}
-            choose={choose}
-          />
-        )}
-        {isExplored && (
-          <Events
-            moves={here.moves}
-            playback={playback}
-            isOpen={here.isOpen === true}
-            next={moves[step]}
-            choose={choose}
-          />
-        )}
+        <Prompt {...position} />
         <GameButtons {...position} />
         <BackToFirstRun {...position} />
       </div>
-      {debug ? <Inspector {...position} debug={debug} /> : <Bar {...position} />}
+      {debug ? (
+        <Inspector {...position} debug={debug} />
+      ) : (
+        <Bar {...position}>
+          <button type="button" class="switch" onClick={() => setWantsDiagram(!isDiagram)}>
+            {isDiagram ? "Stage" : "Diagram"}
+          </button>
+        </Bar>
+      )}
       {playback.note !== undefined && <p class="note">{playback.note}</p>}
     </section>
   );
 }
 
-function failingMoment({ failingStep, landmark }: Debug, moves: readonly Move[]) {
-  const step = failingStep - 1;
-  return landmark === undefined
-    ? { step, lane: moves[step]?.lane ?? null, label: "fails here" }
-    : { step, lane: null, label: landmark };
-}
-
-type DiagramProps = Pick<Position, "playback" | "walk" | "time" | "go"> &
-  Partial<Pick<Position, "answered" | "isPlaying">> & {
-    readonly reveal?: Position["reveal"];
-    readonly isCompact?: boolean;
-  };
-
-export function Diagram({
-  playback,
-  walk,
-  time,
-  answered,
-  reveal,
-  isPlaying = false,
-  isCompact,
-  go,
-}: DiagramProps) {
-  const { moves } = walk;
-  const host = useRef<HTMLDivElement>(null);
-  const width = useWidth(host);
-  const moment = playback.debug ? failingMoment(playback.debug, moves) : reveal;
-  const isAsking = walk.end.question !== undefined;
-  const { names, lanes, nowAt } = drawSteps(
-    { playback, moves, isAsking, step: time, answered, isPlaying, isCompact, moment },
-    width,
-  );
-  useEffect(() => {
-    const { current } = host;
-    if (current && current.scrollWidth > current.clientWidth)
-      current.scrollLeft = nowAt - current.clientWidth * 0.6;
-  }, [time, width]);
-  const onStepClick = ({ target }: MouseEvent): void => {
-    const { step } = (target as SVGElement).dataset;
-    if (step !== undefined) go(Number(step));
-  };
+/** What the reader can answer or choose at this step. */
+function Prompt({ playback, moves, step, here, isExplored, tried, choose }: Position) {
+  const move = moves[step - 1] ?? null;
   return (
-    <div class="diagram" aria-hidden="true">
-      <div class="names" dangerouslySetInnerHTML={{ __html: names }} />
-      <div class="scrolled" ref={host} onClick={onStepClick} dangerouslySetInnerHTML={{ __html: lanes }} />
-    </div>
+    <>
+      {playback.isRiddle && move !== null && (
+        <SpotTheBug key={step} move={move} name={playback.lanes[move.lane ?? 0]!} />
+      )}
+      {here.question !== undefined && (
+        <Question
+          playback={playback}
+          question={here.question}
+          moves={here.moves}
+          tried={tried}
+          choose={choose}
+        />
+      )}
+      {isExplored && (
+        <Events
+          moves={here.moves}
+          playback={playback}
+          isOpen={here.isOpen === true}
+          next={moves[step]}
+          choose={choose}
+        />
+      )}
+    </>
   );
 }
 
@@ -171,6 +142,7 @@ function StepText({ playback, moves, step, answered = -1 }: Position) {
   return (
     <p>
       <span class="number">{step}.</span> <Coloured text={move.text} values={playback.values} />
+      {move.refusal && <RefusalText {...move.refusal} />}
       {move.loss !== undefined && ` ${move.loss}`}
       {ago > 0 && <span class="soft"> {formatDuration(ago)} ago.</span>}
       {(isUnseen || (step <= answered && move.loss !== undefined)) && (

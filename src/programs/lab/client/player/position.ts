@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { Move, Playback } from "../../../../course/figures/index.ts";
+import { prefersReducedMotion } from "../stage/motion.ts";
 import {
   answersIn,
   choicesFrom,
@@ -129,5 +130,3 @@ function useClock(start: number, length: number, holds: readonly (number | undef
       ),
   };
 }
-
-export const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;

@@ -1,4 +1,4 @@
-import type { Ending, Move, Playback, PlayerCard, Situation } from "../../../../course/figures/index.ts";
+import type { Ending, Move, Playback, Situation } from "../../../../course/figures/index.ts";
 
 /** The learner's choices. Each maps the number of steps taken before a choice to the index of the chosen move. */
 export type Choices = ReadonlyMap<number, number>;
@@ -48,24 +48,6 @@ export function choicesFrom(playback: Playback, answers: readonly number[]): Cho
 /** The situation after `step` steps. */
 export const situationAt = ({ situations }: Playback, { moves }: Walk, step: number): Situation =>
   situations[step === 0 ? 0 : moves[step - 1]!.to]!;
-
-/** A node's card (the panel that shows its state) after `step` steps, and its card after `since` steps. */
-export function cardAt(
-  { cards, beginning }: Playback,
-  { moves }: Walk,
-  lane: number,
-  step: number,
-  since = step - 1,
-): { readonly card: PlayerCard; readonly before: PlayerCard } {
-  const latest = (upTo: number): number => {
-    for (let at = upTo - 1; at >= 0; at--) {
-      const update = moves[at]!.cards?.find(([of]) => of === lane);
-      if (update !== undefined) return update[1];
-    }
-    return beginning[lane]!;
-  };
-  return { card: cards[latest(step)]!, before: cards[latest(since)]! };
-}
 
 /** A question and the learner's choice. */
 export interface Answer {

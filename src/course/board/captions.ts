@@ -1,0 +1,67 @@
+/** The sentences below the stage. The learner has just seen what arrived, so they say only what the nodes did with it. */
+import { namesOf, type Model } from "../../engine/check/index.ts";
+import { deedsOf } from "../../engine/sim/index.ts";
+import { sameData, type ProtocolTypes } from "../../protocols/core/index.ts";
+import { formatList } from "../../text/index.ts";
+import { nameIn } from "../figures/words.ts";
+import { actorOf, boardPhrases, narrate, refusalIn } from "./playback.ts";
+import { runOf, take, type BoardRun, type Step } from "./run.ts";
+
+const outputsOf = <V extends ProtocolTypes>({ outcome }: Step<V>) =>
+  outcome.seen.flatMap(({ event }) => (event.kind === "send" || event.kind === "decide" ? event : []));
+
+/** What a step sends and decides, as a verb phrase. The stage shows the receivers, so they are left out. */
+function deedsIn<V extends ProtocolTypes>(model: Model<V>, step: Step<V>): string {
+  const deeds = deedsOf(actorOf(step), outputsOf(step), nameIn(namesOf(model)), boardPhrases(model));
+  return formatList(deeds.map((deed) => deed.replace(/ → [^→]*$/, "")));
+}
+
+/** What the node of a step did, as a sentence; undefined if it only changed its state. */
+function reactionIn<V extends ProtocolTypes>(
+  run: BoardRun<V>,
+  index: number,
+  explainsRefusal: boolean,
+): string | undefined {
+  const step = run.steps[index]!;
+  const node = namesOf(run.model)[actorOf(step)]!.replace(/^./, (first) => first.toUpperCase());
+  const refusal = explainsRefusal ? refusalIn(run, index) : undefined;
+  if (refusal) return `${node} ${refusal.kind} the message${refusal.reason ? `: ‘${refusal.reason}’` : "."}`;
+  return outputsOf(step).length === 0 ? undefined : `${node} ${deedsIn(run.model, step)}.`;
+}
+
+/** Describes the last `count` steps of a run, which one tap has taken. */
+export function captionOf<V extends ProtocolTypes>(run: BoardRun<V>, count: number): string {
+  const since = run.steps.length - count;
+  const sentences = run.steps.slice(since).flatMap((step, index) => {
+    const { action } = step;
+    const isPlain =
+      ["deliver", "request", "timer"].includes(action.kind) && !("crashAfter" in action || "at" in action);
+    const reaction = isPlain ? reactionIn(run, since + index, index === 0) : undefined;
+    return reaction ?? (isPlain && index > 0 ? [] : narrate(run.model, step));
+  });
+  return sentences.join(" ");
+}
+
+export interface Replay<V extends ProtocolTypes> {
+  readonly run: BoardRun<V>;
+  readonly caption: string;
+}
+
+/**
+ * Replays a winning run on the correct protocol, up to the first step that sends or decides something else. A node's state may
+ * differ earlier, but no other node can tell.
+ */
+export function replayCorrectly<V extends ProtocolTypes>(won: BoardRun<V>, correct: Model<V>): Replay<V> {
+  let run: BoardRun<V> = { ...runOf({ ...correct, startAfter: [] }), model: correct };
+  for (const step of won.steps) {
+    run = take(run, step.action);
+    if (!sameData(outputsOf(step), outputsOf(run.steps.at(-1)!))) break;
+  }
+  const index = run.steps.length - 1;
+  const wrong = won.steps[index]!;
+  const reaction = reactionIn(run, index, true) ?? `${namesOf(correct)[actorOf(wrong)]} keeps waiting.`;
+  return {
+    run,
+    caption: `${reaction} With the wrong line, it ${deedsIn(won.model, wrong) || "sends nothing"}.`,
+  };
+}

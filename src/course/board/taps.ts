@@ -1,0 +1,35 @@
+/** A tap lets one thing happen to one node. Consecutive taps on the copies of a broadcast count as one move. */
+import { sameData, type ProtocolTypes, type Script, type ScriptAction } from "../../protocols/core/index.ts";
+
+const isCopyOf = <V extends ProtocolTypes>(
+  first: ScriptAction<V> | undefined,
+  action: ScriptAction<V>,
+): boolean =>
+  first?.kind === "deliver" &&
+  action.kind === "deliver" &&
+  first.from === action.from &&
+  sameData(first.message, action.message);
+
+export function withTap<V extends ProtocolTypes>(
+  moves: readonly Script<V>[],
+  tap: Script<V>,
+): readonly Script<V>[] {
+  const last = moves.at(-1) ?? [];
+  return isCopyOf(last[0], tap[0]!) ? moves.with(-1, [...last, ...tap]) : [...moves, tap];
+}
+
+export function tapsIn<V extends ProtocolTypes>(moves: readonly Script<V>[]): readonly Script<V>[] {
+  return moves.flatMap((move) => {
+    const starts = [...move.keys()].filter((index) => index === 0 || isCopyOf(move[0], move[index]!));
+    return starts.map((start, index) => move.slice(start, starts[index + 1]));
+  });
+}
+
+/** The game after its first `count` taps. A negative count takes that many back. */
+export const firstTaps = <V extends ProtocolTypes>(
+  moves: readonly Script<V>[],
+  count: number,
+): readonly Script<V>[] =>
+  tapsIn(moves)
+    .slice(0, count)
+    .reduce(withTap<V>, []);

@@ -1,0 +1,106 @@
+/** What the stage shows of a game in progress. */
+import type { ProtocolTypes, Script } from "../../protocols/core/index.ts";
+import type { Move, Playback } from "../figures/playback/data.ts";
+import { fateIn, rowsAt, type Frame } from "../figures/stage/frame.ts";
+import {
+  isNarrowRoom,
+  layOutStage,
+  minTarget,
+  planRows,
+  type Room,
+  type StageLayout,
+} from "../figures/stage/layout.ts";
+import { choicesIn } from "./choices.ts";
+import { itemOf, offersIn, type BoardItem } from "./items.ts";
+import { boardPlayback } from "./playback.ts";
+import { runOf, type BoardRun } from "./run.ts";
+
+export interface BoardView<V extends ProtocolTypes> extends Frame {
+  readonly items: readonly BoardItem<V>[];
+  readonly playback: Playback;
+  readonly moves: readonly Move[];
+}
+
+/** @param tap the actions with which the run ends. They stay in view, so that the still picture shows what has just happened. */
+export function boardView<V extends ProtocolTypes>(
+  run: BoardRun<V>,
+  tap: Script<V>,
+  waiting: readonly BoardItem<V>[],
+): BoardView<V> {
+  const playback = boardPlayback(run, "");
+  const moves = playback.situations.flatMap((situation) => situation.moves);
+  const since = moves.length - tap.length;
+  const items = new Map(waiting.map((item) => [item.key, { ...item, delay: tap.length }]));
+  for (const [index, action] of tap.entries()) {
+    if (index > 0 && "node" in action) continue;
+    const item = itemOf(run, tap.slice(index));
+    const fate = fateIn(moves[since + index]!);
+    const remaining = items.get(item.key);
+    if ("node" in action)
+      items.set(item.key, remaining ?? { ...item, status: "past", tag: "done", delay: 0 });
+    // A surplus reply is not worth an alarm.
+    else if (index > 0 && fate.status === "refused")
+      items.set(item.key, remaining ?? { ...item, ...fate, status: "past", delay: index });
+    else items.set(item.key, { ...(remaining ?? item), ...fate, delay: index });
+  }
+  const played = moves.slice(run.model.startAfter?.length ?? 0);
+  const busy = new Set([...items.values(), ...played].map(({ lane }) => lane));
+  const rows = rowsAt(playback, moves, moves.length, since).filter(
+    ({ lane, picture }) =>
+      busy.has(lane) || picture!.role !== "" || picture!.disk.length + picture!.memory.length > 0,
+  );
+  return {
+    lanes: playback.lanes,
+    values: playback.values,
+    rows,
+    items: [...items.values()],
+    playback,
+    moves,
+  };
+}
+
+/** Draws attention to the item of a tap, and brings the item back if it has gone. */
+export type Pointer<V extends ProtocolTypes> = Required<Pick<BoardItem<V>, "tap" | "tag" | "emphasis">>;
+
+export function withPointer<V extends ProtocolTypes>(
+  view: BoardView<V>,
+  run: BoardRun<V>,
+  { tap, ...look }: Pointer<V>,
+): BoardView<V> {
+  const gone: BoardItem<V> = { ...itemOf(run, tap), status: "past" };
+  const items = view.items.some(({ key }) => key === gone.key) ? view.items : [...view.items, gone];
+  return { ...view, items: items.map((item) => (item.key === gone.key ? { ...item, ...look } : item)) };
+}
+
+/** The number of places in each tray. It is fixed for a model, because narrowing the columns would move every target. */
+export function columnsFor<V extends ProtocolTypes>(model: BoardRun<V>["model"]): number {
+  const start = runOf(model);
+  const lanes = offersIn(start, choicesIn(start)).map(({ lane }) => lane);
+  const fullest = Math.max(0, ...lanes.map((lane) => lanes.filter((other) => other === lane).length));
+  return fullest > 3 ? 8 : 5;
+}
+
+const outcomeHeight = 150;
+
+/** A tray gets a further line only when the items that would have an effect no longer fit. */
+export function layOutBoard<V extends ProtocolTypes>(
+  view: BoardView<V>,
+  room: Required<Room>,
+  isOver = false,
+): StageLayout {
+  const columns = Math.min(room.columns, Math.floor(room.width / minTarget));
+  // On a phone, the empty trays of a finished game make way for its outcome.
+  const isCompact = isOver && isNarrowRoom({ ...room, columns });
+  const plans = planRows(view.playback, view.moves);
+  const rows = view.rows.map(({ lane, picture }) => {
+    const items = view.items.filter((item) => item.lane === lane && !(isCompact && item.delay));
+    const live = items.filter(({ isOffered, status }) => isOffered && status !== "stale");
+    const isIdle = items.length === 0 && (isCompact || picture!.role === "Byzantine");
+    return { ...plans[lane]!, lines: isIdle ? 0 : Math.max(1, Math.ceil(live.length / columns)) };
+  });
+  return layOutStage(
+    rows,
+    { ...room, columns, ...(isCompact && { height: room.height - outcomeHeight }) },
+    view,
+  );
+}

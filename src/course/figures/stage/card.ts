@@ -1,0 +1,169 @@
+/** A node's card: its name and role, a grey plate for its disk, and then its memory. */
+import type { DrawnFact, NodePicture } from "../playback/data.ts";
+import { group, textWidth, wrapText } from "../space-time/svg.ts";
+import type { Legend, Row } from "./frame.ts";
+import { bareName, describeGlyph, drawGlyph } from "./glyphs.ts";
+import { box, fitted, moved, written, type Rect, type Shape } from "./shapes.ts";
+
+const nameWidth = 92;
+const padding = 6;
+const lineHeight = 16;
+/** Rather than shrink any further, the memory moves below the disk. */
+const minScale = 0.72;
+
+const parts = ["disk", "memory"] as const;
+const captions = { disk: "on disk", memory: "in memory" };
+
+interface Plate extends Rect {
+  readonly part: (typeof parts)[number];
+  readonly cells: readonly (Rect & Shape & { readonly fact: DrawnFact })[];
+}
+
+/** A glyph stands above its label, whereas text follows its label on a line of its own. */
+function drawFact([label, glyph]: DrawnFact, isLine: boolean, maxWidth: number, legend: Legend): Shape {
+  const labelWidth = textWidth(label, 11);
+  if (isLine) {
+    const lines = wrapText(describeGlyph(glyph), 12, maxWidth - labelWidth - 10);
+    const hue = legend.values.findIndex((value) => lines[0]!.startsWith(value));
+    const drawn = lines.map((line, index) =>
+      fitted(
+        hue === -1 ? "" : `tinted hue${hue % 6}`,
+        labelWidth + 8,
+        12 + index * lineHeight,
+        line,
+        13,
+        maxWidth - labelWidth,
+      ),
+    );
+    return {
+      width: Math.min(maxWidth, labelWidth + 10 + Math.max(...lines.map((line) => textWidth(line, 12)))),
+      height: lines.length * lineHeight,
+      svg: written("dim", 3, 12, label, 12) + drawn.join(""),
+    };
+  }
+  const shape = drawGlyph(glyph, legend);
+  const width = Math.max(shape.width, labelWidth) + 6;
+  return {
+    width,
+    height: 42,
+    svg: moved((width - shape.width) / 2, 2, shape.svg) + written("mid dim", width / 2, 39, label, 11.5),
+  };
+}
+
+function layOutPlate(
+  picture: NodePicture,
+  part: Plate["part"],
+  maxWidth: number,
+  top: number,
+  legend: Legend,
+): Plate {
+  const hasGlyphs = picture[part].some(([, glyph]) => typeof glyph !== "string");
+  const isLine = ([, glyph]: DrawnFact): boolean =>
+    typeof glyph === "string" && (!hasGlyphs || glyph.length > 12);
+  const next = { x: 2, y: top };
+  const size = { width: 56, height: top };
+  const cells = picture[part]
+    .toSorted((a, b) => Number(isLine(a)) - Number(isLine(b)))
+    .map((fact) => {
+      const shape = drawFact(fact, isLine(fact), maxWidth, legend);
+      if (isLine(fact) || next.x + shape.width > maxWidth / minScale)
+        Object.assign(next, { x: 2, y: size.height });
+      const cell = { ...shape, ...next, fact };
+      next.x += shape.width + 1;
+      size.width = Math.max(size.width, next.x + 1);
+      size.height = Math.max(size.height, next.y + shape.height);
+      return cell;
+    });
+  return { part, cells, x: 0, y: 0, width: size.width, height: size.height + 2 };
+}
+
+/** Arranges a node's facts, and returns the size that its card needs. A dense card omits the captions of its plates. */
+export function layOutCard(picture: NodePicture, maxWidth: number, isDense: boolean, legend: Legend) {
+  const room = maxWidth - nameWidth - padding;
+  const plates = parts
+    .filter((part) => picture[part].length > 0)
+    .map((part) => layOutPlate(picture, part, room, isDense ? 2 : 14, legend));
+  const [disk, memory] = plates;
+  if (disk && memory) {
+    const isText = [...picture.disk, ...picture.memory].every(([, glyph]) => typeof glyph === "string");
+    const fits = (disk.width + memory.width + 4) * (isText ? 0.9 : minScale) <= room;
+    plates[1] = { ...memory, ...(fits ? { x: disk.width + 4 } : { y: disk.height + 2 }) };
+  }
+  const width = Math.max(1, ...plates.map((plate) => plate.x + plate.width));
+  const height = Math.max(0, ...plates.map((plate) => plate.y + plate.height));
+  const scale = Math.min(1, room / width);
+  const role = wrapText(picture.role, 11, nameWidth - 10);
+  return {
+    plates,
+    scale,
+    role,
+    factsHeight: height * scale,
+    width: nameWidth + width * scale + padding,
+    height: Math.max(height * scale + (isDense ? 8 : 14), 28 + 12 * role.length),
+  };
+}
+
+/** @returns the drawing, and the x position of what the row's note points at. */
+export function drawCard(row: Row, { width, height }: Rect, isDense: boolean, legend: Legend) {
+  const { picture, before, isUp, isYou, note } = row;
+  const name = bareName(legend.lanes[row.lane]!);
+  const look = picture === null ? "unknown" : isUp ? (picture.isLeader ? "leader" : "") : "crashed";
+  const outline = box(`outline ${look} ${isYou ? "yours" : ""}`, width, height, 11);
+  const title = (y: number): string => fitted("bold", 10, y, name, 16, nameWidth - 8);
+  if (picture === null || height < 40) {
+    const remark = picture === null ? "you cannot see this" : isUp ? picture.role : "✕ down";
+    const lines =
+      height < 40
+        ? title(height / 2 + 5) + written("dim", nameWidth, height / 2 + 5, remark, 12.5)
+        : title(height / 2 - 2) + fitted("dim", 10, height / 2 + 14, remark, 12.5, width - 4);
+    return { svg: outline + lines, target: nameWidth / 2 };
+  }
+  const role = [isYou && "you", isUp ? picture.role : "✕ down"].filter(Boolean).join(": ");
+  const layout = layOutCard(
+    { ...picture, role: (picture.isLeader ? "★\u00a0" : "") + role },
+    width,
+    isDense,
+    legend,
+  );
+  const top = height / 2 + (role ? 4 - 6.5 * layout.role.length : 5);
+  const ink = isUp ? (picture.isLeader || isYou ? "bold" : "dim") : "bold alarm";
+  const roleLines = layout.role.map((line, index) =>
+    fitted(ink, 10, top + 15 + 12 * index, line, 12.5, nameWidth),
+  );
+  // A fact that is both on disk and in memory is judged by the one in memory.
+  const blamed = layout.plates
+    .flatMap((plate) => plate.cells.map((cell) => ({ cell, x: plate.x + cell.x + cell.width / 2 })))
+    .findLast(({ cell }) => cell.fact[0] === note?.label);
+  const plates = layout.plates.map((plate) => {
+    const old = before![plate.part].map((fact) => JSON.stringify(fact));
+    const cells = plate.cells.map((cell) => {
+      const mark = cell === blamed?.cell ? "blamed" : old.includes(JSON.stringify(cell.fact)) ? "" : "fresh";
+      return moved(
+        cell.x,
+        cell.y,
+        mark ? group(mark, [box("", cell.width, cell.height, 5), cell.svg]) : cell.svg,
+      );
+    });
+    const ground = plate.part === "disk" ? box("plate", plate.width, plate.height, 6) : "";
+    return moved(
+      plate.x,
+      plate.y,
+      ground + (isDense ? "" : written("dim aside", 5, 11, captions[plate.part], 10.5)) + cells.join(""),
+    );
+  });
+  const facts = moved(nameWidth, (height - layout.factsHeight) / 2, plates.join(""), layout.scale);
+  return {
+    svg: outline + title(top) + roleLines.join("") + facts,
+    target: blamed ? nameWidth + blamed.x * layout.scale : nameWidth / 2,
+  };
+}
+
+/** The same card in words. */
+export function describeCard({ picture, isUp, isYou }: Row): string {
+  if (picture === null) return "you cannot see this";
+  const plates = parts.map((part) => {
+    const facts = picture[part].map(([label, glyph]) => `${label} ${describeGlyph(glyph)}`);
+    return facts.length > 0 && `${captions[part]}: ${facts.join("; ")}`;
+  });
+  return [isYou && "you", isUp ? picture.role : "is down", ...plates].filter(Boolean).join(". ");
+}

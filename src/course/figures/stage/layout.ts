@@ -1,0 +1,154 @@
+/** Where the stage puts each card, and the tray beside or below it. It depends on no single step, so stepping moves nothing. */
+import type { Move, NodePicture, Playback } from "../playback/data.ts";
+import { layOutCard } from "./card.ts";
+import { pictureOnCard, type Legend } from "./frame.ts";
+import type { Rect } from "./shapes.ts";
+
+/** What a row must have room for. */
+export interface RowPlan {
+  readonly lane: number;
+  /** Every picture that the node shows in the run; none if it is hidden. */
+  readonly pictures: readonly NodePicture[];
+  /** The number of lines of items. */
+  readonly lines: number;
+}
+
+export interface Room {
+  readonly width: number;
+  /** The height that the rows spread out or close up to fill, as far as they can. */
+  readonly height: number;
+  /** The number of items in a line. A board sets it, and its cards then have a fixed size, since their future is unknown. */
+  readonly columns?: number;
+}
+
+export interface RowLayout {
+  readonly card: Rect;
+  readonly tray: Rect;
+  readonly isBelow: boolean;
+  readonly columns: number;
+  readonly lines: number;
+}
+
+export interface StageLayout {
+  readonly width: number;
+  readonly height: number;
+  readonly rows: ReadonlyMap<number, RowLayout>;
+  readonly isNarrow: boolean;
+  readonly isDense: boolean;
+  /** The space above each card, in which its note appears. */
+  readonly gap: number;
+}
+
+/** The plans for a recorded run. A node has a tray if anything is ever sent to it or happens to it. */
+export function planRows(
+  { lanes, cards, beginning, isFog, you }: Playback,
+  moves: readonly Move[],
+): readonly RowPlan[] {
+  const updates = moves.flatMap((move) => move.cards ?? []);
+  return lanes.map((_, lane) => {
+    const shown = new Set([beginning[lane]!, ...updates.flatMap(([of, card]) => (of === lane ? card : []))]);
+    const isActive = moves.some((move) => move.lane === lane || move.sends?.some(({ to }) => to === lane));
+    const pictures = isFog && lane !== you ? [] : [...shown].map((card) => pictureOnCard(cards[card]!));
+    return { lane, pictures, lines: isActive ? 1 : 0 };
+  });
+}
+
+export const noteHeight = 20;
+const stripHeight = 30;
+
+/** Whether the trays have to go below the cards. */
+export const isNarrowRoom = ({ width, columns = 0 }: Room): boolean => width < Math.max(640, 92 * columns);
+
+export function layOutStage(plans: readonly RowPlan[], room: Room, legend: Legend): StageLayout {
+  const roomy = layOutRows(plans, room, false, legend);
+  return roomy.isNarrow && roomy.height > room.height + 1 ? layOutRows(plans, room, true, legend) : roomy;
+}
+
+function layOutRows(plans: readonly RowPlan[], room: Room, isDense: boolean, legend: Legend): StageLayout {
+  const { width } = room;
+  const isNarrow = isNarrowRoom(room);
+  const maxCardWidth = isNarrow ? width : room.columns ? Math.min(400, width * 0.47) : width * 0.56;
+  const sizes = plans.map((plan) => sizeOfCard(plan, maxCardWidth, isDense, legend));
+  const cardWidth =
+    isNarrow || room.columns ? maxCardWidth : Math.max(220, ...sizes.map((size) => size.width + 4));
+  const lineHeight = isDense ? 60 : 66;
+  const rows = plans.map(({ pictures, lines }, index) => {
+    const isBelow = isNarrow && pictures.length > 0;
+    const minHeight = isDense || pictures.length === 0 ? 54 : 72;
+    const isStrip = lines === 0 && pictures.every(({ disk, memory }) => disk.length + memory.length === 0);
+    const height = isStrip ? stripHeight : Math.max(minHeight, sizes[index]!.height);
+    const card = { width: isNarrow && !isBelow && lines > 0 ? 112 : cardWidth, height };
+    return {
+      isBelow,
+      lines,
+      card,
+      height: isBelow ? height + lines * lineHeight : Math.max(height, lines * lineHeight),
+    };
+  });
+  const spare = room.height - 4 - rows.reduce((sum, { height }) => sum + height, 0);
+  const gap = Math.max(
+    isDense ? 1 : noteHeight,
+    Math.min(room.columns ? 56 : noteHeight, Math.floor(spare / rows.length)),
+  );
+  let y = Math.min(0, 30 - gap);
+  const placed = rows.map(({ isBelow, lines, card, height }, index) => {
+    // A hidden node has no notes.
+    y += plans[index]!.pictures.length === 0 ? 4 : gap;
+    const x = isBelow ? 0 : card.width + (isNarrow ? 6 : 14);
+    const top = y + (isBelow ? card.height : (height - lines * lineHeight) / 2);
+    const columns = room.columns ?? Math.max(1, Math.floor((width - x) / (isNarrow ? 78 : 98)));
+    const tray = { x, y: top, width: Math.min(width - x, 116 * columns), height: lines * lineHeight };
+    const row = {
+      card: { ...card, x: 0, y: isBelow ? y : y + (height - card.height) / 2 },
+      tray,
+      isBelow,
+      columns,
+      lines,
+    };
+    y += height;
+    return [plans[index]!.lane, row] as const;
+  });
+  return { width, height: y + 4, rows: new Map(placed), isNarrow, isDense, gap };
+}
+
+function sizeOfCard({ pictures }: RowPlan, maxWidth: number, isDense: boolean, legend: Legend) {
+  const cards = pictures.map((picture) => layOutCard(picture, maxWidth, isDense, legend));
+  return {
+    width: Math.max(0, ...cards.map(({ width }) => width)),
+    height: Math.max(0, ...cards.map(({ height }) => height)),
+  };
+}
+
+/** The cards alone, in a grid, to go with the space-time diagram. */
+export function layOutCards(plans: readonly RowPlan[], width: number, legend: Legend): StageLayout {
+  const gap = 6;
+  const visible = plans.filter(({ pictures }) => pictures.length > 0);
+  const across = Math.max(1, Math.floor(width / 350));
+  const cardWidth = (width + gap) / across - gap;
+  const heights = visible.map((plan) => Math.max(54, sizeOfCard(plan, cardWidth, false, legend).height));
+  let bottom = 0;
+  const rows = visible.map(({ lane }, index) => {
+    const column = index % across;
+    const height = Math.max(...heights.slice(index - column, index - column + across));
+    if (column === 0) bottom += height + gap;
+    const card = { x: column * (cardWidth + gap), y: bottom - height, width: cardWidth, height };
+    return [lane, { card, tray: card, isBelow: false, columns: 0, lines: 0 }] as const;
+  });
+  return { width, height: bottom + 4, rows: new Map(rows), isNarrow: true, isDense: false, gap };
+}
+
+/** The smallest target that a finger hits reliably (WCAG 2.5.5). */
+export const minTarget = 44;
+
+/** The rectangle of the item in the given place of a row. */
+export function rectOfPlace({ tray, columns, lines }: RowLayout, place: number): Rect {
+  const pitch = tray.width / columns;
+  const lineHeight = tray.height / lines;
+  const width = Math.max(minTarget, pitch - (pitch > 80 ? 10 : 6));
+  return {
+    x: tray.x + pitch * (place % columns) + (pitch - width) / 2,
+    y: tray.y + lineHeight * Math.floor(place / columns) + 5,
+    width,
+    height: lineHeight - 11,
+  };
+}

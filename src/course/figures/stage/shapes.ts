@@ -1,0 +1,55 @@
+/** Pieces of SVG that know their size, so that the stage can be laid out without a browser. */
+import { element, fitText, round, text, textWidth } from "../space-time/svg.ts";
+
+/** A drawing whose top left corner is at the origin. */
+export interface Shape {
+  readonly width: number;
+  readonly height: number;
+  readonly svg: string;
+}
+
+export interface Rect {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export const moved = (x: number, y: number, svg: string, scale = 1): string =>
+  element(
+    "g",
+    { transform: `translate(${round(x)} ${round(y)})${scale === 1 ? "" : ` scale(${scale.toFixed(3)})`}` },
+    svg,
+  );
+
+export const box = (className: string, width: number, height: number, rx: number, x = 0, y = 0): string =>
+  element("rect", { class: className, x, y, width, height, rx });
+
+export const written = (className: string, x: number, y: number, content: string, size: number): string =>
+  text(className, x, y, content, { "font-size": size });
+
+const minFontSize = 10;
+
+/** Text that is set smaller, and in the end cut off, if it is wider than `width`. */
+export function fitted(
+  className: string,
+  x: number,
+  y: number,
+  content: string,
+  size: number,
+  width: number,
+): string {
+  const fitting = Math.max(minFontSize, Math.min(size, width / textWidth(content, 1)));
+  return written(className, x, y, fitText(content, fitting, width + 1), fitting);
+}
+
+export function sideBySide(shapes: readonly Shape[], gap: number): Shape {
+  const height = Math.max(0, ...shapes.map((shape) => shape.height));
+  let x = 0;
+  let svg = "";
+  for (const shape of shapes) {
+    svg += moved(x, (height - shape.height) / 2, shape.svg);
+    x += shape.width + gap;
+  }
+  return { width: Math.max(0, x - gap), height, svg };
+}

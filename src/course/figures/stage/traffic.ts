@@ -1,0 +1,96 @@
+/** Follows the messages of a recorded run, to find those that the stage shows at one of its steps. */
+import type { Move, Playback } from "../playback/data.ts";
+import { faceOnLetter, fateIn, type Item } from "./frame.ts";
+
+interface Message extends Item {
+  readonly letter: number;
+}
+
+/** The input of the step, what else has left the network in it, and the messages that are in flight afterwards. */
+export function itemsAt(playback: Playback, moves: readonly Move[], step: number): readonly Item[] {
+  if (playback.isFog) return rememberedAt(playback, moves, step);
+  const inFlight: Message[] = [];
+  const take = (from: number | null | undefined, to: number, letter: number): Message | undefined => {
+    const index = inFlight.findIndex((one) => one.from === from && one.lane === to && one.letter === letter);
+    return index === -1 ? undefined : inFlight.splice(index, 1)[0];
+  };
+  let settled: Item[] = [];
+  for (const [at, move] of moves.slice(0, step).entries()) {
+    const input = inputOf(playback, move, at);
+    const sent =
+      input && "letter" in input && !move.isDuplicate && take(input.from, input.lane, input.letter);
+    settled = input ? [{ ...input, ...(sent && { key: sent.key, group: sent.group }) }] : [];
+    for (const message of sentIn(playback, move, at))
+      (message.status === "lost" ? settled : inFlight).push(message);
+    for (const [from, to, letter] of move.skipped ?? []) {
+      const message = take(from, to, letter);
+      if (message && from === to) settled.push({ ...message, status: "received", tag: "received" });
+    }
+  }
+  return [...settled, ...inFlight.toReversed()];
+}
+
+/** A node cannot see the network, so its view shows what it has sent and received since it started, the newest first. */
+function rememberedAt(playback: Playback, moves: readonly Move[], step: number): readonly Item[] {
+  const past = moves.slice(0, step);
+  const crash = past.findLastIndex(({ kind }) => kind === "crash");
+  return past
+    .flatMap((move, at): readonly Item[] => {
+      if (at <= crash) return [];
+      const input = inputOf(playback, move, at);
+      const sent = sentIn(playback, move, at).flatMap((one) =>
+        one.lane === one.from ? [] : { ...one, tag: "sent" },
+      );
+      if (at === step - 1) return [...(input ? [{ ...input, tag: "just now" }] : []), ...sent];
+      const received = input?.kind === "message" ? [{ ...input, tag: "earlier" }] : [];
+      return [...received, ...sent].map((item) => ({ ...item, status: "past" }));
+    })
+    .toReversed();
+}
+
+function inputOf(playback: Playback, move: Move, at: number): Item | Message | undefined {
+  const { kind, lane, hears, loses, mark } = move;
+  if (loses) return { ...messageOf(playback, `${at}`, at, loses), ...fateIn(move) };
+  if (lane === null) return undefined;
+  if (hears) return { ...messageOf(playback, `${at}`, at, { ...hears, to: lane }), ...fateIn(move) };
+  if (kind !== "timer" && kind !== "request") return undefined;
+  const word = kind === "timer" ? "timeout" : (mark ?? "request");
+  return {
+    key: `${at}`,
+    group: kind,
+    kind,
+    lane,
+    face: { word, glyphs: [] },
+    text: word,
+    status: "received",
+  };
+}
+
+function sentIn(playback: Playback, { lane, sends = [], toSelf = [] }: Move, at: number): readonly Message[] {
+  return [...sends, ...toSelf.map((letter) => ({ to: lane!, letter }))].map((sent, index) => ({
+    ...messageOf(playback, `${at}.${index}`, at, { ...sent, from: lane }),
+    ...("isLost" in sent && { status: "lost" as const, tag: "lost" }),
+    delay: 1,
+  }));
+}
+
+function messageOf(
+  { lanes, letters }: Playback,
+  key: string,
+  at: number,
+  { from, to, letter }: { readonly from: number | null; readonly to: number; readonly letter: number },
+): Message {
+  const text = letters[letter]!.text + (from === null ? "" : ` from ${lanes[from]}`);
+  const face = faceOnLetter(letters[letter]!);
+  return {
+    key,
+    group: `${at} ${letter}`,
+    kind: "message",
+    from,
+    lane: to,
+    letter,
+    face,
+    text,
+    status: "waiting",
+  };
+}

@@ -1,0 +1,71 @@
+import { useMemo, useRef, useState } from "preact/hooks";
+import {
+  boardView,
+  captionOf,
+  choicesIn,
+  deliver,
+  offersIn,
+  runOf,
+  take,
+  tapsIn,
+  undeliverableIn,
+  withPointer,
+  withTap,
+  type BoardItem,
+} from "../../../../course/board/index.ts";
+import type { ProtocolTypes, Script } from "../../../../protocols/core/index.ts";
+import type { BoardProps, Moves } from "./board.tsx";
+
+type Tap = Script<ProtocolTypes>;
+
+/** What the board shows after its moves, and what a tap does to them. */
+export function useGame({ model, moves, onChange, offersAll, advice, replay }: BoardProps) {
+  const played = useMemo(() => runOf(model, moves.flat()), [model, moves]);
+  const choices = useMemo(() => choicesIn(replay?.run ?? played), [played, replay]);
+  /** A message that was tapped and ignored. It costs no move and stays in flight, since it may yet come to matter. */
+  const [ignored, setIgnored] = useState<{ readonly after: Moves; readonly tap: Tap } | null>(null);
+  const probe = ignored?.after === moves ? ignored : null;
+  const shown = useMemo(() => {
+    const offers = offersIn(replay?.run ?? played, choices);
+    const run = replay?.run ?? probe?.tap.reduce(take, played) ?? played;
+    const tap = replay ? [run.steps.at(-1)!.action] : (probe?.tap ?? tapsIn(moves).at(-1) ?? []);
+    const waiting = replay
+      ? offers.map((item) => ({ ...item, isOffered: false }))
+      : [...(offersAll ? undeliverableIn(played, offers) : []), ...offers];
+    const view = boardView(run, tap, waiting);
+    const isRefusal = view.moves[view.moves.length - tap.length]?.refusal !== undefined;
+    return { run, view, offers, isRefusal, caption: replay?.caption ?? captionOf(run, tap.length) };
+  }, [choices, probe]);
+  const pointer = advice?.pointer;
+  const view = useMemo(
+    () => (pointer ? withPointer(shown.view, shown.run, pointer) : shown.view),
+    [shown, pointer],
+  );
+  const [withReplies, setWithReplies] = useState(true);
+  const [error, setError] = useState<Error | null>(null);
+  if (error) throw error;
+  const taps = useRef(0);
+  const play = (tap: Tap): void => {
+    taps.current++;
+    onChange(withTap(moves, tap));
+  };
+  const onTap = ({ key, tap, emphasis }: BoardItem<ProtocolTypes>): void => {
+    const action = tap[0]!;
+    // A hint has already decided whether the reply is held back.
+    if (emphasis === "hint") return play(pointer!.tap);
+    if (action.kind !== "deliver") return play(tap);
+    // Whoever explores a model must be able to clear a message from the head of a queue.
+    if (!offersAll && shown.offers.find((item) => item.key === key)!.status === "stale") {
+      taps.current++;
+      return setIgnored({ after: moves, tap });
+    }
+    try {
+      play(deliver(played, action, [action.to], withReplies));
+    } catch (thrown) {
+      // The error boundary sees only what is thrown while rendering.
+      setError(thrown as Error);
+    }
+  };
+  const step = taps.current + (replay ? 1 : 0);
+  return { ...shown, view, choices, step, isProbe: probe !== null, withReplies, setWithReplies, play, onTap };
+}

@@ -1,0 +1,53 @@
+import { useEffect, useRef } from "preact/hooks";
+import { type Debug, type Move, drawSteps } from "../../../../course/figures/index.ts";
+import { useWidth } from "../ui/use-width.ts";
+import type { Position } from "./position.ts";
+
+function failingMoment({ failingStep, landmark }: Debug, moves: readonly Move[]) {
+  const step = failingStep - 1;
+  return landmark === undefined
+    ? { step, lane: moves[step]?.lane ?? null, label: "fails here" }
+    : { step, lane: null, label: landmark };
+}
+
+type DiagramProps = Pick<Position, "playback" | "walk" | "time" | "go"> &
+  Partial<Pick<Position, "answered" | "isPlaying">> & {
+    readonly reveal?: Position["reveal"];
+    readonly isCompact?: boolean;
+  };
+
+export function Diagram({
+  playback,
+  walk,
+  time,
+  answered,
+  reveal,
+  isPlaying = false,
+  isCompact,
+  go,
+}: DiagramProps) {
+  const { moves } = walk;
+  const host = useRef<HTMLDivElement>(null);
+  const width = useWidth(host);
+  const moment = playback.debug ? failingMoment(playback.debug, moves) : reveal;
+  const isAsking = walk.end.question !== undefined;
+  const { names, lanes, nowAt } = drawSteps(
+    { playback, moves, isAsking, step: time, answered, isPlaying, isCompact, moment },
+    width,
+  );
+  useEffect(() => {
+    const { current } = host;
+    if (current && current.scrollWidth > current.clientWidth)
+      current.scrollLeft = nowAt - current.clientWidth * 0.6;
+  }, [time, width]);
+  const onStepClick = ({ target }: MouseEvent): void => {
+    const { step } = (target as SVGElement).dataset;
+    if (step !== undefined) go(Number(step));
+  };
+  return (
+    <div class="diagram" aria-hidden="true">
+      <div class="names" dangerouslySetInnerHTML={{ __html: names }} />
+      <div class="scrolled" ref={host} onClick={onStepClick} dangerouslySetInnerHTML={{ __html: lanes }} />
+    </div>
+  );
+}

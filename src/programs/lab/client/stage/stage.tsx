@@ -1,0 +1,107 @@
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import {
+  describeCard,
+  describeItem,
+  drawFrame,
+  placeItems,
+  type DrawnItem,
+  type Frame,
+  type Item,
+  type Places,
+  type Rect,
+  type StageLayout,
+} from "../../../../course/figures/stage/index.ts";
+import { moveFocus } from "./focus.ts";
+import { animate } from "./motion.ts";
+
+interface StageProps<Shown extends Item> {
+  readonly frame: Frame & { readonly items: readonly Shown[] };
+  readonly layout: StageLayout;
+  /** Counts the steps. The picture moves only when this goes up by one, and not when the reader jumps or goes back. */
+  readonly step: number;
+  readonly onTap?: (item: Shown) => void;
+}
+
+/** The nodes, and whatever waits at each. Every item that is offered is a button. */
+export function Stage<Shown extends Item>({ frame, layout, step, onTap }: StageProps<Shown>) {
+  const stage = useRef<HTMLDivElement>(null);
+  const places = useRef<Places>(new Map());
+  const drawing = useMemo(() => {
+    // A local view lists its messages by age instead.
+    const isLocal = frame.rows.some(({ picture }) => picture === null);
+    places.current = placeItems(frame.items, layout, isLocal ? new Map() : places.current);
+    return drawFrame(frame, layout, places.current);
+  }, [frame, layout]);
+  const last = useRef({ step, frame });
+  useLayoutEffect(() => {
+    if (step !== last.current.step)
+      animate(stage.current!, drawing, step === last.current.step + 1 ? last.current.frame : null);
+    last.current = { step, frame };
+  });
+  const { width, height } = layout;
+  return (
+    <div class="stage" ref={stage} style={{ height }} onKeyDown={moveFocus}>
+      <Svg
+        width={width}
+        height={height}
+        svg={drawing.backdrop + drawing.rows.map(({ svg }) => svg).join("")}
+      />
+      {drawing.rows.map(({ row, card, items }) => (
+        <div key={row.lane} class="node" role="group" aria-label={frame.lanes[row.lane]} style={boxOf(card)}>
+          <p class="spoken">{describeCard(row)}</p>
+          {items.map((drawn) => (
+            <ItemView
+              key={drawn.item.key}
+              {...drawn}
+              card={card}
+              onTap={() => onTap?.(drawn.item as Shown)}
+            />
+          ))}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+const boxOf = ({ x, y, width, height }: Rect) => ({ left: x, top: y, width, height });
+
+function ItemView({
+  item,
+  rect,
+  svg,
+  card,
+  onTap,
+}: DrawnItem & { readonly card: Rect; readonly onTap: () => void }) {
+  const style = boxOf({ ...rect, x: rect.x - card.x, y: rect.y - card.y });
+  const props = { class: "item", style, title: describeItem(item), "aria-label": describeItem(item) };
+  const picture = <Svg width={rect.width} height={rect.height} svg={svg} />;
+  return item.isOffered ? (
+    <button type="button" {...props} onClick={onTap}>
+      {picture}
+    </button>
+  ) : (
+    <div role="img" {...props}>
+      {picture}
+    </div>
+  );
+}
+
+/** @param svg a drawing from `course/figures/stage`, in which all text is escaped. */
+export const Svg = ({
+  width,
+  height,
+  svg,
+}: {
+  readonly width: number;
+  readonly height: number;
+  readonly svg: string;
+}) => (
+  <svg
+    class="drawing"
+    width={width}
+    height={height}
+    viewBox={`0 0 ${width} ${height}`}
+    aria-hidden="true"
+    dangerouslySetInnerHTML={{ __html: svg }}
+  />
+);

@@ -17,6 +17,7 @@ import { acceptorRole } from "./acceptor.ts";
 import { learnerRole, type LearnerState } from "./learner.ts";
 import type { Chosen, Decision, Message, RoleTransition } from "./messages.ts";
 import { singleDecreePhrases } from "./phrases.ts";
+import { singleDecreePicture } from "./picture.ts";
 import { proposerRole, type ProposerContext } from "./proposer.ts";
 import { randomisedBackoff } from "./retry.ts";
 import type { Configuration, PersistentState, NodeState, Roles, SingleDecree } from "./vocabulary.ts";
@@ -51,7 +52,7 @@ export function singleDecree<V>(configuration: Configuration<V>): Protocol<Singl
     initial: () => initial,
     step: (state, input, context) => step(state, input, context, settings),
     needs: () => needsQuorums(quorums),
-    phrases: singleDecreePhrases,
+    phrases: { ...singleDecreePhrases, picture: singleDecreePicture(quorums) },
   };
   return markPure(protocol, configuration.roles);
 }

@@ -1,10 +1,8 @@
 // Single-decree Paxos. The diffs quote the listing of lesson 02, and the models make the same change to the shared roles.
-import { formatBallot, type Phrasebook } from "../../../protocols/core/index.ts";
 import {
   acceptorRole,
   proposerRole,
   singleDecreeModel,
-  singleDecreePhrases,
   type Roles,
   type SingleDecree,
 } from "../../../protocols/single-decree/index.ts";
@@ -17,12 +15,11 @@ interface Setting {
   readonly ballots?: number;
   readonly crashes?: number;
   readonly opening?: readonly OpeningMove[];
-  readonly phrases?: Partial<Phrasebook<V>>;
 }
 
 /** As in the lesson, an acceptor refuses by staying silent. */
 function modelOf(setting: Setting, roles?: Partial<Roles<string>>): Puzzle["model"] {
-  const { proposers = 2, ballots = 2, crashes = 0, opening, phrases } = setting;
+  const { proposers = 2, ballots = 2, crashes = 0, opening } = setting;
   const model = singleDecreeModel({ nodes: 3, proposers, ballots, clerk: true }, roles);
   const values = ["drains", "pumps", "roads"].slice(0, proposers);
   return afterOpening<V>(
@@ -35,7 +32,6 @@ function modelOf(setting: Setting, roles?: Partial<Roles<string>>): Puzzle["mode
       requests: values.map((value, node) => ({ node, request: { kind: "propose", value } })),
       properties: model.properties!.filter(({ name }) => name === "at most one value is chosen"),
       crashes: { most: crashes, strikes: "between steps", nodes: [0, 1, 2] },
-      phrases: { ...singleDecreePhrases, ...phrases },
     },
     opening,
   );
@@ -94,12 +90,7 @@ export function brokenPromise(): Puzzle {
 }
 
 export function forgottenPromise(): Puzzle {
-  const card = singleDecreePhrases.card!;
-  const memory: typeof card.memory = (state, name) => ({
-    ...card.memory(state, name),
-    promised: formatBallot(state.acceptor.promised),
-  });
-  const setting: Setting = { crashes: 1, phrases: { card: { ...card, memory } } };
+  const setting: Setting = { crashes: 1 };
   const correct = acceptorRole<string>();
   const onPrepare: typeof correct.onPrepare = (...input) => {
     const { state, effects } = correct.onPrepare(...input);

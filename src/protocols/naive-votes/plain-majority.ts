@@ -16,6 +16,7 @@ import {
 } from "../core/index.ts";
 import type { Message, NaiveVote, Poll, RepairedVote, Vote, Voter } from "./vocabulary.ts";
 import { naiveVotePhrases, repairedVotePhrases } from "./phrases.ts";
+import { firstComePicture, plainMajorityPicture, repairedVotePicture } from "./picture.ts";
 
 export interface PlainMajorityOptions<V = unknown> {
   readonly everyone: readonly NodeId[];
@@ -40,7 +41,10 @@ export function plainMajority<V>(options: PlainMajorityOptions<V>): Protocol<Nai
   const initial: Poll<V> = { voted: null, polling: null, decided: null };
   return {
     name: options.askAgainAfter === null ? "plain majority" : "plain majority, asked again",
-    phrases: naiveVotePhrases,
+    phrases: {
+      ...naiveVotePhrases,
+      picture: plainMajorityPicture(options.enough ?? majoritySize(options.everyone.length)),
+    },
     initial: () => initial,
     needs: () => [needsMajority(options.everyone)],
     step(state, input) {
@@ -126,7 +130,7 @@ export function firstCome<V>(everyone: readonly NodeId[]): Protocol<NaiveVote<V>
   const initial: Poll<V> = { voted: null, polling: null, decided: null };
   return {
     name: "first come, first served",
-    phrases: naiveVotePhrases,
+    phrases: { ...naiveVotePhrases, picture: firstComePicture },
     initial: () => initial,
     step(state, input) {
       switch (input.kind) {
@@ -197,7 +201,7 @@ export function repairedVote(options: RepairedVoteOptions): Protocol<RepairedVot
     name: "a repaired vote",
     initial: () => ({ vote: null, answered: null, mine: null, decided: null }),
     needs: () => [needsMajority(settings.everyone)],
-    phrases: repairedVotePhrases,
+    phrases: { ...repairedVotePhrases, picture: repairedVotePicture(majoritySize(options.everyone.length)) },
     step(state, input, { self }) {
       if (input.kind === "request") return begin(state, self, input.request.value, settings);
       if (input.kind === "message") return onRepairedMessage(state, input.from, input.message, settings);

@@ -1,27 +1,15 @@
 import { milliseconds, nodes, type Protocol } from "../../../protocols/core/index.ts";
-import {
-  firstCome,
-  naiveVotePhrases,
-  plainMajority,
-  type NaiveVote,
-} from "../../../protocols/naive-votes/index.ts";
+import { firstCome, plainMajority, type NaiveVote } from "../../../protocols/naive-votes/index.ts";
 import { agreement } from "../../../protocols/properties/index.ts";
 import { afterOpening, type Puzzle } from "./puzzle.ts";
 
 type V = NaiveVote<string>;
-
-const memory = ({ voted, polling, decided }: V["state"]) => ({
-  role: polling === null ? "" : `counts votes, has ${polling.votes.length}`,
-  ...(voted && { "voted for": `${voted.value} in round ${voted.round}` }),
-  decided: decided?.value ?? "nothing",
-});
 
 const modelOf = (protocol: Protocol<V>): Puzzle["model"] =>
   afterOpening<V>({
     protocol,
     nodes: ["Bandra", "Kurla", "Andheri"],
     requests: ["drains", "pumps"].map((value, node) => ({ node, request: { kind: "propose", value } })),
-    phrases: { ...naiveVotePhrases, card: { disk: () => ({}), memory } },
     properties: [agreement()],
     within: { name: "two rounds", message: (message) => message.kind === "result" || message.round <= 2 },
   });
@@ -31,7 +19,7 @@ const goal = "Make two nodes decide different values.";
 export const firstProposalWins = (): Puzzle => ({
   goal,
   briefing:
-    "Each node decides the first proposal that it receives. You are the network, so no message arrives until you deliver it, not even one that a node sends to itself. Ask a node for its value, then select who receives the proposal.",
+    "Each node decides the first proposal that it receives. You are the network, so no message arrives until you deliver it, not even one that a node sends to itself. Whatever can happen to a node waits beside it, and one tap lets it in. Start with a client’s request.",
   nudge: "You need not deliver a proposal to everybody.",
   explanation:
     "Two messages can reach different nodes in different orders, so the nodes cannot agree on which came first.",

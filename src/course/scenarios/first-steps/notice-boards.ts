@@ -8,6 +8,7 @@ import {
   type Ballot,
   type NodeId,
   type Phrasebook,
+  type Picture,
   type Protocol,
 } from "../../../protocols/core/index.ts";
 import { agreement } from "../../../protocols/properties/index.ts";
@@ -51,11 +52,31 @@ const noticePhrases: Phrasebook<NoticeBoards> = {
   },
 };
 
+const noticePicture: Picture<NoticeBoards> = {
+  disk: () => ({}),
+  memory: ({ board }) => ({
+    "highest so far":
+      board === null ? { token: null } : { token: board.value, at: formatBallot(board.ballot) },
+  }),
+  face: ({ ballot, value }) => ({
+    word: "proposal",
+    glyphs: [{ badge: formatBallot(ballot) }, { token: value }],
+  }),
+  obstacles: ({ state: { board }, message: { ballot } }) => [
+    board !== null &&
+      byNumbers(board.ballot, ballot) && {
+        text: `${formatBallot(ballot)} is below my highest ballot, ${formatBallot(board.ballot)}.`,
+        label: "highest so far",
+        without: { state: { board: null } },
+      },
+  ],
+};
+
 function noticeBoards(isHigher: IsHigher): Protocol<NoticeBoards> {
   return {
     name: "notice boards",
     initial: () => ({ board: null }),
-    phrases: noticePhrases,
+    phrases: { ...noticePhrases, picture: noticePicture },
     step(state, input) {
       if (input.kind === "request") {
         const { request } = input;

@@ -70,5 +70,6 @@ export {
   heartbeatTimer,
 } from "./vocabulary.ts";
 export { multiPaxosMessages, multiPaxosPhrases } from "./phrases.ts";
+export { multiPaxosPicture } from "./picture.ts";
 export { logEventIn, sessionsOf, multiPaxosMonitoring, logOnDisk } from "./observers.ts";
 export { shortLogModel, type ShortLog, multiPaxosModel, type LogBounds } from "./model.ts";

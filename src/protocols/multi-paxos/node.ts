@@ -26,6 +26,7 @@ import { apply, installSnapshot, learn, onCatchUp, onMissing } from "./learner.t
 import { pending, quorumsInForce } from "./members.ts";
 import type { Message } from "./messages.ts";
 import { multiPaxosPhrases } from "./phrases.ts";
+import { multiPaxosPicture } from "./picture.ts";
 import { answerReads, onRead, onReadQuestion, onReadSlot, repeatReads } from "./reads.ts";
 import { defaultRules } from "./rules.ts";
 import { blank, quorumsFrom } from "./values.ts";
@@ -68,9 +69,10 @@ export function multiPaxos(configuration: Configuration): Protocol<MultiPaxos> {
     wanted: emptyArray,
     reads: emptyArray,
   };
+  const picture = multiPaxosPicture((state) => quorumsInForce(state, common));
   const protocol: Protocol<MultiPaxos> = {
     name: "Multi-Paxos",
-    phrases: multiPaxosPhrases,
+    phrases: { ...multiPaxosPhrases, picture },
     initial: () => initial,
     step: (state, input, { self, now }) => step(state, input, now, settingsFor(self)),
     needs: (states) => needsQuorums(quorumsKnownTo(states, common)),

@@ -1,8 +1,16 @@
-import { formatBallot, itemsFrom, type NodeId, type Phrasebook } from "../../../protocols/core/index.ts";
+import {
+  formatBallot,
+  itemsFrom,
+  type NodeId,
+  type Phrasebook,
+  type Picture,
+  type QuorumSystem,
+} from "../../../protocols/core/index.ts";
 import {
   logEventIn,
   logOnDisk,
   multiPaxosPhrases,
+  multiPaxosPicture,
   type Proposal,
   type Role,
   type SlotProposal,
@@ -60,6 +68,18 @@ export const wardLogPhrases = {
     }),
   },
 } as const satisfies Phrasebook<WardLog> & { readonly card: unknown };
+
+/** The picture of Multi-Paxos with fixed members, which also names ledger commands and shows the fund's balance. */
+export function wardLogPicture(quorums: QuorumSystem): Picture<WardLog> {
+  const picture: Picture<WardLog> = multiPaxosPicture(() => quorums, slotInWords);
+  return {
+    ...picture,
+    memory(state, self, name) {
+      const balance = state.replica.service["fund"];
+      return { ...(balance !== undefined && { fund: `${balance}` }), ...picture.memory(state, self, name) };
+    },
+  };
+}
 
 function label(message: Message): string {
   switch (message.kind) {

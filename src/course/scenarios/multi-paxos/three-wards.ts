@@ -1,5 +1,6 @@
 import {
   emptyArray,
+  majority,
   milliseconds,
   nodes,
   withItem,
@@ -29,7 +30,7 @@ import { filterEffects } from "../scene.ts";
 import { simulateCommittee, crash, submit } from "../schedule.ts";
 import { andheri, bandra, committee, kurla } from "../wards.ts";
 import { clientRequest, openFund, pay, wardPaxos, type WardLog, type WardRules } from "./ward-log.ts";
-import { wardLogPhrases } from "./ledger-phrases.ts";
+import { wardLogPhrases, wardLogPicture } from "./ledger-phrases.ts";
 
 const wards = committee.slice(0, 3);
 
@@ -50,7 +51,8 @@ export function threeWards(
     const isHeartbeat = effect.message.kind === "heartbeat" || effect.message.kind === "alive";
     return effect.to !== bandra && (heartbeats || !isHeartbeat);
   };
-  return { ...filterEffects(isKept, protocol), phrases: wardLogPhrases };
+  const picture = wardLogPicture(configuration.quorums ?? majority(nodes(wards.length)));
+  return { ...filterEffects(isKept, protocol), phrases: { ...wardLogPhrases, picture } };
 }
 
 /** A planted bug: the node treats a retried payment as a new one. */

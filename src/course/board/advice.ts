@@ -1,13 +1,23 @@
 import { explore, namesOf, type Model } from "../../engine/check/index.ts";
-import { dataKey, sameData, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
-import { formatList } from "../../text/index.ts";
-import { choicesIn, deliver } from "./choices.ts";
-import { attempt, runOf, take, type BoardRun } from "./run.ts";
+import {
+  dataKey,
+  sameData,
+  type NodeId,
+  type ProtocolTypes,
+  type Script,
+  type ScriptAction,
+} from "../../protocols/core/index.ts";
+import { choicesIn, deliver, type Broadcast } from "./choices.ts";
+import { attempt, hasNoEffect, runOf, take, type BoardRun } from "./run.ts";
 
+/** One tap that has an effect: a request, a timeout, a reboot, or the delivery of one copy of a message. */
 export interface Hint<V extends ProtocolTypes> {
   readonly kind: "winnable";
+  /** The action to tap, followed by those that the tap brings with it. */
   readonly move: Script<V>;
   readonly text: string;
+  /** Whether replies must be delivered for the tap to make this move. Absent if that makes no difference. */
+  readonly withReplies?: boolean;
 }
 
 /** A move towards a win, or the number of moves up to which a lost game could still be won. */
@@ -23,10 +33,13 @@ export class Adviser<V extends ProtocolTypes> {
     this.#model = model;
   }
 
-  /** @param moves a game that has not been won yet. */
+  /**
+   * @param moves a game that has not been won yet.
+   * @throws if the shortest win needs an action that the board does not offer, such as a duplicate.
+   */
   advise(moves: readonly Script<V>[]): Advice<V> {
     const rest = this.#winAfter(moves);
-    if (rest !== null) return hintFor(runOf(this.#model, moves.flat()), rest);
+    if (rest !== null) return hintFor(runOf(this.#model, moves.flat()), rest, moves.at(-1)?.[0]);
     return {
       kind: "lost",
       keep: moves.findLastIndex((_, count) => this.#winAfter(moves.slice(0, count)) !== null),
@@ -46,48 +59,64 @@ export class Adviser<V extends ProtocolTypes> {
 }
 
 /**
- * The move that covers the most of a winning script, and after which the remainder still wins. There always is one, because the
- * script's first action is a candidate by itself. Following the hints therefore ends in a win.
+ * A tap that takes an action out of a shortest winning script, and after which the remainder still wins. Each hint thus shortens
+ * the shortest win, so following the hints ends in a win.
+ *
+ * @param last the first action of the previous move. Further copies of its message come first, because they cost no extra move.
  */
-function hintFor<V extends ProtocolTypes>(run: BoardRun<V>, win: Script<V>): Hint<V> {
-  return candidates(run, win)
-    .map((hint) => ({ hint, rest: hint.move.reduce(withoutAction<V>, win) }))
-    .toSorted((a, b) => a.rest.length - b.rest.length)
-    .find(({ hint, rest }) => {
-      const after = hint.move.reduce(take<V>, run);
-      return rest.reduce((now, action) => attempt(now, action) ?? now, after).broken !== null;
-    })!.hint;
+function hintFor<V extends ProtocolTypes>(run: BoardRun<V>, win: Script<V>, last?: ScriptAction<V>): Hint<V> {
+  const rank = ({ move, withReplies }: Hint<V>): number =>
+    (last && isSameBroadcast(last, move[0]!) ? 0 : 2) + (withReplies === false ? 1 : 0);
+  const hint = candidates(run, win)
+    .toSorted((a, b) => rank(a) - rank(b))
+    .find(({ move }) => {
+      const rest = move.reduce(withoutAction<V>, win);
+      return (
+        rest.reduce((now, action) => attempt(now, action) ?? now, move.reduce(take<V>, run)).broken !== null
+      );
+    });
+  if (hint === undefined)
+    throw new Error(
+      `The shortest win needs an action that the board does not offer: ${JSON.stringify(win[0])}.`,
+    );
+  return hint;
 }
+
+const isSameBroadcast = <V extends ProtocolTypes>(a: ScriptAction<V>, b: ScriptAction<V>): boolean =>
+  a.kind === "deliver" && b.kind === "deliver" && a.from === b.from && sameData(a.message, b.message);
 
 function withoutAction<V extends ProtocolTypes>(script: Script<V>, action: Script<V>[number]): Script<V> {
   const index = script.findIndex((other) => sameData(other, action));
   return index === -1 ? script : script.toSpliced(index, 1);
 }
 
+/** The taps that have an effect and begin with an action of the script, in the script's order. */
 function candidates<V extends ProtocolTypes>(run: BoardRun<V>, win: Script<V>): readonly Hint<V>[] {
-  const names = namesOf(run.model);
   const { broadcasts, atNodes } = choicesIn(run);
-  const presses = atNodes.map(({ node, label, move }) => ({
-    move,
-    text: `At ${names[node]}, press this button: ${label}.`,
-  }));
-  const deliveries = broadcasts.flatMap((broadcast) => {
-    const { from, message } = broadcast;
-    const needed = broadcast.receivers.filter((to) =>
-      win.some((action) => sameData(action, { kind: "deliver", from, to, message })),
-    );
-    return [needed, ...needed.map((node) => [node])].flatMap((receivers) => {
-      const text = `Deliver ${broadcast.text} from ${names[from]} to ${formatList(receivers.map((node) => names[node]!))}`;
-      const [oneWay, roundTrip] = [
-        deliver(run, broadcast, receivers, false),
-        deliver(run, broadcast, receivers, true),
-      ];
-      if (oneWay.length === roundTrip.length) return [{ move: oneWay, text: `${text}.` }];
-      return [
-        { move: roundTrip, text: `${text}, with the replies.` },
-        { move: oneWay, text: `${text}, without the replies.` },
-      ];
+  return win.flatMap((action): readonly Hint<V>[] => {
+    const atNode = atNodes.find(({ move }) => sameData(move[0], action));
+    if (atNode) return [{ kind: "winnable", move: atNode.move, text: atNode.instruction }];
+    return broadcasts.flatMap((broadcast) => {
+      const { from, message, receivers } = broadcast;
+      const to = receivers.find((to) => sameData(action, { kind: "deliver", from, to, message }));
+      if (to === undefined || hasNoEffect(take(run, action).steps.at(-1)!)) return [];
+      return deliveryHints(run, broadcast, to);
     });
   });
-  return [...presses, ...deliveries].map((hint) => ({ kind: "winnable", ...hint }));
+}
+
+function deliveryHints<V extends ProtocolTypes>(
+  run: BoardRun<V>,
+  broadcast: Broadcast<V>,
+  to: NodeId,
+): readonly Hint<V>[] {
+  const names = namesOf(run.model);
+  const text = `Deliver ${broadcast.text} from ${names[broadcast.from]} to ${to === broadcast.from ? "itself" : names[to]}`;
+  const oneWay = deliver(run, broadcast, [to], false);
+  const roundTrip = deliver(run, broadcast, [to], true);
+  if (oneWay.length === roundTrip.length) return [{ kind: "winnable", move: oneWay, text: `${text}.` }];
+  return [
+    { kind: "winnable", move: roundTrip, text: `${text}.`, withReplies: true },
+    { kind: "winnable", move: oneWay, text: `${text}, but hold back the reply.`, withReplies: false },
+  ];
 }

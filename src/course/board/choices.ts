@@ -1,5 +1,5 @@
 // Groups a model's actions into the moves that the board offers. A move is a short script.
-import { isWithin, namesOf, successors } from "../../engine/check/index.ts";
+import { isWithin, namesOf, successors, type Model } from "../../engine/check/index.ts";
 import {
   dataKey,
   groupedBy,
@@ -12,7 +12,7 @@ import {
 } from "../../protocols/core/index.ts";
 import { nameIn } from "../figures/words.ts";
 import { phrasesOf } from "../verify/story.ts";
-import { attempt, hasNoEffect, scriptOf, type BoardRun, type Step } from "./run.ts";
+import { attempt, hasNoEffect, runOf, scriptOf, type BoardRun, type Step } from "./run.ts";
 
 /** All copies of one message that can be delivered now. */
 export interface Broadcast<V extends ProtocolTypes> {
@@ -30,6 +30,8 @@ export interface Broadcast<V extends ProtocolTypes> {
 export interface NodeMove<V extends ProtocolTypes> {
   readonly node: NodeId;
   readonly label: string;
+  /** The move as a sentence that names the node, for a hint. */
+  readonly instruction: string;
   readonly move: Script<V>;
 }
 
@@ -65,6 +67,29 @@ export function choicesIn<V extends ProtocolTypes>(run: BoardRun<V>): Choices<V>
   };
 }
 
+/**
+ * The longest prefix of a saved game from which play can continue, without its empty moves. The game may be damaged, or come
+ * from another version of the model.
+ */
+export function possibleMoves<V extends ProtocolTypes>(
+  model: Model<V>,
+  moves: readonly Script<V>[],
+): readonly Script<V>[] {
+  const kept: Script<V>[] = [];
+  try {
+    let run: BoardRun<V> | null = runOf(model);
+    for (const move of moves) {
+      for (const action of move) run &&= attempt(run, action);
+      if (run === null) break;
+      choicesIn(run);
+      if (move.length > 0) kept.push(move);
+    }
+  } catch {
+    // The game resumes before the move that throws. If the model is at fault, playing that move again raises the error.
+  }
+  return kept;
+}
+
 type Delivery<V extends ProtocolTypes> = Step<V> & { readonly action: { readonly kind: "deliver" } };
 
 function broadcastsOf<V extends ProtocolTypes>(
@@ -91,19 +116,32 @@ function nodeMoveOf<V extends ProtocolTypes>(
 ): NodeMove<V> | null {
   if (!("node" in action)) return null;
   const { node } = action;
+  const name = namesOf(model)[node];
   switch (action.kind) {
     case "request": {
       const wish = phrasebook(phrasesOf(model)).wish(action.request, nameIn(namesOf(model)));
-      return { node, label: `Ask it ${wish}`, move: [action] };
+      return { node, label: `Ask it ${wish}`, instruction: `Ask ${name} ${wish}.`, move: [action] };
     }
     case "timer": {
       const hasSeveral = state.nodes[node]!.timers.length > 1;
-      return { node, label: hasSeveral ? `Time out: ${action.timer}` : "Time out", move: [action] };
+      return {
+        node,
+        label: hasSeveral ? `Time out: ${action.timer}` : "Time out",
+        instruction: hasSeveral ? `Let ${name}'s “${action.timer}” timer expire.` : `Let ${name} time out.`,
+        move: [action],
+      };
     }
     case "crash":
-      return { node, label: "Reboot", move: [action, { kind: "restart", node, disk: "kept" }] };
-    case "restart":
-      return { node, label: action.disk === "kept" ? "Restart" : "Restart without its disk", move: [action] };
+      return {
+        node,
+        label: "Reboot",
+        instruction: `Reboot ${name}.`,
+        move: [action, { kind: "restart", node, disk: "kept" }],
+      };
+    case "restart": {
+      const how = action.disk === "kept" ? "" : " without its disk";
+      return { node, label: `Restart${how}`, instruction: `Restart ${name}${how}.`, move: [action] };
+    }
   }
 }
 

@@ -1,12 +1,12 @@
 export { Adviser, type Advice } from "./advice.ts";
 export { captionOf, replayCorrectly, type Replay } from "./captions.ts";
-export { choicesIn, deliver, type Choices } from "./choices.ts";
+export { choicesIn, deliver, possibleMoves, type Choices } from "./choices.ts";
 export { itemOf, offersIn, undeliverableIn, type BoardItem } from "./items.ts";
 export { levelNumbered, levels, type Level } from "./levels/catalogue.ts";
 export type { Puzzle } from "./levels/puzzle.ts";
 export { metersOf } from "./meters.ts";
 export { boardPlayback, narrate } from "./playback.ts";
-export { possibleMoves, runOf, take, type BoardRun } from "./run.ts";
+export { runOf, take, type BoardRun } from "./run.ts";
 export { level } from "./still.ts";
 export { firstTaps, tapsIn, withTap } from "./taps.ts";
 export { boardView, columnsFor, layOutBoard, withPointer, type BoardView, type Pointer } from "./view.ts";

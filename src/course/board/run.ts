@@ -62,19 +62,6 @@ function isEnabled<V extends ProtocolTypes>({ model, state }: BoardRun<V>, actio
 export const scriptOf = <V extends ProtocolTypes>({ steps }: BoardRun<V>): Script<V> =>
   steps.map(({ action }) => action);
 
-/** The moves up to the first that is not possible, since stored ones may come from another version of the model. */
-export function possibleMoves<V extends ProtocolTypes>(
-  model: Model<V>,
-  moves: readonly Script<V>[],
-): readonly Script<V>[] {
-  let run: BoardRun<V> | null = runOf(model);
-  for (const [index, move] of moves.entries()) {
-    for (const action of move) run &&= attempt(run, action);
-    if (run === null) return moves.slice(0, index);
-  }
-  return moves;
-}
-
 /** Whether the node did nothing with its input. */
 export const hasNoEffect = <V extends ProtocolTypes>({ before, outcome }: Omit<Step<V>, "action">): boolean =>
   outcome.seen.length > 0 &&

@@ -66,6 +66,45 @@ test.each([null, 7, {}, { kind: "timer", node: 9 }])(
   },
 );
 
+test("possibleMoves drops empty moves, and stops at one that is not a script", () => {
+  const { moves } = play(model, solutions[4]!);
+  expect(possibleMoves(model, [[], ...moves.toSpliced(2, 0, [])])).toEqual(moves);
+  expect(possibleMoves(model, moves.with(2, null as never))).toEqual(moves.slice(0, 2));
+});
+
+test("possibleMoves stops before a position whose choices throw", () => {
+  const { moves } = play(model, solutions[4]!);
+  const step: typeof model.protocol.step = (state, input, context) => {
+    if (input.kind === "message" && Object(input.message).kind === "accept") throw new Error("Broken.");
+    return model.protocol.step(state, input, context);
+  };
+  // The second move only sends the accept requests.
+  expect(possibleMoves({ ...model, protocol: { ...model.protocol, step } }, moves)).toEqual(
+    moves.slice(0, 1),
+  );
+});
+
+test("Adviser continues the broadcast of the last move", () => {
+  const adviser = new Adviser(model);
+  const hintAfter = (...senders: readonly string[]) => {
+    const accepts = senders.map((name) => [name, "to accept", name] as const);
+    return adviser.advise(play(model, [...solutions[4]!.slice(0, 4), ...accepts]).moves);
+  };
+  expect(hintAfter("Bandra", "Kurla")).toHaveProperty("move.0.from", 1);
+  expect(hintAfter("Kurla", "Bandra")).toHaveProperty("move.0.from", 0);
+});
+
+test("Adviser throws if the win needs an action that the board does not offer", () => {
+  const adviser = new Adviser({
+    ...model,
+    listeners: [],
+    network: { kind: "unordered", loss: 1 },
+    invariants: [({ faultsLeft }) => faultsLeft.loss === 1],
+  });
+  const { moves } = play(model, [["Bandra", "Ask"]]);
+  expect(() => adviser.advise(moves)).toThrow(/the board does not offer: .*"drop"/);
+});
+
 test("level rejects an unknown number", async () => {
   await expect(level(14)).rejects.toThrow("Unknown level 14; expected a number from 1 to 13.");
 });

@@ -8,12 +8,30 @@ import {
   replayCorrectly,
   runOf,
 } from "../../../src/course/board/index.ts";
-import { scriptOf } from "../../../src/course/board/run.ts";
+import { hasNoEffect, scriptOf, take } from "../../../src/course/board/run.ts";
 import { playIn } from "../../../src/course/verify/index.ts";
-import { explore } from "../../../src/engine/check/index.ts";
-import { createRandom, type ProtocolTypes, type Script } from "../../../src/protocols/core/index.ts";
+import { enabledActions, explore, type Model } from "../../../src/engine/check/index.ts";
+import {
+  createRandom,
+  sameData,
+  type ProtocolTypes,
+  type Script,
+} from "../../../src/protocols/core/index.ts";
 import { naiveExplorer } from "../../engine/check/naive.ts";
 import { play, solutions } from "./solutions.ts";
+
+/** A random game that runs out of actions without a violation. */
+function lostGame(model: Model<ProtocolTypes>): Script<ProtocolTypes> {
+  const random = createRandom(1);
+  const start = runOf(model);
+  for (let games = 0; games < 100; games++)
+    for (let run = start; run.broken === null;) {
+      const actions = enabledActions(model, run.state);
+      if (actions.length === 0) return scriptOf(run).slice(start.steps.length);
+      run = take(run, random.pick(actions));
+    }
+  throw new Error("Every random game was won.");
+}
 
 describe.each(levels)("level $number", async ({ number, lesson, par, load }) => {
   const { model, bug } = await load();
@@ -29,7 +47,7 @@ describe.each(levels)("level $number", async ({ number, lesson, par, load }) => 
     expect(notebook).toContain(`show(await level(${number}))`);
   });
 
-  test("Adviser leads to a win after random moves, and naive search finds no win where it says lost", () => {
+  test("Adviser leads to a win after random moves, one effective tap at a time", () => {
     const adviser = new Adviser(model);
     for (const random of [1, 2, 3].map(createRandom)) {
       const moves: Script<ProtocolTypes>[] = [];
@@ -43,18 +61,43 @@ describe.each(levels)("level $number", async ({ number, lesson, par, load }) => 
         if (options.length > 0) moves.push(random.pick(options));
       }
       const first = now().broken ? null : adviser.advise(moves);
-      if (first?.kind === "lost") {
-        const naive = naiveExplorer({ ...model, startAfter: scriptOf(now()) }, { states: 300 });
-        while (naive.advance(100));
-        expect(naive.report().violation).toBeNull();
-        moves.length = first.keep;
-      }
-      while (now().broken === null) {
-        const advice = adviser.advise(moves);
-        expect.assert(advice.kind === "winnable" && moves.length < 30);
-        moves.push(advice.move);
+      if (first?.kind === "lost") moves.length = first.keep;
+      for (let run = now(); run.broken === null; run = now()) {
+        const hint = adviser.advise(moves);
+        expect.assert(hint.kind === "winnable" && moves.length < 30);
+        const tap = hint.move[0]!;
+        expect(hasNoEffect(take(run, tap).steps.at(-1)!)).toBe(false);
+        expect(hint.text.includes("hold back")).toBe(hint.withReplies === false);
+        if (tap.kind === "deliver") {
+          const settings = [true, false].filter((one) =>
+            sameData(deliver(run, tap, [tap.to], one), hint.move),
+          );
+          expect(settings).toEqual(hint.withReplies === undefined ? [true, false] : [hint.withReplies]);
+        } else expect(choicesIn(run).atNodes.map(({ move }) => move)).toContainEqual(hint.move);
+        moves.push(hint.move);
       }
     }
+  });
+
+  test("Adviser agrees with naive search on the endgames that it can finish, both lost and winnable", () => {
+    const adviser = new Adviser(model);
+    const games = [play(model, solutions[number]!).moves.flat().slice(0, -1), lostGame(model)];
+    const verdicts = new Set<string>();
+    for (const game of games)
+      for (let length = game.length; length >= 0; length--) {
+        const script = game.slice(0, length);
+        const naive = naiveExplorer(
+          { ...model, startAfter: scriptOf(runOf(model, script)) },
+          { states: 100 },
+        );
+        while (naive.advance(100));
+        const { ended, states } = naive.report();
+        if (ended === "state limit") break;
+        const { kind } = adviser.advise([script]);
+        expect(ended).toBe(kind === "lost" ? "exhausted" : "violation");
+        if (states > 1) verdicts.add(kind);
+      }
+    expect(verdicts).toEqual(new Set(["winnable", "lost"]));
   });
 
   if (number < 3) return;

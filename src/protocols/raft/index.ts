@@ -76,6 +76,7 @@ export {
   isIdle,
 } from "./vocabulary.ts";
 export { raftMessages, raftPhrases } from "./phrases.ts";
+export { electionMeters } from "./picture.ts";
 export { logEventIn, sessionsOf, raftMonitoring, logOnDisk } from "./observers.ts";
 export {
   raftSafety,

@@ -1,5 +1,12 @@
 import { committee, family, type Family } from "../core/family.ts";
-import { nodes, type Effect, type NodeId, type Property, type Protocol } from "../core/index.ts";
+import {
+  nodes,
+  type Effect,
+  type NodeId,
+  type Picture,
+  type Property,
+  type Protocol,
+} from "../core/index.ts";
 import type { Model, Sometimes } from "../core/model.ts";
 import { logModel, reduced, type CommonBounds } from "../properties/log/model.ts";
 import {
@@ -15,6 +22,7 @@ import { lastIndex } from "./log.ts";
 import { logEventIn } from "./observers.ts";
 import { raft } from "./node.ts";
 import { raftPhrases } from "./phrases.ts";
+import { electionPicture } from "./picture.ts";
 import type { Raft, Role, ServerState } from "./vocabulary.ts";
 
 /** Three servers replicate a ledger. Each leader begins with a no-op, and the first leader also receives a command. */
@@ -219,6 +227,7 @@ function electionOf(protocol: Protocol<Whole>): Protocol<Election> {
   };
   return {
     name: "Raft's election",
+    phrases: { picture: electionPicture(protocol.phrases!.picture as Picture<Raft>, protocol.initial(0)) },
     initial: (self) => small(protocol.initial(self)),
     step(state, input, context) {
       const whole = { ...protocol.initial(context.self), ...state };

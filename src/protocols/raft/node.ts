@@ -34,6 +34,7 @@ import { appended, blank, emptyLog, lastIndex } from "./log.ts";
 import { latestMembers, pendingIn } from "./members.ts";
 import type { Message, Request, RequestVote, Rpc } from "./messages.ts";
 import { raftPhrases } from "./phrases.ts";
+import { raftPicture } from "./picture.ts";
 import { onConfirm, onRead, serveReads } from "./reads.ts";
 import { changeMembers, onReconfigure } from "./reconfigure.ts";
 import { defaultRules } from "./rules.ts";
@@ -77,7 +78,7 @@ export function raft(configuration: Configuration): Protocol<Raft> {
   };
   const protocol: Protocol<Raft> = {
     name: "Raft",
-    phrases: raftPhrases,
+    phrases: { ...raftPhrases, picture: raftPicture(common) },
     initial: () => initial,
     step: (state, input, { self }) => step(state, input, settingsFor(self)),
     needs: (states) => [needsMajority(latestMembers(states) ?? common.members)],

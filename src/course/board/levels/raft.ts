@@ -2,6 +2,7 @@ import { nodes, type NodeId, type Protocol } from "../../../protocols/core/index
 import {
   appended,
   blank,
+  electionMeters,
   emptyLog,
   raft,
   raftModel,
@@ -23,13 +24,11 @@ interface Setting {
   readonly candidates: readonly (readonly NodeId[])[];
   readonly disks?: readonly V["persisted"][];
   readonly crashes?: number;
-  readonly phrases?: typeof raftPhrases;
+  /** Replaces the meters of Leader Completeness. */
+  readonly meters?: ReturnType<typeof electionMeters>;
 }
 
-function modelOf(
-  { disks = [], phrases = raftPhrases, ...bounds }: Setting,
-  protocol = raftWith({}),
-): Puzzle["model"] {
+function modelOf({ disks = [], meters, ...bounds }: Setting, protocol = raftWith({})): Puzzle["model"] {
   const model = raftModel({
     ...bounds,
     protocol: withInitialDisks(protocol, disks),
@@ -38,7 +37,8 @@ function modelOf(
     asked: [],
     properties: raftSafety(),
   });
-  return afterOpening<V>({ ...model, phrases });
+  const picture = { ...protocol.phrases!.picture!, ...(meters && { meters }) };
+  return afterOpening<V>({ ...model, phrases: { ...raftPhrases, picture } });
 }
 
 /** A disk whose log has one entry from each of the given terms. */
@@ -55,15 +55,10 @@ const disk = (currentTerm: number, votedFor: NodeId | null, terms: readonly numb
 const [bandra, kurla] = [0, 1];
 
 export function forgottenVote(): Puzzle {
-  const card = raftPhrases.card!;
-  const memory: typeof card.memory = (state, name) => ({
-    ...card.memory(state, name),
-    "voted for": state.votedFor === null ? "nobody" : name(state.votedFor),
-  });
   const setting = {
     candidates: [[bandra, kurla]],
     crashes: 1,
-    phrases: { ...raftPhrases, card: { ...card, memory } },
+    meters: electionMeters(1, [bandra, kurla], nodes(3)),
   };
   const forgetful = withEffects(raftWith({}), (effect) => [
     effect.kind === "persist" ? { ...effect, value: { ...effect.value, votedFor: null } } : effect,

@@ -48,6 +48,7 @@ export type {
   Action,
 } from "./vocabulary.ts";
 export { pbftMessages, pbftPhrases, phrasesKnowing, requests } from "./phrases.ts";
+export { pictureKnowing } from "./picture.ts";
 export { logEventIn, sessionsOf, askedAndExecuted, pbftMonitoring } from "./observers.ts";
 export { pbftLies } from "./lies.ts";
 export { resolutionBook, type ResolutionPbft, pbftAmongLiars, type AmongLiars, pbftModel } from "./model.ts";

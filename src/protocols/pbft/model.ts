@@ -18,6 +18,7 @@ import type { NewView, SequenceNumber } from "./messages.ts";
 import type { Pbft, Rules } from "./vocabulary.ts";
 import { echoesTo, emptyViewChange, messagesOf, prePreparesFor } from "./lies.ts";
 import { phrasesKnowing, requests } from "./phrases.ts";
+import { pictureKnowing } from "./picture.ts";
 
 /** The operations that clients request. */
 const plans = ["drains", "pumps", "lights"] as const;
@@ -147,7 +148,8 @@ export function pbftAmongLiars({
   const faulty = Object.fromEntries(
     liars.map((liar) => [liar, sayingAll<ResolutionPbft>(messagesFrom(liar).filter(said))]),
   );
-  const phrases = phrasesKnowing(prePreparesFor(subjects));
+  const known = prePreparesFor(subjects);
+  const phrases = { ...phrasesKnowing(known), ...pictureKnowing(known, protocol.phrases) };
   const relevant = withoutIrrelevantMessages(protocol, { correct, views, arrives, impatient });
   return {
     protocol: withFaulty<ResolutionPbft>({ ...relevant, phrases }, faulty),

@@ -22,6 +22,7 @@ import { onPrePrepare, onRequest, onVote, order } from "./agreement.ts";
 import { executeReady, onCheckpoint, onCommitted, onStateTransfer } from "./execution.ts";
 import { keysOf, type ClientRequest, type Message, type Reply, type Request } from "./messages.ts";
 import { pbftPhrases } from "./phrases.ts";
+import { pbftPicture } from "./picture.ts";
 import { inOrder, primaryOf } from "./replica.ts";
 import { soundRules } from "./rules.ts";
 import { onStatus, sendStatus, withTimers } from "./status.ts";
@@ -52,7 +53,7 @@ export function pbft(configuration: Configuration): Protocol<Pbft> {
   const initial = initialState(common);
   const protocol: Protocol<Pbft> = {
     name: "PBFT",
-    phrases: pbftPhrases,
+    phrases: { ...pbftPhrases, picture: pbftPicture(common) },
     initial: () => initial,
     step: (state, input, { self }) => step(state, input, settingsFor(self)),
     needs: () => [needsAny(common.group.quorum, nodes(common.group.nodes))],

@@ -1,4 +1,4 @@
-import type { Scheduled, Trace } from "../../../engine/sim/index.ts";
+import { originOf, type Scheduled, type Trace } from "../../../engine/sim/index.ts";
 import {
   digestOf,
   lying,
@@ -9,6 +9,7 @@ import {
 import { milliseconds, type NodeId, type Phrasebook, type Time } from "../../../protocols/core/index.ts";
 import {
   pbftPhrases,
+  pictureKnowing,
   type Commit,
   type PrePrepare,
   type Request,
@@ -116,13 +117,15 @@ type Phrases = Phrasebook<ResolutionPbft>;
  * A PBFT phrasebook that names commands. Prepares and commits carry only digests, so the command behind each
  * digest is looked up in the trace's pre-prepares.
  */
-export function phrasesWithPlans({ events }: Trace<ResolutionPbft>): Phrases {
+export function phrasesWithPlans(trace: Trace<ResolutionPbft>): Phrases {
+  const prePrepares = trace.events.flatMap((event) =>
+    event.kind === "send" && event.message.kind === "pre-prepare" ? [event.message] : [],
+  );
   const commandsByDigest = new Map(
-    events.flatMap((event) => {
-      if (event.kind !== "send" || event.message.kind !== "pre-prepare") return [];
-      const { digest, batch } = event.message;
-      return [[digest, batch.map(({ operation }) => operation).join(" and ") || "nothing"] as const];
-    }),
+    prePrepares.map(({ digest, batch }) => [
+      digest,
+      batch.map(({ operation }) => operation).join(" and ") || "nothing",
+    ]),
   );
   const defaults = pbftPhrases as unknown as Phrases;
   const describe = (message: ResolutionPbft["message"]): string | null => {
@@ -145,6 +148,7 @@ export function phrasesWithPlans({ events }: Trace<ResolutionPbft>): Phrases {
   };
   return {
     ...defaults,
+    ...pictureKnowing(prePrepares, originOf(trace)?.protocol.phrases),
     label: (message) => describe(message) ?? message.kind,
     letter: (message, name) =>
       describe(message) === null ? defaults.letter(message, name) : `“${describe(message)}”`,

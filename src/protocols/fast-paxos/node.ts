@@ -32,6 +32,7 @@ import {
   type Rounds,
 } from "./messages.ts";
 import { fastPaxosPhrases } from "./phrases.ts";
+import { fastPaxosPicture } from "./picture.ts";
 import { defaultRules, withVote } from "./rules.ts";
 import type {
   Action,
@@ -57,7 +58,7 @@ export function fastPaxos(configuration: Configuration): Protocol<FastPaxos> {
   const settingsFor = perNode(common);
   const protocol: Protocol<FastPaxos> = {
     name: configuration.rounds === "classic" ? "Paxos, in the words of Fast Paxos" : "Fast Paxos",
-    phrases: fastPaxosPhrases,
+    phrases: { ...fastPaxosPhrases, picture: fastPaxosPicture(common) },
     initial: () => initialState,
     step: (state, input, { self }) => step(state, input, settingsFor(self)),
     needs: () => needsOf(common),

@@ -1,12 +1,5 @@
 import type { Locator } from "playwright-core";
-import { escapeRegExp } from "../../src/text/index.ts";
-import type { WrittenMove } from "../course/board/solutions.ts";
-
-/** The names of the buttons that make a move, in order. */
-export const buttonsFor = ([node, words, ...receivers]: WrittenMove): RegExp[] =>
-  receivers.length === 0
-    ? [new RegExp(words === "Time out" ? `^Let ${node} time out` : `^${words} ${node}`)]
-    : receivers.map((to) => new RegExp(`^Deliver .*${escapeRegExp(words)}.* from ${node} to ${to}$`));
+import { buttonsFor, type WrittenMove } from "../course/board/solutions.ts";
 
 /** Makes moves on a board in the browser. @param press by default, a click. */
 export async function playOn(

@@ -1,14 +1,15 @@
-import { explore, namesOf, type Model } from "../../engine/check/index.ts";
+import { explore, type Model } from "../../engine/check/index.ts";
 import {
   dataKey,
   sameData,
-  type NodeId,
   type ProtocolTypes,
   type Script,
   type ScriptAction,
 } from "../../protocols/core/index.ts";
-import { choicesIn, deliver, type Broadcast } from "./choices.ts";
-import { attempt, hasNoEffect, runOf, take, type BoardRun } from "./run.ts";
+import { choicesIn, deliver } from "./choices.ts";
+import { offersIn } from "./items.ts";
+import { attempt, runOf, take, type BoardRun } from "./run.ts";
+import { isCopyOf } from "./taps.ts";
 
 /** One tap that has an effect: a request, a timeout, a reboot, or the delivery of one copy of a message. */
 export interface Hint<V extends ProtocolTypes> {
@@ -16,8 +17,8 @@ export interface Hint<V extends ProtocolTypes> {
   /** The action to tap, followed by those that the tap brings with it. */
   readonly move: Script<V>;
   readonly text: string;
-  /** Whether replies must be delivered for the tap to make this move. Absent if that makes no difference. */
-  readonly withReplies?: boolean;
+  /** Whether the move leaves a reply in flight that a tap would normally deliver. */
+  readonly holdsReply: boolean;
 }
 
 /** A move towards a win, or the number of moves up to which a lost game could still be won. */
@@ -65,8 +66,8 @@ export class Adviser<V extends ProtocolTypes> {
  * @param last the first action of the previous move. Further copies of its message come first, because they cost no extra move.
  */
 function hintFor<V extends ProtocolTypes>(run: BoardRun<V>, win: Script<V>, last?: ScriptAction<V>): Hint<V> {
-  const rank = ({ move, withReplies }: Hint<V>): number =>
-    (last && isSameBroadcast(last, move[0]!) ? 0 : 2) + (withReplies === false ? 1 : 0);
+  const rank = ({ move, holdsReply }: Hint<V>): number =>
+    (isCopyOf(last, move[0]!) ? 0 : 2) + (holdsReply ? 1 : 0);
   const hint = candidates(run, win)
     .toSorted((a, b) => rank(a) - rank(b))
     .find(({ move }) => {
@@ -82,9 +83,6 @@ function hintFor<V extends ProtocolTypes>(run: BoardRun<V>, win: Script<V>, last
   return hint;
 }
 
-const isSameBroadcast = <V extends ProtocolTypes>(a: ScriptAction<V>, b: ScriptAction<V>): boolean =>
-  a.kind === "deliver" && b.kind === "deliver" && a.from === b.from && sameData(a.message, b.message);
-
 function withoutAction<V extends ProtocolTypes>(script: Script<V>, action: Script<V>[number]): Script<V> {
   const index = script.findIndex((other) => sameData(other, action));
   return index === -1 ? script : script.toSpliced(index, 1);
@@ -92,31 +90,15 @@ function withoutAction<V extends ProtocolTypes>(script: Script<V>, action: Scrip
 
 /** The taps that have an effect and begin with an action of the script, in the script's order. */
 function candidates<V extends ProtocolTypes>(run: BoardRun<V>, win: Script<V>): readonly Hint<V>[] {
-  const { broadcasts, atNodes } = choicesIn(run);
+  const offers = offersIn(run, choicesIn(run)).filter(({ status }) => status !== "stale");
   return win.flatMap((action): readonly Hint<V>[] => {
-    const atNode = atNodes.find(({ move }) => sameData(move[0], action));
-    if (atNode) return [{ kind: "winnable", move: atNode.move, text: atNode.instruction }];
-    return broadcasts.flatMap((broadcast) => {
-      const { from, message, receivers } = broadcast;
-      const to = receivers.find((to) => sameData(action, { kind: "deliver", from, to, message }));
-      if (to === undefined || hasNoEffect(take(run, action).steps.at(-1)!)) return [];
-      return deliveryHints(run, broadcast, to);
-    });
+    const offer = offers.find(({ tap }) => sameData(tap[0], action));
+    if (offer === undefined) return [];
+    const { tap, command } = offer;
+    const move = action.kind === "deliver" ? deliver(run, action, [action.to], true) : tap;
+    const hint = { kind: "winnable", move, text: `${command}.`, holdsReply: false } as const;
+    return move.length === tap.length
+      ? [hint]
+      : [hint, { ...hint, move: tap, text: `${command}. Its reply will stay in flight.`, holdsReply: true }];
   });
-}
-
-function deliveryHints<V extends ProtocolTypes>(
-  run: BoardRun<V>,
-  broadcast: Broadcast<V>,
-  to: NodeId,
-): readonly Hint<V>[] {
-  const names = namesOf(run.model);
-  const text = `Deliver ${broadcast.text} from ${names[broadcast.from]} to ${to === broadcast.from ? "itself" : names[to]}`;
-  const oneWay = deliver(run, broadcast, [to], false);
-  const roundTrip = deliver(run, broadcast, [to], true);
-  if (oneWay.length === roundTrip.length) return [{ kind: "winnable", move: oneWay, text: `${text}.` }];
-  return [
-    { kind: "winnable", move: roundTrip, text: `${text}.`, withReplies: true },
-    { kind: "winnable", move: oneWay, text: `${text}, but hold back the reply.`, withReplies: false },
-  ];
 }

@@ -1,37 +1,27 @@
 // Groups a model's actions into the moves that the board offers. A move is a short script.
-import { isWithin, namesOf, successors, type Model } from "../../engine/check/index.ts";
+import { isWithin, successors, type Model } from "../../engine/check/index.ts";
 import {
   dataKey,
   groupedBy,
-  phrasebook,
   sameData,
   type NodeId,
   type ProtocolTypes,
   type Script,
   type ScriptAction,
 } from "../../protocols/core/index.ts";
-import { nameIn } from "../figures/words.ts";
-import { phrasesOf } from "../verify/story.ts";
 import { attempt, hasNoEffect, runOf, scriptOf, type BoardRun, type Step } from "./run.ts";
 
 /** All copies of one message that can be delivered now. */
-export interface Broadcast<V extends ProtocolTypes> {
+interface Broadcast<V extends ProtocolTypes> {
   readonly key: string;
   readonly from: NodeId;
   readonly message: V["message"];
   readonly receivers: readonly NodeId[];
-  /** A noun phrase for the message. It does not say what a receiver will do, because predicting that is the puzzle. */
-  readonly text: string;
-  /** Whether every receiver would ignore it at present. */
-  readonly isStale: boolean;
 }
 
 /** A request, a timeout or a reboot at one node. */
 export interface NodeMove<V extends ProtocolTypes> {
   readonly node: NodeId;
-  readonly label: string;
-  /** The move as a sentence that names the node, for a hint. */
-  readonly instruction: string;
   readonly move: Script<V>;
 }
 
@@ -51,7 +41,7 @@ export function choicesIn<V extends ProtocolTypes>(run: BoardRun<V>): Choices<V>
   const plain = steps.filter(
     ({ action }) => !["at", "outcome", "crashAfter", "startEffects"].some((key) => key in action),
   );
-  const atNodes = plain.flatMap((step) => (hasNoEffect(step) ? [] : (nodeMoveOf(run, step.action) ?? [])));
+  const atNodes = plain.flatMap((step) => (hasNoEffect(step) ? [] : (nodeMoveOf(step.action) ?? [])));
   const deliveries = plain.filter(
     (step): step is Delivery<V> =>
       step.action.kind === "deliver" && !model.listeners?.includes(step.action.to),
@@ -93,10 +83,9 @@ export function possibleMoves<V extends ProtocolTypes>(
 type Delivery<V extends ProtocolTypes> = Step<V> & { readonly action: { readonly kind: "deliver" } };
 
 function broadcastsOf<V extends ProtocolTypes>(
-  { model, steps }: BoardRun<V>,
+  { steps }: BoardRun<V>,
   deliveries: readonly Delivery<V>[],
 ): readonly Broadcast<V>[] {
-  const { letter } = phrasebook(phrasesOf(model));
   const sent = steps.flatMap(({ outcome }) =>
     outcome.seen.flatMap(({ node, event }) => (event.kind === "send" ? dataKey([node, event.message]) : [])),
   );
@@ -104,45 +93,15 @@ function broadcastsOf<V extends ProtocolTypes>(
     .map(([key, copies]) => {
       const { from, message } = copies[0]!.action;
       const receivers = copies.map(({ action }) => action.to).toSorted((a, b) => a - b);
-      const text = letter(message, nameIn(namesOf(model)));
-      return { key, from, message, receivers, text, isStale: copies.every(hasNoEffect) };
+      return { key, from, message, receivers };
     })
     .toSorted((a, b) => sent.lastIndexOf(b.key) - sent.lastIndexOf(a.key));
 }
 
-function nodeMoveOf<V extends ProtocolTypes>(
-  { model, state }: BoardRun<V>,
-  action: ScriptAction<V>,
-): NodeMove<V> | null {
+function nodeMoveOf<V extends ProtocolTypes>(action: ScriptAction<V>): NodeMove<V> | null {
   if (!("node" in action)) return null;
-  const { node } = action;
-  const name = namesOf(model)[node];
-  switch (action.kind) {
-    case "request": {
-      const wish = phrasebook(phrasesOf(model)).wish(action.request, nameIn(namesOf(model)));
-      return { node, label: `Ask it ${wish}`, instruction: `Ask ${name} ${wish}.`, move: [action] };
-    }
-    case "timer": {
-      const hasSeveral = state.nodes[node]!.timers.length > 1;
-      return {
-        node,
-        label: hasSeveral ? `Time out: ${action.timer}` : "Time out",
-        instruction: hasSeveral ? `Let ${name}'s “${action.timer}” timer expire.` : `Let ${name} time out.`,
-        move: [action],
-      };
-    }
-    case "crash":
-      return {
-        node,
-        label: "Reboot",
-        instruction: `Reboot ${name}.`,
-        move: [action, { kind: "restart", node, disk: "kept" }],
-      };
-    case "restart": {
-      const how = action.disk === "kept" ? "" : " without its disk";
-      return { node, label: `Restart${how}`, instruction: `Restart ${name}${how}.`, move: [action] };
-    }
-  }
+  const { node, kind } = action;
+  return { node, move: kind === "crash" ? [action, { kind: "restart", node, disk: "kept" }] : [action] };
 }
 
 /**

@@ -54,7 +54,7 @@ export function itemOf<V extends ProtocolTypes>(run: BoardRun<V>, tap: Script<V>
     from: lanes.indexOf(from),
     face: faceOnLetter(store.letters[store.letter(message)]!),
     text,
-    command: `Deliver ${text} to ${names[to]}`,
+    command: `Deliver ${text} to ${to === from ? "itself" : names[to]}`,
     status: "waiting",
     tap,
   };

@@ -1,7 +1,7 @@
 /** A tap lets one thing happen to one node. Consecutive taps on the copies of a broadcast count as one move. */
 import { sameData, type ProtocolTypes, type Script, type ScriptAction } from "../../protocols/core/index.ts";
 
-const isCopyOf = <V extends ProtocolTypes>(
+export const isCopyOf = <V extends ProtocolTypes>(
   first: ScriptAction<V> | undefined,
   action: ScriptAction<V>,
 ): boolean =>

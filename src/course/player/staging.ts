@@ -111,7 +111,7 @@ export function dependsOnClock<V extends ProtocolTypes>(
   protocol: Protocol<V>,
 ): boolean {
   const outputs = ({ effects }: Transition<V>) =>
-    effects.flatMap((effect) =>
+    effects.flatMap((effect): readonly unknown[] =>
       effect.kind === "send" ? [kindOf(effect.message)] : effect.kind === "decide" ? [effect.decision] : [],
     );
   return steps.some(({ node: self, before, input, context }) => {

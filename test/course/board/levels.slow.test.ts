@@ -11,12 +11,7 @@ import {
 import { hasNoEffect, scriptOf, take } from "../../../src/course/board/run.ts";
 import { playIn } from "../../../src/course/verify/index.ts";
 import { enabledActions, explore, type Model } from "../../../src/engine/check/index.ts";
-import {
-  createRandom,
-  sameData,
-  type ProtocolTypes,
-  type Script,
-} from "../../../src/protocols/core/index.ts";
+import { createRandom, type ProtocolTypes, type Script } from "../../../src/protocols/core/index.ts";
 import { naiveExplorer } from "../../engine/check/naive.ts";
 import { play, solutions } from "./solutions.ts";
 
@@ -67,13 +62,8 @@ describe.each(levels)("level $number", async ({ number, lesson, par, load }) => 
         expect.assert(hint.kind === "winnable" && moves.length < 30);
         const tap = hint.move[0]!;
         expect(hasNoEffect(take(run, tap).steps.at(-1)!)).toBe(false);
-        expect(hint.text.includes("hold back")).toBe(hint.withReplies === false);
-        if (tap.kind === "deliver") {
-          const settings = [true, false].filter((one) =>
-            sameData(deliver(run, tap, [tap.to], one), hint.move),
-          );
-          expect(settings).toEqual(hint.withReplies === undefined ? [true, false] : [hint.withReplies]);
-        } else expect(choicesIn(run).atNodes.map(({ move }) => move)).toContainEqual(hint.move);
+        if (tap.kind === "deliver") expect(hint.move).toEqual(deliver(run, tap, [tap.to], !hint.holdsReply));
+        else expect(choicesIn(run).atNodes.map(({ move }) => move)).toContainEqual(hint.move);
         moves.push(hint.move);
       }
     }
@@ -107,7 +97,10 @@ describe.each(levels)("level $number", async ({ number, lesson, par, load }) => 
   });
 
   test("replayCorrectly ends by explaining how the correct protocol's step differs", () => {
-    const { situations } = replayCorrectly(play(model, solutions[number]!).run, bug!.correctModel);
-    expect(situations.at(-1)!.reveal!.text).not.toContain(situations.at(-2)!.moves[0]!.text);
+    const { run, caption } = replayCorrectly(play(model, solutions[number]!).run, bug!.correctModel);
+    const [correct, wrong] = caption.split(" With the wrong line, it ");
+    expect(run.broken).toBeNull();
+    expect(wrong).toBeDefined();
+    expect(correct).not.toContain(wrong);
   });
 });

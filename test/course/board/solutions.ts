@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
-import { choicesIn, deliver, runOf } from "../../../src/course/board/index.ts";
-import { namesOf, type Model, type ProtocolTypes, type Script } from "../../../src/protocols/core/index.ts";
+import { choicesIn, deliver, offersIn, runOf, withTap } from "../../../src/course/board/index.ts";
+import type { Model, ProtocolTypes, Script } from "../../../src/protocols/core/index.ts";
+import { escapeRegExp } from "../../../src/text/index.ts";
 
 /** A node, then some words from its button or from a message that it has sent, and then that message's receivers. */
 export type WrittenMove = readonly [node: string, words: string, ...receivers: string[]];
@@ -100,18 +101,24 @@ export const solutions: Record<number, WrittenMove[]> = {
   ],
 };
 
-/** Plays moves with only the controls that the board offers. */
+/** The names of the buttons that make a move, in order. */
+export const buttonsFor = ([node, words, ...receivers]: WrittenMove): RegExp[] =>
+  receivers.length === 0
+    ? [new RegExp(words === "Time out" ? `^Let ${node} time out` : `^${words} ${node}`)]
+    : receivers.map(
+        (to) =>
+          new RegExp(`^Deliver .*${escapeRegExp(words)}.* from ${node} to ${to === node ? "itself" : to}$`),
+      );
+
+/** Plays moves by tapping what the stage offers. */
 export function play<V extends ProtocolTypes>(model: Model<V>, written: readonly WrittenMove[]) {
-  const moves: Script<V>[] = [];
-  const idOf = (name: string) => namesOf(model).indexOf(name);
-  for (const [name, words, ...receivers] of written) {
+  let moves: readonly Script<V>[] = [];
+  for (const name of written.flatMap(buttonsFor)) {
     const run = runOf(model, moves.flat());
-    const { atNodes, broadcasts } = choicesIn(run);
-    const sent = broadcasts.find(({ from, text }) => from === idOf(name) && text.includes(words));
-    const button = atNodes.find(({ node, label }) => node === idOf(name) && label.includes(words));
-    const move = sent ? deliver(run, sent, receivers.map(idOf), true) : button?.move;
-    assert(move?.length, `The board does not offer “${words}” at ${name}.`);
-    moves.push(move);
+    const offer = offersIn(run, choicesIn(run)).find(({ command }) => name.test(command));
+    assert(offer, `The stage does not offer ${name}.`);
+    const action = offer.tap[0]!;
+    moves = withTap(moves, action.kind === "deliver" ? deliver(run, action, [action.to], true) : offer.tap);
   }
   return { moves, run: runOf(model, moves.flat()) };
 }

@@ -1,9 +1,9 @@
 /** A node's card: its name and role, a grey plate for its disk, and then its memory. */
 import type { DrawnFact, NodePicture } from "../playback/data.ts";
-import { group, textWidth, wrapText } from "../space-time/svg.ts";
+import { group, wrapText } from "../space-time/svg.ts";
 import type { Legend, Row } from "./frame.ts";
 import { bareName, describeGlyph, drawGlyph } from "./glyphs.ts";
-import { box, fitted, moved, written, type Rect, type Shape } from "./shapes.ts";
+import { box, fitted, moved, textWidth, written, type Rect, type Shape } from "./shapes.ts";
 
 const nameWidth = 92;
 const padding = 6;
@@ -21,7 +21,7 @@ interface Plate extends Rect {
 
 /** A glyph stands above its label, whereas text follows its label on a line of its own. */
 function drawFact([label, glyph]: DrawnFact, isLine: boolean, maxWidth: number, legend: Legend): Shape {
-  const labelWidth = textWidth(label, 11);
+  const labelWidth = textWidth(label, 11.5);
   if (isLine) {
     const lines = wrapText(describeGlyph(glyph), 12, maxWidth - labelWidth - 10);
     const hue = legend.values.findIndex((value) => lines[0]!.startsWith(value));
@@ -36,7 +36,7 @@ function drawFact([label, glyph]: DrawnFact, isLine: boolean, maxWidth: number, 
       ),
     );
     return {
-      width: Math.min(maxWidth, labelWidth + 10 + Math.max(...lines.map((line) => textWidth(line, 12)))),
+      width: Math.min(maxWidth, labelWidth + 10 + Math.max(...lines.map((line) => textWidth(line, 13)))),
       height: lines.length * lineHeight,
       svg: written("dim", 3, 12, label, 12) + drawn.join(""),
     };

@@ -1,11 +1,11 @@
 /** Draws a frame in pieces, which the page turns into buttons and moves, and which a still picture simply joins. */
-import { element, group, line, round, textWidth } from "../space-time/svg.ts";
+import { element, group, line, round } from "../space-time/svg.ts";
 import { drawCard } from "./card.ts";
 import type { Frame, Item, Note, Row } from "./frame.ts";
 import { drawItem, hueOfItem } from "./item.ts";
 import { noteHeight, rectOfPlace, type RowLayout, type StageLayout } from "./layout.ts";
 import type { Places } from "./places.ts";
-import { box, fitted, moved, written, type Rect } from "./shapes.ts";
+import { box, fitted, moved, textWidth, written, type Rect } from "./shapes.ts";
 
 export interface DrawnItem {
   readonly item: Item;
@@ -89,11 +89,11 @@ function drawWire(
 }
 
 function drawNote({ tone, text }: Note, target: number, maxWidth: number): string {
-  const width = Math.min(maxWidth, textWidth(text, 12.5) + 16);
+  const width = Math.min(maxWidth, textWidth(text, 13.5) + 12);
   const x = Math.max(0, Math.min(target - width / 2, maxWidth - width));
   return group(`remark ${tone}`, [
     box("", width, noteHeight + 1, 6, x, 1 - noteHeight),
     element("path", { d: `M${round(target - 6)} 2l6 7 6-7z` }),
-    fitted("mid bold", x + width / 2, -4, text, 13.5, width * 1.1),
+    fitted("mid bold", x + width / 2, -4, text, 13.5, width - 6),
   ]);
 }

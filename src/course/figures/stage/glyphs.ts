@@ -1,9 +1,9 @@
 /** The four glyphs, drawn and spoken. Every colour is repeated by a shape, a word or a digit. */
 import type { Glyph, LogBox, Voter } from "../../../protocols/core/index.ts";
-import { element, group, textWidth } from "../space-time/svg.ts";
+import { element, group } from "../space-time/svg.ts";
 import { abbreviateList, shortened } from "../words.ts";
 import type { Legend } from "./frame.ts";
-import { box, moved, sideBySide, written, type Shape } from "./shapes.ts";
+import { box, moved, sideBySide, textWidth, written, type Shape } from "./shapes.ts";
 
 const height = 26;
 /** A larger tally is drawn as a number. */
@@ -75,8 +75,8 @@ function token(value: string | null, at: string | undefined, legend: Legend, isB
   });
   if (isBrief) return mark(9);
   const ballot = at === undefined ? [] : [word(at, "", 12)];
-  const content = sideBySide([mark(6), word(shortened(value, 18), "bold tinted", 14), ...ballot], 2);
-  const width = content.width + 11;
+  const content = sideBySide([mark(6), word(shortened(value, 18), "bold tinted", 14), ...ballot], 3);
+  const width = content.width + 13;
   return {
     width,
     height,

@@ -1,9 +1,9 @@
 /** Draws a message as a slip of paper with its sender's name, and a request, timeout or reboot as a pill. */
 import { valuesIn } from "../playback/values.ts";
-import { element, group, line, textWidth, wrapText } from "../space-time/svg.ts";
+import { element, group, line, wrapText } from "../space-time/svg.ts";
 import type { Item, Legend } from "./frame.ts";
 import { bareName, drawGlyph, hueOf, initialOf } from "./glyphs.ts";
-import { box, fitted, moved, sideBySide, written, type Rect, type Shape } from "./shapes.ts";
+import { box, fitted, moved, sideBySide, textWidth, written, type Rect, type Shape } from "./shapes.ts";
 
 const power = "M13 2v11M7 6a9.5 9.5 0 1 0 12 0";
 const icons: Partial<Record<Item["kind"], string>> = {
@@ -47,7 +47,7 @@ function drawContent(item: Item, width: number, height: number, legend: Legend):
   const sender = legend.lanes[item.from ?? -1];
   const from = item.from === item.lane ? "itself" : bareName(sender ?? "");
   const heading =
-    sender && `from ${textWidth(`from ${from}`, 9) <= width ? from : initialOf(sender, legend)}`;
+    sender && `from ${textWidth(`from ${from}`, 10) <= width ? from : initialOf(sender, legend)}`;
   const top = heading ? 12 : 2;
   const room = height - top - 4;
   const load = drawLoad(item, width - 6, legend);
@@ -63,7 +63,7 @@ function drawContent(item: Item, width: number, height: number, legend: Legend):
   return [
     heading ? written("mid dim", width / 2, 11, heading, width > 80 ? 11 : 10) : "",
     ...lines.map((words, index) =>
-      fitted("mid bold word", width / 2, y + size * (index + 0.82), words, size, width),
+      fitted("mid bold word", width / 2, y + size * (index + 0.82), words, size, width - 4),
     ),
     load.width > 0 ? moved((width - load.width * scale) / 2, y + wordsHeight + 1, load.svg, scale) : "",
   ];
@@ -85,7 +85,7 @@ function drawLoad({ kind, face: { glyphs } }: Item, width: number, legend: Legen
 function drawTag(tag: string, status: Item["status"], width: number, height: number): string {
   const sign =
     width < 56 ? "" : status === "refused" || status === "lost" ? "✕ " : tag === "received" ? "✓ " : "";
-  const length = textWidth(sign + tag, 9) + 6;
+  const length = textWidth(sign + tag, 10) + 7;
   return group("tag", [
     box("", length, 12, 6, (width - length) / 2, height - 4),
     written("mid bold inverse", width / 2, height + 5.3, sign + tag, 10),

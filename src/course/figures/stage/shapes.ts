@@ -1,5 +1,6 @@
 /** Pieces of SVG that know their size, so that the stage can be laid out without a browser. */
-import { element, fitText, round, text, textWidth } from "../space-time/svg.ts";
+import { element, round, text } from "../space-time/svg.ts";
+import { shortened } from "../words.ts";
 
 /** A drawing whose top left corner is at the origin. */
 export interface Shape {
@@ -28,6 +29,12 @@ export const box = (className: string, width: number, height: number, rx: number
 export const written = (className: string, x: number, y: number, content: string, size: number): string =>
   text(className, x, y, content, { "font-size": size });
 
+/** Estimates the width of text. A glyph fits closely around its word, so narrow and wide letters are told apart. */
+export function textWidth(content: string, size: number): number {
+  const count = (pattern: RegExp): number => content.match(pattern)?.length ?? 0;
+  return size * (0.56 * content.length - 0.23 * count(/[fijlrtI .,:;'()-]/g) + 0.3 * count(/[mwMW✓✕★]/g));
+}
+
 const minFontSize = 10;
 
 /** Text that is set smaller, and in the end cut off, if it is wider than `width`. */
@@ -40,7 +47,8 @@ export function fitted(
   width: number,
 ): string {
   const fitting = Math.max(minFontSize, Math.min(size, width / textWidth(content, 1)));
-  return written(className, x, y, fitText(content, fitting, width + 1), fitting);
+  const maxLength = Math.floor((content.length * (width + 2)) / textWidth(content, fitting));
+  return written(className, x, y, content && shortened(content, maxLength), fitting);
 }
 
 export function sideBySide(shapes: readonly Shape[], gap: number): Shape {

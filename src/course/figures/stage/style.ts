@@ -1,6 +1,6 @@
 /** The look of the stage's drawings. The player's style sheet, or a still picture, defines the colours. */
 export const stageStyle = `
-.drawing{overflow:visible}
+.drawing{overflow:visible;font-size-adjust:ch-width .51;text-rendering:geometricPrecision}
 .drawing text{fill:currentColor}
 .drawing .mid{text-anchor:middle}.drawing .end{text-anchor:end}.drawing .bold{font-weight:650}.drawing .aside{font-style:italic}
 .drawing .dim{fill:var(--soft)}.drawing .inverse{fill:var(--ground)}.drawing .alarm{fill:var(--bad)}

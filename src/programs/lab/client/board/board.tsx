@@ -152,6 +152,9 @@ const opening = "You are the network. Tap anything that waits at a node, in any 
 /** The height of the page's header and of the board's own parts, which have to share the screen with the stage. */
 const reservedHeight = 284;
 const maxStageHeight = 580;
+/** A stage that is wider than this is magnified. */
+const naturalWidth = 830;
+const maxZoom = 1.2;
 
 type FloorProps = ReturnType<typeof useGame> &
   Pick<BoardProps, "model"> & { readonly isHistory: boolean; readonly isOver: boolean };
@@ -160,22 +163,19 @@ type FloorProps = ReturnType<typeof useGame> &
 function Floor({ model, view, step, onTap, isHistory, isOver }: FloorProps) {
   const host = useRef<HTMLDivElement>(null);
   const width = useWidth(host);
+  const zoom = Math.max(1, Math.min(maxZoom, width / naturalWidth));
   // A phone's height changes as its browser's bars come and go, which must not move the targets.
-  const room = useMemo(
-    () => ({
-      width,
-      height: Math.min(maxStageHeight, innerHeight - reservedHeight),
-      columns: columnsFor(model),
-    }),
-    [width, model],
-  );
+  const room = useMemo(() => {
+    const height = Math.min(maxStageHeight, innerHeight - reservedHeight);
+    return { width: width / zoom, height: height / zoom, columns: columnsFor(model) };
+  }, [width, model]);
   const layout = useMemo(() => (width === 0 ? null : layOutBoard(view, room, isOver)), [view, room]);
   return (
-    <div class="floor" ref={host} style={{ minHeight: layout?.height }}>
+    <div class="floor" ref={host} style={{ minHeight: `${zoom * (layout?.height ?? 0)}px` }}>
       {isHistory ? (
         <History {...view} />
       ) : (
-        layout && <Stage frame={view} layout={layout} step={step} onTap={onTap} />
+        layout && <Stage frame={view} layout={layout} step={step} zoom={zoom} onTap={onTap} />
       )}
     </div>
   );

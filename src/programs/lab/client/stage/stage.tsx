@@ -19,11 +19,12 @@ interface StageProps<Shown extends Item> {
   readonly layout: StageLayout;
   /** Counts the steps. The picture moves only when this goes up by one, and not when the reader jumps or goes back. */
   readonly step: number;
+  readonly zoom?: number;
   readonly onTap?: (item: Shown) => void;
 }
 
 /** The nodes, and whatever waits at each. Every item that is offered is a button. */
-export function Stage<Shown extends Item>({ frame, layout, step, onTap }: StageProps<Shown>) {
+export function Stage<Shown extends Item>({ frame, layout, step, zoom = 1, onTap }: StageProps<Shown>) {
   const stage = useRef<HTMLDivElement>(null);
   const places = useRef<Places>(new Map());
   const drawing = useMemo(() => {
@@ -40,7 +41,7 @@ export function Stage<Shown extends Item>({ frame, layout, step, onTap }: StageP
   });
   const { width, height } = layout;
   return (
-    <div class="stage" ref={stage} style={{ height }} onKeyDown={moveFocus}>
+    <div class="stage" ref={stage} style={{ width: `${width}px`, height: `${height}px`, scale: `${zoom}` }} onKeyDown={moveFocus}>
       <Svg
         width={width}
         height={height}
@@ -63,7 +64,7 @@ export function Stage<Shown extends Item>({ frame, layout, step, onTap }: StageP
   );
 }
 
-const boxOf = ({ x, y, width, height }: Rect) => ({ left: x, top: y, width, height });
+const boxOf = ({ x, y, width, height }: Rect) => ({ left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` });
 
 function ItemView({
   item,

@@ -1,5 +1,4 @@
 import {
-  briefly,
   emptyArray,
   endOf,
   formatBallot,
@@ -17,7 +16,7 @@ import {
   type QuorumSystem,
   type SparseArray,
 } from "../core/index.ts";
-import { tallyOf } from "../properties/index.ts";
+import { tallyOf, tokenText } from "../properties/index.ts";
 import type { Message } from "./messages.ts";
 import { obstacles } from "./obstacles.ts";
 import { multiPaxosMessages } from "./phrases.ts";
@@ -73,9 +72,7 @@ export function multiPaxosPicture<S, C, R>(
 const [minSlots, maxSlots] = [2, 3];
 
 const formatValue = (value: Value): string =>
-  value.kind === "commands"
-    ? briefly(value.commands.map(({ command }) => briefly(command)).join(", "))
-    : value.kind;
+  value.kind === "commands" ? value.commands.map(({ command }) => tokenText(command)).join(", ") : value.kind;
 
 const slotsBelow = (end: Slot): string => (end === 1 ? "slot 0" : `slots 0–${end - 1}`);
 

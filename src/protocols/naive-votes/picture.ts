@@ -1,5 +1,4 @@
 import {
-  briefly,
   formatBallot,
   isAbove,
   sameBallot,
@@ -11,7 +10,7 @@ import {
   type Obstacle,
   type Picture,
 } from "../core/index.ts";
-import { tallyOf } from "../properties/index.ts";
+import { seatsOrCount, tallyOf, tokenText } from "../properties/index.ts";
 import type { NaiveVote, RepairedVote, Vote } from "./vocabulary.ts";
 
 type V = NaiveVote<unknown>;
@@ -29,7 +28,7 @@ export const plainMajorityPicture = (needed: number): Picture<V> => ({
   disk: () => ({}),
   memory: ({ voted, polling, decided }, _, name) => ({
     vote: { ...token(voted), ...(voted && { at: `${voted.round}` }) },
-    ...(polling && { counted: tallyOf(polling.votes, name, needed, briefly(polling.value)) }),
+    ...(polling && { counted: tallyOf(polling.votes, name, needed, tokenText(polling.value)) }),
     decided: token(decided),
   }),
   role: ({ polling, decided }) => (polling === null || decided !== null ? "" : `runs round ${polling.round}`),
@@ -41,11 +40,11 @@ export const plainMajorityPicture = (needed: number): Picture<V> => ({
   obstacles: (arrival, name) => [alreadyDecided(arrival.state), ...pollObstacles(arrival, name)],
 });
 
-const token = (holder: { readonly value: unknown } | null) => ({ token: holder && briefly(holder.value) });
+const token = (holder: { readonly value: unknown } | null) => ({ token: holder && tokenText(holder.value) });
 
 const alreadyDecided = (state: V["state"]): Obstacle<V> | false =>
   state.decided !== null && {
-    text: `I have already decided “${briefly(state.decided.value)}”.`,
+    text: `I have already decided “${tokenText(state.decided.value)}”.`,
     label: "decided",
     without: { state: { ...state, decided: null } },
   };
@@ -58,7 +57,7 @@ function pollObstacles(
   const { voted, polling } = state;
   const undecided = { ...state, decided: null };
   if (message.kind === "proposal" && voted !== null) {
-    const text = `I have already voted for “${briefly(voted.value)}” in round ${voted.round}.`;
+    const text = `I have already voted for “${tokenText(voted.value)}” in round ${voted.round}.`;
     return [{ text, label: "vote", without: { state: { ...undecided, voted: null } } }];
   }
   if (message.kind !== "vote" || polling === null) return [];
@@ -105,10 +104,10 @@ function progressGlyphs({ mine, decided }: RepairedVote["state"], needed: number
   // Which report counts is for the learner to work out, so the card shows the latest one, not the highest.
   const latest = reports.findLast(({ vote }) => vote !== null);
   return {
-    reports: {
-      tally: reports.map(({ from, vote }) => ({ name: name(from), ...(vote && { value: vote.plan }) })),
+    reports: seatsOrCount(
+      reports.map(({ from, vote }) => ({ name: name(from), ...(vote && { value: vote.plan }) })),
       needed,
-    },
+    ),
     ...(latest ? { reported: voteToken(latest.vote) } : { wants: { token: own } }),
   };
 }

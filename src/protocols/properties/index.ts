@@ -87,4 +87,4 @@ export {
   canonicalKey,
 } from "./linearizability/specification.ts";
 export { decide, partsOf } from "./linearizability/decide.ts";
-export { tallyOf, voteMeters } from "./vote-meters.ts";
+export { seatsOrCount, tallyOf, tokenText, voteMeters } from "./vote-meters.ts";

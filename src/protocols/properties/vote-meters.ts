@@ -9,6 +9,7 @@ import {
   type NodeId,
   type NodeSet,
   type ProtocolTypes,
+  type Voter,
 } from "../core/index.ts";
 
 /** How a protocol's votes are counted. A `Round` is whatever numbers its attempts, such as a ballot. */
@@ -33,10 +34,10 @@ export function voteMeters<V extends ProtocolTypes, Round>(
 ): readonly Meter[] {
   const votes = sent.flatMap(({ from, message }) => {
     const vote = voteIn(message);
-    return vote === null ? [] : [{ from, round: vote.ballot, value: briefly(vote.value) }];
+    return vote === null ? [] : [{ from, round: vote.ballot, value: tokenText(vote.value) }];
   });
   return values.map((value) => {
-    const inFavour = votes.filter((vote) => vote.value === briefly(value));
+    const inFavour = votes.filter((vote) => vote.value === value);
     const polls = [...groupedBy(inFavour, ({ round }) => format(round)).values()].map((poll) => {
       const { round } = poll[0]!;
       const voters = poll.reduce<NodeSet>((set, { from }) => withNode(set, from), []);
@@ -53,13 +54,25 @@ export function voteMeters<V extends ProtocolTypes, Round>(
   });
 }
 
+/** A string is kept whole, because the stage gives equal strings the same colour. */
+export const tokenText = (value: unknown): string => (typeof value === "string" ? value : briefly(value));
+
 /** A tally of nodes that have all voted for the same value, or whose replies carry none. */
 export const tallyOf = (
   voters: readonly NodeId[],
   name: Name,
   needed: number | undefined,
   value?: string,
-): Glyph => ({
-  tally: voters.map((node) => ({ name: name(node), ...(value !== undefined && { value }) })),
-  ...(needed !== undefined && { needed }),
-});
+): Glyph =>
+  seatsOrCount(
+    voters.map((node) => ({ name: name(node), ...(value !== undefined && { value }) })),
+    needed,
+  );
+
+const maxSeats = 7;
+
+/** A tally, or a count such as "57 of 114" if its seats would not fit on a card. */
+export function seatsOrCount(tally: readonly Voter[], needed: number | undefined): Glyph {
+  if (needed === undefined) return tally.length > maxSeats ? `${tally.length}` : { tally };
+  return Math.max(tally.length, needed) > maxSeats ? `${tally.length} of ${needed}` : { tally, needed };
+}

@@ -1,5 +1,4 @@
 import {
-  briefly,
   formatBallot,
   isAbove,
   sameBallot,
@@ -13,7 +12,7 @@ import {
   type Picture,
   type QuorumSystem,
 } from "../core/index.ts";
-import { tallyOf, voteMeters } from "../properties/index.ts";
+import { tallyOf, tokenText, voteMeters } from "../properties/index.ts";
 import type { AcceptedProposal } from "./messages.ts";
 import { voteIn } from "./observers.ts";
 import { singleDecreeMessages } from "./phrases.ts";
@@ -53,10 +52,10 @@ export const singleDecreePicture = (quorums: QuorumSystem): Picture<V> => ({
 
 const badge = (ballot: Ballot | null): Glyph => ({ badge: ballot && formatBallot(ballot) });
 
-const token = ({ value }: { readonly value: unknown }): Glyph => ({ token: briefly(value) });
+const token = ({ value }: { readonly value: unknown }): Glyph => ({ token: tokenText(value) });
 
 const voteToken = (vote: AcceptedProposal<unknown> | null): Glyph =>
-  vote === null ? { token: null } : { token: briefly(vote.value), at: formatBallot(vote.ballot) };
+  vote === null ? { token: null } : { token: tokenText(vote.value), at: formatBallot(vote.ballot) };
 
 function proposerGlyphs(
   { proposer: { phase, task } }: V["state"],
@@ -80,7 +79,7 @@ function learnerGlyphs({ learner, proposer }: V["state"], { sizes }: QuorumSyste
   return Object.fromEntries(
     shown.map(({ ballot, value, acceptors }) => [
       `votes ${formatBallot(ballot)}`,
-      tallyOf(acceptors, name, sizes?.phase2, briefly(value)),
+      tallyOf(acceptors, name, sizes?.phase2, tokenText(value)),
     ]),
   );
 }
@@ -166,7 +165,7 @@ function learnerObstacles({ state, message: { ballot }, from, self }: Arrival<V>
   }));
   return [
     learned !== null && {
-      text: `I have already learned that “${briefly(learned.value)}” is chosen.`,
+      text: `I have already learned that “${tokenText(learned.value)}” is chosen.`,
       label: "learned",
       without: { state: { ...state, learner: { votes, learned: null } } },
     },

@@ -42,7 +42,7 @@ export function placeItems(
     for (const item of copies) {
       const tray = trays.get(item.lane)!;
       const ranks = tray.map((other) => (other ? importanceOf(other) : -1));
-      const place = shared !== undefined && !tray[shared] ? shared : ranks.lastIndexOf(Math.min(...ranks));
+      const place = shared !== undefined && !tray[shared] ? shared : ranks.indexOf(Math.min(...ranks));
       if (ranks[place]! < importanceOf(item)) tray[place] = item;
     }
   }

@@ -17,7 +17,7 @@ export const stageStyle = `
 .outline.unknown{fill:color-mix(in srgb,currentColor 4%,var(--ground));stroke-dasharray:5 4}
 .outline.crashed{stroke:var(--bad);stroke-dasharray:5 4}
 .plate{fill:color-mix(in srgb,currentColor 7%,var(--ground))}.tray{fill:var(--sunk)}
-.fresh>rect{fill:var(--news)}.fresh>.dim{fill:currentColor;font-weight:650}
+.fresh>rect{fill:color-mix(in srgb,#ffc400 22%,var(--ground))}.fresh>.dim{fill:currentColor;font-weight:650}
 .blamed>rect{fill:color-mix(in srgb,var(--bad) 10%,var(--ground));stroke:var(--bad);stroke-width:2}
 .track{stroke:var(--soft);stroke-width:1.4;stroke-dasharray:.1 6;stroke-linecap:round}
 .wire{fill:none;stroke:color-mix(in srgb,var(--hue) 38%,var(--ground));stroke-width:1.6}
@@ -27,7 +27,8 @@ export const stageStyle = `
 .icon{fill:none;stroke:currentColor;stroke-width:2.2;stroke-linecap:round}
 .pill.waiting:not(.is-crash){--word:var(--ground)}.pill.waiting:not(.is-crash)>.paper{fill:currentColor;stroke:none}
 .pill .word{fill:var(--word,currentColor)}.pill .icon{stroke:var(--word,currentColor)}
-:is(.stale,.past,.received,.lost)>.paper{fill:var(--ground);stroke:color-mix(in srgb,currentColor 30%,var(--ground));stroke-width:1}
+.received>.paper{fill:color-mix(in srgb,var(--good) 11%,var(--ground));stroke:none}
+:is(.stale,.past,.lost)>.paper{fill:var(--ground);stroke:color-mix(in srgb,currentColor 30%,var(--ground));stroke-width:1}
 :is(.stale,.lost)>.paper{stroke-dasharray:4 3}:is(.stale,.past,.lost)>.content>g{opacity:.6}
 :is(.stale,.past,.lost) .word{fill:var(--soft);font-weight:400}
 .refused>.paper{fill:color-mix(in srgb,var(--bad) 9%,var(--ground));stroke:var(--bad)}.strike{stroke:var(--bad)}

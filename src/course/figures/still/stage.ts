@@ -15,7 +15,7 @@ const margin = 12;
 
 export const stillStageRoom = { width: 800, height: 0 };
 
-const colours = `svg{color:#20262e;--ground:#fff;--soft:#59636e;--sunk:#f4f4f4;--news:#faefc7;--blue:#1a6699;--good:#1f7553;--bad:#a23a32;
+const colours = `svg{color:#20262e;--ground:#fff;--soft:#59636e;--sunk:#f4f4f4;--blue:#1a6699;--good:#1f7553;--bad:#a23a32;
 --moment:#6f45a8;--value-0:#1a6699;--value-1:#a0551f;--value-2:#1b735a;--value-3:#8d4b7a;--value-4:#756a20;--value-5:#595ca1}`;
 
 /** The stage as an image, whose alternative text says all that it shows. */

@@ -9,4 +9,4 @@ export { boardPlayback, narrate } from "./playback.ts";
 export { runOf, take, type BoardRun } from "./run.ts";
 export { level } from "./still.ts";
 export { firstTaps, tapsIn, withTap } from "./taps.ts";
-export { boardView, columnsFor, layOutBoard, withPointer, type BoardView, type Pointer } from "./view.ts";
+export { boardView, layOutBoard, withPointer, type BoardView, type Pointer } from "./view.ts";

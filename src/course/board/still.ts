@@ -5,7 +5,7 @@ import { choicesIn } from "./choices.ts";
 import { offersIn } from "./items.ts";
 import { levelNumbered } from "./levels/catalogue.ts";
 import { runOf } from "./run.ts";
-import { boardView, columnsFor, layOutBoard } from "./view.ts";
+import { boardView, layOutBoard } from "./view.ts";
 
 /** The lab's default address. */
 const labUrl = "http://127.0.0.1:8227/";
@@ -20,12 +20,12 @@ const labUrl = "http://127.0.0.1:8227/";
  */
 export async function level(number: number): Promise<{ readonly title: string }> {
   const { title, load } = levelNumbered(number);
-  const { goal, briefing, model, bug } = await load();
+  const { goal, briefing, model, columns, bug } = await load();
   const heading = `Level ${number} · ${title}. ${goal}`;
   const diff = bug ? [`${bug.where}:\n- ${bug.correctLine}\n+ ${bug.wrongLine}`] : [];
   const run = runOf(model);
   const view = boardView(run, [], offersIn(run, choicesIn(run)));
-  const layout = layOutBoard(view, { ...stillStageRoom, columns: columnsFor(model) });
+  const layout = layOutBoard(view, { ...stillStageRoom, columns });
   const url = `${labUrl}#level-${number}`;
   return withDisplay({ title }, () => ({
     "text/html":

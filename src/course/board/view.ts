@@ -10,10 +10,9 @@ import {
   type Room,
   type StageLayout,
 } from "../figures/stage/layout.ts";
-import { choicesIn } from "./choices.ts";
-import { itemOf, offersIn, type BoardItem } from "./items.ts";
+import { itemOf, type BoardItem } from "./items.ts";
 import { boardPlayback } from "./playback.ts";
-import { runOf, type BoardRun } from "./run.ts";
+import type { BoardRun } from "./run.ts";
 
 export interface BoardView<V extends ProtocolTypes> extends Frame {
   readonly items: readonly BoardItem<V>[];
@@ -72,23 +71,16 @@ export function withPointer<V extends ProtocolTypes>(
   return { ...view, items: items.map((item) => (item.key === gone.key ? { ...item, ...look } : item)) };
 }
 
-/** The number of places in each tray. It is fixed for a model, because narrowing the columns would move every target. */
-export function columnsFor<V extends ProtocolTypes>(model: BoardRun<V>["model"]): number {
-  const start = runOf(model);
-  const lanes = offersIn(start, choicesIn(start)).map(({ lane }) => lane);
-  const fullest = Math.max(0, ...lanes.map((lane) => lanes.filter((other) => other === lane).length));
-  return fullest > 3 ? 8 : 5;
-}
-
+const defaultColumns = 5;
 const outcomeHeight = 150;
 
 /** A tray gets a further line only when the items that would have an effect no longer fit. */
 export function layOutBoard<V extends ProtocolTypes>(
   view: BoardView<V>,
-  room: Required<Room>,
+  room: Room,
   isOver = false,
 ): StageLayout {
-  const columns = Math.min(room.columns, Math.floor(room.width / minTarget));
+  const columns = Math.min(room.columns ?? defaultColumns, Math.floor(room.width / minTarget));
   // On a phone, the empty trays of a finished game make way for its outcome.
   const isCompact = isOver && isNarrowRoom({ ...room, columns });
   const plans = planRows(view.playback, view.moves);

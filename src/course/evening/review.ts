@@ -1,7 +1,14 @@
 /** Analyses a finished game: converts it for step-by-step playback, and checks each step against the protocol. */
 import { tell, type TraceEvent } from "../../engine/sim/index.ts";
-import { compareBallots, formatBallot, nodes, type NodeId, type Time } from "../../protocols/core/index.ts";
-import { singleDecreePhrases as phrases } from "../../protocols/single-decree/index.ts";
+import {
+  compareBallots,
+  formatBallot,
+  majority,
+  nodes,
+  type NodeId,
+  type Time,
+} from "../../protocols/core/index.ts";
+import { singleDecreePhrases as phrases, singleDecreePicture } from "../../protocols/single-decree/index.ts";
 import type { Playback } from "../figures/playback/data.ts";
 import { initialCard, stepsOf } from "../player/steps.ts";
 import { staged } from "../player/staging.ts";
@@ -55,7 +62,10 @@ export function review(saved: SavedGame): Review {
   const shown = [...new Set([...wanted, ...nodes(names.length)])]
     .slice(0, maxLanes)
     .toSorted((a, b) => a - b);
-  const store = new Store<Paxos>(phrases, names);
+  const store = new Store<Paxos>(
+    { ...phrases, picture: singleDecreePicture(majority(nodes(names.length))) },
+    names,
+  );
   // Register the values in the projector's order, so that they get the same colours.
   for (const plan of plans) store.value(plan);
   const sentences = tell(run.trace, phrases, "brief");

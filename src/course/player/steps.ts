@@ -75,8 +75,8 @@ class StepBuilder<V extends ProtocolTypes> {
   readonly #steps: Step[] = [];
   /** The index just past the events of the last narrated input or fault. */
   #lastEnd = 0;
-  /** The cards that changed since the last shown step, by lane. */
-  readonly #changed = new Map<number, number>();
+  /** The nodes that changed since the last shown step, by lane. */
+  readonly #changed = new Map<number, NodeId>();
   /** For each lane, counts by kind of the messages received from undrawn nodes since its last step. */
   readonly #skippedDeliveries = new Map<number, Map<string, number>>();
 
@@ -125,7 +125,7 @@ class StepBuilder<V extends ProtocolTypes> {
       if (first.kind === "deliver" && first.from === first.node) this.#joinToLast(lane);
       return;
     }
-    const cards = [...this.#changed];
+    const cards = [...this.#changed].map(([of, node]) => [of, this.#card(node)] as const);
     this.#changed.clear();
     this.#steps.push({
       event: from,
@@ -165,7 +165,7 @@ class StepBuilder<V extends ProtocolTypes> {
       if (after === before) continue;
       this.#nodes[traceEvent.node] = after;
       const lane = this.#options.lanes.get(traceEvent.node);
-      if (lane !== undefined) this.#changed.set(lane, this.#options.store.card(after, traceEvent.node));
+      if (lane !== undefined) this.#changed.set(lane, traceEvent.node);
     }
   }
 
@@ -214,12 +214,12 @@ class StepBuilder<V extends ProtocolTypes> {
   /** Merges the effect of a self-message into the node's previous step. */
   #joinToLast(lane: number | null): void {
     const index = this.#steps.findLastIndex(({ move }) => move.lane === lane);
-    const card = lane === null ? undefined : this.#changed.get(lane);
-    if (lane === null || card === undefined || index === -1) return;
+    const node = lane === null ? undefined : this.#changed.get(lane);
+    if (lane === null || node === undefined || index === -1) return;
     this.#changed.delete(lane);
     const step = this.#steps[index]!;
     const others = (step.move.cards ?? []).filter(([of]) => of !== lane);
-    this.#steps[index] = { ...step, move: { ...step.move, cards: [...others, [lane, card]] } };
+    this.#steps[index] = { ...step, move: { ...step.move, cards: [...others, [lane, this.#card(node)]] } };
   }
 
   #countSkipped(first: TraceEvent<V>, lane: number | null): void {
@@ -247,6 +247,10 @@ class StepBuilder<V extends ProtocolTypes> {
         { to, letter: this.#messageIndex(event), ...(lost.has(event.id) && { isLost: true as const }) },
       ];
     });
+  }
+
+  #card(node: NodeId): number {
+    return this.#options.store.card(this.#nodes[node]!, node);
   }
 
   #messageIndex({ message }: { readonly message: V["message"] }): number {

@@ -33,12 +33,11 @@ export {
 } from "./data/index.ts";
 export { groupedBy } from "./grouped-by.ts";
 export { requireCounts } from "./require-counts.ts";
-export { type NodeId, nodes, type NodeSet, withNode } from "./nodes.ts";
+export { type Name, type NodeId, nodes, type NodeSet, withNode } from "./nodes.ts";
 export {
   type Phrasebook,
   type CardWords,
   type Facts,
-  type Name,
   phrasebook,
   type MessageTable,
   type MessageMeaning,

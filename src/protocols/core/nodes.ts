@@ -36,3 +36,6 @@ export function withNode(set: NodeSet, node: NodeId): NodeSet {
   if (set[position - 1] === node) return set;
   return set.toSpliced(position, 0, node);
 }
+
+/** Returns the display name of a node. */
+export type Name = (node: NodeId) => string;

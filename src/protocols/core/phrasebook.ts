@@ -1,5 +1,5 @@
 import { formatData } from "./data/index.ts";
-import type { NodeId } from "./nodes.ts";
+import type { Name } from "./nodes.ts";
 import type { Picture } from "./picture.ts";
 import type { ProtocolTypes } from "./vocabulary.ts";
 import { itemsFrom, type SparseArray } from "./sparse-array.ts";
@@ -44,9 +44,6 @@ export interface CardWords<State, Persisted> {
 
 /** The lines of a state card, as a map from label to text. */
 export type Facts = Readonly<Record<string, string>>;
-
-/** Returns the display name of a node. */
-export type Name = (node: NodeId) => string;
 
 /** Completes a partial {@link Phrasebook} with defaults that print the raw data. */
 export function phrasebook<V extends ProtocolTypes>(phrases: Partial<Phrasebook<V>> = {}): Phrasebook<V> {

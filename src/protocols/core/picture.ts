@@ -1,5 +1,4 @@
-import type { NodeId } from "./nodes.ts";
-import type { Name } from "./phrasebook.ts";
+import type { Name, NodeId } from "./nodes.ts";
 import type { ProtocolTypes } from "./vocabulary.ts";
 
 /** Describes how the stage draws a protocol's nodes and messages. No verdict depends on it. */
@@ -29,12 +28,13 @@ export type Glyph =
   | { readonly badge: string | null }
   | { readonly token: string | null; readonly at?: string }
   | { readonly tally: readonly Voter[]; readonly needed?: number }
-  | { readonly log: readonly (LogBox | null)[]; readonly firstIndex: number }
+  | { readonly log: readonly (LogBox | null)[]; readonly firstIndex: number; readonly isZeroBased?: boolean }
   | string;
 
 /** Glyphs by their labels. */
 export type Glyphs = Readonly<Record<string, Glyph>>;
 
+/** A seat in a tally. */
 export interface Voter {
   readonly name: string;
   readonly value?: string;
@@ -42,6 +42,7 @@ export interface Voter {
   readonly isVoid?: boolean;
 }
 
+/** An entry of a log. */
 export interface LogBox {
   /** The entry's term or ballot. */
   readonly term?: string;
@@ -76,6 +77,7 @@ export interface Obstacle<V extends ProtocolTypes = ProtocolTypes> {
   readonly without: { readonly state?: V["state"]; readonly message?: V["message"] };
 }
 
+/** The run so far, from which meters are computed. */
 export interface MeteredRun<V extends ProtocolTypes> {
   readonly sent: readonly { readonly from: NodeId; readonly message: V["message"] }[];
   readonly decided: readonly { readonly node: NodeId; readonly decision: V["decision"] }[];

@@ -61,7 +61,7 @@ function role(
   self: NodeId,
   { quorums, rounds }: Settings,
 ): string {
-  if (phase.kind !== "idle") return `${phase.kind === "asking" ? "begins" : "leads"} round ${crnd}`;
+  if (phase.kind !== "idle") return `${phase.kind === "asking" ? "begins" : "leads"} round\u00a0${crnd}`;
   if (quorums.acceptors.includes(self)) return "acceptor";
   return rounds.coordinators.includes(self) ? "coordinator" : "";
 }

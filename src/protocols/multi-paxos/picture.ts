@@ -94,6 +94,7 @@ function logGlyph<C>(
   return {
     log: Array.from({ length: end - firstIndex }, (_, offset) => boxAt(firstIndex + offset)),
     firstIndex,
+    isZeroBased: true,
   };
 }
 
@@ -119,7 +120,7 @@ function contents<S, C, R>(message: Message<S, C, R>, format: Format<C>): readon
     case "catch-up":
       return carriedEntries(message.chosen, message.chosenBelow, format);
     case "accept":
-      return [{ log: [{ value: format(message.value) }], firstIndex: message.slot }];
+      return [{ token: format(message.value), at: `#${message.slot}` }];
     case "accepted":
     case "read-slot":
       return [`slot ${message.slot}`];

@@ -206,8 +206,8 @@ function completenessMeters(run: MeteredRun<Raft>, name: Name): readonly Meter[]
   const boxes = shown.map((entry): LogBox => ({ ...boxOf(entry), status: "committed" }));
   return [
     {
-      subject: "An entry",
-      status: shown.length > 0 ? "committed" : "to commit",
+      subject: "Committed",
+      status: shown.length > 0 ? "entries" : "nothing yet",
       glyphs: [{ log: padded(boxes, 1), firstIndex: shown[0]?.index ?? 1 }],
       isFull: shown.length > 0,
     },
@@ -227,7 +227,7 @@ function leaderMeter(
   const leaders = history.filter(({ state }) => state.role.kind === "leader");
   const [elected] = leaders.toSorted((a, b) => b.state.currentTerm - a.state.currentTerm);
   if (elected === undefined)
-    return { subject: "A leader without it", status: "none yet", glyphs: [], isFull: false };
+    return { subject: "Newest leader", status: "none yet", glyphs: [], isFull: false };
   const { log, currentTerm } = elected.state;
   const missing = committed.find(
     ({ index, term }) => term < currentTerm && index > log.base.index && termAt(log, index) !== term,
@@ -238,7 +238,7 @@ function leaderMeter(
   const isFull = missing !== undefined && (isOverwritten || wasCommitted(missing));
   return {
     subject: `${name(elected.node)} won term ${currentTerm}`,
-    status: isFull ? "lacks it" : missing ? "too early" : "log",
+    status: isFull ? "lacks it" : missing ? "too early" : "with",
     glyphs: [endOfLog(log, 1)],
     isFull,
   };

@@ -43,3 +43,4 @@ export {
   separateRoles,
   type SeparateRoles,
 } from "./model.ts";
+export { singleDecreePicture } from "./picture.ts";

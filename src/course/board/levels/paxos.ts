@@ -128,6 +128,7 @@ export function oldPromises(): Puzzle {
     nudge: "Can Bandra finish phase 1 of ballot 2:0 although no acceptor has heard of that ballot?",
     explanation:
       "A promise for 1:0 neither reports nor prevents a vote at 1:1, so it tells the proposer of 2:0 nothing about that ballot. A reply counts only for the ballot that it names.",
+    columns: 7,
     model: modelOf(setting, { proposer: { ...correct, onPromise } }),
     bug: {
       where: "A proposer ignores a promise if",

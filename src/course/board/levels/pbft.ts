@@ -32,6 +32,7 @@ export function smallQuorums(): Puzzle {
     nudge: "Bandra and any one backup are now a quorum.",
     explanation:
       "Two quorums of f + 1 need not have a correct replica in common. Two quorums of 2f + 1 always do, and that replica supports only one request.",
+    columns: 8,
     model: modelOf({
       isPrepared: lowered(isPrepared),
       isCommitted: lowered(isCommitted),

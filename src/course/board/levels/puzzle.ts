@@ -14,6 +14,8 @@ export interface Puzzle {
   /** Shown after a win: why the run was possible. */
   readonly explanation: string;
   readonly model: Model<ProtocolTypes>;
+  /** How many items can wait at one node, if more than five. Narrowing the columns during a game would move every target. */
+  readonly columns?: number;
   /** The wrong line, and the model without it. Absent if the protocol is wrong as a whole. */
   readonly bug?: {
     readonly where: string;

@@ -19,7 +19,7 @@ const goal = "Make two nodes decide different values.";
 export const firstProposalWins = (): Puzzle => ({
   goal,
   briefing:
-    "Each node decides the first proposal that it receives. You are the network, so no message arrives until you deliver it, not even one that a node sends to itself. Whatever can happen to a node waits beside it, and one tap lets it in. Start with a client’s request.",
+    "Each node decides the first proposal that it receives. You are the network, so no message arrives until you deliver it, not even one that a node sends to itself. Start by asking a node for its value.",
   nudge: "You need not deliver a proposal to everybody.",
   explanation:
     "Two messages can reach different nodes in different orders, so the nodes cannot agree on which came first.",
@@ -33,5 +33,6 @@ export const votingAgain = (): Puzzle => ({
   nudge: "Let one proposer win round 1, and keep its announcement from the others.",
   explanation:
     "The two majorities had a voter in common, but the proposer of round 2 never asked how that node had voted before.",
+  columns: 6,
   model: modelOf(plainMajority({ everyone: nodes(3), askAgainAfter: milliseconds(100) })),
 });

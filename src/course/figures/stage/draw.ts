@@ -74,8 +74,7 @@ function drawWire(
   frame: Frame,
 ): string {
   const card = rows.get(item.from ?? -1)?.card;
-  if (card === undefined || item.from === item.lane || item.status !== "waiting")
-    return "";
+  if (card === undefined || item.from === item.lane || item.status !== "waiting") return "";
   const down = Math.sign(rect.y - card.y);
   const y = card.y + card.height / 2 + down * (card.height / 2 - 2);
   const isHidden = all.some(

@@ -7,7 +7,7 @@ import { box, moved, sideBySide, textWidth, written, type Shape } from "./shapes
 
 const height = 26;
 /** A larger tally is drawn as a number. */
-const maxSeats = 6;
+const maxSeats = 7;
 
 /** The outlines of the values, in a square from -1 to 1: a circle, a diamond, a square, a hexagon and two pentagons. */
 const outlines = [
@@ -50,7 +50,8 @@ export function drawGlyph(glyph: Glyph, legend: Legend, isBrief = false): Shape 
   if ("badge" in glyph) return badge(glyph.badge);
   if ("token" in glyph) return token(glyph.token, glyph.at, legend, isBrief);
   if ("tally" in glyph) return tally(glyph.tally, glyph.needed, legend);
-  const start = glyph.firstIndex > 1 ? [word(`${glyph.firstIndex}:`, "dim", 12)] : [];
+  const start =
+    glyph.firstIndex > (glyph.isZeroBased ? 0 : 1) ? [word(`#${glyph.firstIndex}`, "dim", 12)] : [];
   return sideBySide([...start, ...glyph.log.map((entry) => logBox(entry, legend, isBrief))], 2);
 }
 
@@ -73,8 +74,8 @@ function token(value: string | null, at: string | undefined, legend: Legend, isB
     height,
     svg: symbol(value, radius, radius, legend),
   });
-  if (isBrief) return mark(9);
   const ballot = at === undefined ? [] : [word(at, "", 12)];
+  if (isBrief && legend.values.includes(value)) return sideBySide([mark(9), ...ballot], 2);
   const content = sideBySide([mark(6), word(shortened(value, 18), "bold tinted", 14), ...ballot], 3);
   const width = content.width + 13;
   return {

@@ -69,7 +69,18 @@ function drawContent(item: Item, width: number, height: number, legend: Legend):
   ];
 }
 
-/** Values lose their words if the glyphs would otherwise become too small to read. */
+/** Rather than shrink any further, values lose their words. */
+const minScale = 0.72;
+
+/** The width at which a face is drawn in full. */
+export function widthOfFace({ word, glyphs }: Item["face"], legend: Legend): number {
+  const { width } = sideBySide(
+    glyphs.map((glyph) => drawGlyph(glyph, legend)),
+    3,
+  );
+  return 8 + Math.max(width * minScale, textWidth(word, 12) / 2);
+}
+
 function drawLoad({ kind, face: { glyphs } }: Item, width: number, legend: Legend): Shape {
   const icon = icons[kind];
   if (icon) return { width: 26, height: 26, svg: element("path", { class: "icon", d: icon }) };
@@ -79,7 +90,7 @@ function drawLoad({ kind, face: { glyphs } }: Item, width: number, legend: Legen
       3,
     );
   const full = draw(false);
-  return full.width * 0.72 <= width ? full : draw(true);
+  return full.width * minScale <= width ? full : draw(true);
 }
 
 function drawTag(tag: string, status: Item["status"], width: number, height: number): string {

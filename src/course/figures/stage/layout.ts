@@ -1,7 +1,8 @@
 /** Where the stage puts each card, and the tray beside or below it. It depends on no single step, so stepping moves nothing. */
 import type { Move, NodePicture, Playback } from "../playback/data.ts";
 import { layOutCard } from "./card.ts";
-import { pictureOnCard, type Legend } from "./frame.ts";
+import { faceOnLetter, pictureOnCard, type Legend } from "./frame.ts";
+import { widthOfFace } from "./item.ts";
 import type { Rect } from "./shapes.ts";
 
 /** What a row must have room for. */
@@ -11,6 +12,8 @@ export interface RowPlan {
   readonly pictures: readonly NodePicture[];
   /** The number of lines of items. */
   readonly lines: number;
+  /** The width at which all of its messages are easy to read. */
+  readonly itemWidth: number;
 }
 
 export interface Room {
@@ -18,7 +21,7 @@ export interface Room {
   /** The height that the rows spread out or close up to fill, as far as they can. */
   readonly height: number;
   /** The number of items in a line. A board sets it, and its cards then have a fixed size, since their future is unknown. */
-  readonly columns?: number;
+  readonly columns?: number | undefined;
 }
 
 export interface RowLayout {
@@ -40,16 +43,15 @@ export interface StageLayout {
 }
 
 /** The plans for a recorded run. A node has a tray if anything is ever sent to it or happens to it. */
-export function planRows(
-  { lanes, cards, beginning, isFog, you }: Playback,
-  moves: readonly Move[],
-): readonly RowPlan[] {
+export function planRows(playback: Playback, moves: readonly Move[]): readonly RowPlan[] {
+  const { lanes, cards, letters, beginning, isFog, you } = playback;
+  const itemWidth = Math.max(0, ...letters.map((letter) => widthOfFace(faceOnLetter(letter), playback)));
   const updates = moves.flatMap((move) => move.cards ?? []);
   return lanes.map((_, lane) => {
     const shown = new Set([beginning[lane]!, ...updates.flatMap(([of, card]) => (of === lane ? card : []))]);
     const isActive = moves.some((move) => move.lane === lane || move.sends?.some(({ to }) => to === lane));
     const pictures = isFog && lane !== you ? [] : [...shown].map((card) => pictureOnCard(cards[card]!));
-    return { lane, pictures, lines: isActive ? 1 : 0 };
+    return { lane, pictures, lines: isActive ? 1 : 0, itemWidth };
   });
 }
 
@@ -96,8 +98,16 @@ function layOutRows(plans: readonly RowPlan[], room: Room, isDense: boolean, leg
     y += plans[index]!.pictures.length === 0 ? 4 : gap;
     const x = isBelow ? 0 : card.width + (isNarrow ? 6 : 14);
     const top = y + (isBelow ? card.height : (height - lines * lineHeight) / 2);
-    const columns = room.columns ?? Math.max(1, Math.floor((width - x) / (isNarrow ? 78 : 98)));
-    const tray = { x, y: top, width: Math.min(width - x, 116 * columns), height: lines * lineHeight };
+    const pitch = room.columns
+      ? 86
+      : Math.max(84, Math.min(isNarrow ? 112 : 136, plans[index]!.itemWidth + 10));
+    const columns = room.columns ?? Math.max(1, Math.floor((width - x) / pitch));
+    const tray = {
+      x,
+      y: top,
+      width: Math.min(width - x, 1.35 * pitch * columns),
+      height: lines * lineHeight,
+    };
     const row = {
       card: { ...card, x: 0, y: isBelow ? y : y + (height - card.height) / 2 },
       tray,

@@ -1,7 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import {
-  columnsFor,
   firstTaps,
   layOutBoard,
   metersOf,
@@ -35,6 +34,8 @@ export interface BoardProps {
   readonly briefing?: ComponentChildren;
   /** Whether to offer every step of the model, and not only deliveries, requests, timeouts and reboots. */
   readonly offersAll?: boolean;
+  /** How many items fit beside a node before they take a second line. */
+  readonly columns?: number | undefined;
   readonly opensOnHistory?: boolean;
   readonly advice?: BoardAdvice | undefined;
   /** Shown after a violation, in place of its description. */
@@ -122,7 +123,7 @@ function Game(props: BoardProps & { readonly rewind: ComponentChildren }) {
         </div>
       )}
       <Meters meters={useMemo(() => metersOf(run), [run])} legend={view} />
-      <Floor {...game} model={props.model} isHistory={isHistory} isOver={isOver} />
+      <Floor {...game} columns={props.columns} isHistory={isHistory} isOver={isOver} />
       <p class={(advice ? advice.isWarning : game.isRefusal) ? "caption warning" : "caption"} role="status">
         <Coloured text={advice?.text ?? (game.caption || opening)} values={view.values} />
       </p>
@@ -157,18 +158,18 @@ const naturalWidth = 830;
 const maxZoom = 1.2;
 
 type FloorProps = ReturnType<typeof useGame> &
-  Pick<BoardProps, "model"> & { readonly isHistory: boolean; readonly isOver: boolean };
+  Pick<BoardProps, "columns"> & { readonly isHistory: boolean; readonly isOver: boolean };
 
 /** The stage, or the history in the same space. */
-function Floor({ model, view, step, onTap, isHistory, isOver }: FloorProps) {
+function Floor({ columns, view, step, onTap, isHistory, isOver }: FloorProps) {
   const host = useRef<HTMLDivElement>(null);
   const width = useWidth(host);
   const zoom = Math.max(1, Math.min(maxZoom, width / naturalWidth));
   // A phone's height changes as its browser's bars come and go, which must not move the targets.
   const room = useMemo(() => {
     const height = Math.min(maxStageHeight, innerHeight - reservedHeight);
-    return { width: width / zoom, height: height / zoom, columns: columnsFor(model) };
-  }, [width, model]);
+    return { width: width / zoom, height: height / zoom, columns };
+  }, [width, columns]);
   const layout = useMemo(() => (width === 0 ? null : layOutBoard(view, room, isOver)), [view, room]);
   return (
     <div class="floor" ref={host} style={{ minHeight: `${zoom * (layout?.height ?? 0)}px` }}>

@@ -90,6 +90,7 @@ function Game({ level, puzzle, onWin, next }: GameProps & LevelProps) {
     <Board
       title={`Level ${level.number}: ${level.title}`}
       {...{ model, moves, header, replay }}
+      columns={puzzle.columns}
       onChange={change}
       briefing={<Briefing {...puzzle} />}
       advice={help.advice ?? (isShortened ? shortenedGame : undefined)}

@@ -52,6 +52,7 @@ export function ScheduleBoard({ model: { solution, message } }: ExerciseProps) {
         title={`The schedule for ${name}`}
         model={suspects[name].model as unknown as BoardProps["model"]}
         moves={schedule.moves}
+        columns={7}
         onChange={change}
         header={header}
         onViolation={<p class="ending met">✓ You broke it. Press Check to have the schedule graded.</p>}

@@ -41,7 +41,12 @@ export function Stage<Shown extends Item>({ frame, layout, step, zoom = 1, onTap
   });
   const { width, height } = layout;
   return (
-    <div class="stage" ref={stage} style={{ width: `${width}px`, height: `${height}px`, scale: `${zoom}` }} onKeyDown={moveFocus}>
+    <div
+      class="stage"
+      ref={stage}
+      style={{ width: `${width}px`, height: `${height}px`, scale: `${zoom}` }}
+      onKeyDown={moveFocus}
+    >
       <Svg
         width={width}
         height={height}
@@ -64,7 +69,12 @@ export function Stage<Shown extends Item>({ frame, layout, step, zoom = 1, onTap
   );
 }
 
-const boxOf = ({ x, y, width, height }: Rect) => ({ left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` });
+const boxOf = ({ x, y, width, height }: Rect) => ({
+  left: `${x}px`,
+  top: `${y}px`,
+  width: `${width}px`,
+  height: `${height}px`,
+});
 
 function ItemView({
   item,

@@ -5,9 +5,9 @@ import { electionModel } from "../../../src/protocols/raft/model.ts";
 import { wardLedger } from "../../../src/protocols/services/index.ts";
 
 const name = (node: number) => "ABCDE"[node]!;
-const protocol = raft({ members: nodes(5), service: wardLedger });
-const picture = protocol.phrases!.picture as Picture<Raft>;
-const initial: Raft["state"] = protocol.initial(0);
+const create = () => raft({ members: nodes(5), service: wardLedger });
+const picture = () => create().phrases!.picture as Picture<Raft>;
+const initial: Raft["state"] = create().initial(0);
 
 const withTerms = (...terms: number[]): Raft["state"] => ({
   ...initial,
@@ -16,11 +16,11 @@ const withTerms = (...terms: number[]): Raft["state"] => ({
 });
 
 it("pads a short log, and shows only the end of a long one", () => {
-  expect(picture.disk(withTerms(1), 0, name)["log"]).toEqual({
+  expect(picture().disk(withTerms(1), 0, name)["log"]).toEqual({
     log: [{ term: "1" }, null, null],
     firstIndex: 1,
   });
-  expect(picture.disk(withTerms(1, 1, 2, 3, 4, 5), 0, name)["log"]).toEqual({
+  expect(picture().disk(withTerms(1, 1, 2, 3, 4, 5), 0, name)["log"]).toEqual({
     log: ["2", "3", "4", "5"].map((term) => ({ term })),
     firstIndex: 3,
   });
@@ -32,7 +32,7 @@ it("counts a candidate's votes against the latest configuration", () => {
     role: { kind: "candidate", votes: [0, 4] },
     pending: [{ index: 1, members: nodes(3) }],
   } as const;
-  expect(picture.memory(candidate, 0, name)).toEqual({
+  expect(picture().memory(candidate, 0, name)).toEqual({
     votes: { tally: [{ name: "A" }, { name: "E", isVoid: true }], needed: 2 },
   });
 });
@@ -42,7 +42,7 @@ it.each([
   [1, 2, "My log is longer than yours."],
 ])("explains why a log that ends at index %i of term %i gets no vote", (lastLogIndex, lastLogTerm, text) => {
   const message = { kind: "request-vote", term: 3, candidateId: 1, lastLogIndex, lastLogTerm } as const;
-  const obstacles = picture.obstacles!({ state: withTerms(2, 2), message, from: 1, self: 0 }, name);
+  const obstacles = picture().obstacles!({ state: withTerms(2, 2), message, from: 1, self: 0 }, name);
   expect(obstacles.filter(Boolean)).toMatchObject([{ text, label: "log" }]);
 });
 

@@ -8,8 +8,9 @@ import {
   type NodeId,
   type Time,
 } from "../../protocols/core/index.ts";
-import { singleDecreePhrases as phrases, singleDecreePicture } from "../../protocols/single-decree/index.ts";
+import { singleDecreePhrases as phrases } from "../../protocols/single-decree/index.ts";
 import type { Playback } from "../figures/playback/data.ts";
+import { withPicture } from "../figures/playback/pictures.ts";
 import { initialCard, stepsOf } from "../player/steps.ts";
 import { staged } from "../player/staging.ts";
 import { Store } from "../player/store.ts";
@@ -62,10 +63,7 @@ export function review(saved: SavedGame): Review {
   const shown = [...new Set([...wanted, ...nodes(names.length)])]
     .slice(0, maxLanes)
     .toSorted((a, b) => a - b);
-  const store = new Store<Paxos>(
-    { ...phrases, picture: singleDecreePicture(majority(nodes(names.length))) },
-    names,
-  );
+  const store = new Store(withPicture<Paxos>(phrases, wards.protocol), names);
   // Register the values in the projector's order, so that they get the same colours.
   for (const plan of plans) store.value(plan);
   const sentences = tell(run.trace, phrases, "brief");

@@ -43,4 +43,3 @@ export {
   separateRoles,
   type SeparateRoles,
 } from "./model.ts";
-export { singleDecreePicture } from "./picture.ts";

@@ -108,7 +108,9 @@ export function drawCard(row: Row, { width, height }: Rect, isDense: boolean, le
   const { picture, before, isUp, isYou, note } = row;
   const name = bareName(legend.lanes[row.lane]!);
   const look = picture === null ? "unknown" : isUp ? (picture.isLeader ? "leader" : "") : "crashed";
-  const outline = box(`outline ${look} ${isYou ? "yours" : ""}`, width, height, 11);
+  const outline =
+    box(`outline ${look} ${isYou ? "yours" : ""}`, width, height, 11) +
+    (isYou ? box("you-tab", 32, 14, 7, 9, -6) + written("mid bold inverse", 25, 4.5, "you", 12) : "");
   const title = (y: number): string => fitted("bold", 10, y, name, 16, nameWidth - 8);
   if (picture === null || height < 40) {
     const remark = picture === null ? "you cannot see this" : isUp ? picture.role : "✕ down";
@@ -118,7 +120,7 @@ export function drawCard(row: Row, { width, height }: Rect, isDense: boolean, le
         : title(height / 2 - 2) + fitted("dim", 10, height / 2 + 14, remark, 12.5, width - 4);
     return { svg: outline + lines, target: nameWidth / 2 };
   }
-  const role = [isYou && "you", isUp ? picture.role : "✕ down"].filter(Boolean).join(": ");
+  const role = isUp ? picture.role : "✕ down";
   const layout = layOutCard(
     { ...picture, role: (picture.isLeader ? "★\u00a0" : "") + role },
     width,
@@ -126,7 +128,7 @@ export function drawCard(row: Row, { width, height }: Rect, isDense: boolean, le
     legend,
   );
   const top = height / 2 + (role ? 4 - 6.5 * layout.role.length : 5);
-  const ink = isUp ? (picture.isLeader || isYou ? "bold" : "dim") : "bold alarm";
+  const ink = isUp ? (picture.isLeader ? "bold" : "dim") : "bold alarm";
   const roleLines = layout.role.map((line, index) =>
     fitted(ink, 10, top + 15 + 12 * index, line, 12.5, nameWidth),
   );

@@ -133,7 +133,8 @@ function sizeOfCard({ pictures }: RowPlan, maxWidth: number, isDense: boolean, l
 export function layOutCards(plans: readonly RowPlan[], width: number, legend: Legend): StageLayout {
   const gap = 6;
   const visible = plans.filter(({ pictures }) => pictures.length > 0);
-  const across = Math.max(1, Math.floor(width / 350));
+  const widest = Math.max(170, ...visible.map((plan) => sizeOfCard(plan, 350, false, legend).width));
+  const across = Math.max(1, Math.min(visible.length, Math.floor(width / widest)));
   const cardWidth = (width + gap) / across - gap;
   const heights = visible.map((plan) => Math.max(54, sizeOfCard(plan, cardWidth, false, legend).height));
   let bottom = 0;

@@ -15,7 +15,7 @@ export const stageStyle = `
 .outline{fill:var(--ground);stroke:color-mix(in srgb,currentColor 38%,var(--ground));stroke-width:1.2}
 .outline.leader{stroke:currentColor;stroke-width:2}.outline.yours{stroke:var(--blue);stroke-width:2.2}
 .outline.unknown{fill:color-mix(in srgb,currentColor 4%,var(--ground));stroke-dasharray:5 4}
-.outline.crashed{stroke:var(--bad);stroke-dasharray:5 4}
+.you-tab{fill:var(--blue)}.outline.crashed{stroke:var(--bad);stroke-dasharray:5 4}
 .plate{fill:color-mix(in srgb,currentColor 7%,var(--ground))}.tray{fill:var(--sunk)}
 .fresh>rect{fill:color-mix(in srgb,#ffc400 22%,var(--ground))}.fresh>.dim{fill:currentColor;font-weight:650}
 .blamed>rect{fill:color-mix(in srgb,var(--bad) 10%,var(--ground));stroke:var(--bad);stroke-width:2}

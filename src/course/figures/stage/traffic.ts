@@ -41,7 +41,8 @@ function rememberedAt(playback: Playback, moves: readonly Move[], step: number):
       const sent = sentIn(playback, move, at).flatMap((one) =>
         one.lane === one.from ? [] : { ...one, tag: "sent" },
       );
-      if (at === step - 1) return [...(input ? [{ ...input, tag: "just now" }] : []), ...sent];
+      if (at === step - 1)
+        return [...(input ? [{ ...input, status: "waiting" as const, tag: "just now" }] : []), ...sent];
       const received = input?.kind === "message" ? [{ ...input, tag: "earlier" }] : [];
       return [...received, ...sent].map((item) => ({ ...item, status: "past" }));
     })

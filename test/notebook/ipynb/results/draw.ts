@@ -11,9 +11,10 @@ import { gameCaption, isGame, type Drawing, type Picture } from "./stored.ts";
 const chartWidth = 780;
 /**
  * Most figures have few colours. With sixteen, a pixel needs four bits. A log has a line and two pale fills for each of its
- * ballots: with sixteen, different ballots would look the same.
+ * ballots: with sixteen, different ballots would look the same, as would the values on a player's stage.
  */
-const coloursOf = ({ source }: Drawing): number => (source.includes('class="m cell ') ? 256 : 16);
+const coloursOf = ({ kind, source }: Drawing): number =>
+  kind === "player" || source.includes('class="m cell ') ? 256 : 16;
 
 interface Sharp {
   png(options: object): { toBuffer(): Promise<Buffer> };
@@ -28,11 +29,19 @@ export async function draw(drawings: readonly Drawing[]): Promise<readonly Pictu
   try {
     const viewport = { width: 1400, height: 900 };
     // A pixel of the picture is one of the page: at 1.2, files are a third larger, and letters blur on most screens.
-    const page = await browser.newPage({ colorScheme: "light", viewport, deviceScaleFactor: 1 });
+    const page = await browser.newPage({
+      colorScheme: "light",
+      reducedMotion: "reduce",
+      viewport,
+      deviceScaleFactor: 1,
+    });
     await page.setContent(await pageWith(drawings));
     // A player shows where its run ends, or where the learner has to decide.
     for (const player of await page.locator("section.player").all())
       await player.getByRole("slider").press("End");
+    // A picture cannot be stepped through, so it shows a whole run as a diagram.
+    for (const button of await page.locator("section.player:not(.fog) .switch").all())
+      if ((await button.textContent()) === "Diagram") await button.dispatchEvent("click");
     // Nobody uses a picture by keyboard.
     await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
     const pictures: Picture[] = [];

@@ -1,13 +1,6 @@
 /** Analyses a finished game: converts it for step-by-step playback, and checks each step against the protocol. */
 import { tell, type TraceEvent } from "../../engine/sim/index.ts";
-import {
-  compareBallots,
-  formatBallot,
-  majority,
-  nodes,
-  type NodeId,
-  type Time,
-} from "../../protocols/core/index.ts";
+import { compareBallots, formatBallot, nodes, type NodeId, type Time } from "../../protocols/core/index.ts";
 import { singleDecreePhrases as phrases } from "../../protocols/single-decree/index.ts";
 import type { Playback } from "../figures/playback/data.ts";
 import { withPicture } from "../figures/playback/pictures.ts";

@@ -44,6 +44,8 @@ export interface DebugRun<V extends ProtocolTypes> {
   readonly failingEvent?: number;
   /** Names `failingEvent` if it is only the place to start reading, as in a run that makes no progress. */
   readonly landmark?: string;
+  /** An earlier event that leads to the failure. The player opens at its step. */
+  readonly cause?: { readonly event: number; readonly label: string; readonly text: string };
   /** A remark shown below the player. */
   readonly note?: string;
 }
@@ -103,13 +105,15 @@ class DebugBuilder<V extends ProtocolTypes> {
   }
 
   build(): Playback {
-    const { title, trace, note, landmark, failingEvent = Infinity } = this.#run;
+    const { title, trace, note, landmark, cause, failingEvent = Infinity } = this.#run;
     const texts = new Map(tell(trace, this.#phrases()).map(({ from, text }) => [from, text]));
     let failingStep = 0;
+    let causeStep = 0;
     for (let from = 0, to; from < trace.events.length; from = to) {
       to = endOfStep(trace.events, from);
       this.#add(from, to, texts.get(from));
       if (from <= failingEvent) failingStep = this.#moves.length;
+      if (cause && from <= cause.event) causeStep = this.#moves.length;
     }
     return {
       title,
@@ -126,6 +130,7 @@ class DebugBuilder<V extends ProtocolTypes> {
         inspected: this.#inspected,
         failingStep,
         ...(landmark !== undefined && { landmark }),
+        ...(cause && { cause: { step: causeStep, label: cause.label, text: cause.text } }),
       },
       ...(note !== undefined && { note }),
     };

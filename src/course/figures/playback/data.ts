@@ -62,6 +62,8 @@ export interface Debug {
   readonly failingStep: number;
   /** If no single step is at fault, `failingStep` is the place to start reading, and this names it: `end of the faults`. */
   readonly landmark?: string;
+  /** An earlier step that leads to the failure: its 1-based number, its label in the diagram, and what is known about it. */
+  readonly cause?: { readonly step: number; readonly label: string; readonly text: string };
 }
 
 /** Everything that a step received, did and changed. */

@@ -1,10 +1,19 @@
 /** Runs schedules on the trusted side, and explains those that fail. */
 import { nodes, sizeOf } from "../../../../protocols/core/index.ts";
 import { debugPlaybackOf } from "../../../player/index.ts";
-import { replay, type Failure, type Project, type Schedule } from "../../../projects/index.ts";
+import {
+  lastReply,
+  replay,
+  testedCause,
+  type Cause,
+  type Failure,
+  type Project,
+  type Schedule,
+} from "../../../projects/index.ts";
 import type { FailingRun, Finding, Judging } from "../../exercise.ts";
 import type { Json } from "../../plain-data.ts";
 import { oneLine } from "../../sentences.ts";
+import { Misbehaviour } from "../../subject.ts";
 import type { ProjectCalls } from "./port.ts";
 import { RemoteServer } from "./remote-server.ts";
 import { boundedOutput, storyOf, withClientWording } from "./story.ts";
@@ -34,23 +43,28 @@ export function replayRemotely(
     sentence,
     ...(failure.advice !== "" && { why: whyAwkwardStrings }),
     schedule: schedule as unknown as Json,
-    ...(!judging.isScoreOnly && { counterexample: recordedRun({ ...failure, sentence }, remote, judging) }),
+    ...(!judging.isScoreOnly && {
+      counterexample: recordedRun(project, { ...failure, sentence }, remote, judging),
+    }),
   });
 }
 
 /** The size, as JSON, of the largest states and effects that a report keeps with a run. */
 const maxStoredRun = 1_000_000;
 
-function recordedRun(failure: Failure, remote: RemoteServer, { capturePrinted }: Judging): FailingRun {
+function recordedRun(
+  project: Project,
+  failure: Failure,
+  remote: RemoteServer,
+  { capturePrinted }: Judging,
+): FailingRun {
   const { kind, sentence, schedule } = failure;
   const printed: string[][] = [];
   const recordRun = () => failure.record(() => void printed.push(remote.lines.splice(0)));
-  const {
-    trace,
-    steps,
-    story: summary,
-    landmark,
-  } = remote.during(() => capturePrinted?.(remote.lines, recordRun) ?? recordRun());
+  const run = remote.during(() => capturePrinted?.(remote.lines, recordRun) ?? recordRun());
+  const { trace, steps, story: summary, landmark } = run;
+  // Only a student's own check pays for the experiments, and what they print is discarded.
+  const cause = kind === "safety" && capturePrinted?.([], () => causeOf(project, remote, schedule, run));
   const playback = withClientWording(
     debugPlaybackOf({
       title: sentence,
@@ -59,6 +73,7 @@ function recordedRun(failure: Failure, remote: RemoteServer, { capturePrinted }:
       printed: boundedOutput([...printed, remote.lines]),
       inspected: nodes(schedule.servers),
       ...(landmark && { failingEvent: landmark.event, landmark: landmark.name }),
+      ...(cause && { cause }),
     }),
   );
   const story = storyOf(playback, summary, failure.suspectCalls);
@@ -70,4 +85,19 @@ function recordedRun(failure: Failure, remote: RemoteServer, { capturePrinted }:
     trace: isShort ? trace : { ...trace, events: [] },
     ...((isShort || capturePrinted !== null) && { playback }),
   };
+}
+
+function causeOf(
+  project: Project,
+  remote: RemoteServer,
+  schedule: Schedule,
+  run: ReturnType<Failure["record"]>,
+): Cause {
+  try {
+    return remote.during(() => testedCause(project, remote.server, schedule, run)) ?? lastReply(run);
+  } catch (error) {
+    // An experiment can lead to a state that no real run reaches, so what the solution does there must not affect its verdict.
+    if (error instanceof Misbehaviour) return lastReply(run);
+    throw error;
+  }
 }

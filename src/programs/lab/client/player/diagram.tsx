@@ -3,10 +3,10 @@ import { type Debug, type Move, drawSteps } from "../../../../course/figures/ind
 import { useWidth } from "../ui/use-width.ts";
 import type { Position } from "./position.ts";
 
-function failingMoment({ failingStep, landmark }: Debug, moves: readonly Move[]) {
-  const step = failingStep - 1;
+function failingMoment({ failingStep, landmark, cause }: Debug, moves: readonly Move[]) {
+  const step = (cause?.step ?? failingStep) - 1;
   return landmark === undefined
-    ? { step, lane: moves[step]?.lane ?? null, label: "fails here" }
+    ? { step, lane: moves[step]?.lane ?? null, label: cause?.label ?? "fails here" }
     : { step, lane: null, label: landmark };
 }
 

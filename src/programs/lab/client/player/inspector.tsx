@@ -17,7 +17,7 @@ import type { Position } from "./position.ts";
 
 type Props = Position & { readonly debug: Debug };
 
-/** Jumps to the failing step, to the sender of a message, and between the steps that printed something. */
+/** Jumps to the failing step and its cause, to the sender of a message, and between the steps that printed something. */
 export function Jumps({ moves, step, debug, go }: Props) {
   const printing = useMemo(
     () => moves.flatMap(({ details }, at) => (details?.printed ? [at + 1] : [])),
@@ -31,6 +31,7 @@ export function Jumps({ moves, step, debug, go }: Props) {
   );
   return (
     <p class="choices after">
+      {debug.cause && jump("Go to the marked step", debug.cause.step)}
       {jump(`Go to the ${debug.landmark ?? "failing step"}`, debug.failingStep)}
       {jump("Go to the step that sent this", sentIn === undefined ? undefined : sentIn + 1)}
       {printing.length > 0 &&
@@ -80,6 +81,7 @@ export function Inspector({ playback, moves, step, debug }: Props) {
   const move = moves[step - 1];
   return (
     <div class="inspector">
+      {debug.cause?.step === step && <p class="evidence">{debug.cause.text}</p>}
       {move?.details?.printed && (
         <div class="printed" role="group" aria-label="Console">
           <pre>{move.details.printed.join("\n")}</pre>
@@ -110,14 +112,22 @@ export function Inspector({ playback, moves, step, debug }: Props) {
           </section>
         );
       })}
-      <StepDetails move={move} trees={trees} />
+      <StepDetails move={move} lanes={playback.lanes} trees={trees} />
     </div>
   );
 }
 
-function StepDetails({ move, trees }: { readonly move: Move | undefined; readonly trees: readonly Tree[] }) {
+interface DetailsProps {
+  readonly move: Move | undefined;
+  readonly lanes: readonly string[];
+  readonly trees: readonly Tree[];
+}
+
+function StepDetails({ move, lanes, trees }: DetailsProps) {
   if (move?.details === undefined) return <section class="details" />;
   const { at, input, effects = [] } = move.details;
+  // A loss is drawn on the sender's lane, but is not a step of that node.
+  const owner = move.lane === null || move.kind === "loss" ? "" : ` of ${lanes[move.lane]}`;
   const item = (name: string, index: number | undefined, key?: number) =>
     index === undefined ? (
       <li key={key} class="leaf">
@@ -130,14 +140,14 @@ function StepDetails({ move, trees }: { readonly move: Move | undefined; readonl
     <section class="details" aria-label="This step">
       <div>
         <p class="name">
-          Input <span>at {formatDuration(at)}</span>
+          Input{owner} <span>at {formatDuration(at)}</span>
         </p>
         <ul class="tree">
           {item(input === undefined || move.kind === "request" ? move.kind : "message", input)}
         </ul>
       </div>
       <div>
-        <p class="name">Effects</p>
+        <p class="name">Effects{owner}</p>
         <ul class="tree">
           {effects.length === 0
             ? item("none", undefined)

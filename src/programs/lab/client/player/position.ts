@@ -78,7 +78,7 @@ function openingStep(
   { debug, isCounterexample, isRiddle }: Playback,
   { moves, end }: ReturnType<typeof walkThrough>,
 ): number {
-  if (debug) return debug.failingStep;
+  if (debug) return debug.cause?.step ?? debug.failingStep;
   return isCounterexample || (end.ending?.verdict === "broken" && !isRiddle) ? moves.length : 0;
 }
 

@@ -15,7 +15,7 @@ export function withTap<V extends ProtocolTypes>(
   tap: Script<V>,
 ): readonly Script<V>[] {
   const last = moves.at(-1) ?? [];
-  return isCopyOf(last[0], tap[0]!) ? moves.with(-1, [...last, ...tap]) : [...moves, tap];
+  return isCopyOf(last[0], tap[0]!) ? [...moves.slice(0, -1), [...last, ...tap]] : [...moves, tap];
 }
 
 export function tapsIn<V extends ProtocolTypes>(moves: readonly Script<V>[]): readonly Script<V>[] {

@@ -1,7 +1,7 @@
 /** What the stage shows of a game in progress. */
 import type { ProtocolTypes, Script } from "../../protocols/core/index.ts";
 import type { Move, Playback } from "../figures/playback/data.ts";
-import { fateIn, rowsAt, type Frame } from "../figures/stage/frame.ts";
+import { fateIn, isBlank, rowsAt, type Frame } from "../figures/stage/frame.ts";
 import {
   isNarrowRoom,
   layOutStage,
@@ -45,8 +45,7 @@ export function boardView<V extends ProtocolTypes>(
   const played = moves.slice(run.model.startAfter?.length ?? 0);
   const busy = new Set([...items.values(), ...played].map(({ lane }) => lane));
   const rows = rowsAt(playback, moves, moves.length, since).filter(
-    ({ lane, picture }) =>
-      busy.has(lane) || picture!.role !== "" || picture!.disk.length + picture!.memory.length > 0,
+    ({ lane, picture }) => busy.has(lane) || !isBlank(picture!),
   );
   return {
     lanes: playback.lanes,

@@ -47,6 +47,8 @@ export interface LogBox {
   /** The entry's term or ballot. */
   readonly term?: string;
   readonly value?: string;
+  /** Written in place of a value, in a box that takes the colour of its term. */
+  readonly text?: string;
   /** An expected entry is one that a message refers to without carrying it. */
   readonly status?: "expected" | "committed";
 }

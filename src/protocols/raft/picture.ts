@@ -74,8 +74,8 @@ const badge = (term: number): Glyph => ({ badge: `${term}` });
 
 const boxOf = ({ term, content }: Entry): LogBox => ({
   term: `${term}`,
-  ...(content.kind === "command" && { value: briefly(content.command) }),
-  ...(content.kind === "configuration" && { value: `${content.members.length} members` }),
+  ...(content.kind === "command" && { text: briefly(content.command) }),
+  ...(content.kind === "configuration" && { text: `${content.members.length} members` }),
 });
 
 const padded = (boxes: readonly LogBox[], length: number): readonly (LogBox | null)[] =>

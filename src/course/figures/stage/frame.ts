@@ -67,6 +67,9 @@ export function cardAt(
 
 export const pictureOnCard = (card: PlayerCard): NodePicture => card.picture ?? card;
 
+export const isBlank = ({ role, disk, memory }: NodePicture): boolean =>
+  role === "" && disk.length + memory.length === 0;
+
 export const faceOnLetter = ({ face, text }: Letter): Face => face ?? { word: text, glyphs: [] };
 
 /** @param since the step since which changes are highlighted. */

@@ -119,7 +119,7 @@ function logBox(entry: LogBox | null, legend: Legend, isBrief: boolean): Shape {
     return { width: isBrief ? 10 : 26, height, svg: box("empty", isBrief ? 10 : 26, height, 3) };
   const { term = "", value, status = "" } = entry;
   const ink = status === "committed" ? "inverse" : "tinted";
-  const caption = value === undefined ? "" : shortened(value, 10);
+  const caption = shortened(value ?? entry.text ?? "", 10);
   const width = Math.max(
     isBrief ? 20 : 26,
     textWidth(caption, 12) + 4,
@@ -130,8 +130,8 @@ function logBox(entry: LogBox | null, legend: Legend, isBrief: boolean): Shape {
   const lines =
     caption && term
       ? [
-          written(`mid bold ${ink}`, width / 2, 12, caption, 12),
-          written(`mid ${ink}`, width / 2, 23, term, 10),
+          written(`mid ${value ? "bold" : ""} ${ink}`, width / 2, 11, caption, 12),
+          written(`mid ${value ? "" : "bold"} ${ink}`, width / 2, 23, term, 11.5),
         ]
       : [written(`mid bold ${ink}`, width / 2, 17.5, caption || term, caption ? 12 : 14)];
   return { width, height, svg: group(hue, [box(`entry ${status}`, width, height, 3), ...lines]) };
@@ -154,7 +154,12 @@ export function describeGlyph(glyph: Glyph): string {
   const entries = glyph.log.flatMap((entry, index) =>
     entry === null
       ? []
-      : [entry.status, `entry ${glyph.firstIndex + index}`, entry.value, entry.term && `from ${entry.term}`]
+      : [
+          entry.status,
+          `entry ${glyph.firstIndex + index}`,
+          entry.value ?? entry.text,
+          entry.term && `from ${entry.term}`,
+        ]
           .filter(Boolean)
           .join(" "),
   );

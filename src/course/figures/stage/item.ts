@@ -78,7 +78,7 @@ export function widthOfFace({ word, glyphs }: Item["face"], legend: Legend): num
     glyphs.map((glyph) => drawGlyph(glyph, legend)),
     3,
   );
-  return 8 + Math.max(width * minScale, textWidth(word, 12) / 2);
+  return 8 + Math.max(width * 0.85, textWidth(word, 12) / 2);
 }
 
 function drawLoad({ kind, face: { glyphs } }: Item, width: number, legend: Legend): Shape {

@@ -1,7 +1,7 @@
 /** Where the stage puts each card, and the tray beside or below it. It depends on no single step, so stepping moves nothing. */
 import type { Move, NodePicture, Playback } from "../playback/data.ts";
 import { layOutCard } from "./card.ts";
-import { faceOnLetter, pictureOnCard, type Legend } from "./frame.ts";
+import { faceOnLetter, isBlank, pictureOnCard, type Legend } from "./frame.ts";
 import { widthOfFace } from "./item.ts";
 import type { Rect } from "./shapes.ts";
 
@@ -132,7 +132,7 @@ function sizeOfCard({ pictures }: RowPlan, maxWidth: number, isDense: boolean, l
 /** The cards alone, in a grid, to go with the space-time diagram. */
 export function layOutCards(plans: readonly RowPlan[], width: number, legend: Legend): StageLayout {
   const gap = 6;
-  const visible = plans.filter(({ pictures }) => pictures.length > 0);
+  const visible = plans.filter(({ pictures }) => !pictures.every(isBlank));
   const widest = Math.max(170, ...visible.map((plan) => sizeOfCard(plan, 350, false, legend).width));
   const across = Math.max(1, Math.min(visible.length, Math.floor(width / widest)));
   const cardWidth = (width + gap) / across - gap;

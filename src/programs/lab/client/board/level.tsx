@@ -8,7 +8,8 @@ import {
   type Puzzle,
 } from "../../../../course/board/index.ts";
 import { formatCount } from "../../../../text/index.ts";
-import { Board, type BoardProps, type Moves } from "./board.tsx";
+import { Board } from "./board.tsx";
+import type { BoardProps, Moves } from "./props.ts";
 import { loadLevel, saveLevel } from "./results.ts";
 import { Shadow } from "./shadow.tsx";
 import { useHelp } from "./use-help.ts";

@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import { array, nullable, number, object, unknown } from "valibot";
 import { loadJson, storeJson } from "../model/browser-store.ts";
-import type { Moves } from "./board.tsx";
+import type { Moves } from "./props.ts";
 
 export interface SavedLevel {
   /** The game in progress. */

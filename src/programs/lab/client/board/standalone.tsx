@@ -2,7 +2,8 @@
 import { render } from "preact";
 import { useState } from "preact/hooks";
 import type { Model, ProtocolTypes, Script } from "../../../../protocols/core/index.ts";
-import { Board, type Moves } from "./board.tsx";
+import { Board } from "./board.tsx";
+import type { Moves } from "./props.ts";
 import { Shadow } from "./shadow.tsx";
 
 /** @param script the run to begin with, such as a counterexample. */

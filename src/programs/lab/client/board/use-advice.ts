@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { Advice } from "../../../../course/board/index.ts";
 import type { ProtocolTypes } from "../../../../protocols/core/index.ts";
 import { startWorker } from "../in-browser/start-worker.ts";
-import type { Moves } from "./board.tsx";
+import type { Moves } from "./props.ts";
 
 export type Answer = Advice<ProtocolTypes> | { readonly kind: "failed"; readonly message: string };
 

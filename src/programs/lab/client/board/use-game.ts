@@ -14,7 +14,7 @@ import {
   type BoardItem,
 } from "../../../../course/board/index.ts";
 import type { ProtocolTypes, Script } from "../../../../protocols/core/index.ts";
-import type { BoardProps, Moves } from "./board.tsx";
+import type { BoardProps, Moves } from "./props.ts";
 
 type Tap = Script<ProtocolTypes>;
 

@@ -1,6 +1,6 @@
 import { useMemo, useState } from "preact/hooks";
 import { firstTaps, itemOf, runOf, tapsIn, type Level, type Puzzle } from "../../../../course/board/index.ts";
-import type { BoardAdvice, Moves } from "./board.tsx";
+import type { BoardAdvice, Moves } from "./props.ts";
 import { useAdvice, type Answer } from "./use-advice.ts";
 
 interface Help {

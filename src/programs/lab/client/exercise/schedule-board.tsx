@@ -5,7 +5,8 @@ import {
   writeSchedule,
   type SuspectName,
 } from "../../../../course/systems/find-the-bug/index.ts";
-import { Board, type BoardProps, type Moves } from "../board/board.tsx";
+import { Board } from "../board/board.tsx";
+import type { BoardProps, Moves } from "../board/props.ts";
 import { Shadow } from "../board/shadow.tsx";
 import type { ExerciseProps } from "../model/exercise.ts";
 

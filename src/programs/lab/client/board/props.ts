@@ -1,0 +1,34 @@
+import type { ComponentChildren } from "preact";
+import type { Pointer, Replay } from "../../../../course/board/index.ts";
+import type { Model, ProtocolTypes, Script } from "../../../../protocols/core/index.ts";
+
+export type Moves = readonly Script<ProtocolTypes>[];
+
+/** A hint or a warning, which takes the place of the caption. */
+export interface BoardAdvice {
+  readonly text: string;
+  readonly isWarning?: boolean;
+  readonly pointer?: Pointer<ProtocolTypes>;
+}
+
+export interface BoardProps {
+  readonly title: string;
+  readonly model: Model<ProtocolTypes>;
+  readonly moves: Moves;
+  readonly onChange: (moves: Moves) => void;
+  readonly header: ComponentChildren;
+  /** The rules of the game. On a phone they cover the stage until they are dismissed. */
+  readonly briefing?: ComponentChildren;
+  /** Whether to offer every step of the model, and not only deliveries, requests, timeouts and reboots. */
+  readonly offersAll?: boolean;
+  /** How many items fit beside a node before they take a second line. */
+  readonly columns?: number | undefined;
+  readonly opensOnHistory?: boolean;
+  readonly advice?: BoardAdvice | undefined;
+  /** Shown after a violation, in place of its description. */
+  readonly onViolation?: ComponentChildren;
+  /** A run to show instead of the game. */
+  readonly replay?: Replay<ProtocolTypes> | undefined;
+  /** Further buttons for the bottom bar. */
+  readonly children?: ComponentChildren;
+}

@@ -10,10 +10,10 @@ import { runOf, take, type BoardRun, type Step } from "./run.ts";
 const outputsOf = <V extends ProtocolTypes>({ outcome }: Step<V>) =>
   outcome.seen.flatMap(({ event }) => (event.kind === "send" || event.kind === "decide" ? event : []));
 
-/** What a step sends and decides, as a verb phrase. The stage shows the receivers, so they are left out. */
-function deedsIn<V extends ProtocolTypes>(model: Model<V>, step: Step<V>): string {
+/** What a step sends and decides, as verb phrases. The stage shows the receivers, so they are left out. */
+function deedsIn<V extends ProtocolTypes>(model: Model<V>, step: Step<V>): readonly string[] {
   const deeds = deedsOf(actorOf(step), outputsOf(step), nameIn(namesOf(model)), boardPhrases(model));
-  return formatList(deeds.map((deed) => deed.replace(/ → [^→]*$/, "")));
+  return deeds.map((deed) => deed.replace(/ → [^→]*$/, ""));
 }
 
 /** What the node of a step did, as a sentence; undefined if it only changed its state. */
@@ -26,7 +26,7 @@ function reactionIn<V extends ProtocolTypes>(
   const node = namesOf(run.model)[actorOf(step)]!.replace(/^./, (first) => first.toUpperCase());
   const refusal = explainsRefusal ? refusalIn(run, index) : undefined;
   if (refusal) return `${node} ${refusal.kind} the message${refusal.reason ? `: ‘${refusal.reason}’` : "."}`;
-  return outputsOf(step).length === 0 ? undefined : `${node} ${deedsIn(run.model, step)}.`;
+  return outputsOf(step).length === 0 ? undefined : `${node} ${formatList(deedsIn(run.model, step))}.`;
 }
 
 /** Describes the last `count` steps of a run, which one tap has taken. */
@@ -60,8 +60,10 @@ export function replayCorrectly<V extends ProtocolTypes>(won: BoardRun<V>, corre
   const index = run.steps.length - 1;
   const wrong = won.steps[index]!;
   const reaction = reactionIn(run, index, true) ?? `${namesOf(correct)[actorOf(wrong)]} keeps waiting.`;
-  return {
-    run,
-    caption: `${reaction} With the wrong line, it ${deedsIn(won.model, wrong) || "sends nothing"}.`,
-  };
+  const shared = deedsIn(correct, run.steps[index]!);
+  const all = deedsIn(won.model, wrong);
+  const extra = all.filter((deed) => !shared.includes(deed));
+  const difference =
+    extra.length === 0 ? "does less" : (extra.length < all.length ? "also " : "") + formatList(extra);
+  return { run, caption: `${reaction} With the wrong line, it ${difference}.` };
 }

@@ -41,7 +41,9 @@ export function choicesIn<V extends ProtocolTypes>(run: BoardRun<V>): Choices<V>
   const plain = steps.filter(
     ({ action }) => !["at", "outcome", "crashAfter", "startEffects"].some((key) => key in action),
   );
-  const atNodes = plain.flatMap((step) => (hasNoEffect(step) ? [] : (nodeMoveOf(step.action) ?? [])));
+  const atNodes = plain.flatMap((step) =>
+    hasNoEffect(step) || isIdleTimeout(step) ? [] : (nodeMoveOf(step.action) ?? []),
+  );
   const deliveries = plain.filter(
     (step): step is Delivery<V> =>
       step.action.kind === "deliver" && !model.listeners?.includes(step.action.to),
@@ -97,6 +99,12 @@ function broadcastsOf<V extends ProtocolTypes>(
     })
     .toSorted((a, b) => sent.lastIndexOf(b.key) - sent.lastIndexOf(a.key));
 }
+
+/** A timeout that only uses up its timer. */
+const isIdleTimeout = <V extends ProtocolTypes>({ action, before, outcome }: Step<V>): boolean =>
+  action.kind === "timer" &&
+  outcome.effects === 0 &&
+  sameData(before.nodes[action.node]!.state, outcome.state.nodes[action.node]!.state);
 
 function nodeMoveOf<V extends ProtocolTypes>(action: ScriptAction<V>): NodeMove<V> | null {
   if (!("node" in action)) return null;

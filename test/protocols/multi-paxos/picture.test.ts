@@ -23,7 +23,7 @@ test("a short log is padded to two slots", async () => {
   const { cardOf } = await pictured(8, [[B, "Ask"]]);
   expect(cardOf(B).disk).toContainEqual([
     "log",
-    { log: [{ term: "1:0", value: "drains" }, null], firstIndex: 0 },
+    { log: [{ term: "1:0", value: "drains" }, null], firstIndex: 0, isZeroBased: true },
   ]);
 });
 

@@ -9,7 +9,7 @@ const nameWidth = 92;
 const padding = 6;
 const lineHeight = 16;
 /** Rather than shrink any further, the memory moves below the disk. */
-const minScale = 0.72;
+const minScale = 0.68;
 
 const parts = ["disk", "memory"] as const;
 const captions = { disk: "on disk", memory: "in memory" };
@@ -50,6 +50,9 @@ function drawFact([label, glyph]: DrawnFact, isLine: boolean, maxWidth: number, 
   };
 }
 
+const isAllText = ({ disk, memory }: NodePicture): boolean =>
+  [...disk, ...memory].every(([, glyph]) => typeof glyph === "string");
+
 function layOutPlate(
   picture: NodePicture,
   part: Plate["part"],
@@ -57,9 +60,8 @@ function layOutPlate(
   top: number,
   legend: Legend,
 ): Plate {
-  const hasGlyphs = picture[part].some(([, glyph]) => typeof glyph !== "string");
   const isLine = ([, glyph]: DrawnFact): boolean =>
-    typeof glyph === "string" && (!hasGlyphs || glyph.length > 12);
+    typeof glyph === "string" && (isAllText(picture) || glyph.length > 12);
   const next = { x: 2, y: top };
   const size = { width: 56, height: top };
   const cells = picture[part]
@@ -85,8 +87,7 @@ export function layOutCard(picture: NodePicture, maxWidth: number, isDense: bool
     .map((part) => layOutPlate(picture, part, room, isDense ? 2 : 14, legend));
   const [disk, memory] = plates;
   if (disk && memory) {
-    const isText = [...picture.disk, ...picture.memory].every(([, glyph]) => typeof glyph === "string");
-    const fits = (disk.width + memory.width + 4) * (isText ? 0.9 : minScale) <= room;
+    const fits = (disk.width + memory.width + 4) * (isAllText(picture) ? 0.9 : minScale) <= room;
     plates[1] = { ...memory, ...(fits ? { x: disk.width + 4 } : { y: disk.height + 2 }) };
   }
   const width = Math.max(1, ...plates.map((plate) => plate.x + plate.width));

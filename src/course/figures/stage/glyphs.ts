@@ -76,7 +76,10 @@ function token(value: string | null, at: string | undefined, legend: Legend, isB
   });
   const ballot = at === undefined ? [] : [word(at, "", 12)];
   if (isBrief && legend.values.includes(value)) return sideBySide([mark(9), ...ballot], 2);
-  const content = sideBySide([mark(6), word(shortened(value, 18), "bold tinted", 14), ...ballot], 3);
+  const content = sideBySide(
+    [mark(6), word(shortened(value, value.length > 16 ? 11 : 16), "bold tinted", 14), ...ballot],
+    3,
+  );
   const width = content.width + 13;
   return {
     width,

@@ -47,12 +47,14 @@ function drawContent(item: Item, width: number, height: number, legend: Legend):
   const sender = legend.lanes[item.from ?? -1];
   const from = item.from === item.lane ? "itself" : bareName(sender ?? "");
   const heading =
-    sender && `from ${textWidth(`from ${from}`, 10) <= width ? from : initialOf(sender, legend)}`;
+    sender && `from ${textWidth(`from ${from}`, 10) <= width - 2 ? from : initialOf(sender, legend)}`;
   const top = heading ? 12 : 2;
   const room = height - top - 4;
   const load = drawLoad(item, width - 6, legend);
-  const wrapped = wrapText(item.face.word.replaceAll("-", "- "), 10, width).map((one) =>
-    one.replaceAll("- ", "-"),
+  // A request is nothing but its value, which it therefore spells out.
+  const spelled = item.kind === "request" && load.isBrief ? item.face.glyphs.flatMap(valuesIn) : [];
+  const wrapped = wrapText([item.face.word, ...spelled].join(" ").replaceAll("-", "- "), 10, width).map(
+    (one) => one.replaceAll("- ", "-"),
   );
   const maxLines = load.width > 0 ? 2 : 3;
   const lines = [...wrapped.slice(0, maxLines - 1), wrapped.slice(maxLines - 1).join(" ")].filter(Boolean);
@@ -81,7 +83,11 @@ export function widthOfFace({ word, glyphs }: Item["face"], legend: Legend): num
   return 8 + Math.max(width * 0.85, textWidth(word, 12) / 2);
 }
 
-function drawLoad({ kind, face: { glyphs } }: Item, width: number, legend: Legend): Shape {
+function drawLoad(
+  { kind, face: { glyphs } }: Item,
+  width: number,
+  legend: Legend,
+): Shape & { readonly isBrief?: true } {
   const icon = icons[kind];
   if (icon) return { width: 26, height: 26, svg: element("path", { class: "icon", d: icon }) };
   const draw = (isBrief: boolean): Shape =>
@@ -90,7 +96,7 @@ function drawLoad({ kind, face: { glyphs } }: Item, width: number, legend: Legen
       3,
     );
   const full = draw(false);
-  return full.width * minScale <= width ? full : draw(true);
+  return full.width * minScale <= width ? full : { ...draw(true), isBrief: true };
 }
 
 function drawTag(tag: string, status: Item["status"], width: number, height: number): string {

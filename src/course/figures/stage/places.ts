@@ -6,9 +6,10 @@ import type { StageLayout } from "./layout.ts";
 export type Places = ReadonlyMap<string, number>;
 
 /** When a tray is full, an item takes the place of a less important one. */
-function importanceOf({ status, isOffered, delay }: Item): number {
+function importanceOf({ status, isOffered, delay, emphasis }: Item): number {
+  if (isOffered && status !== "stale") return 3;
+  if (emphasis || (delay === 0 && status === "past")) return 2;
   if (status === "stale" || status === "past") return 0;
-  if (isOffered) return 3;
   return status === "waiting" || delay ? 1 : 2;
 }
 

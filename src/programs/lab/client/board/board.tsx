@@ -113,12 +113,22 @@ function Game(props: BoardProps & { readonly rewind: ComponentChildren }) {
 
 const opening = "You are the network. Tap anything that waits at a node, in any order, to let it in.";
 
-/** The height of the page's header and of the board's own parts, which have to share the screen with the stage. */
-const reservedHeight = 284;
 const maxStageHeight = 580;
-/** A stage that is wider than this is magnified. */
-const naturalWidth = 830;
-const maxZoom = 1.2;
+/** A stage that has more room than this is magnified. */
+const naturalSize = { width: 830, height: 400, rowHeight: 94 };
+
+/** The room that the screen leaves for the stage. The style sheet knows what else has to be in view. */
+function roomIn(floor: HTMLElement, width: number, rows: number) {
+  const style = getComputedStyle(floor);
+  const reserved =
+    Number(style.getPropertyValue("--reserved-height")) + Number(style.getPropertyValue("--toolbar-height"));
+  const height = Math.min(maxStageHeight, innerHeight - reserved);
+  const zoom = Math.max(
+    1,
+    Math.min(width / naturalSize.width, height / Math.max(naturalSize.height, rows * naturalSize.rowHeight)),
+  );
+  return { width: width / zoom, height: height / zoom, zoom };
+}
 
 type FloorProps = ReturnType<typeof useGame> &
   Pick<BoardProps, "columns"> & { readonly isHistory: boolean; readonly isOver: boolean };
@@ -127,13 +137,10 @@ type FloorProps = ReturnType<typeof useGame> &
 function Floor({ columns, view, step, onTap, isHistory, isOver }: FloorProps) {
   const host = useRef<HTMLDivElement>(null);
   const width = useWidth(host);
-  const zoom = Math.max(1, Math.min(maxZoom, width / naturalWidth));
   // A phone's height changes as its browser's bars come and go, which must not move the targets.
-  const room = useMemo(() => {
-    const height = Math.min(maxStageHeight, innerHeight - reservedHeight);
-    return { width: width / zoom, height: height / zoom, columns };
-  }, [width, columns]);
-  const layout = useMemo(() => (width === 0 ? null : layOutBoard(view, room, isOver)), [view, room]);
+  const room = useMemo(() => (width === 0 ? null : roomIn(host.current!, width, view.rows.length)), [width]);
+  const layout = useMemo(() => room && layOutBoard(view, { ...room, columns }, isOver), [view, room]);
+  const zoom = room?.zoom ?? 1;
   return (
     <div class="floor" ref={host} style={{ minHeight: `${zoom * (layout?.height ?? 0)}px` }}>
       {isHistory ? (

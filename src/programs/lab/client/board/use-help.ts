@@ -43,7 +43,8 @@ function adviceFor(answer: Answer | null, model: Puzzle["model"], moves: Moves):
     case "lost": {
       const tap = tapsIn(moves)[answer.keep]!;
       const { command } = itemOf(runOf(model), tap);
-      const text = `You can no longer win, because you chose to ${command.charAt(0).toLowerCase()}${command.slice(1)}.`;
+      const reply = tap[1]?.kind === "deliver" ? ", and its reply" : "";
+      const text = `You can no longer win, because you chose to ${command.charAt(0).toLowerCase()}${command.slice(1)}${reply}.`;
       return { text, isWarning: true, pointer: { tap, tag: "mistake", emphasis: "mistake" } };
     }
     case "failed":

@@ -25,7 +25,7 @@ export interface Phrasebook<V extends ProtocolTypes> {
   readonly occasion?: (kind: unknown, node: string) => string;
   /** A verb phrase for a decision: "learns that “drains” is chosen". */
   readonly decision: (decision: V["decision"], name: Name) => string;
-  /** Summarises a node's state for the card that is shown beside a run. By default the card lists the raw data. */
+  /** Summarises a node's state in lines of text. By default the card lists the raw data. */
   readonly card?: CardWords<V["state"], V["persisted"]>;
   /**
    * Draws nodes and messages on the stage, which otherwise shows the lines of `card` or the raw data. It takes a `Picture<V>`,

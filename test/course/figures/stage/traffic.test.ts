@@ -80,7 +80,7 @@ test("a game shows only the learner's card, and what that node has sent and rece
 });
 
 test("the diagram comes first for a counterexample and for more than five nodes", () => {
-  const large = playIn(singleDecreeModel({ nodes: 6, proposers: 2, ballots: 2 }), [request]);
+  const large = playIn({ ...paxos, nodes: 6 }, [request]);
   const playbacks = [
     player(calm, { title: "" }).playback,
     counterexamplePlaybackOf(calm.trace, { title: "" }),

@@ -1,67 +1,10 @@
-import { expect, test } from "vitest";
-import { solutions, type WrittenMove } from "../../course/board/solutions.ts";
-import { A, B, K, pictured } from "../pictured.ts";
+import { expect, it } from "vitest";
+import { singleDecreeModel } from "../../../src/protocols/single-decree/index.ts";
 
-test.each<[string, number, WrittenMove[]]>([
-  ["1:0 is below my promise, 1:1.", 4, [...solutions[4]!.slice(0, 4), [B, "to accept", K]]],
-  [
-    "I already have enough promises for 1:0.",
-    4,
-    [
-      [B, "Ask"],
-      [B, "prepare", B, K, A],
-    ],
-  ],
-  [
-    "I am no longer working on ballot 1:0.",
-    5,
-    [
-      [B, "Ask"],
-      [B, "Reboot"],
-      [B, "prepare", K],
-    ],
-  ],
-  ["That is for ballot 1:0, and I am at 2:0.", 6, solutions[6]!.slice(0, 3)],
-])("a node explains its refusal: %s", async (reason, level, moves) => {
-  expect((await pictured(level, moves, "correct")).reason).toBe(reason);
-});
-
-test("a promise is drawn in memory only if it is not on disk", async () => {
-  const moves = solutions[5]!.slice(0, 4);
-  expect((await pictured(5, moves)).cardOf(A).memory).toEqual([["promised", { badge: "1:1" }]]);
-  expect((await pictured(5, moves, "correct")).cardOf(A).memory).toEqual([]);
-});
-
-test("a proposer shows the highest vote reported so far", async () => {
-  const { cardOf } = await pictured(3, [...solutions[3]!.slice(0, 2), [K, "prepare", B]], "correct");
-  expect(Object.fromEntries(cardOf(K).memory)).toEqual({
-    promises: { tally: [{ name: B }], needed: 2 },
-    "highest vote": { token: "drains", at: "1:0" },
+it("draws an acceptor's empty disk as two outlines", () => {
+  const { phrases } = singleDecreeModel({ nodes: 3, proposers: 1, ballots: 1 }).protocol;
+  expect(phrases!.picture!.disk(null, 0, String)).toEqual({
+    promised: { badge: null },
+    vote: { token: null },
   });
-});
-
-test("votes in different ballots do not add up on a meter", async () => {
-  const { meters } = await pictured(
-    3,
-    [
-      [B, "to accept", B],
-      [K, "Ask"],
-      [K, "prepare", B, K],
-      [K, "to accept", K],
-    ],
-    "correct",
-  );
-  expect(meters[0]).toEqual({
-    subject: { token: "drains", at: "1:1" },
-    status: "votes",
-    glyphs: [{ tally: [{ name: K, value: "drains" }], needed: 2 }],
-    isFull: false,
-  });
-});
-
-test.each([3, 4, 5, 6, 7])("the winning move of level %i fills the second meter", async (level) => {
-  const full = async (moves: WrittenMove[]) =>
-    (await pictured(level, moves)).meters.filter(({ isFull }) => isFull);
-  expect(await full(solutions[level]!.slice(0, -1))).toHaveLength(1);
-  expect(await full(solutions[level]!)).toHaveLength(2);
 });

@@ -47,6 +47,7 @@ export {
   type Participation,
   phrasebook,
   type Phrasebook,
+  type Picture,
   type Property,
   type Protocol,
   type ProtocolTypes,

@@ -13,6 +13,8 @@ import {
   verify,
   type VerificationResult,
 } from "../../src/course/verify/index.ts";
+import { boardPlayback } from "../../src/course/board/playback.ts";
+import { runOf } from "../../src/course/board/run.ts";
 import { displayOf } from "../../src/course/figures/index.ts";
 import { explorer, messageSetExplorer } from "../../src/engine/check/index.ts";
 import { verifyExitCode } from "../../src/programs/cli/exit-codes.ts";
@@ -133,6 +135,48 @@ describe("the phrases in docs/modelling.md", () => {
       await verifyCode("named-lock.ts", `${lock}\n${named.replace("(message)", "(message: string)")}`),
     );
     expect(text).toContain("Bandra sends the question → the clerk.");
+  });
+});
+
+describe("the picture in docs/modelling.md", () => {
+  const picture = excerpt("const picture");
+
+  /** Both clients ask for the lock, and the clerk ignores the second. */
+  async function contend(name: string, code: string) {
+    const path = join(folder, name);
+    await writeFile(path, code + lock.replace("  crashes: {", "  phrases: { picture },\n  crashes: {"));
+    const { model } = await loadModel(path);
+    const script = [1, 2].flatMap(
+      (node) =>
+        [
+          { kind: "request", node, request: "get the lock" },
+          { kind: "deliver", from: node, to: 0, message: "may I?" },
+        ] as const,
+    );
+    const { cards, letters, situations } = boardPlayback(runOf(model, script), "");
+    const last = situations.at(-2)!.moves[0]!;
+    const words = letters.map(({ face }) => face?.word);
+    return { clerk: cards[last.cards![0]![1]]!, words, refusal: last.refusal };
+  }
+
+  it("draws the holder and the messages, and explains the refusal", async () => {
+    expect(await contend("pictured-lock.ts", picture)).toMatchObject({
+      clerk: { picture: { memory: [["holder", { token: "Bandra" }]] } },
+      words: ["request", "grant"],
+      refusal: { reason: "The lock is taken.", label: "holder" },
+    });
+  });
+
+  it("gives the quoted clue if removing the obstacle does not help", async () => {
+    const { refusal } = await contend("clue-lock.ts", picture.replace("holder: null", "holder: 2"));
+    expect(refusal?.isClue).toBe(true);
+    expect(modelling.replaceAll("\n", " ")).toContain(`“${refusal?.reason}”`);
+  });
+
+  it("falls back on the raw fields if it throws", async () => {
+    const { clerk } = await contend("throwing-lock.ts", picture.replace("({})", "{ throw new Error(); }"));
+    expect(clerk.picture).toBeUndefined();
+    expect(clerk.memory).toEqual([["holder", "1"]]);
   });
 });
 

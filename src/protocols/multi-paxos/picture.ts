@@ -108,7 +108,7 @@ function awaitedReplies<S, C, R>(
   if (role.kind === "campaigning") return { promises: tallyOf(role.promises, name, sizes?.phase1) };
   const open = role.kind === "leading" && role.inFlight[0];
   return open
-    ? { [`slot ${replica.next}`]: tallyOf(open.acceptors, name, sizes?.phase2, format(open.value)) }
+    ? { [`votes #${replica.next}`]: tallyOf(open.acceptors, name, sizes?.phase2, format(open.value)) }
     : {};
 }
 

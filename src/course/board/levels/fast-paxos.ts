@@ -18,7 +18,7 @@ function modelOf(rules: NonNullable<Configuration<string>["rules"]>): Puzzle["mo
 export const anyReportedValue = (): Puzzle => ({
   goal: "Get two different values chosen.",
   briefing:
-    "Round 1 is fast, and a value needs the votes of three of the four acceptors. Once you have delivered three votes to the Mayor, who coordinates, he can time out and start round 2, which is classic and is the last. He lists the reported votes alphabetically, so the drains come before the roads.",
+    "Two clients, Desai and Patil, propose in the fast round 1, where a value needs the votes of three of the four acceptors. Once you have delivered three votes to the Mayor, who coordinates, he can time out and start round 2, which is classic and is the last. He lists the reported votes alphabetically, so the drains come before the roads.",
   nudge: "A value can be chosen without the Mayor knowing it. Which three votes should he see?",
   explanation:
     "The Mayor heard of votes for both values, but only the roads could have had a fast quorum. After a collision, the coordinator must pick the value that may have been chosen.",

@@ -131,8 +131,12 @@ export function drawCard(row: Row, { width, height }: Rect, isDense: boolean, le
   const top = height / 2 + (role ? 4 - 6.5 * layout.role.length : 5);
   const ink = isUp ? (picture.isLeader ? "bold" : "dim") : "bold alarm";
   const roleLines = layout.role.map((line, index) =>
-    fitted(ink, 10, top + 15 + 12 * index, line, 12.5, nameWidth),
+    fitted(ink, 10, top + 15 + 12 * index, line, 12.5, nameWidth - 10),
   );
+  const isNewRole = isUp && role !== "" && role !== before!.role;
+  const roleMark = isNewRole
+    ? group("fresh", [box("", nameWidth - 8, 12 * roleLines.length + 4, 4, 6, top + 3)])
+    : "";
   // A fact that is both on disk and in memory is judged by the one in memory.
   const blamed = layout.plates
     .flatMap((plate) => plate.cells.map((cell) => ({ cell, x: plate.x + cell.x + cell.width / 2 })))
@@ -156,7 +160,7 @@ export function drawCard(row: Row, { width, height }: Rect, isDense: boolean, le
   });
   const facts = moved(nameWidth, (height - layout.factsHeight) / 2, plates.join(""), layout.scale);
   return {
-    svg: outline + title(top) + roleLines.join("") + facts,
+    svg: outline + roleMark + title(top) + roleLines.join("") + facts,
     target: blamed ? nameWidth + blamed.x * layout.scale : nameWidth / 2,
   };
 }

@@ -45,7 +45,7 @@ export function drawItem(item: Item, { width, height }: Rect, isBelow: boolean, 
 
 function drawContent(item: Item, width: number, height: number, legend: Legend): readonly string[] {
   const sender = legend.lanes[item.from ?? -1];
-  const from = item.from === item.lane ? "itself" : bareName(sender ?? "");
+  const from = item.from === item.lane ? (width < 56 ? "self" : "itself") : bareName(sender ?? "");
   const heading =
     sender && `from ${textWidth(`from ${from}`, 10) <= width - 2 ? from : initialOf(sender, legend)}`;
   const top = heading ? 12 : 2;

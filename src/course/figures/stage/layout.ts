@@ -90,7 +90,7 @@ function layOutRows(plans: readonly RowPlan[], room: Room, isDense: boolean, leg
   const spare = room.height - 4 - rows.reduce((sum, { height }) => sum + height, 0);
   const gap = Math.max(
     isDense ? 1 : noteHeight,
-    Math.min(room.columns ? 56 : noteHeight, Math.floor(spare / rows.length)),
+    Math.min(room.columns && !isNarrow ? 56 : noteHeight, Math.floor(spare / rows.length)),
   );
   let y = Math.min(0, 30 - gap);
   const placed = rows.map(({ isBelow, lines, card, height }, index) => {

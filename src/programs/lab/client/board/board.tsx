@@ -111,7 +111,8 @@ function Game(props: BoardProps & { readonly rewind: ComponentChildren }) {
   );
 }
 
-const opening = "You are the network. Tap anything that waits at a node, in any order, to let it in.";
+const opening =
+  "You are the network: tap anything that waits at a node to let it in. Copies of a message, tapped in a row, are one move.";
 
 const maxStageHeight = 580;
 /** A stage that has more room than this is magnified. */

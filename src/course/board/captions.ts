@@ -4,15 +4,16 @@ import { deedsOf } from "../../engine/sim/index.ts";
 import { sameData, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
 import { nameIn } from "../figures/words.ts";
-import { actorOf, boardPhrases, narrate, refusalIn } from "./playback.ts";
-import { runOf, take, type BoardRun, type Step } from "./run.ts";
+import { actorOf, stagePhrases, narrate, type Step } from "../verify/moves.ts";
+import { refusalIn } from "./playback.ts";
+import { runOf, take, type BoardRun } from "./run.ts";
 
 const outputsOf = <V extends ProtocolTypes>({ outcome }: Step<V>) =>
   outcome.seen.flatMap(({ event }) => (event.kind === "send" || event.kind === "decide" ? event : []));
 
 /** What a step sends and decides, as verb phrases. The stage shows the receivers, so they are left out. */
 function deedsIn<V extends ProtocolTypes>(model: Model<V>, step: Step<V>): readonly string[] {
-  const deeds = deedsOf(actorOf(step), outputsOf(step), nameIn(namesOf(model)), boardPhrases(model));
+  const deeds = deedsOf(actorOf(step), outputsOf(step), nameIn(namesOf(model)), stagePhrases(model));
   return deeds.map((deed) => deed.replace(/ → [^→]*$/, ""));
 }
 

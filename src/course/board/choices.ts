@@ -9,7 +9,8 @@ import {
   type Script,
   type ScriptAction,
 } from "../../protocols/core/index.ts";
-import { attempt, hasNoEffect, runOf, scriptOf, type BoardRun, type Step } from "./run.ts";
+import type { Step } from "../verify/moves.ts";
+import { attempt, hasNoEffect, runOf, scriptOf, type BoardRun } from "./run.ts";
 
 /** All copies of one message that can be delivered now. */
 interface Broadcast<V extends ProtocolTypes> {

@@ -3,6 +3,7 @@ import { namesOf } from "../../engine/check/index.ts";
 import {
   dataKey,
   phrasebook,
+  sameData,
   type ProtocolTypes,
   type Script,
   type ScriptAction,
@@ -11,7 +12,8 @@ import { faceOnLetter, type Item } from "../figures/stage/frame.ts";
 import { kindOf, nameIn } from "../figures/words.ts";
 import { Store } from "../player/store.ts";
 import type { Choices } from "./choices.ts";
-import { boardPhrases, lanesOf, valuesAskedFor } from "./playback.ts";
+import { stagePhrases } from "../verify/moves.ts";
+import { lanesOf, valuesAskedFor } from "./playback.ts";
 import { hasNoEffect, take, type BoardRun } from "./run.ts";
 
 export interface BoardItem<V extends ProtocolTypes> extends Item {
@@ -25,7 +27,7 @@ export function itemOf<V extends ProtocolTypes>(run: BoardRun<V>, tap: Script<V>
   const action = tap[0]!;
   const lanes = lanesOf(run);
   const names = namesOf(run.model);
-  const phrases = boardPhrases(run.model);
+  const phrases = stagePhrases(run.model);
   if ("node" in action) {
     const { kind, node } = action;
     const lane = lanes.indexOf(node);
@@ -70,7 +72,7 @@ function describeEvent<V extends ProtocolTypes>(
   const plain = (word: string, text: string) => ({ face: { word, glyphs: [] }, text });
   switch (action.kind) {
     case "request": {
-      const wish = phrasebook(boardPhrases(model)).wish(action.request, name);
+      const wish = phrasebook(stagePhrases(model)).wish(action.request, name);
       const [token] = valuesAskedFor(action.request);
       const text = `Ask ${node} ${wish}`;
       return token === undefined
@@ -95,7 +97,7 @@ export function offersIn<V extends ProtocolTypes>(
   run: BoardRun<V>,
   { atNodes, broadcasts }: Choices<V>,
 ): readonly BoardItem<V>[] {
-  const kinds = boardPhrases(run.model).picture?.kinds ?? [];
+  const kinds = stagePhrases(run.model).picture?.kinds ?? [];
   const messages = broadcasts
     .toReversed()
     .toSorted((a, b) => kinds.indexOf(kindOf(a.message)) - kinds.indexOf(kindOf(b.message)))
@@ -103,7 +105,14 @@ export function offersIn<V extends ProtocolTypes>(
       [...new Set(receivers)].map((to): BoardItem<V> => {
         const action = { kind: "deliver", from, to, message } as const;
         const isStale = hasNoEffect(take(run, action).steps.at(-1)!);
-        return { ...itemOf(run, [action]), ...(isStale && { status: "stale", tag: "no effect" }) };
+        const copies = run.state.inFlight.filter(
+          (one) => one.from === from && one.to === to && sameData(one.message, message),
+        );
+        return {
+          ...itemOf(run, [action]),
+          ...(copies.length > 1 && { tag: `×${copies.length}` }),
+          ...(isStale && { status: "stale", tag: "no effect" }),
+        };
       }),
     );
   return [...atNodes.map(({ move }) => itemOf(run, move)), ...messages].map((item) => ({

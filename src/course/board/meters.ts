@@ -2,7 +2,8 @@ import { namesOf } from "../../engine/check/index.ts";
 import type { Meter, ProtocolTypes } from "../../protocols/core/index.ts";
 import { ifItFits, pictureIn } from "../figures/playback/pictures.ts";
 import { nameIn, valueIn } from "../figures/words.ts";
-import { boardPhrases, competingValues } from "./playback.ts";
+import { stagePhrases } from "../verify/moves.ts";
+import { competingValues } from "./playback.ts";
 import type { BoardRun } from "./run.ts";
 
 /** How close a run is to a violation. */
@@ -21,7 +22,7 @@ export function metersOf<V extends ProtocolTypes>(run: BoardRun<V>): readonly Me
   );
   const values = competingValues(run);
   const described = ifItFits(() =>
-    pictureIn(boardPhrases(model))?.meters?.({ sent, decided, states, values }, name),
+    pictureIn(stagePhrases(model))?.meters?.({ sent, decided, states, values }, name),
   );
   if (described) return described;
   // Only under agreement do the requested values compete.

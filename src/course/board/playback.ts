@@ -1,35 +1,19 @@
-import { namesOf, type Model } from "../../engine/check/index.ts";
-import {
-  formatDuration,
-  type NodeId,
-  type Phrasebook,
-  type ProtocolTypes,
-} from "../../protocols/core/index.ts";
-import type { Move, Playback, Refusal, Situation } from "../figures/playback/data.ts";
-import { faceOf, withPicture } from "../figures/playback/pictures.ts";
+import { namesOf } from "../../engine/check/index.ts";
+import type { NodeId, ProtocolTypes } from "../../protocols/core/index.ts";
+import type { Playback, Refusal, Situation } from "../figures/playback/data.ts";
+import { faceOf } from "../figures/playback/pictures.ts";
 import { valuesIn } from "../figures/playback/values.ts";
+import { nameIn } from "../figures/words.ts";
 import { refusalOf } from "../player/refusals.ts";
-import { defaultLabels, nameIn, labelsFromPhrases } from "../figures/words.ts";
-import { requestMark } from "../player/request-mark.ts";
 import { Store } from "../player/store.ts";
-import { phrasesOf, sentenceFor } from "../verify/story.ts";
-import { type BoardRun, type Step } from "./run.ts";
+import { actorOf, stagePhrases, moveOf } from "../verify/moves.ts";
+import type { BoardRun } from "./run.ts";
 
 /** The nodes that are drawn. A passive listener appears only once it has received something. */
 export const lanesOf = <V extends ProtocolTypes>({ model, steps }: BoardRun<V>): readonly NodeId[] =>
   [...namesOf(model).keys()].filter(
     (node) => !model.listeners?.includes(node) || steps.some((step) => actorOf(step) === node),
   );
-
-export const actorOf = <V extends ProtocolTypes>({ action }: Step<V>): NodeId =>
-  "to" in action ? action.to : action.node;
-
-export const narrate = <V extends ProtocolTypes>(model: Model<V>, step: Step<V>): string =>
-  (step.action.at === undefined ? "" : `${formatDuration(step.action.at)}: `) +
-  sentenceFor(model, step.action, step.outcome);
-
-export const boardPhrases = <V extends ProtocolTypes>(model: Model<V>): Partial<Phrasebook<V>> =>
-  withPicture(phrasesOf(model) ?? {}, model.protocol);
 
 /** The value in a request, under any of the conventional names. */
 export function valuesAskedFor(request: unknown): readonly string[] {
@@ -45,7 +29,7 @@ export function competingValues<V extends ProtocolTypes>({
 }: BoardRun<V>): readonly string[] {
   const asked = (model.requests ?? []).flatMap(({ request }) => valuesAskedFor(request));
   const carried = (steps[0]?.before ?? state).inFlight.flatMap(({ message }) =>
-    faceOf(message, boardPhrases(model), nameIn(namesOf(model))).glyphs.flatMap(valuesIn),
+    faceOf(message, stagePhrases(model), nameIn(namesOf(model))).glyphs.flatMap(valuesIn),
   );
   return [...new Set([...asked, ...carried.toSorted()])];
 }
@@ -54,7 +38,7 @@ export function competingValues<V extends ProtocolTypes>({
 export function boardPlayback<V extends ProtocolTypes>(run: BoardRun<V>, title: string): Playback {
   const { model, steps, broken } = run;
   const [names, lanes] = [namesOf(model), lanesOf(run)];
-  const store = new Store(boardPhrases(model), names);
+  const store = new Store(stagePhrases(model), names);
   for (const value of competingValues(run)) store.value(value);
   const seen = steps.flatMap(({ outcome }, step) => outcome.seen.map((one) => ({ ...one, step })));
   const milestones = (model.properties ?? []).flatMap((property) => property.unseen?.(seen) ?? []);
@@ -90,46 +74,6 @@ export function boardPlayback<V extends ProtocolTypes>(run: BoardRun<V>, title: 
   };
 }
 
-function moveOf<V extends ProtocolTypes>(
-  model: Model<V>,
-  step: Step<V>,
-  lanes: readonly NodeId[],
-  store: Store<V>,
-): Omit<Move, "to"> {
-  const { action, outcome } = step;
-  const node = actorOf(step);
-  const [lane, text] = [lanes.indexOf(node), narrate(model, step)];
-  const arrival =
-    "to" in action ? { from: lanes.indexOf(action.from), letter: store.letter(action.message) } : null;
-  if (action.kind === "drop") return { text, lane: null, kind: "loss", loses: { ...arrival!, to: lane } };
-  const mark = markOf(model, step);
-  return {
-    text,
-    lane,
-    kind: outcome.state.nodes[node]!.isUp ? ("to" in action ? "message" : action.kind) : "crash",
-    ...(arrival && { hears: arrival }),
-    ...(action.kind === "duplicate" && { isDuplicate: true as const }),
-    ...("crashAfter" in action && { undone: "finish the step" }),
-    sends: outcome.seen.flatMap(({ event }) =>
-      event.kind === "send" && event.to !== node && lanes.includes(event.to)
-        ? [{ to: lanes.indexOf(event.to), letter: store.letter(event.message) }]
-        : [],
-    ),
-    ...(mark && { mark }),
-    cards: [[lane, store.card(outcome.state.nodes[node]!, node)]],
-  };
-}
-
-function markOf<V extends ProtocolTypes>(model: Model<V>, step: Step<V>): string | undefined {
-  const { action, outcome } = step;
-  const [phrases, names] = [phrasesOf(model) ?? {}, namesOf(model)];
-  const last = outcome.seen.map(({ event }) => event).findLast((event) => event.kind === "decide");
-  if (last) return { ...defaultLabels, ...labelsFromPhrases(phrases, names) }.decision(last.decision);
-  if (!outcome.state.nodes[actorOf(step)]!.isUp) return "crashes";
-  if (action.kind === "request") return requestMark(action, phrases, names);
-  return action.kind === "restart" ? "restarts" : undefined;
-}
-
 /** Why the node did not act on the message of the given step; undefined if it did. */
 export function refusalIn<V extends ProtocolTypes>(
   { model, steps }: BoardRun<V>,
@@ -142,5 +86,5 @@ export function refusalIn<V extends ProtocolTypes>(
   const { from, to: self, message } = action;
   const earlier = () => steps.slice(0, index).map((step) => step.before.nodes[self]!.state);
   const delivery = { state: before.nodes[self]!.state, message, from, self, now: 0, earlier };
-  return refusalOf(delivery, model.protocol, boardPhrases(model), nameIn(namesOf(model)));
+  return refusalOf(delivery, model.protocol, stagePhrases(model), nameIn(namesOf(model)));
 }

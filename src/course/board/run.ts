@@ -9,12 +9,7 @@ import {
   type Outcome,
 } from "../../engine/check/index.ts";
 import { sameData, type ProtocolTypes, type Script, type ScriptAction } from "../../protocols/core/index.ts";
-
-export interface Step<V extends ProtocolTypes> {
-  readonly action: ScriptAction<V>;
-  readonly before: Outcome<V>["state"];
-  readonly outcome: Outcome<V>;
-}
+import type { Step } from "../verify/moves.ts";
 
 /** A run of a model that grows one action at a time, by the checker's reference semantics. It ends at its first violation. */
 export interface BoardRun<V extends ProtocolTypes> extends Pick<Outcome<V>, "state" | "broken"> {

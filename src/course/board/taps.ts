@@ -18,10 +18,15 @@ export function withTap<V extends ProtocolTypes>(
   return isCopyOf(last[0], tap[0]!) ? [...moves.slice(0, -1), [...last, ...tap]] : [...moves, tap];
 }
 
+const hasOnlyOwnReplies = <V extends ProtocolTypes>([first, ...replies]: Script<V>): boolean =>
+  replies.every((reply) => reply.kind === "deliver" && first?.kind === "deliver" && reply.from === first.to);
+
 export function tapsIn<V extends ProtocolTypes>(moves: readonly Script<V>[]): readonly Script<V>[] {
   return moves.flatMap((move) => {
     const starts = [...move.keys()].filter((index) => index === 0 || isCopyOf(move[0], move[index]!));
-    return starts.map((start, index) => move.slice(start, starts[index + 1]));
+    const taps = starts.map((start, index) => move.slice(start, starts[index + 1]));
+    // Earlier releases saved all copies before all replies, and such a move cannot be split.
+    return taps.length > 1 && !taps.every(hasOnlyOwnReplies) ? [move] : taps;
   });
 }
 

@@ -37,6 +37,8 @@ export function boardView<V extends ProtocolTypes>(
     const remaining = items.get(item.key);
     if ("node" in action)
       items.set(item.key, remaining ?? { ...item, status: "past", tag: "done", delay: 0 });
+    else if (remaining && fate.status !== "refused")
+      items.set(item.key, { ...remaining, tag: remaining.tag ?? "a copy" });
     // A surplus reply is not worth an alarm.
     else if (index > 0 && fate.status === "refused")
       items.set(item.key, remaining ?? { ...item, ...fate, status: "past", delay: index });

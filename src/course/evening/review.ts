@@ -84,6 +84,7 @@ export function review(saved: SavedGame): Review {
       others: names.length - shown.length,
       you: null,
       beginning: shown.map((nodeId) => initialCard(run, nodeId, store)),
+      inFlight: [],
       situations: [...situations, { moves: [], ending: endingOf(evening) }],
       cards: store.cards,
       letters: store.letters,

@@ -121,8 +121,8 @@ function moveOf(
   const arrived = removed[0] === undefined ? undefined : letters[removed[0]];
   const isLoss = event.isFault && changed.length === 0 && arrived !== undefined;
   const lane = isLoss ? null : (changed[0] ?? arrived?.to ?? sentBy(sent, letters) ?? null);
+  // Messages from a node to itself are not drawn.
   const others = sent.filter((messageIndex) => letters[messageIndex]!.from !== letters[messageIndex]!.to);
-  const toSelf = sent.filter((messageIndex) => !others.includes(messageIndex));
   const sends = others.map((messageIndex): Sent => ({ to: letters[messageIndex]!.to, letter: messageIndex }));
   return {
     to: event.to,
@@ -133,7 +133,6 @@ function moveOf(
     ...(arrived !== undefined &&
       isLoss && { loses: { from: arrived.from, to: arrived.to, letter: removed[0]! } }),
     ...(sends.length > 0 && { sends }),
-    ...(toSelf.length > 0 && { toSelf }),
     ...(changed.length > 0 && { cards: changed.map((node) => [node, after.nodes[node]!] as const) }),
   };
 }

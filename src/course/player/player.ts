@@ -1,9 +1,10 @@
 import type { Name, NodeId, Phrasebook, Protocol, ProtocolTypes } from "../../protocols/core/index.ts";
 import { originOf, type Origin, type Run, type StepTaken, type Trace } from "../../engine/sim/index.ts";
 import { withDisplay } from "../figures/index.ts";
-import type { Ending, Move, Playback, Reveal } from "../figures/playback/data.ts";
+import type { Ending, MessageInFlight, Move, Playback, Reveal } from "../figures/playback/data.ts";
 import { playbackHtml, playbackText } from "../figures/playback/html.ts";
 import { withPicture } from "../figures/playback/pictures.ts";
+import { inFlightAfter } from "../figures/stage/traffic.ts";
 import { nameIn } from "../figures/words.ts";
 import type { Turn } from "../scenarios/scene.ts";
 import { closingOf, type Answer } from "./grades.ts";
@@ -97,6 +98,7 @@ class PlaybackBuilder<V extends ProtocolTypes> {
   readonly #store: Store<V>;
   /** For each lane, the node's card before the first step that is shown. */
   readonly #initialCards = new Map<number, number>();
+  #inFlight: readonly MessageInFlight[] = [];
   readonly #situations: DraftSituation[] = [{ moves: [] }];
 
   constructor(trace: Trace<V>, options: PlayerOptions<V>, isCounterexample = false) {
@@ -176,6 +178,7 @@ class PlaybackBuilder<V extends ProtocolTypes> {
       beginning: this.#lanes.map(
         (node, lane) => this.#initialCards.get(lane) ?? initialCard(this.#baseline, node, this.#store),
       ),
+      inFlight: this.#inFlight,
       situations: this.#situations,
       ...this.#timing(this.#baseline),
       ...(this.#isCounterexample && { isCounterexample: true as const }),
@@ -192,9 +195,13 @@ class PlaybackBuilder<V extends ProtocolTypes> {
     const isShown = ({ event }: Step): boolean => events[event]!.at >= from && events[event]!.at <= until;
     const told = stepsOf(seen, { ...options, marksAnomalies: this.#isCounterexample });
     const steps = staged(seen, told, options, this.#repeatable);
-    // Steps before the shown period determine the initial cards.
-    for (const step of steps.filter(({ event }) => events[event]!.at < from))
-      for (const [lane, card] of step.move.cards ?? []) this.#initialCards.set(lane, card);
+    // Steps before the shown period determine the initial cards and messages.
+    const earlier = steps.filter(({ event }) => events[event]!.at < from).map(({ move }) => move);
+    for (const [lane, card] of earlier.flatMap(({ cards = [] }) => cards)) this.#initialCards.set(lane, card);
+    this.#inFlight = inFlightAfter(
+      { lanes: this.#lanes.map(this.#name), letters: this.#store.letters },
+      earlier,
+    );
     return steps.filter(isShown);
   }
 

@@ -36,6 +36,7 @@ export function refusalOf<V extends ProtocolTypes>(
   const reaction = ({ state = delivery.state, message = delivery.message }: Obstacle["without"]) =>
     ifItFits(() => {
       const next = muted(() => protocol.step(state, { kind: "message", from, message }, { self, now }));
+      if (next.effects.some((effect) => effect.kind === "decide")) return "acts";
       const sent = next.effects.filter((effect) => effect.kind === "send");
       if (sent.some((reply) => reply.to === from && faceOf(reply.message, phrases, name).isRefusal))
         return "refuses";

@@ -5,6 +5,7 @@
 import { muted } from "../../engine/check/index.ts";
 import { endOfStep, type StepTaken } from "../../engine/sim/index.ts";
 import {
+  groupedBy,
   sameData,
   seconds,
   type Protocol,
@@ -19,6 +20,9 @@ import { Anomalies } from "./anomalies.ts";
 import { refusalOf } from "./refusals.ts";
 import type { Step, StepOptions, TracedRun } from "./steps.ts";
 
+/** How many steps are searched for an earlier state or for a use of the clock, so that a long run stays cheap. */
+const maxLookBack = 200;
+
 /** @param protocol if given, its steps are run again to explain refusals. */
 export function staged<V extends ProtocolTypes>(
   run: TracedRun<V>,
@@ -29,21 +33,23 @@ export function staged<V extends ProtocolTypes>(
   const { events, names } = run.trace;
   const anomalies = new Anomalies(run.trace, run.steps);
   const taken = new Map(run.steps.map((step) => [step.event, step]));
+  const byNode = groupedBy(run.steps, ({ node }) => node);
   const skipped = skippedMessages(run, steps, options);
   const refusalIn = ({ node: self, input, before, context, transition, event }: StepTaken<V>) => {
     if (input.kind !== "message" || protocol === undefined) return undefined;
-    const earlier = () =>
-      run.steps.filter((step) => step.node === self && step.event < event).map((step) => step.before);
+    const earlier = () => {
+      const own = byNode.get(self)!;
+      return own
+        .slice(0, own.indexOf(taken.get(event)!))
+        .slice(-maxLookBack)
+        .map((step) => step.before);
+    };
     const delivery = { ...input, state: before, self, now: context.now, earlier };
     const refusal = refusalOf(delivery, protocol, options.phrases, nameIn(names));
-    // In a game, the learner may have done something else than the protocol would.
-    return refusal &&
-      sameData(
-        muted(() => protocol.step(before, input, context)),
-        transition,
-      )
-      ? refusal
-      : undefined;
+    // In a game, the learner may have departed from the protocol.
+    const prescribed =
+      refusal && ifItFits(() => muted(() => protocol.step(before, input, { self, now: context.now })));
+    return sameData(prescribed, transition) ? refusal : undefined;
   };
   return steps.map(({ move, event }, index) => {
     const toSelf = events
@@ -114,7 +120,7 @@ export function dependsOnClock<V extends ProtocolTypes>(
     effects.flatMap((effect): readonly unknown[] =>
       effect.kind === "send" ? [kindOf(effect.message)] : effect.kind === "decide" ? [effect.decision] : [],
     );
-  return steps.some(({ node: self, before, input, context }) => {
+  return steps.slice(-maxLookBack).some(({ node: self, before, input, context }) => {
     const at = (now: number) =>
       ifItFits(() => outputs(muted(() => protocol.step(before, input, { self, now }))));
     return !sameData(at(context.now), at(context.now + seconds(3_600)));

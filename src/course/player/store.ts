@@ -50,8 +50,9 @@ export class Store<V extends ProtocolTypes> {
     const carried = carriedValue(message);
     const hasColour = carried !== undefined && carried.length <= maxValueLength;
     const face = faceOf(message, this.#phrases, this.#name);
-    // An author's label says more than a face that was guessed from the data.
-    const hasFace = this.#phrases.picture !== undefined || (!this.#phrases.label && face.glyphs.length > 0);
+    // An author's words say more than a face that was guessed from the data.
+    const { picture, label, letter } = this.#phrases;
+    const hasFace = picture !== undefined || (!label && (!letter || face.glyphs.length > 0));
     this.#addValues(face.glyphs);
     return this.#intern(this.letters, {
       text: shortened(this.#label(message), 48),

@@ -24,9 +24,13 @@ import {
   type ExplorerState,
   type ExplorerMessage,
   type NodeCondition,
+  type Playback,
 } from "../figures/index.ts";
 import { explorerPlayback } from "../figures/explorer.ts";
+import { displayOf } from "../figures/mime.ts";
 import { playbackHtml } from "../figures/playback/html.ts";
+import { stagePhrases, moveOf, type Step } from "./moves.ts";
+import { Store } from "../player/store.ts";
 import { phrasesOf, sentenceFor } from "./story.ts";
 
 /** The options of `explorerView`. */
@@ -61,17 +65,22 @@ export function explorerView<V extends ProtocolTypes>(
     phrases,
   }: ExplorerOptions<V> = {},
 ): ExplorerView {
-  const data = new Graph(model, {
+  const graph = new Graph(model, {
     title,
     script: script.length > 0 ? script : (model.startAfter ?? []),
     states,
     ...(phrases && { phrases }),
-  }).build();
+  });
+  const data = graph.build();
   return withDisplay({ data }, () => ({
-    "text/html": playbackHtml(explorerPlayback(data, phrases ?? phrasesOf(model))),
+    "text/html": playbackHtml(graph.playback(data)),
     "text/plain": explorerText(data),
   }));
 }
+
+/** The explorer as self-contained HTML. */
+export const explorerPageHtml = <V extends ProtocolTypes>(model: Model<V>, script: Script<V>): string =>
+  displayOf(explorerView(model, { script }))!()["text/html"] as string;
 
 type GraphOptions<V extends ProtocolTypes> = ExplorerOptions<V> &
   Required<Omit<ExplorerOptions<V>, "phrases">>;
@@ -79,6 +88,8 @@ type GraphOptions<V extends ProtocolTypes> = ExplorerOptions<V> &
 interface Known<V extends ProtocolTypes> {
   readonly outcome: Outcome<V>;
   events: readonly ExplorerEvent[] | null;
+  /** The step behind each event. */
+  readonly steps: Step<V>[];
 }
 
 /** Builds a bounded part of the state graph, breadth-first outwards from the given run. */
@@ -114,6 +125,32 @@ class Graph<V extends ProtocolTypes> {
     };
   }
 
+  /** The data omits the actions and the messages' contents, so the moves that the stage draws come from the model itself. */
+  playback(data: ExplorerData): Playback {
+    const { phrases } = this.#options;
+    const model = { ...this.#model, ...(phrases && { phrases }) };
+    const store = new Store(stagePhrases(model), data.names);
+    const lanes = [...data.names.keys()];
+    const outline = explorerPlayback(data);
+    const { nodes, inFlight } = this.#known[0]!.outcome.state;
+    return {
+      ...outline,
+      beginning: nodes.map((snapshot, node) => store.card(snapshot, node)),
+      inFlight: inFlight.map(({ from, to, message }) => [from, to, store.letter(message)]),
+      situations: outline.situations.map((situation, state) => ({
+        ...situation,
+        moves: situation.moves.map(({ to }, index) => ({
+          ...moveOf(model, this.#known[state]!.steps[index]!, lanes, store),
+          to,
+        })),
+      })),
+      cards: store.cards,
+      letters: store.letters,
+      values: store.values,
+      ...(model.time && { isTimed: true as const }),
+    };
+  }
+
   /** Expands every state of the run, and returns the index of the event that the run takes in each. */
   #expandRun(first: number): readonly number[] {
     let state = first;
@@ -138,6 +175,7 @@ class Graph<V extends ProtocolTypes> {
     const actions = broken === null ? enabledActions(this.#model, state) : [];
     known.events ??= actions.map((action): ExplorerEvent => {
       const outcome = apply(this.#model, state, action);
+      known.steps.push({ action, before: state, outcome });
       const sentence = this.#sentences.id(sentenceFor(this.#model, action, outcome, this.#options.phrases));
       return { sentence, isFault: isFault(action), to: this.#number(outcome) };
     });
@@ -148,7 +186,7 @@ class Graph<V extends ProtocolTypes> {
     const key = dataKey({ ...outcome.state, broken: outcome.broken });
     let number = this.#numbers.get(key);
     if (number === undefined) {
-      number = this.#known.push({ outcome, events: null }) - 1;
+      number = this.#known.push({ outcome, events: null, steps: [] }) - 1;
       this.#numbers.set(key, number);
     }
     return number;

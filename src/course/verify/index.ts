@@ -120,7 +120,7 @@ export {
   branchingWalker,
   localWalker,
 } from "./walk.ts";
-export { type ExplorerOptions, type ExplorerView, explorerView } from "./explorer.ts";
+export { type ExplorerOptions, type ExplorerView, explorerPageHtml, explorerView } from "./explorer.ts";
 export { problemIn } from "../../engine/sim/index.ts";
 export { shorteningSeconds, stopCondition } from "./deadline.ts";
 export { tellWithAnomalies } from "./failing-story.ts";

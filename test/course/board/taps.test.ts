@@ -29,3 +29,9 @@ test("on the correct code, the win in level 4 ends at the accept rule", () => {
     "Kurla ignores the message: ‘1:0 is below my promise, 1:1.’ With the wrong line, it accepts “drains” at ballot 1:0.",
   );
 });
+
+test("a saved move that has all copies before all replies is one tap", () => {
+  const [first, firstReply, second, secondReply] = play(model, solutions[4]!.slice(0, 2)).moves[1]!;
+  const saved = [[first!, second!, firstReply!, secondReply!]];
+  expect(tapsIn(saved)).toEqual(saved);
+});

@@ -30,6 +30,8 @@ export interface Playback {
   readonly values: readonly string[];
   /** For each lane, the index of its initial card. */
   readonly beginning: readonly number[];
+  /** The messages in flight before the first step. Without it, the moves do not account for every message that leaves the network. */
+  readonly inFlight?: readonly MessageInFlight[];
   /** The run starts in situation 0. */
   readonly situations: readonly Situation[];
   /**
@@ -147,7 +149,7 @@ export interface Move {
   /** The messages that the node sends to itself. They are not among `sends`, by which saved games are identified. */
   readonly toSelf?: readonly number[];
   /** The messages that have left the network by the end of this step, without getting a step of their own. */
-  readonly skipped?: readonly (readonly [from: number, to: number, letter: number])[];
+  readonly skipped?: readonly MessageInFlight[];
   /** The message of `hears` is an extra copy, so its delivery removes nothing from the network. */
   readonly isDuplicate?: true;
   readonly refusal?: Refusal;
@@ -179,6 +181,8 @@ export interface Move {
   readonly sentIn?: number;
   readonly details?: StepDetails;
 }
+
+export type MessageInFlight = readonly [from: number, to: number, letter: number];
 
 /** A node did not act on a message. */
 export interface Refusal {

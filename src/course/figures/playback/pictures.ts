@@ -5,6 +5,7 @@ import {
   sameData,
   type Face,
   type Glyph,
+  type Glyphs,
   type Name,
   type NodeId,
   type Phrasebook,
@@ -13,9 +14,10 @@ import {
   type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { isRecord } from "../../../text/index.ts";
-import { ballotOf, carriedValue, formatValue, kindOf, valueIn, type AnyPhrases } from "../words.ts";
+import { ballotOf, formatValue, kindOf, valueIn, type AnyPhrases } from "../words.ts";
 import { splitCamelCase, type NodeSnapshot } from "./cards.ts";
 import type { DrawnFact, NodePicture } from "./data.ts";
+import { valuesIn } from "./values.ts";
 
 /** Adds the protocol's picture to a phrasebook, unless the phrasebook describes the nodes in its own way. */
 export function withPicture<V extends ProtocolTypes>(
@@ -54,17 +56,14 @@ export function nodePictureOf<V extends ProtocolTypes>(
   if (isFaultyState(state)) return { role: "Byzantine", disk: [], memory: [] };
   if (picture === undefined) return phrases.card ? undefined : guessedPicture(state, disk);
   return ifItFits(() => {
-    const stored = Object.entries(picture.disk(disk, self, name));
+    const stored = factsIn(picture.disk(disk, self, name));
     if (state === null) return { role: "", disk: stored, memory: [] };
     const durable = picture.durable ? picture.disk(picture.durable(state), self, name) : {};
     return {
       role: picture.role?.(state, self, name) ?? "",
       ...(picture.isLeader?.(state, self) && { isLeader: true as const }),
       disk: stored,
-      memory: [
-        ...except(Object.entries(durable), stored),
-        ...Object.entries(picture.memory(state, self, name)),
-      ],
+      memory: [...except(factsIn(durable), stored), ...factsIn(picture.memory(state, self, name))],
     };
   });
 }
@@ -102,16 +101,38 @@ function voteToken(data: unknown): Glyph | undefined {
 }
 
 export function faceOf(message: unknown, phrases: AnyPhrases, name: Name): Face {
-  const described = ifItFits(() => pictureIn(phrases)?.face(message, name));
-  if (described) return described;
-  const word = kindOf(message);
-  const token = carriedValue(message);
-  const badges = Object.entries(isRecord(message) ? message : {}).flatMap(
-    (field) => badgeFor(...field) ?? [],
-  );
-  return {
-    word,
-    glyphs: [...badges.slice(0, 1), ...(token === undefined ? [] : [{ token }])],
-    ...(word === "nack" && { isRefusal: true }),
-  };
+  const picture = pictureIn(phrases);
+  const described =
+    picture &&
+    ifItFits(() => {
+      const { word, glyphs, isRefusal } = picture.face(message, name);
+      return { word: word.trim(), glyphs: glyphs.map(checked), ...(isRefusal && { isRefusal }) };
+    });
+  return described ?? guessedFace(message);
 }
+
+/** The fields that have no glyph follow the kind as text, so that different messages look different. */
+function guessedFace(message: unknown): Face {
+  if (!isRecord(message)) return { word: formatValue(message), glyphs: [] };
+  const words: string[] = [];
+  const glyphs: Glyph[] = [];
+  for (const [key, data] of Object.entries(message)) {
+    const glyph = key === "value" ? { token: formatValue(data) } : (badgeFor(key, data) ?? voteToken(data));
+    if (glyph) glyphs.push(glyph);
+    else if (key === "kind") words.unshift(formatValue(data));
+    else if (data !== null) words.push(`${key}\u00a0${formatValue(data, 12)}`);
+  }
+  return { word: words.join(" "), glyphs, ...(kindOf(message) === "nack" && { isRefusal: true }) };
+}
+
+/** @throws TypeError if a picture has returned something other than a glyph, as it may for data that it was not written for. */
+function checked(glyph: Glyph): Glyph {
+  if (typeof glyph === "string") return glyph;
+  const texts = [...valuesIn(glyph), ...("badge" in glyph && glyph.badge !== null ? [glyph.badge] : [])];
+  if (texts.some((text) => typeof text !== "string"))
+    throw new TypeError("A badge or a token must be a string or null.");
+  return glyph;
+}
+
+const factsIn = (glyphs: Glyphs): readonly DrawnFact[] =>
+  Object.entries(glyphs).map(([label, glyph]) => [label, checked(glyph)]);

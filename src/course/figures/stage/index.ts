@@ -4,7 +4,7 @@ export { cardAt, rowsAt, type Frame, type Item, type Legend } from "./frame.ts";
 export { describeGlyph, drawGlyph } from "./glyphs.ts";
 export { layOutCards, layOutStage, planRows, type StageLayout } from "./layout.ts";
 export { placeItems, type Places } from "./places.ts";
-export { opensOnDiagram } from "./preference.ts";
+export { maxRows, opensOnDiagram } from "./preference.ts";
 export type { Rect } from "./shapes.ts";
 export { stageStyle } from "./style.ts";
 export { itemsAt } from "./traffic.ts";

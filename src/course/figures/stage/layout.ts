@@ -1,4 +1,4 @@
-/** Where the stage puts each card, and the tray beside or below it. It depends on no single step, so stepping moves nothing. */
+/** Where the stage puts each card, and the tray beside or below it. A row has room for its whole run, so stepping moves nothing. */
 import type { Move, NodePicture, Playback } from "../playback/data.ts";
 import { layOutCard } from "./card.ts";
 import { faceOnLetter, isBlank, pictureOnCard, type Legend } from "./frame.ts";

@@ -1,6 +1,6 @@
 import type { Move, Playback } from "../playback/data.ts";
 
-const maxRows = 5;
+export const maxRows = 5;
 const maxSteps = 40;
 
 /**
@@ -9,6 +9,8 @@ const maxSteps = 40;
  */
 export function opensOnDiagram(playback: Playback, moves: readonly Move[]): boolean {
   const { lanes, situations, you, isCounterexample, isRiddle, isTimed } = playback;
+  // A playback from an earlier release does not record all that the stage shows.
+  if (playback.inFlight === undefined && !playback.isFog) return true;
   const isBroken =
     you === null && !isRiddle && situations[moves.at(-1)?.to ?? 0]!.ending?.verdict === "broken";
   return isCounterexample ?? isTimed ?? (isBroken || lanes.length > maxRows || moves.length > maxSteps);

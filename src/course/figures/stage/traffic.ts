@@ -1,5 +1,5 @@
 /** Follows the messages of a recorded run, to find those that the stage shows at one of its steps. */
-import type { Move, Playback } from "../playback/data.ts";
+import type { MessageInFlight, Move, Playback } from "../playback/data.ts";
 import { faceOnLetter, fateIn, type Item } from "./frame.ts";
 
 interface Message extends Item {
@@ -9,13 +9,30 @@ interface Message extends Item {
 /** The input of the step, what else has left the network in it, and the messages that are in flight afterwards. */
 export function itemsAt(playback: Playback, moves: readonly Move[], step: number): readonly Item[] {
   if (playback.isFog) return rememberedAt(playback, moves, step);
-  const inFlight: Message[] = [];
+  const { settled, inFlight } = follow(playback, moves.slice(0, step));
+  // In a playback from an earlier release, any message from before this step may have arrived unrecorded.
+  const known = inFlight.filter(
+    ({ key }) => playback.inFlight !== undefined || key.startsWith(`${step - 1}.`),
+  );
+  return [...settled, ...known.toReversed()];
+}
+
+type Messages = Pick<Playback, "lanes" | "letters" | "inFlight">;
+type Step = Omit<Move, "to">;
+
+export const inFlightAfter = (messages: Messages, moves: readonly Step[]): readonly MessageInFlight[] =>
+  follow(messages, moves).inFlight.map(({ from, lane, letter }) => [from!, lane, letter]);
+
+function follow(playback: Messages, moves: readonly Step[]) {
+  const inFlight = (playback.inFlight ?? []).map(([from, to, letter], index) =>
+    messageOf(playback, `start ${index}`, -1, { from, to, letter }),
+  );
   const take = (from: number | null | undefined, to: number, letter: number): Message | undefined => {
     const index = inFlight.findIndex((one) => one.from === from && one.lane === to && one.letter === letter);
     return index === -1 ? undefined : inFlight.splice(index, 1)[0];
   };
   let settled: Item[] = [];
-  for (const [at, move] of moves.slice(0, step).entries()) {
+  for (const [at, move] of moves.entries()) {
     const input = inputOf(playback, move, at);
     const sent =
       input && "letter" in input && !move.isDuplicate && take(input.from, input.lane, input.letter);
@@ -27,7 +44,7 @@ export function itemsAt(playback: Playback, moves: readonly Move[], step: number
       if (message && from === to) settled.push({ ...message, status: "received", tag: "received" });
     }
   }
-  return [...settled, ...inFlight.toReversed()];
+  return { settled, inFlight };
 }
 
 /** A node cannot see the network, so its view shows what it has sent and received since it started, the newest first. */
@@ -49,7 +66,7 @@ function rememberedAt(playback: Playback, moves: readonly Move[], step: number):
     .toReversed();
 }
 
-function inputOf(playback: Playback, move: Move, at: number): Item | Message | undefined {
+function inputOf(playback: Messages, move: Step, at: number): Item | Message | undefined {
   const { kind, lane, hears, loses, mark } = move;
   if (loses) return { ...messageOf(playback, `${at}`, at, loses), ...fateIn(move) };
   if (lane === null) return undefined;
@@ -67,7 +84,7 @@ function inputOf(playback: Playback, move: Move, at: number): Item | Message | u
   };
 }
 
-function sentIn(playback: Playback, { lane, sends = [], toSelf = [] }: Move, at: number): readonly Message[] {
+function sentIn(playback: Messages, { lane, sends = [], toSelf = [] }: Step, at: number): readonly Message[] {
   return [...sends, ...toSelf.map((letter) => ({ to: lane!, letter }))].map((sent, index) => ({
     ...messageOf(playback, `${at}.${index}`, at, { ...sent, from: lane }),
     ...("isLost" in sent && { status: "lost" as const, tag: "lost" }),
@@ -76,7 +93,7 @@ function sentIn(playback: Playback, { lane, sends = [], toSelf = [] }: Move, at:
 }
 
 function messageOf(
-  { lanes, letters }: Playback,
+  { lanes, letters }: Messages,
   key: string,
   at: number,
   { from, to, letter }: { readonly from: number | null; readonly to: number; readonly letter: number },

@@ -3,7 +3,6 @@ import { mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import open from "open";
-import { explorerHtml, type ExplorerData } from "../../../course/figures/index.ts";
 import { pagePolicy } from "../../../notebook/ipynb/index.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import { writeOutputFile } from "../output-files.ts";
@@ -50,7 +49,7 @@ ${body}
 export async function writeExplorer(
   { subject, stepSeconds }: Task,
   run: Script<ProtocolTypes>,
-  nearby: ExplorerData,
+  nearbyHtml: string,
   path: string | true,
 ): Promise<void> {
   const file = path === true ? join(await mkdtemp(join(tmpdir(), "paxoslab-")), "explorer.html") : path;
@@ -58,7 +57,7 @@ export async function writeExplorer(
     process.stderr.write(
       `The page has only the states near this run, because the model does not load in a browser: ${message}\n`,
     );
-    return explorerHtml(nearby);
+    return nearbyHtml;
   });
   await writeOutputFile(file, pageAbout(subject, body), verifyExitCode.file, writeFile);
   // If no browser can be launched, the user can still open the file.

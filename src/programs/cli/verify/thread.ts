@@ -8,7 +8,7 @@ import {
   asTest,
   exampleRuns,
   exampleText,
-  explorerView,
+  explorerPageHtml,
   isVacuous,
   outcomeOf,
   progressInWords,
@@ -109,8 +109,7 @@ async function runTask(method: Method): Promise<TaskResult<Method["kind"]>> {
     return (await import("./rounds-task.ts")).runRounds({ ...task, method, describedFrom }, record, send);
   const subject = await load();
   send({ kind: "loaded" });
-  if (method.kind === "explore")
-    return explorerView(modelOf(subject, "--explore"), { script: method.script }).data;
+  if (method.kind === "explore") return explorerPageHtml(modelOf(subject, "--explore"), method.script);
   if (method.kind === "share of walks") {
     const model = modelOf(subject, "--walk");
     const walker = method.isBesideSearch ? branchingWalker(model, false) : localWalker(model);

@@ -2,7 +2,6 @@
 // runs only in the worker, so that a step that never returns can be terminated.
 import { extname } from "node:path";
 import { Worker } from "node:worker_threads";
-import type { ExplorerData } from "../../../course/figures/index.ts";
 import type { Recording, VerifyOptions, WalkPlan } from "../../../course/verify/index.ts";
 import { stepLimits, type Post, type WalkReport } from "../../../engine/check/index.ts";
 import type { Script, ProtocolTypes } from "../../../protocols/core/index.ts";
@@ -76,7 +75,7 @@ export interface Verdict {
 }
 
 export type TaskResult<Kind extends Method["kind"]> = Kind extends "explore"
-  ? ExplorerData
+  ? string
   : Kind extends "share of walks"
     ? readonly WalkReport<ProtocolTypes>[]
     : Verdict;

@@ -64,3 +64,21 @@ test("a phrasebook with its own card keeps it, whereas any other gets the protoc
   const card = { disk: () => ({}), memory: () => ({ mood: "calm" }) };
   expect(withPicture({ card, picture }, protocol)).toEqual({ card });
 });
+
+test("undescribed messages that differ get different faces", () => {
+  const messages = ["x", "y", 3, null, { kind: "ack", seq: 1 }, { kind: "ack", seq: 2 }, { granted: false }];
+  expect(new Set(messages.map((message) => faceOf(message, {}, String).word)).size).toBe(messages.length);
+});
+
+test.each([0, { token: undefined }, { badge: 3 }])(
+  "a picture that returns %j for a glyph is not used",
+  (glyph) => {
+    const picture = {
+      disk: () => ({}),
+      memory: () => ({ fact: glyph as never }),
+      face: () => ({ word: "", glyphs: [glyph as never] }),
+    };
+    expect(nodePictureOf({ isUp: true, disk: null, state: 1 }, 0, { picture }, String)).toBeUndefined();
+    expect(faceOf("ping", { picture }, String)).toEqual({ word: "ping", glyphs: [] });
+  },
+);

@@ -92,3 +92,17 @@ test("the diagram comes first for a counterexample and for more than five nodes"
     true,
   ]);
 });
+
+test("a player that starts late begins with the messages that are then in flight", () => {
+  const { playback } = player(calm, { title: "", from: 1 });
+  expect(shownAt(playback, 0)).toEqual(["prepare at 2: waiting", "prepare at 1: waiting"]);
+});
+
+test("a playback from an earlier release opens on the diagram, and leaves no delivered message on the stage", () => {
+  const json = JSON.stringify(player(calm, { title: "" }).playback, (key, value) =>
+    ["inFlight", "skipped", "toSelf"].includes(key) ? undefined : value,
+  );
+  const old: Playback = JSON.parse(json);
+  expect(opensOnDiagram(old, movesOf(old))).toBe(true);
+  expect(shownAt(old).filter((text) => text.startsWith("promise"))).toEqual([]);
+});

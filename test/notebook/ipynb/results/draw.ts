@@ -11,10 +11,9 @@ import { gameCaption, isGame, type Drawing, type Picture } from "./stored.ts";
 const chartWidth = 780;
 /**
  * Most figures have few colours. With sixteen, a pixel needs four bits. A log has a line and two pale fills for each of its
- * ballots: with sixteen, different ballots would look the same, as would the values on a player's stage.
+ * ballots: with sixteen, different ballots would look the same.
  */
-const coloursOf = ({ kind, source }: Drawing): number =>
-  kind === "player" || source.includes('class="m cell ') ? 256 : 16;
+const coloursOf = ({ source }: Drawing): number => (source.includes('class="m cell ') ? 256 : 16);
 
 interface Sharp {
   png(options: object): { toBuffer(): Promise<Buffer> };

@@ -1,7 +1,8 @@
 /** The script of the page that `paxoslab verify --explore` writes. The page supplies the model. */
 import { render } from "preact";
 import { useState } from "preact/hooks";
-import type { Model, ProtocolTypes, Script } from "../../../../protocols/core/index.ts";
+import { maxRows } from "../../../../course/figures/stage/index.ts";
+import { namesOf, type Model, type ProtocolTypes, type Script } from "../../../../protocols/core/index.ts";
 import { Board } from "./board.tsx";
 import type { Moves } from "./props.ts";
 import { Shadow } from "./shadow.tsx";
@@ -28,7 +29,7 @@ function Explorer({ model, first }: { readonly model: Model<ProtocolTypes>; read
       onChange={setMoves}
       header={<p class="stake">{title}</p>}
       offersAll
-      opensOnHistory={first.length > 0 || model.time !== undefined}
+      opensOnHistory={first.length > 0 || model.time !== undefined || namesOf(model).length > maxRows}
     >
       {first.length > 0 && moves !== first && (
         <button type="button" onClick={() => setMoves(first)}>

@@ -26,7 +26,10 @@ export function useGame({ model, moves, onChange, offersAll, advice, replay }: B
   const [ignored, setIgnored] = useState<{ readonly after: Moves; readonly tap: Tap } | null>(null);
   const probe = ignored?.after === moves ? ignored : null;
   const shown = useMemo(() => {
-    const offers = offersIn(replay?.run ?? played, choices);
+    // Whoever explores a model must be able to deliver even a stale message, which may be at the head of a queue.
+    const offers = offersIn(replay?.run ?? played, choices).map((item) =>
+      offersAll ? { ...item, status: "waiting" as const } : item,
+    );
     const run = replay?.run ?? probe?.tap.reduce(take, played) ?? played;
     const tap = replay ? [run.steps.at(-1)!.action] : (probe?.tap ?? tapsIn(moves).at(-1) ?? []);
     const waiting = replay
@@ -42,8 +45,6 @@ export function useGame({ model, moves, onChange, offersAll, advice, replay }: B
     [shown, pointer],
   );
   const [withReplies, setWithReplies] = useState(true);
-  const [error, setError] = useState<Error | null>(null);
-  if (error) throw error;
   const taps = useRef(0);
   const play = (tap: Tap): void => {
     taps.current++;
@@ -54,16 +55,15 @@ export function useGame({ model, moves, onChange, offersAll, advice, replay }: B
     // A hint has already decided whether the reply is held back.
     if (emphasis === "hint") return play(pointer!.tap);
     if (action.kind !== "deliver") return play(tap);
-    // Whoever explores a model must be able to clear a message from the head of a queue.
-    if (!offersAll && shown.offers.find((item) => item.key === key)!.status === "stale") {
+    if (shown.offers.find((item) => item.key === key)!.status === "stale") {
       taps.current++;
       return setIgnored({ after: moves, tap });
     }
     try {
       play(deliver(played, action, [action.to], withReplies));
-    } catch (thrown) {
-      // The error boundary sees only what is thrown while rendering.
-      setError(thrown as Error);
+    } catch {
+      // The reply's step throws. With the reply left in flight, the board meets that error while rendering, and reports it.
+      play(tap);
     }
   };
   const step = taps.current + (replay ? 1 : 0);

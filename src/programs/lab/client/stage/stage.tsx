@@ -84,14 +84,15 @@ function ItemView({
   onTap,
 }: DrawnItem & { readonly card: Rect; readonly onTap: () => void }) {
   const style = boxOf({ ...rect, x: rect.x - card.x, y: rect.y - card.y });
-  const props = { class: "item", style, title: describeItem(item), "aria-label": describeItem(item) };
+  const props = { class: "item", style, title: describeItem(item) };
   const picture = <Svg width={rect.width} height={rect.height} svg={svg} />;
   return item.isOffered ? (
     <button type="button" {...props} onClick={onTap}>
+      <span class="spoken">{props.title}</span>
       {picture}
     </button>
   ) : (
-    <div role="img" {...props}>
+    <div role="img" aria-label={props.title} {...props}>
       {picture}
     </div>
   );

@@ -1,6 +1,7 @@
 /** Follows the messages of a recorded run, to find those that the stage shows at one of its steps. */
 import type { MessageInFlight, Move, Playback } from "../playback/data.ts";
 import { faceOnLetter, fateIn, type Item } from "./frame.ts";
+import { describeGlyph } from "./glyphs.ts";
 
 interface Message extends Item {
   readonly letter: number;
@@ -98,8 +99,12 @@ function messageOf(
   at: number,
   { from, to, letter }: { readonly from: number | null; readonly to: number; readonly letter: number },
 ): Message {
-  const text = letters[letter]!.text + (from === null ? "" : ` from ${lanes[from]}`);
   const face = faceOnLetter(letters[letter]!);
+  const text = [
+    face.word,
+    ...face.glyphs.map(describeGlyph),
+    ...(from === null ? [] : ["from", lanes[from]]),
+  ].join(" ");
   return {
     key,
     group: `${at} ${letter}`,

@@ -44,7 +44,7 @@ ${body}
 
 /**
  * Writes the explorer as a self-contained page. Without a path, it writes a temporary file and opens it in the browser.
- * @param nearby the states around the run, which stand in for a model that a browser cannot load.
+ * @param nearbyHtml the states around the run, which stand in for a model that a browser cannot load.
  */
 export async function writeExplorer(
   { subject, stepSeconds }: Task,

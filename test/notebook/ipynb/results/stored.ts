@@ -117,7 +117,8 @@ function drawingOf(output: Output): Drawing | null {
 export const playerLook = ((): string => {
   const folder = join(import.meta.dirname, "../../../../src");
   const patterns = [
-    "programs/lab/client/{player,stage}/*.{ts,tsx,css}",
+    "programs/lab/client/player/*.{ts,tsx,css}",
+    "programs/lab/client/stage/stage.{tsx,css}",
     "course/figures/stage/*.ts",
     "course/figures/space-time/{by-steps,svg}.ts",
   ];

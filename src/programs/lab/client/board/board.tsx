@@ -32,7 +32,7 @@ export function Board(props: BoardProps) {
   return (
     <section class="player board" aria-label={title}>
       <header>{header}</header>
-      <p class="floor warning" role="alert">
+      <p class="floor warning" role="alert" tabIndex={-1} ref={takeFocus}>
         The model throws in one of the steps that are possible next:{" "}
         {error instanceof Error ? error.message : JSON.stringify(error)}
       </p>
@@ -40,6 +40,8 @@ export function Board(props: BoardProps) {
     </section>
   );
 }
+
+const takeFocus = (element: HTMLElement | null): void => element?.focus({ preventScroll: true });
 
 function Game(props: BoardProps & { readonly rewind: ComponentChildren }) {
   const { title, moves, header, briefing, offersAll, onViolation, replay, rewind, children } = props;

@@ -2,6 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Move, Playback } from "../../../../course/figures/index.ts";
 import { opensOnDiagram } from "../../../../course/figures/stage/index.ts";
 import { formatDuration } from "../../../../protocols/core/index.ts";
+import { useListeners } from "../ui/hooks.ts";
 import { BackToFirstRun, Bar, FullScreenButton, GameButtons, useKeyboard } from "./controls.tsx";
 import { Diagram } from "./diagram.tsx";
 import { Inspector, Jumps } from "./inspector.tsx";
@@ -31,6 +32,13 @@ export function Player({ playback: whole, onStep, isTold = false, memory }: Play
   useEffect(() => onStep?.(move, step), [move, step]);
   const { debug } = playback;
   const [wantsDiagram, setWantsDiagram] = useState<boolean | null>(null);
+  // Paper cannot be stepped through, so it gets a whole run as a diagram.
+  useListeners(
+    (signal) => {
+      if (!playback.isFog) addEventListener("beforeprint", () => setWantsDiagram(true), { signal });
+    },
+    [playback],
+  );
   const isDiagram = debug !== undefined || (wantsDiagram ?? opensOnDiagram(playback, moves));
   return (
     <section

@@ -2,7 +2,7 @@
 import type { Drawing, DrawnItem, DrawnRow, Frame, Rect } from "../../../../course/figures/stage/index.ts";
 
 /** The time for one leg of a message's journey. */
-const legMs = 260;
+const legMs = 220;
 
 export const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
@@ -23,11 +23,14 @@ export function animate(stage: HTMLElement, { rows }: Drawing, before: Frame | n
     );
     if (poses.length < 2) continue;
     const keyframes = poses.map((pose) => ({ easing: "ease-in-out", ...pose }));
-    pictures[index]!.animate(keyframes, {
+    const timing = {
       duration: legMs * (poses.length - 1),
-      delay: legMs * Math.min(delay, 2),
+      delay: legMs * (delay > 1 ? 3 : delay),
       fill: "backwards",
-    });
+    } as const;
+    pictures[index]!.animate(keyframes, timing);
+    // The tag says how the journey ended.
+    pictures[index]!.querySelector(".tag")?.animate({ opacity: [0, 0, 0, 1] }, timing);
   }
   for (const mark of stage.querySelectorAll(".remark, .fresh, .blamed > rect"))
     mark.animate({ opacity: [0.2, 0.2, 1] }, legMs * 1.5);
@@ -44,7 +47,11 @@ function posesOf(
     opacity,
   });
   const rest = { transform: "none", opacity: 1 };
-  const arrival = [...(sender ? [at(sender.x + sender.width * 0.8, sender, 0.5, 0)] : []), rest];
+  // A message follows its wire: out to its column, and then up or down to its place.
+  const departure = sender
+    ? [at(sender.x + sender.width * 0.8, sender, 0.5, 0), at(rect.x + rect.width / 2, sender, 0.8, 1)]
+    : [];
+  const arrival = [...departure, rest];
   if (item.status === "refused") return [...arrival, at(target + rect.width / 2, card, 0.8, 1), rest];
   if (item.status !== "received") return arrival;
   // The message enters the card, and leaves a record of itself where it waited.

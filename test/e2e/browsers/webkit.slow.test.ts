@@ -6,6 +6,7 @@ import { root } from "../../../dev/places.ts";
 import { licenceFiles } from "../../../src/programs/lab/host/licence-files.ts";
 import { startLab } from "../../../src/programs/lab/server/index.ts";
 import { startWorkshop } from "../../../src/programs/workshop/index.ts";
+import { buttonsFor, solutions } from "../../course/board/solutions.ts";
 import { needs } from "../../needs.ts";
 import { writeSite } from "../site/site-visit.ts";
 import { StaticServer } from "../site/static-server.ts";
@@ -108,6 +109,17 @@ describe("WebKit", needs(whyNoWebKit), () => {
     });
 
     test("links to the licences", async () => expectLicencesInFooter(address));
+
+    test("has a level that can be won with the pointer", async () => {
+      await browser.driver.get(`${address}#level-3`);
+      const stage = await browser.find(".levels >>> .stage");
+      for (const name of solutions[3]!.flatMap(buttonsFor)) {
+        const items = await stage.findElements({ css: "button" });
+        const names = await Promise.all(items.map(async (item) => item.getAttribute("title")));
+        await items[names.findIndex((one) => name.test(one!))]!.click();
+      }
+      expect(await browser.textOf(".levels >>> .ending")).toContain("You broke it in 4 moves");
+    });
 
     test("runs a game and keeps it over a reload", async () => playAndReload(`${address}lessons/${lesson}/`));
 

@@ -46,6 +46,8 @@ describe("whole runs in the player", needs(whyNoBrowser), () => {
     expect(await page.locator("[aria-live]").ariaSnapshot()).toContain("That did harm.");
     expect([await stepOf(page), await opacityOf(page)]).toEqual([0, "0"]);
     await runFor(page, 1_500);
+    expect(await page.locator(".stage .item").count()).toBeGreaterThan(0);
+    await press(page, "Diagram");
     expect(await page.locator(".message circle.head").count()).toBeGreaterThan(0);
     await press(page, "Pause");
     const paused = await stepOf(page);
@@ -71,6 +73,8 @@ describe("whole runs in the player", needs(whyNoBrowser), () => {
       const page = await open(game, "reduce");
       await press(page, choice);
       expect(await page.locator(`.ending.${grade}`).textContent()).toContain(words);
+      expect(await page.locator(".stage").textContent()).toContain(moment);
+      await press(page, "Diagram");
       expect(await page.locator(".moment text, .answer text").allTextContents()).toEqual([
         "your answer",
         moment,

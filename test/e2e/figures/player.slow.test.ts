@@ -87,12 +87,13 @@ describe("the player in a browser", needs(whyNoBrowser), () => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.getByRole("slider").press("End");
     await page.getByText("your turn").waitFor();
-    const diagram = page.locator(".scrolled");
-    await expect.poll(async () => diagram.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+    const stage = page.locator(".stage");
+    await expect.poll(async () => (await stage.boundingBox())!.width).toBeLessThanOrEqual(390);
     const screen = page.locator(".player");
     await screen.evaluate((one) => one.scrollIntoView());
     const parts = [
-      screen.getByRole("region", { name: "Andheri" }),
+      stage,
+      stage.getByRole("group", { name: "Andheri" }),
       ...(await page.getByRole("button").all()),
     ];
     for (const part of parts) {
@@ -100,6 +101,21 @@ describe("the player in a browser", needs(whyNoBrowser), () => {
       expect(y + height).toBeLessThanOrEqual(844);
       expect(height).toBeGreaterThanOrEqual(44);
     }
+  });
+
+  test("a button switches between the stage and the diagram, and keeps the step", async () => {
+    const page = await open(playbackHtml(player(run, { title: "One proposal" }).playback));
+    const messages = page.getByRole("img", { name: /prepare.*\(in flight\)/ });
+    const shown = async () => ({
+      messages: await messages.count(),
+      hasDiagram: await page.locator(".diagram").isVisible(),
+      step: await page.getByRole("slider").inputValue(),
+    });
+    await page.getByRole("button", { name: "Step forward" }).click();
+    await page.getByRole("button", { name: "Diagram" }).click();
+    expect(await shown()).toEqual({ messages: 0, hasDiagram: true, step: "1" });
+    await page.getByRole("button", { name: "Stage" }).click();
+    expect(await shown()).toEqual({ messages: 2, hasDiagram: false, step: "1" });
   });
 
   test("lists the steps of the run when JavaScript is disabled", async () => {

@@ -27,10 +27,23 @@ function accessibilityTests(visit: LabVisit): void {
 
   test("no serious violations on the start page", async () => {
     const page = await visit.open("/");
-    await page.locator(".board").waitFor();
+    await page.locator(".board .stage").waitFor();
     expect(await seriousViolations(page)).toEqual([]);
     await playOn(page.locator(".board"), solutions[3]!);
     expect(await seriousViolations(page)).toEqual([]);
+  });
+
+  test("no violations at all on the stage, with a hint, with a warning or in its history", async () => {
+    const page = await visit.open("/#level-4");
+    const board = page.getByRole("region", { name: "Level 4:" });
+    await playOn(board, solutions[4]!.slice(0, 4));
+    for (const name of ["Hint", "Show a move"]) await board.getByRole("button", { name }).click();
+    await board.getByRole("button", { name: "(tap this)" }).waitFor();
+    expect(await allViolations(page, ".level-place")).toEqual([]);
+    for (const name of [/no effect/, /History/]) {
+      await board.getByRole("button", { name }).first().click();
+      expect(await allViolations(page, ".level-place")).toEqual([]);
+    }
   });
 
   test("no serious violations in the single-player game, before and after it ends", async () => {
@@ -96,8 +109,11 @@ function accessibilityTests(visit: LabVisit): void {
   });
 }
 
-/** Light and dark, on a phone and on a laptop. */
-async function seriousViolations(page: Page, part = "html"): Promise<readonly string[]> {
+const seriousViolations = async (page: Page, part = "html"): Promise<readonly string[]> =>
+  (await allViolations(page, part)).filter((violation) => /^(serious|critical) /.test(violation));
+
+/** Light and dark, on a phone and on a laptop. Each violation begins with its impact. */
+async function allViolations(page: Page, part: string): Promise<readonly string[]> {
   const found = new Set<string>();
   await page.evaluate(axe.source);
   for (const colorScheme of ["light", "dark"] as const) {
@@ -105,7 +121,7 @@ async function seriousViolations(page: Page, part = "html"): Promise<readonly st
     for (const width of [390, 1280]) {
       await page.setViewportSize({ width, height: 900 });
       for (const violation of await violationsOn(page, part))
-        found.add(`${colorScheme}, ${width} px: ${violation}`);
+        found.add(`${violation} (${colorScheme}, ${width} px)`);
     }
   }
   return [...found];
@@ -115,10 +131,10 @@ async function violationsOn(page: Page, part: string): Promise<readonly string[]
   return page.evaluate(async (within) => {
     const { run } = (globalThis as unknown as { axe: typeof axe }).axe;
     const { violations } = await run(within, { resultTypes: ["violations"] });
-    return violations
-      .filter(({ impact }) => impact === "serious" || impact === "critical")
-      .flatMap(({ id, nodes }) =>
-        nodes.map(({ target, failureSummary = "" }) => `${id} at ${target.join(" ")}: ${failureSummary}`),
-      );
+    return violations.flatMap(({ id, impact, nodes }) =>
+      nodes.map(
+        ({ target, failureSummary = "" }) => `${impact} ${id} at ${target.join(" ")}: ${failureSummary}`,
+      ),
+    );
   }, part);
 }

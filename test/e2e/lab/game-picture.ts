@@ -8,7 +8,7 @@ export async function takeGamePicture(browser: Browser, lab: string, file: strin
   const page = await browser.newPage({ viewport: { width: 1040, height: 1100 }, reducedMotion: "reduce" });
   await page.goto(lab);
   const board = page.locator(".board");
-  await board.waitFor();
+  await board.locator(".stage").waitFor();
   await page.evaluate(async () => document.fonts.ready);
   const frames = [await board.screenshot()];
   await playOn(board, solutions[3]!, async (button) => {

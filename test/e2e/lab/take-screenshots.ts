@@ -23,7 +23,7 @@ const scenes: Readonly<
 > = {
   async start(page, open) {
     await open("/");
-    await page.locator(".board").waitFor();
+    await page.locator(".board .stage").waitFor();
   },
   async lesson(page, open) {
     await open("/lessons/02-single-decree#cell:rain-story-guess");
@@ -82,7 +82,7 @@ try {
   await preview.addStyleTag({
     content: ".top, .start, .levels nav, .levels ~ *, main > :not(:has(.pitch)) { display: none !important }",
   });
-  await preview.locator(".board").waitFor();
+  await preview.locator(".board .stage").waitFor();
   await preview.screenshot({ path: "docs/site.png" });
   await takeGamePicture(browser, lab.url, "docs/game.gif");
   await takeWorkshopPictures(browser, { folder, widths, schemes });

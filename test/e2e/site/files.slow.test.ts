@@ -126,6 +126,8 @@ describeInBrowser("the front page of the static site", {}, () => {
   test("has a level that a visitor can win, with hints from the checker", async () => {
     for (const name of ["Hint", "Show a move"]) await page.getByRole("button", { name }).click();
     await page.getByText("Deliver the request to accept “drains”").waitFor();
+    await page.getByRole("button", { name: "(tap this)" }).click();
+    await page.getByRole("button", { name: "Undo" }).click();
     await playOn(page.locator(".board"), solutions[3]!);
     expect(await page.locator(".outcome .ending").textContent()).toContain("You broke it in 4 moves");
   });

@@ -20,6 +20,7 @@ export interface Page {
 
 export interface Element {
   evaluate(run: (element: HTMLElement) => void): Promise<void>;
+  click(): Promise<void>;
   uploadFile(path: string): Promise<void>;
 }
 

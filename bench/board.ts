@@ -1,8 +1,11 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Locator } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { levels } from "../src/course/board/index.ts";
+import { playbackHtml } from "../src/course/figures/playback/html.ts";
+import { player } from "../src/course/player/index.ts";
+import { committeeRun, propose, steadyNetwork } from "../src/course/scenarios/index.ts";
 import { startLab } from "../src/programs/lab/server/index.ts";
 import { createRandom } from "../src/protocols/core/index.ts";
 import { solutions } from "../test/course/board/solutions.ts";
@@ -10,6 +13,8 @@ import { playOn } from "../test/e2e/board.ts";
 import { launchBrowser } from "../test/e2e/browser.ts";
 import { median } from "./measure.ts";
 import { sized } from "./size.ts";
+
+const goalMs = 50;
 
 /** The milliseconds from a click until the page has been updated and laid out. */
 const timeClick = async (button: Locator): Promise<number> =>
@@ -22,27 +27,32 @@ const timeClick = async (button: Locator): Promise<number> =>
     return performance.now() - start;
   });
 
-/** Plays each level at random and then in par, and times the moves and the advice. A step of the player is the peer. */
+/** Plays each level at random and then in par, and times the taps and the advice. A step of the player is the peer. */
 export async function board(): Promise<void> {
   const work = await mkdtemp(join(tmpdir(), "paxoslab-bench-"));
   const [lab, browser] = [await startLab({ port: 0, work }), await launchBrowser()];
-  const [moves, steps]: [number[], number[]] = [[], []];
+  const [taps, steps]: [number[], number[]] = [[], []];
   try {
-    const page = await browser.newPage();
+    const viewport = { width: 1366, height: 768 };
+    const [page, peer] = [await browser.newPage({ viewport }), await browser.newPage({ viewport })];
+    const run = committeeRun([propose(0, "drains")], { wards: 3, network: steadyNetwork });
+    const { playback } = player(run, { title: "One proposal" });
+    await peer.setContent(`<!doctype html><meta charset="utf-8">${playbackHtml(playback)}`);
     await page.goto(lab.url);
     for (const { number } of sized(levels, levels.slice(0, 3))) {
       await page.locator(`nav a[href="#level-${number}"]`).click();
       const times = await playLevel(page.getByRole("region", { name: `Level ${number}:` }), number);
-      moves.push(...times.moves);
-      for (const back of await page.getByRole("button", { name: "Step back" }).all())
-        steps.push(await timeClick(back));
+      taps.push(...times.taps);
+      steps.push(...(await stepThrough(peer)));
       console.log(
-        `level ${number}: slowest move ${ms(Math.max(...times.moves))}, slowest advice ${ms(Math.max(...times.advice))}`,
+        `level ${number}: slowest tap ${ms(Math.max(...times.taps))}, slowest advice ${ms(Math.max(...times.advice))}`,
       );
     }
     console.log(
-      `median of ${moves.length} moves: ${ms(median(moves))}, ${(median(moves) / median(steps)).toFixed(1)} times a step of the player`,
+      `median of ${taps.length} taps: ${ms(median(taps))}, ${(median(taps) / median(steps)).toFixed(1)} times a step of the player (${ms(median(steps))})`,
     );
+    const slowest = Math.max(...taps);
+    console.log(`slowest tap: ${ms(slowest)} (goal: ${goalMs} ms${slowest > goalMs ? ", missed" : ""})`);
   } finally {
     await browser.close();
     await lab.close();
@@ -50,33 +60,41 @@ export async function board(): Promise<void> {
   }
 }
 
-const ms = (time: number): string => `${Math.round(time)} ms`;
+const ms = (time: number): string => `${time.toFixed(1)} ms`;
+
+async function stepThrough(page: Page): Promise<readonly number[]> {
+  const forward = page.getByRole("button", { name: "Step forward" });
+  await forward.press("Home");
+  const steps: number[] = [];
+  while (await forward.isEnabled()) steps.push(await timeClick(forward));
+  return steps;
+}
 
 async function playLevel(level: Locator, number: number) {
-  const [moves, advice]: [number[], number[]] = [[], []];
-  const move = async (button: Locator): Promise<void> => {
-    if ((await button.getAttribute("aria-pressed")) !== null) return button.click();
-    const start = performance.now();
-    moves.push(await timeClick(button));
-    await level.evaluate(async (element) => {
-      [...element.querySelectorAll("button")]
-        .find(({ textContent }) => textContent === "Show a move")
-        ?.click();
-      do await new Promise(requestAnimationFrame);
-      while (element.textContent.includes("is searching"));
-    });
-    advice.push(performance.now() - start);
-  };
+  const [taps, advice]: [number[], number[]] = [[], []];
+  const tap = async (button: Locator): Promise<void> => void taps.push(await timeClick(button));
   const random = createRandom(number);
-  for (let game = 0; game <= 3; game++) {
-    await level.getByRole("button", { name: /^(Hint|Show a move)$/ }).click();
-    if (game === 3) break;
-    for (let click = 0; click < 10; click++) {
-      const buttons = await level.locator(".controls").getByRole("button").all();
-      if (buttons.length > 0) await move(random.pick(buttons));
+  // The first hint is a fixed text. Only the later ones come from the checker.
+  await level.getByRole("button", { name: "Hint" }).click();
+  for (let game = 0; game < sized(3, 1); game++) {
+    for (let count = 0; count < 10; count++) {
+      const items = await level.locator("button.item").all();
+      if (items.length === 0) break;
+      const start = performance.now();
+      await tap(random.pick(items));
+      await level.evaluate(askForAdvice);
+      advice.push(performance.now() - start);
     }
     await level.getByRole("button", { name: "Start again" }).dispatchEvent("click");
   }
-  await playOn(level, solutions[number]!, move);
-  return { moves, advice };
+  await playOn(level, solutions[number]!, tap);
+  await level.getByText("You broke it").waitFor();
+  return { taps, advice };
+}
+
+/** Runs in the page, until the checker has answered. */
+async function askForAdvice(level: Element): Promise<void> {
+  [...level.querySelectorAll("button")].find(({ textContent }) => textContent === "Show a move")?.click();
+  do await new Promise(requestAnimationFrame);
+  while (level.textContent.includes("is searching"));
 }

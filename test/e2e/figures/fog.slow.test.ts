@@ -76,9 +76,16 @@ describe(
         const player = page.locator("section.player");
         for (const moves of questionsOf(game)) {
           await player.getByText("your turn").waitFor();
-          const seen = `${await player.textContent()} ${await player.ariaSnapshot()}`;
-          for (const secret of secretsOf(game, moves)) expect(seen, cell).not.toContain(secret);
-          expect(await player.locator(".card:not(.mine) dl").count(), cell).toBe(0);
+          for (const name of ["Stage", "Diagram"]) {
+            const button = player.getByRole("button", { name, exact: true });
+            if (await button.isVisible()) await button.dispatchEvent("click");
+            const states = await player.locator(".node > .spoken").allTextContents();
+            const others = states.filter((state) => !/^you(\.|$)/.test(state));
+            // The diagram comes without the cards of hidden nodes.
+            expect(new Set(others), cell).toEqual(new Set(name === "Stage" ? ["you cannot see this"] : []));
+            const seen = `${await player.textContent()} ${await player.ariaSnapshot()}`;
+            for (const secret of secretsOf(game, moves)) expect(seen, cell).not.toContain(secret);
+          }
           const rule = game.situations[moves.at(-1)?.to ?? 0]!.moves.find(({ isRule }) => isRule)!;
           await player.getByRole("button", { name: rule.choice!, exact: true }).click();
         }

@@ -105,7 +105,7 @@ describeLab("the game levels", (visit) => {
     const mistake = board.getByRole("img", { name: "(mistake)" });
     expect(await mistake.locator("..").getAttribute("aria-label")).toBe("Andheri");
     expect(await captionOn(board)).toMatch(
-      /^You can no longer win, because you chose to deliver the prepare .* from Kurla to Andheri\.$/,
+      /^You can no longer win, because you chose to deliver the prepare .* from Kurla to Andheri, and its reply\.$/,
     );
     await board.getByRole("button", { name: "Take it back" }).click();
     expect([await scoreOn(board), await mistake.count()]).toEqual(["2 moves · par 4", 0]);

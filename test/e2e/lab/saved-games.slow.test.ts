@@ -14,7 +14,9 @@ import { kurlaAmongTwo, lateCall } from "paxoslab/scenarios";
 show(player(lateCall(), ${options}));`;
 
 function lessonWithGame(): string {
-  const data = { [gameType]: JSON.stringify(player(lateCall(), kurlaAmongTwo).playback) };
+  const data = {
+    [gameType]: JSON.stringify(player(lateCall(), kurlaAmongTwo).playback).replaceAll("<", "\\u003c"),
+  };
   const outputs = [{ output_type: "display_data", metadata: {}, data }];
   const cells = [
     { cell_type: "markdown", id: "title", metadata: {}, source: "# Promises\n\n## Play" },

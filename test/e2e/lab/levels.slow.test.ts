@@ -48,7 +48,7 @@ describeLab("the game levels", (visit) => {
       const before = await targetsOn(board);
       expect.soft(before.filter(isHardToTap), where).toEqual([]);
       const target = before.find((one) => name.test(one.name));
-      assert(target, where);
+      assert(target?.isInView, where);
       const [x, y] = [target.x + target.width / 2, target.y + target.height / 2];
       await (device.hasTouch ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
       return movedTargets(

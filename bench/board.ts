@@ -52,7 +52,9 @@ export async function board(): Promise<void> {
       `median of ${taps.length} taps: ${ms(median(taps))}, ${(median(taps) / median(steps)).toFixed(1)} times a step of the player (${ms(median(steps))})`,
     );
     const slowest = Math.max(...taps);
-    console.log(`slowest tap: ${ms(slowest)} (goal: ${goalMs} ms${slowest > goalMs ? ", missed" : ""})`);
+    console.log(
+      `slowest tap: ${ms(slowest)}; ${taps.filter((time) => time > goalMs).length} missed the goal of ${goalMs} ms`,
+    );
   } finally {
     await browser.close();
     await lab.close();

@@ -108,7 +108,9 @@ export function faceOf(message: unknown, phrases: AnyPhrases, name: Name): Face 
       const { word, glyphs, isRefusal } = picture.face(message, name);
       return { word: word.trim(), glyphs: glyphs.map(checked), ...(isRefusal && { isRefusal }) };
     });
-  return described ?? guessedFace(message);
+  if (described) return described;
+  // A phrasebook's narration tells the details better than raw fields would.
+  return { ...guessedFace(message), ...(phrases.letter && { word: kindOf(message) }) };
 }
 
 /** The fields that have no glyph follow the kind as text, so that different messages look different. */

@@ -22,16 +22,10 @@ export function drawItem(item: Item, { width, height }: Rect, isBelow: boolean, 
   const isMessage = kind === "message";
   const radius = isMessage ? 5 : 16;
   const tip = isBelow ? `M${width / 2 - 6} 0l6-5 6 5z` : `M0 ${height / 2 - 6}l-6 6 6 6z`;
-  const classes = [
-    isMessage ? "slip" : "pill",
-    `is-${kind}`,
-    status,
-    isOffered && "offered",
-    emphasis,
-    hueOfItem(item, legend),
-  ];
+  const classes = [isMessage ? "slip" : "pill", `is-${kind}`, status, emphasis, hueOfItem(item, legend)];
   const drawing = group(classes.filter(Boolean).join(" "), [
     emphasis ? box("halo", width + 6, height + 6, radius + 3, -3, -3) : "",
+    isOffered && status === "waiting" ? box("shade", width, height, radius, 0, 2.5) : "",
     box("paper", width, height, radius),
     isMessage && status === "waiting" ? element("path", { class: "tip", d: tip }) : "",
     group("content", drawContent(item, width, height, legend)),

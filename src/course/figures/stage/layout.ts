@@ -72,7 +72,7 @@ function layOutRows(plans: readonly RowPlan[], room: Room, isDense: boolean, leg
   const maxCardWidth = isNarrow ? width : room.columns ? Math.min(400, width * 0.47) : width * 0.56;
   const sizes = plans.map((plan) => sizeOfCard(plan, maxCardWidth, isDense, legend));
   const cardWidth =
-    isNarrow || room.columns ? maxCardWidth : Math.max(220, ...sizes.map((size) => size.width + 4));
+    isNarrow || room.columns ? maxCardWidth : Math.max(220, ...sizes.map((size) => size.width + 24));
   const lineHeight = isDense ? 60 : 66;
   const rows = plans.map(({ pictures, lines }, index) => {
     const isBelow = isNarrow && pictures.length > 0;

@@ -23,7 +23,7 @@ export const stageStyle = `
 .wire{fill:none;stroke:color-mix(in srgb,var(--hue) 38%,var(--ground));stroke-width:1.6}
 .paper{fill:color-mix(in srgb,var(--hue) 6%,var(--ground));stroke:var(--hue);stroke-width:1.4}
 .hue-1>.paper{fill:var(--ground)}
-.offered.waiting>.paper{filter:drop-shadow(0 1.5px 1px #0004)}
+.shade{fill:#0003}
 .icon{fill:none;stroke:currentColor;stroke-width:2.2;stroke-linecap:round}
 .pill.waiting:not(.is-crash){--word:var(--ground)}.pill.waiting:not(.is-crash)>.paper{fill:currentColor;stroke:none}
 .pill .word{fill:var(--word,currentColor)}.pill .icon{stroke:var(--word,currentColor)}

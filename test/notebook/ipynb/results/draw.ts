@@ -38,9 +38,10 @@ export async function draw(drawings: readonly Drawing[]): Promise<readonly Pictu
     // A player shows where its run ends, or where the learner has to decide.
     for (const player of await page.locator("section.player").all())
       await player.getByRole("slider").press("End");
-    // A picture cannot be stepped through, so it shows a whole run as a diagram.
+    // A picture cannot be stepped through, so it shows a whole run as a diagram, without the controls.
     for (const button of await page.locator("section.player:not(.fog) .switch").all())
       if ((await button.textContent()) === "Diagram") await button.dispatchEvent("click");
+    await page.locator("section.player .bar").evaluateAll((bars) => bars.forEach((bar) => bar.remove()));
     // Nobody uses a picture by keyboard.
     await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
     const pictures: Picture[] = [];

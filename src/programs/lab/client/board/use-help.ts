@@ -9,6 +9,9 @@ interface Help {
   readonly act: () => void;
 }
 
+/** An unasked search waits for a pause, so that it does not compete with quick taps for the processor. */
+const pauseMs = 600;
+
 /** Warns of a lost game unasked. The first hint gives the level's idea, and each later one points at the checker's next tap. */
 export function useHelp(
   { number }: Level,
@@ -19,7 +22,8 @@ export function useHelp(
 ): Help {
   const [asked, setAsked] = useState<{ readonly at: Moves; readonly isFirst: boolean } | null>(null);
   const taps = useMemo(() => tapsIn(moves), [moves]);
-  const answer = useAdvice(number, taps, !isWon && (moves.length > 0 || asked !== null));
+  const unaskedDelay = isWon || moves.length === 0 ? null : pauseMs;
+  const answer = useAdvice(number, taps, asked?.at === moves && !asked.isFirst ? 0 : unaskedDelay);
   const advice = useMemo(() => {
     if (answer !== null && answer.kind !== "winnable") return adviceFor(answer, model, moves);
     if (asked?.at !== moves) return undefined;

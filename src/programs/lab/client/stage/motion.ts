@@ -29,11 +29,7 @@ export function animate(stage: HTMLElement, { rows }: Drawing, before: Frame | n
       fill: "backwards",
     } as const;
     pictures[index]!.animate(keyframes, timing);
-    // The tag says how the journey ended.
-    pictures[index]!.querySelector(".tag")?.animate({ opacity: [0, 0, 0, 1] }, timing);
   }
-  for (const mark of stage.querySelectorAll(".remark, .fresh, .blamed > rect"))
-    mark.animate({ opacity: [0.2, 0.2, 1] }, legMs * 1.5);
 }
 
 /** @param sender the card from which the item sets out, unless it was already waiting. */

@@ -47,11 +47,10 @@ export function Stage<Shown extends Item>({ frame, layout, step, zoom = 1, onTap
       style={{ "--width": `${width}px`, "--zoom": `${zoom}`, "--height": `${height}px` }}
       onKeyDown={moveFocus}
     >
-      <Svg
-        width={width}
-        height={height}
-        svg={drawing.backdrop + drawing.rows.map(({ svg }) => svg).join("")}
-      />
+      {/* A layer that has not changed is not parsed again. */}
+      {[drawing.backdrop, ...drawing.rows.map(({ svg }) => svg)].map((svg, layer) => (
+        <Svg key={layer} width={width} height={height} svg={svg} />
+      ))}
       {drawing.rows.map(({ row, card, items }) => (
         <div key={row.lane} class="node" role="group" aria-label={frame.lanes[row.lane]} style={boxOf(card)}>
           <p class="spoken">{describeCard(row)}</p>

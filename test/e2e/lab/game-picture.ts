@@ -5,7 +5,7 @@ import { playOn } from "../board.ts";
 
 /** Wins the start page's level, and writes that as an animation with a frame for each click. */
 export async function takeGamePicture(browser: Browser, lab: string, file: string): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1040, height: 1100 }, reducedMotion: "reduce" });
+  const page = await browser.newPage({ viewport: { width: 1200, height: 1100 }, reducedMotion: "reduce" });
   await page.goto(lab);
   const board = page.locator(".board");
   await board.locator(".stage").waitFor();

@@ -1,7 +1,6 @@
 /** The sentences below the stage. The learner has just seen what arrived, so they say only what the nodes did with it. */
 import { namesOf, type Model } from "../../engine/check/index.ts";
-import { deedsOf } from "../../engine/sim/index.ts";
-import { sameData, type ProtocolTypes } from "../../protocols/core/index.ts";
+import { phrasebook, sameData, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
 import { nameIn } from "../figures/words.ts";
 import { actorOf, stagePhrases, narrate, type Step } from "../verify/moves.ts";
@@ -13,8 +12,12 @@ const outputsOf = <V extends ProtocolTypes>({ outcome }: Step<V>) =>
 
 /** What a step sends and decides, as verb phrases. The stage shows the receivers, so they are left out. */
 function deedsIn<V extends ProtocolTypes>(model: Model<V>, step: Step<V>): readonly string[] {
-  const deeds = deedsOf(actorOf(step), outputsOf(step), nameIn(namesOf(model)), stagePhrases(model));
-  return deeds.map((deed) => deed.replace(/ → [^→]*$/, ""));
+  const { act, decision } = phrasebook(stagePhrases(model));
+  const name = nameIn(namesOf(model));
+  const deeds = outputsOf(step).map((output) =>
+    output.kind === "send" ? act(output.message, name) : decision(output.decision, name),
+  );
+  return [...new Set(deeds)];
 }
 
 /** What the node of a step did, as a sentence; undefined if it only changed its state. */

@@ -1,6 +1,6 @@
 import { type NodeId, type Phrasebook, unchanged, type ProtocolTypes } from "../../protocols/core/index.ts";
 import type { StepTaken, Trace, TraceEvent } from "../../engine/sim/index.ts";
-import type { Playback } from "../figures/playback/data.ts";
+import type { DrawnFact, Playback, PlayerCard } from "../figures/playback/data.ts";
 import { initialCard, type TracedRun, stepsOf } from "./steps.ts";
 import { Store } from "./store.ts";
 
@@ -116,10 +116,22 @@ export function localPlayback<V extends ProtocolTypes>(
       })),
       { moves: [] },
     ],
-    cards: store.cards,
+    cards: store.cards.map(withoutThresholds),
     letters: store.letters,
     values: store.values,
   };
+}
+
+/** A game often asks whether the votes so far are enough, which a tally's empty seats would give away. */
+function withoutThresholds(card: PlayerCard): PlayerCard {
+  const { picture } = card;
+  const hide = ([label, glyph]: DrawnFact): DrawnFact => [
+    label,
+    typeof glyph === "object" && "tally" in glyph ? { tally: glyph.tally } : glyph,
+  ];
+  return picture
+    ? { ...card, picture: { ...picture, disk: picture.disk.map(hide), memory: picture.memory.map(hide) } }
+    : card;
 }
 
 /** The nodes to draw in a local view: all of a small cluster, or else the first few that the node communicated with. */

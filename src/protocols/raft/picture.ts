@@ -238,7 +238,7 @@ function leaderMeter(
   const isFull = missing !== undefined && (isOverwritten || wasCommitted(missing));
   return {
     subject: `${name(elected.node)} won term ${currentTerm}`,
-    status: isFull ? "lacks it" : missing ? "too early" : "with",
+    status: isFull ? "without it" : missing ? "too early" : "with",
     glyphs: [endOfLog(log, 1)],
     isFull,
   };

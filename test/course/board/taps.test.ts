@@ -24,6 +24,11 @@ test("the caption of a tap says what the receiver did, and what its reply led to
   );
 });
 
+test("the caption includes what a node sends to itself", () => {
+  const { run } = play(model, [ask, ["Bandra", "prepare", "Bandra"]]);
+  expect(captionOf(run, 2)).toBe("Bandra promises ballot 1:0 (nothing accepted yet).");
+});
+
 test("on the correct code, the win in level 4 ends at the accept rule", () => {
   expect(replayCorrectly(play(model, solutions[4]!).run, bug!.correctModel).caption).toBe(
     "Kurla ignores the message: ‘1:0 is below my promise, 1:1.’ With the wrong line, it accepts “drains” at ballot 1:0.",

@@ -86,6 +86,13 @@ describeLab("the game levels", (visit) => {
     expect(await page.getByText("✓ won in").count()).toBe(13);
   });
 
+  test("bring all of their controls into view when a visitor on a phone presses Play", async () => {
+    const page = await newPage({ viewport: { width: 390, height: 844 }, reducedMotion: "reduce" });
+    await page.goto(visit.lab.url);
+    await playOn(page.locator(".board"), []);
+    expect((await targetsOn(page.locator(".board"))).filter(isHardToTap)).toEqual([]);
+  });
+
   test("mark the item that a hint describes, and are won by following the hints", async () => {
     const board = await openLevel(3);
     const marked = board.getByRole("button", { name: "(tap this)" });

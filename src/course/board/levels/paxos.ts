@@ -53,7 +53,7 @@ export function ignoredReports(): Puzzle {
   return {
     goal,
     briefing:
-      "A value is chosen once two nodes accept it (vote for it) in the same ballot, which is a numbered attempt such as 1:0. Bandra has just proposed the value “drains”. Deliver that request, and then let Kurla try for “pumps”.",
+      "A value is chosen once two nodes accept it (vote for it) in the same ballot, which is a numbered attempt such as 1:0. Bandra has just proposed the value “drains”. Deliver its accept messages, and then let Kurla try for “pumps”.",
     nudge:
       "Get the drains accepted before Kurla prepares its higher ballot, because a node that has promised that ballot refuses Bandra’s.",
     explanation:

@@ -9,7 +9,7 @@ const nameWidth = 92;
 const padding = 6;
 const lineHeight = 16;
 /** Rather than shrink any further, the memory moves below the disk. */
-const minScale = 0.68;
+const minScale = 0.7;
 
 const parts = ["disk", "memory"] as const;
 const captions = { disk: "on disk", memory: "in memory" };
@@ -111,7 +111,9 @@ export function drawCard(row: Row, { width, height }: Rect, isDense: boolean, le
   const look = picture === null ? "unknown" : isUp ? (picture.isLeader ? "leader" : "") : "crashed";
   const outline =
     box(`outline ${look} ${isYou ? "yours" : ""}`, width, height, 11) +
-    (isYou ? box("you-tab", 32, 14, 7, 9, -6) + written("mid bold inverse", 25, 4.5, "you", 12) : "");
+    (isYou
+      ? box("you-tab", 32, 14, 7, width - 42, -6) + written("mid bold inverse", width - 26, 4.5, "you", 12)
+      : "");
   const title = (y: number): string => fitted("bold", 10, y, name, 16, nameWidth - 8);
   if (picture === null || height < 40) {
     const remark = picture === null ? "you cannot see this" : isUp ? picture.role : "✕ down";

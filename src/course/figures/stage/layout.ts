@@ -101,7 +101,7 @@ function layOutRows(plans: readonly RowPlan[], room: Room, isDense: boolean, leg
     const pitch = room.columns
       ? 86
       : Math.max(84, Math.min(isNarrow ? 112 : 136, plans[index]!.itemWidth + 10));
-    const columns = room.columns ?? Math.max(1, Math.floor((width - x) / pitch));
+    const columns = room.columns ?? Math.max(isNarrow ? 2 : 3, Math.floor((width - x) / pitch));
     const tray = {
       x,
       y: top,

@@ -106,3 +106,10 @@ test("a playback from an earlier release opens on the diagram, and leaves no del
   expect(opensOnDiagram(old, movesOf(old))).toBe(true);
   expect(shownAt(old).filter((text) => text.startsWith("promise"))).toEqual([]);
 });
+
+test("a game does not show how many replies make a quorum", () => {
+  const { playback } = player(calm, { title: "", you: "Bandra", ask: [{ on: { kind: "promise" }, nth: 2 }] });
+  const seen = playback.situations.find((situation) => situation.seen)!.seen!;
+  const [own] = rowsAt(seen, movesOf(seen), movesOf(seen).length);
+  expect(own!.picture!.memory).toContainEqual(["promises", { tally: [{ name: "Bandra" }] }]);
+});

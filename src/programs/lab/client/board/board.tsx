@@ -1,11 +1,10 @@
 import type { ComponentChildren } from "preact";
 import { useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { firstTaps, layOutBoard, metersOf } from "../../../../course/board/index.ts";
+import { firstTaps, metersOf } from "../../../../course/board/index.ts";
 import { Coloured } from "../player/panels.tsx";
 import { nearestItem } from "../stage/focus.ts";
-import { Stage } from "../stage/stage.tsx";
-import { useWidth } from "../ui/use-width.ts";
-import { History, Meters, OtherEvents } from "./panels.tsx";
+import { Floor } from "./floor.tsx";
+import { Meters, OtherEvents } from "./panels.tsx";
 import type { BoardProps } from "./props.ts";
 import { useGame } from "./use-game.ts";
 
@@ -46,9 +45,14 @@ const takeFocus = (element: HTMLElement | null): void => element?.focus({ preven
 function Game(props: BoardProps & { readonly rewind: ComponentChildren }) {
   const { title, moves, header, briefing, offersAll, onViolation, replay, rewind, children } = props;
   const game = useGame(props);
-  const { run, view, withReplies } = game;
+  const { run, view } = game;
   const [isHistory, setIsHistory] = useState(props.opensOnHistory ?? false);
   const [isBriefing, setIsBriefing] = useState(briefing !== undefined && moves.length === 0);
+  const board = useFocusKeeper();
+  const begin = (): void => {
+    setIsBriefing(false);
+    scrollToControls(board.current!);
+  };
   const { ending } = view.playback.situations.at(-1)!;
   const isOver = ending !== undefined || replay !== undefined;
   const advice = game.isProbe ? undefined : props.advice;
@@ -60,12 +64,7 @@ function Game(props: BoardProps & { readonly rewind: ComponentChildren }) {
     replay && "replay",
   ];
   return (
-    <section
-      class={classes.filter(Boolean).join(" ")}
-      aria-label={title}
-      ref={useFocusKeeper()}
-      tabIndex={-1}
-    >
+    <section class={classes.filter(Boolean).join(" ")} aria-label={title} ref={board} tabIndex={-1}>
       <header>
         <div>{header}</div>
         {briefing && (
@@ -82,7 +81,7 @@ function Game(props: BoardProps & { readonly rewind: ComponentChildren }) {
       {briefing && (
         <div class="briefing">
           {briefing}
-          <button type="button" class="on-phone primary" onClick={() => setIsBriefing(false)}>
+          <button type="button" class="on-phone primary" onClick={begin}>
             Play
           </button>
         </div>
@@ -102,58 +101,28 @@ function Game(props: BoardProps & { readonly rewind: ComponentChildren }) {
         <button type="button" onClick={() => setIsHistory(!isHistory)}>
           {isHistory ? "Stage" : "History"}
         </button>
-        {!isOver && (
-          <label title="Deliver the reply to a message as soon as it is sent">
-            <input type="checkbox" checked={withReplies} onChange={() => game.setWithReplies(!withReplies)} />
-            Deliver replies
-          </label>
-        )}
+        {!isOver && <ReplySwitch {...game} />}
       </div>
     </section>
   );
 }
 
+const ReplySwitch = ({ withReplies, setWithReplies }: ReturnType<typeof useGame>) => (
+  <label title="Deliver the reply to a message as soon as it is sent">
+    <input type="checkbox" checked={withReplies} onChange={() => setWithReplies(!withReplies)} />
+    Deliver replies
+  </label>
+);
+
+/** Scrolls down just far enough for the whole game to be in view. */
+const scrollToControls = (board: HTMLElement): void =>
+  scrollBy(
+    0,
+    Math.max(0, Math.ceil(board.querySelector(".bar button")!.getBoundingClientRect().bottom) - innerHeight),
+  );
+
 const opening =
   "You are the network: tap anything that waits at a node to let it in. Copies of a message, tapped in a row, are one move.";
-
-const maxStageHeight = 580;
-/** A stage that has more room than this is magnified. */
-const naturalSize = { width: 830, height: 400, rowHeight: 94 };
-
-/** The room that the screen leaves for the stage. The style sheet knows what else has to be in view. */
-function roomIn(floor: HTMLElement, width: number, rows: number) {
-  const style = getComputedStyle(floor);
-  const reserved =
-    Number(style.getPropertyValue("--reserved-height")) + Number(style.getPropertyValue("--toolbar-height"));
-  const height = Math.min(maxStageHeight, innerHeight - reserved);
-  const zoom = Math.max(
-    1,
-    Math.min(width / naturalSize.width, height / Math.max(naturalSize.height, rows * naturalSize.rowHeight)),
-  );
-  return { width: width / zoom, height: height / zoom, zoom };
-}
-
-type FloorProps = ReturnType<typeof useGame> &
-  Pick<BoardProps, "columns"> & { readonly isHistory: boolean; readonly isOver: boolean };
-
-/** The stage, or the history in the same space. */
-function Floor({ columns, view, step, onTap, isHistory, isOver }: FloorProps) {
-  const host = useRef<HTMLDivElement>(null);
-  const width = useWidth(host);
-  // A phone's height changes as its browser's bars come and go, which must not move the targets.
-  const room = useMemo(() => (width === 0 ? null : roomIn(host.current!, width, view.rows.length)), [width]);
-  const layout = useMemo(() => room && layOutBoard(view, { ...room, columns }, isOver), [view, room]);
-  const zoom = room?.zoom ?? 1;
-  return (
-    <div class="floor" ref={host} style={{ minHeight: `${zoom * (layout?.height ?? 0)}px` }}>
-      {isHistory ? (
-        <History {...view} />
-      ) : (
-        layout && <Stage frame={view} layout={layout} step={step} zoom={zoom} onTap={onTap} />
-      )}
-    </div>
-  );
-}
 
 /** A tap usually removes the button that made it. The focus then passes to the nearest item, or to what follows a win. */
 function useFocusKeeper() {

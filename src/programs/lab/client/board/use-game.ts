@@ -33,7 +33,7 @@ export function useGame({ model, moves, onChange, offersAll, advice, replay }: B
     const run = replay?.run ?? probe?.tap.reduce(take, played) ?? played;
     const tap = replay ? [run.steps.at(-1)!.action] : (probe?.tap ?? tapsIn(moves).at(-1) ?? []);
     const waiting = replay
-      ? offers.map((item) => ({ ...item, isOffered: false }))
+      ? offers.flatMap((item) => (item.kind === "message" ? { ...item, isOffered: false } : []))
       : [...(offersAll ? undeliverableIn(played, offers) : []), ...offers];
     const view = boardView(run, tap, waiting);
     const isRefusal = view.moves[view.moves.length - tap.length]?.refusal !== undefined;

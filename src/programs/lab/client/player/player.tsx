@@ -150,6 +150,7 @@ function StepText({ playback, moves, step, answered = -1 }: Position) {
   return (
     <p>
       <span class="number">{step}.</span> <Coloured text={move.text} values={playback.values} />
+      {move.undone !== undefined && !playback.isCounterexample && ` It had yet to ${move.undone}.`}
       {move.refusal && <RefusalText {...move.refusal} />}
       {move.loss !== undefined && ` ${move.loss}`}
       {ago > 0 && <span class="soft"> {formatDuration(ago)} ago.</span>}

@@ -1,7 +1,6 @@
 import { levelNumbered } from "../../src/course/board/levels/catalogue.ts";
 import { boardPlayback, refusalIn } from "../../src/course/board/playback.ts";
-import { pictureIn } from "../../src/course/figures/playback/pictures.ts";
-import { nameIn } from "../../src/course/figures/words.ts";
+import { metersOf } from "../../src/course/board/meters.ts";
 import { namesOf } from "../../src/protocols/core/index.ts";
 import { play, type WrittenMove } from "../course/board/solutions.ts";
 
@@ -17,21 +16,10 @@ export async function pictured(
   const model = code === "wrong" ? puzzle.model : puzzle.bug!.correctModel;
   const { run } = play(model, moves);
   const { cards, situations } = boardPlayback(run, "");
-  const seen = run.steps.flatMap(({ outcome }) => outcome.seen);
-  const metered = {
-    sent: seen.flatMap(({ node, event }) =>
-      event.kind === "send" ? { from: node, message: event.message } : [],
-    ),
-    decided: seen.flatMap(({ node, event }) =>
-      event.kind === "decide" ? { node, decision: event.decision } : [],
-    ),
-    states: [],
-    values: ["drains", "pumps"],
-  };
   const latest = new Map(situations.flatMap((situation) => situation.moves[0]?.cards ?? []));
   return {
     cardOf: (node: string) => cards[latest.get(namesOf(model).indexOf(node))!]!.picture!,
     reason: refusalIn(run, run.steps.length - 1)?.reason,
-    meters: pictureIn(model.protocol.phrases!)!.meters?.(metered, nameIn(namesOf(model))) ?? [],
+    meters: metersOf(run),
   };
 }

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { levels, runOf } from "../../../src/course/board/index.ts";
+import { levels, metersOf, runOf } from "../../../src/course/board/index.ts";
 import { refusalIn } from "../../../src/course/board/playback.ts";
 import { nameIn } from "../../../src/course/figures/words.ts";
 import { isFaultyState } from "../../../src/protocols/byzantine/index.ts";
 import { createRandom, namesOf } from "../../../src/protocols/core/index.ts";
-import { metersAfter, pictureOf, randomGame, type Run } from "./random-games.ts";
+import { pictureOf, randomGame, type Run } from "./random-games.ts";
 import { play, solutions } from "./solutions.ts";
 
 /** Calls the picture directly, because the stage would hide an exception behind its fallback. */
@@ -44,7 +44,7 @@ describe.each(levels)("the picture of level $number", ({ number, load }) => {
   test("describes the reason for at least 95% of refusals", () => {
     const refusals = games.flatMap((run) => run.steps.flatMap((_, index) => refusalIn(run, index) ?? []));
     const described = refusals.filter(({ reason, isClue }) => reason !== undefined && !isClue);
-    expect(described.length).toBeGreaterThanOrEqual(0.95 * refusals.length);
+    expect(described.length / refusals.length).toBeGreaterThanOrEqual(0.95);
   });
 
   test("draws every state and message without throwing", () => {
@@ -54,8 +54,12 @@ describe.each(levels)("the picture of level $number", ({ number, load }) => {
   test("has two full meters exactly when the level is won", () => {
     for (const run of games)
       for (let count = 0; count <= run.steps.length; count++) {
-        const full = metersAfter(run, count)?.filter(({ isFull }) => isFull);
-        if (full === undefined) continue;
+        const earlier = {
+          ...run,
+          steps: run.steps.slice(0, count),
+          state: run.steps[count]?.before ?? run.state,
+        };
+        const full = metersOf(earlier).filter(({ isFull }) => isFull);
         expect(full.length >= 2).toBe(count === run.steps.length && run.broken !== null);
       }
   });

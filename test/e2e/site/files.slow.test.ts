@@ -125,7 +125,7 @@ describeInBrowser("the front page of the static site", {}, () => {
 
   test("has a level that a visitor can win, with hints from the checker", async () => {
     for (const name of ["Hint", "Show a move"]) await page.getByRole("button", { name }).click();
-    await page.getByText("Deliver the request to accept “drains”").waitFor();
+    await page.locator("p.caption", { hasText: "Deliver the request to accept “drains”" }).waitFor();
     await page.getByRole("button", { name: "(tap this)" }).click();
     await page.getByRole("button", { name: "Undo" }).click();
     await playOn(page.locator(".board"), solutions[3]!);

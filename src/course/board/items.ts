@@ -8,7 +8,7 @@ import {
   type Script,
   type ScriptAction,
 } from "../../protocols/core/index.ts";
-import { faceOnLetter, type Item } from "../figures/stage/frame.ts";
+import { faceOnMessage, type Item } from "../figures/stage/frame.ts";
 import { kindOf, nameIn } from "../figures/words.ts";
 import { Store } from "../player/store.ts";
 import type { Choices } from "./choices.ts";
@@ -54,7 +54,7 @@ export function itemOf<V extends ProtocolTypes>(run: BoardRun<V>, tap: Script<V>
     kind: "message",
     lane: lanes.indexOf(to),
     from: lanes.indexOf(from),
-    face: faceOnLetter(store.letters[store.letter(message)]!),
+    face: faceOnMessage(store.letters[store.letter(message)]!),
     text,
     command: `Deliver ${text} to ${to === from ? "itself" : names[to]}`,
     status: "waiting",

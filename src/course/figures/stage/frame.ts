@@ -70,7 +70,7 @@ export const pictureOnCard = (card: PlayerCard): NodePicture => card.picture ?? 
 export const isBlank = ({ role, disk, memory }: NodePicture): boolean =>
   role === "" && disk.length + memory.length === 0;
 
-export const faceOnLetter = ({ face, text }: Letter): Face => face ?? { word: text, glyphs: [] };
+export const faceOnMessage = ({ face, text }: Letter): Face => face ?? { word: text, glyphs: [] };
 
 /** @param since the step since which changes are highlighted. */
 export function rowsAt(

@@ -1,7 +1,7 @@
 /** Where the stage puts each card, and the tray beside or below it. A row has room for its whole run, so stepping moves nothing. */
 import type { Move, NodePicture, Playback } from "../playback/data.ts";
 import { layOutCard } from "./card.ts";
-import { faceOnLetter, isBlank, pictureOnCard, type Legend } from "./frame.ts";
+import { faceOnMessage, isBlank, pictureOnCard, type Legend } from "./frame.ts";
 import { widthOfFace } from "./item.ts";
 import type { Rect } from "./shapes.ts";
 
@@ -45,7 +45,7 @@ export interface StageLayout {
 /** The plans for a recorded run. A node has a tray if anything is ever sent to it or happens to it. */
 export function planRows(playback: Playback, moves: readonly Move[]): readonly RowPlan[] {
   const { lanes, cards, letters, beginning, isFog, you } = playback;
-  const itemWidth = Math.max(0, ...letters.map((letter) => widthOfFace(faceOnLetter(letter), playback)));
+  const itemWidth = Math.max(0, ...letters.map((letter) => widthOfFace(faceOnMessage(letter), playback)));
   const updates = moves.flatMap((move) => move.cards ?? []);
   return lanes.map((_, lane) => {
     const shown = new Set([beginning[lane]!, ...updates.flatMap(([of, card]) => (of === lane ? card : []))]);

@@ -1,6 +1,6 @@
 /** Follows the messages of a recorded run, to find those that the stage shows at one of its steps. */
 import type { MessageInFlight, Move, Playback } from "../playback/data.ts";
-import { faceOnLetter, fateIn, type Item } from "./frame.ts";
+import { faceOnMessage, fateIn, type Item } from "./frame.ts";
 import { describeGlyph } from "./glyphs.ts";
 
 interface Message extends Item {
@@ -99,7 +99,7 @@ function messageOf(
   at: number,
   { from, to, letter }: { readonly from: number | null; readonly to: number; readonly letter: number },
 ): Message {
-  const face = faceOnLetter(letters[letter]!);
+  const face = faceOnMessage(letters[letter]!);
   const text = [
     face.word,
     ...face.glyphs.map(describeGlyph),

@@ -132,6 +132,14 @@ describeLab("the game levels", (visit) => {
     expect(await scoreOn(board)).toBe("4 moves · par 6");
   });
 
+  test("give a hint after a tap that had no effect", async () => {
+    const board = await openLevel(4);
+    await playOn(board, solutions[4]!.slice(0, 4));
+    await board.getByRole("button", { name: "(no effect)" }).click();
+    await board.getByRole("button", { name: "Hint" }).click();
+    expect(await captionOn(board)).toBe((await levelNumbered(4).load()).nudge);
+  });
+
   test("show after a win why the correct code withstands the same moves", async () => {
     const board = await openLevel(4);
     await playOn(board, solutions[4]!);
@@ -248,6 +256,7 @@ describeLab("the game board", (visit) => {
     const wins = { acceptor: [...opening, ...solutions[7]!], disk: solutions[5]!, proposer: solutions[6]! };
     for (const [name, moves] of Object.entries(wins)) {
       await board.getByRole("button", { name, exact: true }).click();
+      expect(await board.locator(":focus").allTextContents()).toEqual([name]);
       await playOn(board, moves);
     }
     await page.getByRole("button", { name: /^Check/ }).click();

@@ -53,6 +53,11 @@ function Game(props: BoardProps & { readonly rewind: ComponentChildren }) {
     setIsBriefing(false);
     scrollToControls(board.current!);
   };
+  // The rules, or the reason for an ignored message, would hide what a button has to say.
+  const uncover = (): void => {
+    setIsBriefing(false);
+    game.endProbe();
+  };
   const { ending } = view.playback.situations.at(-1)!;
   const isOver = ending !== undefined || replay !== undefined;
   const advice = game.isProbe ? undefined : props.advice;
@@ -95,7 +100,7 @@ function Game(props: BoardProps & { readonly rewind: ComponentChildren }) {
         {isOver && (onViolation ?? <p class="warning">{ending?.text}</p>)}
       </div>
       {offersAll && <OtherEvents {...game} values={view.values} />}
-      <div class="bar" onClick={() => setIsBriefing(false)}>
+      <div class="bar" onClick={uncover}>
         {rewind}
         {children}
         <button type="button" onClick={() => setIsHistory(!isHistory)}>

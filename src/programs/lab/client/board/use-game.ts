@@ -67,5 +67,16 @@ export function useGame({ model, moves, onChange, offersAll, advice, replay }: B
     }
   };
   const step = taps.current + (replay ? 1 : 0);
-  return { ...shown, view, choices, step, isProbe: probe !== null, withReplies, setWithReplies, play, onTap };
+  return {
+    ...shown,
+    view,
+    choices,
+    step,
+    isProbe: probe !== null,
+    endProbe: () => setIgnored(null),
+    withReplies,
+    setWithReplies,
+    play,
+    onTap,
+  };
 }

@@ -49,7 +49,6 @@ export function ScheduleBoard({ model: { solution, message } }: ExerciseProps) {
   return (
     <Shadow>
       <Board
-        key={name}
         title={`The schedule for ${name}`}
         model={suspects[name].model as unknown as BoardProps["model"]}
         moves={schedule.moves}

@@ -153,7 +153,7 @@ describe("the picture in docs/modelling.md", () => {
           { kind: "deliver", from: node, to: 0, message: "may I?" },
         ] as const,
     );
-    const { cards, letters, situations } = boardPlayback(runOf(model, script), "");
+    const { cards, letters, situations } = boardPlayback(runOf(model, script));
     const last = situations.at(-2)!.moves[0]!;
     const words = letters.map(({ face }) => face?.word);
     return { clerk: cards[last.cards![0]![1]]!, words, refusal: last.refusal };

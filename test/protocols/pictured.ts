@@ -15,7 +15,7 @@ export async function pictured(
   const puzzle = await levelNumbered(level).load();
   const model = code === "wrong" ? puzzle.model : puzzle.bug!.correctModel;
   const { run } = play(model, moves);
-  const { cards, situations } = boardPlayback(run, "");
+  const { cards, situations } = boardPlayback(run);
   const latest = new Map(situations.flatMap((situation) => situation.moves[0]?.cards ?? []));
   return {
     cardOf: (node: string) => cards[latest.get(namesOf(model).indexOf(node))!]!.picture!,

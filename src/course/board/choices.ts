@@ -18,6 +18,8 @@ interface Broadcast<V extends ProtocolTypes> {
   readonly from: NodeId;
   readonly message: V["message"];
   readonly receivers: readonly NodeId[];
+  /** The receivers on which it would have no effect at present. */
+  readonly ignoredBy: readonly NodeId[];
 }
 
 /** A request, a timeout or a reboot at one node. */
@@ -96,7 +98,8 @@ function broadcastsOf<V extends ProtocolTypes>(
     .map(([key, copies]) => {
       const { from, message } = copies[0]!.action;
       const receivers = copies.map(({ action }) => action.to).toSorted((a, b) => a - b);
-      return { key, from, message, receivers };
+      const ignoredBy = copies.filter(hasNoEffect).map(({ action }) => action.to);
+      return { key, from, message, receivers, ignoredBy };
     })
     .toSorted((a, b) => sent.lastIndexOf(b.key) - sent.lastIndexOf(a.key));
 }

@@ -14,7 +14,7 @@ import { Store } from "../player/store.ts";
 import type { Choices } from "./choices.ts";
 import { stagePhrases } from "../verify/moves.ts";
 import { lanesOf, valuesAskedFor } from "./playback.ts";
-import { hasNoEffect, take, type BoardRun } from "./run.ts";
+import type { BoardRun } from "./run.ts";
 
 export interface BoardItem<V extends ProtocolTypes> extends Item {
   /** What a tap on it does, apart from any replies. */
@@ -101,17 +101,16 @@ export function offersIn<V extends ProtocolTypes>(
   const messages = broadcasts
     .toReversed()
     .toSorted((a, b) => kinds.indexOf(kindOf(a.message)) - kinds.indexOf(kindOf(b.message)))
-    .flatMap(({ from, message, receivers }) =>
+    .flatMap(({ from, message, receivers, ignoredBy }) =>
       [...new Set(receivers)].map((to): BoardItem<V> => {
         const action = { kind: "deliver", from, to, message } as const;
-        const isStale = hasNoEffect(take(run, action).steps.at(-1)!);
         const copies = run.state.inFlight.filter(
           (one) => one.from === from && one.to === to && sameData(one.message, message),
         );
         return {
           ...itemOf(run, [action]),
           ...(copies.length > 1 && { tag: `×${copies.length}` }),
-          ...(isStale && { status: "stale", tag: "no effect" }),
+          ...(ignoredBy.includes(to) && { status: "stale", tag: "no effect" }),
         };
       }),
     );

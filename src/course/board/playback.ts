@@ -35,7 +35,7 @@ export function competingValues<V extends ProtocolTypes>({
 }
 
 /** The run as the player draws it, with one move for each step. */
-export function boardPlayback<V extends ProtocolTypes>(run: BoardRun<V>, title: string): Playback {
+export function boardPlayback<V extends ProtocolTypes>(run: BoardRun<V>): Playback {
   const { model, steps, broken } = run;
   const [names, lanes] = [namesOf(model), lanesOf(run)];
   const store = new Store(stagePhrases(model), names);
@@ -62,7 +62,7 @@ export function boardPlayback<V extends ProtocolTypes>(run: BoardRun<V>, title: 
   );
   const text = `The property “${broken?.property}” is violated: ${problem}.`;
   return {
-    title,
+    title: "",
     lanes: lanes.map((node) => names[node]!),
     others: 0,
     you: null,

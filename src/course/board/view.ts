@@ -26,7 +26,7 @@ export function boardView<V extends ProtocolTypes>(
   tap: Script<V>,
   waiting: readonly BoardItem<V>[],
 ): BoardView<V> {
-  const playback = boardPlayback(run, "");
+  const playback = boardPlayback(run);
   const moves = playback.situations.flatMap((situation) => situation.moves);
   const since = moves.length - tap.length;
   const items = new Map(waiting.map((item) => [item.key, { ...item, delay: tap.length }]));

@@ -152,7 +152,7 @@ function carriedEntries<C>(
   return [logGlyph(log, { start: entries[0]!.slot, end: endOf(log), chosenBelow }, format)];
 }
 
-/** Who has applied each value in one slot: the first slot in which replicas disagree, or else the latest to be applied. */
+/** The replicas that have applied each value in the first slot on which they disagree, or else in the latest applied slot. */
 function slotMeters<S, C, R>(
   { decided, values }: MeteredRun<MultiPaxos<S, C, R>>,
   name: Name,

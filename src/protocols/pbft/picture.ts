@@ -195,7 +195,7 @@ function obstacles(
   ];
 }
 
-/** Who has executed each request, at the first sequence number on which replicas disagree or else at number 1. */
+/** The replicas that have executed each request at the first sequence number on which they disagree, or else at number 1. */
 function meters({ decided, values }: MeteredRun<Pbft>, name: Name): readonly Meter[] {
   const executions = decided.flatMap(({ node, decision }) =>
     decision.kind === "executed"

@@ -33,7 +33,7 @@ test("choicesIn offers every enabled action of a random model, and boardPlayback
         ]).toEqual(expect.arrayContaining([...enabled]));
         run = take(run, enabled[pick % enabled.length]!);
       }
-      expect(boardPlayback(run, "").situations).toHaveLength(run.steps.length + 1);
+      expect(boardPlayback(run).situations).toHaveLength(run.steps.length + 1);
     }),
     60,
   );

@@ -1,8 +1,8 @@
 import { isFaultyState } from "../../../protocols/byzantine/index.ts";
-import { formatData, type Name, type Phrasebook, type ProtocolTypes } from "../../../protocols/core/index.ts";
-import { shortened } from "../words.ts";
+import type { Name, Phrasebook, ProtocolTypes } from "../../../protocols/core/index.ts";
+import { formatValue } from "../words.ts";
 import { isRecord } from "../../../text/index.ts";
-import type { Fact, PlayerCard } from "./data.ts";
+import type { PlayerCard } from "./data.ts";
 
 /** A snapshot of a node between two steps. */
 export interface NodeSnapshot<V extends ProtocolTypes> {
@@ -43,15 +43,20 @@ function memoryFacts<V extends ProtocolTypes>(
 
 /** The fallback for data that the protocol has no labels for: one line for each key. */
 function defaultFacts(data: unknown): Readonly<Record<string, string>> & { readonly role?: string } {
-  if (data === null || data === undefined) return {};
-  if (!isRecord(data)) return { state: formatFact(data) };
-  return Object.fromEntries(
-    Object.entries(data).map(([key, value]): Fact => [splitCamelCase(key), formatFact(value)]),
-  );
+  return Object.fromEntries(rawFacts<never>(data, () => undefined));
 }
 
-const formatFact = (value: unknown): string =>
-  shortened(typeof value === "string" ? value : formatData(value), 60);
+/** One fact for each key of the data. It is text, unless `draw` has something better. */
+export function rawFacts<Drawn>(
+  data: unknown,
+  draw: (key: string, value: unknown) => Drawn | undefined,
+): readonly (readonly [label: string, fact: Drawn | string])[] {
+  if (data === null || data === undefined) return [];
+  return Object.entries(isRecord(data) ? data : { state: data }).map(([key, value]) => [
+    splitCamelCase(key),
+    draw(key, value) ?? formatValue(value, 60),
+  ]);
+}
 
 /** `highestBallot` → `highest ballot`. */
 export const splitCamelCase = (key: string): string =>

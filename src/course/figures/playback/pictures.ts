@@ -15,7 +15,7 @@ import {
 } from "../../../protocols/core/index.ts";
 import { isRecord } from "../../../text/index.ts";
 import { ballotOf, formatValue, kindOf, valueIn, type AnyPhrases } from "../words.ts";
-import { splitCamelCase, type NodeSnapshot } from "./cards.ts";
+import { rawFacts, type NodeSnapshot } from "./cards.ts";
 import type { DrawnFact, NodePicture } from "./data.ts";
 import { valuesIn } from "./values.ts";
 
@@ -77,13 +77,8 @@ function guessedPicture(state: unknown, disk: unknown): NodePicture {
   return { role, disk: stored, memory: except(guessedFacts(state), [...stored, ["role", role]]) };
 }
 
-function guessedFacts(data: unknown): readonly DrawnFact[] {
-  if (data === null || data === undefined) return [];
-  return Object.entries(isRecord(data) ? data : { state: data }).map(([key, value]) => [
-    splitCamelCase(key),
-    badgeFor(key, value) ?? voteToken(value) ?? formatValue(value, 60),
-  ]);
-}
+const guessedFacts = (data: unknown): readonly DrawnFact[] =>
+  rawFacts(data, (key, value) => badgeFor(key, value) ?? voteToken(value));
 
 function badgeFor(key: string, data: unknown): Glyph | undefined {
   const ballot = ballotOf({ ballot: data });

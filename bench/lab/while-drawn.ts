@@ -44,7 +44,7 @@ async function runAll(page: Page, address: string): Promise<void> {
   await page.goto(address);
   await page.locator('main[data-drawn="true"]').waitFor();
   await new LessonOnPage(page).skipAll();
-  await page.getByRole("button", { name: "Run all" }).click();
+  await new LessonOnPage(page).useTool("Run all");
   await page.locator('.code-cell[data-run="finished"]').first().waitFor();
   const working = page.locator('.code-cell[data-run="queued"], .code-cell[data-run="running"]');
   while ((await working.count()) > 0) await page.waitForTimeout(500);

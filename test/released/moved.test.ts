@@ -55,7 +55,7 @@ async function released(slug: string, ...ids: readonly string[]): Promise<readon
 async function open(name: string) {
   const lesson = await catalogue.read(name);
   const copy = await copies.open(lesson);
-  const cells = copy && lessonCells(copy.notebook, copy.undecided);
+  const cells = copy && lessonCells(copy.notebook);
   const cell = (id: string) => cells?.find((one) => one.id === id);
   return { lesson, copy, cells: cells ?? [], cell };
 }
@@ -77,7 +77,7 @@ describe("the learner's work in a section that has moved to another lesson", () 
   });
 
   const expectMoved = async (): Promise<void> => {
-    const { cell, cells, copy } = await open("07b-reads");
+    const { cell, cells } = await open("07b-reads");
     expect(cell("title")).toEqual({ kind: "markdown", id: "title", source: "# Reads" });
     expect(cell("no-lease-run")).toMatchObject({
       run: { finished: true },
@@ -85,7 +85,6 @@ describe("the learner's work in a section that has moved to another lesson", () 
     });
     expect(cell("lease-code")!.source).toContain("// my lease");
     expect(cells.map(({ source }) => source).join("\n")).toMatch(/my lease[^]*my trial/);
-    expect(copy!.undecided.size).toBe(0);
   };
 
   it("is migrated on opening, without writing to disk", async () => {

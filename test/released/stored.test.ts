@@ -73,13 +73,8 @@ describe("files saved by the first release", () => {
     const mine = /corporators = 24;|corporators \* 2|My note/;
     const texts = copy!.notebook.cells.map(({ source }) => source);
     expect(texts.filter((text) => mine.test(text))).toHaveLength(3);
-    const others = copy!.notebook.cells.filter(({ source }) => !mine.test(source));
-    const isMine = new Set(
-      copy!.notebook.cells.filter(({ source }) => mine.test(source)).map(({ id }) => id),
-    );
-    expect(others.map(({ source }) => source)).toEqual(
-      lesson.notebook.cells.filter(({ id }) => !isMine.has(id)).map(({ source }) => source),
-    );
+    const ofLesson = copy!.notebook.cells.filter(({ id }) => !id!.startsWith("learner-") && id !== "mine");
+    expect(ofLesson.map(({ source }) => source)).toEqual(lesson.notebook.cells.map(({ source }) => source));
   });
 
   it("readProgress reads the progress file", async () => {

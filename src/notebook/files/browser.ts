@@ -12,3 +12,4 @@ export {
 export { withUnixLineEnds, textDigest } from "./text.ts";
 export { notFoundMessage } from "./not-found.ts";
 export { filesInWorkFile, maxWorkFiles, workFormat } from "./work-format.ts";
+export { SerialQueue } from "./serial-queue.ts";

@@ -10,11 +10,11 @@ export {
   type Notebook,
   isFolded,
   tagsOf,
+  unusedId,
   withIds,
   type Cell,
   type Output,
   isKeptId,
-  type CodeCell,
   type JsonObject,
 } from "./types.ts";
 export { withoutAnswer, type Question, readQuestion } from "./question.ts";

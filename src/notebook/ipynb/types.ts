@@ -118,7 +118,8 @@ export function withIds(cells: readonly Cell[]): readonly (Cell & { readonly id:
   });
 }
 
-function unusedId(base: string, taken: ReadonlySet<string>): string {
+/** The id `base`, with a number appended if it is taken. */
+export function unusedId(base: string, taken: ReadonlySet<string>): string {
   let id = base;
   for (let copy = 2; taken.has(id); copy += 1) id = `${base}-${copy}`;
   return id;
@@ -132,7 +133,7 @@ export const isLearnersId = (id: string): boolean => id.startsWith(learnerPrefix
 /**
  * The id prefixes of *retained* cells. When the lab updates a learner's copy of a lesson, it retains some cells in
  * collapsed form because other cells depend on them. `earlier` marks a cell from an earlier version of the lesson, and
- * `lesson` one from the current version.
+ * `lesson` one from the current version, which only earlier releases inserted.
  */
 export const keptPrefixes = {
   earlier: `${learnerPrefix}earlier-`,
@@ -157,8 +158,5 @@ export function isFolded({ id = "", metadata }: Cell): boolean {
 
 /** The label shown in place of a collapsed cell's source. */
 export function foldedTitle({ id = "" }: { readonly id?: string }): string {
-  if (id.startsWith(keptPrefixes.earlier)) return "From an earlier version: your own cells need this";
-  if (id.startsWith(keptPrefixes.lesson))
-    return "From the lesson: its cells need this beside your text below";
-  return "Supporting code";
+  return isKeptId(id) ? "From an earlier version: your own cells need this" : "Supporting code";
 }

@@ -77,7 +77,7 @@ function accessibilityTests(visit: LabVisit): void {
     const { page } = opened;
     await page.locator("[data-drawn=true]").waitFor();
     await opened.skipAll();
-    await page.getByRole("button", { name: "Run all" }).click();
+    await opened.useTool("Run all");
     await page.locator('.pill.kernel[data-status="busy"]').waitFor();
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();
     expect(await seriousViolations(page)).toEqual([]);

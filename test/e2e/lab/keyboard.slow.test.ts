@@ -59,6 +59,7 @@ describeLab("keyboard shortcuts in a lesson", (visit) => {
   test("the toolbar is a single tab stop, and arrow keys move between its buttons", async () => {
     const focused = async (name: string) =>
       lesson.page.getByRole("button", { name, exact: true }).and(lesson.page.locator(":focus")).waitFor();
+    await lesson.showTools();
     await lesson.page.getByRole("button", { name: "Run all" }).focus();
     await lesson.press("ArrowRight", "ArrowRight");
     await focused("Restart kernel");

@@ -136,6 +136,20 @@ export class LessonOnPage {
     return this.page.locator(".notice", { hasText: text });
   }
 
+  /** Opens the toolbar, unless it is open already. */
+  async showTools(): Promise<void> {
+    const button = this.page.getByRole("button", { name: "Tools", exact: true });
+    // The header may have moved aside.
+    if ((await button.getAttribute("aria-expanded")) === "false") await button.dispatchEvent("click");
+    await this.page.getByRole("toolbar", { name: "Run this lesson" }).waitFor();
+  }
+
+  /** Clicks a button of the toolbar. */
+  async useTool(name: string): Promise<void> {
+    await this.showTools();
+    await this.click(name);
+  }
+
   async click(name: string): Promise<void> {
     await this.page.getByRole("button", { name, exact: true }).click();
   }

@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
-import { copyFile, readFile, writeFile } from "node:fs/promises";
+import { copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { BrowserContextOptions, Locator } from "playwright-core";
-import { assert, expect, onTestFinished, test } from "vitest";
+import { assert, beforeEach, expect, onTestFinished, test } from "vitest";
 import { isCopyOf } from "../../../src/course/board/taps.ts";
 import { levelNumbered } from "../../../src/course/board/index.ts";
 import { buttonsFor, play, solutions } from "../../course/board/solutions.ts";
@@ -14,6 +14,8 @@ import { describeLab } from "./suite.ts";
 import { isHardToTap, movedTargets, targetsOn } from "./targets.ts";
 
 describeLab("the game levels", (visit) => {
+  beforeEach(async () => rm(join(visit.folder, "work/levels.json"), { force: true }));
+
   async function newPage(options: BrowserContextOptions = {}) {
     const page = await visit.browser.newPage(options);
     onTestFinished(async () => page.close());

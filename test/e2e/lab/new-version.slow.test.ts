@@ -15,7 +15,7 @@ describeInBrowser("a new version of the course", {}, () => {
 
   afterEach(async () => visit.end());
 
-  test("updates the lesson, keeps the learner's edits, and offers a choice in a conflict", async () => {
+  test("runs the course's version of a cell that both sides changed, and can restore the learner's", async () => {
     await lesson.type("sum", "'mine'");
     await lesson.isSaved();
     await access(join(visit.folder, "work/00-first-steps.ipynb"));
@@ -27,15 +27,49 @@ describeInBrowser("a new version of the course", {}, () => {
 
     lesson = await visit.openLesson("00-first-steps");
     await lesson.page.getByRole("heading", { name: "First strides" }).first().waitFor();
-    await lesson.page.getByText(/backed up to .*backups/).waitFor();
-    const choice = lesson.page.getByRole("region", { name: "The lesson’s version of this cell" });
-    expect(await choice.locator(".differs").count()).toBeGreaterThan(0);
-    await choice.getByRole("button", { name: "Keep both" }).click();
-    await choice.waitFor({ state: "detached" });
-    const cells = lesson.page.locator(".code-cell .cm-content");
-    await cells.nth(0).getByText("[17, 21, 5]").waitFor();
-    await cells.nth(1).getByText("'mine'").waitFor();
     await lesson.isSaved();
+    // The notice stays until it is closed.
+    lesson = await visit.openLesson("00-first-steps");
+    await lesson.notice("has been updated").getByRole("link").first().click();
+    await lesson.page.waitForURL(/#cell:sum$/);
+    await lesson.click("Close");
+    const mine = lesson.page.getByRole("region", { name: "Your version from before the update" });
+    await mine.locator(".differs").first().waitFor();
+    await lesson.editor("sum").getByText("[17, 21, 5]").waitFor();
+    await lesson.click("Restore my version");
+    await mine.waitFor({ state: "detached" });
+    await lesson.editor("sum").getByText("'mine'").waitFor();
+    await lesson.isSaved();
+    lesson = await visit.openLesson("00-first-steps");
+    await lesson.editor("sum").getByText("'mine'").waitFor();
+    expect(await lesson.notice("has been updated").count()).toBe(0);
+  });
+
+  test("opens the earlier copy with the answer to a question that is gone", async () => {
+    const file = join(visit.folder, "00-first-steps.ipynb");
+    const original = await readFile(file, "utf8");
+    const notebook = JSON.parse(original);
+    const source =
+      "How many?\n\n- two\n- three\n\n<details><summary>Answer</summary>\n\nA majority.\n\n</details>";
+    notebook.cells.push(
+      { cell_type: "markdown", id: "quorums", metadata: {}, source: "## Quorums" },
+      {
+        cell_type: "markdown",
+        id: "ask",
+        metadata: { paxoslab: { question: { right: 1 } } },
+        source,
+      },
+    );
+    await writeFile(file, JSON.stringify(notebook));
+    lesson = await visit.openLesson("00-first-steps");
+    await lesson.page.getByRole("radio", { name: "two" }).check();
+    await lesson.click("Commit to this answer");
+    await lesson.isSaved();
+    await writeFile(file, original);
+    lesson = await visit.openLesson("00-first-steps");
+    await lesson.notice("questions and games that are gone").getByRole("link", { name: "Quorums" }).click();
+    await lesson.page.waitForURL(/copy=latest#cell:ask$/);
+    expect(await lesson.cell("ask").getByRole("radio", { name: "two" }).isChecked()).toBe(true);
   });
 
   test("marks a correction and new sections on the start page, and the lesson says what was wrong", async () => {
@@ -51,9 +85,10 @@ describeInBrowser("a new version of the course", {}, () => {
     const marks = (await visit.open("/")).locator(".lessons .news");
     await expect.poll(async () => marks.allTextContents()).toEqual(["new sections", "a correction"]);
     lesson = await visit.openLesson("00-first-steps");
-    await lesson.notice("1 section is new").waitFor();
+    await lesson.notice("New sections:").getByRole("link", { name: "One more section" }).waitFor();
     await lesson.notice(erratum.text).getByRole("link").click();
     await lesson.page.waitForURL(/#cell:sum$/);
+    await lesson.isSaved();
     await (await visit.open("/")).locator(".lessons .progress").waitFor();
     expect(await marks.count()).toBe(0);
   });
@@ -69,19 +104,23 @@ describeInBrowser("a new version of the course", {}, () => {
   }
 
   test("keeps a removed cell that the learner's cells depend on", async () => {
-    await lesson.type("after", "console.log(`${wards.length} of mine`);");
+    await lesson.cell("after").press("b");
+    const id = (await lesson.page.locator('[data-cell^="learner-"]').getAttribute("data-cell"))!;
+    await lesson.type(id, "console.log(`${wards.length} of mine`);");
     await lesson.isSaved();
     await dropSum();
+    await lesson.page.getByRole("heading", { name: "Your work on earlier versions" }).waitFor();
     await lesson.page.getByText("From an earlier version: your own cells need this").waitFor();
-    await lesson.run("after");
-    await lesson.output("after").getByText("3 of mine").waitFor();
+    await lesson.run(id);
+    await lesson.output(id).getByText("3 of mine").waitFor();
   });
 
   test("offers to restore the removed cell that defined a missing name", async () => {
     await lesson.type("fail", "'mine'");
     await lesson.isSaved();
     await dropSum();
-    await lesson.notice("backed up to").waitFor();
+    await lesson.isSaved();
+    await lesson.click("Close");
     await lesson.type("after", "console.log(`${wards.length} wards`);");
     await lesson.run("after");
     await lesson.notice("wards is defined in an earlier version of this lesson").waitFor();

@@ -58,7 +58,7 @@ describeLab("cell input and output in the lab", (visit) => {
 
       await lesson.editor("after").press("Control+Enter");
       await input().waitFor();
-      await lesson.click("Restart kernel");
+      await lesson.useTool("Restart kernel");
       await input().waitFor({ state: "detached" });
       await lesson.kernelIs("idle");
     });

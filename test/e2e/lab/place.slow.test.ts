@@ -52,7 +52,7 @@ describeLab("resuming a lesson", (visit) => {
   });
 
   test("outputs from before a kernel restart are marked as from an earlier session", async () => {
-    await lesson.click("Restart kernel");
+    await lesson.useTool("Restart kernel");
     await lesson.cell("after").getByText("output from an earlier session").waitFor();
     await lesson.kernelIs("idle");
     await lesson.page.reload();

@@ -92,10 +92,11 @@ describeLab("a lesson before anything has run", (visit) => {
     expect(await lesson.output("count").textContent()).toBe("3");
   });
 
-  test("a stored output is marked while a cell that it depends on is edited", async () => {
-    const mark = lesson.cell("size").getByText("output of the lesson’s original code");
+  test("a stored output is covered while a cell that it depends on is edited", async () => {
+    const mark = lesson.cell("size").getByRole("button", { name: "Run with your code" });
     await lesson.type("chart", "const wards = 7;");
     await mark.waitFor();
+    expect(await lesson.output("size").isVisible()).toBe(false);
     await lesson.type("chart", "const wards = 5;");
     await mark.waitFor({ state: "detached" });
   });
@@ -118,7 +119,7 @@ describeLab("a lesson before anything has run", (visit) => {
   });
 
   test("“Run all” reveals no answers, and the learner's own text stays visible", async () => {
-    await lesson.click("Run all");
+    await lesson.useTool("Run all");
     await lesson.cell("drops").and(lesson.page.locator('[data-run="finished"]')).waitFor();
     expect(await lesson.output("drops").count()).toBe(0);
     await lesson.cell("drops").press("t");

@@ -9,7 +9,7 @@ describeLab("saving in the lab", (visit) => {
     await lesson.type("sum", "'my attempt'");
     await lesson.run("sum");
     await lesson.isSaved();
-    await lesson.click("Reset lesson");
+    await lesson.useTool("Reset lesson");
     await lesson.click("Reset");
     const notice = lesson.notice("Your version was backed up to");
     await notice.waitFor();

@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { cutTexts } from "./cut-text.ts";
+import { LessonOnPage } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
 
 const widths = [1366, 1024, 820, 600, 390, 320];
@@ -25,6 +26,7 @@ describeLab("the lab's pages on small screens", (visit) => {
     const page = await visit.open("/lessons/00-first-steps");
     await page.setViewportSize({ width: 390, height: 500 });
     await page.locator("[data-drawn=true]").waitFor();
+    await new LessonOnPage(page).showTools();
     await page.mouse.move(200, 300);
     const isSeen = (part: string) => expect.poll(async () => (await bottomOf(page, part)) > 0);
     await isSeen(".toolbar").toBe(true);

@@ -41,7 +41,7 @@ const scenes: Readonly<
     // On the way up, the bars come back.
     await page.mouse.move(600, 400);
     await page.mouse.wheel(0, -60);
-    await page.waitForFunction(() => document.querySelector(".toolbar")!.getBoundingClientRect().top >= 0);
+    await page.waitForFunction(() => document.querySelector(".top")!.getBoundingClientRect().top >= 0);
   },
   async exercise(page, open) {
     await open("/exercises/acceptor");
@@ -76,6 +76,8 @@ try {
       await page.close();
     }
   }
+  // The remaining pictures show what a newcomer sees.
+  await rm(join(home, "work"), { recursive: true });
   // The size that previews of links have.
   const preview = await browser.newPage({ viewport: { width: 1200, height: 630 }, reducedMotion: "reduce" });
   await preview.goto(lab.url);

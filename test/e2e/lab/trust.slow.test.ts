@@ -47,6 +47,7 @@ describeLab("an untrusted notebook in the lab", (visit) => {
 
   test("cannot cover the toolbar, or turn clicks into navigation or code execution", async () => {
     const { page } = lesson;
+    await lesson.showTools();
     for (const name of ["Run all", "Restart kernel", "Reset lesson"]) {
       const button = page.getByRole("button", { name, exact: true });
       const isOnTop = await button.evaluate((element) => {

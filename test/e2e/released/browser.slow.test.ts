@@ -44,13 +44,17 @@ describe("a browser that has used release 28cd3314", needs(whyNoBrowser), () => 
     };
   });
 
-  it("has the best result of every level", async () => {
+  it("has the best result of every level, and hands them over to the work folder", async () => {
     await open("/");
     const results = async () =>
       (await page.getByText("✓ won in").allTextContents()).map((text) =>
         Number(/won in (\d+)/.exec(text)![1]),
       );
     await expect.poll(results).toEqual(wins);
+    const stored = () => JSON.parse(readFileSync(join(folder, "learner/levels.json"), "utf8")).levels;
+    await expect
+      .poll(stored)
+      .toMatchObject(Object.fromEntries(wins.map((best, index) => [index + 1, { best }])));
   });
 
   it.each([1, 2, 3, 5, 6, 7, 8, 9, 10, 11, 12, 13])("replays the moves that won level %i", async (number) => {

@@ -47,9 +47,9 @@ describe("when the released lessons lose their fact comments", needs(whyNoHistor
     for (const lesson of await lessonsIn(after())) {
       const cells = lessonCells(await readNotebook(join(work, `${lesson.slug}.ipynb`)));
       const copy = (await copies.open(lesson))!;
-      expect(lessonCells(copy.notebook, copy.undecided), lesson.slug).toEqual(cells);
+      expect(lessonCells(copy.notebook), lesson.slug).toEqual(cells);
       expect(copy.lessonChanged, lesson.slug).toBe(false);
-      expect(copy.news, lesson.slug).toBeUndefined();
+      expect(copy.changes, lesson.slug).toBeUndefined();
       expect(await copies.save(lesson, copy.revision, cells)).toMatchObject({ kind: "saved", backup: null });
     }
   }

@@ -68,7 +68,7 @@ export async function update(
   const copies = new WorkingCopies(new CopiesOnDisk(work), new Catalogue(course));
   for (const lesson of lessons) {
     const copy = await copies.open(lesson);
-    if (copy !== null) await copies.save(lesson, copy.revision, lessonCells(copy.notebook, copy.undecided));
+    if (copy !== null) await copies.save(lesson, copy.revision, lessonCells(copy.notebook));
   }
   return copiesIn(
     work,
@@ -96,9 +96,13 @@ export function outcomeOf(deed: Deed, before: Copies, after: Copies): Outcome {
   const isIn = [lesson, ...after.keys()].find((slug) => after.get(slug)?.cells.some(isIt)) ?? null;
   if (isIn === null || kind === "answer" || kind === "note") return { ...deed, isIn, lacks: [] };
   const [had, has] = [before.get(lesson)!.cells, after.get(isIn)!.cells];
-  const names = namesAbove(has, has.findIndex(isIt));
-  const lacks = [...namesAbove(had, had.findIndex(isIt))].filter((name) => !names.has(name));
-  return { ...deed, isIn, lacks };
+  const [cell, names] = [has.find(isIt)!, namesAbove(has, has.findIndex(isIt))];
+  // A version that was set aside does not run, and an edit in place is not to blame for what the lesson's text lacks too.
+  const original = namesIn(
+    cell.id!.startsWith("learner-") ? "" : text.replace(/\n\/\/ I have changed.*/, ""),
+  ).used;
+  const needed = cell.cell_type === "raw" ? [] : [...namesAbove(had, had.findIndex(isIt))];
+  return { ...deed, isIn, lacks: needed.filter((name) => !names.has(name) && !original.has(name)) };
 }
 
 /** Whether a question with this choice, however it is worded now, is in one of today's lessons. */

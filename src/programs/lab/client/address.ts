@@ -23,6 +23,10 @@ export const homeUrl = sitePath ?? labPath;
 export const lessonUrl = (slug: string): string =>
   `${homeUrl}lessons/${encodeURIComponent(slug)}${trailingSlash}`;
 
+/** The URL of one of the learner's earlier copies of a lesson. */
+export const earlierCopyUrl = (slug: string, name: string): string =>
+  `${lessonUrl(slug)}?copy=${encodeURIComponent(name)}`;
+
 /** The base URL for images that notebooks reference by relative path. */
 export const imagesUrl = sitePath === undefined ? `${labPath}lab/files/` : `${sitePath}notebooks/`;
 

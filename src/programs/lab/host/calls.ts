@@ -29,7 +29,7 @@ export interface Calls extends Omit<
   readonly problems: WithSlug<Language["problems"]>;
 }
 
-export type BodyField = "text" | "revision" | "cells" | "nth" | "cursor" | "path";
+export type BodyField = "text" | "revision" | "cells" | "nth" | "cursor" | "path" | "levels";
 
 export interface Route {
   readonly method: "GET" | "POST" | "PUT";
@@ -57,10 +57,12 @@ export const routes: Readonly<Record<keyof Calls, Route>> = {
   storedOutputs: { method: "GET", path: `${lesson}/outputs` },
   saveLesson: { method: "PUT", path: lesson, body: "save" },
   keepCells: { method: "POST", path: `${lesson}/backups`, body: ["cells"], result: "backup" },
+  earlierCopy: { method: "GET", path: `${lesson}/backups/:name` },
   definition: { method: "GET", path: `${lesson}/definitions/:name` },
   resetLesson: { method: "POST", path: `${lesson}/reset` },
   recall: { method: "GET", path: "recall/:day" },
   noteRecall: { method: "POST", path: "recall", body: "note" },
+  saveLevels: { method: "POST", path: "levels", body: ["levels"] },
   exercise: { method: "GET", path: exercise },
   solution: { method: "GET", path: `${exercise}/solution` },
   saveSolution: { method: "PUT", path: `${exercise}/solution`, body: ["text", "revision"] },

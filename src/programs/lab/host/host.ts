@@ -1,10 +1,12 @@
 import type { StageProgress } from "../../../course/judge/index.ts";
 import type { StoredOutputs } from "../../../notebook/ipynb/index.ts";
+import type { LevelResults } from "../shared/level-results.ts";
 import type { Attempt, CheckReply, Exercise, JudgedCase, Solution } from "./exercises.ts";
 import type { Language, Kernel, KernelListener } from "./kernel.ts";
 import type {
   Course,
   Definition,
+  EarlierCopy,
   Lesson,
   LessonCell,
   ResetReply,
@@ -32,6 +34,8 @@ export interface PageHost {
   saveLesson(slug: string, save: SaveRequest): Promise<SaveOutcome>;
   /** Backs up cells that are about to be replaced. @returns the backup's path. */
   keepCells(slug: string, cells: readonly LessonCell[]): Promise<string>;
+  /** Reads an earlier copy of a lesson, or returns null if there is none. @param name its name, or `latest`. */
+  earlierCopy(slug: string, name: string): Promise<EarlierCopy | null>;
   /** Finds a cell that declares a name missing from the working copy. Returns null if there is none. */
   definition(slug: string, name: string): Promise<Definition | null>;
   /** Backs up the working copy and restores the original lesson. */
@@ -40,6 +44,8 @@ export interface PageHost {
   recall(today: Day): Promise<Recall>;
   /** Records an answer to a review question, or that today's review was dismissed. */
   noteRecall(note: RecallNote): Promise<void>;
+  /** Merges these games and results into the stored ones. */
+  saveLevels(levels: LevelResults): Promise<void>;
   /** Creates the lesson's kernel. The caller has to `open` it. */
   kernel(lesson: string, listener: KernelListener): Kernel;
 

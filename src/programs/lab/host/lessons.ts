@@ -1,5 +1,6 @@
 import type { MimeBundle, Output as StoredOutput } from "../../../notebook/ipynb/index.ts";
 import type { Attachments, Question } from "../../../notebook/ipynb/browser.ts";
+import type { LevelResults } from "../shared/level-results.ts";
 
 /** The types for lessons that the client and its host share. */
 
@@ -9,8 +10,6 @@ export type LessonCell = ProseCell | CodeCell;
 interface AnyCell {
   readonly id: string;
   readonly source: string;
-  /** The lesson's new text, if the cell has an unresolved merge conflict. */
-  readonly newText?: string;
   /** The cell's text in the original lesson, if it differs from `source`. Null if the lesson has no such cell. */
   readonly lessonText?: string | null;
   /** The learner has skipped this question or game, or played the game, so that what follows it is no longer hidden. */
@@ -32,7 +31,7 @@ export interface ProseCell extends AnyCell {
   /** The text is a proof, and takes longer to read. */
   readonly isProof?: true;
   readonly answer?: Answer;
-  /** Set on the first cell of a section without tasks once the learner has read that section. */
+  /** Set on the first cell of a section once the learner has read it, if that matters: see shared/sections.ts. */
   readonly isRead?: true;
 }
 
@@ -62,6 +61,8 @@ export interface CodeCell extends AnyCell {
   readonly isManual?: true;
   /** Set on a check: the words that it prints if, and only if, the learner's code passes. */
   readonly passMessage?: string;
+  /** Set on a listing: the id of the cell that checks it. */
+  readonly checkedBy?: string;
   readonly gameAnswers?: GameAnswers;
 }
 
@@ -103,6 +104,8 @@ export interface Progress {
   readonly section: number;
   /** The id of that section's first cell. Absent if all sections are done. */
   readonly cell?: string;
+  /** The number of open tasks that updates have added to completed sections. Absent if none. */
+  readonly newTasks?: number;
   readonly minutesLeft: number;
   /** The number of tasks done, cells run individually, and cells edited or added. */
   readonly actions: number;
@@ -153,7 +156,7 @@ export interface Course {
   readonly lessons: readonly LessonSummary[];
   /** The custom exercises that an instructor has added, which belong to no lesson. */
   readonly exercises: readonly ExerciseSummary[];
-
+  readonly levels: LevelResults;
   readonly workFolder: string;
 }
 
@@ -167,12 +170,39 @@ export interface Lesson {
   readonly revision: string | null;
   /** Whether a newer version of the lesson has been merged into these cells. The next save stores the merged copy. */
   readonly lessonChanged: boolean;
-  /** A message for the learner that summarises what the newer version changed. */
+  /** What the newer version has changed for this learner. */
+  readonly changes?: readonly Change[];
+  /** The same as plain text. */
   readonly news?: string;
   /** The errors that the newer version corrects, among those that the learner may have read. Absent if none. */
   readonly errata?: readonly Erratum[];
   /** The file's path, if this is one of the user's own notebooks rather than a lesson. */
   readonly file?: string;
+}
+
+/** One line of an update's notice: a kind of change, and the places that it concerns. */
+export interface Change {
+  readonly text: string;
+  readonly links: readonly ChangeLink[];
+}
+
+/** A link to a cell of this lesson or of an earlier copy, or to another lesson. */
+export interface ChangeLink {
+  readonly title: string;
+  readonly cell?: string;
+  /** The name of an {@link EarlierCopy}. */
+  readonly copy?: string;
+  /** The slug of another lesson. */
+  readonly lesson?: string;
+}
+
+/** The learner's copy of a lesson as it was before an update, a reset or a conflict replaced it. */
+export interface EarlierCopy {
+  /** The name of its file, without the extension. */
+  readonly name: string;
+  /** The names of all the lesson's earlier copies, most recent first. */
+  readonly names: readonly string[];
+  readonly cells: readonly LessonCell[];
 }
 
 export interface Erratum {

@@ -49,6 +49,7 @@ const fieldSchemas: Readonly<Record<BodyField, object>> = {
   nth: { type: "integer" },
   cursor: { type: "integer" },
   path: { type: "string", maxLength: 4096 },
+  levels: { type: "object" },
   cells: {
     type: "array",
     items: {

@@ -1,7 +1,9 @@
 import {
   isFolded,
+  learnerPrefix,
   levelIn,
   tagsOf,
+  unusedId,
   withIds,
   type Cell,
   type Notebook,
@@ -22,25 +24,16 @@ import type {
 import { isRecord } from "../../../text/index.ts";
 import { migrateGameAnswers } from "./game-answers.ts";
 
-/**
- * Converts a notebook's cells to the client's representation, assigning ids where nbformat < 4.5 has none.
- *
- * @param undecided the lesson's new source, by cell id, for each cell with an unresolved merge conflict.
- */
-export function lessonCells(
-  notebook: Notebook,
-  undecided: ReadonlyMap<string, string> = new Map(),
-): readonly LessonCell[] {
+/** Converts a notebook's cells to the client's representation, assigning ids where nbformat < 4.5 has none. */
+export function lessonCells(notebook: Notebook): readonly LessonCell[] {
   return withIds(notebook.cells).map((cell) => {
     const { id } = cell;
-    const newText = undecided.get(id);
     // The editor only supports LF line endings.
     const source = withUnixLineEnds(cell.source);
     const ours = ourMetadata(cell.metadata);
     const text = {
       id,
       source,
-      ...(newText !== undefined && { newText: withUnixLineEnds(newText) }),
       ...(ours["isCompleted"] === true && { isCompleted: true as const }),
     };
     if (cell.cell_type !== "code") {
@@ -52,7 +45,7 @@ export function lessonCells(
       };
       return { kind, ...text, ...(attachments && { attachments }), ...marks };
     }
-    const { passMessage } = ours;
+    const { passMessage, checkedBy } = ours;
     const run = (ours["run"] as SavedRun | undefined) ?? null;
     const outputs = cell.outputs.map(clientOutput);
     const marks = {
@@ -63,6 +56,7 @@ export function lessonCells(
       ...(tagsOf(cell).includes("raises-exception") && { mayFail: true as const }),
       ...(tagsOf(cell).includes("skip-execution") && { isManual: true as const }),
       ...(typeof passMessage === "string" && { passMessage }),
+      ...(typeof checkedBy === "string" && { checkedBy }),
     };
     return { kind: "code", ...text, executionCount: cell.execution_count, outputs, run, ...marks };
   });
@@ -212,6 +206,25 @@ export const isHuge = (source: string): boolean =>
     source.replaceAll(/\(data:image\/[^)]*/g, "").length > maxCellLength);
 
 export type IdentifiedCell = Cell & { readonly id: string };
+
+/** The id prefix of a raw cell with the learner's version of a lesson cell that an update has replaced. */
+export const replacedPrefix = `${learnerPrefix}replaced-`;
+
+/** Leaves room for a number within nbformat's limit of 64 characters. */
+const maxIdStem = 58;
+
+export const isReplacementOf = (id: string, lessonId: string): boolean =>
+  id.startsWith(`${replacedPrefix}${lessonId}`.slice(0, maxIdStem));
+
+/** Returns a function that turns a wanted id into a valid one that neither these cells nor its earlier results have. */
+export function idAllocator(cells: readonly IdentifiedCell[]): (wanted: string) => string {
+  const taken = new Set(cells.map(({ id }) => id));
+  return (wanted) => {
+    const id = unusedId(wanted.slice(0, maxIdStem), taken);
+    taken.add(id);
+    return id;
+  };
+}
 
 /** Maps the earlier wordings of a question's choices to the current ones. Answers are stored as the text of the choice. */
 export type FormerChoices = Readonly<Record<string, string>>;

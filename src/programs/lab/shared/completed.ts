@@ -3,6 +3,7 @@
  *
  * Before a merge, every cell of a complete section is marked `isCompleted`, and the mark travels with the cell. After the
  * merge, a section whose surviving cells all carry the mark gets it on its heading, where `sectionState` looks for it.
+ * Its new tasks have no mark, which is how they are recognised.
  */
 
 import { withIds, type Notebook } from "../../../notebook/ipynb/browser.ts";
@@ -32,9 +33,13 @@ export function migrateProgress(copy: Notebook): Notebook {
 /** Marks the cells of the complete sections of a copy that is about to be merged. */
 export function markCompleted(stored: Notebook): Notebook {
   const copy = migrateProgress(stored);
-  const isComplete = (section: readonly LessonCell[]): boolean =>
-    isFinished(sectionState(section.map(toSectionCell)));
-  return withMarks(copy, splitIntoSections(lessonCells(copy)).filter(isComplete).flat());
+  const completed = splitIntoSections(lessonCells(copy)).flatMap((section) => {
+    const state = sectionState(section.map(toSectionCell));
+    return isFinished(state)
+      ? section.filter((cell) => !state.newTasks.some(({ id }) => id === cell.id))
+      : [];
+  });
+  return withMarks(copy, completed);
 }
 
 /** Marks the headings of a merged copy. @param had the ids of the cells before the merge. */

@@ -27,21 +27,16 @@ export type TextDigests = Readonly<Record<string, string>>;
 
 /**
  * The metadata that records a merge base: the lesson's version and a digest of each cell's text.
- * @param previous the digests recorded so far. They are carried over only for cells that were retained because other
- * cells depend on them (see restore-dependencies.ts).
+ * @param previous the digests recorded so far. They are carried over only for the cells that earlier releases retained
+ * because other cells depended on them.
  */
-export function mergeBaseMetadata(
-  lesson: LessonVersion,
-  undecided: ReadonlySet<string>,
-  previous: TextDigests,
-): object {
-  // A conflicting cell gets no base, so that it is still a conflict the next time the copy is opened.
-  const known = withIds(lesson.notebook.cells).filter(({ id }) => !undecided.has(id));
+export function mergeBaseMetadata(lesson: LessonVersion, previous: TextDigests): object {
+  const known = withIds(lesson.notebook.cells);
   const earlier = Object.entries(previous).filter(([id]) => isKeptId(id));
   return { lesson: lesson.digest, courseTexts: { ...cellDigests(known), ...Object.fromEntries(earlier) } };
 }
 
-export const cellDigests = (cells: readonly Cell[]): TextDigests =>
+const cellDigests = (cells: readonly Cell[]): TextDigests =>
   Object.fromEntries(cells.map(({ id = "", source }) => [id, sourceDigest(source)]));
 
 /** The base digests recorded in a working copy. Copies from the first release have none. */

@@ -8,10 +8,10 @@
  *   -         -         unchanged
  *   -         edited    the new text; if the learner ran the cell, its outputs are marked as outdated
  *   edited    -         the learner's text
- *   edited    edited    conflict: the cell keeps the learner's text, and the new text is offered below it
+ *   edited    edited    the new text, with the learner's set aside below it (see placement.ts)
  *   deleted   edited    the cell comes back (otherwise it stays deleted)
  *   -         removed   the cell is dropped
- *   edited    removed   the cell is kept, unless it has moved to another lesson (see moved.ts)
+ *   edited    removed   the cell moves to the end (see earlier-work.ts), or to another lesson (see moved.ts)
  *
  * Invariant: a merge never discards text that the learner wrote.
  * Invariant: opening a copy writes nothing. The next save stores the merged copy, after backing up the one from the
@@ -19,14 +19,8 @@
  */
 
 import { textDigest } from "../../../notebook/files/browser.ts";
-import {
-  serializeNotebook,
-  type Cell,
-  isLearnersId,
-  type Notebook,
-  withIds,
-} from "../../../notebook/ipynb/browser.ts";
-import type { LessonCell, SaveRequest } from "../host/lessons.ts";
+import { serializeNotebook, isLearnersId, type Notebook, withIds } from "../../../notebook/ipynb/browser.ts";
+import type { Change, LessonCell, SaveRequest } from "../host/lessons.ts";
 import {
   currentAnswer,
   isGame,
@@ -42,13 +36,12 @@ import {
 import { markCompleted, migrateProgress, progressFormat, restoreCompleted } from "./completed.ts";
 import {
   readMergeBase,
-  cellDigests,
   recordedDigests,
   mergeBaseMetadata,
   type MergeBase,
   type LessonVersion,
 } from "./course-texts.ts";
-import { restoreDependencies } from "./restore-dependencies.ts";
+import { History } from "./earlier-work.ts";
 import {
   findIncomingCells,
   cellsWithArchived,
@@ -57,11 +50,13 @@ import {
   archiveMetadata,
   settledMetadata,
   insertImported,
+  lessonCellIds,
   type Origin,
   type RelatedLessons,
 } from "./moved.ts";
-import { countNewSections } from "./progress.ts";
-import { describeUpdate } from "./update-notice.ts";
+import { placeCells } from "./placement.ts";
+import { newMaterial } from "./progress.ts";
+import { listChanges } from "./update-notice.ts";
 
 /** A learner's copy of a lesson, as stored. */
 export interface WorkingCopy {
@@ -73,10 +68,8 @@ export interface WorkingCopy {
 
 /** A working copy into which the current version of the lesson has been merged. */
 export interface OpenedCopy extends WorkingCopy {
-  /** The unresolved merge conflicts: the lesson's new source for each cell that both sides changed, by cell id. */
-  readonly undecided: ReadonlyMap<string, string>;
-  /** A message for the learner that summarises the update. */
-  readonly news?: string;
+  /** What the update has changed. Absent if there was none. */
+  readonly changes?: readonly Change[];
   /** The number of sections that the update has added, or given new tasks. */
   readonly newSections?: number;
 }
@@ -105,46 +98,62 @@ export function openCopy(
   const origins = related.origins.map((origin) => ({ ...origin, copy: markCompleted(origin.copy) }));
   const own = copy === null ? freshCopy(lesson) : markCompleted(copy.notebook);
   const before = readMergeBase(own, lesson);
-  if (before === null) return copy && { ...copy, undecided: new Map() };
+  if (before === null) return copy;
   const incoming = findIncomingCells(copy && own, lesson, origins);
-  if (incoming === null && copy === null) return null;
+  if (incoming === null && (copy === null || !(copy.lessonChanged || hasConflicts(own, lesson)))) return copy;
+  const imported = incoming?.imported ?? [];
   const outgoing = findOutgoingCells({ slug: "", copy: own, lesson }, targets);
   const remaining = withIds(own.cells).filter(({ id }) => !outgoing.has(id));
-  const texts: MergeBase = {
+  const cells = insertImported(remaining, imported);
+  const base: MergeBase = {
     isOriginal: (id, source) => (incoming?.baseOf(id) ?? before).isOriginal(id, source),
   };
-  const cells = insertImported(remaining, incoming?.imported ?? []);
-  const merged = mergeLesson({ ...own, cells }, lesson.notebook, texts);
-  const { undecided } = merged;
-  if (copy !== null && !copy.lessonChanged && incoming === null) return { ...copy, undecided };
-  const all = restoreDependencies(
-    merged.cells,
-    [...origins.map((origin) => origin.copy), own].flatMap(cellsWithArchived),
-    lesson,
-  );
+  const mine = new Map(cells.map((cell) => [cell.id, cell]));
+  const wasInLesson = lessonCellIds(own);
+  const leftOver = new Set(imported.filter(({ anchorId }) => anchorId === null).map(({ cell }) => cell.id));
+  const placed = placeCells({
+    // A cell that the learner deleted stays deleted unless the course has changed it.
+    lesson: withIds(lesson.notebook.cells).filter(
+      ({ id, source }) => mine.has(id) || !base.isOriginal(id, source),
+    ),
+    copy: cells,
+    base,
+    history: new History([...(copy ? [own] : []), ...origins.map((one) => one.copy)].map(cellsWithArchived)),
+    isFromGonePassage: ({ id }) => wasInLesson.has(id) || leftOver.has(id),
+  });
+  const theirs = new Map(withIds(lesson.notebook.cells).map((cell) => [cell.id, cell]));
+  const merged = placed.cells.map((cell) => {
+    const [old, current] = [mine.get(cell.id), theirs.get(cell.id)];
+    return old && old.cell_type === current?.cell_type
+      ? mergeCell(old, current, cell.source === current.source)
+      : cell;
+  });
   // When sections move out, the unedited cells are archived too, since the cells that move may depend on them.
   const isLeaving = (cell: IdentifiedCell): boolean =>
     outgoing.has(cell.id) ||
     (before.isOriginal(cell.id, cell.source) && (outgoing.size > 0 || hasActivity(cell)));
   const notes = {
     ...archiveMetadata(own, lesson.notebook, isLeaving),
-    ...settledMetadata(own, origins, incoming?.imported),
-    courseTexts: cellDigests(all.filter((cell) => !merged.cells.includes(cell))),
+    ...settledMetadata(own, origins, imported),
   };
-  const had = new Set(cells.map(({ id }) => id));
   // In a fresh copy, the cells that were not imported are as new as any.
-  const studied = copy === null ? new Set(incoming?.imported.map(({ cell }) => cell.id)) : had;
-  const updated = restoreCompleted({ ...own, cells: all }, studied);
-  const notebook = withMergeBase(lesson, withLabFields(updated, notes), undecided);
-  const newSections = countNewSections(lessonCells(notebook), had);
+  const had = new Set(copy === null ? imported.map(({ cell }) => cell.id) : mine.keys());
+  const after = withMergeBase(lesson, withLabFields(restoreCompleted({ ...own, cells: merged }, had), notes));
+  const { sections, tasks } = newMaterial(lessonCells(after), had);
+  const outcome = { before: copy && own, after, had, outgoing, targets, origins: incoming?.origins ?? [] };
   return {
-    notebook,
-    undecided,
-    revision: notebookDigest(notebook),
+    notebook: after,
+    revision: notebookDigest(after),
     lessonChanged: true,
-    news: describeUpdate({ before: cells, after: all, gone: outgoing, targets, newSections }),
-    newSections,
+    changes: listChanges({ ...placed, ...outcome }),
+    newSections: sections.length + tasks.length,
   };
+}
+
+/** Earlier releases left the learner's text in a cell that both sides had changed, and recorded no base for that cell. */
+function hasConflicts(copy: Notebook, lesson: LessonVersion): boolean {
+  const digests = recordedDigests(copy);
+  return Object.keys(digests).length > 0 && withIds(lesson.notebook.cells).some(({ id }) => !(id in digests));
 }
 
 /**
@@ -162,11 +171,11 @@ export function copyAfterReset(
   if (origins.length === 0 && left.left === undefined) return null;
   const notes = { ...left, ...settledMetadata(before?.notebook ?? lesson.notebook, origins) };
   const notebook = withLabFields(freshCopy(lesson), notes);
-  return { ...workingCopy(notebook, lesson), undecided: new Map() };
+  return workingCopy(notebook, lesson);
 }
 
 /** A working copy without any work in it. */
-const freshCopy = (lesson: LessonVersion): Notebook => withMergeBase(lesson, lesson.notebook, new Map());
+const freshCopy = (lesson: LessonVersion): Notebook => withMergeBase(lesson, lesson.notebook);
 
 /** The notebook to store when the client saves these cells. @param now becomes `workedAt` if there is new work. */
 export function savedCopy(
@@ -175,11 +184,8 @@ export function savedCopy(
   cells: readonly LessonCell[],
   now: Date,
 ): Notebook {
-  const undecided = new Map(
-    cells.flatMap(({ id, newText }) => (newText === undefined ? [] : [[id, newText]])),
-  );
   const before = current?.notebook ?? lesson.notebook;
-  const saved = withMergeBase(lesson, withCells(before, cells), undecided);
+  const saved = withMergeBase(lesson, withCells(before, cells));
   const isSameWork = summariseWork(lessonCells(before)) === summariseWork(cells);
   return isSameWork ? saved : withLabFields(saved, { workedAt: now.toISOString() });
 }
@@ -213,66 +219,23 @@ export function planSave(current: OpenedCopy | null, lesson: LessonVersion, save
   const saved = { notebook, revision: notebookDigest(notebook) };
   if (current?.revision === saved.revision && !current.lessonChanged) return { kind: "stored", ...saved };
   if ((current?.revision ?? null) !== save.revision) return { kind: "conflict", ...saved };
-  return {
-    kind: current !== null && replacesText(current, save.cells) ? "replaces text" : "changed",
-    ...saved,
-  };
-}
-
-/** Whether the save replaces a copy of an earlier lesson version, or drops the learner's side of a merge conflict. */
-function replacesText(
-  { lessonChanged, notebook, undecided }: OpenedCopy,
-  cells: readonly LessonCell[],
-): boolean {
-  const texts = new Set(cells.map(({ source }) => source));
-  return (
-    lessonChanged || notebook.cells.some(({ id, source }) => undecided.has(id ?? "") && !texts.has(source))
-  );
+  return { kind: current?.lessonChanged ? "replaces text" : "changed", ...saved };
 }
 
 /** Records this version of the lesson in the notebook's metadata as the base for the next merge. */
-function withMergeBase(
-  lesson: LessonVersion,
-  notebook: Notebook,
-  undecided: ReadonlyMap<string, string>,
-): Notebook {
+function withMergeBase(lesson: LessonVersion, notebook: Notebook): Notebook {
   const labEntry = {
     ...ourMetadata(notebook.metadata),
     ...ourMetadata(lesson.notebook.metadata),
     ...progressFormat,
-    ...mergeBaseMetadata(lesson, new Set(undecided.keys()), recordedDigests(notebook)),
+    ...mergeBaseMetadata(lesson, recordedDigests(notebook)),
   };
   return { ...notebook, metadata: { ...notebook.metadata, paxoslab: labEntry } };
 }
 
-interface Merged {
-  readonly cells: readonly IdentifiedCell[];
-  /** The lesson's new source for each conflicting cell, by id. The cell itself keeps the learner's source. */
-  readonly undecided: ReadonlyMap<string, string>;
-}
-
-/** The three-way merge described at the top of this file. */
-function mergeLesson(copy: Notebook, lesson: Notebook, before: MergeBase): Merged {
-  const copied = withIds(copy.cells);
-  const mine = new Map(copied.map((cell) => [cell.id, cell]));
-  const undecided = new Map<string, string>();
-  const merged: IdentifiedCell[] = [];
-  for (const theirs of withIds(lesson.cells)) {
-    const { id, source } = theirs;
-    const own = mine.get(id);
-    // A cell that the learner deleted stays deleted unless the course has changed it.
-    if (own === undefined && before.isOriginal(id, source)) continue;
-    const useTheirs = own === undefined || own.cell_type !== theirs.cell_type;
-    merged.push(useTheirs ? theirs : mergeCell(own, theirs, before));
-    const isConflict = merged.at(-1)!.source !== source && !before.isOriginal(id, source);
-    if (isConflict) undecided.set(id, source);
-  }
-  return { cells: reinsertLearnerCells(merged, copied, before), undecided };
-}
-
-function mergeCell(own: IdentifiedCell, theirs: IdentifiedCell, before: MergeBase): IdentifiedCell {
+/** Combines the learner's answers and results in a cell with the course's metadata. @param useTheirs whose text to take. */
+function mergeCell(own: IdentifiedCell, theirs: IdentifiedCell, useTheirs: boolean): IdentifiedCell {
   const { source } = theirs;
-  const useTheirs = own.source === source || before.isOriginal(own.id, own.source);
   const notes = learnerState(own);
   const answer = useTheirs && currentAnswer(own, theirs);
   // Earlier releases did not record that a game was played, but a learner who ran its cell has come past it.
@@ -292,26 +255,4 @@ function mergeCell(own: IdentifiedCell, theirs: IdentifiedCell, before: MergeBas
   if (own.source === source || !useTheirs) return { ...own, metadata };
   const run = { ...notes.run, isOutdated: true };
   return { ...own, source, metadata: withOurMetadata(metadata, { ...ourMetadata(metadata), run }) };
-}
-
-/** Reinserts the learner's cells that the lesson lacks, each after the same lesson cell as before. */
-function reinsertLearnerCells(
-  merged: readonly IdentifiedCell[],
-  copied: readonly IdentifiedCell[],
-  before: MergeBase,
-): readonly IdentifiedCell[] {
-  const types = new Map(merged.map(({ id, cell_type: type }) => [id, type]));
-  const followers = new Map<string, Cell[]>();
-  let anchorId = "";
-  for (const cell of copied) {
-    const { id, source, cell_type: type, ...rest } = cell;
-    if (types.get(id) === type) anchorId = id;
-    else if (!before.isOriginal(id, source)) {
-      // If the course changed the cell's type, the learner's version is kept as a separate cell with a new id.
-      const own = types.has(id) ? ({ ...rest, source, cell_type: type } as Cell) : cell;
-      followers.set(anchorId, [...(followers.get(anchorId) ?? []), own]);
-    }
-  }
-  const after = (id: string): readonly Cell[] => followers.get(id) ?? [];
-  return withIds([...after(""), ...merged.flatMap((cell) => [cell, ...after(cell.id)])]);
 }

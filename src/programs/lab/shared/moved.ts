@@ -46,6 +46,7 @@ import {
   type LessonVersion,
   type TextDigests,
 } from "./course-texts.ts";
+import { earlierWorkId } from "./earlier-work.ts";
 import { predecessors } from "./former-names.ts";
 import { isSimilar } from "./similar-texts.ts";
 
@@ -79,6 +80,8 @@ interface ImportedCell {
 
 export interface IncomingCells {
   readonly imported: readonly ImportedCell[];
+  /** The origins that the work comes from. */
+  readonly origins: readonly Origin[];
   /** The merge base for an imported lesson cell, which comes from its origin. Undefined for other cells. */
   readonly baseOf: (id: string) => MergeBase | undefined;
 }
@@ -101,7 +104,7 @@ export function findIncomingCells(
   for (const id of Object.keys(copy === null ? {} : recordedDigests(copy))) known.add(id);
   const texts = new Map<string, MergeBase>();
   const imported: ImportedCell[] = [];
-  let hasWork = false;
+  const withWork = new Set<Origin>();
   for (const origin of origins) {
     const base = originMergeBase(origin);
     if (base === null) continue;
@@ -119,7 +122,7 @@ export function findIncomingCells(
         if (!isKnown(id)) {
           texts.set(id, base);
           imported.push({ cell: dropStaleAnswer(cell, theirs), anchorId: null });
-          hasWork ||= isLearnerText || hasActivity(cell);
+          if (isLearnerText || hasActivity(cell)) withWork.add(origin);
           continue;
         }
       } else if (remainingIds.has(id) || beginsSection(cell) || isInOtherTarget(cell, origin, base))
@@ -131,10 +134,10 @@ export function findIncomingCells(
       const own = isLearnersId(id) ? id : `${learnerPrefix}${id}`.slice(0, 64);
       if (!shouldImport || !isLearnerText || isKnown(own) || source.trim() === "") continue;
       imported.push({ cell: { ...cell, id: own }, anchorId });
-      hasWork = true;
+      withWork.add(origin);
     }
   }
-  return hasWork ? { imported, baseOf: (id) => texts.get(id) } : null;
+  return withWork.size > 0 ? { imported, origins: [...withWork], baseOf: (id) => texts.get(id) } : null;
 }
 
 const claimedByOtherTargets = ({ otherTargets: otherHeirs = [], ...origin }: Origin): ReadonlySet<string> =>
@@ -148,7 +151,7 @@ const isInOtherTarget = (cell: IdentifiedCell, { otherTargets = [] }: Origin, ba
 
 /** Sections move as a whole, so a heading that did not move ends the run of cells that did. */
 const beginsSection = ({ id, cell_type: type, source }: IdentifiedCell): boolean =>
-  type === "markdown" && !isLearnersId(id) && /^##? /m.test(source);
+  id === earlierWorkId || (type === "markdown" && !isLearnersId(id) && /^##? /m.test(source));
 
 /** Inserts imported cells: a learner's own cell after its anchor, and the others at the end, for the merge to reorder. */
 export function insertImported(
@@ -235,6 +238,14 @@ export function archiveMetadata(
     ([id]) => !current.has(id),
   );
   return cells.length + texts.length === 0 ? {} : { left: { cells, texts: Object.fromEntries(texts) } };
+}
+
+/** The ids of the copy's cells that came from some version of the lesson, as opposed to those that the learner added. */
+export function lessonCellIds(copy: Notebook): ReadonlySet<string> {
+  const known = Object.keys({ ...archivedDigests(copy), ...recordedDigests(copy) });
+  // Copies from the first release have no digests.
+  const ids = known.length > 0 ? known : withIds(copy.cells).map(({ id }) => id);
+  return new Set(ids.filter((id) => !isLearnersId(id)));
 }
 
 /** All cells of a copy, the archived ones first. */

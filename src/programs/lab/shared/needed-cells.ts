@@ -8,6 +8,7 @@
  * Invariant: dependencies always point upwards, so the graph is acyclic and notebook order is a valid execution order.
  */
 
+import type { Cell as NotebookCell } from "../../../notebook/ipynb/browser.ts";
 import { maxCellLength } from "./cells.ts";
 import { parser } from "@lezer/javascript";
 import murmurhash from "murmurhash";
@@ -45,18 +46,40 @@ export function findDependencies<Cell extends CellSource>(
   return cells.filter((_, index) => needed.has(index));
 }
 
-/** The cells that match, and those that depend on them transitively. */
-export function withDependents<Cell extends CellSource>(
+interface EditedCell extends CellSource {
+  /** The lesson's text for the cell, or null if the learner added it. */
+  readonly original: string | null;
+}
+
+/**
+ * The cells that match, and those whose results depend on them transitively. An import that the lesson's text has too does
+ * not count, since it does not matter which cell supplies it.
+ */
+export function withDependents<Cell extends EditedCell>(
   cells: readonly Cell[],
   matches: (cell: Cell) => boolean,
 ): ReadonlySet<Cell> {
   const found = new Set<Cell>();
-  for (const [index, needed] of directDependencies(cells).entries()) {
-    const cell = cells[index]!;
-    if (matches(cell) || needed.some((source) => found.has(cells[source]!))) found.add(cell);
+  const affected = new Set<string>();
+  for (const cell of cells) {
+    const { declared, used } = namesIn(cell.source);
+    if (matches(cell) || [...used].some((name) => affected.has(name) && !declared.has(name))) found.add(cell);
+    const original = namesIn(cell.original ?? "").declared;
+    for (const name of new Set([...declared.keys(), ...original.keys()])) {
+      const statement = declared.get(name) ?? "";
+      const isSameImport = isImport(statement) && statement === original.get(name);
+      if (found.has(cell) && !isSameImport) affected.add(name);
+      else affected.delete(name);
+    }
   }
   return found;
 }
+
+export const isImport = (statement: string): boolean => statement.startsWith("import ");
+
+/** The names in a notebook's cell. A text cell has none. */
+export const namesOfCell = (cell: NotebookCell | undefined): Names =>
+  namesIn(cell?.cell_type === "code" ? cell.source : "");
 
 interface ExecutedCell extends CellSource {
   /** The execution count, or null if the kernel has not run the cell. */
@@ -171,14 +194,14 @@ function readNames(source: string): Names {
       if (scopes.has(type)) scopeStack.push(noNames());
       const name = source.slice(from, to);
       const parent = node.parent?.name ?? "";
-      const isImport = imports.has(parent);
+      const isImported = imports.has(parent);
       // A shorthand property such as `{ nodes }` uses the variable of that name.
       const isShort = type === "PropertyDefinition" && node.parent?.firstChild?.nextSibling === null;
-      if ((uses.has(type) && !isImport) || isShort) scopeStack.at(-1)!.used.add(name);
+      if ((uses.has(type) && !isImported) || isShort) scopeStack.at(-1)!.used.add(name);
       if (!definitions.has(type) || parent === "TypeParamList") return;
       // A function's name belongs to the enclosing scope.
       const { declared } = scopeStack.at(parent === "FunctionDeclaration" ? -2 : -1)!;
-      declared.set(name, isImport ? importOf(node, source) : statementOf(node, source));
+      declared.set(name, isImported ? importOf(node, source) : statementOf(node, source));
     },
     leave: ({ name: type }) => {
       if (!scopes.has(type)) return;

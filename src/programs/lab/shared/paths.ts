@@ -7,6 +7,10 @@ export interface CoursePath {
   readonly time: string;
   /** What the path teaches. */
   readonly goal: string;
+  /** What a learner can do at its end. It completes the sentence "You can now …". */
+  readonly outcome: string;
+  /** A sentence on what comes after it. */
+  readonly onward: string;
   /** The slugs of its lessons and exercises, or null for the whole course except its extra practice. */
   readonly steps: readonly string[] | null;
 }
@@ -17,12 +21,20 @@ export const coursePaths: readonly CoursePath[] = [
     name: "evening",
     time: "One evening",
     goal: "Paxos",
+    outcome:
+      "explain why each rule of Paxos is needed, tell when a value is chosen, and break an implementation that omits a rule",
+    onward:
+      "The next path takes you from one value to a replicated log, through crashes, Multi-Paxos and Raft.",
     steps: ["01-bmc-meeting", "02-single-decree"],
   },
   {
     name: "week",
     time: "A week",
     goal: "Paxos, Raft and two projects",
+    outcome:
+      "write a Paxos server that survives crashes and rival proposers, and follow a change of leader in Multi-Paxos or Raft",
+    onward:
+      "The rest of the course adds reads, reconfiguration, Byzantine faults and real systems, and ends with a replicated store of your own.",
     steps: [
       "01-bmc-meeting",
       "02-single-decree",
@@ -37,7 +49,15 @@ export const coursePaths: readonly CoursePath[] = [
       "commit-rule",
     ],
   },
-  { name: "all", time: "Everything", goal: "all lessons and three projects", steps: null },
+  {
+    name: "all",
+    time: "Everything",
+    goal: "all lessons and three projects",
+    outcome:
+      "choose a protocol for the faults that you expect, check a design before you trust it, and build a replicated store",
+    onward: "To go further, write down a protocol from your own work, and check it with “paxoslab verify”.",
+    steps: null,
+  },
 ];
 
 export const wholeCourse = coursePaths.at(-1)!;

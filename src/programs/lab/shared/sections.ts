@@ -1,15 +1,18 @@
 /** Divides a lesson into sections, and decides how far a learner is with each. */
 
-import { isLearnersId } from "../../../notebook/ipynb/browser.ts";
+import { isLearnersId, type Cell } from "../../../notebook/ipynb/browser.ts";
 import type { ExerciseSummary, LessonCell } from "../host/lessons.ts";
+import { isLevelWon, type LevelResults } from "./level-results.ts";
 import { minutesFor, type StudiedCell } from "./study-time.ts";
-import { isAnswered, taskOf, type Task } from "./tasks.ts";
+import { isAnswered, levelOf, taskOf, type Task } from "./tasks.ts";
 
 export type Exercises = readonly Pick<ExerciseSummary, "slug" | "state">[];
 
 export interface SectionCell extends StudiedCell {
   readonly id: string;
   readonly isRead?: boolean;
+  /** The number of the level that the cell shows, if any. */
+  readonly level: number | null;
   /** For a task, whether it is done. For the heading of a section, whether the section was complete before an update. */
   readonly isCompleted: boolean;
 }
@@ -17,36 +20,55 @@ export interface SectionCell extends StudiedCell {
 export const toSectionCell = (cell: LessonCell): SectionCell => ({
   ...cell,
   task: taskOf(cell),
+  level: levelOf(cell),
   isCompleted: cell.isCompleted === true || isAnswered(cell),
 });
+
+/** A task that has not been done, with the id of its cell. */
+export interface OpenTask {
+  readonly id: string;
+  readonly task: Task;
+}
 
 export interface SectionState {
   readonly hasTasks: boolean;
   /** A section without tasks becomes "read" instead of "done". */
   readonly progress: "not begun" | "begun" | "done" | "read";
-  /** The tasks that stand between the learner and "done", with the ids of their cells. */
-  readonly remaining: readonly { readonly id: string; readonly task: Task }[];
+  /** The tasks that stand between the learner and "done". If there are none, the section has yet to be read. */
+  readonly remaining: readonly OpenTask[];
+  /** The tasks that updates have added since the section was completed. It stays complete without them. */
+  readonly newTasks: readonly OpenTask[];
   readonly minutesLeft: number;
 }
 
-/** The state of a section, as shown on the start page and in the lesson. */
-export function sectionState(cells: readonly SectionCell[], exercises: Exercises = []): SectionState {
+/**
+ * The state of a section, as shown on the start page and in the lesson. A level that was won elsewhere does not have to be
+ * played again, but it is no evidence that the learner has been here, so the section is only done once it has been read.
+ */
+export function sectionState(
+  cells: readonly SectionCell[],
+  exercises: Exercises = [],
+  levels: LevelResults = {},
+): SectionState {
   const tasks = cells.filter(({ task }) => task !== null);
-  const remaining = cells.flatMap(({ id, task, isCompleted }) =>
-    task && !isCompleted ? [{ id, task }] : [],
+  const ahead = cells.filter(
+    ({ task, isCompleted, level }) => task === null || !(isCompleted || (level && isLevelWon(levels, level))),
   );
+  const remaining = ahead.flatMap(({ id, task }) => (task ? [{ id, task }] : []));
   const hasTasks = tasks.length > 0;
   const wasComplete = cells[0]?.task === null && cells[0].isCompleted;
-  const isComplete = hasTasks
-    ? remaining.length === 0 || hasPassedExercises(cells, exercises)
-    : cells.some(({ isRead }) => isRead);
-  if (wasComplete || isComplete)
-    return { hasTasks, progress: hasTasks ? "done" : "read", remaining: [], minutesLeft: 0 };
-  const ahead = cells.filter(({ task, isCompleted }) => task === null || !isCompleted);
+  const isComplete =
+    (hasTasks && (tasks.every(({ isCompleted }) => isCompleted) || hasPassedExercises(cells, exercises))) ||
+    (remaining.length === 0 && cells.some(({ isRead }) => isRead));
+  if (wasComplete || isComplete) {
+    const newTasks = isComplete ? [] : remaining;
+    return { hasTasks, progress: hasTasks ? "done" : "read", remaining: [], newTasks, minutesLeft: 0 };
+  }
   return {
     hasTasks,
     progress: remaining.length < tasks.length ? "begun" : "not begun",
     remaining,
+    newTasks: [],
     minutesLeft: ahead.reduce((sum, cell) => sum + minutesFor(cell), 0),
   };
 }
@@ -69,12 +91,22 @@ export const countedSections = <Section extends SectionState>(all: readonly Sect
 export function splitIntoSections(cells: readonly LessonCell[]): readonly (readonly LessonCell[])[] {
   const sections: LessonCell[][] = [[]];
   for (const cell of cells.filter(({ id }) => !isLearnersId(id))) {
-    if (cell.kind === "markdown" && hasHeading(cell.source)) sections.push([]);
+    if (cell.kind === "markdown" && headingsIn(cell.source).length > 0) sections.push([]);
     sections.at(-1)!.push(cell);
   }
   return sections.filter(({ length }) => length > 0);
 }
 
-/** Looks for a level 1 or 2 heading, ignoring lines in fenced code that start with `#`. */
-const hasHeading = (markdown: string): boolean =>
-  /^#{1,2}\s/m.test(markdown.replaceAll(/^```[^]*?^```/gm, ""));
+/** The title of the lesson's section that contains the cell at this index, as Markdown. */
+export const sectionTitleAt = (cells: readonly Cell[], index: number): string =>
+  cells
+    .slice(0, index + 1)
+    .filter(({ id = "", cell_type: type }) => type === "markdown" && !isLearnersId(id))
+    .flatMap(({ source }) => headingsIn(source))
+    .at(-1) ?? "Introduction";
+
+/** The titles of the level 1 and 2 headings, ignoring lines in fenced code that start with `#`. */
+const headingsIn = (markdown: string): readonly string[] =>
+  [...markdown.replaceAll(/^```[^]*?^```/gm, "").matchAll(/^#{1,2}\s(.*)/gm)].map(([, title]) =>
+    title!.trim(),
+  );

@@ -10,9 +10,14 @@ export type Task = "question" | "game" | "level" | "check";
 export function taskOf(cell: LessonCell): Task | null {
   if (cell.kind !== "code") return cell.rightChoice === undefined ? null : "question";
   if (cell.passMessage !== undefined) return "check";
-  const game = cell.outputs.find(isGame);
-  if (game === undefined) return null;
-  return "data" in game && levelIn(game.data["text/html"]) !== null ? "level" : "game";
+  if (levelOf(cell) !== null) return "level";
+  return cell.outputs.some(isGame) ? "game" : null;
+}
+
+/** The number of the level that a cell shows, or null. */
+export function levelOf(cell: LessonCell): number | null {
+  const game = cell.kind === "code" ? cell.outputs.find(isGame) : undefined;
+  return game && "data" in game ? levelIn(game.data["text/html"]) : null;
 }
 
 /** Whether the cell is a question whose answer has been settled, and is still among its choices. */

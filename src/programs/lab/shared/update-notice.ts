@@ -1,50 +1,93 @@
-import { type Cell, isKeptId } from "../../../notebook/ipynb/browser.ts";
-import { formatCount, formatList, pluralise } from "../../../text/index.ts";
-import { currentChoice, formerChoicesOf, parseQuestionCell } from "./cells.ts";
-import type { MigrationTarget } from "./moved.ts";
+/** Tells the learner what an update has changed in their copy of a lesson, with a link to everything that it names. */
 
-interface Versions {
-  readonly before: readonly Cell[];
-  readonly after: readonly Cell[];
+import { withIds, type Notebook } from "../../../notebook/ipynb/browser.ts";
+import type { Change, ChangeLink } from "../host/lessons.ts";
+import { learnerState, lessonCells, type IdentifiedCell } from "./cells.ts";
+import { describeLesson, plainTitle } from "./course-texts.ts";
+import { earlierWorkId } from "./earlier-work.ts";
+import type { MigrationTarget, Origin } from "./moved.ts";
+import type { Placement } from "./placement.ts";
+import { newMaterial } from "./progress.ts";
+import { sectionTitleAt } from "./sections.ts";
+import { isAnswered } from "./tasks.ts";
+import { latestCopy } from "./work-file.ts";
+
+interface Outcome extends Omit<Placement, "cells"> {
+  /** Null if the learner had no copy of this lesson. */
+  readonly before: Notebook | null;
+  readonly after: Notebook;
+  /** The ids of the cells that the learner had, here or in the lessons that they came from. */
+  readonly had: ReadonlySet<string>;
   /** The ids of the cells that have moved to other lessons. */
-  readonly gone: ReadonlySet<string>;
+  readonly outgoing: ReadonlySet<string>;
   readonly targets: readonly MigrationTarget[];
-  readonly newSections: number;
+  /** The lessons from which work has moved here. */
+  readonly origins: readonly Origin[];
 }
 
-/** The message that tells the learner what a lesson update has changed. */
-export function describeUpdate({ before, after, gone: outgoing, targets, newSections }: Versions): string {
-  const [had, has] = [choicesIn(before, after), choicesIn(after, after)];
-  const idsInTargets = new Set(targets.flatMap(({ lesson }) => lesson.notebook.cells.map(({ id }) => id)));
-  const fresh = [...has].filter(([id, choices]) => had.get(id) !== choices).length;
-  const dropped = [...had.keys()].filter((id) => !has.has(id) && !idsInTargets.has(id)).length;
-  const kept = after.filter(({ id = "" }) => isKeptId(id)).length;
+export function listChanges(outcome: Outcome): readonly Change[] {
+  const { before, after, had, outgoing, targets, origins, replaced, hasDisplaced } = outcome;
+  const [old, cells] = [withIds(before?.cells ?? []), withIds(after.cells)];
+  const { sections, tasks } = newMaterial(lessonCells(after), had);
+  const askedAgain = lessonCells(after)
+    .filter((cell) => cell.kind !== "code" && cell.answer?.isSettled === true && !isAnswered(cell))
+    .map(({ id }) => id);
+  const remaining = new Set([...outgoing, ...cells.map(({ id }) => id)]);
+  const lost = old.filter((cell) => hasAnswers(cell) && !remaining.has(cell.id)).map(({ id }) => id);
   const destinations = targets.filter(({ lesson, copy }) =>
     [...lesson.notebook.cells, ...(copy?.cells ?? [])].some(({ id = "" }) => outgoing.has(id)),
   );
-  const names = formatList(destinations.map(({ slug }) => slug));
-  return [
-    "This lesson has been updated, and your changes were merged into the new version.",
-    newSections > 0 &&
-      `${formatCount(newSections, "section is", "sections are")} new or ${pluralise(newSections, "has", "have")} a new task.`,
-    fresh > 0 &&
-      `${formatCount(fresh, "question is", "questions are")} new or ${pluralise(fresh, "has", "have")} different choices.`,
-    dropped > 0 && `${formatCount(dropped, "question was", "questions were")} removed.`,
-    kept > 0 &&
-      `${formatCount(kept, "cell was", "cells were")} kept, collapsed, because other cells depend on ${pluralise(kept, "it", "them")}.`,
-    names !== "" && `Your work on sections that have moved is now in ${names}.`,
-  ]
-    .filter(Boolean)
-    .join(" ");
+  const changes: readonly Change[] = [
+    { text: "New sections:", links: linksTo(sections, cells) },
+    { text: "New tasks:", links: linksTo(tasks, cells) },
+    { text: "Questions that have new choices, and are asked again:", links: linksTo(askedAgain, cells) },
+    {
+      text: "Edited cells that now have the course’s version, with yours below:",
+      links: linksTo(replaced, cells),
+    },
+    {
+      text: "Your cells whose passage or supporting code is gone:",
+      links: hasDisplaced ? [{ title: "Your work on earlier versions", cell: earlierWorkId }] : [],
+    },
+    { text: "Some of your work has moved to:", links: destinations.map(linkToLesson) },
+    { text: "Some of your work has moved here from:", links: origins.map(linkToOrigin) },
+    {
+      text: "Your answers to questions and games that are gone:",
+      links: linksTo(lost, old).map((link) => ({ ...link, copy: latestCopy })),
+    },
+    {
+      text: "Everything as you left it:",
+      links: before ? [{ title: "Your copy from before the update", copy: latestCopy }] : [],
+    },
+  ];
+  return changes.filter(({ links }) => links.length > 0);
 }
 
-/** Each question's choices as worded in `current`, sorted and joined into one comparable string, by cell id. */
-function choicesIn(cells: readonly Cell[], current: readonly Cell[]): ReadonlyMap<string, string> {
-  const former = new Map(current.map((cell) => [cell.id, formerChoicesOf(cell)]));
-  return new Map(
-    cells.flatMap((cell) => {
-      const choices = parseQuestionCell(cell)?.choices.map((one) => currentChoice(one, former.get(cell.id)));
-      return choices ? [[cell.id ?? "", choices.toSorted().join("\n")] as const] : [];
-    }),
-  );
+/** The changes as plain text. */
+export const describeChanges = (changes: readonly Change[]): string =>
+  [
+    "This lesson has been updated.",
+    ...changes.map(({ text, links }) => `${text} ${links.map(({ title }) => title).join(" · ")}`),
+  ].join("\n");
+
+function hasAnswers(cell: IdentifiedCell): boolean {
+  const { answer, gameAnswers } = learnerState(cell);
+  return answer !== undefined || gameAnswers !== undefined;
 }
+
+/** One link for each section, which leads to the first of these cells in it. */
+function linksTo(ids: readonly string[], cells: readonly IdentifiedCell[]): readonly ChangeLink[] {
+  const links = cells.flatMap(({ id }, index) =>
+    ids.includes(id) ? [{ title: plainTitle(sectionTitleAt(cells, index)), cell: id }] : [],
+  );
+  return links.filter(({ title }, index) => title !== links[index - 1]?.title);
+}
+
+const linkToLesson = ({ slug, lesson }: Pick<MigrationTarget, "slug" | "lesson">): ChangeLink => ({
+  title: describeLesson(lesson.notebook, slug).title,
+  lesson: slug,
+});
+
+/** A lesson that has been removed has no page, so its link opens the learner's copy. */
+const linkToOrigin = ({ slug, lesson, copy }: Origin): ChangeLink =>
+  lesson ? linkToLesson({ slug, lesson }) : { title: describeLesson(copy, slug).title, copy: slug };

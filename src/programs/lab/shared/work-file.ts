@@ -19,6 +19,7 @@ import {
   type ExerciseProgress,
   type Progress,
 } from "../../study/progress-record.ts";
+import { addLevels, levelsFile, parseLevels, unreadableLevels } from "./level-results.ts";
 import { mergeHistoryFiles, historyFile, parseHistory } from "./review-history.ts";
 
 /** All of a learner's files: contents by path. Browser storage and the work file use the same paths. */
@@ -100,6 +101,8 @@ function whyUnusable(path: string, content: unknown): string | null {
     return parseProgress(content) === null ? `${name} is not a valid progress file.` : null;
   if (path === historyFile)
     return parseHistory(content) === null ? `${name} is not a valid review history.` : null;
+  if (path === levelsFile)
+    return parseLevels(content) === null ? `${name} is not a valid file of level results.` : null;
   if (!path.startsWith("lessons/")) return null;
   const file = path.slice("lessons/".length);
   return errorMessageOf(() =>
@@ -137,11 +140,11 @@ export const isWorkPath = (path: string): boolean =>
   notebook.test(path) ||
   solution.test(path) ||
   failures.test(path) ||
-  [progressName, unreadableProgress, historyFile].includes(path);
+  [progressName, unreadableProgress, historyFile, levelsFile, unreadableLevels].includes(path);
 
 /**
- * The writes that merge imported work into the local work. Progress and review history are merged. For any other file
- * that both sides have, the imported version wins and the local one is backed up.
+ * The writes that merge imported work into the local work. Progress, review history and levels are merged. For any
+ * other file that both sides have, the imported version wins and the local one is backed up.
  *
  * @param now the timestamp for the backups' names.
  */
@@ -158,6 +161,10 @@ export function mergeWork(local: Work, imported: Work, now: Date): Work {
     }
     if (path === historyFile) {
       written.set(path, mergeHistoryFiles(own, text));
+      continue;
+    }
+    if (path === levelsFile) {
+      for (const file of Object.entries(addLevels(own, parseLevels(text) ?? {}))) written.set(...file);
       continue;
     }
     written.set(path, text);
@@ -216,3 +223,6 @@ export const isBackupOf =
       name.startsWith(`${slug}-`) && /^\d{4}-\d\d-\d\dT[\d-]+Z\.ipynb$/.test(name.slice(slug.length + 1))
     );
   };
+
+/** The name under which the most recent earlier copy of a lesson can be requested. */
+export const latestCopy = "latest";

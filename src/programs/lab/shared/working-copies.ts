@@ -13,15 +13,25 @@
 
 import { translated, type Translation, type Notebook } from "../../../notebook/ipynb/browser.ts";
 import type { PageHost } from "../host/host.ts";
-import type { Definition, Lesson, LessonCell, LessonSummary, SaveReply } from "../host/lessons.ts";
+import type {
+  Definition,
+  EarlierCopy,
+  Lesson,
+  LessonCell,
+  LessonSummary,
+  SaveReply,
+} from "../host/lessons.ts";
 import { lessonCells } from "./cells.ts";
 import { copyAfterReset, openCopy, planSave, savedCopy, workingCopy, type OpenedCopy } from "./merge.ts";
 import type { LessonVersion } from "./course-texts.ts";
 import { unseenErrata } from "./errata.ts";
 import { successors } from "./former-names.ts";
+import type { LevelResults } from "./level-results.ts";
 import { originsOf, type MigrationTarget, type RelatedLessons, type Origin } from "./moved.ts";
 import { namesIn, findDependencies } from "./needed-cells.ts";
 import { progressOf } from "./progress.ts";
+import { describeChanges } from "./update-notice.ts";
+import { latestCopy } from "./work-file.ts";
 
 export type CourseLesson = LessonVersion & Pick<Lesson, "slug" | "title">;
 
@@ -87,7 +97,10 @@ export class WorkingCopies {
     this.#lessons = lessons;
   }
 
-  readonly calls: Pick<PageHost, "lesson" | "saveLesson" | "keepCells" | "definition" | "resetLesson"> = {
+  readonly calls: Pick<
+    PageHost,
+    "lesson" | "saveLesson" | "keepCells" | "earlierCopy" | "definition" | "resetLesson"
+  > = {
     lesson: async (name) => {
       const lesson = await this.#lessons.read(name);
       return this.#forClient(lesson, await this.open(lesson));
@@ -104,6 +117,7 @@ export class WorkingCopies {
       const current = await this.open(lesson).catch(() => null);
       return this.#store.keep(lesson.slug, savedCopy(current, lesson, cells, new Date()));
     },
+    earlierCopy: async (slug, name) => this.#earlierCopy(await this.#lessons.read(slug), name),
     definition: async (slug, name) => {
       for await (const [place, notebook] of this.#sourcesFor(await this.#lessons.read(slug))) {
         const code = (notebook?.cells ?? []).filter(({ cell_type: type }) => type === "code");
@@ -197,6 +211,7 @@ export class WorkingCopies {
   async summary(
     lesson: Listed & { readonly isLarge?: true },
     exercises: LessonSummary["exercises"],
+    levels: LevelResults = {},
   ): Promise<LessonSummary> {
     const { slug, title, minutes, summary } = lesson;
     const listed = { slug, title, minutes, summary, progress: null, exercises };
@@ -205,10 +220,31 @@ export class WorkingCopies {
       if (copy === null) return listed;
       const { notebook, newSections = 0, errata } = copy;
       const news = { ...(newSections > 0 && { newSections }), ...(errata && { isCorrected: true as const }) };
-      return { ...listed, progress: progressOf(notebook, exercises), ...news };
+      return { ...listed, progress: progressOf(notebook, exercises, levels), ...news };
     } catch (error) {
       return { ...listed, problem: (error as Error).message, isCopyBroken: true };
     }
+  }
+
+  /** The earlier copies are the backups, a copy whose update has not been saved yet, and those of removed origins. */
+  async #earlierCopy(lesson: CourseLesson, wanted: string): Promise<EarlierCopy | null> {
+    const backups = new Map(
+      (await this.#store.backups(lesson.slug)).map((file) => [
+        file.replaceAll(/^.*[/\\]|\.ipynb$/g, ""),
+        file,
+      ]),
+    );
+    const { origins } = await this.#relatedLessons(lesson, false);
+    const names = [
+      ...((await this.#isOutdated(lesson)) ? [lesson.slug] : []),
+      ...[...backups.keys()].toReversed(),
+      ...origins.filter((origin) => origin.lesson === null).map(({ slug }) => slug),
+    ];
+    const name = wanted === latestCopy ? names[0] : names.find((one) => one === wanted);
+    if (name === undefined) return null;
+    const file = backups.get(name);
+    const notebook = await (file === undefined ? this.#store.read(name) : this.#store.readBackup(file));
+    return notebook && { name, names, cells: lessonCells(notebook) };
   }
 
   async #change<T>(
@@ -277,23 +313,23 @@ export class WorkingCopies {
       const hinglish = cell.kind === "markdown" ? translated(translation, cell.id, cell.source) : undefined;
       return hinglish === undefined ? cell : { ...cell, hinglish };
     });
-    const { revision = null, lessonChanged = false, news, errata } = copy ?? {};
+    const { revision = null, lessonChanged = false, changes, errata } = copy ?? {};
     return {
       slug,
       title,
       cells,
       revision,
       lessonChanged,
-      ...(news !== undefined && { news }),
+      ...(changes && { changes, news: describeChanges(changes) }),
       ...(errata && { errata }),
     };
   }
 }
 
 /** The cells of a copy. Each one that differs from the lesson also carries the lesson's text, as `lessonText`. */
-function cellsOfCopy({ notebook, undecided }: OpenedCopy, lesson: Notebook): readonly LessonCell[] {
+function cellsOfCopy({ notebook }: OpenedCopy, lesson: Notebook): readonly LessonCell[] {
   const ofLesson = new Map(lessonCells(lesson).map((cell) => [cell.id, cell]));
-  return lessonCells(notebook, undecided).map((cell) => {
+  return lessonCells(notebook).map((cell) => {
     const theirs = ofLesson.get(cell.id);
     const lessonText = theirs?.kind === cell.kind ? theirs.source : null;
     return lessonText === cell.source ? cell : { ...cell, lessonText };

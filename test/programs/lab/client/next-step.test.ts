@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { nextOn, nextExercise, startOn } from "../../../../src/programs/lab/client/home/next-step.ts";
 import type { ExerciseSummary, LessonSummary } from "../../../../src/programs/lab/host/lessons.ts";
-import { wholeCourse, type CoursePath } from "../../../../src/programs/lab/shared/paths.ts";
+import { coursePaths, wholeCourse, type CoursePath } from "../../../../src/programs/lab/shared/paths.ts";
 
 /** What has become of a lesson of ten sections, or of an exercise, and on which evening of July. */
 type Work = "done" | "half" | "a look" | "untouched";
@@ -58,6 +58,12 @@ test.each<readonly [string, ReturnType<typeof course>, string]>([
   ],
   ["an exercise leads back to its half-done lesson", course(no, no, ["half", 1], ["done", 2], no), "paxos"],
   [
+    "an exercise leads back to another half-done lesson",
+    course(["half", 1], no, no, ["done", 2], no),
+    "vote",
+  ],
+  ["an exercise leads to its own lesson if that is unread", course(no, no, no, ["done", 2], no), "paxos"],
+  [
     "an abandoned exercise is not suggested immediately",
     course(["done", 1], ["half", 1], ["done", 2], no, no),
     "acceptor",
@@ -73,12 +79,7 @@ test.each<readonly [string, ReturnType<typeof course>, string]>([
 });
 
 test("nextOn follows a path's steps and then continues with the course", () => {
-  const path: CoursePath = {
-    name: "evening",
-    time: "One evening",
-    goal: "Paxos",
-    steps: ["paxos", "acceptor"],
-  };
+  const path = { ...coursePaths[0]!, steps: ["paxos", "acceptor"] };
   expect(nextSlug(course(["half", 1], no, no, no, no), path)).toBe("paxos");
   expect(nextSlug(course(["half", 1], no, ["done", 2], no, no), path)).toBe("acceptor");
   expect(nextSlug(course(no, no, ["done", 2], ["done", 2], no), path)).toBe("duels, beyond the path");
@@ -138,7 +139,7 @@ test("startOn labels the start button with the next step and its duration", () =
 });
 
 test("startOn says that a path is complete and offers the next lesson", () => {
-  const path = { name: "evening", time: "One evening", goal: "votes", steps: ["Votes"] } as const;
+  const path = { ...coursePaths[0]!, steps: ["Votes"] };
   const lessons = [lesson("Votes", ["done"]), lesson("Paxos", no)];
   expect(startLabel(lessons, path)).toMatchInlineSnapshot(
     `"Continue with “Paxos”: “One evening” is complete, and this comes next"`,

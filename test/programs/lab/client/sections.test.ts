@@ -25,21 +25,29 @@ const asked = (isSettled?: boolean): ProseCell =>
     ...(isSettled === undefined ? {} : { answer: { choice: "Bandra", isSettled } }),
   });
 
-/** How far a learner is who has left the lesson with these cells. */
+/** How far a learner is who has left the lesson with these cells, and has won level 2 on the start page. */
 function progress(...cells: readonly LessonCell[]): readonly string[] {
   const models = cells.map(cellModel);
   const headings = models.map((cell) => {
     const titles = cell.kind === "code" ? [] : titlesIn(cell.source.peek());
     return [cell, titles.map((title) => ({ ...title, slug: title.title }))] as const;
   });
-  return sectionsOf(models, new Map(headings)).map(({ slug, progress }) => `${slug}: ${progress}`);
+  return sectionsOf(models, new Map(headings), [], { 2: { moves: [], best: 5 } }).map(
+    ({ slug, progress }) => `${slug}: ${progress}`,
+  );
 }
 
-const level = '<div class="paxoslab-level" data-level="1">';
-const withLevel: CodeCell = {
+const levelCell = (number: number): CodeCell => ({
   ...code("level", {}),
-  outputs: [{ output_type: "display_data", data: { "text/html": level }, metadata: {} }],
-};
+  outputs: [
+    {
+      output_type: "display_data",
+      data: { "text/html": `<div class="paxoslab-level" data-level="${number}">` },
+      metadata: {},
+    },
+  ],
+});
+const withLevel = levelCell(1);
 
 test("sectionsOf marks a section as done when its question is settled, not when its cells have run", () => {
   expect(progress(text("## Votes"), asked(), code("a", {}))).toEqual(["Votes: not begun"]);
@@ -51,6 +59,14 @@ test("sectionsOf counts a level only once it is won", () => {
   const start = [text("## Votes"), asked(true)];
   expect(progress(...start, { ...withLevel, isRevealed: true })).toEqual(["Votes: begun"]);
   expect(progress(...start, { ...withLevel, isCompleted: true })).toEqual(["Votes: done"]);
+});
+
+test("sectionsOf credits a level that was won elsewhere, but completes its section only once that has been read", () => {
+  const [unread, read] = [text("## Votes"), text("## Votes", { isRead: true })];
+  expect(progress(unread, levelCell(2))).toEqual(["Votes: begun"]);
+  expect(progress(read, levelCell(2))).toEqual(["Votes: done"]);
+  expect(progress(read, levelCell(1))).toEqual(["Votes: not begun"]);
+  expect(progress(read, asked(), levelCell(2))).toEqual(["Votes: begun"]);
 });
 
 test("sectionsOf ignores an answer that the question no longer offers", () => {

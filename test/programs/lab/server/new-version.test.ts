@@ -1,6 +1,11 @@
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import type { Lesson, LessonCell, SaveReply } from "../../../../src/programs/lab/host/lessons.ts";
+import type {
+  EarlierCopy,
+  Lesson,
+  LessonCell,
+  SaveReply,
+} from "../../../../src/programs/lab/host/lessons.ts";
 import { serverOfSuite } from "./server-for-tests.ts";
 
 const server = serverOfSuite({ resets: true });
@@ -41,10 +46,6 @@ const withText = (id: string, source: string) => (cells: StoredCell[]) => withFi
 /** The learner changes a cell of the lesson as it came. */
 const change = async (id: string, fields: object): Promise<SaveReply> =>
   save(null, withFields((await lesson()).cells, id, fields));
-
-/** The cell once the learner has chosen its text. */
-const decided = (cell: LessonCell): LessonCell =>
-  Object.fromEntries(Object.entries(cell).filter(([key]) => key !== "newText")) as unknown as LessonCell;
 
 const cellIn = ({ cells }: Lesson, id: string) => cells.find((cell) => cell.id === id);
 
@@ -87,37 +88,43 @@ test("a lesson update keeps a cell that only the learner changed", async () => {
   const updated = await lesson();
   expect(updated.lessonChanged).toBe(true);
   expect(cellIn(updated, "sum")).toMatchObject({ source: "'mine'" });
-  expect(cellIn(updated, "sum")).not.toHaveProperty("newText");
   expect(cellIn(updated, "intro")).toMatchObject({ source: "# Another title" });
 });
 
-test("a lesson update keeps both versions of a conflicting cell until the learner chooses", async () => {
+test("a lesson update replaces a cell that both sides changed, keeps the learner's below it, and links to it", async () => {
   await change("sum", { source: "'mine'" });
   await nextVersion(withText("sum", "2 + 2"));
   const updated = await lesson();
-  expect(cellIn(updated, "sum")).toMatchObject({ source: "'mine'", newText: "2 + 2" });
+  const index = updated.cells.findIndex(({ id }) => id === "sum");
+  const both = [
+    { kind: "code", source: "2 + 2" },
+    { kind: "raw", source: "'mine'" },
+  ];
+  expect(updated.cells.slice(index, index + 2)).toMatchObject(both);
+  expect(updated.changes!.flatMap(({ links }) => links)).toMatchObject([{ cell: "sum" }, { copy: "latest" }]);
+  expect(updated.news).toContain("now have the course’s version");
 
-  // Other work does not choose.
   const { revision, backup } = await save(updated.revision, updated.cells);
   expect(await readFile(backup ?? "", "utf8")).toContain("'mine'");
   const later = await lesson();
   expect(later).toMatchObject({ revision, lessonChanged: false });
-  expect(cellIn(later, "sum")).toMatchObject({ source: "'mine'", newText: "2 + 2" });
-
-  const chosen = later.cells.map(decided);
-  expect(await save(revision, chosen)).toMatchObject({ backup: null });
-  expect(cellIn(await lesson(), "sum")).not.toHaveProperty("newText");
+  expect(later.cells.slice(index, index + 2)).toMatchObject(both);
 });
 
-test("accepting a lesson update's version of a cell backs up the learner's", async () => {
-  await change("sum", { source: "'mine'" });
-  await nextVersion(withText("sum", "2 + 2"));
+test("the answer to a question that is gone is in the copy that the notice links to, before and after the save", async () => {
+  const answer = { choice: "two", isSettled: true };
+  await change("stop", { answer });
+  await nextVersion((cells) => cells.filter(({ id }) => id !== "stop"));
   const updated = await lesson();
-  const first = await save(updated.revision, updated.cells);
-  const taken = withFields(updated.cells, "sum", { source: "2 + 2" }).map(decided);
-  const { backup } = await save(first.revision, taken);
-  expect(await readFile(backup ?? "", "utf8")).toContain("'mine'");
-  expect(await readdir(server.path("work/backups"))).toHaveLength(2);
+  expect(updated.changes![0]!.links).toMatchObject([{ copy: "latest", cell: "stop" }]);
+  const earlier = async (name: string) => server.get<EarlierCopy>(`lessons/00-first-steps/backups/${name}`);
+  const withAnswer = expect.arrayContaining([expect.objectContaining({ id: "stop", answer })]);
+  expect((await earlier("latest")).cells).toEqual(withAnswer);
+  await save(updated.revision, updated.cells);
+  const { name, names, cells } = await earlier("latest");
+  expect([names, cells]).toEqual([[name], withAnswer]);
+  expect((await earlier(name)).cells).toEqual(cells);
+  expect(await earlier(encodeURIComponent("../00-first-steps"))).toBeNull();
 });
 
 test("a lesson update that reorders cells keeps each added cell after its predecessor", async () => {
@@ -139,5 +146,5 @@ test("a lesson update that reorders cells keeps each added cell after its predec
 test("a lesson update keeps a removed cell if the learner edited it", async () => {
   await change("sum", { source: "'mine'" });
   await nextVersion((before) => before.filter(({ id }) => id !== "sum"));
-  expect(cellIn(await lesson(), "sum")).toMatchObject({ source: "'mine'" });
+  expect((await lesson()).cells.at(-1)).toMatchObject({ id: "learner-sum", source: "'mine'" });
 });

@@ -73,6 +73,12 @@ test("a completed section stays complete when an update adds a task to it", () =
   const opened = open(copyWith(passed, "a", "b", "c"), second);
   expect(progressOf(opened.notebook)).toMatchObject({ sectionsDone: 1, sections: 2, cell: "rain" });
   expect(opened.newSections).toBe(2);
+  expect(progressOf(opened.notebook).newTasks).toBe(1);
+  // The task is still new after another update.
+  expect(progressOf(open(opened.notebook, { ...second, digest: "3" }).notebook)).toMatchObject({
+    sectionsDone: 1,
+    newTasks: 1,
+  });
 });
 
 test("both halves of a complete section are complete when it is split, and a new section is not", () => {
@@ -84,6 +90,11 @@ test("both halves of a complete section are complete when it is split, and a new
 test("a complete section is complete in the lesson that it has moved to", () => {
   const origin = { slug: "first", copy: copyWith(passed, "c", "d"), lesson: lessonOf("2", heading("votes")) };
   const target = lessonOf("3", heading("new"), check("x"), heading("floods"), check("c"), check("y"));
-  const { notebook } = openCopy(null, target, { origins: [origin], targets: [] })!;
-  expect(progressOf(notebook)).toMatchObject({ sectionsDone: 1, sections: 2, cell: "new" });
+  const { notebook, changes } = openCopy(null, target, { origins: [origin], targets: [] })!;
+  expect(progressOf(notebook)).toMatchObject({ sectionsDone: 1, sections: 2, cell: "new", newTasks: 1 });
+  expect(changes!.flatMap(({ links }) => links)).toEqual([
+    { title: "new", cell: "new" },
+    { title: "floods", cell: "y" },
+    { title: "first", lesson: "first" },
+  ]);
 });

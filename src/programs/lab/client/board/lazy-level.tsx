@@ -1,6 +1,7 @@
 import { Button } from "../ui/controls.tsx";
 import { reloadIfReachable, useLoaded } from "../ui/loading.tsx";
 import type { LevelProps } from "./level.tsx";
+import { levelSaveProblem } from "./results.ts";
 
 /** A level, whose board and protocol are loaded on demand. */
 export function LazyLevel({ number, ...props }: LevelProps & { readonly number: number }) {
@@ -11,6 +12,12 @@ export function LazyLevel({ number, ...props }: LevelProps & { readonly number: 
   return (
     <div class="level-place" aria-busy={state.kind === "loading"}>
       {state.kind === "ready" && <state.value {...props} />}
+      {levelSaveProblem.value !== null && (
+        <p role="alert" class="notice warning">
+          Your moves could not be saved: {levelSaveProblem.value} They are safe in this browser, and saving is
+          retried with your next move or visit.
+        </p>
+      )}
       {state.kind === "failed" && (
         <p role="alert">
           The level could not be loaded. {state.message}{" "}

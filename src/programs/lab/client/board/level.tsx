@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import {
   levelNumbered,
   possibleMoves,
@@ -8,13 +8,16 @@ import {
   type Puzzle,
 } from "../../../../course/board/index.ts";
 import { formatCount } from "../../../../text/index.ts";
+import type { PageHost } from "../../host/host.ts";
 import { Board } from "./board.tsx";
 import type { BoardProps, Moves } from "./props.ts";
-import { loadLevel, saveLevel } from "./results.ts";
+import { useHost } from "../ui/loading.tsx";
+import { levelResults, saveLevel } from "./results.ts";
 import { Shadow } from "./shadow.tsx";
 import { useHelp } from "./use-help.ts";
 
 export interface LevelProps {
+  /** Called on the winning move, but not when a game that was won earlier is restored. */
   readonly onWin?: (() => void) | undefined;
   /** The address of the next level, to be offered after a win. */
   readonly next?: string | undefined;
@@ -24,21 +27,25 @@ export interface LevelProps {
 export async function loadLevelView(number: number) {
   const level = levelNumbered(number);
   const puzzle = await level.load();
-  return (props: LevelProps) => (
-    <Shadow>
-      <Game level={level} puzzle={puzzle} {...props} />
-    </Shadow>
-  );
+  return function LevelView(props: LevelProps) {
+    const host = useHost();
+    return (
+      <Shadow>
+        <Game host={host} level={level} puzzle={puzzle} {...props} />
+      </Shadow>
+    );
+  };
 }
 
 interface GameProps {
+  readonly host: PageHost;
   readonly level: Level;
   readonly puzzle: Puzzle;
 }
 
-function Game({ level, puzzle, onWin, next }: GameProps & LevelProps) {
+function Game({ host, level, puzzle, onWin, next }: GameProps & LevelProps) {
   const { model, bug } = puzzle;
-  const [saved] = useState(() => loadLevel(level.number).moves);
+  const [saved] = useState(() => (levelResults.peek()[level.number]?.moves ?? []) as Moves);
   const [restored] = useState(() => possibleMoves(model, saved));
   const [moves, setMoves] = useState(restored);
   const run = useMemo(() => runOf(model, moves.flat()), [moves]);
@@ -47,9 +54,10 @@ function Game({ level, puzzle, onWin, next }: GameProps & LevelProps) {
   const change = (changed: Moves): void => {
     setMoves(changed);
     setReplay(undefined);
-    saveLevel(level.number, changed, runOf(model, changed.flat()).broken !== null);
+    const wins = runOf(model, changed.flat()).broken !== null;
+    void saveLevel(host, level.number, changed, wins);
+    if (wins) onWin?.();
   };
-  useEffect(() => void (isWon && onWin?.()), [isWon]);
   const help = useHelp(level, puzzle, moves, isWon, change);
   const isShortened = moves === restored && restored.length < saved.length;
   const header = (

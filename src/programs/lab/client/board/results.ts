@@ -1,29 +1,79 @@
+/**
+ * The page's view of the learner's games and results in the levels.
+ *
+ * A result stays in `localStorage` from the move until the host has stored it, and every page sends what it finds there.
+ * Earlier releases stored results only under these keys, so the same step takes them over.
+ */
+
 import { signal } from "@preact/signals";
-import { array, nullable, number, object, unknown } from "valibot";
-import { loadJson, storeJson } from "../model/browser-store.ts";
-import type { Moves } from "./props.ts";
+import { SerialQueue } from "../../../../notebook/files/browser.ts";
+import type { PageHost } from "../../host/host.ts";
+import {
+  levelNumber,
+  levelResultSchema,
+  mergeLevels,
+  type LevelResult,
+  type LevelResults,
+} from "../../shared/level-results.ts";
+import { loadJson, removeStored, storedKeys, storeJson } from "../model/browser-store.ts";
 
-export interface SavedLevel {
-  /** The game in progress. */
-  readonly moves: Moves;
-  /** The fewest moves in which the level has been won. */
-  readonly best: number | null;
+type Host = Pick<PageHost, "saveLevels">;
+
+const prefix = "paxoslab:level:";
+
+export const levelResults = signal<LevelResults>({});
+
+/** Why the latest results have not reached the host, or null if they have. */
+export const levelSaveProblem = signal<string | null>(null);
+
+/** The results that the host has not acknowledged. */
+const unsaved = new Map<string, LevelResult>();
+const saving = new SerialQueue();
+
+/** Combines the host's results with those that only this browser has, and sends it the latter. */
+export async function adoptLevels(host: Host, stored: LevelResults): Promise<void> {
+  for (const key of storedKeys(prefix)) {
+    const [level, result] = [key.slice(prefix.length), loadJson(key, levelResultSchema)];
+    if (result && levelNumber.test(level) && !unsaved.has(level)) unsaved.set(level, result);
+  }
+  levelResults.value = [stored, Object.fromEntries(unsaved)].reduce(mergeLevels, levelResults.peek());
+  return save(host);
 }
 
-const schema = object({ moves: array(array(unknown())), best: nullable(number()) });
-const keyOf = (level: number): string => `paxoslab:level:${level}`;
-
-/** What this page has saved. It redraws the list of levels, and stands in if the browser's storage is unavailable. */
-const savedHere = signal<Readonly<Record<number, SavedLevel>>>({});
-
-export function loadLevel(level: number): SavedLevel {
-  const fallback = savedHere.value[level] ?? { moves: [], best: null };
-  return (loadJson(keyOf(level), schema) as SavedLevel | null) ?? fallback;
+/** Records the state of a game after a move. Resolves once the attempt to save it has ended. */
+export async function saveLevel(
+  host: Host,
+  level: number,
+  moves: LevelResult["moves"],
+  isWon: boolean,
+): Promise<void> {
+  const before = levelResults.peek()[level];
+  // The game may come from a device whose clock is ahead, and this move must still count as later.
+  const time = Math.max(Date.now(), Date.parse(before?.playedAt ?? "") + 1 || 0);
+  const played = { moves, best: isWon ? moves.length : null, playedAt: new Date(time).toISOString() };
+  levelResults.value = mergeLevels(levelResults.peek(), { [level]: played });
+  const result = levelResults.peek()[level]!;
+  unsaved.set(String(level), result);
+  storeJson(prefix + level, result);
+  return save(host);
 }
 
-export function saveLevel(level: number, moves: Moves, isWon: boolean): void {
-  const { best } = loadLevel(level);
-  const saved = { moves, best: isWon ? Math.min(best ?? Infinity, moves.length) : best };
-  storeJson(keyOf(level), saved);
-  savedHere.value = { ...savedHere.value, [level]: saved };
+/** Sends one request at a time, each with everything that is unsaved by then. */
+async function save(host: Host): Promise<void> {
+  return saving.run(async () => {
+    if (unsaved.size === 0) return;
+    const sent = new Map(unsaved);
+    try {
+      await host.saveLevels(Object.fromEntries(sent));
+    } catch (error) {
+      levelSaveProblem.value = (error as Error).message;
+      return;
+    }
+    levelSaveProblem.value = null;
+    for (const [level, result] of sent) {
+      if (unsaved.get(level) !== result) continue;
+      unsaved.delete(level);
+      removeStored(prefix + level);
+    }
+  });
 }

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { JudgedCase } from "../../host/exercises.ts";
-import type { LessonSummary, ExerciseSummary } from "../../host/lessons.ts";
+import { PathEnd } from "../home/path-end.tsx";
+import type { Course, LessonSummary, ExerciseSummary } from "../../host/lessons.ts";
 import { type ExerciseModel, groupFailures, type ExerciseProps } from "../model/exercise.ts";
 import type { JudgedSolution } from "../model/last-report.ts";
 import { BonusOffer, Findings, OtherCases } from "./findings.tsx";
@@ -188,6 +189,7 @@ function TypeErrorFirst({ model }: ExerciseProps) {
 
 /** The destinations offered after an exercise. */
 export interface NextLinks {
+  readonly course: Course;
   /** The lesson that prepares for the exercise, if the course has one. */
   readonly lesson: LessonSummary | undefined;
   /** The unfinished lesson that the learner came from. It reopens at their reading position. */
@@ -197,26 +199,29 @@ export interface NextLinks {
 }
 
 /** The next steps, shown once the solution has passed. */
-function NextLink({ model, lesson, back, next }: Props) {
+function NextLink({ model, course, lesson, back, next }: Props) {
   return (
-    <p class="way-on">
-      {back && (
-        <Button class="strong" onClick={() => navigate(lessonUrl(back.slug))}>
-          Back to where you were in {nameOf(back)}
-        </Button>
-      )}
-      {next && (
-        <Button class={back ? "" : "strong"} onClick={() => navigate(exerciseUrl(next.slug))}>
-          Next exercise: {next.title}
-        </Button>
-      )}
-      <CompareButton model={model} />
-      {lesson && (
-        <Button onClick={() => openInLesson(model.exercise.slug, lesson.slug)}>
-          Use my solution in the lesson
-        </Button>
-      )}
-    </p>
+    <>
+      <PathEnd course={course} here={{ slug: model.exercise.slug, isDone: true }} />
+      <p class="way-on">
+        {back && (
+          <Button class="strong" onClick={() => navigate(lessonUrl(back.slug))}>
+            Back to where you were in {nameOf(back)}
+          </Button>
+        )}
+        {next && (
+          <Button class={back ? "" : "strong"} onClick={() => navigate(exerciseUrl(next.slug))}>
+            Next exercise: {next.title}
+          </Button>
+        )}
+        <CompareButton model={model} />
+        {lesson && (
+          <Button onClick={() => openInLesson(model.exercise.slug, lesson.slug)}>
+            Use my solution in the lesson
+          </Button>
+        )}
+      </p>
+    </>
   );
 }
 

@@ -46,6 +46,7 @@ async function openExercise(host: PageHost, slug: string): Promise<Opened> {
   const from = read?.kind === "lesson" ? read.slug : exercise.lesson;
   return {
     exercise,
+    course,
     lesson: lessons.find((lesson) => lesson.slug === exercise.lesson),
     back: lessons.find((lesson) => lesson.slug === from && !isDone(lesson) && storedPosition(from) !== null),
     next: nextExercise(course, slug),

@@ -3,19 +3,19 @@ import { levels, type Level } from "../../../../course/board/index.ts";
 import { formatCount } from "../../../../text/index.ts";
 import { lessonNumber } from "../../shared/paths.ts";
 import { LazyLevel } from "../board/lazy-level.tsx";
-import { loadLevel } from "../board/results.ts";
+import { levelResults } from "../board/results.ts";
 import { useListeners } from "../ui/hooks.ts";
 
 /** The first level with Paxos, which a visitor can win without having read anything. */
-const challenge = 3;
+export const challenge = 3;
 
 const linkTo = (level: number): string => `#level-${level}`;
 const linkedLevel = (): number | undefined =>
   levels.find(({ number }) => linkTo(number) === location.hash)?.number;
 
-/** The level that the address names, above the list of all levels with the learner's results. */
-export function Levels() {
-  const [current, setCurrent] = useState(() => linkedLevel() ?? challenge);
+/** The level that the address names, or else `first`, above the list of all levels with the learner's results. */
+export function Levels({ first }: { readonly first: number }) {
+  const [current, setCurrent] = useState(() => linkedLevel() ?? first);
   const place = useRef<HTMLDivElement>(null);
   useListeners((signal) => {
     const follow = (): void => {
@@ -44,9 +44,16 @@ export function Levels() {
   );
 }
 
+/** A button that leads to a level. It also works if the address names that level already, and so does not change. */
+export const LevelButton = ({ level: { number, title } }: { readonly level: Level }) => (
+  <a class="button" href={linkTo(number)} onClick={() => document.querySelector(".levels")!.scrollIntoView()}>
+    Win level {number}: {title}
+  </a>
+);
+
 function LevelLink({ level, isCurrent }: { readonly level: Level; readonly isCurrent: boolean }) {
   const { number, title, lesson, par } = level;
-  const { best } = loadLevel(number);
+  const best = levelResults.value[number]?.best ?? null;
   return (
     <a href={linkTo(number)} aria-current={isCurrent}>
       {number} · {title}{" "}

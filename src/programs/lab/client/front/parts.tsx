@@ -1,14 +1,19 @@
 import { useRef, useState } from "preact/hooks";
 import { formatCount } from "../../../../text/index.ts";
 import { aboutHtml, labParts, pitchHtml, siteParts, type Start } from "../../front/text.ts";
-import type { LessonSummary } from "../../host/lessons.ts";
+import type { ComponentChildren } from "preact";
+import { levels, type Level } from "../../../../course/board/index.ts";
+import { isLevelWon, nextLevel } from "../../shared/level-results.ts";
+import { levelResults } from "../board/results.ts";
+import { PathEnd } from "../home/path-end.tsx";
+import type { Course } from "../../host/lessons.ts";
 import { gameUrl, isSite, sourceUrl, exerciseUrl, lessonUrl } from "../address.ts";
-import { followLink } from "../ui/controls.tsx";
+import { followLink, Link } from "../ui/controls.tsx";
 import MiniSearch, { type SearchResult } from "minisearch";
 import { searchOptions, type Findable } from "../../front/search.ts";
 import type { PageHost } from "../../host/host.ts";
 import { useHost } from "../ui/loading.tsx";
-import { Levels } from "./levels.tsx";
+import { challenge, LevelButton, Levels } from "./levels.tsx";
 
 const parts = isSite ? siteParts : labParts;
 
@@ -23,18 +28,54 @@ export const Afterword = () => (
 );
 
 interface StoryProps {
-  readonly lessons: readonly LessonSummary[];
+  readonly course: Course;
   readonly start: Start | null;
+  /** Today's review questions, if any are due. */
+  readonly recall: ComponentChildren;
 }
 
-/** The top of the start page: an introduction to the course and its levels. */
-export function FrontStory({ lessons, start }: StoryProps) {
+/** The top of the start page: an introduction for a newcomer, and what to do next for a learner who returns. */
+export function FrontStory({ course, start, recall }: StoryProps) {
+  // Decided once, so that the page does not change around a visitor who wins their first level.
+  const [isReturning] = useState(
+    () => start?.hasBegun !== false || levels.some(({ number }) => isLevelWon(levelResults.peek(), number)),
+  );
+  const next = nextLevel(levels, levelResults.value);
   return (
     <section>
-      <div class="pitch" onClick={followLink} dangerouslySetInnerHTML={{ __html: pitchHtml(start) }} />
-      <Levels />
-      {start?.hasBegun === false && <div dangerouslySetInnerHTML={{ __html: aboutHtml(lessons) }} />}
+      {isReturning ? (
+        <Welcome start={start} level={next} />
+      ) : (
+        <div class="pitch" onClick={followLink} dangerouslySetInnerHTML={{ __html: pitchHtml(start) }} />
+      )}
+      <PathEnd course={course} />
+      {recall}
+      <Levels first={(isReturning && next?.number) || challenge} />
+      {start?.hasBegun === false && <div dangerouslySetInnerHTML={{ __html: aboutHtml(course.lessons) }} />}
     </section>
+  );
+}
+
+function Welcome({ start, level }: Pick<StoryProps, "start"> & { readonly level: Level | undefined }) {
+  const won = levels.filter(({ number }) => isLevelWon(levelResults.value, number)).length;
+  return (
+    <div class="welcome">
+      <h1>Welcome back</h1>
+      {start && (
+        <p class="start">
+          <Link to={start.address} class="button primary">
+            {start.words}
+          </Link>
+          <small>{start.note}</small>
+        </p>
+      )}
+      <p class="next-level">
+        {level && <LevelButton level={level} />}
+        <small>
+          {won} of {levels.length} levels won
+        </small>
+      </p>
+    </div>
   );
 }
 

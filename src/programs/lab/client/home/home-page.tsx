@@ -6,7 +6,6 @@ import {
   availablePaths,
   wholeCourse,
   lessonNumber,
-  coursePaths,
   totalMinutes,
   formatStudyTime,
   type CoursePath,
@@ -20,14 +19,16 @@ import { WorkFile } from "../ui/work-file.tsx";
 import { homeUrl, lessonUrl } from "../address.ts";
 import { Link, Button } from "../ui/controls.tsx";
 import { signal } from "@preact/signals";
-import { loadString, storeString } from "../model/browser-store.ts";
+import { formatCount } from "../../../../text/index.ts";
+import { adoptLevels } from "../board/results.ts";
+import { choosePath, chosenPath } from "./chosen-path.ts";
 import type * as FrontParts from "../front/parts.tsx";
 import type { PageHost } from "../../host/host.ts";
 import { licenceLinks } from "../../host/licence-files.ts";
 import { dayOf } from "../../shared/review-history.ts";
 import { OwnNotebooks } from "./own-notebooks.tsx";
 
-/** The start page: a level to play, and the lessons with the learner's progress. */
+/** The start page: where to begin or continue, a level to play, and the lessons with the learner's progress. */
 export function HomePage() {
   const host = useHost();
   const { state, retry } = useLoaded(async () => {
@@ -37,6 +38,7 @@ export function HomePage() {
       import("../front/parts.tsx"),
       loadReviewPanel(host),
     ]);
+    void adoptLevels(host, course.levels);
     return { course, front, recall };
   }, `course ${workVersion.value} ${today.value}`);
   const title = state.kind === "ready" ? state.value.course.plan?.title : null;
@@ -68,12 +70,17 @@ function CourseView({ course, front, recall }: CourseProps) {
   const { notebooks } = useHost();
   useReadingPosition(page, null);
   const paths = availablePaths(course.lessons);
-  const path = paths.includes(chosenPath.value) ? chosenPath.value : wholeCourse;
+  const path = chosenPath(course);
   return (
     <main ref={page}>
       {course.plan && <div dangerouslySetInnerHTML={{ __html: course.plan.html }} />}
-      <front.FrontStory lessons={course.lessons} start={startOn(path, course)} />
-      {recall}
+      {/* An import may change which level is next, and its game. */}
+      <front.FrontStory
+        key={JSON.stringify(course.levels)}
+        course={course}
+        start={startOn(path, course)}
+        recall={recall}
+      />
       <section aria-labelledby="lab:lessons">
         <h2 id="lab:lessons">Lessons</h2>
         {paths.length > 0 && <PathChoice paths={paths} lessons={course.lessons} />}
@@ -150,6 +157,9 @@ function LessonRow({ lesson }: { readonly lesson: LessonSummary }) {
           {minutes !== null && <span>{minutes} min</span>}
           <ProgressMark lesson={lesson} />
           {lesson.newSections !== undefined && <span class="news">new sections</span>}
+          {lesson.progress?.newTasks && (
+            <span class="news">{formatCount(lesson.progress.newTasks, "new task")}</span>
+          )}
           {lesson.isCorrected && <span class="news">a correction</span>}
         </span>
       </Link>
@@ -190,18 +200,6 @@ function ProgressMark({ lesson }: { readonly lesson: LessonSummary }) {
   );
 }
 
-const key = "paxoslab:path";
-
-/** The learning path that this reader has chosen. */
-const chosenPath = signal<CoursePath>(
-  coursePaths.find(({ name }) => name === loadString(key)) ?? wholeCourse,
-);
-
-function choosePath(path: CoursePath): void {
-  chosenPath.value = path;
-  storeString(key, path.name);
-}
-
 interface Props {
   readonly paths: readonly CoursePath[];
   readonly lessons: readonly LessonSummary[];
@@ -217,7 +215,7 @@ function PathChoice({ paths, lessons }: Props) {
           <input
             type="radio"
             name="path"
-            checked={path === chosenPath.value}
+            checked={path === chosenPath({ lessons })}
             onChange={() => choosePath(path)}
           />
           <span class="time">{path.time}</span>{" "}

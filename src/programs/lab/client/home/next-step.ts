@@ -11,7 +11,7 @@ export type Step =
   | { readonly kind: "exercise"; readonly exercise: ExerciseSummary; readonly lesson: LessonSummary | null };
 
 /** The lessons of a path that can be opened, each followed by its exercises. */
-function stepsOn(path: CoursePath, { lessons, exercises }: Pick<Course, "lessons" | "exercises">) {
+export function stepsOn(path: CoursePath, { lessons, exercises }: Pick<Course, "lessons" | "exercises">) {
   const usable = lessonsOnPath(path, lessons).filter(({ problem }) => problem === undefined);
   const steps = usable.flatMap((lesson): readonly Step[] => [
     { kind: "lesson", lesson },
@@ -45,6 +45,10 @@ function nextStep(steps: readonly Step[]): Step | undefined {
   if (isOpen(latest)) return latest;
   const lesson = steps.find((step) => step.kind === "lesson" && step.lesson === latest.lesson);
   if (lesson && stateOf(lesson) === "begun") return lesson;
+  // After an exercise, the learner returns to what they were reading, or reads the lesson that they have jumped past.
+  const reading = latestWork(steps.filter((step) => step.kind === "lesson" && isOpen(step)));
+  if (latest.kind === "exercise" && reading) return reading;
+  if (lesson && isOpen(lesson)) return lesson;
   const position = steps.indexOf(latest);
   const open = [...steps.slice(position + 1), ...steps.slice(0, position)].filter(isOpen);
   const nextLesson = open.find(({ kind }) => kind === "lesson");
@@ -66,7 +70,7 @@ export function nextOn(path: CoursePath, course: Pick<Course, "lessons" | "exerc
   return beyond ? { step: beyond, isBeyond: true } : null;
 }
 
-const isOpen = (step: Step): boolean => stateOf(step) !== "done";
+export const isOpen = (step: Step): boolean => stateOf(step) !== "done";
 
 /** The most recently worked-on step. Work without a timestamp counts as oldest, and ties go to the later step. */
 function latestWork(steps: readonly Step[]): Step | undefined {
@@ -115,19 +119,27 @@ export function startOn(path: CoursePath, course: Pick<Course, "lessons" | "exer
   const next = nextOn(path, course);
   if (next === null) return null;
   const { step, isBeyond } = next;
-  const { slug, title } = step.kind === "lesson" ? step.lesson : step.exercise;
+  const { slug, title } = subjectOf(step);
   const hasBegun = course.lessons.some(({ progress }) => progress !== null) || isAnyBegun(course);
   const isFirst = step.kind === "lesson" && slug === course.lessons[0]?.slug;
   const begin = isFirst ? "Start the first lesson" : `Start with “${title}”`;
   const position = isBeyond ? `“${path.time}” is complete, and this comes next` : describePosition(step);
-  // Open the lesson at the section to continue with.
-  const cell = step.kind === "lesson" && stateOf(step) === "begun" ? step.lesson.progress?.cell : undefined;
   return {
-    address: step.kind === "lesson" ? lessonUrl(slug) + (cell ? `#cell:${cell}` : "") : exerciseUrl(slug),
+    address: stepUrl(step),
     words: hasBegun ? `Continue with “${title}”` : begin,
     note: `${position}${isSite && !hasBegun ? ", nothing to install" : ""}`,
     hasBegun,
   };
+}
+
+export const subjectOf = (step: Step): LessonSummary | ExerciseSummary =>
+  step.kind === "lesson" ? step.lesson : step.exercise;
+
+/** A lesson that has been begun opens at the section to continue with. */
+export function stepUrl(step: Step): string {
+  if (step.kind === "exercise") return exerciseUrl(step.exercise.slug);
+  const cell = stateOf(step) === "begun" ? step.lesson.progress?.cell : undefined;
+  return lessonUrl(step.lesson.slug) + (cell ? `#cell:${cell}` : "");
 }
 
 const isAnyBegun = ({ lessons, exercises }: Pick<Course, "lessons" | "exercises">): boolean =>

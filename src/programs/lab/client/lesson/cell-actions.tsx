@@ -47,9 +47,9 @@ export function CellActions({ cell, model }: CellProps) {
   );
 }
 
-/** Restores the lesson's text in one cell. It is hidden during a merge conflict, which has its own buttons. */
+/** Restores the lesson's text in one cell. */
 export function RestoreCellButton({ cell, model }: CellProps) {
-  if (!isEdited(cell) || cell.newText.value !== null) return null;
+  if (!isEdited(cell)) return null;
   return (
     <span class="as-it-came">
       <Action

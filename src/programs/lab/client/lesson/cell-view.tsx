@@ -3,13 +3,13 @@ import { type Heading, foldedTitle, withoutAnswer } from "../../../../notebook/i
 import type { CellModel, CodeCellModel } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { useIdle, whenIdle, useIsNear, useListeners } from "../ui/hooks.ts";
-import { maxCellLength, isHuge } from "../../shared/cells.ts";
+import { maxCellLength, isHuge, replacedPrefix } from "../../shared/cells.ts";
 import { isPrinting } from "../outputs/printing.ts";
 import { shownOutputs } from "../model/stored.ts";
 import { mayLoadLate } from "../outputs/parse.ts";
 import { CodeCell } from "./code-cell.tsx";
 import { MarkdownCell } from "./markdown-cell.tsx";
-import { TextConflict } from "./notices.tsx";
+import { ReplacedCell } from "./replaced-cell.tsx";
 import { computed, untracked, useComputed, useSignal, type ReadonlySignal } from "@preact/signals";
 import type { CellProps } from "./cell-actions.tsx";
 import { initialPosition } from "../ui/reading-position.ts";
@@ -68,10 +68,7 @@ export function CellView({
     <div class="cell" ref={host}>
       {hidden === "lead" && notice}
       {isDrawn ? (
-        <>
-          <RenderedCell cell={cell} model={model} position={position} headings={headings} hidden={hidden} />
-          <TextConflict cell={cell} model={model} />
-        </>
+        <RenderedCell cell={cell} model={model} position={position} headings={headings} hidden={hidden} />
       ) : (
         <CellPlaceholder cell={cell} height={height.current} headings={headings} hidden={hidden} />
       )}
@@ -90,6 +87,7 @@ function RenderedCell({ cell, model, position, headings, hidden }: Props) {
     case "markdown":
       return <MarkdownCell cell={cell} model={model} headings={headings} hidden={hidden} />;
     case "raw":
+      if (cell.id.startsWith(replacedPrefix)) return <ReplacedCell cell={cell} model={model} />;
       return <pre class="raw-cell">{cell.source}</pre>;
     case "code":
       return <CodeCell cell={cell} model={model} position={position} hidesOutputs={hidden === "outputs"} />;

@@ -1,8 +1,7 @@
 import { useComputed } from "@preact/signals";
 import { staleReason } from "../model/staleness.ts";
 import { type CodeCellModel, type RunState, isPending } from "../model/cell.ts";
-import { isPlayed } from "../model/games.ts";
-import { shownOutputs, showsStored } from "../model/stored.ts";
+import { caveatOf, shownOutputs } from "../model/stored.ts";
 import { ChangeRun } from "../outputs/diagram-view.tsx";
 import type { Playback } from "../../../../course/figures/index.ts";
 import { gameCodec } from "../../shared/game-answers.ts";
@@ -13,6 +12,8 @@ import { isPrinting } from "../outputs/printing.ts";
 import { CellActions, RunButton, type CodeCellProps, type CellProps } from "./cell-actions.tsx";
 import { MissingNameHelp } from "./missing-name.tsx";
 import { Knobs } from "./knobs.tsx";
+import { RunAndCheck } from "./run-and-check.tsx";
+import { Button } from "../ui/controls.tsx";
 import type { RefObject, VNode } from "preact";
 import { useCallback, useEffect, useMemo, useRef, useState, useLayoutEffect } from "preact/hooks";
 import { highlightCode, foldedTitle } from "../../../../notebook/ipynb/browser.ts";
@@ -52,6 +53,7 @@ export function CodeCell({ cell, model, position, instead, hidesOutputs }: Props
           ) : (
             <CellCode cell={cell} model={model} position={position} />
           ))}
+        {cell.checkedBy !== null && cell.isCodeShown.value && <RunAndCheck cell={cell} model={model} />}
         <div class="below">
           <Elapsed run={run} isGame={cell.isGame} />
           {cell.note.value !== null && <span class="note">{cell.note.value}</span>}
@@ -86,12 +88,16 @@ function Results({ cell, model, position }: CodeCellProps) {
     ...cell.outputs.value,
     outputs: cell.overrides.value?.outputs ?? shownOutputs(cell),
   }));
+  const isCovered = caveatOf(cell) === "uses your code";
+  // The learner's own result stays visible, since they may be fixing what it shows. Without visible code, it needs the button too.
+  const isBehind = !cell.isCodeShown.value && cell.isChanged.value;
   return (
-    <div class={caveatOf(cell) === "edited" ? "results outdated" : "results"}>
+    <div class="results">
+      {(isCovered || isBehind) && <Cover cell={cell} model={model} />}
       <ChangeRun.Provider value={(diagram, change) => void model.knobRuns.change(cell, diagram, change)}>
         <Games.Provider value={memoryOf}>
           <LevelWon.Provider value={() => model.win(cell)}>
-            <Outputs state={shown} label={`Output of cell ${position}`} />
+            <Outputs state={shown} label={`Output of cell ${position}`} isCovered={isCovered} />
           </LevelWon.Provider>
         </Games.Provider>
       </ChangeRun.Provider>
@@ -101,22 +107,20 @@ function Results({ cell, model, position }: CodeCellProps) {
   );
 }
 
-/** The cell's caveat, if it shows outputs that the lesson ships with. Turning a knob replaces those with a real run. */
-function caveatOf(cell: CodeCellModel): CodeCellModel["storedCaveat"]["value"] {
-  const caveat = cell.storedCaveat.value;
-  if (caveat === null || cell.overrides.value?.outputs) return null;
-  const isStoredGame = cell.isGame && (cell.run.value.kind === "never" || isPlayed(cell));
-  return isStoredGame || showsStored(cell) ? caveat : null;
+/** Takes the place of a stored output that would pass for a result of the learner's code. */
+function Cover({ cell, model }: CellProps<CodeCellModel>) {
+  return (
+    <div class="cover">
+      <Button class="strong" aria-disabled={isPending(cell)} onClick={() => model.run(cell)}>
+        {isPending(cell) ? "Running…" : "Run with your code"}
+      </Button>
+    </div>
+  );
 }
 
-const caveatTexts = {
-  edited: "output of the lesson’s original code: run the cell to see yours",
-  "uses exercise": "output with the course’s solutions: run the cell to use yours",
-};
-
 function OutOfDate({ cell }: { readonly cell: CodeCellModel }) {
-  const caveat = caveatOf(cell);
-  if (caveat !== null) return <span class="old">{caveatTexts[caveat]}</span>;
+  if (caveatOf(cell) === "uses exercise")
+    return <span class="old">output with the course’s solutions: run the cell to use yours</span>;
   // Running this cell again would not help.
   if (cell.dependencyFailed.value && cell.run.value.kind === "finished")
     return <span class="old">a cell that this one depends on has an error: fix that one first</span>;

@@ -240,6 +240,8 @@ function goToQuestion({ spoilers, cell }: CommandContext): void {
 
 /** Opens the cell's editor and focuses it. */
 export function editCell(cell: CellModel): void {
+  // A raw cell has no editor.
+  if (cell.kind === "raw") return;
   if (cell.kind === "code") cell.isCodeShown.value = true;
   else cell.isEditing.value = true;
   focusEditor(cell.id);

@@ -8,10 +8,12 @@ import { headerHeight, currentLocation } from "../ui/reading-position.ts";
 import { Link } from "../ui/controls.tsx";
 import { lessonNumber } from "../../shared/paths.ts";
 import { countedSections, isFinished } from "../../shared/sections.ts";
+import { isLevelWon } from "../../shared/level-results.ts";
+import { formatCount } from "../../../../text/index.ts";
+import { levelResults } from "../board/results.ts";
 import { wholeMinutes } from "../../shared/study-time.ts";
-import { describeTasks } from "../../shared/tasks.ts";
 import { useMedia, useListeners } from "../ui/hooks.ts";
-import { sectionsOf, type Section } from "./sections.ts";
+import { describeOpen, sectionsOf, type Section } from "./sections.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { outlineOf } from "./prose.ts";
 import { focusOf, isComposing } from "./keys.ts";
@@ -44,18 +46,30 @@ export function Contents({ headings, sections, lessons, slug }: ContentsProps) {
   }, [current]);
   // As a sidebar it has no toggle, so it must be open.
   const isBeside = useMedia("(min-width: 70rem)");
+  const linkTo = ({ slug: anchor, title, level }: Heading) => (
+    <a href={`#${anchor}`} {...(anchor === current ? { "aria-current": "location" } : {})}>
+      <span class="title">{title}</span>
+      {level === 2 && <SectionProgress slug={anchor} sections={bySlug} />}
+    </a>
+  );
   return (
     <aside class="contents">
       <details ref={list} open={isBeside}>
         <summary>{translate("Contents")}</summary>
         <nav aria-label="Sections of this lesson">
           <ol>
-            {listed.map(({ slug, title, level }) => (
-              <li key={slug} class={`level-${level}`}>
-                <a href={`#${slug}`} {...(slug === current ? { "aria-current": "location" } : {})}>
-                  <span class="title">{title}</span>
-                  {level === 2 && <SectionProgress slug={slug} sections={bySlug} />}
-                </a>
+            {nest(listed).map(([heading, ...below]) => (
+              <li key={heading.slug} class={`level-${heading.level}`}>
+                {linkTo(heading)}
+                {below.length > 0 && (
+                  <ol>
+                    {below.map((subheading) => (
+                      <li key={subheading.slug} class="level-3">
+                        {linkTo(subheading)}
+                      </li>
+                    ))}
+                  </ol>
+                )}
               </li>
             ))}
           </ol>
@@ -75,6 +89,17 @@ export function Contents({ headings, sections, lessons, slug }: ContentsProps) {
       </details>
     </aside>
   );
+}
+
+/** Groups each section's heading with its subheadings. */
+function nest(headings: readonly Heading[]): readonly (readonly [Heading, ...Heading[]])[] {
+  const groups: [Heading, ...Heading[]][] = [];
+  for (const heading of headings) {
+    const group = groups.at(-1);
+    if (group && group[0].level < heading.level) group.push(heading);
+    else groups.push([heading]);
+  }
+  return groups;
 }
 
 /** The slug of the heading that the reader has most recently scrolled past, or null above the first. */
@@ -118,7 +143,9 @@ interface ProgressProps {
 export function TimeLeft({ sections }: ProgressProps) {
   const left = sections.value.reduce((sum, { minutesLeft }) => sum + minutesLeft, 0);
   const isDone = countedSections(sections.value).every(isFinished);
-  return <span class="pill time-left">{isDone ? "all done" : `${wholeMinutes(left)} min left`}</span>;
+  const added = sections.value.flatMap(({ newTasks }) => newTasks).length;
+  const done = added > 0 ? formatCount(added, "new task") : "all done";
+  return <span class="pill time-left">{isDone ? done : `${wholeMinutes(left)} min left`}</span>;
 }
 
 const progressLabels = {
@@ -138,7 +165,8 @@ function SectionProgress({
 }) {
   const section = sections.value.get(slug);
   if (!section) return null;
-  const { progress, minutesLeft, hasTasks, remaining } = section;
+  const { progress, minutesLeft, hasTasks, newTasks } = section;
+  const open = describeOpen(section);
   return (
     <>
       <span class="section-progress" data-progress={hasTasks ? progress : "no tasks"} aria-hidden="true" />
@@ -151,10 +179,10 @@ function SectionProgress({
           {wholeMinutes(minutesLeft)} min<span class="visually-hidden"> left</span>
         </small>
       )}
-      {remaining.length > 0 && (
-        <small class="remaining">
+      {open !== null && (
+        <small class={newTasks.length > 0 ? "remaining news" : "remaining"}>
           <span class="visually-hidden">: </span>
-          {describeTasks(remaining.map(({ task }) => task))}
+          {open}
         </small>
       )}
     </>
@@ -164,18 +192,27 @@ function SectionProgress({
 /** A section counts as read once its end is visible at two consecutive checks, this far apart. */
 const readCheckMs = 1500;
 
-/** Marks the sections without tasks as read when the learner reaches their end. */
+/** Marks a section as read when the learner reaches its end, if it has no tasks or has a level, which can be won elsewhere. */
 export function useReading(model: LessonModel, sections: ReadonlySignal<readonly Section[]>): void {
   useEffect(() => {
     let seenBefore: readonly (string | null)[] = [];
     const update = () => {
-      const unread = sections.peek().filter(({ hasTasks, progress }) => !hasTasks && progress !== "read");
+      const unread = sections.peek().filter((section) => !isFinished(section) && needsReading(section));
       const drawn = [...document.querySelectorAll<HTMLElement>("[data-cell]:not(.undrawn)")];
       const elements = new Map(drawn.map((element) => [element.dataset["cell"], element]));
       const seen = unread.filter(({ cells }) => endsInWindow(elements.get(cells.at(-1)?.id)));
       for (const { slug, cells } of seen) {
         const [first] = cells;
-        if (first && first.kind !== "code" && seenBefore.includes(slug)) model.read(first);
+        if (!first || first.kind === "code" || !seenBefore.includes(slug)) continue;
+        if (!first.isRead.peek()) model.read(first);
+        for (const cell of cells)
+          if (
+            cell.kind === "code" &&
+            cell.level &&
+            !cell.isCompleted.peek() &&
+            isLevelWon(levelResults.peek(), cell.level)
+          )
+            model.win(cell);
       }
       seenBefore = seen.map(({ slug }) => slug);
     };
@@ -184,9 +221,19 @@ export function useReading(model: LessonModel, sections: ReadonlySignal<readonly
   }, [model, sections]);
 }
 
+const needsReading = ({ hasTasks, cells }: Section): boolean =>
+  !hasTasks || cells.some((cell) => cell.kind === "code" && cell.level !== null);
+
+/** A cell that a question still hides has no height. A link to the next section leaves this one's end behind the bars. */
 function endsInWindow(cell: Element | undefined): boolean {
   const box = cell?.getBoundingClientRect();
-  return box !== undefined && !document.hidden && box.bottom > 0 && box.bottom < innerHeight;
+  return (
+    box !== undefined &&
+    !document.hidden &&
+    box.height > 0 &&
+    box.bottom > headerHeight() &&
+    box.bottom < innerHeight
+  );
 }
 
 /** The lesson's sections, with the learner's progress in each. */
@@ -194,7 +241,8 @@ export function useSections(
   model: LessonModel,
   exercises: readonly ExerciseSummary[] | undefined,
 ): ReadonlySignal<readonly Section[]> {
-  const sections = () => sectionsOf(model.cells.value, outlineOf(model.cells.value), exercises);
+  const sections = () =>
+    sectionsOf(model.cells.value, outlineOf(model.cells.value), exercises, levelResults.value);
   return useMemo(() => computed(sections), [model, exercises]);
 }
 

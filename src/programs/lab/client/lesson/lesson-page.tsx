@@ -9,7 +9,7 @@ import { findLesson } from "../../shared/former-names.ts";
 import { LessonModel } from "../model/lesson.ts";
 import { isPrinting } from "../outputs/printing.ts";
 import { runOwnSolution } from "./own-solution.ts";
-import { computed, signal } from "@preact/signals";
+import { computed, signal, type Signal } from "@preact/signals";
 import { translate } from "../ui/reading-language.ts";
 import { Link, Button } from "../ui/controls.tsx";
 import { useReadingPosition, useAutoHidingBars } from "../ui/reading-position.ts";
@@ -26,7 +26,11 @@ import { cellInWindow, select } from "./focus.ts";
 import { outlineOf } from "./prose.ts";
 import { LessonStatus } from "./lesson-status.tsx";
 import { Notices } from "./notices.tsx";
-import { Toolbar } from "./toolbar.tsx";
+import { adoptLevels } from "../board/results.ts";
+import { PathEnd } from "../home/path-end.tsx";
+import { countedSections, isFinished } from "../../shared/sections.ts";
+import { EarlierCopyPage } from "./earlier-copy.tsx";
+import { Interrupt, Toolbar, ToolsButton, useTools } from "./toolbar.tsx";
 import type { CellEdits } from "../model/cell-edits.ts";
 import type { KernelStatus } from "../../host/kernel.ts";
 import type { Saver, SaveState } from "../model/saver.ts";
@@ -42,8 +46,13 @@ interface Damaged {
   readonly problem: string;
 }
 
-/** Loads one lesson and keeps its model for as long as the page shows it. */
 export function LessonPage({ slug }: { readonly slug: string }) {
+  const copy = new URLSearchParams(location.search).get("copy");
+  return copy === null ? <CurrentLesson slug={slug} /> : <EarlierCopyPage slug={slug} name={copy} />;
+}
+
+/** Loads one lesson and keeps its model for as long as the page shows it. */
+function CurrentLesson({ slug }: { readonly slug: string }) {
   const host = useHost();
   const { state, retry } = useLoaded(() => openLesson(host, slug), slug);
   if (state.kind === "ready" && "lesson" in state.value) return <OpenLesson key={slug} {...state.value} />;
@@ -73,6 +82,7 @@ async function openLesson(host: PageHost, name: string): Promise<Opened | Damage
     if (listed?.isCopyBroken) return { slug: listed.slug, problem: lesson.message };
     throw lesson;
   }
+  void adoptLevels(host, course.levels);
   // The lesson was opened by a former slug, so update the URL.
   if (lesson.slug !== name)
     history.replaceState(history.state, "", lessonUrl(lesson.slug) + location.search + location.hash);
@@ -90,16 +100,18 @@ function OpenLesson({ course, lesson }: Opened) {
     document.title = `${lesson.title} · Paxos Lab`;
     return () => opened.close();
   }, [host, lesson]);
-  return model && <LessonView model={model} lessons={course.lessons} />;
+  return model && <LessonView model={model} course={course} />;
 }
 
 interface Props {
   readonly model: LessonModel;
-  readonly lessons: readonly LessonSummary[];
+  readonly course: Course;
 }
 
 /** One lesson, from its header to the link to the next. */
-function LessonView({ model, lessons }: Props) {
+function LessonView({ model, course }: Props) {
+  const { lessons } = course;
+  const tools = useTools(model);
   const cells = model.cells.value;
   const outline = useMemo(() => computed(() => outlineOf(model.cells.value)), [model]).value;
   const headings = [...outline.values()].flat();
@@ -123,11 +135,11 @@ function LessonView({ model, lessons }: Props) {
   useCommands({ model, spoilers, find, isListOpen });
   const isAllDrawn = useAllDrawn(model, useStoredOutputs(model));
   return (
-    <div class="lesson-page">
+    <div class="lesson-page" data-tools={tools.value}>
       <a class="skip" href="#lab:lesson" onClick={(event) => skipToText(event, spoilers.visibleCells)}>
         Skip to the lesson
       </a>
-      <LessonHeader model={model} sections={sections} />
+      <LessonHeader model={model} sections={sections} tools={tools} />
       <FindBar find={find} />
       <CommandList isOpen={isListOpen} />
       <EditNotice edits={model.edits} />
@@ -137,7 +149,7 @@ function LessonView({ model, lessons }: Props) {
       <div class="columns">
         <Contents headings={headings} sections={sections} lessons={lessons} slug={model.slug} />
         <main id="lab:lesson" tabIndex={-1} ref={page} data-drawn={isAllDrawn} data-printing={isPrinting}>
-          <Toolbar model={model} isListOpen={isListOpen} />
+          {tools.value && <Toolbar model={model} isListOpen={isListOpen} />}
           {model.hasHinglish && <LanguageSwitch corrections={`notebooks/hinglish/${model.slug}.md`} />}
           <Notices model={model} />
           {(slide ?? cells).map((cell) => (
@@ -152,27 +164,49 @@ function LessonView({ model, lessons }: Props) {
               isUrgent={hasTabbed || firstCells.has(cell)}
             />
           ))}
-          {!model.isOwn && !slide && <LessonStatus sections={sections} headings={headings} />}
-          <LessonExercises exercises={exercises ?? none} />
-          {!model.isOwn && <PreviousAndNext lessons={lessons} slug={model.slug} />}
+          {!model.isOwn && !slide && <LessonEnd {...{ model, course, sections, headings }} />}
         </main>
       </div>
     </div>
   );
 }
 
-function LessonHeader({ model, sections }: Pick<Props, "model"> & ComponentProps<typeof TimeLeft>) {
+/** What follows the last cell: the learner's progress, and where to go from here. */
+function LessonEnd({
+  model: { slug },
+  course,
+  sections,
+  headings,
+}: Props & ComponentProps<typeof LessonStatus>) {
+  const isDone = countedSections(sections.value).every(isFinished);
+  return (
+    <>
+      <LessonStatus sections={sections} headings={headings} />
+      <PathEnd course={course} here={{ slug, isDone }} />
+      <LessonExercises exercises={course.lessons.find((lesson) => lesson.slug === slug)?.exercises ?? none} />
+      <PreviousAndNext lessons={course.lessons} slug={slug} />
+    </>
+  );
+}
+
+interface HeaderProps extends Pick<Props, "model">, ComponentProps<typeof TimeLeft> {
+  readonly tools: Signal<boolean>;
+}
+
+function LessonHeader({ model, sections, tools }: HeaderProps) {
   const status = model.runner.status.value;
   return (
     <Header>
       <span class="where">
         <span class="lesson-number">{lessonNumber(model.slug)}</span> {model.title}
       </span>
+      {status === "busy" && !tools.value && <Interrupt model={model} />}
       {!model.isOwn && <TimeLeft sections={sections} />}
       <SavePill saver={model.saver} />
       <span class="pill kernel" data-status={status}>
         {kernelLabels[status]}
       </span>
+      <ToolsButton isOpen={tools} />
     </Header>
   );
 }

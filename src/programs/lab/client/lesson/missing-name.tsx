@@ -3,28 +3,18 @@ import { useHost } from "../ui/loading.tsx";
 import { Button } from "../ui/controls.tsx";
 import { keptPrefixes } from "../../../../notebook/ipynb/browser.ts";
 import { cellModel, type CodeCellModel } from "../model/cell.ts";
-import { select } from "./focus.ts";
 import type { CellProps } from "./cell-actions.tsx";
 import { useEffect, useState } from "preact/hooks";
 import type { Definition } from "../../host/lessons.ts";
-import { findDependencies } from "../../shared/needed-cells.ts";
 
-/**
- * Offers help with an error that a lesson update may have caused: a name that is no longer declared, or a dependency with
- * an unresolved merge conflict.
- */
+/** Offers help with a name that is no longer declared, which an edit or a lesson update may have caused. */
 export function MissingNameHelp({ cell, model }: CellProps<CodeCellModel>) {
   const error = cell.outputs.value.outputs.find((output) => output.output_type === "error");
   if (error === undefined) return null;
   // Safari words this error differently from the other engines.
   const [name] =
     /^[\p{L}\p{N}_$]+(?= is not defined)|(?<=^Can't find variable: ).+/u.exec(error.evalue) ?? [];
-  return (
-    <>
-      {name !== undefined && <MissingName key={name} cell={cell} model={model} name={name} />}
-      <TextConflictNeeded cell={cell} model={model} />
-    </>
-  );
+  return name === undefined ? null : <MissingName key={name} cell={cell} model={model} name={name} />;
 }
 
 /** Says where a missing name is declared, and offers to insert that cell above this one. */
@@ -68,20 +58,4 @@ function insertAbove(model: LessonModel, cell: CodeCellModel, sources: readonly 
   );
   model.saver.textChanged();
   model.run(cell);
-}
-
-/** Points out a dependency with an unresolved merge conflict, since the cell may need the lesson's version of it. */
-function TextConflictNeeded({ cell, model }: CellProps<CodeCellModel>) {
-  const cells = model.cells.value.filter((candidate) => candidate.kind === "code");
-  const texts = cells.map((candidate) => ({ source: candidate.source.value, candidate }));
-  const wanted = texts.filter(({ candidate }) => candidate === cell);
-  const first = findDependencies(texts, ...wanted).find(({ candidate }) => candidate.newText.value !== null);
-  if (first === undefined) return null;
-  return (
-    <div class="notice plain">
-      This cell depends on one that has two versions: yours, and a new one from the lesson. It may need the
-      lesson’s version.
-      <Button onClick={() => select(first.candidate.id)}>Show it</Button>
-    </div>
-  );
 }

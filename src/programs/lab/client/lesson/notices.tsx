@@ -1,13 +1,11 @@
-import { formatCount } from "../../../../text/index.ts";
+import { Fragment } from "preact";
+import type { ChangeLink } from "../../host/lessons.ts";
+import { earlierCopyUrl, lessonUrl } from "../address.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { TokenForm, useHost } from "../ui/loading.tsx";
 import { LostWithPage } from "../ui/work-file.tsx";
 import { Button } from "../ui/controls.tsx";
-import { keptPrefixes } from "../../../../notebook/ipynb/browser.ts";
-import { useEditors } from "../editor/lazy.ts";
-import type { CellModel } from "../model/cell.ts";
-import { select } from "./focus.ts";
-import type { CellProps, LessonProps } from "./cell-actions.tsx";
+import type { LessonProps } from "./cell-actions.tsx";
 
 /** The notices above a lesson. Each says what happened, whether any work is affected, and what to do. */
 export function Notices({ model }: LessonProps) {
@@ -18,7 +16,7 @@ export function Notices({ model }: LessonProps) {
       <SaveNotice model={model} />
       <TabsNotice model={model} />
       <UnsavedTextNotice model={model} />
-      <TextConflictNotice model={model} />
+      <UpdateNotice model={model} />
       <Errata model={model} />
       {model.message.value !== null && (
         <div class="notice plain">
@@ -26,6 +24,34 @@ export function Notices({ model }: LessonProps) {
           <Button onClick={() => (model.message.value = null)}>Close</Button>
         </div>
       )}
+    </div>
+  );
+}
+
+/** Like a warning, this stays in view, because a lesson may open far from its top. */
+function UpdateNotice({ model }: LessonProps) {
+  const changes = model.changes.value;
+  if (changes === null) return null;
+  const urlOf = ({ cell, copy, lesson }: ChangeLink): string =>
+    (copy ? earlierCopyUrl(model.slug, copy) : lesson ? lessonUrl(lesson) : "") +
+    (cell ? `#cell:${cell}` : "");
+  return (
+    <div class="notice update">
+      <strong>This lesson has been updated.</strong>
+      <Button onClick={() => model.closeChanges()}>Close</Button>
+      <ul>
+        {changes.map(({ text, links }) => (
+          <li key={text}>
+            {text}{" "}
+            {links.map((link, index) => (
+              <Fragment key={index}>
+                {index > 0 && " · "}
+                <a href={urlOf(link)}>{link.title}</a>
+              </Fragment>
+            ))}
+          </li>
+        ))}
+      </ul>
     </div>
   );
 }
@@ -142,88 +168,4 @@ function UnsavedTextNotice({ model }: LessonProps) {
 /** Reports a failed replacement. These operations back up first, so a failure means that nothing was replaced. */
 function reportFailure(model: LessonModel, work: Promise<void>): void {
   work.catch(({ message }: Error) => (model.message.value = `Nothing was replaced: ${message}`));
-}
-
-/** For a cell with a merge conflict, shows the lesson's new text below the learner's. */
-export function TextConflict({ cell, model }: CellProps) {
-  const { value: newText } = cell.newText;
-  return newText === null ? null : <NewText cell={cell} model={model} newText={newText} />;
-}
-
-function NewText({ cell, model, newText }: CellProps & { readonly newText: string }) {
-  const editors = useEditors(true);
-  const choose = (choice: Parameters<typeof resolveConflict>[2]) => () => {
-    resolveConflict(model, cell, choice).catch((error: Error) => (model.message.value = error.message));
-    select(cell.id);
-  };
-  return (
-    <section class="two-texts" aria-label="The lesson’s version of this cell">
-      <p>
-        <strong>You have changed this cell, and so has the course.</strong> Your version is above, and this is
-        the lesson’s:
-      </p>
-      {editors && (
-        <editors.ReadOnlyCode
-          text={newText}
-          label="The lesson’s version"
-          comparedWith={cell.source.value}
-          isProse={cell.kind !== "code"}
-        />
-      )}
-      <p class="choice">
-        <Button onClick={choose("mine")}>Keep mine</Button>
-        <Button onClick={choose("lesson's")}>Use the lesson’s version</Button>
-        <Button onClick={choose("both")}>Keep both</Button>
-      </p>
-    </section>
-  );
-}
-
-/** Says how many cells have merge conflicts, and links to the first. */
-function TextConflictNotice({ model }: LessonProps) {
-  const cells = conflictingCells(model);
-  const [first] = cells;
-  if (!first) return null;
-  return (
-    <div class="notice plain">
-      {formatCount(cells.length, "cell has", "cells have")} two versions: yours, and a new one from the
-      lesson.
-      <Button onClick={() => select(first.id)}>Show {cells.length === 1 ? "it" : "the first"}</Button>
-    </div>
-  );
-}
-
-/** The cells with an unresolved merge conflict. */
-const conflictingCells = (model: LessonModel): readonly CellModel[] =>
-  model.cells.value.filter(({ newText }) => newText.value !== null);
-
-/** Resolves a merge conflict. With "both", the cell gets the lesson's text and the learner's moves to a new cell below. */
-async function resolveConflict(
-  model: LessonModel,
-  cell: CellModel,
-  choice: "mine" | "lesson's" | "both",
-): Promise<void> {
-  const newText = cell.newText.peek();
-  if (newText === null) return;
-  if (choice === "lesson's") {
-    // Save first, so that the backup that the host makes includes the learner's latest text.
-    await model.saver.save();
-    if (model.saver.isDirty) throw new Error("Your version has not been saved yet. Try again in a moment.");
-  }
-  const mine = cell.source.peek();
-  if (choice === "both") {
-    const own = model.edits.insert("below", cell, cell.kind, mine);
-    if (own.kind !== "code") own.isEditing.value = false;
-  }
-  cell.newText.value = null;
-  if (choice !== "mine") {
-    if (cell.kind === "code" && cell.run.peek().kind === "finished") cell.isOutdated.value = true;
-    model.edits.replace("The cell now has the lesson’s version.", () => {
-      cell.source.value = newText;
-      // The merge may have inserted a collapsed copy of the lesson's version for other cells to use. It is now redundant.
-      const beside = `${keptPrefixes.lesson}${cell.id}`;
-      return model.cells.peek().filter(({ id }) => id !== beside);
-    });
-  }
-  model.saver.textChanged();
 }

@@ -1,5 +1,7 @@
 import type { ExerciseSummary } from "../../host/lessons.ts";
+import type { LevelResults } from "../../shared/level-results.ts";
 import { sectionState, type SectionCell, type SectionState } from "../../shared/sections.ts";
+import { describeTasks } from "../../shared/tasks.ts";
 import { isLearnerCell, type CellModel } from "../model/cell.ts";
 import { answerTo } from "../question/settling.ts";
 import type { Outline } from "./prose.ts";
@@ -15,6 +17,7 @@ export function sectionsOf(
   cells: readonly CellModel[],
   outline: Outline,
   exercises: readonly ExerciseSummary[] = [],
+  levels: LevelResults = {},
 ): readonly Section[] {
   const sections: { readonly slug: string | null; readonly cells: CellModel[] }[] = [
     { slug: null, cells: [] },
@@ -26,15 +29,23 @@ export function sectionsOf(
   }
   return sections
     .filter((section) => section.cells.length > 0)
-    .map((section) => ({ ...section, ...sectionState(section.cells.map(toSectionCell), exercises) }));
+    .map((section) => ({ ...section, ...sectionState(section.cells.map(toSectionCell), exercises, levels) }));
+}
+
+/** What is left to do in a section with tasks, such as `answer 2 questions`, or null if nothing is. */
+export function describeOpen({ hasTasks, progress, remaining, newTasks }: Section): string | null {
+  if (newTasks.length > 0) return `new: ${describeTasks(newTasks.map(({ task }) => task))}`;
+  if (!hasTasks || progress === "done") return null;
+  return remaining.length > 0 ? describeTasks(remaining.map(({ task }) => task)) : "read it to the end";
 }
 
 function toSectionCell(cell: CellModel): SectionCell {
   const studied = { ...cell, source: cell.source.peek(), isCompleted: cell.isCompleted.value };
-  if (cell.kind === "code") return { ...studied, isRead: false, task: cell.task };
+  if (cell.kind === "code") return { ...studied, isRead: false, task: cell.task, level: cell.level };
   return {
     ...studied,
     isRead: cell.isRead.value,
+    level: null,
     task: cell.question.value === null ? null : "question",
     isCompleted: studied.isCompleted || answerTo(cell)?.isSettled === true,
   };

@@ -1,4 +1,4 @@
-import { effect, signal } from "@preact/signals";
+import { effect, signal, untracked } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import type { Output } from "../../host/lessons.ts";
 import type { LessonModel } from "../model/lesson.ts";
@@ -25,6 +25,8 @@ export function useStoredOutputs(model: LessonModel): boolean {
     );
     // A reset replaces the cells, which then need their outputs again.
     return effect(() => {
+      // An output that has to be covered must never be seen without its cover.
+      if (loaded.value) untracked(() => model.updateStaleness());
       for (const cell of model.cells.value) {
         const outputs = loaded.value?.get(cell.id);
         if (outputs && cell.kind === "code") cell.stored.value = outputs;

@@ -1,4 +1,4 @@
-import type { Signal } from "@preact/signals";
+import { useSignal, type Signal } from "@preact/signals";
 import { pluralise } from "../../../../text/index.ts";
 import { translate } from "../ui/reading-language.ts";
 import { useRef, useState } from "preact/hooks";
@@ -7,12 +7,25 @@ import type { LessonModel } from "../model/lesson.ts";
 import { keepFocus, type LessonProps } from "./cell-actions.tsx";
 import type { RefObject } from "preact";
 import { Button } from "../ui/controls.tsx";
+import { latestCopy } from "../../shared/work-file.ts";
+import { earlierCopyUrl } from "../address.ts";
 import { useListeners } from "../ui/hooks.ts";
 
 interface Props {
   readonly model: LessonModel;
   /** Whether the shortcuts dialog is open. */
   readonly isListOpen: Signal<boolean>;
+}
+
+/** Whether the toolbar and the buttons for editing are shown. A lesson opens for reading, and a user's own notebook for work. */
+export const useTools = (model: LessonModel): Signal<boolean> => useSignal(model.isOwn);
+
+export function ToolsButton({ isOpen }: { readonly isOpen: Signal<boolean> }) {
+  return (
+    <Button class="quiet tools" aria-expanded={isOpen.value} onClick={() => (isOpen.value = !isOpen.value)}>
+      Tools
+    </Button>
+  );
 }
 
 /** The actions that apply to the whole lesson. */
@@ -25,20 +38,16 @@ export function Toolbar({ model, isListOpen }: Props) {
     <div class="toolbar" role="toolbar" aria-label="Run this lesson" data-busy={isBusy} ref={bar}>
       <Button onClick={() => model.runAll()}>{translate("Run all")}</Button>
       <BringUpToDate model={model} />
-      {/* A disabled button would lose the focus when the cell ends. */}
-      <Button
-        class="interrupt"
-        aria-disabled={!isBusy}
-        onMouseDown={keepFocus}
-        onClick={() => isBusy && void runner.interrupt()}
-        title="Alt+I, from anywhere"
-      >
-        {translate("Interrupt")}
-      </Button>
+      <Interrupt model={model} />
       <Button onClick={() => void runner.restart()}>
         Restart<span class="spare"> kernel</span>
       </Button>
       {!model.isOwn && <Reset model={model} />}
+      {!model.isOwn && (
+        <Button class="quiet" onClick={() => location.assign(earlierCopyUrl(model.slug, latestCopy))}>
+          Backups
+        </Button>
+      )}
       <Button
         class="keys"
         onClick={() => (isListOpen.value = true)}
@@ -48,6 +57,22 @@ export function Toolbar({ model, isListOpen }: Props) {
         ?
       </Button>
     </div>
+  );
+}
+
+export function Interrupt({ model: { runner } }: LessonProps) {
+  const isBusy = runner.status.value === "busy";
+  // A disabled button would lose the focus when the cell ends.
+  return (
+    <Button
+      class="interrupt"
+      aria-disabled={!isBusy}
+      onMouseDown={keepFocus}
+      onClick={() => isBusy && void runner.interrupt()}
+      title="Alt+I, from anywhere"
+    >
+      {translate("Interrupt")}
+    </Button>
   );
 }
 

@@ -72,9 +72,12 @@ export function storeUndo(id: string, state: object): void {
   }
 }
 
-function undoKeys(): readonly string[] {
+const undoKeys = (): readonly string[] => storedKeys(undoPrefix);
+
+/** The keys that start with this prefix. There are none if storage is unavailable. */
+export function storedKeys(prefix: string): readonly string[] {
   try {
-    return Object.keys(localStorage).filter((name) => name.startsWith(undoPrefix));
+    return Object.keys(localStorage).filter((name) => name.startsWith(prefix));
   } catch {
     return [];
   }

@@ -112,8 +112,6 @@ export class CellEdits {
   restore(cell: CellModel): void {
     const text = cell.lessonText.peek();
     if (text === null) return this.#notify("You added this cell, so it has no original to restore.");
-    if (cell.newText.peek() !== null)
-      return this.#notify("This cell has two versions. Choose one of them below the cell.");
     if (!isEdited(cell)) return this.#notify("This cell has not been changed.");
     this.#edit([cell], (cells) => {
       cell.source.value = text;

@@ -15,7 +15,7 @@ import type {
   SavedRun,
 } from "../../host/lessons.ts";
 import { isGame } from "../../shared/cells.ts";
-import { taskOf, type Task } from "../../shared/tasks.ts";
+import { levelOf, taskOf, type Task } from "../../shared/tasks.ts";
 import { noOutputs, type OutputState } from "../outputs/reduce.ts";
 import { readingLanguage } from "../ui/reading-language.ts";
 import type { KnobValues } from "../../../../course/figures/index.ts";
@@ -28,9 +28,6 @@ export type RunState =
   | { readonly kind: "running"; readonly requestId: string; readonly startedAt: number | null }
   | { readonly kind: "finished"; readonly requestId: string; readonly elapsedMs: number | null };
 
-/** The lesson's new text while the cell has an unresolved merge conflict, and null otherwise. */
-type NewText = Signal<string | null>;
-
 /** The lesson's original text for this cell, or null if the lesson has no such cell. */
 type LessonText = Signal<string | null>;
 
@@ -41,7 +38,6 @@ export interface ProseCellModel {
   readonly source: Signal<string>;
   /** The text to display: the translation if one is selected and the cell is unedited, or else the source. */
   readonly shown: ReadonlySignal<string>;
-  readonly newText: NewText;
   readonly lessonText: LessonText;
   /** Saved with the cell, so that undoing its deletion also restores its images. */
   readonly attachments: ProseCell["attachments"];
@@ -54,7 +50,7 @@ export interface ProseCellModel {
   /** The choice that the learner has selected but not yet committed to. */
   readonly choice: Signal<string | null>;
   readonly answer: Signal<Answer | null>;
-  /** Set on the first cell of a section without tasks once the learner has read that section. */
+  /** Set on the first cell of a section once the learner has read it, if that matters: see shared/sections.ts. */
   readonly isRead: Signal<boolean>;
   readonly isSpoiler: boolean;
   readonly isProof: boolean;
@@ -68,14 +64,19 @@ export interface CodeCellModel {
   readonly kind: "code";
   readonly id: string;
   readonly source: Signal<string>;
-  readonly newText: NewText;
   readonly lessonText: LessonText;
   readonly outputs: Signal<OutputState>;
   /** The outputs that the lesson ships with, which are never saved. See stored.ts. */
   readonly stored: Signal<readonly Output[]>;
   /** Why running the cell may give other outputs than those that the lesson ships with. */
-  readonly storedCaveat: Signal<"edited" | "uses exercise" | null>;
+  readonly storedCaveat: Signal<"uses your code" | "uses exercise" | null>;
   readonly task: Task | null;
+  /** The number of the level that the cell shows, if any. */
+  readonly level: number | null;
+  /** The learner is meant to write this cell's code. */
+  readonly isExercise: boolean;
+  /** For a listing: the id of the cell that checks it. */
+  readonly checkedBy: string | null;
   /** The learner has won the game or level, or passed the check. A later failure does not undo this. */
   readonly isCompleted: Signal<boolean>;
   readonly passMessage: string | null;
@@ -124,12 +125,14 @@ export function cellModel(cell: LessonCell): CellModel {
     kind: "code",
     id: cell.id,
     source: signal(cell.source),
-    newText: signal(cell.newText ?? null),
     lessonText: signal(lessonTextOf(cell)),
     outputs: signal(noOutputs),
     stored: signal([]),
     storedCaveat: signal(null),
     task: taskOf(cell),
+    level: levelOf(cell),
+    isExercise: cell.isExercise === true,
+    checkedBy: cell.checkedBy ?? null,
     isCompleted: signal(cell.isCompleted === true),
     passMessage: cell.passMessage ?? null,
     mayFail: cell.mayFail === true,
@@ -156,7 +159,7 @@ export function cellModel(cell: LessonCell): CellModel {
 }
 
 function proseModel(cell: ProseCell): ProseCellModel {
-  const { kind, id, newText, rightChoice, answer, isRead, hinglish } = cell;
+  const { kind, id, rightChoice, answer, isRead, hinglish } = cell;
   const source = signal(cell.source);
   const shown = computed(() =>
     hinglish !== undefined && readingLanguage.value === "hinglish" && source.value === cell.source
@@ -170,7 +173,6 @@ function proseModel(cell: ProseCell): ProseCellModel {
     id,
     source,
     shown,
-    newText: signal(newText ?? null),
     lessonText: signal(lessonTextOf(cell)),
     attachments: cell.attachments,
     isEditing: signal(false),
@@ -214,11 +216,9 @@ export const isLearnerCell = ({ id }: CellModel): boolean => isLearnersId(id);
 
 /** Converts a cell model to the form in which the host stores it. */
 export function cellData(cell: CellModel): LessonCell {
-  const newText = cell.newText.peek();
   const text = {
     id: cell.id,
     source: cell.source.peek(),
-    ...(newText !== null && { newText }),
     ...(cell.isRevealed.peek() && { isRevealed: true as const }),
     ...(cell.isCompleted.peek() && { isCompleted: true as const }),
   };

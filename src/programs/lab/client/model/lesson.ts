@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import type { PageHost } from "../../host/host.ts";
 import type { Language } from "../../host/kernel.ts";
-import type { Erratum, Answer, Lesson } from "../../host/lessons.ts";
+import type { Change, Erratum, Answer, Lesson } from "../../host/lessons.ts";
 import { CellEdits } from "./cell-edits.ts";
 import { cellLanguage, Staleness, staleReason } from "./staleness.ts";
 import { cellData, cellModel, type CellModel, type CodeCellModel, type ProseCellModel } from "./cell.ts";
@@ -25,6 +25,7 @@ import { recoverResults, adoptCopy, mergeResults } from "./results.ts";
 import { Runner } from "./runner.ts";
 import { Saver } from "./saver.ts";
 import { Tabs } from "./tabs.ts";
+import { closeChanges, pendingChanges } from "./update-changes.ts";
 import { until } from "./until.ts";
 
 /** Unsaved text from an earlier visit, and the path of its backup. */
@@ -56,10 +57,10 @@ export class LessonModel {
 
   /** The corrections that this update has brought, until the learner closes them. */
   readonly errata = signal<readonly Erratum[]>([]);
+  /** What the latest update has changed, until the learner closes its notice. */
+  readonly changes = signal<readonly Change[] | null>(null);
   readonly #host: PageHost;
   readonly #closed = new AbortController();
-  /** The summary of a lesson update, until it has been shown. */
-  #updateNotice: string | null;
   /** Counts the calls of `#followOtherTab`, so that only the latest takes effect. */
   #followCalls = 0;
   readonly #staleness = new Staleness(() => this.codeCells);
@@ -76,7 +77,10 @@ export class LessonModel {
     this.saver = new Saver(host, lesson, {
       cells,
       saved: () => this.tabs.saved(),
-      kept: (backup) => this.#reportBackup(backup),
+      kept: (backup) => {
+        // After an update, its notice links to the backup.
+        if (!this.changes.peek()) this.message.value = `Your old copy was backed up to ${backup}.`;
+      },
       savedElsewhere: (current) => mergeResults(cells(), current),
       editedElsewhere: (merged) => this.#show(merged),
     });
@@ -87,6 +91,9 @@ export class LessonModel {
         this.#staleness.scheduleUpdate();
         this.saver.changed();
       },
+      ended: (cell) => {
+        if (hasPassed(cell)) this.#runAutomatically(this.#staleness.outdatedAfter(cell));
+      },
       failed: (message) => (this.message.value = message),
       fingerprint: (cell) => this.#staleness.fingerprint(cell),
     });
@@ -95,7 +102,7 @@ export class LessonModel {
     recoverChoices(this.slug, cells());
     if (recoverResults(this.slug, cells(), lesson.cells)) this.saver.changed();
     this.edits.remember(loadEdits(this.slug, cells()));
-    this.#updateNotice = lesson.news ?? null;
+    this.changes.value = pendingChanges(lesson);
     this.errata.value = lesson.errata ?? [];
     // The stored copy is still based on the earlier version, so save the merged one.
     if (lesson.lessonChanged) this.saver.changed();
@@ -120,6 +127,10 @@ export class LessonModel {
     cell.isAutomatic.value = false;
     this.runner.run([cell]);
     if (missing.length > 0) cell.note.value = describeDependencyRuns(missing.length);
+  }
+
+  updateStaleness(): void {
+    this.#staleness.updateIfNeeded();
   }
 
   runAll(): void {
@@ -155,15 +166,19 @@ export class LessonModel {
     this.saver.changed();
   }
 
-  /** Records that the cell's level has been won. */
+  closeChanges(): void {
+    this.changes.value = null;
+    closeChanges(this.slug);
+  }
+
+  /** Records that the cell's level has been won, here or by a learner who has now read its section. */
   win(cell: CodeCellModel): void {
     cell.isCompleted.value = true;
     this.reveal(cell);
   }
 
   #recordPasses(): void {
-    for (const { passMessage, outputs, isCompleted } of this.codeCells)
-      if (passMessage !== null && showsPass(outputs.peek().outputs, passMessage)) isCompleted.value = true;
+    for (const cell of this.codeCells) if (hasPassed(cell)) cell.isCompleted.value = true;
   }
 
   /** Stops hiding what follows a question or game. */
@@ -206,6 +221,7 @@ export class LessonModel {
     const restarted = this.runner.restart();
     this.edits.replace("The lesson has been reset.", () => lesson.cells.map(cellModel));
     this.saver.adopt(lesson);
+    this.closeChanges();
     storeChoices(this.slug, this.cells.peek());
     const kept = unsaved ?? backup;
     if (kept !== null) this.message.value = `Your version was backed up to ${kept}.`;
@@ -291,13 +307,6 @@ export class LessonModel {
     }
   }
 
-  #reportBackup(backup: string): void {
-    this.message.value = [this.#updateNotice, `Your old copy was backed up to ${backup}.`]
-      .filter(Boolean)
-      .join(" ");
-    this.#updateNotice = null;
-  }
-
   /** Loads what another tab has saved, once this tab has no unsaved changes. A later call supersedes this one. */
   async #followOtherTab(): Promise<void> {
     const call = ++this.#followCalls;
@@ -327,6 +336,9 @@ export class LessonModel {
     this.#staleness.scheduleUpdate();
   }
 }
+
+const hasPassed = ({ passMessage, outputs }: CodeCellModel): boolean =>
+  passMessage !== null && showsPass(outputs.peek().outputs, passMessage);
 
 const describeDependencyRuns = (count: number): string =>
   count === 1

@@ -142,7 +142,6 @@ export function adoptCopy(models: readonly CellModel[], copy: Lesson): readonly 
     const cell = mine.get(theirs.id);
     if (!cell || cell.kind !== theirs.kind) return cellModel(theirs);
     cell.source.value = theirs.source;
-    cell.newText.value = theirs.newText ?? null;
     cell.lessonText.value = lessonTextOf(theirs);
     cell.isRevealed.value = theirs.isRevealed === true;
     cell.isCompleted.value = theirs.isCompleted === true;

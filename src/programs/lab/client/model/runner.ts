@@ -27,6 +27,8 @@ export interface RunnerOptions {
   readonly cells: () => readonly CellModel[];
   /** Called when outputs have changed and need saving. */
   readonly changed: () => void;
+  /** Called when a cell that this page started has finished. */
+  readonly ended: (cell: CodeCellModel) => void;
   readonly failed: (message: string) => void;
   /** The current fingerprint of a cell and its dependencies, or null if unknown. */
   readonly fingerprint: (cell: CodeCellModel) => string | null;
@@ -163,6 +165,7 @@ export class Runner {
     this.announcement.value = `${hasError(cell) ? "Error in" : "Finished"} ${this.#nameOf(cell)}.`;
     this.#current = null;
     this.#next();
+    this.#options.ended(cell);
   }
 
   /** Replays the messages that this page missed. @param isForeign whether another tab's run triggered this. */

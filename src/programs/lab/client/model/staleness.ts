@@ -1,5 +1,6 @@
-import { type CodeCellModel, hasFailed } from "./cell.ts";
+import { type CodeCellModel, hasFailed, isLearnerCell } from "./cell.ts";
 import { isPlayed } from "./games.ts";
+import { caveatOf } from "./stored.ts";
 import {
   fingerprints,
   findDependencies,
@@ -10,6 +11,9 @@ import type { Language } from "../../host/kernel.ts";
 
 /** Delays the analysis, so that it does not slow down typing. */
 const updateAfterMs = 250;
+
+/** A cell that took longer than this is slow, and does not run by itself. */
+const maxQuickMs = 2_000;
 
 /** Tracks which outputs are stale, and which dependencies have to run before a cell can. */
 export class Staleness {
@@ -23,16 +27,18 @@ export class Staleness {
 
   /** Schedules an update. Call this when a cell's source or run state has changed. */
   scheduleUpdate(): void {
-    this.#timer ??= setTimeout(() => {
-      this.stop();
-      // The analysis parses every cell, so skip it if nothing can be stale.
-      const mayBeStale = (cell: CodeCellModel): boolean =>
-        cell.run.peek().kind === "finished" ||
-        cell.storedCaveat.peek() !== null ||
-        differsFromLesson(cell) ||
-        usesExercise(cell);
-      if (this.#cells().some(mayBeStale)) this.update();
-    }, updateAfterMs);
+    this.#timer ??= setTimeout(() => this.updateIfNeeded(), updateAfterMs);
+  }
+
+  /** The analysis parses every cell, so this skips it if nothing can be stale. */
+  updateIfNeeded(): void {
+    this.stop();
+    const mayBeStale = (cell: CodeCellModel): boolean =>
+      cell.run.peek().kind === "finished" ||
+      cell.storedCaveat.peek() !== null ||
+      isLearnersCode(cell) ||
+      usesExercise(cell);
+    if (this.#cells().some(mayBeStale)) this.update();
   }
 
   update(): void {
@@ -46,14 +52,14 @@ export class Staleness {
       cell.isChanged.value = hasRun && ranAs !== null && ranAs !== hash;
     }
     const failed = new Set(cells.filter((cell) => cell.run.peek().kind === "finished" && hasFailed(cell)));
-    const texts = cells.map((cell) => ({ ...textOf(cell), cell }));
-    const edited = withDependents(texts, ({ cell }) => differsFromLesson(cell));
+    const texts = cells.map(withTexts);
+    const edited = withDependents(texts, ({ cell }) => isLearnersCode(cell));
     const personal = withDependents(texts, ({ cell }) => usesExercise(cell));
     for (const text of texts) {
       text.cell.dependencyFailed.value =
         failed.size > 0 && findDependencies(texts, text).some(({ cell }) => failed.has(cell));
       text.cell.storedCaveat.value = edited.has(text)
-        ? "edited"
+        ? "uses your code"
         : personal.has(text)
           ? "uses exercise"
           : null;
@@ -86,6 +92,31 @@ export class Staleness {
     );
   }
 
+  /**
+   * The cells to run once a check has passed, with their dependencies: the quick ones further down whose outputs do not
+   * reflect the code that passed. Cells that the learner added, or has edited and not yet run, are left to the learner.
+   */
+  outdatedAfter(check: CodeCellModel): readonly CodeCellModel[] {
+    const cells = this.#cells();
+    const passed = new Set([check, ...this.#neededFor([check]).filter(differsFromLesson)]);
+    const mayRun = (cell: CodeCellModel): boolean => {
+      const run = cell.run.peek();
+      const isSlow =
+        cells.some(({ checkedBy }) => checkedBy === cell.id) ||
+        (run.kind === "finished" && (run.elapsedMs ?? 0) > maxQuickMs);
+      const isDraft = run.kind === "never" && differsFromLesson(cell);
+      return !isSlow && !isDraft && !cell.isManual && !isLearnerCell(cell);
+    };
+    const wanted = [...withDependents(cells.map(withTexts), ({ cell }) => passed.has(cell))]
+      .map(({ cell }) => cell)
+      .filter((cell) => cells.indexOf(cell) > cells.indexOf(check))
+      .filter((cell) => caveatOf(cell) !== null || staleReason(cell) !== null)
+      .map((cell) => [...this.missingFor(cell), cell])
+      .filter((needed) => needed.every(mayRun))
+      .flat();
+    return cells.filter((cell) => wanted.includes(cell));
+  }
+
   /** The cell's dependencies that the kernel has not run in their current form, including those that are queued. */
   unknownFor(wanted: CodeCellModel): readonly CodeCellModel[] {
     const isKnown = ({ run, isOld, isChanged }: CodeCellModel): boolean =>
@@ -114,10 +145,16 @@ export function dependenciesOf(
 const differsFromLesson = ({ source, lessonText }: CodeCellModel): boolean =>
   source.peek() !== lessonText.peek();
 
+/** Whether the cell has code that the learner wrote or is asked to write, or judges such code. */
+const isLearnersCode = (cell: CodeCellModel): boolean =>
+  cell.isExercise || cell.task === "check" || differsFromLesson(cell);
+
 /** Whether the cell loads the learner's solution to an exercise, or else the course's. */
 const usesExercise = ({ source }: CodeCellModel): boolean => /\bown(?:Module|Ledger)\b/.test(source.peek());
 
 const textOf = ({ source }: CodeCellModel) => ({ source: source.peek() });
+
+const withTexts = (cell: CodeCellModel) => ({ ...textOf(cell), original: cell.lessonText.peek(), cell });
 
 /** Why the cell's outputs are stale, as a phrase for display. Null if they are current or the cell has not run. */
 export function staleReason(cell: CodeCellModel): string | null {

@@ -32,9 +32,12 @@ const initialOutputCount = 60;
 export function Outputs({
   state,
   label,
+  isCovered = false,
 }: {
   readonly state: ReadonlySignal<OutputState>;
   readonly label: string;
+  /** The outputs can be neither seen nor used. */
+  readonly isCovered?: boolean;
 }) {
   // Knobs are rendered separately, below the outputs.
   const outputs = state.value.outputs.filter((output) => knobOf(output) === null);
@@ -42,7 +45,7 @@ export function Outputs({
   if (outputs.length === 0) return null;
   const hidden = isWhole || isPrinting.value ? 0 : Math.max(0, outputs.length - initialOutputCount);
   return (
-    <div class="outputs" role="group" aria-label={label}>
+    <div class="outputs" role="group" aria-label={label} inert={isCovered}>
       {hidden > 0 && (
         <Button class="show-all" onClick={() => setIsWhole(true)}>
           Show {hidden} earlier outputs
@@ -170,7 +173,7 @@ function Rich({ data, metadata }: { readonly data: MimeBundle; readonly metadata
   }
 }
 
-/** Provides the function to call when the learner has won a cell's level. */
+/** Provides the function to call when the learner makes the winning move in a cell's level. */
 export const LevelWon = createContext<(() => void) | undefined>(undefined);
 
 const LevelOutput = ({ number }: { readonly number: number }) => (

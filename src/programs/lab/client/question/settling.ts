@@ -83,7 +83,7 @@ const beginsSection = ({ source }: ProseCellModel): boolean =>
 const hasRun = (cell: CodeCellModel): boolean => cell.run.value.kind === "finished" && !hasFailed(cell);
 
 const hasStoredResult = (cell: CodeCellModel): boolean =>
-  showsStored(cell) && cell.storedCaveat.value !== "edited";
+  showsStored(cell) && cell.storedCaveat.value !== "uses your code";
 
 /** The question of an open workshop poll. Its explanation stays hidden until the instructor closes the poll. */
 interface OpenQuestion {

@@ -1,6 +1,8 @@
 import { computed, signal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import { sectionAt } from "../address.ts";
+import { isLevelWon } from "../../shared/level-results.ts";
+import { levelResults } from "../board/results.ts";
 import { useListeners } from "../ui/hooks.ts";
 import { findSpoilers, type HiddenPart, type OutlinedCell } from "../../shared/spoilers.ts";
 import { hasFailed, isEdited, isLearnerCell, type CellModel } from "../model/cell.ts";
@@ -65,7 +67,9 @@ export class Spoilers {
     const isPolled = openQuestion.value?.cell === cell.id;
     const isDone = cell.isRevealed.value || (cell.kind === "code" ? isPlayed(cell) : answerTo(cell) !== null);
     const isReached = isDone || isPolled || this.#linked.value.has(cell.id);
-    return { role, source, isOpen: isPolled || !isDone, isReached };
+    const isWonElsewhere =
+      cell.kind === "code" && cell.level !== null && isLevelWon(levelResults.value, cell.level);
+    return { role, source, isOpen: isPolled || !(isDone || isWonElsewhere), isReached };
   }
 }
 

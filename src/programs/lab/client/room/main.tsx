@@ -160,6 +160,7 @@ function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
     keepCells: async (slug, cells) => thenSync(host.keepCells(slug, cells)),
     resetLesson: async (slug) => thenSync(host.resetLesson(slug)),
     noteRecall: async (note) => thenSync(host.noteRecall(note)),
+    saveLevels: async (levels) => thenSync(host.saveLevels(levels)),
     saveSolution: async (slug, text, revision) => thenSync(host.saveSolution(slug, text, revision)),
     keepAttempt: async (slug, text) => thenSync(host.keepAttempt(slug, text)),
     async check(slug, options) {

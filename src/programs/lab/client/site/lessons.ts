@@ -1,6 +1,7 @@
 import { notFoundMessage } from "../../../../notebook/files/browser.ts";
 import type { StoredOutputs } from "../../../../notebook/ipynb/index.ts";
 import type { PageHost } from "../../host/host.ts";
+import { addLevels, levelsFile, parseLevels } from "../../shared/level-results.ts";
 import { notebookDigest } from "../../shared/merge.ts";
 import { backupFile, isBackupOf } from "../../shared/work-file.ts";
 import { findLesson } from "../../shared/former-names.ts";
@@ -73,16 +74,22 @@ export const lessons = {
   async course() {
     const index = await siteIndex();
     const [solved, written] = [await readProgress(), await readEditTimes(index)];
+    // The next save sets a damaged file aside.
+    const levels = parseLevels((await readFile(levelsFile))?.text ?? "") ?? {};
     const exercisesIn = (lesson: string) => exercisesOf(lesson, index.exercises, solved, written);
     return {
       lessons: await Promise.all(
-        index.lessons.map(async (one) => copies.summary(one, exercisesIn(one.slug))),
+        index.lessons.map(async (one) => copies.summary(one, exercisesIn(one.slug), levels)),
       ),
       exercises: exercisesIn(""),
+      levels,
       plan: index.plan,
       workFolder: isStorageBlocked() ? "this page only" : "this browser",
     };
   },
+
+  saveLevels: async (added) =>
+    changeFile(levelsFile, (before) => ({ write: addLevels(before ?? undefined, added), result: undefined })),
 
   async storedOutputs(slug) {
     const file = storedOutputsFile(encodeURIComponent(slug));

@@ -1,5 +1,5 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { safeParse, summarize } from "valibot";
 import type { Calls } from "../../host/calls.ts";
 import type { Course } from "../../host/lessons.ts";
 import type { OwnNotebooks } from "./own-notebooks.ts";
@@ -10,27 +10,13 @@ import type { Sessions } from "../kernels/routes.ts";
 import { HttpError } from "../http.ts";
 import type { Catalogue, ListedLesson } from "./catalogue.ts";
 import { parseTask } from "../exercises/task.ts";
-import {
-  readText,
-  makeFolder,
-  moveFile,
-  SerialQueue,
-  writeAtomically,
-  LimitError,
-  maxCellsInPage,
-} from "../../../../notebook/files/index.ts";
+import { readText, maxCellsInPage } from "../../../../notebook/files/index.ts";
 import { handedOut } from "../../../study/index.ts";
 import { packageRoot } from "../../../study/package-root.ts";
 import { searchIndex } from "../../front/search-index.ts";
-import {
-  isDay,
-  historyFile,
-  serialiseHistory,
-  emptyHistory,
-  recordEvent,
-  parseHistory,
-  type ReviewHistory,
-} from "../../shared/review-history.ts";
+import { levelResultsSchema, mergeLevels, type LevelResults } from "../../shared/level-results.ts";
+import { isDay, recordEvent } from "../../shared/review-history.ts";
+import { levelResultsIn, reviewHistoryIn } from "./records.ts";
 import { reviewQuestions, planReview, type StudiedLesson, studiedLesson } from "../../shared/recall.ts";
 import type { CopiesOnDisk } from "../work-folder.ts";
 import { readEditTimes } from "../work-folder.ts";
@@ -57,8 +43,14 @@ export function lessonCalls(parts: CourseParts) {
     registry,
     sessions,
   } = parts;
+  const levels = levelResultsIn(parts.disk.folder);
   return {
-    course: async () => listCourse(parts),
+    course: async () => listCourse(parts, await levels.read()),
+    async saveLevels(added) {
+      const { success, output, issues } = safeParse(levelResultsSchema, added);
+      if (!success) throw new HttpError(400, `These are not valid results of levels: ${summarize(issues)}`);
+      await levels.update((before) => mergeLevels(before, output));
+    },
     searchIndex: cachedSearchIndex(catalogue),
     async lesson(slug) {
       const lesson = await (notebooks.has(slug) ? notebooks.read(slug) : calls.lesson(slug));
@@ -69,6 +61,7 @@ export function lessonCalls(parts: CourseParts) {
     storedOutputs: async (slug) => (notebooks.has(slug) ? {} : catalogue.storedOutputs(slug)),
     saveLesson: async (slug, save) => (notebooks.has(slug) ? notebooks : calls).saveLesson(slug, save),
     keepCells: async (slug, cells) => (notebooks.has(slug) ? notebooks : calls).keepCells(slug, cells),
+    earlierCopy: async (slug, name) => (notebooks.has(slug) ? null : calls.earlierCopy(slug, name)),
     definition: async (slug, name) => (notebooks.has(slug) ? null : calls.definition(slug, name)),
     async resetLesson(slug) {
       const reset = await calls.resetLesson(slug);
@@ -81,18 +74,21 @@ export function lessonCalls(parts: CourseParts) {
 }
 
 /** Lists the course. A lesson that cannot be opened is listed with its error. */
-async function listCourse({ catalogue, disk, copies, exercises: folder }: CourseParts): Promise<Course> {
+async function listCourse(
+  { catalogue, disk, copies, exercises: folder }: CourseParts,
+  levels: LevelResults,
+): Promise<Course> {
   const solved = await readProgress(join(disk.folder, "progress.json"));
   const written = await readEditTimes(folder);
   const lessons = (await catalogue.list()).map(async (lesson) => {
     const exercises = exercisesOf(lesson.slug, allExercises, solved, written);
-    if (!("problem" in lesson)) return copies.summary(lesson, exercises);
+    if (!("problem" in lesson)) return copies.summary(lesson, exercises, levels);
     return { ...lesson, title: lesson.slug, minutes: null, summary: null, progress: null, exercises };
   });
   return {
     lessons: await Promise.all(lessons),
     exercises: exercisesOf("", allExercises, solved, written),
-
+    levels,
     workFolder: disk.folder,
   };
 }
@@ -136,8 +132,7 @@ async function buildIndex(catalogue: Catalogue, listed: readonly ListedLesson[])
 
 /** Implements the calls for review questions. The review history is a file in the work folder. */
 function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "recall" | "noteRecall"> {
-  const file = join(disk.folder, historyFile);
-  const writing = new SerialQueue();
+  const history = reviewHistoryIn(disk.folder);
   return {
     async recall(day) {
       if (!isDay(day)) throw new HttpError(400, `"${day}" is not a valid date: use the form 2026-07-26.`);
@@ -155,30 +150,8 @@ function recallCalls({ catalogue, disk, copies }: CourseParts): Pick<Calls, "rec
             ),
           );
       }
-      return planReview(day, lessons, await readHistory(file));
+      return planReview(day, lessons, await history.read());
     },
-    noteRecall: async (note) =>
-      writing.run(async () => {
-        const history = recordEvent(await readHistory(file), note);
-        makeFolder(disk.folder);
-        await writeAtomically(file, serialiseHistory(history));
-      }),
+    noteRecall: async (note) => history.update((before) => recordEvent(before, note)),
   };
-}
-
-/**
- * Reads the review history. An unreadable file is renamed and treated as empty. That only resets the review intervals,
- * because the answers themselves are stored in the working copies.
- */
-async function readHistory(file: string): Promise<ReviewHistory> {
-  if (!existsSync(file)) return emptyHistory;
-  const history = await readText(file).then(parseHistory, (error: unknown) =>
-    error instanceof LimitError ? error : null,
-  );
-  if (history !== null && !(history instanceof LimitError)) return history;
-  await moveFile(file, `${file}.unreadable`);
-  process.emitWarning(
-    `${file} could not be read${history ? ` (${history.reason})` : ""}, so it was renamed to ${file}.unreadable. The review schedule starts again.`,
-  );
-  return emptyHistory;
 }

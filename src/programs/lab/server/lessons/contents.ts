@@ -76,12 +76,8 @@ export function addContentsRoutes(
       const lesson = await lessonAt(params["*"]);
       if (body?.type !== "notebook") throw new HttpError(400, "Only notebooks can be saved here.");
       // Jupyter clients send no revision (they compare modification times). An open lab page sees this as another tab's save.
-      const { revision = null, undecided } = (await copies.open(lesson)) ?? {};
-      const { kind } = await copies.save(
-        lesson,
-        revision,
-        lessonCells(parseBody(body, params["*"]), undecided),
-      );
+      const { revision = null } = (await copies.open(lesson)) ?? {};
+      const { kind } = await copies.save(lesson, revision, lessonCells(parseBody(body, params["*"])));
       if (kind === "conflict")
         throw new HttpError(409, "This lesson was saved from another tab at the same moment: save again.");
       return modelOf(lesson, null);

@@ -1,0 +1,40 @@
+import type { Output } from "../../host/lessons.ts";
+import { isPending, type CodeCellModel } from "../model/cell.ts";
+import { mimeText } from "../outputs/parse.ts";
+import { Button } from "../ui/controls.tsx";
+import { keepFocus, type CellProps } from "./cell-actions.tsx";
+
+/** Stays in view while any part of a listing is. It runs the listing with its check, and shows the verdict's first line. */
+export function RunAndCheck({ cell, model }: CellProps<CodeCellModel>) {
+  const check = model.cells.value.find(({ id }) => id === cell.checkedBy);
+  if (check?.kind !== "code") return null;
+  const isRunning = isPending(check);
+  const act = ({ detail: clicks }: MouseEvent): void => {
+    if (isRunning) return void (clicks < 2 && model.runner.interrupt());
+    model.run(cell);
+    model.run(check);
+  };
+  // A check is cancelled if the listing throws, and its note then says so.
+  const isCancelled = check.note.value?.startsWith("Not run") === true;
+  const isCurrent = check.run.value.kind === "finished" && !check.isChanged.value && !check.isOutdated.value;
+  const verdict = isCurrent && !isCancelled ? firstLine(check.outputs.value.outputs) : null;
+  return (
+    <div class="run-and-check">
+      <Button class="strong" onMouseDown={keepFocus} onClick={act}>
+        {isRunning ? "Stop checking" : "Run and check"}
+      </Button>
+      <span role="status">
+        {isCancelled && check.note.value}
+        {verdict && <a href={`#cell:${check.id}`}>{verdict}</a>}
+      </span>
+    </div>
+  );
+}
+
+/** The first line of the last output, which is where a check gives its verdict. */
+function firstLine(outputs: readonly Output[]): string {
+  const last = outputs.at(-1);
+  if (last?.output_type === "error") return `${last.ename}: ${last.evalue}`;
+  const text = last && ("data" in last ? mimeText(last.data["text/plain"]) : "text" in last && last.text);
+  return (text && text.trim().split("\n")[0]) || "See the result";
+}

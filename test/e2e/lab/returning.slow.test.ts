@@ -1,0 +1,181 @@
+import { readFile, rm } from "node:fs/promises";
+import { basename, join } from "node:path";
+import type { Page } from "playwright-core";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { startLab, type Lab } from "../../../src/programs/lab/server/index.ts";
+import { solutions } from "../../course/board/solutions.ts";
+import { folderOfTest } from "../../folders.ts";
+import { todaysLessons } from "../../released/month/outcome.ts";
+import { playOn } from "../board.ts";
+import { launchBrowser } from "../browser.ts";
+import { LessonOnPage } from "./lab-page.ts";
+import { describeInBrowser } from "./suite.ts";
+
+describeInBrowser("a learner in the real course", { timeout: 180_000 }, () => {
+  let work: string;
+  let lab: Lab;
+  let page: Page;
+  let lesson: LessonOnPage;
+
+  beforeEach(async () => {
+    work = folderOfTest();
+    lab = await startLab({ port: 0, notebooks: todaysLessons, work });
+    page = await (await launchBrowser()).newPage({ viewport: { width: 1366, height: 768 } });
+    lesson = new LessonOnPage(page);
+    await page.goto(lab.url);
+  });
+
+  afterEach(async () => {
+    await page.context().close();
+    await lab.close();
+  });
+
+  const open = async (path: string) => page.goto(new URL(path, lab.url).href);
+  const board = (number: number) => page.getByRole("region", { name: `Level ${number}:` });
+  const storedLevels = async () => JSON.parse(await readFile(join(work, "levels.json"), "utf8")).levels;
+
+  async function replaceIn(id: string, before: string, after: string): Promise<void> {
+    const { cells } = JSON.parse(
+      await readFile(join(todaysLessons, `${basename(new URL(page.url()).pathname)}.ipynb`), "utf8"),
+    );
+    const source: string = cells.find((cell: { id: string }) => cell.id === id).source.join("");
+    expect(source).toContain(before);
+    await lesson.type(id, source.replace(before, after));
+  }
+
+  test("sees lesson 01's climax with their own rules, and never a stored verdict on them", async () => {
+    await open("/lessons/01-bmc-meeting");
+    await page.locator("[data-drawn=true]").waitFor();
+    expect(await page.getByRole("toolbar", { name: "Run this lesson" }).count()).toBe(0);
+    await lesson.skipAll();
+    await lesson.cell("repaired-majority").getByRole("button", { name: "Run with your code" }).waitFor();
+    expect(
+      await page
+        .getByText(/Yours is|Still to fix/)
+        .filter({ visible: true })
+        .count(),
+    ).toBe(0);
+    for (const [id, before, after] of [
+      ["rule-continue-code", "return own;", "return reported ?? own;"],
+      ["rule-newest-code", "return true;", "return compareBallots(vote.ballot, other.ballot) > 0;"],
+      ["rule-promise-code", "return true;", "return compareBallots(ballot, answered) >= 0;"],
+    ] as const) {
+      await replaceIn(id, before, after);
+      await lesson.run(id);
+      await page.locator('[data-run="running"], [data-run="queued"]').first().waitFor({ state: "detached" });
+    }
+    await lesson
+      .output("repaired-majority")
+      .getByText("all 227 agree")
+      .first()
+      .waitFor({ state: "attached" });
+    expect(await lesson.cell("repaired-majority").locator(".cover").count()).toBe(0);
+    // This figure only takes an import from the learner's cells.
+    expect(await lesson.cell("takeover-run").getAttribute("data-run")).toBe("never");
+  });
+
+  test("breaks a long listing, and gets the verdict without leaving the line", async () => {
+    await open("/lessons/02-single-decree#cell:paxos-code");
+    await page.locator("[data-drawn=true]").waitFor();
+    await replaceIn("paxos-code", "Math.floor(acceptors.length / 2) + 1", "1");
+    await lesson.cell("paxos-verify-run").getByRole("button", { name: "Run with your code" }).waitFor();
+    await lesson.cell("paxos-code").evaluate((cell) => cell.scrollIntoView({ block: "center" }));
+    const bar = lesson.cell("paxos-code").locator(".run-and-check");
+    await expect
+      .poll(async () => bar.evaluate((element) => Math.round(element.getBoundingClientRect().bottom)))
+      .toBe(768);
+    await bar.getByRole("button", { name: "Run and check" }).click();
+    await bar.getByRole("link", { name: /^Violated/ }).waitFor();
+  });
+
+  test("is credited with levels won on the start page, but has to read their section", async () => {
+    for (const number of [3, 4]) {
+      await open(`/#level-${number}`);
+      await playOn(board(number), solutions[number]!);
+    }
+    await expect.poll(storedLevels).toMatchObject({ 3: { best: 4 }, 4: { best: 6 } });
+    await open("/lessons/02-single-decree");
+    await board(4).getByText("You broke it").waitFor({ state: "attached" });
+    const entry = page.locator(".contents a", { hasText: "The whole algorithm" });
+    expect(await entry.textContent()).toContain("read it to the end");
+    await page
+      .getByRole("heading", { name: "Recap" })
+      .evaluate((heading) => heading.scrollIntoView({ block: "center" }));
+    await entry.locator('[data-progress="done"]').waitFor();
+    await lesson.isSaved();
+    await open("/");
+    await page
+      .locator(".lessons > li", { hasText: "Single-decree Paxos: choosing" })
+      .getByText("1 of 5 sections")
+      .waitFor();
+  });
+
+  test("finds where to continue, the reviews and the next level on the next day, in another browser", async () => {
+    await playOn(board(3), solutions[3]!);
+    await open("/lessons/01-bmc-meeting");
+    await lesson.cell("ask-agree").getByRole("radio").first().check();
+    await lesson.cell("ask-agree").getByRole("button", { name: "Commit to this answer" }).click();
+    await expect
+      .poll(async () => readFile(join(work, "01-bmc-meeting.ipynb"), "utf8"))
+      .toContain('"isSettled": true');
+    await page.context().close();
+    page = await (await launchBrowser()).newPage({ viewport: { width: 390, height: 844 } });
+    await page.clock.setFixedTime(Date.now() + 86_400_000);
+    await page.goto(lab.url);
+    for (const part of [
+      page.getByRole("link", { name: "Continue with “Consensus" }),
+      page.getByRole("link", { name: "Win level 4" }),
+      page.getByRole("heading", { name: "Do you remember?" }),
+    ])
+      expect((await part.boundingBox())!.y).toBeLessThan(500);
+    await board(4).waitFor();
+  });
+
+  test("keeps moves in the browser while the lab is down, and saves them on the next visit", async () => {
+    await board(3).waitFor();
+    await page.route("**/api/levels", async (route) => route.abort());
+    await playOn(board(3), solutions[3]!);
+    await page.getByText("Your moves could not be saved").waitFor();
+    await page.unroute("**/api/levels");
+    await page.reload();
+    await expect.poll(storedLevels).toMatchObject({ 3: { best: 4 } });
+    // They have been handed over, so they do not follow the browser to another work folder.
+    await page.waitForFunction(() => localStorage.getItem("paxoslab:level:3") === null);
+    await rm(join(work, "levels.json"));
+    await page.reload();
+    await page.getByRole("heading", { name: "Learn consensus by breaking it" }).waitFor();
+  });
+
+  test("is told at the end of a path what they can do, and is offered the next path", async () => {
+    await page.getByLabel("One evening").check();
+    const headers = {
+      authorization: `token ${new URL(lab.url).searchParams.get("token")}`,
+      "content-type": "application/json",
+    };
+    async function complete(slug: string): Promise<void> {
+      const url = new URL(`/lab/api/lessons/${slug}`, lab.url);
+      const { cells, revision } = (await (await fetch(url, { headers })).json()) as {
+        cells: object[];
+        revision: string | null;
+      };
+      const body = JSON.stringify({ revision, cells: cells.map((cell) => ({ ...cell, isCompleted: true })) });
+      expect((await fetch(url, { method: "PUT", headers, body })).status).toBe(200);
+    }
+    await complete("02-single-decree");
+    await open("/lessons/02-single-decree");
+    await page
+      .getByRole("region", { name: "“One evening” ends here" })
+      .getByRole("link", { name: "Consensus" })
+      .waitFor();
+    await complete("01-bmc-meeting");
+    const end = page.getByRole("region", { name: "You have completed the path “One evening”" });
+    for (const path of ["/lessons/02-single-decree", "/"]) {
+      await open(path);
+      expect(await end.textContent()).toContain("You can now explain why each rule of Paxos is needed");
+    }
+    await end.getByRole("link", { name: "Take the path “A week”" }).click();
+    await page.waitForURL("**/exercises/acceptor");
+    await open("/");
+    expect(await page.getByLabel("A week").isChecked()).toBe(true);
+  });
+});

@@ -1,0 +1,48 @@
+import { expect, test } from "vitest";
+import {
+  mergeLevels,
+  nextLevel,
+  parseLevels,
+  serialiseLevels,
+} from "../../../../src/programs/lab/shared/level-results.ts";
+import { openWorkFile, workFile } from "../../../../src/programs/lab/shared/work-file.ts";
+
+const game = (move: string, best: number | null, day?: number) => ({
+  moves: [[move]],
+  best,
+  ...(day && { playedAt: `2026-07-0${day}T20:00:00.000Z` }),
+});
+
+test("mergeLevels keeps the better result and the later game, in either order", () => {
+  const laptop = { 1: game("old", 4, 1), 2: game("browser", 7) };
+  const phone = { 1: game("new", 6, 2), 2: game("folder", null, 1), 3: game("only", null, 1) };
+  const merged = { 1: game("new", 4, 2), 2: game("folder", 7, 1), 3: phone[3] };
+  expect([mergeLevels(laptop, phone), mergeLevels(phone, laptop)]).toEqual([merged, merged]);
+});
+
+test.each([
+  ["nothing has been played", {}, 1],
+  ["the last game is unfinished", { 1: game("a", null, 2), 2: game("b", 5, 1) }, 1],
+  ["the last game was won", { 2: game("b", 5, 1) }, 3],
+  ["the last level was won", { 1: game("a", 4, 1), 3: game("c", 5, 2) }, 2],
+  ["the results have no times", { 1: game("a", null), 2: game("b", 5) }, 3],
+  ["all are won", { 1: game("a", 4), 2: game("b", 5), 3: game("c", 4) }, undefined],
+])("nextLevel when %s", (_, results, next) => {
+  expect(nextLevel([{ number: 1 }, { number: 2 }, { number: 3 }], results)?.number).toBe(next);
+});
+
+const imported = (local: string, file: string) =>
+  openWorkFile(new Map([["levels.json", local]]), workFile(new Map([["levels.json", file]])), new Date(0));
+
+test("importing a work file merges its levels into the local ones", () => {
+  const { written } = imported(serialiseLevels({ 1: game("a", 4) }), serialiseLevels({ 2: game("b", 5) }));
+  expect(parseLevels(written.get("levels.json")!)).toEqual({ 1: game("a", 4), 2: game("b", 5) });
+});
+
+test("importing a work file sets damaged local levels aside, and reports damaged ones in the file", () => {
+  expect([...imported("{", serialiseLevels({})).kept]).toEqual([["levels.json.unreadable", "{"]]);
+  expect(imported(serialiseLevels({}), "{")).toMatchObject({
+    written: new Map(),
+    problems: ["levels.json is not a valid file of level results."],
+  });
+});

@@ -1,0 +1,113 @@
+/**
+ * Adds a comment to each code cell of a released lesson in turn, updates the copy, and compares its verdicts with those of
+ * the untouched lesson. A copy is run unless its code, up to the lesson's last cell and apart from the comment, is the
+ * lesson's own. A copy with a comment in every cell is always run.
+ */
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { isLearnersId, readNotebook, runNotebook, type Notebook } from "../../../src/notebook/ipynb/index.ts";
+import { findKernelSpec } from "../../../src/notebook/kernel/client/index.ts";
+import type { LessonFile } from "../../../src/programs/lab/server/lessons/catalogue.ts";
+import { lessonCells } from "../../../src/programs/lab/shared/cells.ts";
+import { openCopy, savedCopy, workingCopy } from "../../../src/programs/lab/shared/merge.ts";
+import { sampled } from "../../always.ts";
+import { folderOfTest } from "../../folders.ts";
+import { needs, whyNoHistory } from "../../needs.ts";
+import { writeReleased } from "./course.ts";
+import { lessonsIn, todaysLessons } from "./outcome.ts";
+
+const lessons = await lessonsIn(todaysLessons);
+const comment = "\n// MINE";
+
+/** The released lessons from which this one can receive work. */
+async function sourcesOf({ slug, origins }: LessonFile, commit: string): Promise<readonly LessonFile[]> {
+  const folder = folderOfTest();
+  await writeReleased(commit, folder);
+  return (await lessonsIn(folder)).filter((old) => [slug, ...origins].includes(old.slug));
+}
+
+/** Today's lesson for a learner who has added a comment to these cells of a released one. */
+function updatedWith(lesson: LessonFile, old: LessonFile, ids: readonly string[]): Notebook {
+  const cells = lessonCells(old.notebook).map((cell) =>
+    ids.includes(cell.id) ? { ...cell, source: cell.source + comment } : cell,
+  );
+  const copy = savedCopy(null, old, cells, new Date(0));
+  if (old.slug === lesson.slug) return openCopy(workingCopy(copy, lesson), lesson)!.notebook;
+  const origin = { slug: old.slug, copy, lesson: lessons.find(({ slug }) => slug === old.slug) ?? null };
+  return (openCopy(null, lesson, { origins: [origin], targets: [] }) ?? lesson).notebook;
+}
+
+const codeIds = ({ notebook }: LessonFile): readonly string[] =>
+  lessonCells(notebook).flatMap(({ kind, id }) => (kind === "code" ? id : []));
+
+function programOf(copy: Notebook, lesson: LessonFile): string {
+  const last = copy.cells.findIndex(({ id }) => id === lesson.notebook.cells.at(-1)!.id);
+  const code = copy.cells.slice(0, last + 1).filter(({ cell_type: type }) => type === "code");
+  return JSON.stringify(code.map(({ source }) => source.replace(comment, "")));
+}
+
+/** Runs a copy. Returns the errors of all cells, and the text of the lesson's checks and of its cells that store outputs. */
+async function verdictsOf(copy: Notebook, lesson: LessonFile) {
+  vi.stubEnv("PAXOSLAB_WORK", folderOfTest());
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { cells: stored } = await readNotebook(join(todaysLessons, `${lesson.slug}.ipynb`));
+  const isRepeatable = (id: string): boolean =>
+    stored.some((cell) => cell.id === id && cell.cell_type === "code" && cell.outputs.length > 0) ||
+    lessonCells(lesson.notebook).some((cell) => cell.id === id && "passMessage" in cell);
+  const cells = copy.cells.map((cell) => ({
+    ...cell,
+    metadata: { ...cell.metadata, tags: ["raises-exception"] },
+  }));
+  const options = { kernel: await findKernelSpec("paxoslab"), cwd: todaysLessons };
+  const { notebook } = await runNotebook({ ...copy, cells }, options);
+  return lessonCells(notebook).flatMap((cell) =>
+    (cell.kind === "code" ? cell.outputs : []).flatMap((output) => {
+      if (output.output_type === "error") return `${cell.id}: ${output.ename}: ${output.evalue}`;
+      if (isLearnersId(cell.id) || !isRepeatable(cell.id)) return [];
+      const text = "data" in output ? output.data["text/plain"] : "text" in output && output.text;
+      return `${cell.id}: ${String(text).split("\n", 1)[0]}`;
+    }),
+  );
+}
+
+const cases = ["f1643c5e", "28cd3314"].flatMap((commit) =>
+  lessons.map((lesson) => ({ commit, lesson, slug: lesson.slug })),
+);
+const among = (...names: readonly string[]) =>
+  sampled(cases, ({ commit, slug }) => commit === "f1643c5e" && names.includes(slug));
+
+describe(
+  "a released lesson gives the same verdicts after an update",
+  needs(whyNoHistory("f1643c5e", "28cd3314")),
+  () => {
+    it.each(among("10-relatives", "11b-ledgers-and-chains"))(
+      "$slug of $commit, with a comment in each code cell in turn",
+      async ({ commit, lesson }) => {
+        const copies = (await sourcesOf(lesson, commit)).flatMap((old) =>
+          codeIds(old).map((id) => ({ id, copy: updatedWith(lesson, old, [id]) })),
+        );
+        expect(
+          copies.filter(({ copy }) => JSON.stringify(copy.cells).includes("MINE")).length,
+        ).toBeGreaterThan(0);
+        const different = copies.filter(
+          ({ copy }) => programOf(copy, lesson) !== programOf(lesson.notebook, lesson),
+        );
+        const expected = different.length > 0 && (await verdictsOf(lesson.notebook, lesson));
+        for (const { id, copy } of different) expect(await verdictsOf(copy, lesson), id).toEqual(expected);
+      },
+      1_800_000,
+    );
+
+    it.each(among("00-welcome"))(
+      "$slug of $commit, with a comment in every code cell",
+      async ({ commit, lesson }) => {
+        const sources = await sourcesOf(lesson, commit);
+        const old = sources.find(({ slug }) => slug === lesson.slug) ?? sources[0]!;
+        const expected = await verdictsOf(lesson.notebook, lesson);
+        expect(expected.length).toBeGreaterThan(0);
+        expect(await verdictsOf(updatedWith(lesson, old, codeIds(old)), lesson)).toEqual(expected);
+      },
+      600_000,
+    );
+  },
+);

@@ -102,6 +102,26 @@ describe("the learner's work in a section that has moved to another lesson", () 
     await expectMoved();
   });
 
+  it("is not duplicated if the new lesson has changed an edited cell, and is opened first", async () => {
+    const [code] = await released(old, "lease-code");
+    await writeLesson("07b-reads", [{ ...code!, source: `${code!.source}\n// revised` }], [old]);
+    await openAndSave("07b-reads");
+    const withEdit = async (name: string) =>
+      (await open(name)).cells.filter(({ source }) => source.includes("my lease"));
+    expect([await withEdit("07b-reads"), await withEdit(old)]).toMatchObject([[{ kind: "raw" }], []]);
+  });
+
+  it("returns to the old lesson, once, if its section is gone before the new lesson has been opened", async () => {
+    await openAndSave(old);
+    await writeLesson("07b-reads", [textCell("title", "# Reads")], [old]);
+    for (const title of ["# Members, rewritten", "# Members, rewritten again"]) {
+      await writeLesson(old, [textCell("title", title)]);
+      await openAndSave(old);
+      const { cells } = await open(old);
+      expect(cells.filter(({ source }) => /my lease|my trial/.test(source))).toHaveLength(2);
+    }
+  });
+
   it("is migrated even if the old lesson was reset", async () => {
     const { copy, backup } = await copies.reset(await catalogue.read(old));
     expect(backup).toContain(old);

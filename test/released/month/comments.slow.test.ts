@@ -5,7 +5,7 @@
  */
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { isLearnersId, readNotebook, runNotebook, type Notebook } from "../../../src/notebook/ipynb/index.ts";
+import { readNotebook, runNotebook, type Notebook } from "../../../src/notebook/ipynb/index.ts";
 import { findKernelSpec } from "../../../src/notebook/kernel/client/index.ts";
 import type { LessonFile } from "../../../src/programs/lab/server/lessons/catalogue.ts";
 import { lessonCells } from "../../../src/programs/lab/shared/cells.ts";
@@ -60,14 +60,19 @@ async function verdictsOf(copy: Notebook, lesson: LessonFile) {
   }));
   const options = { kernel: await findKernelSpec("paxoslab"), cwd: todaysLessons };
   const { notebook } = await runNotebook({ ...copy, cells }, options);
-  return lessonCells(notebook).flatMap((cell) =>
-    (cell.kind === "code" ? cell.outputs : []).flatMap((output) => {
-      if (output.output_type === "error") return `${cell.id}: ${output.ename}: ${output.evalue}`;
-      if (isLearnersId(cell.id) || !isRepeatable(cell.id)) return [];
-      const text = "data" in output ? output.data["text/plain"] : "text" in output && output.text;
-      return `${cell.id}: ${String(text).split("\n", 1)[0]}`;
-    }),
-  );
+  return lessonCells(notebook).flatMap((cell) => {
+    const outputs = cell.kind === "code" ? cell.outputs : [];
+    const errors = outputs.flatMap((output) =>
+      "evalue" in output ? `${output.ename}: ${output.evalue}` : [],
+    );
+    // A slow search shows its progress between two printed lines, which splits their output.
+    const printed = outputs.map((output) => ("text" in output ? output.text : "")).join("");
+    const headlines = outputs.flatMap((output) =>
+      "data" in output ? String(output.data["text/plain"]).split("\n", 1) : [],
+    );
+    const lines = isRepeatable(cell.id) ? [...errors, printed, ...headlines] : errors;
+    return lines.filter((line) => line !== "").map((line) => `${cell.id}: ${line}`);
+  });
 }
 
 const cases = ["f1643c5e", "28cd3314"].flatMap((commit) =>

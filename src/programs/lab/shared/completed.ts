@@ -9,7 +9,7 @@
 import { withIds, type Notebook } from "../../../notebook/ipynb/browser.ts";
 import type { LessonCell } from "../host/lessons.ts";
 import { lessonCells, ourMetadata, wasRunManually, withLabFields, withOurMetadata } from "./cells.ts";
-import { isFinished, sectionState, splitIntoSections, toSectionCell } from "./sections.ts";
+import { countedSections, isFinished, sectionState, splitIntoSections, toSectionCell } from "./sections.ts";
 
 /** The metadata that tells a copy from those of earlier releases, in which running its cells completed a section. */
 export const progressFormat = { progressFormat: 2 };
@@ -33,12 +33,15 @@ export function migrateProgress(copy: Notebook): Notebook {
 /** Marks the cells of the complete sections of a copy that is about to be merged. */
 export function markCompleted(stored: Notebook): Notebook {
   const copy = migrateProgress(stored);
-  const completed = splitIntoSections(lessonCells(copy)).flatMap((section) => {
-    const state = sectionState(section.map(toSectionCell));
-    return isFinished(state)
-      ? section.filter((cell) => !state.newTasks.some(({ id }) => id === cell.id))
-      : [];
-  });
+  const sections = splitIntoSections(lessonCells(copy)).map((cells) => ({
+    cells,
+    ...sectionState(cells.map(toSectionCell)),
+  }));
+  // A section that was only read is not done if it gains a task, unless that would take a whole lesson's tick away.
+  const isLessonDone = countedSections(sections).every(isFinished);
+  const completed = sections
+    .filter((section) => isFinished(section) && (section.hasTasks || isLessonDone))
+    .flatMap(({ cells, newTasks }) => cells.filter((cell) => !newTasks.some(({ id }) => id === cell.id)));
   return withMarks(copy, completed);
 }
 

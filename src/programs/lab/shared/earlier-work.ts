@@ -7,7 +7,7 @@
  */
 
 import { isLearnersId, keptPrefixes, learnerPrefix } from "../../../notebook/ipynb/browser.ts";
-import type { IdentifiedCell } from "./cells.ts";
+import { learnerState, ourMetadata, withOurMetadata, type IdentifiedCell } from "./cells.ts";
 import { isImport, namesOfCell } from "./needed-cells.ts";
 import { sectionTitleAt } from "./sections.ts";
 
@@ -101,10 +101,19 @@ export function withEarlierWork(
     if (title !== previousTitle) add(textCell(newId(`${learnerPrefix}from`), `### From “${title}”`));
     previousTitle = title;
     addDependencies(cell, [cell]);
-    // With a learner's id, the cell can be deleted, and is no longer one of the lesson's tasks.
-    add(isLearnersId(cell.id) ? cell : { ...cell, id: newId(`${learnerPrefix}${cell.id}`) });
+    add(isLearnersId(cell.id) ? cell : asLearnersOwn(cell, newId(`${learnerPrefix}${cell.id}`)));
   }
   return cells;
+}
+
+/** A former lesson cell can be deleted, is no longer a task, and must not be run with the lesson's new check. */
+function asLearnersOwn(cell: IdentifiedCell, id: string): IdentifiedCell {
+  const { question } = ourMetadata(cell.metadata);
+  return {
+    ...cell,
+    id,
+    metadata: withOurMetadata({}, { ...learnerState(cell), ...(question !== undefined && { question }) }),
+  };
 }
 
 const introduction = `## Your work on earlier versions

@@ -9,9 +9,11 @@
  *   -         edited    the new text; if the learner ran the cell, its outputs are marked as outdated
  *   edited    -         the learner's text
  *   edited    edited    the new text, with the learner's set aside below it (see placement.ts)
- *   deleted   edited    the cell comes back (otherwise it stays deleted)
+ *   deleted   edited    the cell comes back, as deleted code always does, since new code may need it
  *   -         removed   the cell is dropped
  *   edited    removed   the cell moves to the end (see earlier-work.ts), or to another lesson (see moved.ts)
+ *
+ * A rewrite may reuse an id. If the texts have little in common, the learner's answer, pass and outputs do not carry over.
  *
  * Invariant: a merge never discards text that the learner wrote.
  * Invariant: opening a copy writes nothing. The next save stores the merged copy, after backing up the one from the
@@ -28,6 +30,7 @@ import {
   learnerState,
   lessonCells,
   ourMetadata,
+  parseQuestionCell,
   withCells,
   withLabFields,
   withOurMetadata,
@@ -46,6 +49,9 @@ import {
   findIncomingCells,
   cellsWithArchived,
   findOutgoingCells,
+  findStrandedCells,
+  isSameCell,
+  answerStillApplies,
   hasActivity,
   archiveMetadata,
   settledMetadata,
@@ -54,7 +60,7 @@ import {
   type Origin,
   type RelatedLessons,
 } from "./moved.ts";
-import { placeCells } from "./placement.ts";
+import { placeCells, type Placement, type Update } from "./placement.ts";
 import { newMaterial } from "./progress.ts";
 import { listChanges } from "./update-notice.ts";
 
@@ -103,51 +109,70 @@ export function openCopy(
   if (incoming === null && (copy === null || !(copy.lessonChanged || hasConflicts(own, lesson)))) return copy;
   const imported = incoming?.imported ?? [];
   const outgoing = findOutgoingCells({ slug: "", copy: own, lesson }, targets);
-  const remaining = withIds(own.cells).filter(({ id }) => !outgoing.has(id));
-  const cells = insertImported(remaining, imported);
+  const stranded = copy?.lessonChanged ? findStrandedCells({ slug: "", copy: own, lesson }, targets) : [];
+  const cells = [
+    ...insertImported(
+      withIds(own.cells).filter(({ id }) => !outgoing.has(id)),
+      imported,
+    ),
+    ...stranded,
+  ];
   const base: MergeBase = {
     isOriginal: (id, source) => (incoming?.baseOf(id) ?? before).isOriginal(id, source),
   };
-  const mine = new Map(cells.map((cell) => [cell.id, cell]));
-  const wasInLesson = lessonCellIds(own);
-  const leftOver = new Set(imported.filter(({ anchorId }) => anchorId === null).map(({ cell }) => cell.id));
-  const placed = placeCells({
-    // A cell that the learner deleted stays deleted unless the course has changed it.
-    lesson: withIds(lesson.notebook.cells).filter(
-      ({ id, source }) => mine.has(id) || !base.isOriginal(id, source),
-    ),
+  const leftOver = imported.filter(({ anchorId }) => anchorId === null).map(({ cell }) => cell);
+  const { survivors, ...merged } = mergeCells(lesson, {
     copy: cells,
     base,
     history: new History([...(copy ? [own] : []), ...origins.map((one) => one.copy)].map(cellsWithArchived)),
-    isFromGonePassage: ({ id }) => wasInLesson.has(id) || leftOver.has(id),
-  });
-  const theirs = new Map(withIds(lesson.notebook.cells).map((cell) => [cell.id, cell]));
-  const merged = placed.cells.map((cell) => {
-    const [old, current] = [mine.get(cell.id), theirs.get(cell.id)];
-    return old && old.cell_type === current?.cell_type
-      ? mergeCell(old, current, cell.source === current.source)
-      : cell;
+    fromLesson: lessonCellIds(own),
+    homeless: new Set([...stranded, ...leftOver]),
   });
   // When sections move out, the unedited cells are archived too, since the cells that move may depend on them.
   const isLeaving = (cell: IdentifiedCell): boolean =>
     outgoing.has(cell.id) ||
     (before.isOriginal(cell.id, cell.source) && (outgoing.size > 0 || hasActivity(cell)));
   const notes = {
-    ...archiveMetadata(own, lesson.notebook, isLeaving),
+    ...archiveMetadata(own, lesson.notebook, isLeaving, stranded),
     ...settledMetadata(own, origins, imported),
   };
   // In a fresh copy, the cells that were not imported are as new as any.
-  const had = new Set(copy === null ? imported.map(({ cell }) => cell.id) : mine.keys());
-  const after = withMergeBase(lesson, withLabFields(restoreCompleted({ ...own, cells: merged }, had), notes));
+  const had = copy === null ? new Set(imported.map(({ cell }) => cell.id)) : survivors;
+  const updated = restoreCompleted({ ...own, cells: merged.cells }, had);
+  const after = withMergeBase(lesson, withLabFields(updated, notes));
   const { sections, tasks } = newMaterial(lessonCells(after), had);
   const outcome = { before: copy && own, after, had, outgoing, targets, origins: incoming?.origins ?? [] };
   return {
     notebook: after,
     revision: notebookDigest(after),
     lessonChanged: true,
-    changes: listChanges({ ...placed, ...outcome }),
+    changes: listChanges({ ...merged, ...outcome }),
     newSections: sections.length + tasks.length,
   };
+}
+
+/** The three-way merge described at the top of this file. */
+function mergeCells(
+  lesson: LessonVersion,
+  update: Omit<Update, "lesson" | "survivors">,
+): Placement & Pick<Update, "survivors"> {
+  const { copy, base } = update;
+  const byId = (cells: readonly IdentifiedCell[]) => new Map(cells.map((cell) => [cell.id, cell]));
+  const [mine, theirs] = [byId(copy), byId(withIds(lesson.notebook.cells))];
+  const survivors = new Set(
+    copy
+      .filter((cell) => theirs.has(cell.id) && isSameCell(cell, theirs.get(cell.id)!, base))
+      .map(({ id }) => id),
+  );
+  const isWanted = ({ id, source, cell_type: type }: IdentifiedCell): boolean =>
+    type === "code" || mine.has(id) || !base.isOriginal(id, source);
+  const placed = placeCells({ ...update, survivors, lesson: [...theirs.values()].filter(isWanted) });
+  const cells = placed.cells.map((cell) => {
+    const [old, current] = [mine.get(cell.id), theirs.get(cell.id)];
+    if (!old || old.cell_type !== current?.cell_type) return cell;
+    return mergeCell(old, current, cell.source === current.source, survivors.has(cell.id));
+  });
+  return { ...placed, cells, survivors };
 }
 
 /** Earlier releases left the learner's text in a cell that both sides had changed, and recorded no base for that cell. */
@@ -233,23 +258,40 @@ function withMergeBase(lesson: LessonVersion, notebook: Notebook): Notebook {
   return { ...notebook, metadata: { ...notebook.metadata, paxoslab: labEntry } };
 }
 
-/** Combines the learner's answers and results in a cell with the course's metadata. @param useTheirs whose text to take. */
-function mergeCell(own: IdentifiedCell, theirs: IdentifiedCell, useTheirs: boolean): IdentifiedCell {
+/**
+ * Combines the learner's answers and results in a cell with the course's metadata.
+ *
+ * @param useTheirs whose text to take.
+ * @param isSame false if the course has reused the id for another cell.
+ */
+function mergeCell(
+  own: IdentifiedCell,
+  theirs: IdentifiedCell,
+  useTheirs: boolean,
+  isSame: boolean,
+): IdentifiedCell {
   const { source } = theirs;
-  const notes = learnerState(own);
-  const answer = useTheirs && currentAnswer(own, theirs);
+  const { isCompleted, gameAnswers, ...results } = learnerState(own);
+  const notes: typeof results = isSame ? results : {};
+  const answer = isSame && useTheirs && currentAnswer(own, theirs);
+  const isAskedAgain = notes.answer !== undefined && useTheirs && !answerStillApplies(own, theirs);
+  // On plain text, the mark says that the section was complete, which it stays.
+  const isPlainText = theirs.cell_type !== "code" && parseQuestionCell(theirs) === null;
+  const staysCompleted = isPlainText || (isSame && !isAskedAgain);
   // Earlier releases did not record that a game was played, but a learner who ran its cell has come past it.
   const isRevealed =
-    theirs.cell_type === "code" && theirs.outputs.some(isGame) && wasRunManually({ run: notes.run ?? null });
-  const metadata = withOurMetadata(
-    { ...own.metadata, ...theirs.metadata },
-    {
-      ...ourMetadata(theirs.metadata),
-      ...notes,
-      ...(answer && { answer }),
-      ...(isRevealed && { isRevealed }),
-    },
-  );
+    theirs.cell_type === "code" &&
+    theirs.outputs.some(isGame) &&
+    wasRunManually({ run: results.run ?? null });
+  const metadata = withOurMetadata(theirs.metadata, {
+    ...ourMetadata(theirs.metadata),
+    ...notes,
+    // These are keyed by their game, so they apply only if it is still the same.
+    ...(gameAnswers && { gameAnswers }),
+    ...(isCompleted && staysCompleted && { isCompleted }),
+    ...(answer && { answer }),
+    ...(isRevealed && { isRevealed }),
+  });
   // A cell that the learner has never run shows the lesson's stored outputs.
   if (useTheirs && notes.run === undefined) return { ...theirs, metadata };
   if (own.source === source || !useTheirs) return { ...own, metadata };

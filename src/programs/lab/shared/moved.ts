@@ -28,6 +28,7 @@ import {
   type Notebook,
   parseNotebook,
 } from "../../../notebook/ipynb/browser.ts";
+import { textDigest } from "../../../notebook/files/browser.ts";
 import { isRecord } from "../../../text/index.ts";
 import {
   currentAnswer,
@@ -184,30 +185,55 @@ export function findOutgoingCells(origin: Origin, targets: readonly MigrationTar
     const there = new Map(withIds(copy?.cells ?? []).map(({ id, source }) => [id, source]));
     // The learner may have edited or deleted a cell since it was imported. But if the target has passed the cell on, it
     // may have passed it back here, and then this is the only copy left.
-    const passedOn = new Set<unknown>(copy === null ? [] : archivedCells(copy).map(({ id }) => id));
-    const settled = copy === null ? [] : readSettled(copy).filter((id) => !passedOn.has(id));
-    const isImported = ({ id, source }: IdentifiedCell): boolean =>
-      there.get(id) === source || settled.includes(id);
+    const passedOn = new Set(copy === null ? [] : archivedCells(copy).map(({ id }) => id));
+    const settled = copy === null ? [] : readSettled(copy);
+    const isImported = (cell: IdentifiedCell): boolean =>
+      there.get(cell.id) === cell.source || (settled.includes(settledName(cell)) && !passedOn.has(cell.id));
     const isLeaving = findIncomingCells(copy, lesson, [origin])?.imported ?? [];
     return [...own.filter(isImported), ...isLeaving.map(({ cell }) => cell)].map(({ id }) => id);
   });
   return new Set(gone);
 }
 
+/**
+ * The learner's text in the origin's archive that no target has imported or will import, because the course has changed
+ * again before they opened the target. The origin takes it back.
+ */
+export function findStrandedCells(
+  origin: Origin,
+  targets: readonly MigrationTarget[],
+): readonly IdentifiedCell[] {
+  const base = originMergeBase(origin);
+  const claimed = new Set([
+    ...findOutgoingCells(origin, targets),
+    ...[origin.copy, ...targets.flatMap(({ copy }) => copy ?? [])].flatMap((copy) => [
+      ...(copy === origin.copy ? withIds(copy.cells) : cellsWithArchived(copy)).map(({ id }) => id),
+      ...readSettled(copy),
+    ]),
+  ]);
+  return archivedCells(origin.copy).filter(
+    ({ id, source }) => !claimed.has(id) && source.trim() !== "" && base?.isOriginal(id, source) === false,
+  );
+}
+
 /** Whether the learner has run, answered or read the cell. */
 export const hasActivity = (cell: Cell): boolean => Object.keys(learnerState(cell)).length > 0;
 
-/** The `settled` metadata, which lists the removed lessons and learner-added cells that must not be imported again. */
+/** The `settled` metadata, which lists the removed lessons and the cells that have been imported. */
 export function settledMetadata(
   copy: Notebook,
   origins: readonly Origin[],
   imported: readonly ImportedCell[] = [],
 ): object {
   const gone = origins.filter(({ lesson }) => lesson === null).map(({ slug }) => slug);
-  const own = imported.map(({ cell }) => cell.id).filter(isLearnersId);
+  const own = imported.map(({ cell }) => settledName(cell));
   const settled = new Set([...readSettled(copy), ...gone, ...own]);
   return settled.size === 0 ? {} : { settled: [...settled] };
 }
+
+/** Several lessons may have had a cell with the same id, so the name of a lesson cell includes its text. */
+const settledName = ({ id, source }: IdentifiedCell): string =>
+  isLearnersId(id) ? id : `${id} ${textDigest(source).slice(0, 8)}`;
 
 /** The lesson slugs and cell ids that the copy lists as already imported. */
 function readSettled({ metadata }: Notebook): readonly unknown[] {
@@ -225,19 +251,24 @@ interface Archive {
  * Builds the archive of cells that the lesson no longer has, from which a target can import them later.
  *
  * @param isLeaving whether the cell is about to be removed from the copy.
+ * @param returning the archived cells that go back into the copy.
  */
 export function archiveMetadata(
   copy: Notebook,
   lesson: Notebook,
   isLeaving: (cell: IdentifiedCell) => boolean,
+  returning: readonly IdentifiedCell[] = [],
 ): { readonly left?: Archive } {
   const current = new Set(withIds(lesson.cells).map(({ id }) => id));
-  const left = [...archivedCells(copy), ...withIds(copy.cells).filter(isLeaving)];
+  const staying = archivedCells(copy).filter(({ id }) => !returning.some((cell) => cell.id === id));
+  const left = [...staying, ...withIds(copy.cells).filter(isLeaving)];
   const cells = left.filter(({ id }) => !current.has(id));
   const texts = Object.entries({ ...archivedDigests(copy), ...recordedDigests(copy) }).filter(
     ([id]) => !current.has(id),
   );
-  return cells.length + texts.length === 0 ? {} : { left: { cells, texts: Object.fromEntries(texts) } };
+  return cells.length + texts.length + returning.length === 0
+    ? {}
+    : { left: { cells, texts: Object.fromEntries(texts) } };
 }
 
 /** The ids of the copy's cells that came from some version of the lesson, as opposed to those that the learner added. */
@@ -280,7 +311,7 @@ function originMergeBase({ copy, lesson }: Origin): MergeBase | null {
 }
 
 /** Whether two cells with one id are the same cell: their texts are similar, or `theirs` still offers the learner's answer. */
-function isSameCell(own: IdentifiedCell, theirs: IdentifiedCell, base: MergeBase): boolean {
+export function isSameCell(own: IdentifiedCell, theirs: IdentifiedCell, base: MergeBase): boolean {
   if (own.cell_type !== theirs.cell_type) return false;
   return (
     base.isOriginal(own.id, theirs.source) ||
@@ -289,7 +320,7 @@ function isSameCell(own: IdentifiedCell, theirs: IdentifiedCell, base: MergeBase
   );
 }
 
-function answerStillApplies(own: Cell, theirs: Cell): boolean {
+export function answerStillApplies(own: Cell, theirs: Cell): boolean {
   const answer = currentAnswer(own, theirs);
   return answer !== undefined && parseQuestionCell(theirs)?.choices.includes(answer.choice) === true;
 }

@@ -3,8 +3,8 @@
  *
  * - An edit stays in its cell if the course has not changed that cell. Otherwise the cell gets the course's version, and
  *   the learner's follows it as a raw cell, which never runs.
- * - Cells that the learner added stay below the same cell of the lesson. If that cell is gone, they move to the end of the
- *   lesson, as does an edited cell that is gone (see earlier-work.ts).
+ * - Cells that the learner added stay below the same cell of the lesson. If the heading or the code that they followed is
+ *   gone, they move to the end of the lesson, as does an edited cell that is gone (see earlier-work.ts).
  * - Code that no longer fits its place is treated in the same way: it uses a name that has lost its meaning there, or it
  *   would change the meaning of a name for new code of the lesson.
  *
@@ -12,7 +12,7 @@
  */
 
 import { isKeptId, type Cell } from "../../../notebook/ipynb/browser.ts";
-import { idAllocator, replacedPrefix, type IdentifiedCell } from "./cells.ts";
+import { idAllocator, isReplacementOf, replacedPrefix, type IdentifiedCell } from "./cells.ts";
 import type { MergeBase } from "./course-texts.ts";
 import { earlierWorkId, withEarlierWork, type History, type Need } from "./earlier-work.ts";
 import { isImport, namesOfCell } from "./needed-cells.ts";
@@ -25,8 +25,12 @@ export interface Update {
   readonly copy: readonly IdentifiedCell[];
   readonly base: MergeBase;
   readonly history: History;
-  /** Whether a cell of the copy belongs to a passage that the lesson no longer has. */
-  readonly isFromGonePassage: (cell: IdentifiedCell) => boolean;
+  /** The ids of the copy's cells that the lesson still has, and has not reused for something else. */
+  readonly survivors: ReadonlySet<string>;
+  /** The ids of the copy's cells that came from a version of the lesson. */
+  readonly fromLesson: ReadonlySet<string>;
+  /** The cells that have arrived without their passage. */
+  readonly homeless: ReadonlySet<IdentifiedCell>;
 }
 
 export interface Placement {
@@ -40,7 +44,7 @@ export interface Placement {
 
 export function placeCells(update: Update): Placement {
   const { lesson, copy, base, history } = update;
-  const { followers, gone, earlier } = groupLearnerCells(update);
+  const { followers, versions, gone, earlier } = groupLearnerCells(update);
   const mine = new Map(copy.map((cell) => [cell.id, cell]));
   const newId = idAllocator([...lesson, ...copy]);
   const cells: IdentifiedCell[] = [];
@@ -69,6 +73,7 @@ export function placeCells(update: Update): Placement {
       cells.push(theirs, asRaw(own, newId(`${replacedPrefix}${own.id}`)));
       replaced.push(own.id);
     }
+    cells.push(...(versions.get(theirs.id) ?? []));
     placeFollowers(theirs.id, below);
   }
   const moved = copy.filter((cell) => displaced.has(cell));
@@ -90,30 +95,36 @@ const asRaw = (cell: Cell, id: string): IdentifiedCell => ({
 interface Groups {
   /** The learner's cells below each lesson cell, by its id. Those above the first have the id "". */
   readonly followers: ReadonlyMap<string, readonly IdentifiedCell[]>;
+  /** The learner's versions of each lesson cell that previous updates have set aside. */
+  readonly versions: ReadonlyMap<string, readonly IdentifiedCell[]>;
   /** The learner's text in passages that are gone. */
   readonly gone: readonly IdentifiedCell[];
   /** The cells that previous updates have moved to the end. */
   readonly earlier: readonly IdentifiedCell[];
 }
 
-function groupLearnerCells({ lesson, copy, base, isFromGonePassage }: Update): Groups {
+function groupLearnerCells({ lesson, copy, base, survivors, fromLesson, homeless }: Update): Groups {
   const ids = new Set(lesson.map(({ id }) => id));
-  const followers = new Map<string, IdentifiedCell[]>();
+  const [followers, versions] = [new Map<string, IdentifiedCell[]>(), new Map<string, IdentifiedCell[]>()];
   const gone: IdentifiedCell[] = [];
   const earlier: IdentifiedCell[] = [];
   let group: IdentifiedCell[] = [];
+  let anchorId = "";
   followers.set("", group);
   for (const cell of copy) {
     const { id, source } = cell;
     const isOriginal = base.isOriginal(id, source);
-    // Earlier releases inserted such cells for the sake of others. They are restored again where they are needed.
-    if (isOriginal && isKeptId(id) && group !== earlier) continue;
-    if (ids.has(id)) followers.set(id, (group = []));
-    else if (id === earlierWorkId) group = earlier;
-    else if (isFromGonePassage(cell)) group = gone;
-    if (!ids.has(id) && (!isOriginal || isKeptId(id))) group.push(cell);
+    if (survivors.has(id) || (ids.has(id) && !isOriginal)) followers.set((anchorId = id), (group = []));
+    else if (id === earlierWorkId || (group === earlier && !homeless.has(cell))) (group = earlier).push(cell);
+    else if (isOriginal) {
+      // Earlier releases inserted cells for the sake of others, which now bring the code that they need.
+      if (!isKeptId(id) && (cell.cell_type === "code" || /^#+ /m.test(source))) group = gone;
+    } else if (fromLesson.has(id) || homeless.has(cell)) (group = gone).push(cell);
+    else if (group !== gone && isReplacementOf(id, anchorId))
+      versions.set(anchorId, [...(versions.get(anchorId) ?? []), cell]);
+    else group.push(cell);
   }
-  return { followers, gone, earlier };
+  return { followers, versions, gone, earlier };
 }
 
 interface Surroundings {
@@ -146,6 +157,7 @@ function fits(cell: IdentifiedCell, { above, below, history, theirs }: Surroundi
     const users = below
       .slice(0, end === -1 ? undefined : end)
       .filter((one) => namesOfCell(one).used.has(name));
+    if (statement === undefined && !declarer) return users.length > 0;
     const involved = users.length > 0 && declarer ? [declarer, ...users] : users;
     return involved.some((one) => !history.wasBeside(one, cell));
   };

@@ -16,7 +16,7 @@ interface Outcome extends Omit<Placement, "cells"> {
   /** Null if the learner had no copy of this lesson. */
   readonly before: Notebook | null;
   readonly after: Notebook;
-  /** The ids of the cells that the learner had, here or in the lessons that they came from. */
+  /** The ids of the lesson's cells that the learner had, here or in the lessons that they came from. */
   readonly had: ReadonlySet<string>;
   /** The ids of the cells that have moved to other lessons. */
   readonly outgoing: ReadonlySet<string>;
@@ -32,7 +32,7 @@ export function listChanges(outcome: Outcome): readonly Change[] {
   const askedAgain = lessonCells(after)
     .filter((cell) => cell.kind !== "code" && cell.answer?.isSettled === true && !isAnswered(cell))
     .map(({ id }) => id);
-  const remaining = new Set([...outgoing, ...cells.map(({ id }) => id)]);
+  const remaining = new Set([...outgoing, ...had]);
   const lost = old.filter((cell) => hasAnswers(cell) && !remaining.has(cell.id)).map(({ id }) => id);
   const destinations = targets.filter(({ lesson, copy }) =>
     [...lesson.notebook.cells, ...(copy?.cells ?? [])].some(({ id = "" }) => outgoing.has(id)),

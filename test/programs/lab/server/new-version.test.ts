@@ -53,8 +53,9 @@ const run = { requestId: "r", finished: true, elapsedMs: 3 };
 
 test("a lesson update replaces an unedited cell and marks its output as outdated", async () => {
   await change("sum", { run });
-  await nextVersion(withText("sum", "2 + 2"));
-  expect(cellIn(await lesson(), "sum")).toMatchObject({ source: "2 + 2", run: { ...run, isOutdated: true } });
+  const source = `${cellIn(await lesson(), "sum")!.source} // revised`;
+  await nextVersion(withText("sum", source));
+  expect(cellIn(await lesson(), "sum")).toMatchObject({ source, run: { ...run, isOutdated: true } });
 });
 
 test("a lesson update that adds outputs leaves the working copy unchanged and serves them separately", async () => {
@@ -73,21 +74,23 @@ test("a lesson update that adds outputs leaves the working copy unchanged and se
   expect(await server.get("lessons/00-first-steps/outputs")).toMatchObject({ sum: outputs });
 });
 
-test("a lesson update keeps the answer and read status of a changed cell", async () => {
-  const answer = { choice: "two", isSettled: true };
-  const answered = { answer, isRead: true } as const;
+test("a lesson update keeps the answer and read status of a reworded cell, but not of another with its id", async () => {
+  const answered = { answer: { choice: "two", isSettled: true }, isRead: true } as const;
   await change("stop", answered);
-  await nextVersion(withText("stop", "## Ending"));
-  expect(cellIn(await lesson(), "stop")).toMatchObject({ source: "## Ending", ...answered });
+  const source = `${cellIn(await lesson(), "stop")!.source} More.`;
+  await nextVersion(withText("stop", source));
+  expect(cellIn(await lesson(), "stop")).toMatchObject({ source, ...answered });
+  await nextVersion(withText("stop", "## Leases"));
+  expect(cellIn(await lesson(), "stop")).toEqual({ kind: "markdown", id: "stop", source: "## Leases" });
 });
 
 test("a lesson update keeps a cell that only the learner changed", async () => {
-  await change("sum", { source: "'mine'" });
+  await change("sum", { source: "const wards = ['mine'];" });
   expect((await lesson()).lessonChanged).toBe(false);
   await nextVersion(withText("intro", "# Another title"));
   const updated = await lesson();
   expect(updated.lessonChanged).toBe(true);
-  expect(cellIn(updated, "sum")).toMatchObject({ source: "'mine'" });
+  expect(cellIn(updated, "sum")).toMatchObject({ source: "const wards = ['mine'];" });
   expect(cellIn(updated, "intro")).toMatchObject({ source: "# Another title" });
 });
 

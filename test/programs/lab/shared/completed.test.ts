@@ -81,6 +81,21 @@ test("a completed section stays complete when an update adds a task to it", () =
   });
 });
 
+test("a new task that reuses the id of a passed one is not passed", () => {
+  const other = { ...check("b"), source: "await judge(lease)" };
+  const opened = open(copyWith(passed, "a", "b"), lessonOf("2", heading("votes"), check("a"), other));
+  expect(progressOf(opened.notebook).newTasks).toBe(1);
+});
+
+test("a section that was only read is not done when it gains a task", () => {
+  const old = lessonOf("1", heading("intro"), heading("votes"), check("a"));
+  const cells = lessonCells(old.notebook).map((cell) =>
+    cell.id === "intro" ? { ...cell, isRead: true as const } : cell,
+  );
+  const second = lessonOf("2", heading("intro"), check("x"), heading("votes"), check("a"));
+  expect(done(open(savedCopy(null, old, cells, new Date(0)), second).notebook)).toBe("0 of 2");
+});
+
 test("both halves of a complete section are complete when it is split, and a new section is not", () => {
   const halves = [heading("votes"), check("a"), heading("half"), check("b"), check("x")];
   const second = lessonOf("2", ...halves, heading("new"), check("y"));

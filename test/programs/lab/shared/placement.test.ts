@@ -72,6 +72,26 @@ describe("an edited cell", () => {
     ]);
   });
 
+  it("is set aside if an earlier release supplied the names that it dropped in an extra cell", () => {
+    const lesson = ["start: const wards = 5; const seats = 9", "use: show(seats)"];
+    const extra = `learner-lesson-${lesson[0]}`;
+    const copy = copyOf([extra, ...lesson], [extra, "start: const wards = 7", lesson[1]!]);
+    expect(listed(update(copy, lesson).notebook)).toEqual(
+      lesson.toSpliced(1, 0, "learner-replaced-start (raw): const wards = 7"),
+    );
+  });
+
+  it("stays beside its cell when the learner's cells below it move to the end", () => {
+    const old = ["gone: const gone = 1", ...before];
+    const second = ["gone: const gone = 1", "start: const wards = 6"];
+    const first = update(copyOf(old, [old[0]!, mine[0]!, "learner-1: gone + 1"]), second).notebook;
+    expect(listed(update(first, second.slice(1)).notebook).slice(0, 3)).toEqual([
+      second[1],
+      "learner-replaced-start (raw): const wards = 7",
+      end,
+    ]);
+  });
+
   it("is set aside if the edit uses a name that is gone", () => {
     const old = ["start: const wards = 5", "sum: const sum = 1"];
     expect(updated(old, [old[0]!, "sum: const sum = wards"], [old[1]!])).toEqual([
@@ -91,6 +111,24 @@ describe("an edited cell", () => {
     ]);
     expect(update(opened.notebook, before).lessonChanged).toBe(false);
   });
+});
+
+it("an update brings back deleted code, which new code may need, but not deleted text", () => {
+  const before = ["intro: Some text", "helper: const helper = 1"];
+  expect(updated(before, [], [...before, "use: helper + 1"])).toEqual([before[1], "use: helper + 1"]);
+});
+
+it("an update takes a cell's metadata from the course, and strips it from a cell that is gone", () => {
+  const marked = (cell: Cell): Cell => ({
+    ...cell,
+    metadata: { tags: ["old"], paxoslab: { checkedBy: "check" } },
+  });
+  const copy = copyOf(["a: const a = 1", "b: const b = 2"], ["a: const a = 1", "b: const b = 3"]);
+  const { cells } = update({ ...copy, cells: copy.cells.map(marked) }, ["a: const a = 1"]).notebook;
+  expect(cells.filter(({ cell_type: type }) => type === "code").map(({ metadata }) => metadata)).toEqual([
+    {},
+    {},
+  ]);
 });
 
 describe("the learner's work on earlier versions", () => {
@@ -146,6 +184,19 @@ describe("the learner's work on earlier versions", () => {
       end,
       "learner-from: ### From “Introduction”",
       own[1],
+    ]);
+  });
+
+  it("takes a note whose heading's id now belongs to another subject, but not one whose paragraph was dropped", () => {
+    const old = ["p: ## Duels never end", "votes: ## Votes", "link: A linking paragraph"];
+    const own = [old[0]!, "learner-1: On duels", old[1]!, old[2]!, "learner-2: On votes"];
+    expect(updated(old, own, ["p: ## Leases", old[1]!])).toEqual([
+      "p: ## Leases",
+      old[1],
+      "learner-2: On votes",
+      end,
+      "learner-from: ### From “Duels never end”",
+      "learner-1: On duels",
     ]);
   });
 

@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { lessonCells } from "../../../../src/programs/lab/shared/cells.ts";
+import { findDependencies } from "../../../../src/programs/lab/shared/needed-cells.ts";
+import { lessonsIn, todaysLessons } from "../../../released/month/outcome.ts";
 import { describeTasks, showsPass } from "../../../../src/programs/lab/shared/tasks.ts";
 
 test("describeTasks counts the tasks of each kind, in the order of the lesson", () => {
@@ -15,4 +18,23 @@ test("showsPass finds the message in printed and displayed text, but not in a tr
     true,
   );
   expect(showsPass([error, { output_type: "stream", name: "stdout", text: "Not yet" }], text)).toBe(false);
+});
+
+test("each of the course's listings names a check that depends on it", async () => {
+  const listings = (await lessonsIn(todaysLessons)).flatMap(({ slug, notebook }) => {
+    const code = lessonCells(notebook).filter((cell) => cell.kind === "code");
+    for (const check of code.filter(({ source }) => source.includes("verifyInStages(")))
+      expect(
+        code.map(({ checkedBy }) => checkedBy),
+        slug,
+      ).toContain(check.id);
+    return code
+      .filter(({ checkedBy }) => checkedBy !== undefined)
+      .map((cell) => ({
+        id: cell.id,
+        isNeeded: findDependencies(code, ...code.filter(({ id }) => id === cell.checkedBy)).includes(cell),
+      }));
+  });
+  expect(listings.filter(({ isNeeded }) => !isNeeded)).toEqual([]);
+  expect(listings.length).toBeGreaterThan(0);
 });

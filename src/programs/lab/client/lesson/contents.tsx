@@ -203,22 +203,24 @@ export function useReading(model: LessonModel, sections: ReadonlySignal<readonly
       const seen = unread.filter(({ cells }) => endsInWindow(elements.get(cells.at(-1)?.id)));
       for (const { slug, cells } of seen) {
         const [first] = cells;
-        if (!first || first.kind === "code" || !seenBefore.includes(slug)) continue;
-        if (!first.isRead.peek()) model.read(first);
-        for (const cell of cells)
-          if (
-            cell.kind === "code" &&
-            cell.level &&
-            !cell.isCompleted.peek() &&
-            isLevelWon(levelResults.peek(), cell.level)
-          )
-            model.win(cell);
+        const isNew = first && first.kind !== "code" && !first.isRead.peek();
+        if (isNew && seenBefore.includes(slug)) model.read(first);
       }
+      for (const section of sections.peek()) recordCreditedLevels(model, section);
       seenBefore = seen.map(({ slug }) => slug);
     };
     const timer = setInterval(update, readCheckMs);
     return () => clearInterval(timer);
   }, [model, sections]);
+}
+
+/** Notes in the copy the levels that were won elsewhere, once their section has been read, so that an update keeps it complete. */
+function recordCreditedLevels(model: LessonModel, { cells }: Section): void {
+  if (!cells.some((cell) => cell.kind !== "code" && cell.isRead.peek())) return;
+  for (const cell of cells) {
+    if (cell.kind !== "code" || cell.level === null || cell.isCompleted.peek()) continue;
+    if (isLevelWon(levelResults.peek(), cell.level)) model.win(cell);
+  }
 }
 
 const needsReading = ({ hasTasks, cells }: Section): boolean =>

@@ -1,5 +1,5 @@
-import type { Output } from "../../host/lessons.ts";
-import { isPending, type CodeCellModel } from "../model/cell.ts";
+import { hasFailed, isPending, type CodeCellModel } from "../model/cell.ts";
+import { dependenciesOf } from "../model/staleness.ts";
 import { mimeText } from "../outputs/parse.ts";
 import { Button } from "../ui/controls.tsx";
 import { keepFocus, type CellProps } from "./cell-actions.tsx";
@@ -14,26 +14,25 @@ export function RunAndCheck({ cell, model }: CellProps<CodeCellModel>) {
     model.run(cell);
     model.run(check);
   };
-  // A check is cancelled if the listing throws, and its note then says so.
-  const isCancelled = check.note.value?.startsWith("Not run") === true;
+  const failed = check.dependencyFailed.value
+    ? dependenciesOf(model.codeCells, [check]).find(hasFailed)
+    : undefined;
   const isCurrent = check.run.value.kind === "finished" && !check.isChanged.value && !check.isOutdated.value;
-  const verdict = isCurrent && !isCancelled ? firstLine(check.outputs.value.outputs) : null;
   return (
     <div class="run-and-check">
       <Button class="strong" onMouseDown={keepFocus} onClick={act}>
         {isRunning ? "Stop checking" : "Run and check"}
       </Button>
       <span role="status">
-        {isCancelled && check.note.value}
-        {verdict && <a href={`#cell:${check.id}`}>{verdict}</a>}
+        {failed ? firstLine(failed) : isCurrent && <a href={`#cell:${check.id}`}>{firstLine(check)}</a>}
       </span>
     </div>
   );
 }
 
 /** The first line of the last output, which is where a check gives its verdict. */
-function firstLine(outputs: readonly Output[]): string {
-  const last = outputs.at(-1);
+function firstLine({ outputs }: CodeCellModel): string {
+  const last = outputs.value.outputs.at(-1);
   if (last?.output_type === "error") return `${last.ename}: ${last.evalue}`;
   const text = last && ("data" in last ? mimeText(last.data["text/plain"]) : "text" in last && last.text);
   return (text && text.trim().split("\n")[0]) || "See the result";

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { codeCell, markdownCell, notebookOf } from "../../notebook/ipynb/example.ts";
 import { writeNotebook, type Cell } from "../../../src/notebook/ipynb/index.ts";
 import { SiteVisit, writeSite } from "./site-visit.ts";
+import { readStored } from "./stored-lesson.ts";
 import { describeInBrowser } from "../lab/suite.ts";
 
 const named = (id: string, cell: Cell): Cell => ({ ...cell, id });
@@ -62,11 +63,29 @@ describeInBrowser("a new version of the site in a browser", {}, () => {
     await write("12-notes-on-trial", markdownCell("# One trial"), named("after", codeCell("'after'")));
     writeSite(join(visit.folder, "site"), notebooks);
     const lesson = await visit.openLesson("12-notes-on-trial");
-    await lesson.notice("backed up to backups").waitFor();
+    await lesson.isSaved();
+    await lesson
+      .notice("has been updated")
+      .getByRole("link", { name: "Your copy from before the update" })
+      .click();
+    await lesson.page.locator(".earlier-copy").getByText("Within a round, the node decides").waitFor();
+    await lesson.page.getByRole("link", { name: "Back to the lesson" }).click();
+    await lesson.click("Close");
     await lesson.type("after", "console.log(typeof check, check.length);");
     await lesson.run("after");
     await lesson.notice("check is defined in an earlier version of this lesson").waitFor();
     await lesson.click("Insert that cell above this one");
     await lesson.output("after").getByText("function").waitFor();
+    await lesson.isSaved();
+    await lesson.page.close();
+  });
+
+  test("the levels that an earlier release kept in localStorage become part of the work", async () => {
+    const { page } = await visit.openLesson("12-notes-on-trial");
+    await page.evaluate(() => localStorage.setItem("paxoslab:level:3", '{"moves":[],"best":4}'));
+    await page.reload();
+    await expect
+      .poll(async () => page.evaluate(readStored, "levels.json"))
+      .toContain('"3":{"moves":[],"best":4}');
   });
 });

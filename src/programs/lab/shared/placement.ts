@@ -117,7 +117,7 @@ function groupLearnerCells({ lesson, copy, base, survivors, fromLesson, homeless
     if (survivors.has(id) || (ids.has(id) && !isOriginal)) followers.set((anchorId = id), (group = []));
     else if (id === earlierWorkId || (group === earlier && !homeless.has(cell))) (group = earlier).push(cell);
     else if (isOriginal) {
-      // Earlier releases inserted cells for the sake of others, which now bring the code that they need.
+      // A retained cell of an earlier release is dropped. A cell that needed it gets its own copy at the end.
       if (!isKeptId(id) && (cell.cell_type === "code" || /^#+ /m.test(source))) group = gone;
     } else if (fromLesson.has(id) || homeless.has(cell)) (group = gone).push(cell);
     else if (group !== gone && isReplacementOf(id, anchorId))

@@ -12,8 +12,8 @@ interface Props {
 }
 
 /**
- * Marks the end of the chosen path with what it has taught and what comes next. It appears wherever the path is found to
- * be complete, and on its last lesson in any case.
+ * Marks the end of the chosen path with what it has taught and what comes next. It always appears on the path's last
+ * lesson. Once the path is complete, it also appears on the start page, on its last step, and on the step that completed it.
  */
 export function PathEnd({ course, here }: Props) {
   if (availablePaths(course.lessons).length === 0) return null;
@@ -24,13 +24,14 @@ export function PathEnd({ course, here }: Props) {
   const steps = stepsOn(path, course);
   const left = steps.filter(isLeft);
   const isLastLesson = isHere(steps.findLast(({ kind }) => kind === "lesson"));
-  const isEnd = isLastLesson || isHere(steps.at(-1)) || steps.some((step) => isHere(step) && isOpen(step));
-  if (left.length > 0 ? !isLastLesson : here && !isEnd) return null;
+  const hasJustCompleted = steps.some((step) => isHere(step) && isOpen(step));
+  const isShownIfComplete = !here || isHere(steps.at(-1)) || hasJustCompleted;
+  if (!isLastLesson && !(left.length === 0 && isShownIfComplete)) return null;
   const elsewhere = left.filter((step) => !isHere(step));
   const longer = coursePaths[coursePaths.indexOf(path) + 1];
   const next = longer && stepsOn(longer, course).find(isLeft);
   return (
-    <section class="path-end" data-complete={left.length === 0} aria-labelledby="lab:path-end">
+    <section class="path-end" aria-labelledby="lab:path-end">
       <h2 id="lab:path-end">
         {left.length === 0
           ? `✓ You have completed the path “${path.time}”`

@@ -39,13 +39,17 @@ export function parseLevels(text: string): LevelResults | null {
 export const serialiseLevels = (levels: LevelResults): string =>
   `${JSON.stringify({ version: 1, levels })}\n`;
 
+/** The time of the last move, or 0 if it is unknown. */
+export const playedAtMs = (result: LevelResult | undefined): number =>
+  Date.parse(result?.playedAt ?? "") || 0;
+
 /** Keeps the better result and the later game of each level. If neither game is later, `other` wins. */
 export function mergeLevels(one: LevelResults, other: LevelResults): LevelResults {
   const merged = { ...one };
   for (const [level, theirs] of Object.entries(other)) {
     const own = one[level] ?? theirs;
     const wins = [own.best, theirs.best].filter((best) => best !== null);
-    const later = (own.playedAt ?? "") > (theirs.playedAt ?? "") ? own : theirs;
+    const later = playedAtMs(own) > playedAtMs(theirs) ? own : theirs;
     merged[level] = { ...later, best: wins.length === 0 ? null : Math.min(...wins) };
   }
   return merged;
@@ -71,7 +75,7 @@ export function nextLevel<Level extends { readonly number: number }>(
   levels: readonly Level[],
   results: LevelResults,
 ): Level | undefined {
-  const timeOf = ({ number }: Level): string => results[number]?.playedAt ?? "";
+  const timeOf = ({ number }: Level): number => playedAtMs(results[number]);
   const played = levels.filter(({ number }) => number in results);
   const last = played.findLast((level) => played.every((other) => timeOf(other) <= timeOf(level)));
   const start = last ? levels.indexOf(last) : 0;

@@ -12,6 +12,7 @@ import {
   levelNumber,
   levelResultSchema,
   mergeLevels,
+  playedAtMs,
   type LevelResult,
   type LevelResults,
 } from "../../shared/level-results.ts";
@@ -49,7 +50,7 @@ export async function saveLevel(
 ): Promise<void> {
   const before = levelResults.peek()[level];
   // The game may come from a device whose clock is ahead, and this move must still count as later.
-  const time = Math.max(Date.now(), Date.parse(before?.playedAt ?? "") + 1 || 0);
+  const time = Math.max(Date.now(), playedAtMs(before) + 1);
   const played = { moves, best: isWon ? moves.length : null, playedAt: new Date(time).toISOString() };
   levelResults.value = mergeLevels(levelResults.peek(), { [level]: played });
   const result = levelResults.peek()[level]!;

@@ -16,8 +16,8 @@ export function Notices({ model }: LessonProps) {
       <SaveNotice model={model} />
       <TabsNotice model={model} />
       <UnsavedTextNotice model={model} />
-      <UpdateNotice model={model} />
       <Errata model={model} />
+      <UpdateNotice model={model} />
       {model.message.value !== null && (
         <div class="notice plain">
           {model.message.value}

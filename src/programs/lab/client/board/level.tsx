@@ -12,7 +12,7 @@ import type { PageHost } from "../../host/host.ts";
 import { Board } from "./board.tsx";
 import type { BoardProps, Moves } from "./props.ts";
 import { useHost } from "../ui/loading.tsx";
-import { levelResults, saveLevel } from "./results.ts";
+import { savedGames, saveLevel } from "./results.ts";
 import { Shadow } from "./shadow.tsx";
 import { useHelp } from "./use-help.ts";
 
@@ -45,7 +45,7 @@ interface GameProps {
 
 function Game({ host, level, puzzle, onWin, next }: GameProps & LevelProps) {
   const { model, bug } = puzzle;
-  const [saved] = useState(() => (levelResults.peek()[level.number]?.moves ?? []) as Moves);
+  const [saved] = useState(() => (savedGames()[level.number]?.moves ?? []) as Moves);
   const [restored] = useState(() => possibleMoves(model, saved));
   const [moves, setMoves] = useState(restored);
   const run = useMemo(() => runOf(model, moves.flat()), [moves]);
@@ -55,7 +55,7 @@ function Game({ host, level, puzzle, onWin, next }: GameProps & LevelProps) {
     setMoves(changed);
     setReplay(undefined);
     const wins = runOf(model, changed.flat()).broken !== null;
-    void saveLevel(host, level.number, changed, wins);
+    saveLevel(host, level.number, changed, wins);
     if (wins) onWin?.();
   };
   const help = useHelp(level, puzzle, moves, isWon, change);

@@ -5,7 +5,7 @@
  * Earlier releases stored results only under these keys, so the same step takes them over.
  */
 
-import { signal } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import { SerialQueue } from "../../../../notebook/files/browser.ts";
 import type { PageHost } from "../../host/host.ts";
 import {
@@ -22,7 +22,22 @@ type Host = Pick<PageHost, "saveLevels">;
 
 const prefix = "paxoslab:level:";
 
-export const levelResults = signal<LevelResults>({});
+const current = signal<LevelResults>({});
+
+const bests = computed(() =>
+  JSON.stringify(
+    Object.entries(current.value).flatMap(([level, { best }]) => (best === null ? [] : [level, best])),
+  ),
+);
+
+/** The results as of the latest win. Progress is computed from these, so that an ordinary move redraws only its board. */
+export const levelResults = computed(() => {
+  void bests.value;
+  return current.peek();
+});
+
+/** The results with the latest moves. */
+export const savedGames = (): LevelResults => current.peek();
 
 /** Why the latest results have not reached the host, or null if they have. */
 export const levelSaveProblem = signal<string | null>(null);
@@ -37,26 +52,22 @@ export async function adoptLevels(host: Host, stored: LevelResults): Promise<voi
     const [level, result] = [key.slice(prefix.length), loadJson(key, levelResultSchema)];
     if (result && levelNumber.test(level) && !unsaved.has(level)) unsaved.set(level, result);
   }
-  levelResults.value = [stored, Object.fromEntries(unsaved)].reduce(mergeLevels, levelResults.peek());
+  current.value = [stored, Object.fromEntries(unsaved)].reduce(mergeLevels, current.peek());
   return save(host);
 }
 
-/** Records the state of a game after a move. Resolves once the attempt to save it has ended. */
-export async function saveLevel(
-  host: Host,
-  level: number,
-  moves: LevelResult["moves"],
-  isWon: boolean,
-): Promise<void> {
-  const before = levelResults.peek()[level];
+/** Records the state of a game after a move. */
+export function saveLevel(host: Host, level: number, moves: LevelResult["moves"], isWon: boolean): void {
+  const before = current.peek()[level];
   // The game may come from a device whose clock is ahead, and this move must still count as later.
   const time = Math.max(Date.now(), playedAtMs(before) + 1);
   const played = { moves, best: isWon ? moves.length : null, playedAt: new Date(time).toISOString() };
-  levelResults.value = mergeLevels(levelResults.peek(), { [level]: played });
-  const result = levelResults.peek()[level]!;
+  current.value = mergeLevels(current.peek(), { [level]: played });
+  const result = current.peek()[level]!;
   unsaved.set(String(level), result);
   storeJson(prefix + level, result);
-  return save(host);
+  // The request waits until the board has answered the tap.
+  setTimeout(() => void save(host));
 }
 
 /** Sends one request at a time, each with everything that is unsaved by then. */

@@ -2,9 +2,9 @@ import { useRef, useState } from "preact/hooks";
 import { formatCount } from "../../../../text/index.ts";
 import { aboutHtml, labParts, pitchHtml, siteParts, type Start } from "../../front/text.ts";
 import type { ComponentChildren } from "preact";
-import { levels, type Level } from "../../../../course/board/index.ts";
+import { levels } from "../../../../course/board/index.ts";
 import { isLevelWon, nextLevel } from "../../shared/level-results.ts";
-import { levelResults } from "../board/results.ts";
+import { levelResults, savedGames } from "../board/results.ts";
 import { PathEnd } from "../home/path-end.tsx";
 import type { Course } from "../../host/lessons.ts";
 import { gameUrl, isSite, sourceUrl, exerciseUrl, lessonUrl } from "../address.ts";
@@ -40,23 +40,24 @@ export function FrontStory({ course, start, recall }: StoryProps) {
   const [isReturning] = useState(
     () => start?.hasBegun !== false || levels.some(({ number }) => isLevelWon(levelResults.peek(), number)),
   );
-  const next = nextLevel(levels, levelResults.value);
+  const first = (isReturning && nextLevel(levels, savedGames())?.number) || challenge;
   return (
     <section>
       {isReturning ? (
-        <Welcome start={start} level={next} />
+        <Welcome start={start} />
       ) : (
         <div class="pitch" onClick={followLink} dangerouslySetInnerHTML={{ __html: pitchHtml(start) }} />
       )}
       <PathEnd course={course} />
       {recall}
-      <Levels first={(isReturning && next?.number) || challenge} />
+      <Levels first={first} />
       {start?.hasBegun === false && <div dangerouslySetInnerHTML={{ __html: aboutHtml(course.lessons) }} />}
     </section>
   );
 }
 
-function Welcome({ start, level }: Pick<StoryProps, "start"> & { readonly level: Level | undefined }) {
+function Welcome({ start }: Pick<StoryProps, "start">) {
+  const level = nextLevel(levels, savedGames());
   const won = levels.filter(({ number }) => isLevelWon(levelResults.value, number)).length;
   return (
     <div class="welcome">

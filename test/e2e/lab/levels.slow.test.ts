@@ -14,7 +14,13 @@ import { describeLab } from "./suite.ts";
 import { isHardToTap, movedTargets, targetsOn } from "./targets.ts";
 
 describeLab("the game levels", (visit) => {
-  beforeEach(async () => rm(join(visit.folder, "work/levels.json"), { force: true }));
+  beforeEach(async () => {
+    // The previous test's last move may still be on its way to the disk. Reading the course waits for that write.
+    const authorization = `token ${new URL(visit.lab.url).searchParams.get("token")}`;
+    const response = await fetch(visit.address("/lab/api/course"), { headers: { authorization } });
+    assert(response.ok, await response.text());
+    await rm(join(visit.folder, "work/levels.json"), { force: true });
+  });
 
   async function newPage(options: BrowserContextOptions = {}) {
     const page = await visit.browser.newPage(options);
@@ -24,7 +30,12 @@ describeLab("the game levels", (visit) => {
 
   /** Opens a level for a new visitor. @param moves the game that their browser has saved. */
   async function openLevel(number: number, moves: readonly unknown[] = []): Promise<Locator> {
-    const localStorage = [{ name: `paxoslab:level:${number}`, value: JSON.stringify({ moves, best: null }) }];
+    const localStorage = [
+      {
+        name: `paxoslab:level:${number}`,
+        value: JSON.stringify({ moves, best: null, playedAt: new Date() }),
+      },
+    ];
     const origins = [{ origin: new URL(visit.lab.url).origin, localStorage }];
     const page = await newPage({ storageState: { cookies: [], origins } });
     await page.goto(`${visit.lab.url}#level-${number}`);

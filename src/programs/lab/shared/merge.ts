@@ -101,15 +101,16 @@ export function openCopy(
   related: RelatedLessons = { origins: [], targets: [] },
 ): OpenedCopy | null {
   const { targets } = related;
-  const origins = related.origins.map((origin) => ({ ...origin, copy: markCompleted(origin.copy) }));
+  const origins = related.origins.map((one) => ({ ...one, copy: markCompleted(one.copy) }));
   const own = copy === null ? freshCopy(lesson) : markCompleted(copy.notebook);
   const before = readMergeBase(own, lesson);
   if (before === null) return copy;
   const incoming = findIncomingCells(copy && own, lesson, origins);
   if (incoming === null && (copy === null || !(copy.lessonChanged || hasConflicts(own, lesson)))) return copy;
   const imported = incoming?.imported ?? [];
-  const outgoing = findOutgoingCells({ slug: "", copy: own, lesson }, targets);
-  const stranded = copy?.lessonChanged ? findStrandedCells({ slug: "", copy: own, lesson }, targets) : [];
+  const origin = { slug: "", copy: own, lesson };
+  const outgoing = findOutgoingCells(origin, targets);
+  const stranded = copy?.lessonChanged ? findStrandedCells(origin, targets, outgoing) : [];
   const cells = [
     ...insertImported(
       withIds(own.cells).filter(({ id }) => !outgoing.has(id)),
@@ -140,14 +141,22 @@ export function openCopy(
   const had = copy === null ? new Set(imported.map(({ cell }) => cell.id)) : survivors;
   const updated = restoreCompleted({ ...own, cells: merged.cells }, had);
   const after = withMergeBase(lesson, withLabFields(updated, notes));
-  const { sections, tasks } = newMaterial(lessonCells(after), had);
-  const outcome = { before: copy && own, after, had, outgoing, targets, origins: incoming?.origins ?? [] };
+  const added = newMaterial(lessonCells(after), had);
+  const outcome = {
+    before: copy && own,
+    after,
+    had,
+    added,
+    outgoing,
+    targets,
+    origins: incoming?.origins ?? [],
+  };
   return {
     notebook: after,
     revision: notebookDigest(after),
     lessonChanged: true,
     changes: listChanges({ ...merged, ...outcome }),
-    newSections: sections.length + tasks.length,
+    newSections: added.sections.length + added.tasks.length,
   };
 }
 

@@ -198,14 +198,17 @@ export function findOutgoingCells(origin: Origin, targets: readonly MigrationTar
 /**
  * The learner's text in the origin's archive that no target has imported or will import, because the course has changed
  * again before they opened the target. The origin takes it back.
+ *
+ * @param outgoing the result of `findOutgoingCells`.
  */
 export function findStrandedCells(
   origin: Origin,
   targets: readonly MigrationTarget[],
+  outgoing: ReadonlySet<string>,
 ): readonly IdentifiedCell[] {
   const base = originMergeBase(origin);
   const claimed = new Set([
-    ...findOutgoingCells(origin, targets),
+    ...outgoing,
     ...[origin.copy, ...targets.flatMap(({ copy }) => copy ?? [])].flatMap((copy) => [
       ...(copy === origin.copy ? withIds(copy.cells) : cellsWithArchived(copy)).map(({ id }) => id),
       ...readSettled(copy),

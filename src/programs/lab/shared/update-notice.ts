@@ -7,7 +7,7 @@ import { describeLesson, plainTitle } from "./course-texts.ts";
 import { earlierWorkId } from "./earlier-work.ts";
 import type { MigrationTarget, Origin } from "./moved.ts";
 import type { Placement } from "./placement.ts";
-import { newMaterial } from "./progress.ts";
+import type { newMaterial } from "./progress.ts";
 import { sectionTitleAt } from "./sections.ts";
 import { isAnswered } from "./tasks.ts";
 import { latestCopy } from "./work-file.ts";
@@ -18,6 +18,7 @@ interface Outcome extends Omit<Placement, "cells"> {
   readonly after: Notebook;
   /** The ids of the lesson's cells that the learner had, here or in the lessons that they came from. */
   readonly had: ReadonlySet<string>;
+  readonly added: ReturnType<typeof newMaterial>;
   /** The ids of the cells that have moved to other lessons. */
   readonly outgoing: ReadonlySet<string>;
   readonly targets: readonly MigrationTarget[];
@@ -28,7 +29,7 @@ interface Outcome extends Omit<Placement, "cells"> {
 export function listChanges(outcome: Outcome): readonly Change[] {
   const { before, after, had, outgoing, targets, origins, replaced, hasDisplaced } = outcome;
   const [old, cells] = [withIds(before?.cells ?? []), withIds(after.cells)];
-  const { sections, tasks } = newMaterial(lessonCells(after), had);
+  const { sections, tasks } = outcome.added;
   const askedAgain = lessonCells(after)
     .filter((cell) => cell.kind !== "code" && cell.answer?.isSettled === true && !isAnswered(cell))
     .map(({ id }) => id);

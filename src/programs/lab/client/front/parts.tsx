@@ -70,7 +70,7 @@ function Welcome({ start }: Pick<StoryProps, "start">) {
           <small>{start.note}</small>
         </p>
       )}
-      <p class="next-level">
+      <p>
         {level && <LevelButton level={level} />}
         <small>
           {won} of {levels.length} levels won

@@ -17,13 +17,15 @@ export interface CodeCellProps extends CellProps<CodeCellModel> {
   readonly position: number;
 }
 
+/** Deletes a cell, and selects its neighbour. */
+export function deleteCell(model: LessonModel, cell: CellModel): void {
+  const next = model.edits.remove(cell);
+  if (next) select(next.id);
+}
+
 /** The action buttons of a cell. Only the learner's own cells can be deleted. */
 export function CellActions({ cell, model }: CellProps) {
   const add = (kind: CellModel["kind"]) => () => editCell(model.edits.insert("below", cell, kind));
-  const remove = () => {
-    const next = model.edits.remove(cell);
-    if (next) select(next.id);
-  };
   return (
     <>
       {cell.kind !== "code" && (
@@ -39,7 +41,7 @@ export function CellActions({ cell, model }: CellProps) {
       </Action>
       <RestoreCellButton cell={cell} model={model} />
       {isLearnerCell(cell) && (
-        <Action label="Delete this cell" keys="d d" act={remove}>
+        <Action label="Delete this cell" keys="d d" act={() => deleteCell(model, cell)}>
           delete
         </Action>
       )}

@@ -3,7 +3,7 @@ import { isEdited, isLearnerCell, type CellModel } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { isReplacementOf } from "../../shared/cells.ts";
 import { Button } from "../ui/controls.tsx";
-import type { CellProps } from "./cell-actions.tsx";
+import { deleteCell, type CellProps } from "./cell-actions.tsx";
 import { select } from "./focus.ts";
 
 /** The learner's version of a cell that an update has replaced, with its differences from the cell above highlighted. */
@@ -13,10 +13,6 @@ export function ReplacedCell({ cell, model }: CellProps) {
   const above = cells.slice(0, cells.indexOf(cell)).findLast((other) => !isLearnerCell(other));
   // A later update may have removed that cell.
   const current = above && isReplacementOf(cell.id, above.id) ? above : undefined;
-  const remove = (): void => {
-    const next = model.edits.remove(cell);
-    if (next) select(next.id);
-  };
   return (
     <section
       class="replaced-cell"
@@ -30,7 +26,7 @@ export function ReplacedCell({ cell, model }: CellProps) {
       </p>
       <p class="choice">
         {current && <Button onClick={() => restore(model, cell, current)}>Restore my version</Button>}
-        <Button onClick={remove}>Delete my version</Button>
+        <Button onClick={() => deleteCell(model, cell)}>Delete my version</Button>
       </p>
       {editors && (
         <editors.ReadOnlyCode

@@ -27,7 +27,7 @@ interface Format<Data> {
 }
 
 /** A small JSON file in the work folder. One that cannot be read is renamed, and treated as empty. */
-export class RecordFile<Data> {
+class RecordFile<Data> {
   readonly #file: string;
   readonly #format: Format<Data>;
   /** Reads are queued too, since they may rename the file. */

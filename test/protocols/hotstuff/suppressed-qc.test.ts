@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, it } from "vitest";
 import { simulate } from "../../../src/engine/sim/index.ts";
 import { byzantineGroup, signatures, withFaulty } from "../../../src/protocols/byzantine/index.ts";
 import { milliseconds } from "../../../src/protocols/core/index.ts";
@@ -60,7 +60,7 @@ function finishersUnderSuppression({ broadcastsQCs }: { readonly broadcastsQCs: 
   return [1, 2, 3, 4].filter((node) => decisions.some((decided) => decided.node === node));
 }
 
-test("under a Byzantine fourth leader only the third commits, unless QCs are sent to all replicas", () => {
+it("under a Byzantine fourth leader only the third commits, unless QCs are sent to all replicas", () => {
   expect(finishersUnderSuppression({ broadcastsQCs: false })).toEqual([3]);
   expect(finishersUnderSuppression({ broadcastsQCs: true })).toEqual([1, 2, 3, 4]);
 });

@@ -82,8 +82,9 @@ const directImports: Readonly<Record<string, string>> = {
   "programs/grader/inside/**": "**/{course/judge/{plain-data,port,subject},engine/check/step-limits}.ts",
   // A notebook loads these on demand, because they need the simulator, which would delay its first check.
   "programs/study/notebook-check.ts": "**/course/{judge/lesson-functions,verify/drawn-run}.ts",
-  // Nothing but the entry points uses the deprecated code.
-  "api/**": "**/course/deprecated/**",
+  // The deprecated code has no index, and no index should have to export a helper for it.
+  "api/compat/**": "**/course/deprecated/**",
+  "course/deprecated/**": "**/{protocols,engine}/**",
 };
 
 /** Matches the imports from the layers that this one uses, except those of an index file or of `allowed`. */

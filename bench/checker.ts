@@ -1,4 +1,5 @@
-import { explorer, exploreMessageSet, type Explorer, type Model } from "../src/engine/check/index.ts";
+import { explorer, type Explorer, type Model } from "../src/engine/check/index.ts";
+import { exploreMessageSet } from "../src/course/deprecated/check.ts";
 import { naiveExplorer } from "../test/engine/check/naive.ts";
 import type { ProtocolTypes } from "../src/protocols/core/index.ts";
 import {

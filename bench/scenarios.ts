@@ -1,7 +1,8 @@
 import { everyFault, randomFaults, unreliableNetwork, simulate } from "../src/engine/sim/index.ts";
 import { createRandom, majority, nodes, seconds } from "../src/protocols/core/index.ts";
 import { singleDecree, type SingleDecree } from "../src/protocols/single-decree/index.ts";
-import { bmcMeeting, bmcSplit, singleDecreeSafety } from "../src/course/scenarios/index.ts";
+import { singleDecreeSafety } from "../src/course/scenarios/index.ts";
+import { bmcMeeting, bmcSplit } from "../src/course/deprecated/scenarios/paxos/meeting.ts";
 import { formatCount, formatSeconds, secondsFor } from "./measure.ts";
 
 interface Measured {

@@ -142,9 +142,10 @@ describe("deprecated names", () => {
     expect(new Set(marked)).toEqual(new Set(deprecated));
   });
 
-  it("each name a replacement that is exported and not deprecated", () => {
-    const current = new Set(exported.filter(({ heading }) => heading !== "Deprecated").map(label));
+  it("each name a replacement that is neither deprecated nor internal, or say that there is none", () => {
+    const current = new Set(exported.filter(({ path }) => !isInCompat(path)).map(label));
     const stranded = exported.filter(({ heading, tag, specifier }) => {
+      if (tag === "@deprecated No supported replacement.") return false;
       const [, name = "", from = specifier] = /^@deprecated Use `(\w+)`(?: from `(.+)`)?\.$/.exec(tag) ?? [];
       return heading === "Deprecated" && !current.has(label({ specifier: from, name }));
     });

@@ -3,11 +3,13 @@ import {
   agreement,
   learnedIsChosen,
   oneValueChosen,
-  refinesVoting,
   validity,
-  type PromisingLens,
   type VotingLens,
 } from "../../src/protocols/properties/index.ts";
+import {
+  refinesVoting,
+  type PromisingLens,
+} from "../../src/course/deprecated/protocols/properties/voting.ts";
 import type { StormProfile } from "../../src/engine/sim/index.ts";
 import type { Vessel } from "../../src/api/sim.ts";
 

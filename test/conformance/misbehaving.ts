@@ -1,17 +1,14 @@
 import { nodes, type NodeId, type ProtocolTypes } from "../../src/protocols/core/index.ts";
+import { lying, type Behaviour, type Faulty, type Lies } from "../../src/protocols/byzantine/index.ts";
 import {
   colluding,
   equivocating,
   forging,
   inWrongRound,
-  lying,
   replaying,
   silent,
   slow,
-  type Behaviour,
-  type Faulty,
-  type Lies,
-} from "../../src/protocols/byzantine/index.ts";
+} from "../../src/course/deprecated/protocols/byzantine.ts";
 
 /** Every behaviour of the library. */
 export const waysToMisbehave = [

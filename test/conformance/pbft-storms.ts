@@ -1,4 +1,4 @@
-import { onlyAbout } from "../../src/protocols/byzantine/index.ts";
+import { onlyAbout } from "../../src/course/deprecated/protocols/byzantine.ts";
 import { nodes } from "../../src/protocols/core/index.ts";
 import { pbftLies } from "../../src/protocols/pbft/lies.ts";
 import type { KeyValueOperation, KeyValueResult } from "../../src/protocols/properties/index.ts";

@@ -1,4 +1,4 @@
-import { leaseFaults } from "../../src/course/scenarios/index.ts";
+import { leaseFaults } from "../../src/course/deprecated/scenarios/reads/fault-run.ts";
 import { drawStorm, type Scheduled, type Storm } from "../../src/engine/sim/index.ts";
 import { milliseconds, type NodeId, type Random, type Time } from "../../src/protocols/core/index.ts";
 import type { Execute, Read } from "../../src/protocols/multi-paxos/index.ts";

@@ -1,4 +1,4 @@
-import { randomReconfigurations } from "../../src/course/scenarios/index.ts";
+import { randomReconfigurations } from "../../src/course/deprecated/scenarios/membership/fault-run.ts";
 import { planned, type Storm } from "../../src/engine/sim/index.ts";
 import { majority, nodes, seconds, type Duration, type NodeId } from "../../src/protocols/core/index.ts";
 import type { KeyValueOperation, KeyValueResult } from "../../src/protocols/properties/index.ts";

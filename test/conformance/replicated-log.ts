@@ -14,14 +14,15 @@ import {
   appliedInOrder,
   atMostOnce,
   logAgreement,
-  moneyConserved,
   sessionHistory,
   type BookOperation,
   type BookResult,
   type LogLens,
   type SessionLens,
 } from "../../src/protocols/properties/index.ts";
-import { growthBy, totalOf, type LedgerState } from "../../src/protocols/services/index.ts";
+import { moneyConserved } from "../../src/course/deprecated/protocols/properties/money.ts";
+import { totalOf, type LedgerState } from "../../src/protocols/services/index.ts";
+import { growthBy } from "../../src/course/deprecated/protocols/services.ts";
 import type { Workload } from "./replicated-log-work.ts";
 
 /** What a replicated service means to its clients. */

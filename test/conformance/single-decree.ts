@@ -1,5 +1,6 @@
 import type { Protocol, QuorumSystem } from "../../src/protocols/core/index.ts";
-import { promiseIn, voteIn, type SingleDecree } from "../../src/protocols/single-decree/index.ts";
+import { voteIn, type SingleDecree } from "../../src/protocols/single-decree/index.ts";
+import { promiseIn } from "../../src/course/deprecated/protocols/single-decree.ts";
 import type { Candidate } from "./consensus.ts";
 
 /** Single-decree Paxos, or a variant of it, as the suite sees it: `quorums` are the right ones, whatever the nodes believe. */

@@ -1,7 +1,7 @@
 // Deprecated
-export {
-  /** @deprecated Use `Order`. */ type Contract,
-  /** @deprecated Use `isQuiescent`. */ isQuiescent as isAtRest,
+export { /** @deprecated Use `isQuiescent`. */ isQuiescent as isAtRest } from "../../engine/check/index.ts";
+export type {
+  /** @deprecated No supported replacement. */ HelperMessage as Contract,
 } from "../../engine/check/index.ts";
 
 // Internal
@@ -10,7 +10,6 @@ export {
   /** @internal */ ChangedModelError,
   /** @internal */ enabledActions,
   /** @internal */ explore,
-  /** @internal */ exploreMessageSet,
   /** @internal */ explorer,
   /** @internal */ type Explorer,
   /** @internal */ type FaultKind,
@@ -38,6 +37,7 @@ export {
   /** @internal */ type WalkReport,
   /** @internal */ Walks,
 } from "../../engine/check/index.ts";
+export { /** @internal */ exploreMessageSet } from "../../course/deprecated/check.ts";
 export {
   /** @internal */ constraintOf,
   /** @internal */ faultsOf,

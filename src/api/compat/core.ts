@@ -1,12 +1,16 @@
 // Deprecated
 export {
   /** @deprecated Use `formatData`. */ formatData as inWords,
-  /** @deprecated Use `answerClients`. */ served,
-  /** @deprecated Use `StepResult`. */ type StepResult as Turn,
+  /** @deprecated No supported replacement. */ type StepResult as Turn,
   /** @deprecated Use `ProtocolTypes`. */ type ProtocolTypes as Vocabulary,
-  /** @deprecated Use `onExecute`. */ welcome,
-  /** @deprecated Use `onExecute`. */ type Welcome,
-  /** @deprecated Use `waitingCommands`. */ wishesIn,
+} from "../../protocols/core/index.ts";
+export {
+  /** @deprecated No supported replacement. */ served,
+  /** @deprecated No supported replacement. */ welcome,
+  /** @deprecated No supported replacement. */ type Welcome,
+} from "../../course/deprecated/protocols/service-host.ts";
+export {
+  /** @deprecated No supported replacement. */ waitingCommands as wishesIn,
 } from "../../protocols/core/index.ts";
 
 // Internal

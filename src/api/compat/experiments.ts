@@ -14,10 +14,8 @@ export {
   /** @internal */ fastOrClassic,
   /** @internal */ flexibleQuorums,
   /** @internal */ leaderCrash,
-  /** @internal */ littlesLaw,
   /** @internal */ mergeShards,
   /** @internal */ type NamedSweep,
-  /** @internal */ parseCsv,
   /** @internal */ pipelineWindow,
   /** @internal */ type Plan,
   /** @internal */ planSweep,
@@ -26,7 +24,6 @@ export {
   /** @internal */ reads,
   /** @internal */ reconfiguration,
   /** @internal */ relatives,
-  /** @internal */ saturation,
   /** @internal */ seedsNeeded,
   /** @internal */ stickiness,
   /** @internal */ SweepError,
@@ -34,5 +31,10 @@ export {
   /** @internal */ sweepStepwise,
   /** @internal */ thrifty,
   /** @internal */ wireBytes,
-  /** @internal */ wireCosts,
 } from "../../course/experiments/index.ts";
+export {
+  /** @internal */ littlesLaw,
+  /** @internal */ saturation,
+  /** @internal */ wireCosts,
+} from "../../course/deprecated/experiments/saturation.ts";
+export { /** @internal */ parseCsv } from "../../course/deprecated/experiments/parse-csv.ts";

@@ -1,17 +1,21 @@
 // Deprecated
 export {
   /** @deprecated Use `fastPaxosLabels`. */ fastPaxosLabels as fastPaxosLook,
-  /** @deprecated Use `hotStuffLabels`. */ hotStuffLabels as hotStuffLook,
-  /** @deprecated Use `ExplorerMessage`. */ type ExplorerMessage as Letter,
+  /** @deprecated No supported replacement. */ type ExplorerMessage as Letter,
   /** @deprecated Use `LogReader`. */ type LogReader as LogSight,
   /** @deprecated Use `LogTerms`. */ type LogTerms as LogSpeech,
-  /** @deprecated Use `paxosLogTerms`. */ paxosLogTerms as paxosSpeech,
+  /** @deprecated No supported replacement. */ paxosLogTerms as paxosSpeech,
   /** @deprecated Use `pbftLabels`. */ pbftLabels as pbftLook,
   /** @deprecated Use `raftLogTerms`. */ raftLogTerms as raftSpeech,
-  /** @deprecated Use `withDisplay`. */ withDisplay as showsItself,
-  /** @deprecated Use `ComparedRun`. */ type ComparedRun as Trialled,
-  /** @deprecated Use `defaultLabels`. */ defaultLabels as usualWords,
+  /** @deprecated No supported replacement. */ withDisplay as showsItself,
+  /** @deprecated No supported replacement. */ defaultLabels as usualWords,
 } from "../../course/figures/index.ts";
+export {
+  /** @deprecated No supported replacement. */ hotStuffLabels as hotStuffLook,
+} from "../../course/deprecated/figures/labels.ts";
+export type {
+  /** @deprecated No supported replacement. */ ComparedRun as Trialled,
+} from "../../course/deprecated/figures/plotly/gap-timeline.ts";
 
 // Internal
 export {
@@ -27,56 +31,72 @@ export {
 } from "../../course/deprecated/figures/sweeps.ts";
 export {
   /** @internal */ type AlarmTimelineOptions,
-  /** @internal */ availability,
-  /** @internal */ type AvailabilityOptions,
-  /** @internal */ ballotLadder,
-  /** @internal */ ballotTimeline,
   /** @internal */ type BlockTreeOptions,
   /** @internal */ type ClusterRecord,
-  /** @internal */ type ComparedRun,
-  /** @internal */ decisionsByWard,
-  /** @internal */ type DecisionsByWardOptions,
-  /** @internal */ decisionsOverTime,
   /** @internal */ defaultLabels,
   /** @internal */ displayOf,
-  /** @internal */ embedPlotlyAgain,
   /** @internal */ type ExplorerData,
   /** @internal */ type ExplorerEvent,
-  /** @internal */ explorerHtml,
   /** @internal */ type ExplorerMessage,
   /** @internal */ type ExplorerState,
   /** @internal */ explorerText,
   /** @internal */ flightsOf,
-  /** @internal */ gapTimeline,
-  /** @internal */ type GapTimelineOptions,
-  /** @internal */ hotStuffLabels,
   /** @internal */ type Knob,
   /** @internal */ type KnobValue,
   /** @internal */ type KnobValues,
-  /** @internal */ type LadderBallot,
-  /** @internal */ type MapOptions,
-  /** @internal */ type MappedOutcome,
-  /** @internal */ messagesPerCommand,
   /** @internal */ mimeBundle,
-  /** @internal */ multiPaxosLabels,
   /** @internal */ type NodeCondition,
-  /** @internal */ outcomeMap,
   /** @internal */ paxosLogTerms,
   /** @internal */ paxosRoles,
   /** @internal */ plotlyHtml,
-  /** @internal */ quorumIntersection,
-  /** @internal */ raftLabels,
   /** @internal */ shortened,
   /** @internal */ spaceTimeHtml,
   /** @internal */ summary,
-  /** @internal */ viewstampedReplicationLabels,
+  /** @internal */ withDisplay,
+} from "../../course/figures/index.ts";
+export {
+  /** @internal */ availability,
+  /** @internal */ type AvailabilityOptions,
+} from "../../course/deprecated/figures/plotly/availability.ts";
+export {
+  /** @internal */ ballotLadder,
+  /** @internal */ type LadderBallot,
+} from "../../course/deprecated/figures/ballot-ladder.ts";
+export {
+  /** @internal */ ballotTimeline,
+  /** @internal */ decisionsByWard,
+  /** @internal */ type DecisionsByWardOptions,
+  /** @internal */ decisionsOverTime,
   /** @internal */ votesByWard,
   /** @internal */ type VotesOptions,
-  /** @internal */ withDisplay,
-  /** @internal */ type Workload,
+} from "../../course/deprecated/figures/plotly/ballots-and-votes.ts";
+export {
+  /** @internal */ type ComparedRun,
+  /** @internal */ gapTimeline,
+  /** @internal */ type GapTimelineOptions,
+} from "../../course/deprecated/figures/plotly/gap-timeline.ts";
+export {
+  /** @internal */ embedPlotlyAgain,
+  /** @internal */ explorerHtml,
+} from "../../course/deprecated/figures/html.ts";
+export {
+  /** @internal */ hotStuffLabels,
+  /** @internal */ multiPaxosLabels,
+  /** @internal */ raftLabels,
+  /** @internal */ viewstampedReplicationLabels,
   /** @internal */ zabLabels,
   /** @internal */ zabLogTerms,
-} from "../../course/figures/index.ts";
+} from "../../course/deprecated/figures/labels.ts";
+export {
+  /** @internal */ type MapOptions,
+  /** @internal */ type MappedOutcome,
+  /** @internal */ outcomeMap,
+  /** @internal */ quorumIntersection,
+} from "../../course/deprecated/figures/plotly/maps.ts";
+export {
+  /** @internal */ messagesPerCommand,
+  /** @internal */ type Workload,
+} from "../../course/deprecated/figures/plotly/messages-per-command.ts";
 export type { /** @internal */ Explored } from "../../course/deprecated/verify.ts";
 export {
   /** @internal */ formatCount as count,

@@ -8,22 +8,14 @@ export {
   /** @internal */ describeOperation,
   /** @internal */ growingSet,
   /** @internal */ historyFrom,
-  /** @internal */ historyThrough,
   /** @internal */ judgedCalls,
   /** @internal */ judgesCalls,
   /** @internal */ learnedIsChosen,
   /** @internal */ ledger,
   /** @internal */ type LedgerOperation,
   /** @internal */ type LedgerResult,
-  /** @internal */ linearizableSessions,
-  /** @internal */ moneyConserved,
-  /** @internal */ type MoneyEntry,
-  /** @internal */ type MoneyEvent,
-  /** @internal */ type MoneyLens,
   /** @internal */ oneValueChosen,
   /** @internal */ onlyAskedExecuted,
-  /** @internal */ type PromisingLens,
-  /** @internal */ refinesVoting,
   /** @internal */ requestsAndDecisions,
   /** @internal */ sessionHistory,
   /** @internal */ type SessionLens,
@@ -37,3 +29,17 @@ export {
   /** @internal */ type Vote,
   /** @internal */ type VotingLens,
 } from "../../protocols/properties/index.ts";
+export {
+  /** @internal */ historyThrough,
+  /** @internal */ linearizableSessions,
+} from "../../course/deprecated/protocols/properties/histories.ts";
+export {
+  /** @internal */ moneyConserved,
+  /** @internal */ type MoneyEntry,
+  /** @internal */ type MoneyEvent,
+  /** @internal */ type MoneyLens,
+} from "../../course/deprecated/protocols/properties/money.ts";
+export {
+  /** @internal */ type PromisingLens,
+  /** @internal */ refinesVoting,
+} from "../../course/deprecated/protocols/properties/voting.ts";

@@ -18,9 +18,9 @@ export {
   /** @internal */ drawLatency,
   /** @internal */ everyFault,
   /** @internal */ isLike,
-  /** @internal */ narrate,
   /** @internal */ planned,
   /** @internal */ ScriptError,
   /** @internal */ swarmStepwise,
   /** @internal */ withEachChunkRemoved as withoutSomePortion,
 } from "../../engine/sim/index.ts";
+export { /** @internal */ narrate } from "../../course/deprecated/sim.ts";

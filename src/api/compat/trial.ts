@@ -8,9 +8,11 @@ export {
   /** @internal */ type Finding,
   /** @internal */ type Findings,
   /** @internal */ type Night,
-  /** @internal */ phasesForEach,
   /** @internal */ type Place,
-  /** @internal */ quizVerdicts,
   /** @internal */ type ShownNight,
   /** @internal */ type Verdict,
 } from "../../course/trial/index.ts";
+export {
+  /** @internal */ phasesForEach,
+  /** @internal */ quizVerdicts,
+} from "../../course/deprecated/trial.ts";

@@ -1,11 +1,11 @@
 // Deprecated
 export {
-  /** @deprecated Use `verify`. */ check,
-  /** @deprecated Use `VerifyOptions`. */ type CheckOptions,
-  /** @deprecated Use `verificationResult`. */ verdict,
-  /** @deprecated Use `VerificationResult`. */ type Verdict,
-  /** @deprecated Use `resultText`. */ verdictText,
-} from "../../course/deprecated/verify.ts";
+  /** @deprecated Use `verify`. */ verify as check,
+  /** @deprecated Use `VerifyOptions`. */ type VerifyOptions as CheckOptions,
+  /** @deprecated No supported replacement. */ verificationResult as verdict,
+  /** @deprecated Use `VerificationResult`. */ type VerificationResult as Verdict,
+  /** @deprecated Use `resultText`. */ resultText as verdictText,
+} from "../../course/verify/index.ts";
 export { /** @deprecated Use `describeViolation`. */ problemIn } from "../../engine/sim/index.ts";
 
 // Internal

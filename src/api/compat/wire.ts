@@ -20,7 +20,7 @@ export {
   /** @internal */ type Traffic,
   /** @internal */ WireMeter,
   /** @internal */ type WireOptions,
-  /** @internal */ wireReading,
   /** @internal */ type WireReading,
   /** @internal */ withDelta,
 } from "../../engine/wire/index.ts";
+export { /** @internal */ wireReading } from "../../course/deprecated/wire.ts";

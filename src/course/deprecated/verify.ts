@@ -1,26 +1,10 @@
 import type { Model } from "../../engine/check/index.ts";
 import { swarm, type SwarmReport } from "../../engine/sim/index.ts";
 import type { ProtocolTypes } from "../../protocols/core/index.ts";
-import { resultText, type VerificationResult } from "../verify/result.ts";
-import { verificationResult, verify, type VerifyOptions } from "../verify/verify.ts";
+import { verify } from "../verify/verify.ts";
 import { asStorms } from "../verify/storms.ts";
 import { separateRoles } from "../../protocols/single-decree/index.ts";
 import { formatCount } from "../../text/index.ts";
-
-/** @deprecated Use {@link verify}. */
-export const check = verify;
-
-/** @deprecated Use {@link VerifyOptions}. */
-export type CheckOptions<V extends ProtocolTypes> = VerifyOptions<V>;
-
-/** @deprecated Use {@link verificationResult}. */
-export const verdict = verificationResult;
-
-/** @deprecated Use {@link resultText}. */
-export const verdictText = resultText;
-
-/** @deprecated Use {@link VerificationResult}. */
-export type Verdict<V extends ProtocolTypes> = VerificationResult<V>;
 
 interface GrowthOptions {
   readonly ballots: readonly number[];

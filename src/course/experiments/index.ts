@@ -47,7 +47,7 @@ export {
   type PowerLaw,
   type Spread,
 } from "./experiment.ts";
-export { formatCsv, parseCsv, formatJson, parseJson } from "./files.ts";
+export { formatCsv, formatJson, parseJson } from "./files.ts";
 export { type NamedSweep, mergeShards } from "./merge.ts";
 export {
   type Outcome,
@@ -63,7 +63,6 @@ export {
   validateExperiment,
   measureRun,
 } from "./plan.ts";
-export { saturation, littlesLaw, wireCosts } from "./saturation.ts";
 export type { Estimate, MeasureSummary, PointSummary } from "./statistics/summary.ts";
 export {
   meanOf,

@@ -1,7 +1,6 @@
 import { groupedBy, type Name, type Phrasebook, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { cardOf } from "./playback/cards.ts";
 import type { Letter, Move, Playback, PlayerCard, Sent } from "./playback/data.ts";
-import { playbackHtml } from "./playback/html.ts";
 
 /**
  * Part of a state space, serialised for the explorer. Repeated items are stored once and referenced by index, and the
@@ -53,12 +52,6 @@ export interface ExplorerEvent {
   /** The index of the next state. */
   readonly to: number;
 }
-
-/**
- * Renders the explorer as self-contained HTML. It is the step-by-step player, with a choice of any enabled event at each
- * step.
- */
-export const explorerHtml = (data: ExplorerData): string => playbackHtml(explorerPlayback(data));
 
 /** The first run as text, for hosts without HTML. */
 export function explorerText({ title, states, sentences, run }: ExplorerData): string {

@@ -1,5 +1,4 @@
 /** Figures of runs as plain data, and `show` to display them in any host. */
-export { type LadderBallot, ballotLadder } from "./ballot-ladder.ts";
 export { type BlockTreeOptions, blockTree } from "./block-tree/index.ts";
 export {
   type ExplorerData,
@@ -7,7 +6,6 @@ export {
   type ExplorerMessage,
   type ExplorerState,
   type ExplorerEvent,
-  explorerHtml,
   explorerText,
 } from "./explorer.ts";
 export type {
@@ -22,15 +20,7 @@ export type {
 } from "./figure.ts";
 export { historyTimeline, type HistoryOptions } from "./history/index.ts";
 export { type KnobRange, knob, type Knob, type KnobValue, type KnobValues } from "./knobs/index.ts";
-export {
-  fastPaxosLabels,
-  multiPaxosLabels,
-  hotStuffLabels,
-  raftLabels,
-  zabLabels,
-  viewstampedReplicationLabels,
-  pbftLabels,
-} from "./labels.ts";
+export { fastPaxosLabels, pbftLabels } from "./labels.ts";
 export {
   logFigure,
   type LogReader,
@@ -42,7 +32,6 @@ export {
   type LogTerms,
   paxosLogTerms,
   raftLogTerms,
-  zabLogTerms,
 } from "./log/index.ts";
 export {
   flightsOf,
@@ -57,42 +46,16 @@ export {
   spaceTimeHtml,
   type MimeBundle,
   mimeBundle,
-  embedPlotlyAgain,
   plotlyHtml,
   displayOf,
   withDisplay,
   tableText,
   installedText,
 } from "./mime.ts";
-export {
-  type AvailabilityOptions,
-  availability,
-  type ClusterRecord,
-  clusterTimeline,
-} from "./plotly/availability.ts";
-export {
-  ballotTimeline,
-  decisionsOverTime,
-  type DecisionsByWardOptions,
-  decisionsByWard,
-  type VotesOptions,
-  votesByWard,
-} from "./plotly/ballots-and-votes.ts";
+export { type ClusterRecord, clusterTimeline } from "./plotly/cluster-timeline.ts";
 export { type CurvesOptions, type TimesToDecide, timeToDecide } from "./plotly/decision-curves.ts";
-export { type GapTimelineOptions, type ComparedRun, gapTimeline } from "./plotly/gap-timeline.ts";
-export {
-  type MappedOutcome,
-  type MapOptions,
-  outcomeMap,
-  commonMembers,
-  quorumIntersection,
-} from "./plotly/maps.ts";
-export {
-  type MessageChartOptions,
-  messagesByKind,
-  type Workload,
-  messagesPerCommand,
-} from "./plotly/messages-by-kind.ts";
+export { commonMembers } from "./plotly/common-members.ts";
+export { type MessageChartOptions, messagesByKind } from "./plotly/messages-by-kind.ts";
 export { type AlarmTimelineOptions, alarmTimeline, latencyHistogram } from "./plotly/monitoring.ts";
 export { type Scores, scoresChart, scoresTable } from "./plotly/scores.ts";
 export { type Span, type SpanMark, type SpansOptions, spanChart } from "./plotly/spans.ts";

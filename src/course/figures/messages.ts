@@ -1,6 +1,5 @@
 import type { MessageMeaning, NodeId, Time } from "../../protocols/core/index.ts";
-import type { DropReason, Trace, TraceEvent } from "../../engine/sim/index.ts";
-import { okabeIto } from "./palette.ts";
+import type { DropReason, Trace } from "../../engine/sim/index.ts";
 import { kindOf } from "./words.ts";
 
 /**
@@ -81,14 +80,6 @@ export const dropLabels: Readonly<Record<DropReason, string>> = {
   crashed: "receiver was down",
 };
 
-/** The first decision of each node, in the order of the run. */
-export function firstDecisions({ events }: Trace): readonly (TraceEvent & { readonly kind: "decide" })[] {
-  const seen = new Set<NodeId>();
-  return events
-    .filter((event) => event.kind === "decide")
-    .filter(({ node }) => !seen.has(node) && seen.add(node));
-}
-
 /**
  * How a kind of message is drawn. `phase` sets its colour, and `part` says whether it is a request ("question") or a
  * response ("answer"), which is dashed.
@@ -140,34 +131,4 @@ export function inProtocolOrder(kinds: Iterable<string>, roles: MessageRoles): r
   const present = new Set(kinds);
   const known = Object.keys(roles).filter((kind) => present.has(kind));
   return [...known, ...[...present].filter((kind) => !(kind in roles))];
-}
-
-const chartColours: Readonly<Record<Phase, readonly [question: string, answer: string]>> = {
-  phase1: [okabeIto.blue, okabeIto.skyBlue],
-  phase2: [okabeIto.vermillion, okabeIto.orange],
-  refusal: [okabeIto.reddishPurple, okabeIto.reddishPurple],
-  decision: [okabeIto.bluishGreen, okabeIto.bluishGreen],
-  other: ["#888888", "#aaaaaa"],
-};
-
-/** The colour of a message kind in charts. A phase's requests and responses appear side by side, so they get different shades. */
-export function chartColour(kind: string, roles: MessageRoles): string {
-  const { phase, part } = roleOf(kind, roles);
-  return chartColours[phase][part === "question" ? 0 : 1];
-}
-
-/**
- * Fill patterns for message kinds. Responses are hatched, and the grey kinds without a phase each get their own
- * pattern.
- */
-export function chartPatterns(
-  kinds: readonly string[],
-  roles: MessageRoles,
-): readonly ("" | "/" | "x" | "." | "-")[] {
-  const greys = ["", "x", ".", "-"] as const;
-  const others = kinds.filter((kind) => roleOf(kind, roles).phase === "other");
-  return kinds.map((kind) => {
-    const { phase, part } = roleOf(kind, roles);
-    return phase === "other" ? greys[others.indexOf(kind) % greys.length]! : part === "answer" ? "/" : "";
-  });
 }

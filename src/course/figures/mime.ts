@@ -59,11 +59,11 @@ function diagramOf(figure: Figure, narrow: string | undefined): Diagram {
  * Records the title of the figure that embeds plotly.js for the whole kernel session. It is stored on the global object
  * because modules may be reloaded.
  */
-interface Session {
+export interface Session {
   embeddedIn: string | null;
 }
 
-const sessionKey = Symbol.for("paxoslab.figures.session");
+export const sessionKey = Symbol.for("paxoslab.figures.session");
 
 /**
  * Returns the source of plotly.js with its licence if this figure must embed the library, and null otherwise.
@@ -94,11 +94,6 @@ export function installedText(specifier: string, path = ""): string | null {
   if (!installed.has(file))
     installed.set(file, process.getBuiltinModule("node:fs").readFileSync(file, "utf8"));
   return installed.get(file)!;
-}
-
-/** Makes the next Plotly figure contain the library again, for a notebook whose first output was lost. */
-export function embedPlotlyAgain(): void {
-  (globalThis as { [sessionKey]?: Session })[sessionKey] = { embeddedIn: null };
 }
 
 /**

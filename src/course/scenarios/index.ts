@@ -26,29 +26,14 @@ export {
   type Load,
   loadDefaults,
 } from "./byzantine/cost/command-cost.ts";
-export { ed25519, unsigned, type SignatureCosts } from "./byzantine/cost/signature-costs.ts";
+export { ed25519, type SignatureCosts } from "./byzantine/cost/signature-costs.ts";
 export {
   type ViewChangeCost,
   type ReplicaTraffic,
   type ViewChangeSize,
   viewChangeCosts,
 } from "./byzantine/cost/view-change.ts";
-export {
-  type LockedAloneOptions,
-  type LockedAloneSummary,
-  type ViewSummary,
-  lockedAlone,
-  type ResolutionHotStuff,
-  chainedBlocks,
-} from "./byzantine/locked-alone.ts";
-export {
-  type ByzantineStory,
-  lyingAcceptor,
-  equivocatingProposer,
-  twoBlocks,
-  type BlockVote,
-  type FoundViolation,
-} from "./byzantine/lying-paxos.ts";
+export { type ResolutionHotStuff, chainedBlocks } from "./byzantine/chained-blocks.ts";
 export {
   phrasesWithPlans,
   onlyDadarHasPrepared,
@@ -89,18 +74,6 @@ export {
 } from "./commit.ts";
 export type { Answered, CalmCosts, CalmOptions, CommandCosts } from "./comparison/command-costs.ts";
 export {
-  type CompareOptions,
-  type Comparison,
-  compare,
-  stopsAfterRepair,
-  type FactRow,
-  logTable,
-  comparisonByQuestion,
-  type TableOptions,
-  type ComparisonRow,
-} from "./comparison/compare.ts";
-export {
-  raftWithPreVote,
   comparedProtocols,
   findComparedProtocol,
   comparedProtocol,
@@ -109,24 +82,8 @@ export {
   type ProtocolEntry,
   type CommonTiming,
 } from "./comparison/compared-protocols.ts";
-export {
-  type WardZab,
-  type DeposedLeaderOptions,
-  type DeposedLeaderSummary,
-  deposedLeaderMoments,
-  deposedLeader,
-} from "./comparison/deposed-leader.ts";
 export type { CloserLook, DiskLens } from "./comparison/inspect-log.ts";
-export { type OnePaymentOptions, type OnePaymentSummary, onePayment } from "./comparison/one-payment.ts";
-export {
-  randomOutage,
-  randomSchedule,
-  faultKinds,
-  faultKindOf,
-  type FaultKind,
-  type FaultSchedule,
-  type ScheduledFault,
-} from "./comparison/schedule.ts";
+export { randomOutage, type FaultSchedule, type ScheduledFault } from "./comparison/schedule.ts";
 export type { FaultEffect, TrialOptions, TrialReport } from "./comparison/trial.ts";
 export {
   balanceRegister,
@@ -173,10 +130,6 @@ export {
   type ProposerCrash,
   type DuelSummary,
   bmcDuel,
-  duels,
-  type Laps,
-  differentLaps,
-  leaderTimeouts,
 } from "./duels/duel.ts";
 export {
   type DuelStrategy,
@@ -198,15 +151,7 @@ export {
   type ContentionSummary,
   type FirstDecision,
   firstDecision,
-  leastFastByTrying,
-  fastQuorumTable,
-  timeAlone,
-  farWards,
-  roundsWithFarWards,
-  acrossIndia,
-  roundsAcrossIndia,
 } from "./fast-paxos/contention.ts";
-export { fourWards, secondPlan, halfHeardRound } from "./fast-paxos/fast-round.ts";
 export {
   participantsFor,
   maxAcceptors,
@@ -215,11 +160,6 @@ export {
   type ContentionOptions,
   type LatencyBetween,
   nearAndFar,
-  type City,
-  cities,
-  cityLatency,
-  type CityPlacement,
-  latencyBetweenCities,
 } from "./fast-paxos/options.ts";
 export {
   type FloodGates,
@@ -227,8 +167,6 @@ export {
   closeGate,
   callOthers,
   floodWords,
-  floodEvening,
-  thousandEvenings,
   floodTonight,
 } from "./first-steps/flood-gates.ts";
 export {
@@ -238,31 +176,8 @@ export {
   friendNames,
   twoFriends,
 } from "./first-steps/friends.ts";
-export {
-  type NoticeBoards,
-  type IsHigher,
-  highestWins,
-  twoPlans,
-  boardsWith,
-} from "./first-steps/notice-boards.ts";
+export { type NoticeBoards, type IsHigher, highestWins, boardsWith } from "./first-steps/notice-boards.ts";
 export { movingMembers, type MovingOptions, type MovingSummary } from "./membership/busy-log.ts";
-export {
-  type MoveWay,
-  type MoveOptions,
-  movingWards,
-  configurationSteps,
-  bmcMove,
-  type MoveSummary,
-  pairsThatMayFail,
-} from "./membership/move.ts";
-export {
-  type MovingStormOptions,
-  type MovingStormSummary,
-  bmcMovingStorm,
-  type RandomReconfigurationOptions,
-  randomReconfigurations,
-  memberRules,
-} from "./membership/fault-run.ts";
 export { nextSlotScene, newMembersScene } from "./membership/scenes.ts";
 export {
   type SeatOptions,
@@ -283,36 +198,18 @@ export {
   type FlappingSummary,
   flappingNode,
 } from "./monitoring/flapping.ts";
-export {
-  type LeaderCrashOptions,
-  type LeaderCrashSummary,
-  leaderCrash,
-  thriftCosts,
-} from "./monitoring/leader-crash.ts";
+export { type LeaderCrashOptions, type LeaderCrashSummary, leaderCrash } from "./monitoring/leader-crash.ts";
 export {
   type BadNight,
   firstBadNight,
-  appliesPastGaps,
   bmcLedgerStorm,
   forgetsSessions,
   type LedgerStormOptions,
   type LedgerStormSummary,
 } from "./multi-paxos/fault-run.ts";
 export {
-  type PaydayOptions,
-  type PaydaySummary,
-  paydayBegins,
-  bmcPayday,
-  type CutOffOptions,
-  cutOffMoments,
-  bmcCutOff,
-} from "./multi-paxos/payments.ts";
-export {
   threeWards,
-  takesCopiesForNew,
   sendsLaterSlots,
-  successor,
-  askedAgain,
   unheardVotes,
   lateWard,
   busyLeader,
@@ -329,16 +226,13 @@ export {
   wardLogPhrases,
   commandInWords,
   slotInWords,
-  keepBook,
   executedBy,
   wardLogView,
 } from "./multi-paxos/ledger-phrases.ts";
 export {
   wardHistory,
   linearizabilityProblem,
-  findProblem,
   clientRequest,
-  describeLedgerCommand,
   openFund,
   pay,
   summariseLog,
@@ -347,20 +241,7 @@ export {
   type WardLog,
   type WardRules,
 } from "./multi-paxos/ward-log.ts";
-export {
-  type CommitteeOptions,
-  committeeRun,
-  type Succession,
-  successionIn,
-  type Letter,
-  type DeliveredLetters,
-  deliverLetters,
-  type Choice,
-  chosenIn,
-  type MeetingSummary,
-  summariseMeeting,
-  propose,
-} from "./paxos/committee.ts";
+export { type CommitteeOptions, committeeRun, type Choice, chosenIn, propose } from "./paxos/committee.ts";
 export {
   type EveningCast,
   type Evening,
@@ -376,22 +257,13 @@ export {
 export {
   type PowerCut,
   powerCut,
-  twoLeaders,
   restartedProposer,
   soundEvening,
   strangeEvening,
-  latePromise,
   doubledPromise,
   boughtWard,
 } from "./paxos/failures.ts";
-export {
-  type SplitOptions,
-  type SplitSummary,
-  bmcSplit,
-  type MeetingOptions,
-  bmcMeeting,
-  monsoonNetwork,
-} from "./paxos/meeting.ts";
+export { monsoonNetwork } from "./paxos/monsoon-network.ts";
 export {
   type Report,
   type AcceptorRules,
@@ -404,37 +276,8 @@ export {
   acceptorThatWrites,
   countsBallotsUp,
 } from "./paxos/roles.ts";
-export {
-  type Seat,
-  kurlaAmongTwo,
-  kurlaAsWitness,
-  andheriWithReport,
-  bandraIsBack,
-  bandraWasNotAsked,
-} from "./paxos/seats.ts";
-export { type StormOptions, bmcStorm } from "./paxos/fault-run.ts";
-export {
-  type TakeoverOptions,
-  bmcTakeover,
-  type TakeoverRow,
-  takeoverTable,
-  type LogTakeover,
-  takeoverIn,
-} from "./paxos/takeover.ts";
-export {
-  groupsApart,
-  drawPairs,
-  majoritiesOf,
-  liarsTable,
-  majoritiesApart,
-  type QuorumsLeft,
-  quorumsLeft,
-  smallQuorums,
-  takeover,
-  quorumSizesTable,
-  quorumsLeftTable,
-  anyGroupOf,
-} from "./quorums.ts";
+export { type Seat, bandraWasNotAsked } from "./paxos/seats.ts";
+export { majoritiesOf, majoritiesApart, smallQuorums, takeover, anyGroupOf } from "./quorums.ts";
 export {
   type Figure7Options,
   type Figure7Summary,
@@ -445,62 +288,25 @@ export {
 } from "./raft/figures-7-and-8.ts";
 export { type Journal, type JournalRules, withInitialDisks } from "./raft/journal.ts";
 export {
-  type DeadMemberOptions,
-  type DeadMemberSummary,
-  deadMemberMoments,
-  bmcDeadMember,
-  deadMemberTable,
   type LostMajorityOptions,
   type LostMajoritySummary,
   lostMajorityMoments,
   bmcLostMajority,
   lostMajorityTable,
 } from "./raft/lost-members.ts";
-export { firstChangeScene, strangerScene, twoChangesScene } from "./raft/member-scenes.ts";
-export {
-  type ReadIndexOptions,
-  type ReadIndexSummary,
-  readIndexMoments,
-  bmcReadIndex,
-} from "./raft/read-index.ts";
-export { voteScene, oldEntryScene, newLeaderScene, lateYesScene } from "./raft/scenes.ts";
+export { firstChangeScene, twoChangesScene } from "./raft/member-scenes.ts";
+export { oldEntryScene, newLeaderScene, lateYesScene } from "./raft/scenes.ts";
 export {
   type WardRaft,
-  type WardRaftRules,
   withSlowWard,
-  raftHistory,
   letLead,
   payments,
   waitsOf,
   type Wait,
-  longestWait,
-  handoverWaits,
   nightsOnCall,
-  type MaintenanceOptions,
-  type MaintenanceSummary,
-  maintenanceMoments,
-  bmcMaintenance,
 } from "./raft/ward-raft.ts";
-export {
-  leaseModel,
-  type LeaseBar,
-  type LeaseMark,
-  type LeaseExample,
-  type HeartbeatTimes,
-  leaseByCount,
-  longestLease,
-  leaseRulesFrom,
-  leaseOnWorstClocks,
-} from "./reads/leases.ts";
+export { leaseModel, leaseRulesFrom } from "./reads/leases.ts";
 export { type ReadingOptions, type ReadingSummary, reading } from "./reads/read-costs.ts";
-export {
-  type ReadStormOptions,
-  type ReadStormSummary,
-  bmcReadStorm,
-  readNights,
-  type LeaseFaultPeriod,
-  leaseFaults,
-} from "./reads/fault-run.ts";
 export {
   type LeaseSpans,
   type LeaseSpan,
@@ -508,7 +314,6 @@ export {
   leaseSpansIn,
   type ReadSummary,
 } from "./reads/read-summary.ts";
-export { leaseScene, quorumReadScene } from "./reads/scenes.ts";
 export {
   type StaleReadOptions,
   type StaleReadSummary,
@@ -519,8 +324,6 @@ export {
   twoQuestions,
 } from "./reads/stale-read.ts";
 export {
-  type SeedSearch,
-  searchSeeds,
   countMessages,
   type MessageCounts,
   type Scenario,
@@ -529,14 +332,7 @@ export {
 } from "./scenario.ts";
 export type { KeyMoment, YourTurn, Moment, OtherStep, Turn } from "./scene.ts";
 export { steadyNetwork, crash, restart, separate, reconnect, fiveMilliseconds } from "./schedule.ts";
-export {
-  type DeskOptions,
-  rivalDesks,
-  type DeskLoad,
-  type BatchOutcome,
-  type DeskSummary,
-  naiveBatching,
-} from "./throughput/rival-desks.ts";
+export { naiveBatching } from "./throughput/naive-batching.ts";
 export {
   type ThroughputOptions,
   type WorkCosts,
@@ -553,24 +349,11 @@ export {
 } from "./throughput/storage.ts";
 export {
   type VoteSummary,
-  outcomesOf,
-  votesByRound,
   type PlainMajorityScenarioOptions,
   naiveMajority,
-  commitRoles,
-  type TwoPhaseCommitScenarioOptions,
-  naiveTwoPhaseCommit,
   summariseVote,
 } from "./voting/naive.ts";
-export {
-  type ReportedVote,
-  type VoteStory,
-  yourVote,
-  type RepairedMajorityOptions,
-  repairedMajority,
-  tryRules,
-  checkRules,
-} from "./voting/repaired-vote.ts";
+export { type ReportedVote, type RepairedMajorityOptions, repairedMajority } from "./voting/repaired-vote.ts";
 export {
   corporatorCount,
   wards,
@@ -582,6 +365,5 @@ export {
   corporatorNames,
   drains,
   pumps,
-  promenade,
   committee,
 } from "./wards.ts";

@@ -72,7 +72,6 @@ export const corporatorNames: readonly string[] = corporators.map((corporator) =
 /** The values that the corporation votes on. */
 export const drains = "₹500 crore for the Bandra-Kurla drains";
 export const pumps = "₹300 crore for the Dadar pumps";
-export const promenade = "₹200 crore for the Bandra promenade";
 
 /** The node IDs of the committee's five wards, and of a sixth that joins in some scenarios. */
 export const [bandra, kurla, andheri, dadar, colaba, worli] = [0, 1, 2, 3, 4, 5] as const;

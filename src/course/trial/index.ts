@@ -3,4 +3,3 @@ export type { Design, Check, Night, ShownNight } from "./system-design/design.ts
 export { playNight } from "./system-design/run.ts";
 export { wrongStep, allRuns, trial, type Finding, type Findings, type Verdict } from "./notes/trial.ts";
 export { whoGoesOn } from "./notes/failover.ts";
-export { quizVerdicts, phasesForEach } from "./notes/whole-systems.ts";

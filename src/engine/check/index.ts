@@ -5,7 +5,6 @@ export {
   type MessageSetReport,
   type MessageSetExplorer,
   messageSetExplorer,
-  exploreMessageSet,
 } from "./message-set.ts";
 export {
   type Model,
@@ -50,7 +49,7 @@ export {
 export { unmetIn } from "./reference/endless-run.ts";
 export type { SavedSearch } from "./engine/saved-format.ts";
 export { ChangedModelError } from "./engine/saved-search.ts";
-export type { Contract, WorkerPool, HelperMessage, Post } from "./engine/core.ts";
+export type { WorkerPool, HelperMessage, Post } from "./engine/core.ts";
 export { waitingProblem, type Broken } from "./observe.ts";
 export { enabledActions, isQuiescent, isWithin, successors } from "./reference/actions.ts";
 export { guardedModel, type GuardedModel, type GuardedProperty } from "./guards.ts";

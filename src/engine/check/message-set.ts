@@ -62,16 +62,6 @@ export function messageSetExplorer<Process, Message>(
   };
 }
 
-/** Explores all states of the specification, breadth-first. */
-export function exploreMessageSet<Process, Message>(
-  spec: MessageSetSpec<Process, Message>,
-  limits: Limits = {},
-): MessageSetReport<Message> {
-  const search = messageSetExplorer(spec, limits);
-  while (search.advance(10_000));
-  return search.report();
-}
-
 /** The result of a process handling a message, as ids. */
 interface Outcome {
   readonly process: number;

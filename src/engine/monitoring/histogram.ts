@@ -73,15 +73,6 @@ export function distributionOf(durations: Iterable<Duration>): Distribution {
   return histogram.distribution();
 }
 
-/** Merges the distributions of several runs, or of several parts of one. */
-export function mergeDistributions(parts: Iterable<Distribution>): Distribution {
-  const histogram = new DurationHistogram();
-  for (const { buckets } of parts) {
-    for (const { upTo, count } of buckets) histogram.record(upTo, count);
-  }
-  return histogram.distribution();
-}
-
 const nothingRecorded: Distribution = {
   count: 0,
   min: 0,

@@ -6,14 +6,8 @@ export {
   alarmsOf,
   AlarmMonitor,
 } from "./alarms.ts";
-export { type RuleScore, type Detection, scoreRule, type RuleRow, compareRules } from "./rule-scores.ts";
-export {
-  DurationHistogram,
-  type Distribution,
-  type Bucket,
-  distributionOf,
-  mergeDistributions,
-} from "./histogram.ts";
+export { type RuleScore, type Detection, scoreRule } from "./rule-scores.ts";
+export { DurationHistogram, type Distribution, type Bucket, distributionOf } from "./histogram.ts";
 export type { MonitoringLens, Proposal, Refusal, Vote } from "./lens.ts";
 export { levels, type Level, type LogRecord, type LogOptions, logRecords, logLines } from "./log.ts";
 export {

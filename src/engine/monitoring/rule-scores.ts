@@ -1,6 +1,6 @@
 /** Scores alarm rules against the faults that really happened in a run. */
-import type { Duration, QuorumSystem, Time } from "../../protocols/core/index.ts";
-import { distanceFromQuorum, shareResponsive, type ActualBreach, type QuorumDistance } from "./rules.ts";
+import type { Duration, Time } from "../../protocols/core/index.ts";
+import type { ActualBreach } from "./rules.ts";
 import type { Alarm, ObservationPeriod, AlarmReport } from "./alarms.ts";
 
 /** How well the alarms of a rule match the actual breaches. */
@@ -55,29 +55,3 @@ function explains(danger: ActualBreach, { observer, raisedAt, clearedAt }: Alarm
 }
 
 const end = (...times: readonly (Time | null)[]): Time => Math.min(...times.map((time) => time ?? Infinity));
-
-/** A comparison of the two rules for a given number of responsive nodes. */
-export interface RuleRow {
-  readonly responsive: number;
-  readonly shareAlarms: boolean;
-  readonly distance: QuorumDistance;
-  /** The accuracy of the percentage rule: `cries wolf` is a false alarm, and `sleeps` is a missed one. */
-  readonly share: "right" | "cries wolf" | "sleeps";
-}
-
-/**
- * Compares the percentage rule with the distance from a quorum, as the acceptors fail one by one from the last to the
- * first.
- */
-export function compareRules(quorums: QuorumSystem, percent = 60): readonly RuleRow[] {
-  const { acceptors } = quorums;
-  const rule = shareResponsive(quorums, percent);
-  return Array.from({ length: acceptors.length + 1 }, (_, silent) => {
-    const responsive = acceptors.slice(0, acceptors.length - silent);
-    const distance = distanceFromQuorum(responsive, quorums);
-    const shareAlarms = rule.finding(responsive) !== null;
-    const isAtRisk = Math.min(distance.phase1, distance.phase2) <= 0;
-    const share = shareAlarms === isAtRisk ? "right" : shareAlarms ? "cries wolf" : "sleeps";
-    return { responsive: responsive.length, shareAlarms, distance, share };
-  });
-}

@@ -54,7 +54,6 @@ export {
   withEachChunkRemoved,
 } from "./swarm.ts";
 export { type Detail, type Sentence, tell, deedsOf, endOfStep, isEffect } from "./tell.ts";
-export { narrate } from "./narrate.ts";
 export {
   type Trace,
   type TraceEvent,

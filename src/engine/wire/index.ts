@@ -28,5 +28,4 @@ export {
   type KindTraffic,
   type WireReading,
   WireMeter,
-  wireReading,
 } from "./meter.ts";

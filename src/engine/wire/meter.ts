@@ -129,16 +129,6 @@ interface Link {
 
 type Counted<T> = { -readonly [Field in keyof T]: T[Field] };
 
-/** The traffic of a whole trace. */
-export function wireReading<V extends ProtocolTypes>(
-  events: Iterable<TraceEvent<V>>,
-  options?: WireOptions,
-): WireReading {
-  const meter = new WireMeter<V>(options);
-  for (const event of events) meter.see(event);
-  return meter.reading;
-}
-
 function messagesIn(packet: unknown): readonly unknown[] {
   return isPacket(packet) ? packet.messages : [packet];
 }

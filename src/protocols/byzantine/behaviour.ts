@@ -54,20 +54,6 @@ export interface Lies<M> {
   inRound(message: M, by: number, self: NodeId): M | null;
 }
 
-/** Restricts the lies to messages of these kinds. */
-export function onlyAbout<M extends { readonly kind: string }>(
-  kinds: readonly M["kind"][],
-  lies: Lies<M>,
-): Lies<M> {
-  const about = (message: M): boolean => kinds.includes(message.kind);
-  return {
-    reach: lies.reach,
-    alternative: (message, known, self) => (about(message) ? lies.alternative(message, known, self) : null),
-    inNameOf: (message, victim, self) => (about(message) ? lies.inNameOf(message, victim, self) : null),
-    inRound: (message, by, self) => (about(message) ? lies.inRound(message, by, self) : null),
-  };
-}
-
 /**
  * Restricts the false replacements (`alternative`) to messages of this view. The view-change messages that lead to the view are
  * not falsified.

@@ -5,7 +5,6 @@ export {
   type HonestStep,
   type FaultyStep,
   type Lies,
-  onlyAbout,
   onlyInView,
   type Faulty,
   withFaulty,
@@ -13,17 +12,4 @@ export {
   type Letter,
   sayingAll,
 } from "./behaviour.ts";
-export {
-  type Known,
-  lying,
-  equivocating,
-  type Plan,
-  colluding,
-  silent,
-  slow,
-  paxosLies,
-  voteLies,
-  forging,
-  inWrongRound,
-  replaying,
-} from "./lying.ts";
+export { type Known, lying } from "./lying.ts";

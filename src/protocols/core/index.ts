@@ -86,10 +86,6 @@ export {
 } from "./quorum.ts";
 export { type CopyableRandom, type Random, createCopyableRandom, createRandom } from "./random.ts";
 export {
-  type Welcome,
-  welcome,
-  served,
-  wishesIn,
   type Execute,
   type Answer,
   type Answered,

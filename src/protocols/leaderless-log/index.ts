@@ -1,12 +1,2 @@
-export { soundBatching, leaderlessLog } from "./node.ts";
-export type {
-  Command,
-  Batch,
-  BatchingInput,
-  Batching,
-  Configuration,
-  Slot,
-  LeaderlessLog,
-  NodeState,
-  Decision,
-} from "./vocabulary.ts";
+export { soundBatching } from "./batching.ts";
+export type { Command, Batch, BatchingInput, Batching } from "./vocabulary.ts";

@@ -4,7 +4,6 @@ export {
   firstCome,
   type VotingRules,
   noRules,
-  allRules,
   type RepairedVoteOptions,
   repairedVote,
 } from "./plain-majority.ts";

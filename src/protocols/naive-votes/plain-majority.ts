@@ -173,13 +173,6 @@ export const noRules: VotingRules = {
   mayAnswer: () => true,
 };
 
-/** All three rules. With them, the vote is single-decree Paxos. */
-export const allRules: VotingRules = {
-  planToPropose: (own, reported) => reported ?? own,
-  counts: (vote, other) => compareBallots(vote.attempt, other.attempt) > 0,
-  mayAnswer: (attempt, answered) => compareBallots(attempt, answered) >= 0,
-};
-
 export interface RepairedVoteOptions {
   readonly everyone: readonly NodeId[];
   /** An omitted rule is not enforced; see {@link noRules}. */

@@ -6,7 +6,6 @@ import {
   type Effect,
   type Input,
   type NodeId,
-  type Phrasebook,
   type Protocol,
   type Transition,
   type ProtocolTypes,
@@ -158,15 +157,4 @@ function packets<V extends ProtocolTypes>(
     to,
     message: { kind: "packet", messages: letters.map(({ message }) => message) },
   }));
-}
-
-/** Adapts a protocol's phrasebook to packets. */
-export function packedPhrases<V extends ProtocolTypes>(phrases: Phrasebook<V>): Phrasebook<Packed<V>> {
-  const { card, picture: _, ...words } = phrases;
-  return {
-    ...words,
-    ...(card && { card: { ...card, memory: ({ inner }, name) => card.memory(inner, name) } }),
-    letter: ({ messages }, name) => messages.map((message) => phrases.letter(message, name)).join(", "),
-    act: ({ messages }, name) => messages.map((message) => phrases.act(message, name)).join(", "),
-  };
 }

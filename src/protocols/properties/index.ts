@@ -20,7 +20,6 @@ export {
   judgesCalls,
   requestsAndDecisions,
   linearizability,
-  historyThrough,
   describeOperation,
   type Observed,
   type Outcome,
@@ -55,10 +54,6 @@ export {
   type LinearizationPoint,
 } from "./linearizability/index.ts";
 export {
-  type MoneyLens,
-  type MoneyEvent,
-  type MoneyEntry,
-  moneyConserved,
   type LogLens,
   type LogEvent,
   type CommandName,
@@ -66,20 +61,11 @@ export {
   appliedInOrder,
   atMostOnce,
   type SessionLens,
-  linearizableSessions,
   sessionHistory,
   type AskedLens,
   onlyAskedExecuted,
 } from "./log/index.ts";
-export {
-  type PromisingLens,
-  refinesVoting,
-  type Vote,
-  type VotingLens,
-  type Tallies,
-  oneValueChosen,
-  learnedIsChosen,
-} from "./voting.ts";
+export { type Vote, type VotingLens, type Tallies, oneValueChosen, learnedIsChosen } from "./voting.ts";
 export {
   describeResult,
   brief,

@@ -108,13 +108,6 @@ export function totalOf(book: LedgerState): number {
   return Object.values(book).reduce((sum, balance) => sum + balance, 0);
 }
 
-/** The amount by which a command with this result changes the total balance. */
-export function growthBy(command: LedgerCommand, result: LedgerResult): number {
-  if (result === "refused") return 0;
-  if (command.kind === "open" || command.kind === "deposit") return command.amount;
-  return command.kind === "withdraw" ? -command.amount : 0;
-}
-
 const isOpen = (book: LedgerState, account: string): boolean => Object.hasOwn(book, account);
 
 const isAmount = (amount: number, min: number): boolean => Number.isSafeInteger(amount) && amount >= min;

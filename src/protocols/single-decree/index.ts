@@ -34,7 +34,7 @@ export {
 } from "./retry.ts";
 export type { SingleDecree, NodeState, PersistentState, Configuration, Roles } from "./vocabulary.ts";
 export { singleDecreeMessages, singleDecreePhrases } from "./phrases.ts";
-export { singleDecreeSafety, voteIn, promiseIn, singleDecreeMonitoring } from "./observers.ts";
+export { singleDecreeSafety, voteIn, singleDecreeMonitoring } from "./observers.ts";
 export { duelModel, type DuelBounds, type Timeouts } from "./duel-model.ts";
 export {
   singleDecreeModel,

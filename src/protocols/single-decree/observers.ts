@@ -19,11 +19,6 @@ export function voteIn<V>(message: Message<V>): { readonly ballot: Ballot; reado
   return message.kind === "accepted" ? { ballot: message.ballot, value: message.value } : null;
 }
 
-/** The ballot that a `promise` message promises, or null for any other message. */
-export function promiseIn<V>(message: Message<V>): Ballot | null {
-  return message.kind === "promise" ? message.ballot : null;
-}
-
 /**
  * The monitoring lens of single-decree Paxos, for metrics and alarms. Each node has one proposal, which fails when
  * the node learns that another value was chosen. Leadership lasts for a single ballot.

@@ -5,11 +5,11 @@ import {
   formatCsv,
   formatJson,
   mergeShards,
-  parseCsv,
   parseJson,
   sweepHere,
   type NamedSweep,
 } from "../../../src/course/experiments/index.ts";
+import { parseCsv } from "../../../src/course/deprecated/experiments/parse-csv.ts";
 import { coin } from "./coin.ts";
 import { always } from "../../always.ts";
 

@@ -9,12 +9,12 @@ import {
   quorumLatency,
   reads,
   reconfiguration,
-  saturation,
   sweepHere,
   thrifty,
   wireBytes,
   type PointSummary,
 } from "../../../src/course/experiments/index.ts";
+import { saturation } from "../../../src/course/deprecated/experiments/saturation.ts";
 import { milliseconds } from "../../../src/protocols/core/index.ts";
 import { saturate } from "../../../src/course/scenarios/index.ts";
 

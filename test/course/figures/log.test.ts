@@ -6,13 +6,8 @@ import {
   nodes,
   type Ballot,
 } from "../../../src/protocols/core/index.ts";
-import {
-  logFigure,
-  mimeBundle,
-  zabLogTerms,
-  type LogFigure,
-  type LogOptions,
-} from "../../../src/course/figures/index.ts";
+import { logFigure, mimeBundle, type LogFigure, type LogOptions } from "../../../src/course/figures/index.ts";
+import { zabLogTerms } from "../../../src/course/deprecated/figures/labels.ts";
 import type { Trace, TraceEvent } from "../../../src/engine/sim/index.ts";
 import { texts } from "./support/svg.ts";
 

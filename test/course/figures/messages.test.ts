@@ -1,13 +1,10 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { flightsOf, messagesOf } from "../../../src/course/figures/messages.ts";
-import {
-  fastPaxosLabels,
-  multiPaxosLabels,
-  paxosRoles,
-  spaceTime,
-} from "../../../src/course/figures/index.ts";
-import { bmcPayday, contention } from "../../../src/course/scenarios/index.ts";
+import { fastPaxosLabels, paxosRoles, spaceTime } from "../../../src/course/figures/index.ts";
+import { multiPaxosLabels } from "../../../src/course/deprecated/figures/labels.ts";
+import { contention } from "../../../src/course/scenarios/index.ts";
+import { bmcPayday } from "../../../src/course/deprecated/scenarios/multi-paxos/payments.ts";
 import { traceOf, traces } from "./support/trace-builder.ts";
 import { texts } from "./support/svg.ts";
 import { always } from "../../always.ts";

@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest";
 import { majority, milliseconds } from "../../../src/protocols/core/index.ts";
 import { diagramMime, type Diagram } from "../../../src/course/figures/diagram.ts";
 import {
-  ballotLadder,
   blockTree,
   displayOf,
   historyTimeline,
@@ -10,14 +9,10 @@ import {
   spaceTime,
   type Figure,
 } from "../../../src/course/figures/index.ts";
+import { ballotLadder } from "../../../src/course/deprecated/figures/ballot-ladder.ts";
 import { textWidth } from "../../../src/course/figures/space-time/svg.ts";
-import {
-  bmcCutOff,
-  cutOffMoments,
-  twoBranches,
-  wardLogView,
-  wardOf,
-} from "../../../src/course/scenarios/index.ts";
+import { twoBranches, wardLogView, wardOf } from "../../../src/course/scenarios/index.ts";
+import { bmcCutOff, cutOffMoments } from "../../../src/course/deprecated/scenarios/multi-paxos/payments.ts";
 import { calm, corporation, troubled } from "./support/runs.ts";
 import { texts } from "./support/svg.ts";
 

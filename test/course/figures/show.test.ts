@@ -1,16 +1,16 @@
 import { inspect } from "node:util";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import {
-  embedPlotlyAgain,
   messagesByKind,
   mimeBundle,
-  quorumIntersection,
   show,
   spaceTime,
   table,
   type Host,
   type MimeBundle,
 } from "../../../src/course/figures/index.ts";
+import { embedPlotlyAgain } from "../../../src/course/deprecated/figures/html.ts";
+import { quorumIntersection } from "../../../src/course/deprecated/figures/plotly/maps.ts";
 import { calm, troubled } from "./support/runs.ts";
 
 const shown: MimeBundle[] = [];

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { playbackText } from "../../../src/course/figures/playback/html.ts";
 import { player, type PlayerOptions } from "../../../src/course/player/index.ts";
-import { kurlaAmongTwo, lateCall, onlyWitness } from "../../../src/course/scenarios/index.ts";
+import { lateCall, onlyWitness } from "../../../src/course/scenarios/index.ts";
+import { kurlaAmongTwo } from "../../../src/course/deprecated/scenarios/paxos/seats.ts";
 import type { Moment } from "../../../src/course/scenarios/scene.ts";
 import { unchanged } from "../../../src/protocols/core/index.ts";
 import type { SingleDecree } from "../../../src/protocols/single-decree/index.ts";

@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import { player, type Move, type Playback } from "../../../src/course/player/index.ts";
 import {
-  bmcMeeting,
   committeeRun,
   crash,
   propose,
@@ -10,8 +9,10 @@ import {
   steadyNetwork,
   twoPayments,
 } from "../../../src/course/scenarios/index.ts";
+import { bmcMeeting } from "../../../src/course/deprecated/scenarios/paxos/meeting.ts";
 import { simulate } from "../../../src/engine/sim/index.ts";
-import { lying, paxosLies, withFaulty } from "../../../src/protocols/byzantine/index.ts";
+import { lying, withFaulty } from "../../../src/protocols/byzantine/index.ts";
+import { paxosLies } from "../../../src/course/deprecated/protocols/byzantine.ts";
 import { families, modelNamed } from "../../../src/course/verify/index.ts";
 import { majority, milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import {

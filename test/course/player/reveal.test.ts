@@ -2,15 +2,13 @@ import { expect, test } from "vitest";
 import { playbackOf, type Playback } from "../../../src/course/player/index.ts";
 import { happenedBefore } from "../../../src/course/player/knowledge.ts";
 import { baseForm, conjugate, participle } from "../../../src/course/player/verbs.ts";
+import { lateCall, onlyWitness, powerCut } from "../../../src/course/scenarios/index.ts";
 import {
   andheriWithReport,
   kurlaAmongTwo,
   kurlaAsWitness,
-  lateCall,
-  onlyWitness,
-  powerCut,
-  yourVote,
-} from "../../../src/course/scenarios/index.ts";
+} from "../../../src/course/deprecated/scenarios/paxos/seats.ts";
+import { yourVote } from "../../../src/course/deprecated/scenarios/voting/repaired-vote.ts";
 import type { Trace } from "../../../src/engine/sim/index.ts";
 
 /** Plays a game with the given choice, and otherwise by the protocol. Returns the reveal, and the step that it marks. */

@@ -1,12 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { milliseconds } from "../../../src/protocols/core/index.ts";
+import { contention, nearAndFar } from "../../../src/course/scenarios/index.ts";
 import {
   cityLatency,
-  contention,
   latencyBetweenCities,
-  leastFastByTrying,
-  nearAndFar,
-} from "../../../src/course/scenarios/index.ts";
+} from "../../../src/course/deprecated/scenarios/fast-paxos/cities.ts";
+import { leastFastByTrying } from "../../../src/course/deprecated/scenarios/fast-paxos/contention.ts";
 import { contentions } from "../../../src/api/scenarios.ts";
 import { formatTrace } from "../../../src/engine/sim/index.ts";
 import { commonMembers } from "../../../src/course/figures/index.ts";

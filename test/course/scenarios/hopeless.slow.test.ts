@@ -3,13 +3,13 @@ import { milliseconds, minutes } from "../../../src/protocols/core/index.ts";
 import { bmcCommit } from "../../../src/api/scenarios.ts";
 import {
   bmcDuel,
-  bmcMeeting,
   crash,
   leaderCrash,
-  naiveTwoPhaseCommit,
   resolutions,
   retryImmediately,
 } from "../../../src/course/scenarios/index.ts";
+import { bmcMeeting } from "../../../src/course/deprecated/scenarios/paxos/meeting.ts";
+import { naiveTwoPhaseCommit } from "../../../src/course/deprecated/scenarios/voting/naive.ts";
 import type { Run } from "../../../src/engine/sim/index.ts";
 
 type Outcome = Pick<Run<never>, "ended" | "steps" | "explanation">;

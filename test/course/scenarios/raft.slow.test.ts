@@ -2,19 +2,19 @@ import { describe, expect, it } from "vitest";
 import { logFigure, raftLogTerms } from "../../../src/course/figures/index.ts";
 import { logEventIn, logOnDisk } from "../../../src/protocols/raft/index.ts";
 import {
-  bmcDeadMember,
   bmcLostMajority,
-  bmcMaintenance,
-  bmcReadIndex,
   firstChangeScene,
   lateYesScene,
   newMembersScene,
   nightsOnCall,
   raftFigure7,
   raftFigure8,
-  strangerScene,
   twoChangesScene,
 } from "../../../src/course/scenarios/index.ts";
+import { bmcDeadMember } from "../../../src/course/deprecated/scenarios/raft/dead-member.ts";
+import { bmcMaintenance } from "../../../src/course/deprecated/scenarios/raft/maintenance.ts";
+import { bmcReadIndex } from "../../../src/course/deprecated/scenarios/raft/read-index.ts";
+import { strangerScene } from "../../../src/course/deprecated/scenarios/raft/scenes.ts";
 import { milliseconds, seconds, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { playbackOf } from "../../../src/course/player/player.ts";
 import type { Scene } from "../../../src/course/scenarios/scene.ts";

@@ -1,13 +1,12 @@
 import { describe, expect, it } from "vitest";
 import {
-  bmcReadStorm,
   bmcStaleRead,
   committee,
-  leaseByCount,
   leaseModel,
-  leaseOnWorstClocks,
   staleReadMoments,
 } from "../../../src/course/scenarios/index.ts";
+import { bmcReadStorm } from "../../../src/course/deprecated/scenarios/reads/fault-run.ts";
+import { leaseByCount, leaseOnWorstClocks } from "../../../src/course/deprecated/scenarios/reads/leases.ts";
 import { floodAnswers } from "../../../src/api/scenarios.ts";
 import { milliseconds } from "../../../src/protocols/core/index.ts";
 import { verify } from "../../../src/course/verify/index.ts";

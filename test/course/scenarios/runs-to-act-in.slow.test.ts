@@ -6,34 +6,37 @@ import type { Run } from "../../../src/engine/sim/index.ts";
 import { player, type PlayerOptions } from "../../../src/course/player/index.ts";
 import {
   asIfTold,
-  askedAgain,
   boughtWard,
   branchesProtocol,
   busyLeader,
-  fourWards,
-  halfHeardRound,
   lastOfEachProposer,
   lateWard,
   lateYesScene,
-  leaseScene,
-  liarsTable,
   lostCoordinator,
   naiveBatching,
   onlyDadarHasPrepared,
-  quorumSizesTable,
   resolutionProtocol,
   resolutions,
-  secondPlan,
   smallQuorums,
-  successor,
   takeover,
-  takesCopiesForNew,
   threeWards,
   twoBranches,
   twoOrders,
   twoPayments,
   unheardVotes,
 } from "../../../src/course/scenarios/index.ts";
+import {
+  askedAgain,
+  successor,
+  takesCopiesForNew,
+} from "../../../src/course/deprecated/scenarios/multi-paxos/three-wards.ts";
+import {
+  fourWards,
+  halfHeardRound,
+  secondPlan,
+} from "../../../src/course/deprecated/scenarios/fast-paxos/fast-round.ts";
+import { leaseScene } from "../../../src/course/deprecated/scenarios/reads/scenes.ts";
+import { liarsTable, quorumSizesTable } from "../../../src/course/deprecated/scenarios/quorums.ts";
 import { lostSlot, threeDesks } from "../../../src/api/scenarios.ts";
 import { soundRules } from "../../../src/protocols/pbft/index.ts";
 import { choicesIn } from "./support.ts";

@@ -5,19 +5,21 @@ import {
   firstChangeScene,
   floodTonight,
   floodWords,
-  leaseScene,
   newLeaderScene,
   newMembersScene,
   newSlotScene,
   nextSlotScene,
   oldEntryScene,
-  quorumReadScene,
-  voteScene,
 } from "../../../src/course/scenarios/index.ts";
-import { secondBlockScene } from "../../../src/course/systems/chain/index.ts";
-import { lateWriteScene } from "../../../src/course/systems/chubby/index.ts";
-import { minutesScene, powerFailureScene } from "../../../src/course/systems/notes-on-trial/index.ts";
-import { brokenVersionScene } from "../../../src/course/systems/service-mesh/index.ts";
+import { leaseScene, quorumReadScene } from "../../../src/course/deprecated/scenarios/reads/scenes.ts";
+import { voteScene } from "../../../src/course/deprecated/scenarios/raft/scenes.ts";
+import { secondBlockScene } from "../../../src/course/deprecated/systems/chain.ts";
+import { lateWriteScene } from "../../../src/course/deprecated/systems/chubby.ts";
+import {
+  minutesScene,
+  powerFailureScene,
+} from "../../../src/course/deprecated/systems/notes-on-trial/scenes.ts";
+import { brokenVersionScene } from "../../../src/course/deprecated/systems/service-mesh.ts";
 import { twoOfThreeScene } from "../../../src/course/systems/stream-layer/index.ts";
 import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import type { Scene } from "../../../src/course/scenarios/scene.ts";

@@ -8,12 +8,12 @@ import {
 } from "../../../src/protocols/core/index.ts";
 import {
   bmcDuel,
-  bmcStorm,
   commitTrial,
   contention,
   movingMembers,
   randomOutage,
 } from "../../../src/course/scenarios/index.ts";
+import { bmcStorm } from "../../../src/course/deprecated/scenarios/paxos/fault-run.ts";
 import type { TraceEvent } from "../../../src/engine/sim/index.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 import { mean } from "./support.ts";

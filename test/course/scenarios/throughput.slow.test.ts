@@ -3,12 +3,12 @@ import { milliseconds, sameData, seconds } from "../../../src/protocols/core/ind
 import { deskEvenings } from "../../../src/api/scenarios.ts";
 import {
   naiveBatching,
-  rivalDesks,
   saturate,
   storage,
   throughputDefaults,
   type ThroughputOptions,
 } from "../../../src/course/scenarios/index.ts";
+import { rivalDesks } from "../../../src/course/deprecated/scenarios/rival-desks.ts";
 import { json, messagePack } from "../../../src/engine/wire/index.ts";
 import { soundBatching, type Batch } from "../../../src/protocols/leaderless-log/index.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";

@@ -1,19 +1,22 @@
 import { describe, expect, test } from "vitest";
 import { milliseconds, seconds } from "../../../src/protocols/core/index.ts";
 import {
-  checkRules,
   drains,
   highestWins,
   naiveMajority,
-  naiveTwoPhaseCommit,
   pumps,
   repairedMajority,
+} from "../../../src/course/scenarios/index.ts";
+import {
+  checkRules,
   tryRules,
   yourVote,
-} from "../../../src/course/scenarios/index.ts";
+} from "../../../src/course/deprecated/scenarios/voting/repaired-vote.ts";
+import { naiveTwoPhaseCommit } from "../../../src/course/deprecated/scenarios/voting/naive.ts";
 import { naiveFirstCome } from "../../../src/api/scenarios.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
-import { allRules, type VotingRules } from "../../../src/protocols/naive-votes/index.ts";
+import type { VotingRules } from "../../../src/protocols/naive-votes/index.ts";
+import { allRules } from "../../../src/course/deprecated/protocols/naive-votes.ts";
 import { share } from "./support.ts";
 
 describe("naiveFirstCome", () => {

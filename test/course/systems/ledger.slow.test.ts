@@ -2,10 +2,7 @@ import { describe, expect, it } from "vitest";
 import { milliseconds, seconds } from "../../../src/protocols/core/index.ts";
 import { simulate } from "../../../src/engine/sim/index.ts";
 import {
-  audit,
-  bankStorm,
   coordinatorCrash,
-  entriesIn,
   ledger,
   phoneCall,
   soundBook,
@@ -14,6 +11,7 @@ import {
   type Ledger,
   type Transfer,
 } from "../../../src/course/systems/ledger/index.ts";
+import { audit, bankStorm, entriesIn } from "../../../src/course/deprecated/systems/ledger.ts";
 import * as solution from "../../../solutions/ledger/ledger.ts";
 import { crash, restart, submit } from "../../../src/course/scenarios/schedule.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";

@@ -1,11 +1,10 @@
 import { describe, expect, it } from "vitest";
 import {
-  clientElection,
-  leaderCrashesAt,
   watchedConfiguration,
   znodes,
   type WatchRules,
 } from "../../../src/course/systems/zookeeper/index.ts";
+import { clientElection, leaderCrashesAt } from "../../../src/course/deprecated/systems/zookeeper.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 
 const seeds = seedsUpTo(10);

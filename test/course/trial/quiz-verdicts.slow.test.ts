@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { phasesForEach, quizVerdicts } from "../../../src/course/trial/index.ts";
+import { phasesForEach, quizVerdicts } from "../../../src/course/deprecated/trial.ts";
 
 test("quizVerdicts judges each short claim by running it", async () => {
   expect(await quizVerdicts()).toEqual({

@@ -5,14 +5,14 @@ import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import {
-  embedPlotlyAgain,
   flightsOf,
   messagesByKind,
   mimeBundle,
-  quorumIntersection,
   spaceTime,
   type Figure,
 } from "../../../src/course/figures/index.ts";
+import { embedPlotlyAgain } from "../../../src/course/deprecated/figures/html.ts";
+import { quorumIntersection } from "../../../src/course/deprecated/figures/plotly/maps.ts";
 import { calm, corporation, troubled, wardOf } from "../../course/figures/support/runs.ts";
 import { launchBrowser, whyNoBrowser } from "../browser.ts";
 import { needs } from "../../needs.ts";

@@ -7,13 +7,8 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { explore } from "../../../src/engine/check/index.ts";
 import { playbackHtml } from "../../../src/course/figures/playback/html.ts";
 import { player } from "../../../src/course/player/index.ts";
-import {
-  committeeRun,
-  propose,
-  separate,
-  steadyNetwork,
-  yourVote,
-} from "../../../src/course/scenarios/index.ts";
+import { committeeRun, propose, separate, steadyNetwork } from "../../../src/course/scenarios/index.ts";
+import { yourVote } from "../../../src/course/deprecated/scenarios/voting/repaired-vote.ts";
 import { explorerView, modelNamed } from "../../../src/course/verify/index.ts";
 import { displayOf } from "../../../src/course/figures/mime.ts";
 import { launchBrowser, whyNoBrowser } from "../browser.ts";

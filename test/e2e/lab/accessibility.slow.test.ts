@@ -5,7 +5,7 @@ import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { explore } from "../../../src/engine/check/index.ts";
-import { explorerHtml } from "../../../src/course/figures/index.ts";
+import { explorerHtml } from "../../../src/course/deprecated/figures/html.ts";
 import { explorerView, modelNamed } from "../../../src/course/verify/index.ts";
 import { solutions } from "../../course/board/solutions.ts";
 import { playOn } from "../board.ts";

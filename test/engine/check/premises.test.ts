@@ -5,7 +5,6 @@ import {
   apply,
   ChangedModelError,
   explore,
-  exploreMessageSet,
   explorer,
   initialOutcome,
   ModelFault,
@@ -15,6 +14,7 @@ import {
   type Model,
   type SavedSearch,
 } from "../../../src/engine/check/index.ts";
+import { exploreMessageSet } from "../../../src/course/deprecated/check.ts";
 import { choose, type Effect, type Input, type Property } from "../../../src/protocols/core/index.ts";
 import { linearizability, register } from "../../../src/protocols/properties/index.ts";
 import { pinger } from "./pinger.ts";

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { explore, exploreMessageSet } from "../../../src/engine/check/index.ts";
+import { explore } from "../../../src/engine/check/index.ts";
+import { exploreMessageSet } from "../../../src/course/deprecated/check.ts";
 import { messageSetPaxos, registerPaxos } from "../../../src/course/verify/index.ts";
 
 /** Stateright's examples/paxos.rs, `check 3`. */

@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { majority, nodes, type Property, type Script } from "../../../src/protocols/core/index.ts";
 import { agreement } from "../../../src/protocols/properties/index.ts";
 import { singleDecree, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
-import { narrate, play, assertNoViolation, ScriptError, type Run } from "../../../src/engine/sim/index.ts";
+import { play, assertNoViolation, ScriptError, type Run } from "../../../src/engine/sim/index.ts";
+import { narrate } from "../../../src/course/deprecated/sim.ts";
 import { puppet, type Puppet } from "./puppet.ts";
 
 const perform = (script: Script<Puppet>, properties: readonly Property<Puppet>[] = []): Run<Puppet> =>

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { bmcStorm, bmcTakeover } from "../../../src/course/scenarios/index.ts";
+import { bmcStorm } from "../../../src/course/deprecated/scenarios/paxos/fault-run.ts";
+import { bmcTakeover } from "../../../src/course/deprecated/scenarios/paxos/takeover.ts";
 import {
   at,
   calmNetwork,
   decidedAt,
-  narrate,
   simulate,
   tell,
   whoCrashed,
@@ -12,6 +12,7 @@ import {
   whoSent,
   type Scheduled,
 } from "../../../src/engine/sim/index.ts";
+import { narrate } from "../../../src/course/deprecated/sim.ts";
 import { majority, milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import {
   propose,

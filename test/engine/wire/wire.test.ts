@@ -16,10 +16,10 @@ import {
   json,
   messagePack,
   recordHeader,
-  wireReading,
   withDelta,
   type Compression,
 } from "../../../src/engine/wire/index.ts";
+import { wireReading } from "../../../src/course/deprecated/wire.ts";
 import { ask, persist, play, puppet, send, type Puppet } from "../sim/puppet.ts";
 
 const accept = (slot: number) => ({

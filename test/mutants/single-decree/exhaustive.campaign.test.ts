@@ -9,7 +9,7 @@ import {
 import { separateRoles } from "../../../src/protocols/single-decree/model.ts";
 import { counterexample, familyNamed, resolveSettings } from "../../../src/course/verify/index.ts";
 import { compareBallots, type Ballot } from "../../../src/protocols/core/index.ts";
-import { refinesVoting } from "../../../src/protocols/properties/index.ts";
+import { refinesVoting } from "../../../src/course/deprecated/protocols/properties/voting.ts";
 import { systemUnderTest } from "../../conformance/consensus.ts";
 import { bank, mutants } from "./bank.ts";
 import { easyToAccept, easyToPrepare, formatBounds, trio, ask, type Bounds } from "./bounds.ts";

@@ -12,18 +12,20 @@ import {
   signatures,
   unauthenticated,
   explainInvalidGroup,
-  colluding,
-  equivocating,
-  forging,
-  inWrongRound,
   lying,
-  replaying,
-  silent,
-  slow,
   withFaulty,
   type Behaviour,
   type Lies,
 } from "../../../src/protocols/byzantine/index.ts";
+import {
+  colluding,
+  equivocating,
+  forging,
+  inWrongRound,
+  replaying,
+  silent,
+  slow,
+} from "../../../src/course/deprecated/protocols/byzantine.ts";
 
 interface Word {
   readonly author: number;

@@ -3,12 +3,12 @@ import { verify } from "../../../src/course/verify/index.ts";
 import { milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import type { Model } from "../../../src/protocols/core/model.ts";
 import {
-  allRules,
   noRules,
   repairedVote,
   type RepairedVote,
   type VotingRules,
 } from "../../../src/protocols/naive-votes/index.ts";
+import { allRules } from "../../../src/course/deprecated/protocols/naive-votes.ts";
 import { agreement, validity } from "../../../src/protocols/properties/index.ts";
 
 /** Each proposer makes one attempt. */

@@ -11,10 +11,11 @@ import {
   agreement,
   learnedIsChosen,
   oneValueChosen,
-  refinesVoting,
   validity,
 } from "../../../src/protocols/properties/index.ts";
-import { promiseIn, voteIn, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
+import { refinesVoting } from "../../../src/course/deprecated/protocols/properties/voting.ts";
+import { voteIn, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
+import { promiseIn } from "../../../src/course/deprecated/protocols/single-decree.ts";
 
 type V = SingleDecree<unknown>;
 

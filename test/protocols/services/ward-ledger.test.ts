@@ -2,12 +2,12 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { accountBook, ledger, type BookOperation } from "../../../src/protocols/properties/index.ts";
 import {
-  growthBy,
   totalOf,
   wardLedger,
   type LedgerCommand,
   type LedgerResult,
 } from "../../../src/protocols/services/index.ts";
+import { growthBy } from "../../../src/course/deprecated/protocols/services.ts";
 import { always } from "../../always.ts";
 
 /** What comes of the commands, one after the other. */

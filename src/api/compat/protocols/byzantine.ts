@@ -5,26 +5,28 @@ export type {
 
 // Internal
 export {
-  /** @internal */ colluding,
-  /** @internal */ equivocating,
-  /** @internal */ forging,
-  /** @internal */ inWrongRound,
   /** @internal */ isFaultyState,
   /** @internal */ type Known,
   /** @internal */ type Letter,
   /** @internal */ type Lies,
   /** @internal */ lying,
-  /** @internal */ onlyAbout,
   /** @internal */ onlyInView,
+  /** @internal */ sayingAll,
+  /** @internal */ signatures,
+  /** @internal */ someCorrect,
+  /** @internal */ unauthenticated,
+  /** @internal */ explainInvalidGroup as whatIsWrong,
+} from "../../../protocols/byzantine/index.ts";
+export {
+  /** @internal */ colluding,
+  /** @internal */ equivocating,
+  /** @internal */ forging,
+  /** @internal */ inWrongRound,
+  /** @internal */ onlyAbout,
   /** @internal */ paxosLies,
   /** @internal */ type Plan,
   /** @internal */ replaying,
-  /** @internal */ sayingAll,
-  /** @internal */ signatures,
   /** @internal */ silent,
   /** @internal */ slow,
-  /** @internal */ someCorrect,
-  /** @internal */ unauthenticated,
   /** @internal */ voteLies,
-  /** @internal */ explainInvalidGroup as whatIsWrong,
-} from "../../../protocols/byzantine/index.ts";
+} from "../../../course/deprecated/protocols/byzantine.ts";

@@ -1,18 +1,24 @@
 // Deprecated
 export {
-  /** @deprecated Use `BatchingInput` from `paxoslab/protocols/leaderless-log`. */ type Desk,
-  /** @deprecated Use `Configuration` from `paxoslab/protocols/leaderless-log`. */ type DeskConfiguration,
-  /** @deprecated Use `Decision` from `paxoslab/protocols/leaderless-log`. */ type DeskDecision,
-  /** @deprecated Use `leaderlessLog` from `paxoslab/protocols/leaderless-log`. */ desks,
-  /** @deprecated Use `LeaderlessLog` from `paxoslab/protocols/leaderless-log`. */ type Desks,
-  /** @deprecated Use `NodeState` from `paxoslab/protocols/leaderless-log`. */ type DeskState,
-} from "../../../protocols/desks/index.ts";
+  /** @deprecated No supported replacement. */ leaderlessLog as desks,
+} from "../../../course/deprecated/protocols/leaderless-log/node.ts";
+export type {
+  /** @deprecated No supported replacement. */ Configuration as DeskConfiguration,
+  /** @deprecated No supported replacement. */ Decision as DeskDecision,
+  /** @deprecated No supported replacement. */ LeaderlessLog as Desks,
+  /** @deprecated No supported replacement. */ NodeState as DeskState,
+} from "../../../course/deprecated/protocols/leaderless-log/vocabulary.ts";
+export type {
+  /** @deprecated Use `BatchingInput` from `paxoslab/protocols/leaderless-log`. */ BatchingInput as Desk,
+} from "../../../protocols/leaderless-log/index.ts";
 
 // Internal
 export {
   /** @internal */ type Batch,
   /** @internal */ type Batching,
   /** @internal */ type Command,
-  /** @internal */ type Slot,
   /** @internal */ soundBatching,
 } from "../../../protocols/leaderless-log/index.ts";
+export type {
+  /** @internal */ Slot,
+} from "../../../course/deprecated/protocols/leaderless-log/vocabulary.ts";

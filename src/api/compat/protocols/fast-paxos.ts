@@ -1,8 +1,8 @@
 // Deprecated
 export type {
   /** @deprecated Use `PersistentState`. */ PersistentState as Durable,
-  /** @deprecated Use `NodeSettings`. */ NodeSettings as Here,
-  /** @deprecated Use `StepResult`. */ StepResult as Turn,
+  /** @deprecated No supported replacement. */ NodeSettings as Here,
+  /** @deprecated No supported replacement. */ StepResult as Turn,
 } from "../../../protocols/fast-paxos/index.ts";
 
 // Internal

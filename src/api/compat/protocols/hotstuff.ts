@@ -1,9 +1,9 @@
 // Deprecated
 export type {
   /** @deprecated Use `PersistentState`. */ PersistentState as Durable,
-  /** @deprecated Use `NodeSettings`. */ NodeSettings as Here,
-  /** @deprecated Use `NodeSettings`. */ NodeSettings as Settings,
-  /** @deprecated Use `StepResult`. */ StepResult as Turn,
+  /** @deprecated No supported replacement. */ NodeSettings as Here,
+  /** @deprecated No supported replacement. */ NodeSettings as Settings,
+  /** @deprecated No supported replacement. */ StepResult as Turn,
   /** @deprecated Use `SealedRequest`. */ SealedRequest as Wish,
 } from "../../../protocols/hotstuff/index.ts";
 

@@ -1,6 +1,6 @@
 // Deprecated
 export type {
-  /** @deprecated Use `LogStepResult`. */ LogStepResult as LogTurn,
+  /** @deprecated No supported replacement. */ LogStepResult as LogTurn,
 } from "../../../protocols/joined-log/index.ts";
 
 // Internal

@@ -1,9 +1,9 @@
 // Deprecated
 export {
   /** @deprecated Use `PersistentState`. */ type PersistentState as Durable,
-  /** @deprecated Use `NodeSettings`. */ type NodeSettings as Here,
+  /** @deprecated No supported replacement. */ type NodeSettings as Here,
   /** @deprecated Use `defaultRules`. */ defaultRules as soundRules,
-  /** @deprecated Use `StepResult`. */ type StepResult as Turn,
+  /** @deprecated No supported replacement. */ type StepResult as Turn,
 } from "../../../protocols/multi-paxos/index.ts";
 
 // Internal

@@ -1,6 +1,5 @@
 // Internal
 export {
-  /** @internal */ allRules,
   /** @internal */ firstCome,
   /** @internal */ type Message,
   /** @internal */ type NaiveVote,
@@ -16,3 +15,4 @@ export {
   /** @internal */ type Voter,
   /** @internal */ type VotingRules,
 } from "../../../protocols/naive-votes/index.ts";
+export { /** @internal */ allRules } from "../../../course/deprecated/protocols/naive-votes.ts";

@@ -4,8 +4,8 @@ export {
   /** @internal */ type Letter,
   /** @internal */ packed,
   /** @internal */ type Packed,
-  /** @internal */ packedPhrases,
   /** @internal */ type PackedState,
   /** @internal */ type Packet,
   /** @internal */ type Packing,
 } from "../../../protocols/packets/index.ts";
+export { /** @internal */ packedPhrases } from "../../../course/deprecated/protocols/packets.ts";

@@ -1,7 +1,7 @@
 // Deprecated
 export type {
   /** @deprecated Use `PersistentState`. */ PersistentState as Durable,
-  /** @deprecated Use `StepResult`. */ StepResult as Turn,
+  /** @deprecated No supported replacement. */ StepResult as Turn,
 } from "../../../protocols/paxos-commit/index.ts";
 
 // Internal

@@ -1,9 +1,9 @@
 // Deprecated
 export type {
-  /** @deprecated Use `NodeSettings`. */ NodeSettings as Here,
+  /** @deprecated No supported replacement. */ NodeSettings as Here,
   /** @deprecated Use `Evidence`. */ Evidence as Shown,
-  /** @deprecated Use `NodeSettings`. */ NodeSettings as Site,
-  /** @deprecated Use `StepResult`. */ StepResult as Turn,
+  /** @deprecated No supported replacement. */ NodeSettings as Site,
+  /** @deprecated No supported replacement. */ StepResult as Turn,
   /** @deprecated Use `AnyVote`. */ AnyVote as Voice,
 } from "../../../protocols/pbft/index.ts";
 

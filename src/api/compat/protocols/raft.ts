@@ -1,10 +1,10 @@
 // Deprecated
 export {
   /** @deprecated Use `PersistentState`. */ type PersistentState as Durable,
-  /** @deprecated Use `NodeSettings`. */ type NodeSettings as Here,
-  /** @deprecated Use `StepResult`. */ type StepResult as RaftTurn,
+  /** @deprecated No supported replacement. */ type NodeSettings as Here,
+  /** @deprecated No supported replacement. */ type StepResult as RaftTurn,
   /** @deprecated Use `defaultRules`. */ defaultRules as soundRules,
-  /** @deprecated Use `StepResult`. */ type StepResult as Turn,
+  /** @deprecated No supported replacement. */ type StepResult as Turn,
 } from "../../../protocols/raft/index.ts";
 
 // Internal

@@ -1,9 +1,9 @@
 // Internal
 export {
-  /** @internal */ growthBy,
   /** @internal */ type LedgerCommand,
   /** @internal */ type LedgerResult,
   /** @internal */ type LedgerState,
   /** @internal */ payments,
   /** @internal */ totalOf,
 } from "../../../protocols/services/index.ts";
+export { /** @internal */ growthBy } from "../../../course/deprecated/protocols/services.ts";

@@ -8,7 +8,7 @@ export {
   /** @internal */ doublingBackoff,
   /** @internal */ fixedBackoff,
   /** @internal */ type FixedRule,
-  /** @internal */ promiseIn,
   /** @internal */ singleDecreeMessages,
   /** @internal */ voteIn,
 } from "../../../protocols/single-decree/index.ts";
+export { /** @internal */ promiseIn } from "../../../course/deprecated/protocols/single-decree.ts";

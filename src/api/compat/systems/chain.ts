@@ -11,10 +11,10 @@ export {
   /** @internal */ type LongestChainConfiguration,
   /** @internal */ type Payment,
   /** @internal */ seatsOf,
-  /** @internal */ secondBlockScene,
   /** @internal */ type Settled,
   /** @internal */ type Shop,
   /** @internal */ type Stakes,
   /** @internal */ wardStakes,
   /** @internal */ withTwins,
 } from "../../../course/systems/chain/index.ts";
+export { /** @internal */ secondBlockScene } from "../../../course/deprecated/systems/chain.ts";

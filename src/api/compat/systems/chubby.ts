@@ -2,7 +2,6 @@
 export {
   /** @internal */ answer,
   /** @internal */ type CellOptions,
-  /** @internal */ cellRules,
   /** @internal */ checksSequencers,
   /** @internal */ type Chubby,
   /** @internal */ chubbyCell,
@@ -11,7 +10,6 @@ export {
   /** @internal */ type FencedLock,
   /** @internal */ holdersIn,
   /** @internal */ type KeepAlive,
-  /** @internal */ lateWriteScene,
   /** @internal */ type Ledger,
   /** @internal */ type LedgerAnswer,
   /** @internal */ type LedgerRequest,
@@ -27,3 +25,7 @@ export {
   /** @internal */ type SleepingHolderOptions,
   /** @internal */ type SleepingHolderSummary,
 } from "../../../course/systems/chubby/index.ts";
+export {
+  /** @internal */ cellRules,
+  /** @internal */ lateWriteScene,
+} from "../../../course/deprecated/systems/chubby.ts";

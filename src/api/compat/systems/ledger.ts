@@ -1,10 +1,6 @@
 // Internal
 export {
   /** @internal */ type Asked,
-  /** @internal */ audit,
-  /** @internal */ type Audit,
-  /** @internal */ bankStorm,
-  /** @internal */ type BankStorm,
   /** @internal */ type Book,
   /** @internal */ type BookRules,
   /** @internal */ type Branch,
@@ -15,7 +11,6 @@ export {
   /** @internal */ type BranchState,
   /** @internal */ type Change,
   /** @internal */ type Coordinated,
-  /** @internal */ entriesIn,
   /** @internal */ type Entry,
   /** @internal */ externalConsistency,
   /** @internal */ type Group,
@@ -45,3 +40,10 @@ export {
   /** @internal */ transferOf,
   /** @internal */ type Vote,
 } from "../../../course/systems/ledger/index.ts";
+export {
+  /** @internal */ audit,
+  /** @internal */ type Audit,
+  /** @internal */ bankStorm,
+  /** @internal */ type BankStorm,
+  /** @internal */ entriesIn,
+} from "../../../course/deprecated/systems/ledger.ts";

@@ -8,26 +8,32 @@ export {
 } from "../../../course/deprecated/systems/notes-on-trial.ts";
 export { /** @internal */ anyGroupOf } from "../../../course/scenarios/index.ts";
 export {
+  /** @internal */ counting,
+  /** @internal */ type Reply,
+  /** @internal */ type Vote,
+} from "../../../course/systems/notes-on-trial/index.ts";
+export {
   /** @internal */ bothPhases,
+  /** @internal */ minutesScene,
+  /** @internal */ powerFailureScene,
+  /** @internal */ unpromisedVoteScene,
+  /** @internal */ writeWithout,
+} from "../../../course/deprecated/systems/notes-on-trial/scenes.ts";
+export {
   /** @internal */ type Broadcast,
   /** @internal */ broadcasting,
-  /** @internal */ counting,
+  /** @internal */ type MayCommit,
+  /** @internal */ type Numbered,
+  /** @internal */ type Numbering,
+  /** @internal */ sameLogs,
+  /** @internal */ sequence,
+  /** @internal */ type Sequence,
+} from "../../../course/deprecated/systems/notes-on-trial/sequence.ts";
+export {
   /** @internal */ lockedLedger,
   /** @internal */ type LockedLedger,
   /** @internal */ lockNodes,
   /** @internal */ lockPhrases,
   /** @internal */ type LockRules,
-  /** @internal */ type MayCommit,
-  /** @internal */ minutesScene,
-  /** @internal */ type Numbered,
-  /** @internal */ type Numbering,
-  /** @internal */ powerFailureScene,
-  /** @internal */ type Reply,
-  /** @internal */ sameLogs,
-  /** @internal */ sequence,
-  /** @internal */ type Sequence,
-  /** @internal */ unpromisedVoteScene,
-  /** @internal */ type Vote,
   /** @internal */ writesInOrder,
-  /** @internal */ writeWithout,
-} from "../../../course/systems/notes-on-trial/index.ts";
+} from "../../../course/deprecated/systems/notes-on-trial/lock.ts";

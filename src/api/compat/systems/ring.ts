@@ -3,20 +3,22 @@ export {
   /** @internal */ type StepContext as Here,
   /** @internal */ type Lease,
   /** @internal */ type LeavingReason,
-  /** @internal */ oneAtWork,
-  /** @internal */ ring,
   /** @internal */ type Ring,
   /** @internal */ type RingCommand,
   /** @internal */ type RingConfiguration,
-  /** @internal */ ringDay,
-  /** @internal */ type RingDay,
-  /** @internal */ type RingDayOptions,
   /** @internal */ type RingDecision,
   /** @internal */ type RingGroup,
-  /** @internal */ ringNames,
   /** @internal */ type RingNode,
   /** @internal */ ringService,
   /** @internal */ type RingService,
   /** @internal */ type Settings,
   /** @internal */ type StepContext,
-} from "../../../course/systems/ring/index.ts";
+} from "../../../course/deprecated/systems/ring/vocabulary.ts";
+export {
+  /** @internal */ oneAtWork,
+  /** @internal */ ringDay,
+  /** @internal */ type RingDay,
+  /** @internal */ type RingDayOptions,
+  /** @internal */ ringNames,
+} from "../../../course/deprecated/systems/ring/scenario.ts";
+export { /** @internal */ ring } from "../../../course/deprecated/systems/ring/node.ts";

@@ -1,6 +1,5 @@
 // Internal
 export {
-  /** @internal */ brokenVersionScene,
   /** @internal */ type Configuration,
   /** @internal */ configurations,
   /** @internal */ type ControlPlaneOutageOptions,
@@ -11,7 +10,6 @@ export {
   /** @internal */ type Message,
   /** @internal */ newProxy,
   /** @internal */ type Operator,
-  /** @internal */ outageBars,
   /** @internal */ outageMoments,
   /** @internal */ type Programs,
   /** @internal */ type Proxy,
@@ -23,3 +21,7 @@ export {
   /** @internal */ type ServiceMesh,
   /** @internal */ type VersionSpan,
 } from "../../../course/systems/service-mesh/index.ts";
+export {
+  /** @internal */ brokenVersionScene,
+  /** @internal */ outageBars,
+} from "../../../course/deprecated/systems/service-mesh.ts";

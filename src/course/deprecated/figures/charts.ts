@@ -3,14 +3,8 @@ import { formatDuration } from "../../../protocols/core/index.ts";
 import type { Distribution } from "../../../engine/monitoring/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
 import type { PlotlyFigure } from "../../figures/figure.ts";
-import {
-  chartColour,
-  chartPatterns,
-  endOf,
-  inProtocolOrder,
-  messagesOf,
-  paxosRoles,
-} from "../../figures/messages.ts";
+import { endOf, inProtocolOrder, messagesOf, paxosRoles } from "../../figures/messages.ts";
+import { chartColour, chartPatterns } from "./messages.ts";
 import { hatched, lineStyle, okabeIto } from "../../figures/palette.ts";
 import { chart } from "../../figures/plotly/chart.ts";
 import type { MessageChartOptions } from "../../figures/plotly/messages-by-kind.ts";

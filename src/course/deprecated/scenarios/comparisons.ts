@@ -14,20 +14,15 @@ import {
   type ComparisonRow,
   type FactRow,
   type TableOptions,
-} from "../../scenarios/comparison/compare.ts";
+} from "./comparison/compare.ts";
 import {
   comparedProtocols,
   findComparedProtocol,
-  raftWithPreVote,
   type ComparedProtocol,
 } from "../../scenarios/comparison/compared-protocols.ts";
-import {
-  faultKindOf,
-  opening,
-  randomSchedule,
-  type FaultSchedule,
-  type ScheduledFault,
-} from "../../scenarios/comparison/schedule.ts";
+import { raftWithPreVote } from "./comparison/compare.ts";
+import { opening, type FaultSchedule, type ScheduledFault } from "../../scenarios/comparison/schedule.ts";
+import { faultKindOf, randomSchedule } from "./comparison/schedule.ts";
 import { seedsUpTo } from "../../scenarios/scenario.ts";
 
 /**

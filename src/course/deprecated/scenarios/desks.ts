@@ -9,20 +9,16 @@ import {
   type Phrasebook,
   type Protocol,
 } from "../../../protocols/core/index.ts";
-import {
-  leaderlessLog,
-  type Batch,
-  type Batching,
-  type Command,
-  type LeaderlessLog,
-} from "../../../protocols/leaderless-log/index.ts";
+import type { Batch, Batching, Command } from "../../../protocols/leaderless-log/index.ts";
+import { leaderlessLog } from "../protocols/leaderless-log/node.ts";
+import type { LeaderlessLog } from "../protocols/leaderless-log/vocabulary.ts";
 import { singleDecreePhrases } from "../../../protocols/single-decree/index.ts";
 import { simulate, type Run } from "../../../engine/sim/index.ts";
 import { exactly } from "../../scenarios/effects.ts";
 import { sumOf } from "../../scenarios/scenario.ts";
 import { filterEffects } from "../../scenarios/scene.ts";
 import { steadyNetwork, submit } from "../../scenarios/schedule.ts";
-import { rivalDesks, type DeskSummary } from "../../scenarios/throughput/rival-desks.ts";
+import { rivalDesks, type DeskSummary } from "./rival-desks.ts";
 import { bandra, kurla } from "../../scenarios/wards.ts";
 
 /** A leaderless log on three nodes, with one command per batch. */

@@ -1,9 +1,10 @@
 /** Byzantine scenarios, kept for notebooks from earlier releases. */
-import { equivocating, lying } from "../../../protocols/byzantine/index.ts";
+import { lying } from "../../../protocols/byzantine/index.ts";
+import { equivocating } from "../protocols/byzantine.ts";
 import { milliseconds, sameData, seconds, type NodeId } from "../../../protocols/core/index.ts";
 import { type Rules, pbftLies, pbftAmongLiars, type AmongLiars } from "../../../protocols/pbft/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
-import { shortestStory, type FoundViolation } from "../../scenarios/byzantine/lying-paxos.ts";
+import { shortestStory, type FoundViolation } from "./byzantine/lying-paxos.ts";
 import { cutOff } from "../../scenarios/byzantine/lying-primary.ts";
 import {
   resolutions,

@@ -8,33 +8,28 @@ import {
   type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { leastFast, type FastSizes } from "../../../protocols/fast-paxos/index.ts";
-import { leaderlessLog, type LeaderlessLog } from "../../../protocols/leaderless-log/index.ts";
+import { leaderlessLog } from "../protocols/leaderless-log/node.ts";
+import type { LeaderlessLog } from "../protocols/leaderless-log/vocabulary.ts";
 import { propose, randomisedBackoff } from "../../../protocols/single-decree/index.ts";
 import { distributionOf, type Distribution } from "../../../engine/monitoring/index.ts";
 import {
   calmNetwork,
-  narrate,
   PropertyViolation,
   simulate,
   type Network,
   type Scheduled,
 } from "../../../engine/sim/index.ts";
+import { narrate } from "../sim.ts";
 import {
   longestSilence,
   type Answered,
   type CommandCosts,
 } from "../../scenarios/comparison/command-costs.ts";
-import { mean, rounded, type TableOptions } from "../../scenarios/comparison/compare.ts";
+import { mean, rounded, type TableOptions } from "./comparison/compare.ts";
 import { findComparedProtocol } from "../../scenarios/comparison/compared-protocols.ts";
 import { opening, randomOutage } from "../../scenarios/comparison/schedule.ts";
-import {
-  acrossIndia,
-  contention,
-  farWards,
-  timeAlone,
-  type ContentionSummary,
-  type Row,
-} from "../../scenarios/fast-paxos/contention.ts";
+import { contention, type ContentionSummary } from "../../scenarios/fast-paxos/contention.ts";
+import { acrossIndia, farWards, timeAlone, type Row } from "./fast-paxos/contention.ts";
 import type { ContentionOptions } from "../../scenarios/fast-paxos/options.ts";
 import { committeeRun } from "../../scenarios/paxos/committee.ts";
 import { staleReadMoments, type StaleReadSummary } from "../../scenarios/reads/stale-read.ts";

@@ -21,7 +21,8 @@ import {
 } from "../../scenarios/scenario.ts";
 import { crashBeforeSending, reliableNetwork, submit, wardProposes } from "../../scenarios/schedule.ts";
 import { assembly, type VoteSummary } from "../../scenarios/voting/naive.ts";
-import { voteAmong, type Rules, type VoteStory } from "../../scenarios/voting/repaired-vote.ts";
+import type { Rules } from "../../scenarios/voting/repaired-vote.ts";
+import { voteAmong, type VoteStory } from "./voting/repaired-vote.ts";
 import { committee, corporators, drains, pumps } from "../../scenarios/wards.ts";
 
 export interface CommitOptions extends SeededOptions {

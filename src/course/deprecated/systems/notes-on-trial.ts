@@ -1,19 +1,14 @@
 /** Runs and phrasebooks, kept for lesson 12 of earlier releases. */
 import { milliseconds, seconds, type NodeId, type Phrasebook } from "../../../protocols/core/index.ts";
-import type { Decision } from "../../../protocols/leaderless-log/index.ts";
+import type { Decision } from "../protocols/leaderless-log/vocabulary.ts";
 import type { SingleDecree } from "../../../protocols/single-decree/index.ts";
 import { simulate, type Run, type Scheduled } from "../../../engine/sim/index.ts";
 import { committeeRun, propose } from "../../scenarios/index.ts";
 import { crash, steadyNetwork as network, submit } from "../../scenarios/schedule.ts";
 import { bandra, kurla } from "../../scenarios/wards.ts";
-import {
-  lockedLedger,
-  lockNodes,
-  type LockedLedger,
-  type LockRules,
-} from "../../systems/notes-on-trial/lock.ts";
+import { lockedLedger, lockNodes, type LockedLedger, type LockRules } from "./notes-on-trial/lock.ts";
 import { rolesBy, type PaxosRules } from "../../systems/notes-on-trial/paxos.ts";
-import type { Broadcast, Numbered, Sequence } from "../../systems/notes-on-trial/sequence.ts";
+import type { Broadcast, Numbered, Sequence } from "./notes-on-trial/sequence.ts";
 
 /**
  * Kurla leads round 9 and crashes after phase 1. Bandra then tries for a minute to take over, starting at

@@ -19,7 +19,6 @@ export {
   type LogTerms,
   paxosLogTerms,
   raftLogTerms,
-  zabLogTerms,
 } from "./options.ts";
 
 /** The number of slots drawn by default. */

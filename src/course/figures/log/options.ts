@@ -110,14 +110,3 @@ export const raftLogTerms: LogTerms = {
   kept: "in the log",
   settled: "known to be committed, applied",
 };
-
-export const zabLogTerms: LogTerms = {
-  place: "position",
-  places: "positions",
-  first: 1,
-  number: formatBallot,
-  attempt: ({ round }) => `epoch ${round}`,
-  colouredAs: ({ round }) => ({ round, node: 0 }),
-  kept: "in the history",
-  settled: "known to be committed, delivered",
-};

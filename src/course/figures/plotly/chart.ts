@@ -2,7 +2,7 @@ import type { Data, Layout } from "plotly.js";
 import type { Trace } from "../../../engine/sim/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
-import { neutralGrid, neutralInk, translucent, okabeIto } from "../palette.ts";
+import { neutralGrid, neutralInk, translucent } from "../palette.ts";
 import { wrapText } from "../space-time/svg.ts";
 import { withExplanation } from "../words.ts";
 
@@ -119,12 +119,6 @@ export function ruler(
     shape: { type: "line", xref: "paper", x0: 0, x1: 1, y0: value, y1: value, line },
     annotation: { xref: "paper", x: 0, y: value, ...label, yanchor: "bottom" },
   };
-}
-
-/** Shades an outage, behind the curves. */
-export function shade(x0: number, x1: number, yref: "paper" | "y", opacity: number): Ruler["shape"] {
-  const fillcolor = translucent(okabeIto.vermillion, opacity);
-  return { type: "rect", x0, x1, yref, y0: 0, y1: 1, fillcolor, line: { width: 0 }, layer: "below" };
 }
 
 /** A category axis that lists these rows from top to bottom. */

@@ -30,7 +30,7 @@ import { send } from "../effects.ts";
 import { scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import { steadyNetwork, submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
-import type { ResolutionHotStuff } from "./locked-alone.ts";
+import type { ResolutionHotStuff } from "./chained-blocks.ts";
 import { resolutionBook } from "./resolutions.ts";
 
 export interface BranchesOptions extends SeededOptions {

@@ -139,12 +139,7 @@ const multiPaxosEntry = comparedProtocol<CounterPaxos>({
 
 const raftEntry = createRaftEntry("Raft", false);
 
-/**
- * Raft with pre-vote, in which a rejoining server does not depose the leader (Ongaro's thesis, section 9.6).
- */
-export const raftWithPreVote = createRaftEntry("Raft with pre-vote", true);
-
-function createRaftEntry(name: string, preVote: boolean): ComparedProtocol {
+export function createRaftEntry(name: string, preVote: boolean): ComparedProtocol {
   return comparedProtocol<raft.Raft<number, number, number>>({
     name,
     paper: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014",

@@ -60,42 +60,10 @@ export const opening: Time = 1_000_000;
 export const slowTurn: Duration = 50_000;
 export const slowPause: Duration = 40_000;
 
-interface DrawOptions {
+export interface DrawOptions {
   /** The maximum number of nodes that are faulty at the same time. */
   readonly f: number;
   readonly seed: number;
-}
-
-/** Each kind of fault in a schedule; none needs more than f faulty nodes. */
-export const faultKinds = [
-  "leader crashes",
-  "followers crash",
-  "leader cut off",
-  "leader stands still",
-  "leader slow",
-  "bad links",
-] as const;
-
-export type FaultKind = (typeof faultKinds)[number];
-
-/**
- * The schedule for a seed: every kind of fault once, with time to recover in between. The order, the
- * durations and the other nodes that fail with the leader are random.
- *
- * @throws RangeError if f or the seed is not a whole number, or f is below 1.
- */
-export function randomSchedule({ f, seed }: DrawOptions): FaultSchedule {
-  validateFaultCount(f);
-  const random = createRandom(seed, "troubles");
-  const troubles: ScheduledFault[] = [];
-  let from = opening;
-  for (const name of random.shuffle(faultKinds)) {
-    from += milliseconds(random.integer(600, 900));
-    const fault = drawFault(name, f, from, random);
-    troubles.push(fault);
-    from = fault.to;
-  }
-  return { troubles, until: from + milliseconds(700) };
 }
 
 /**
@@ -110,48 +78,17 @@ export function randomOutage({ f, seed }: DrawOptions): FaultSchedule {
   return { troubles: [crash], until: to + milliseconds(1_000) };
 }
 
-/** The kind of a fault. */
-export function faultKindOf(fault: ScheduledFault): FaultKind {
-  if (fault.kind === "crash") return fault.places.includes(0) ? "leader crashes" : "followers crash";
-  const kinds = {
-    "cut off": "leader cut off",
-    standstill: "leader stands still",
-    slow: "leader slow",
-  } as const;
-  return fault.kind === "bad links" ? fault.kind : kinds[fault.kind];
-}
-
-function drawFault(name: FaultKind, f: number, from: number, random: Random): ScheduledFault {
-  const drawEnd = (min: number, max: number): number => from + milliseconds(random.integer(min, max));
-  const drawVictims = (): readonly number[] => withLeader(random.integer(0, f - 1), f, random);
-
-  switch (name) {
-    case "leader crashes":
-      return { kind: "crash", from, to: drawEnd(800, 1_400), places: drawVictims() };
-    case "followers crash":
-      return { kind: "crash", from, to: drawEnd(800, 1_400), places: followers(f, f, random) };
-    case "leader cut off":
-      return { kind: "cut off", from, to: drawEnd(800, 1_400), places: drawVictims() };
-    case "leader stands still":
-      return { kind: "standstill", from, to: drawEnd(600, 1_000), places: [0] };
-    case "leader slow":
-      return { kind: "slow", from, to: drawEnd(500, 900), places: [0] };
-    case "bad links":
-      return { kind: "bad links", from, to: drawEnd(600, 1_000), loss: 0.1, duplication: 0.1 };
-  }
-}
-
-function withLeader(others: number, f: number, random: Random): readonly number[] {
+export function withLeader(others: number, f: number, random: Random): readonly number[] {
   return [0, ...followers(others, f, random)];
 }
 
 /** Picks `count` offsets from 1 to 2f, since every protocol has at least 2f followers. */
-function followers(count: number, f: number, random: Random): readonly number[] {
+export function followers(count: number, f: number, random: Random): readonly number[] {
   const places = random.shuffle(nodes(2 * f + 1).slice(1));
   return places.slice(0, count).toSorted((a, b) => a - b);
 }
 
-function validateFaultCount(f: number): void {
+export function validateFaultCount(f: number): void {
   if (Number.isInteger(f) && f >= 1) return;
   throw new RangeError(`f, the number of faulty nodes, must be a whole number of at least 1; got ${f}.`);
 }

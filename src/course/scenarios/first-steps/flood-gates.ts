@@ -12,7 +12,6 @@ import {
   type Protocol,
   type Transition,
 } from "../../../protocols/core/index.ts";
-import { calmNetwork, simulate, type Run } from "../../../engine/sim/index.ts";
 import { decide } from "../effects.ts";
 import type { YourTurn } from "../scene.ts";
 import { simulateCommittee, submit } from "../schedule.ts";
@@ -62,7 +61,7 @@ export const floodWords = { decision: (): string => "closes its gate", decided: 
  * Wraps a step function as a protocol. The "is reached by the flood" request is never passed to `step`: it exists only so that a
  * property can check whether the gate was closed in time.
  */
-function floodGates(step: WardStep): Protocol<FloodGates> {
+export function floodGates(step: WardStep): Protocol<FloodGates> {
   return {
     name: "flood gates",
     initial: () => ({ isWarned: false }),
@@ -73,28 +72,6 @@ function floodGates(step: WardStep): Protocol<FloodGates> {
       return isMessageOrRequest && !isFlood ? step(state, input, context) : unchanged(state);
     },
   };
-}
-
-/** One run with five nodes, in which Bandra sees the flood and 30% of messages are lost. */
-export function floodEvening(seed: number, step: WardStep): Run<FloodGates> {
-  return simulate<FloodGates>({
-    protocol: floodGates(step),
-    nodes: committee,
-    seed,
-    network: { ...calmNetwork, loss: 0.3 },
-    schedule: [submit(0, { kind: "sees the flood" })],
-    untilSteps: 3000,
-  });
-}
-
-/** A histogram over 1,000 runs: element i counts the runs in which exactly i nodes closed their gates. */
-export function thousandEvenings(step: WardStep): readonly number[] {
-  const histogram = committee.map(() => 0).concat(0);
-  for (let seed = 1; seed <= 1000; seed++) {
-    const closed = new Set(floodEvening(seed, step).decisions.map(({ node }) => node)).size;
-    histogram[closed] = histogram[closed]! + 1;
-  }
-  return histogram;
 }
 
 /**

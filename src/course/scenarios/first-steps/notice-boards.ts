@@ -15,7 +15,6 @@ import { agreement } from "../../../protocols/properties/index.ts";
 import type { Run, Scheduled } from "../../../engine/sim/index.ts";
 import { decide } from "../effects.ts";
 import { ballotOf } from "../learner-functions.ts";
-import type { YourTurn } from "../scene.ts";
 import { simulateCommittee, submit } from "../schedule.ts";
 
 /** Each node has a notice board that holds one value: the one with the highest ballot so far (lesson 00). */
@@ -72,7 +71,7 @@ const noticePicture: Picture<NoticeBoards> = {
   ],
 };
 
-function noticeBoards(isHigher: IsHigher): Protocol<NoticeBoards> {
+export function noticeBoards(isHigher: IsHigher): Protocol<NoticeBoards> {
   return {
     name: "notice boards",
     initial: () => ({ board: null }),
@@ -100,7 +99,7 @@ const drains = (ballot: Ballot): Notice => ({ kind: "notice", ballot, value: "dr
  * Bandra broadcasts "drains" and Kurla broadcasts "pumps", each with the given ballot. At 60 ms every node
  * acts on the value on its board. `delay` holds up Kurla's message to Andheri.
  */
-function twoNotices(
+export function twoNotices(
   isHigher: IsHigher,
   forDrains: Ballot,
   forPumps: Ballot,
@@ -120,7 +119,7 @@ function twoNotices(
   });
 }
 
-const byNumbers: IsHigher = (a, b) => compareBallots(a, b) > 0;
+export const byNumbers: IsHigher = (a, b) => compareBallots(a, b) > 0;
 
 /**
  * A run in which every node keeps the value with the highest ballot, and agreement still fails: Kurla's message has the highest
@@ -128,38 +127,6 @@ const byNumbers: IsHigher = (a, b) => compareBallots(a, b) > 0;
  */
 export const highestWins = (): Run<NoticeBoards> =>
   twoNotices(byNumbers, ballotOf(1, 0), ballotOf(1, 1), { pumpsAt: 20, delay: milliseconds(70) });
-
-/** A scene in which two values arrive and the learner chooses which to keep. */
-export function twoPlans(): YourTurn<NoticeBoards> {
-  return [
-    twoNotices(byNumbers, ballotOf(10, 0), ballotOf(9, 1)),
-    {
-      title: "Each node will act on the value that it keeps. Will they all keep the same one?",
-      goal: "You are Andheri, and you want to end up with the same value as the other two nodes.",
-      success: "All three nodes act on the drains.",
-      keyMoment: {
-        step: "Kurla receives the value “drains”",
-        label: "Kurla hears of the drains",
-        text: "Bandra and Kurla had both seen the drains with the higher ballot, and could not know which value had reached you first.",
-      },
-      you: "Andheri",
-      ask: [
-        {
-          on: { kind: "notice", value: "drains" },
-          question:
-            "You hold “pumps” with ballot 9:1, and Bandra now sends “drains” with ballot 10:0. Which do you keep?",
-          choices: { "The pumps, which arrived first and have the higher ID.": noticeBoards(() => false) },
-          right: "The drains, which arrived last and have the higher round.",
-          rule: "every node keeps the value with the highest ballot, whatever the order of arrival.",
-          outcomes: {
-            "The pumps, which arrived first and have the higher ID.":
-              "You act on the pumps, while Bandra acts on the drains.",
-          },
-        },
-      ],
-    },
-  ];
-}
 
 /** Tabulates the values that three nodes act on when they compare ballots with `isHigher`. */
 export function boardsWith(isHigher: IsHigher): readonly Readonly<Record<string, string>>[] {

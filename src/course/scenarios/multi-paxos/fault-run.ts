@@ -3,7 +3,6 @@ import {
   itemsFrom,
   milliseconds,
   nodes,
-  sameBallot,
   seconds,
   withItem,
   type NodeId,
@@ -113,14 +112,6 @@ export function summariseStorm(run: Run<WardLog>): LedgerStormSummary {
   const stuck = committee.filter((_, node) => run.states[node] && !served.has(lateClient(node)));
   return { ...summariseLog(run), stuck };
 }
-
-/** A planted bug: a replica applies the next slot that it knows to be chosen, skipping any gap before it. */
-export const appliesPastGaps: WardRules = {
-  appliesNext({ log, replica }, ballot, chosenBelow) {
-    const entry = itemsFrom(log, replica.next).find(({ item }) => sameBallot(item.ballot, ballot));
-    return entry !== undefined && entry.index < chosenBelow ? entry.index : null;
-  },
-};
 
 /** A planted bug: replicas execute commands without checking client sessions for duplicates. */
 export const forgetsSessions: WardRules = {

@@ -16,7 +16,7 @@ import {
   type SlotProposal,
   type Value,
 } from "../../../protocols/multi-paxos/index.ts";
-import { wardLedger, type LedgerCommand } from "../../../protocols/services/index.ts";
+import type { LedgerCommand } from "../../../protocols/services/index.ts";
 import type { Run } from "../../../engine/sim/index.ts";
 import type { WardLog } from "./ward-log.ts";
 
@@ -128,25 +128,6 @@ export const slotInWords = (value: Value<LedgerCommand>): string =>
   value.kind === "commands"
     ? value.commands.map(({ command }) => commandInWords(command)).join(", ")
     : value.kind;
-
-/** Applies the commands to an empty ledger, and returns their results and the fund's final balance. */
-export function keepBook(...commands: readonly LedgerCommand[]): {
-  readonly heard: string;
-  readonly results: string;
-  readonly left: number | undefined;
-} {
-  let ledger = wardLedger.initial;
-  const results = commands.map((command) => {
-    const { state, result } = wardLedger.apply(ledger, command);
-    ledger = state;
-    return result;
-  });
-  return {
-    heard: commands.map(commandInWords).join(", "),
-    results: results.join(", "),
-    left: ledger["fund"],
-  };
-}
 
 /**
  * A table row for each slot that the node applied: what the slot holds, and which of its commands were

@@ -55,17 +55,6 @@ export function threeWards(
   return { ...filterEffects(isKept, protocol), phrases: { ...wardLogPhrases, picture } };
 }
 
-/** A planted bug: the node treats a retried payment as a new one. */
-export const takesCopiesForNew: Pick<Protocol<WardLog>, "step"> = {
-  step(state, input, context) {
-    const isPayment = input.kind === "request" && input.request.kind === "execute";
-    const altered = isPayment
-      ? { ...input, request: { ...input.request, sequence: input.request.sequence + 1 } }
-      : input;
-    return threeWards().step(state, altered, context);
-  },
-};
-
 const compacting: WardConfiguration = { snapshotEvery: 3, heartbeats: true };
 
 /**
@@ -92,7 +81,7 @@ interface InitialLog {
   readonly chosenBelow: Slot;
 }
 
-const knowsUpTo = (slot: Slot): InitialLog => ({ accepted: nodes(slot + 1), chosenBelow: slot + 1 });
+export const knowsUpTo = (slot: Slot): InitialLog => ({ accepted: nodes(slot + 1), chosenBelow: slot + 1 });
 
 interface RunSetup {
   /** The command in each slot. Client i submitted the command in slot i. */
@@ -103,35 +92,6 @@ interface RunSetup {
   readonly untilTime?: Time;
   readonly work?: WorkModel<WardLog>;
 }
-
-/**
- * Bandra, the former leader, is down after acknowledging client 2's payment. Andheri has accepted that
- * payment in slot 2, and Kurla, which takes over, has accepted another in slot 4. Neither has anything in
- * slot 3.
- */
-export const successor = (): Run<WardLog> =>
-  play({
-    asked: [openFund(500), pay(120), pay(80), pay(60), pay(150)],
-    wards: [
-      { accepted: [0, 1, 2, 3, 4], chosenBelow: 3 },
-      { accepted: [0, 1, 4], chosenBelow: 2 },
-      { accepted: [0, 1, 2], chosenBelow: 2 },
-    ],
-  });
-
-/**
- * Bandra executed client 2's payment, but the answer was lost, so the client retries at Kurla, the new
- * leader.
- */
-export const askedAgain = (): Run<WardLog> => {
-  const asked = [openFund(500), pay(120), pay(150)];
-  const all = knowsUpTo(2);
-  return play({
-    asked,
-    wards: [all, all, all],
-    schedule: [submit(kurla, clientRequest(2, asked[2]!), milliseconds(50))],
-  });
-};
 
 /**
  * Bandra acknowledged four payments on the strength of Andheri's votes and then crashed. Kurla, which
@@ -175,7 +135,7 @@ export const busyLeader = (): Run<WardLog> =>
     untilTime: milliseconds(600),
   });
 
-function play(setup: RunSetup): Run<WardLog> {
+export function play(setup: RunSetup): Run<WardLog> {
   return simulateCommittee<WardLog>(3, {
     protocol: withInitialLogs(setup),
     schedule: [crash(bandra), ...(setup.schedule ?? [])],

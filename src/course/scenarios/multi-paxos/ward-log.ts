@@ -61,12 +61,6 @@ export function clientRequest(client: number, command: LedgerCommand, sequence =
 export const openFund = (amount: number): LedgerCommand => ({ kind: "open", account: "fund", amount });
 export const pay = (amount: number): LedgerCommand => ({ kind: "withdraw", account: "fund", amount });
 
-/** Formats a command briefly enough for a figure's cell: `open 500`, `pay 20`. */
-export function describeLedgerCommand(command: LedgerCommand): string {
-  if (!("amount" in command)) return command.kind;
-  return `${command.kind === "withdraw" ? "pay" : command.kind} ${command.amount}`;
-}
-
 export interface LogSummary {
   /** The number of slots that each node has applied, or null for a node that is down. */
   readonly applied: readonly (number | null)[];
@@ -133,12 +127,6 @@ export function wardHistory({ trace }: Pick<Run<WardLog>, "trace">) {
 export function linearizabilityProblem(run: Run<WardLog>): string | null {
   const verdict = checkLinearizability(wardHistory(run), accountBook);
   return verdict.kind === "not linearizable" ? verdict.counterexample.explanation : null;
-}
-
-/** The violated property, or why the history is not linearizable. Null if the run was correct. */
-export function findProblem(run: Run<WardLog>): string | null {
-  const { violation } = run;
-  return violation === null ? linearizabilityProblem(run) : `${violation.property}: ${violation.problem}`;
 }
 
 /** The request for reconfiguration number `number`, which makes `nodes` the members. */

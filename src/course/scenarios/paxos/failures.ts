@@ -1,5 +1,4 @@
 import { majority, milliseconds, nodes, type NodeId, type Protocol } from "../../../protocols/core/index.ts";
-import { agreement } from "../../../protocols/properties/index.ts";
 import {
   acceptorRole,
   fixedBackoff,
@@ -12,7 +11,6 @@ import type { Run, Setup } from "../../../engine/sim/index.ts";
 import {
   simulateCommittee,
   crash,
-  cutLinks,
   outage,
   partition,
   reconnect,
@@ -27,10 +25,10 @@ import { acceptorThatWrites } from "./roles.ts";
 type V = SingleDecree<string>;
 
 const quorums = majority(nodes(3));
-const firstBallot = { round: 1, node: bandra };
+export const firstBallot = { round: 1, node: bandra };
 
 /** A run on three nodes in which every message takes 10 ms. */
-function runPaxos(setup: Partial<Setup<V>>): Run<V> {
+export function runPaxos(setup: Partial<Setup<V>>): Run<V> {
   return simulateCommittee<V>(3, {
     protocol: paxos(),
     properties: singleDecreeSafety(quorums),
@@ -88,23 +86,6 @@ export function powerCut({ strikes = "after the promise", disk = "kept", accepto
 }
 
 /**
- * Bandra collects promises from a majority and is then partitioned. Hearing nothing, Kurla also collects
- * promises from a majority, so both believe that they lead.
- */
-export function twoLeaders(): Run<V> {
-  return runPaxos({
-    schedule: [
-      propose(bandra, "drains"),
-      separate("flood", [[bandra], [kurla, andheri]], milliseconds(21)),
-      propose(kurla, "pumps", milliseconds(30)),
-      reconnect("flood", milliseconds(55)),
-    ],
-    // Check only agreement, so that the run continues until two nodes have decided differently.
-    properties: [agreement()],
-  });
-}
-
-/**
  * Bandra sends accept requests for "drains" and crashes before accepting the value itself. After its restart
  * it is asked to propose "pumps", while its old *accept* is still in flight.
  */
@@ -146,29 +127,6 @@ export function strangeEvening(): Run<V> {
       crash(bandra, milliseconds(32)),
       ...outage(kurla, milliseconds(34), milliseconds(44)),
       propose(andheri, "pumps", milliseconds(50)),
-    ],
-  });
-}
-
-/**
- * Bandra times out and starts ballot 2:0, and then Kurla's promise for ballot 1:0 arrives. Meanwhile "pumps"
- * has been chosen on the other side of a partition.
- */
-export function latePromise(): Run<V> {
-  return runPaxos({
-    schedule: [
-      cutLinks("flood", [bandra, andheri], [bandra, andheri]),
-      propose(bandra, "drains"),
-      propose(andheri, "pumps", milliseconds(12)),
-      reconnect("flood", milliseconds(155)),
-    ],
-    messageFaults: [
-      {
-        from: kurla,
-        to: bandra,
-        message: { kind: "promise", ballot: firstBallot, accepted: null },
-        delay: milliseconds(115),
-      },
     ],
   });
 }

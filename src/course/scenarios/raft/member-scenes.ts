@@ -1,7 +1,6 @@
 import {
   milliseconds,
   nodes,
-  unchanged,
   type Name,
   type NodeId,
   type Property,
@@ -16,11 +15,14 @@ import { andheri, bandra, colaba, committee, dadar, kurla, worli } from "../ward
 import { electLeader, protocolWith, quietTiming, runScene, type TillRaft } from "./scenes.ts";
 import { withSlowWard } from "./ward-raft.ts";
 
-const changeRequest = (change: "add" | "remove", server: NodeId) =>
+export const changeRequest = (change: "add" | "remove", server: NodeId) =>
   ({ kind: "reconfigure", change, server }) as const;
 
 /** A stand-in for liveness: it is violated if a client is still waiting when the next request arrives. */
-const answersInTime: Property<Till, { readonly waiting: string | null; readonly problem: string | null }> = {
+export const answersInTime: Property<
+  Till,
+  { readonly waiting: string | null; readonly problem: string | null }
+> = {
   name: "answers in time",
   initial: { waiting: null, problem: null },
   watches: ["request", "decide"],
@@ -109,64 +111,6 @@ export function firstChangeScene(): Scene<RaftWithRepair> {
         choices: {
           "Add Worli as a voter": withRepair("add", worli),
           "Remove Dadar": withRepair("remove", dadar),
-        },
-      },
-    ],
-  };
-}
-
-/** Adds a flag for a server that has decided to ignore Dadar from now on. */
-type RaftWithIgnoreFlag = TillRaft & { readonly state: { readonly isWary?: boolean } };
-
-/**
- * Bandra has added Dadar and crashed. Kurla has not heard of the change, and Dadar has the longest log
- * (Ongaro's thesis, section 4.1).
- */
-export function strangerScene(): Scene<RaftWithIgnoreFlag> {
-  const protocol = protocolWith({ tellsCommit: false });
-  const writer = electLeader(protocol, bandra, [kurla, andheri], 4);
-  writer.request(bandra, changeRequest("add", dadar));
-  writer.deliverBetween(bandra, andheri);
-  writer.request(bandra, tillRequest(0, "pay 120"));
-  writer.deliverBetween(bandra, dadar);
-  const cluster = startingFrom(protocol, {
-    ...writer.snapshot,
-    pendingTimers: { [dadar]: { election: milliseconds(10) } },
-  });
-  const ignoringDadar: Protocol<RaftWithIgnoreFlag> = {
-    ...cluster,
-    step: (state, input, context) =>
-      state.isWary && input.kind === "message" && input.from === dadar
-        ? unchanged(state)
-        : cluster.step(state, input, context),
-  };
-  const schedule = [
-    crash(bandra, milliseconds(1)),
-    submit(dadar, tillRequest(1, "pay 80"), milliseconds(2)),
-    submit(dadar, tillRequest(2, "pay 10"), milliseconds(150)),
-  ];
-  return {
-    run: runScene(ignoringDadar, [1, 0.2, 0.2, 1], 175, { schedule, properties: [answersInTime] }),
-    title: "An unknown server asks Kurla for its vote",
-    goal: "You are Kurla, a follower whose leader has fallen silent. Help the cluster to get a new leader safely.",
-    success: "Dadar is elected with your vote, and the cluster commits payments again.",
-    keyMoment: {
-      step: "Dadar’s election timer fires",
-      label: "Dadar stands for election",
-      text: "Dadar's log held the configuration that made it a member, but that entry had never reached you.",
-    },
-    you: "Kurla",
-    ask: [
-      {
-        on: { kind: "request-vote" },
-        question:
-          "According to your log, the members are Bandra, Kurla and Andheri. Dadar, whose log is longer than yours, asks " +
-          "for your vote. What do you do?",
-        right: "Vote for Dadar",
-        rule: "a voter checks the candidate's term and log, but not whether the candidate is in its own configuration.",
-        choices: {
-          "Ignore Dadar from now on: it is not a member": ({ state }) =>
-            unchanged({ ...state, isWary: true }),
         },
       },
     ],

@@ -17,37 +17,6 @@ import {
 import { ScriptWriter } from "../script-writer.ts";
 import { andheri, bandra, kurla } from "../wards.ts";
 
-/** Andheri, whose log lacks a committed payment, requests Kurla's vote. */
-export function voteScene(): Scene<TillRaft> {
-  const protocol = protocolWith({ hasNoOp: false });
-  const { snapshot } = electLeader(protocol, bandra, [kurla, andheri]);
-  const pendingTimers = { [andheri]: { election: milliseconds(10) } };
-  const schedule = [
-    cutLinks("link failure", [bandra], [andheri], milliseconds(1)),
-    submit(bandra, tillRequest(1, "pay 120"), milliseconds(2)),
-    crash(bandra, milliseconds(25)),
-    submit(andheri, tillRequest(2, "pay 80"), milliseconds(30)),
-  ];
-  return {
-    run: runScene(startingFrom(protocol, { ...snapshot, pendingTimers }), [1, 1, 0.2], 150, { schedule }),
-    title: "The leader, Bandra, crashes. Who may succeed it?",
-    goal: "You are Kurla, a follower. Make sure that no committed entry is lost when the leader changes.",
-    success: "Andheri is not elected, so the committed entry “pay 120” survives.",
-    you: "Kurla",
-    ask: [
-      {
-        on: { kind: "request-vote" },
-        question:
-          "Andheri is a candidate for term 2, in which you have not voted yet. Its log is empty, while yours has one " +
-          "entry, “pay 120”. What do you do?",
-        right: "Refuse",
-        rule: "you vote only for a candidate whose log is at least as up to date as yours.",
-        choices: { "Vote for Andheri": protocolWith({ hasNoOp: false, rules: { isUpToDate: () => true } }) },
-      },
-    ],
-  };
-}
-
 /**
  * The paper's figure 8 on three servers. Bandra appended "pay 120" in term 1, Andheri appended "pay 80" in
  * term 2, and neither entry was replicated. Bandra has restarted and is about to lead term 3.

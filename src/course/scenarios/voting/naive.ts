@@ -1,44 +1,17 @@
-import {
-  milliseconds,
-  minutes,
-  nodes,
-  seconds,
-  type Time,
-  type ProtocolTypes,
-} from "../../../protocols/core/index.ts";
+import { milliseconds, minutes, seconds, type ProtocolTypes } from "../../../protocols/core/index.ts";
 import { plainMajority, type NaiveVote } from "../../../protocols/naive-votes/index.ts";
-import { twoPhaseCommit, type TwoPhaseCommit } from "../../../protocols/two-phase-commit/index.ts";
-import type { Run, Trace } from "../../../engine/sim/index.ts";
-import { monsoonNetwork } from "../paxos/meeting.ts";
+import type { Run } from "../../../engine/sim/index.ts";
+import { monsoonNetwork } from "../paxos/monsoon-network.ts";
 import {
   countMessages,
   scenario,
-  seedsUpTo,
-  sentIn,
   tally,
   type MessageCounts,
   type Scenario,
   type SeededOptions,
 } from "../scenario.ts";
-import {
-  crashBeforeSending,
-  reliableNetwork,
-  restart,
-  separate,
-  submit,
-  wardAndOthers,
-  wardProposes,
-} from "../schedule.ts";
-import {
-  bandra,
-  committee,
-  corporatorNames,
-  corporators,
-  drains,
-  pumps,
-  representativeOf,
-  wardOf,
-} from "../wards.ts";
+import { crashBeforeSending, separate, wardAndOthers, wardProposes } from "../schedule.ts";
+import { corporatorNames, corporators, drains, pumps, representativeOf, wardOf } from "../wards.ts";
 
 /** The outcome of a vote. */
 export interface VoteSummary {
@@ -65,27 +38,6 @@ type Voting = ProtocolTypes & {
 };
 
 const retryTimeout = seconds(2);
-
-/** Counts how often each outcome occurs over runs with seeds 1 to `runs`. */
-export function outcomesOf(
-  scenario: { run(options: { readonly seed: number }): { readonly summary: VoteSummary } },
-  runs: number,
-): readonly { readonly outcome: string; readonly evenings: number }[] {
-  const outcomes = seedsUpTo(runs).map(
-    (seed) => Object.keys(scenario.run({ seed }).summary.decided).join(" and ") || "no result at all",
-  );
-  return tally(outcomes).map(([outcome, count]) => ({ outcome, evenings: count }));
-}
-
-/** Counts the votes for each value in each round. */
-export function votesByRound(
-  trace: Trace<NaiveVote<string>>,
-): readonly { readonly vote: string; readonly corporators: number }[] {
-  const votes = sentIn(trace).flatMap(({ message }) =>
-    message.kind === "vote" ? `round ${message.round}: ${message.value}` : [],
-  );
-  return tally(votes).map(([vote, corporators]) => ({ vote, corporators }));
-}
 
 export interface PlainMajorityScenarioOptions extends SeededOptions {
   /** Whether a proposer without a majority may start another vote, in which all vote again. */
@@ -134,47 +86,6 @@ export const naiveMajority: Scenario<PlainMajorityScenarioOptions, NaiveVote<str
     },
   },
 );
-
-/** Classifies the messages of two-phase commit, which determines their colours in a figure. */
-export const commitRoles = {
-  prepare: { phase: "phase1", part: "question" },
-  "vote-yes": { phase: "phase1", part: "answer" },
-  inquire: { phase: "other", part: "question" },
-  commit: { phase: "decision", part: "question" },
-} as const;
-
-export interface TwoPhaseCommitScenarioOptions extends SeededOptions {
-  /** When the crashed coordinator restarts; null for never. */
-  readonly returnsAt: Time | null;
-}
-
-/** The coordinator crashes after all have voted yes and before it sends the outcome. */
-export const naiveTwoPhaseCommit: Scenario<
-  TwoPhaseCommitScenarioOptions,
-  TwoPhaseCommit<string>,
-  VoteSummary
-> = scenario({
-  name: "naive-two-phase-commit",
-  title: "Two-phase commit: the coordinator crashes, and all participants wait",
-  defaults: { seed: 3, returnsAt: null },
-  story: ({ returnsAt }) => ({
-    protocol: twoPhaseCommit({
-      coordinator: bandra,
-      participants: nodes(committee.length),
-      patience: milliseconds(50),
-    }),
-    nodes: committee,
-    network: reliableNetwork({ kind: "uniform", min: milliseconds(5), max: milliseconds(15) }),
-    schedule: [
-      submit(bandra, { kind: "propose", value: drains }),
-      ...(returnsAt === null ? [] : [restart(bandra, returnsAt)]),
-    ],
-    crashBefore: [crashBeforeSending(bandra, "commit")],
-    untilTime: (returnsAt ?? 0) + milliseconds(300),
-    summary: (run) =>
-      summariseVote(run, ({ outcome, value }) => (outcome === "commit" ? value : `aborted: ${value}`)),
-  }),
-});
 
 /** @param name - Gives the label under which a decision is counted. */
 export function summariseVote<V extends ProtocolTypes & { readonly message: { readonly kind: string } }>(

@@ -11,7 +11,6 @@ export {
   doubleSpend,
   type Stakes,
   seatsOf,
-  secondBlockScene,
 } from "./double-spend.ts";
 export {
   type Payment,

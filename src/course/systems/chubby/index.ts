@@ -12,7 +12,6 @@ export {
   type Page,
   type PageRequest,
   type FencedLock,
-  cellRules,
 } from "./node.ts";
 export {
   type SleepingHolderOptions,
@@ -21,7 +20,6 @@ export {
   chubbyLabels,
   chubbyRoles,
   sleepingHolderViews,
-  lateWriteScene,
 } from "./sleeping-holder.ts";
 export {
   holdersIn,

@@ -179,42 +179,6 @@ export interface FencedLock {
   readonly serve: (page: Page, request: PageRequest) => { readonly page: Page; readonly isAccepted: boolean };
 }
 
-/** Adapts a learner's {@link FencedLock} to the options of a Chubby cell, as in `sleepingHolder.run(cellRules(yours))`. */
-export function cellRules({ acquire, release, expire, serve }: FencedLock) {
-  const locks: NonNullable<CellOptions["locks"]> = {
-    ...lockService,
-    apply(state, command) {
-      if (command.kind === "expire") {
-        const next = Object.entries(state).map(([name, lock]) => [
-          name,
-          fromLock(expire(toLock(lock), command.clients)),
-        ]);
-        return { state: Object.fromEntries(next), result: null };
-      }
-      const name = command.lock;
-      const lock = toLock(state[name] ?? { holder: null, generation: 0 });
-      if (command.kind === "release") {
-        return { state: { ...state, [name]: fromLock(release(lock, command.generation)) }, result: null };
-      }
-      const { lock: next, token } = acquire(lock, command.client);
-      const result = token === null ? null : { lock: name, generation: token };
-      return { state: { ...state, [name]: fromLock(next) }, result };
-    },
-  };
-  const ledger: LedgerRule = ({ generation, ...before }, { sequencer, ...request }) => {
-    const { page, isAccepted } = serve(
-      { balance: before.balance, token: generation },
-      { ...request, token: sequencer.generation },
-    );
-    return { ledger: { kind: "ledger", balance: page.balance, generation: page.token }, isAccepted };
-  };
-  return { locks, ledger };
-}
-
-const toLock = ({ holder, generation }: Locks[string]): Lock => ({ holder, token: generation });
-
-const fromLock = ({ holder, token }: Lock) => ({ holder, generation: token });
-
 interface OfficeSettings {
   readonly servers: number;
   readonly ledger: NodeId;

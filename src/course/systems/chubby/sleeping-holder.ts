@@ -1,16 +1,8 @@
 import { milliseconds, seconds, type Duration } from "../../../protocols/core/index.ts";
-import { simulate, type Run } from "../../../engine/sim/index.ts";
+import type { Run } from "../../../engine/sim/index.ts";
 import type { Scenario, SeededOptions } from "../../scenarios/index.ts";
 import { scenario } from "../../scenarios/scenario.ts";
-import type { Scene } from "../../scenarios/scene.ts";
-import { pause, resume, submit, tenMilliseconds } from "../../scenarios/schedule.ts";
-import {
-  lockedLedger,
-  lockNodes,
-  lockPhrases,
-  writesInOrder,
-  type LockedLedger,
-} from "../notes-on-trial/lock.ts";
+import { pause, resume, submit } from "../../scenarios/schedule.ts";
 import { checksSequencers, chubbyCell, replicas, type CellOptions, type LedgerRule } from "./node.ts";
 import { lockService, type Chubby, type Message, type Programs } from "./vocabulary.ts";
 
@@ -141,43 +133,3 @@ export const sleepingHolderViews = {
     filter: ({ kind }: { readonly kind: string }) => ["read", "balance", "write"].includes(kind),
   },
 } as const;
-
-/** Bandra's write is delayed. Meanwhile its lease expires, and Kurla acquires the lock and writes. */
-export function lateWriteScene(): Scene<LockedLedger> {
-  const [ledger, bandra, kurla] = [1, 2, 3] as const;
-  const write = { kind: "write", token: 1 } as const;
-  return {
-    run: simulate<LockedLedger>({
-      protocol: lockedLedger({ hasLease: true, mayWrite: (token, highest) => token >= highest }),
-      nodes: lockNodes,
-      seed: 1,
-      network: tenMilliseconds,
-      schedule: [submit(bandra, { kind: "write" }), submit(kurla, { kind: "write" }, milliseconds(20))],
-      messageFaults: [{ from: bandra, to: ledger, message: write, delay: milliseconds(150) }],
-      properties: [writesInOrder],
-      untilTime: milliseconds(400),
-    }),
-    title: "The lock has passed from Bandra to Kurla, but Bandra's write arrives last",
-    goal: "You are the ledger. Make sure that no client overwrites the work of a later holder of the lock.",
-    success: "Bandra's late write is rejected, and Kurla's payment stays in the books.",
-    keyMoment: {
-      step: "grants the lock with token 2",
-      label: "Bandra's lease expires",
-      text: "The lock had passed to Kurla while Bandra's write was in flight, which Bandra did not know, but you could tell from the tokens.",
-    },
-    you: "the ledger",
-    phrases: lockPhrases,
-    ask: [
-      {
-        on: write,
-        question:
-          "Bandra's write carries token 1, but you have already accepted a write from Kurla with token 2. What do you do?",
-        right: "Reject it: the token is stale",
-        rule: "a request is rejected if its token is lower than the highest one seen.",
-        choices: {
-          "Accept it: Bandra did hold the lock": lockedLedger({ hasLease: true, mayWrite: () => true }),
-        },
-      },
-    ],
-  };
-}

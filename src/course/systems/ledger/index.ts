@@ -3,16 +3,7 @@
  * promises), then branch.ts (a branch's state machine), and then node.ts (two-phase commit between the
  * groups).
  */
-export {
-  type Audit,
-  audit,
-  entriesIn,
-  externalConsistency,
-  threeBranches,
-  memberNames,
-  type BankStorm,
-  bankStorm,
-} from "./audit.ts";
+export { externalConsistency, threeBranches, memberNames } from "./audit.ts";
 export {
   type Order,
   type Change,

@@ -1,12 +1,4 @@
 export {
-  type LockRules,
-  type LockedLedger,
-  lockedLedger,
-  writesInOrder,
-  lockPhrases,
-  lockNodes,
-} from "./lock.ts";
-export {
   rolesBy,
   type Reply,
   counting,
@@ -15,21 +7,4 @@ export {
   type PaxosRules,
   soundPaxosRules,
 } from "./paxos.ts";
-export {
-  unpromisedVoteScene,
-  secondVoteScene,
-  minutesScene,
-  powerFailureScene,
-  bothPhases,
-  writeWithout,
-} from "./scenes.ts";
-export {
-  type MayCommit,
-  type Broadcast,
-  broadcasting,
-  type Numbering,
-  type Numbered,
-  type Sequence,
-  sequence,
-  sameLogs,
-} from "./sequence.ts";
+export { secondVoteScene } from "./scenes.ts";

@@ -26,6 +26,4 @@ export {
   type VersionSpan,
   outageMoments,
   controlPlaneOutage,
-  outageBars,
-  brokenVersionScene,
 } from "./outage.ts";

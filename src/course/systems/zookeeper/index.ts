@@ -3,17 +3,6 @@
  * 2010).
  */
 export {
-  type ElectionOptions,
-  type ElectionSummary,
-  leaderCrashesAt,
-  clientElection,
-  type Election,
-  type Candidate,
-  type WatchedNode,
-  candidates,
-  wakingUp,
-} from "./election.ts";
-export {
   type Message,
   type Question,
   type Answer,
@@ -24,7 +13,6 @@ export {
   znodes,
   ownersIn,
   sequenceOf,
-  zookeeperRoles,
   servers,
   type Clients,
   type ZooKeeper,

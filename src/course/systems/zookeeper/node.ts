@@ -109,15 +109,6 @@ export function sequenceOf({ tree }: Znodes, path: string): readonly string[] {
     .toSorted((a, b) => number(a) - number(b));
 }
 
-/** Classifies events, reads and replies, which determines their colours in space-time diagrams. */
-export const zookeeperRoles = {
-  event: { phase: "refusal", part: "question" },
-  "get-children": { phase: "phase1", part: "question" },
-  watch: { phase: "phase1", part: "question" },
-  children: { phase: "phase1", part: "answer" },
-  version: { phase: "phase1", part: "answer" },
-} as const;
-
 export const servers = 3;
 
 /** The clients of ZooKeeper. */

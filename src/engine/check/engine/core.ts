@@ -78,9 +78,6 @@ export interface HelperMessage {
   readonly memory: WebAssembly.Memory;
 }
 
-/** @deprecated Use {@link HelperMessage}. */
-export type Contract = HelperMessage;
-
 /** The main function of the helper thread. Returns the number of batches that it stored. */
 export function runHelperThread({ module, memory }: HelperMessage): number {
   const calls = instantiate(module, memory, () => ({}));

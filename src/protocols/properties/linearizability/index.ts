@@ -23,7 +23,6 @@ export {
   judgesCalls,
   requestsAndDecisions,
   linearizability,
-  historyThrough,
 } from "./monitor.ts";
 export {
   describeOperation,

@@ -1,8 +1,4 @@
 export {
-  type MoneyLens,
-  type MoneyEvent,
-  type MoneyEntry,
-  moneyConserved,
   type LogLens,
   type LogEvent,
   type CommandName,
@@ -10,10 +6,4 @@ export {
   appliedInOrder,
   atMostOnce,
 } from "./agreement.ts";
-export {
-  type SessionLens,
-  linearizableSessions,
-  sessionHistory,
-  type AskedLens,
-  onlyAskedExecuted,
-} from "./sessions.ts";
+export { type SessionLens, sessionHistory, type AskedLens, onlyAskedExecuted } from "./sessions.ts";

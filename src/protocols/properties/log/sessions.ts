@@ -11,8 +11,6 @@ import {
   type ProtocolTypes,
 } from "../../core/index.ts";
 import { historyFrom, type History, type HistoryEvent } from "../linearizability/history.ts";
-import { linearizability, type LinearizabilityMemory } from "../linearizability/monitor.ts";
-import type { SequentialSpecification } from "../linearizability/specification.ts";
 import { describeViolation, type CommandName, type Violation } from "./agreement.ts";
 
 /** Extracts the commands of clients from a protocol's requests, and their results from its decisions. */
@@ -22,43 +20,10 @@ export interface SessionLens<V extends ProtocolTypes, Operation, Result> {
 }
 
 /** The commands that have been submitted, indexed by client and then by sequence number. */
-type Asked = SparseArray<SparseArray<true>>;
-
-interface SessionMemory<Inner> {
-  readonly asked: Asked;
-  readonly inner: Inner;
-}
+export type Asked = SparseArray<SparseArray<true>>;
 
 /** The client id given to a delayed command whose real client has already moved on to a later one. */
 const abandonedClient = -1;
-
-/**
- * Linearizability for clients that retry a command, at any node, until it is answered. All attempts at one command count
- * as a single call.
- *
- * A command that is delayed until after its client has moved on may still take effect.
- */
-export function linearizableSessions<V extends ProtocolTypes, State, Operation, Result>(
-  specification: SequentialSpecification<State, Operation, Result>,
-  lens: SessionLens<V, Operation, Result>,
-): Property<V, SessionMemory<LinearizabilityMemory<State, Operation, Result>>> {
-  type Calls = ProtocolTypes & { readonly decision: HistoryEvent<Operation, Result> };
-  const calls = linearizability<Calls, State, Operation, Result>(specification, (_node, event) =>
-    event.kind === "decide" ? event.decision : null,
-  );
-  return {
-    name: calls.name,
-    initial: { asked: emptyArray, inner: calls.initial },
-    watches: ["request", "decide"],
-    observe(memory, node, event) {
-      const { asked, call: decision } = callIn(event, memory.asked, lens);
-      if (decision === null) return memory;
-      const inner = calls.observe(memory.inner, node, { kind: "decide", decision });
-      return asked === memory.asked && inner === memory.inner ? memory : { asked, inner };
-    },
-    violation: ({ inner }) => calls.violation(inner),
-  };
-}
 
 /**
  * Extracts the history of such clients from a complete run, for `checkLinearizability`. That is much faster than the
@@ -82,7 +47,7 @@ export function sessionHistory<V extends ProtocolTypes, Operation, Result>(
 type ClientEvent<V extends ProtocolTypes> = Extract<Observation<V>, { readonly kind: "request" | "decide" }>;
 
 /** Converts an event to an invocation or a return, ignoring retries. */
-function callIn<V extends ProtocolTypes, Operation, Result>(
+export function callIn<V extends ProtocolTypes, Operation, Result>(
   event: Observation<V>,
   asked: Asked,
   lens: SessionLens<V, Operation, Result>,

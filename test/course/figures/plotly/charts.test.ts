@@ -1,15 +1,13 @@
 import { describe, expect, it } from "vitest";
+import { messagesByKind, timeToDecide, type PlotlyFigure } from "../../../../src/course/figures/index.ts";
 import {
   ballotTimeline,
   decisionsByWard,
   decisionsOverTime,
-  messagesByKind,
-  messagesPerCommand,
-  quorumIntersection,
-  timeToDecide,
   votesByWard,
-  type PlotlyFigure,
-} from "../../../../src/course/figures/index.ts";
+} from "../../../../src/course/deprecated/figures/plotly/ballots-and-votes.ts";
+import { messagesPerCommand } from "../../../../src/course/deprecated/figures/plotly/messages-per-command.ts";
+import { quorumIntersection } from "../../../../src/course/deprecated/figures/plotly/maps.ts";
 import { messagesOverTime, statesExplored } from "../../../../src/api/figures.ts";
 import { seconds } from "../../../../src/protocols/core/index.ts";
 import {

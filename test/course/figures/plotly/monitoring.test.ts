@@ -3,11 +3,11 @@ import { formatDuration } from "../../../../src/protocols/core/index.ts";
 import { distributionOf } from "../../../../src/engine/monitoring/index.ts";
 import {
   alarmTimeline,
-  availability,
   clusterTimeline,
   latencyHistogram,
   type ClusterRecord,
 } from "../../../../src/course/figures/index.ts";
+import { availability } from "../../../../src/course/deprecated/figures/plotly/availability.ts";
 import { latencyPercentiles } from "../../../../src/api/figures.ts";
 import { leaderCrash, shrinkingCluster } from "../../../../src/course/scenarios/index.ts";
 import { describeGallery, seriesOf } from "../support/charts.ts";

@@ -1,5 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { gapTimeline, spanChart, type ComparedRun, type Span } from "../../../../src/course/figures/index.ts";
+import { spanChart, type Span } from "../../../../src/course/figures/index.ts";
+import {
+  gapTimeline,
+  type ComparedRun,
+} from "../../../../src/course/deprecated/figures/plotly/gap-timeline.ts";
 import { milliseconds as ms } from "../../../../src/protocols/core/index.ts";
 
 const schedule: ComparedRun["schedule"] = {

@@ -3,9 +3,9 @@ import { milliseconds } from "../../../../src/protocols/core/index.ts";
 import {
   findFaultTolerantProtocol,
   faultTolerantProtocols,
-  unsigned,
   viewChangeCosts,
 } from "../../../../src/course/scenarios/index.ts";
+import { unsigned } from "../../../../src/course/deprecated/scenarios/byzantine/unsigned.ts";
 
 /** What papers have a command cost that is asked by a client elsewhere, with n replicas. */
 const byHand: Readonly<Record<string, { messages: (n: number) => number; delays: (n: number) => number }>> = {

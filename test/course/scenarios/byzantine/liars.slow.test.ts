@@ -2,15 +2,17 @@ import { describe, expect, it } from "vitest";
 import { singleDecreePhrases } from "../../../../src/protocols/single-decree/index.ts";
 import {
   branchesModel,
-  equivocatingProposer,
-  lockedAlone,
-  lyingAcceptor,
   lyingSuccessor,
   onlyDadarHasPrepared,
   resolutions,
-  twoBlocks,
   twoBranches,
 } from "../../../../src/course/scenarios/index.ts";
+import {
+  equivocatingProposer,
+  lyingAcceptor,
+  twoBlocks,
+} from "../../../../src/course/deprecated/scenarios/byzantine/lying-paxos.ts";
+import { lockedAlone } from "../../../../src/course/deprecated/scenarios/byzantine/locked-alone.ts";
 import { nightWithLiar, splitByPrimary } from "../../../../src/api/scenarios.ts";
 import { tell, type Trace } from "../../../../src/engine/sim/index.ts";
 import { pbftPhrases, soundRules } from "../../../../src/protocols/pbft/index.ts";
@@ -20,7 +22,7 @@ import { explore, type Model } from "../../../../src/engine/check/index.ts";
 import { milliseconds, type Phrasebook, type ProtocolTypes } from "../../../../src/protocols/core/index.ts";
 import { pbftAmongLiars } from "../../../../src/protocols/pbft/model.ts";
 import { pbftLabels, spaceTime } from "../../../../src/course/figures/index.ts";
-import { equivocating } from "../../../../src/protocols/byzantine/index.ts";
+import { equivocating } from "../../../../src/course/deprecated/protocols/byzantine.ts";
 import { pbftLies } from "../../../../src/protocols/pbft/lies.ts";
 import { extendsFrom } from "../../../../src/protocols/hotstuff/blocks.ts";
 import { twoPhases } from "../../../protocols/hotstuff/two-phases.ts";

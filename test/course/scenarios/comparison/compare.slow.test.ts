@@ -1,13 +1,15 @@
 import { describe, expect, it } from "vitest";
 import {
-  compare,
   comparedProtocols,
-  faultKindOf,
-  faultKinds,
   findComparedProtocol,
   randomOutage,
-  randomSchedule,
 } from "../../../../src/course/scenarios/index.ts";
+import { compare } from "../../../../src/course/deprecated/scenarios/comparison/compare.ts";
+import {
+  faultKindOf,
+  faultKinds,
+  randomSchedule,
+} from "../../../../src/course/deprecated/scenarios/comparison/schedule.ts";
 import { describeSchedule } from "../../../../src/api/scenarios.ts";
 
 /** What papers have a command cost, with n nodes. Commands come one at a time, so that nothing is batched. */

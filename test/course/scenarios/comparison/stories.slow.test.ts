@@ -2,16 +2,15 @@ import { describe, expect, it } from "vitest";
 import { logFigure } from "../../../../src/course/figures/index.ts";
 import type { LedgerCommand } from "../../../../src/protocols/services/index.ts";
 import { historyOnDisk, logEventIn } from "../../../../src/protocols/zab/index.ts";
+import { findComparedProtocol } from "../../../../src/course/scenarios/index.ts";
+import { compare, raftWithPreVote } from "../../../../src/course/deprecated/scenarios/comparison/compare.ts";
 import {
-  compare,
   deposedLeader,
-  findComparedProtocol,
   deposedLeaderMoments as moments,
-  onePayment,
-  quorumsLeft,
-  raftWithPreVote,
   type WardZab,
-} from "../../../../src/course/scenarios/index.ts";
+} from "../../../../src/course/deprecated/scenarios/comparison/deposed-leader.ts";
+import { onePayment } from "../../../../src/course/deprecated/scenarios/comparison/one-payment.ts";
+import { quorumsLeft } from "../../../../src/course/deprecated/scenarios/quorums.ts";
 import {
   explicit,
   flexible,
@@ -20,7 +19,7 @@ import {
   nodes,
   seconds,
 } from "../../../../src/protocols/core/index.ts";
-import { stopsAfterRepair } from "../../../../src/course/scenarios/comparison/compare.ts";
+import { stopsAfterRepair } from "../../../../src/course/deprecated/scenarios/comparison/compare.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
 
 const { summary, trace } = deposedLeader.run();

@@ -4,8 +4,8 @@ import {
   commitProtocols,
   commitTrial,
   comparedProtocols,
-  type FactRow,
 } from "../../../../src/course/scenarios/index.ts";
+import type { FactRow } from "../../../../src/course/deprecated/scenarios/comparison/compare.ts";
 import {
   comparisonTable,
   faultToleranceTable,

@@ -2,21 +2,20 @@ import { describe, expect, test } from "vitest";
 import { formatBallot, milliseconds } from "../../../../src/protocols/core/index.ts";
 import { acceptorRole, type AcceptorRole } from "../../../../src/protocols/single-decree/index.ts";
 import {
-  bmcStorm,
-  bmcTakeover,
   carelessAcceptor,
   chosenIn,
   cloudburst,
   committeeRun,
   crash,
-  deliverLetters,
   drains,
   propose,
   pumps,
   restart,
-  searchSeeds,
-  successionIn,
 } from "../../../../src/course/scenarios/index.ts";
+import { bmcStorm } from "../../../../src/course/deprecated/scenarios/paxos/fault-run.ts";
+import { bmcTakeover } from "../../../../src/course/deprecated/scenarios/paxos/takeover.ts";
+import { deliverLetters, successionIn } from "../../../../src/course/deprecated/scenarios/paxos/committee.ts";
+import { searchSeeds } from "../../../../src/course/deprecated/scenarios/search-seeds.ts";
 import { explainViolation } from "../../../../src/api/scenarios.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
 import { takesFirstReport } from "../../../../src/course/scenarios/paxos/roles.ts";

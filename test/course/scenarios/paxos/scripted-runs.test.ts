@@ -3,15 +3,10 @@ import { compareBallots, type Ballot } from "../../../../src/protocols/core/inde
 import { playbackOf } from "../../../../src/course/player/player.ts";
 import {
   acceptorWith,
-  andheriWithReport,
-  bandraIsBack,
   bandraWasNotAsked,
   chosenIn,
   doubledPromise,
-  kurlaAmongTwo,
-  kurlaAsWitness,
   lateCall,
-  latePromise,
   majoritiesOf,
   onlyWitness,
   powerCut,
@@ -20,12 +15,18 @@ import {
   restartedProposer,
   scatteredVotes,
   strangeEvening,
-  twoLeaders,
   twoReports,
   unaskedVoter,
   unnamedEvening,
   type Report,
 } from "../../../../src/course/scenarios/index.ts";
+import {
+  andheriWithReport,
+  bandraIsBack,
+  kurlaAmongTwo,
+  kurlaAsWitness,
+} from "../../../../src/course/deprecated/scenarios/paxos/seats.ts";
+import { latePromise, twoLeaders } from "../../../../src/course/deprecated/scenarios/paxos/failures.ts";
 
 const highest = (own: string, reports: readonly Report[]): string =>
   reports

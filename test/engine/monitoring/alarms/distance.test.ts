@@ -8,7 +8,8 @@ import {
   type NodeSet,
   type QuorumSystem,
 } from "../../../../src/protocols/core/index.ts";
-import { compareRules, distanceFromQuorum } from "../../../../src/engine/monitoring/index.ts";
+import { distanceFromQuorum } from "../../../../src/engine/monitoring/index.ts";
+import { compareRules } from "../../../../src/course/deprecated/monitoring.ts";
 import { always } from "../../../always.ts";
 
 /** The same quorums, not known to be a matter of counting. */

@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { distributionOf, mergeDistributions } from "../../../../src/engine/monitoring/index.ts";
+import { distributionOf } from "../../../../src/engine/monitoring/index.ts";
+import { mergeDistributions } from "../../../../src/course/deprecated/monitoring.ts";
 import { always } from "../../../always.ts";
 
 /** Of any magnitude: microseconds to an hour. */

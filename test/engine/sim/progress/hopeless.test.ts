@@ -19,13 +19,13 @@ import {
 import {
   at,
   calmNetwork,
-  narrate,
   simulate,
   tell,
   type Run,
   type Scheduled,
   type Setup,
 } from "../../../../src/engine/sim/index.ts";
+import { narrate } from "../../../../src/course/deprecated/sim.ts";
 
 type V = SingleDecree<string>;
 

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Playback } from "../../../../src/course/figures/index.ts";
 import { player } from "../../../../src/course/player/index.ts";
-import { kurlaAmongTwo, lateCall } from "../../../../src/course/scenarios/index.ts";
+import { lateCall } from "../../../../src/course/scenarios/index.ts";
+import { kurlaAmongTwo } from "../../../../src/course/deprecated/scenarios/paxos/seats.ts";
 import { answersIn, choicesFrom, walkThrough } from "../../../../src/programs/lab/client/player/walk.ts";
 import { gameCodec } from "../../../../src/programs/lab/shared/game-answers.ts";
 

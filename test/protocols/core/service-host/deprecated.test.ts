@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { emptyArray, served, welcome, wishesIn, withItem } from "../../../../src/protocols/core/index.ts";
+import { emptyArray, withItem } from "../../../../src/protocols/core/index.ts";
+import { served, welcome, wishesIn } from "../../../../src/course/deprecated/protocols/service-host.ts";
 
 const asked = { client: 1, sequence: 3, command: "put" };
 const waiting = withItem(emptyArray, 1, asked);

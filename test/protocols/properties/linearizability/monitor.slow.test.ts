@@ -4,7 +4,6 @@ import type { NodeId, Observation, ProtocolTypes } from "../../../../src/protoco
 import {
   checkLinearizability,
   historyFrom,
-  historyThrough,
   linearizability,
   register,
   type ClientLens,
@@ -12,6 +11,7 @@ import {
   type RegisterOperation,
   type RegisterResult,
 } from "../../../../src/protocols/properties/index.ts";
+import { historyThrough } from "../../../../src/course/deprecated/protocols/properties/histories.ts";
 import { always } from "../../../always.ts";
 import { subjects, type Subject } from "./histories.ts";
 

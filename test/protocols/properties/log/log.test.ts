@@ -4,17 +4,19 @@ import {
   appliedInOrder,
   atMostOnce,
   checkLinearizability,
-  linearizableSessions,
   logAgreement,
-  moneyConserved,
   register,
   sessionHistory,
   type LogEvent,
-  type MoneyEvent,
   type RegisterOperation,
   type RegisterResult,
   type SessionLens,
 } from "../../../../src/protocols/properties/index.ts";
+import { linearizableSessions } from "../../../../src/course/deprecated/protocols/properties/histories.ts";
+import {
+  moneyConserved,
+  type MoneyEvent,
+} from "../../../../src/course/deprecated/protocols/properties/money.ts";
 
 interface Logs extends ProtocolTypes {
   readonly request: Asked;

@@ -1,9 +1,11 @@
 // Deprecated
 export {
-  /** @deprecated Use `answerClients`. */ served,
-  /** @deprecated Use `onExecute`. */ welcome,
-  /** @deprecated Use `onExecute`. */ type Welcome,
-  /** @deprecated Use `waitingCommands`. */ wishesIn,
+  /** @deprecated No supported replacement. */ served,
+  /** @deprecated No supported replacement. */ welcome,
+  /** @deprecated No supported replacement. */ type Welcome,
+} from "../../../../course/deprecated/protocols/service-host.ts";
+export {
+  /** @deprecated No supported replacement. */ waitingCommands as wishesIn,
 } from "../../../../protocols/core/index.ts";
 
 // Internal

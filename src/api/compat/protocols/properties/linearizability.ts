@@ -6,7 +6,6 @@ export {
   /** @internal */ describeOperation,
   /** @internal */ growingSet,
   /** @internal */ historyFrom,
-  /** @internal */ historyThrough,
   /** @internal */ judgedCalls,
   /** @internal */ judgesCalls,
   /** @internal */ ledger,
@@ -20,3 +19,6 @@ export {
   /** @internal */ transactions,
   /** @internal */ type TransactionStep,
 } from "../../../../protocols/properties/index.ts";
+export {
+  /** @internal */ historyThrough,
+} from "../../../../course/deprecated/protocols/properties/histories.ts";

@@ -1,12 +1,16 @@
 // Internal
 export {
   /** @internal */ type AskedLens,
-  /** @internal */ linearizableSessions,
-  /** @internal */ moneyConserved,
-  /** @internal */ type MoneyEntry,
-  /** @internal */ type MoneyEvent,
-  /** @internal */ type MoneyLens,
   /** @internal */ onlyAskedExecuted,
   /** @internal */ sessionHistory,
   /** @internal */ type SessionLens,
 } from "../../../../protocols/properties/index.ts";
+export {
+  /** @internal */ linearizableSessions,
+} from "../../../../course/deprecated/protocols/properties/histories.ts";
+export {
+  /** @internal */ moneyConserved,
+  /** @internal */ type MoneyEntry,
+  /** @internal */ type MoneyEvent,
+  /** @internal */ type MoneyLens,
+} from "../../../../course/deprecated/protocols/properties/money.ts";

@@ -5,7 +5,7 @@ import {
   type BatchingInput,
   type Batching,
 } from "../../../../protocols/leaderless-log/index.ts";
-import { naiveBatching } from "../../../scenarios/throughput/rival-desks.ts";
+import { naiveBatching } from "../../../scenarios/throughput/naive-batching.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
 
 export type BatcherModule = Batching;

@@ -22,11 +22,6 @@ export interface SignatureCosts {
 export const ed25519: SignatureCosts = { sign: microseconds(25), check: microseconds(65) };
 
 /**
- * Message authentication codes, as in PBFT's paper (section 5), cost almost nothing compared with signatures.
- */
-export const unsigned: SignatureCosts = { sign: 0, check: 0 };
-
-/**
  * Counts the signatures that nodes make and check. If a node has already made or checked a signature, a further check is free.
  */
 export class SignatureMeter {

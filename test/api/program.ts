@@ -60,6 +60,12 @@ export function resolveExports(specifiers: readonly string[]): Resolved {
 export const isInternalField = (node: ts.Node): boolean =>
   ts.isPropertySignature(node) && ts.getJSDocTags(node).some(({ tagName }) => tagName.text === "internal");
 
+/** The declared symbol behind a node, if the node is an identifier. */
+export function symbolNamedBy(checker: ts.TypeChecker, node: ts.Node): ts.Symbol | undefined {
+  const named = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
+  return named && named.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(named) : named;
+}
+
 /** The top-level declarations of this package that a symbol's declarations mention. */
 export function mentionedBy(
   checker: ts.TypeChecker,
@@ -69,8 +75,7 @@ export function mentionedBy(
   const found: ts.Symbol[] = [];
   const visit = (node: ts.Node): void => {
     if (skips?.(node) === true) return;
-    const named = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
-    const symbol = named && named.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(named) : named;
+    const symbol = symbolNamedBy(checker, node);
     const declaration = symbol?.declarations?.[0];
     if (symbol && declaration?.getSourceFile().fileName.startsWith(`${root}/dist/`)) {
       const statement = ts.isVariableDeclaration(declaration) ? declaration.parent.parent : declaration;

@@ -5,4 +5,4 @@ import { apiReport, reportFile } from "./report.ts";
 
 await build(["programs"]);
 writeFileSync(reportFile, apiReport());
-for (const { file, text } of generatedPages) writeFileSync(file, text());
+for (const { file, text } of generatedPages) writeFileSync(file, await text());

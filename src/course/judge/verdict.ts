@@ -17,12 +17,11 @@ export interface Verdict {
   readonly disqualified: Fault | null;
   /** The planted bug that gives the same answers, or null. */
   readonly behavesLike: string | null;
-  /** Sentences about things that cost no points. Verdicts of earlier versions have none. */
+  /** Sentences about things that cost no points. */
   readonly remarks?: readonly string[];
   /**
    * The safety violation that caps the score, as a clause such as "two different values are chosen", or null if the judge found
-   * none. Verdicts of release 0.2.0 say "two plans can be chosen" and may have no run to show, and earlier verdicts lack the
-   * field.
+   * none. A stored verdict may lack this field, or name a violation without a run that shows it.
    */
   readonly harm?: string | null;
   /** For an unsafe solution: the points of the checks that it passes, before the cap. */

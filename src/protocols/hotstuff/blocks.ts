@@ -22,7 +22,7 @@ export type Digest = string;
  * A block, which the paper calls a node of the tree (section 4.2).
  *
  * Its parent is the block that `justify` certifies. The paper fills views without a block with dummy nodes (section 5),
- * whereas here they simply leave a gap in the view numbers; see {@link isDirectParent}.
+ * whereas here they simply leave a gap in the view numbers.
  */
 export interface Block<C = unknown> {
   readonly view: View;

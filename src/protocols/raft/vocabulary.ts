@@ -197,7 +197,7 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /** The number of entries between two snapshots. By default 1,000. */
   readonly snapshotEvery?: number;
   /**
-   * Leader stickiness: servers ignore RequestVote while they hear from a leader, so that a removed or disconnected server
+   * Leader stickiness: servers ignore RequestVote while they hear from a leader, so that a removed server
    * cannot depose it (thesis, section 4.2.3). Enabled by default.
    */
   readonly isSticky?: boolean;

@@ -76,7 +76,7 @@ export interface StartView<S = unknown, C = unknown, R = unknown> {
 export interface Recovery {
   readonly kind: "recovery";
   readonly nonce: number;
-  /** The view-number that the sender has persisted. It is not in the paper; see `start` in node.ts. */
+  /** The view-number that the sender has persisted. The paper's message has no such field. */
   readonly view: ViewNumber;
 }
 

@@ -55,8 +55,8 @@ import {
  * at most f replicas are down or recovering at a time.
  *
  * Source: Liskov and Cowling, *Viewstamped Replication Revisited*, MIT-CSAIL-TR-2012-021. Reconfiguration (section 7) and
- * the optimisations of section 6 are omitted. The comments on `start` and `requestStateTransfer` describe two deviations
- * from the paper.
+ * the optimisations of section 6 are omitted. Two deviations from the paper keep committed operations from being lost: a replica
+ * persists its view-number, and it keeps its log and its view until the response to a state transfer arrives.
  */
 export function viewstampedReplication<S, C, R>(
   configuration: Configuration<S, C, R>,

@@ -97,7 +97,7 @@ export interface Recovering<S = unknown, C = unknown, R = unknown> {
   readonly responses: SparseArray<RecoveryResponse<S, C, R>>;
 }
 
-/** The state that a replica keeps in stable storage, which does not include the log. See `start` in node.ts. */
+/** The state that a replica keeps in stable storage, which does not include the log. */
 export interface PersistentState {
   readonly recoveries: number;
   readonly view: ViewNumber;

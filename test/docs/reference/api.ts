@@ -1,8 +1,15 @@
 /** Generates the API reference and model.md from the declarations and doc comments of the built package. */
 import { basename } from "node:path";
+import { format } from "oxfmt";
 import ts from "typescript-5";
 import { isRepeat, listed } from "../../api/entry-file.ts";
-import { isInternalField, mentionedBy, resolveExports, type Resolved } from "../../api/program.ts";
+import {
+  isInternalField,
+  mentionedBy,
+  resolveExports,
+  symbolNamedBy,
+  type Resolved,
+} from "../../api/program.ts";
 import { exampleOf, outputOf } from "./example.ts";
 
 const supportedIn = (specifier: string): readonly string[] =>
@@ -29,26 +36,40 @@ const code = (text: string): string => `\`\`\`ts\n${text}\n\`\`\``;
 
 const printer = ts.createPrinter({ newLine: ts.NewLineKind.LineFeed });
 
-const withoutInternalFields = (node: ts.Node): ts.Node =>
-  ts.visitEachChild(
+/** Drops internal fields, and calls each declaration by its name in the reference, whatever the source calls it. */
+function asDocumented(node: ts.Node, entries: readonly Entry[]): ts.Node {
+  const symbol = symbolNamedBy(compiled().checker, node);
+  const named = entries.filter((entry) => entry.symbol === symbol).map(({ name }) => name);
+  if (named.length > 0 && !named.includes(node.getText())) return ts.factory.createIdentifier(named[0]!);
+  return ts.visitEachChild(
     node,
-    (child) => (isInternalField(child) ? undefined : withoutInternalFields(child)),
+    (child) => (isInternalField(child) ? undefined : asDocumented(child, entries)),
     undefined,
   );
+}
 
 /** A declaration under its exported name, with the comments of its members but without its own. */
-function signatureOf(declaration: ts.Declaration, declared: string, name: string): string {
+async function signatureOf(
+  declaration: ts.Declaration,
+  entry: Entry,
+  entries: readonly Entry[],
+): Promise<string> {
   const printed = printer.printNode(
     ts.EmitHint.Unspecified,
-    withoutInternalFields(declaration),
+    asDocumented(declaration, [entry, ...entries.filter(({ symbol }) => symbol !== entry.symbol)]),
     declaration.getSourceFile(),
   );
-  return withoutLinks(`${ts.isVariableDeclaration(declaration) ? "const " : ""}${printed}`)
+  const signature = withoutLinks(`${ts.isVariableDeclaration(declaration) ? "const " : ""}${printed}`)
     .replace(/^(?:\/\*[^]*?\*\/\s*)*(?:export )?(?:declare )?/, "")
-    .replace(new RegExp(String.raw`\b${declared}\b`), name)
-    .replaceAll(/import\("\.[^"]*"\)\./g, "")
-    .replaceAll(/^(?: {4})+/gm, (indent) => indent.slice(indent.length / 2))
-    .replaceAll(/^(\s*)readonly /gm, "$1");
+    .replaceAll(/import\("\.[^"]*"\)\./g, "");
+  const formatted = await format("signature.d.ts", `declare ${signature}`, {
+    printWidth: 120,
+  });
+  if (formatted.errors.length > 0) throw new Error(`${formatted.errors[0]!.message} in:\n${signature}`);
+  return formatted.code
+    .slice("declare ".length)
+    .replaceAll(/^(\s*)readonly (?=\S+[:?]|\[\w+(?::| in))/gm, "$1")
+    .trimEnd();
 }
 
 function describeTag(tag: ts.JSDocTag): string {
@@ -83,8 +104,9 @@ const headingOf = ({ kind, name }: Entry): string => (kind === "value" ? name : 
 const linkTo = (entry: Entry, file: string): string =>
   `[\`${entry.name}\`](${file}#${headingOf(entry).toLowerCase().replace(" ", "-")})`;
 
-function describeEntry(entry: Entry, entries: readonly Entry[]): readonly string[] {
-  const { declarations = [], name: declared } = entry.symbol;
+async function describeEntry(entry: Entry, entries: readonly Entry[]): Promise<readonly string[]> {
+  const { declarations = [] } = entry.symbol;
+  const signatures = await Promise.all(declarations.map(async (one) => signatureOf(one, entry, entries)));
   const comments = declarations.flatMap(commentsOf);
   const links = typesIn(entry.symbol)
     .map((type) => entries.find(({ symbol }) => symbol === type)!)
@@ -92,7 +114,7 @@ function describeEntry(entry: Entry, entries: readonly Entry[]): readonly string
   return [
     `### ${headingOf(entry)}`,
     ...comments.map(({ comment }) => textOf(comment)),
-    code(declarations.map((declaration) => signatureOf(declaration, declared, entry.name)).join("\n")),
+    code(signatures.join("\n")),
     ...comments.flatMap(({ tags = [] }) => tags.map(describeTag)),
     ...(links.length > 0 ? [`See ${links.toSorted().join(", ")}.`] : []),
   ];
@@ -105,7 +127,7 @@ const sections = {
     "## Helper types\n\nThe signatures above mention these declarations. You can rely on their fields, but you cannot import them by name.",
 };
 
-export function entryPointPage(specifier: string): string {
+export async function entryPointPage(specifier: string): Promise<string> {
   const page = basename(specifier);
   const exported = specifiers.flatMap(exportsOf);
   const own = [...exportsOf(specifier)];
@@ -118,6 +140,8 @@ export function entryPointPage(specifier: string): string {
   if (clash !== undefined)
     throw new Error(`${specifier} has two sections called "${clash}". Rename one of the types.`);
 
+  const descriptions = new Map<Entry, readonly string[]>();
+  for (const entry of own) descriptions.set(entry, await describeEntry(entry, [...own, ...exported]));
   const { summary, source } = exampleOf(page);
   const output = outputOf(page);
   return [
@@ -129,11 +153,7 @@ export function entryPointPage(specifier: string): string {
       const entries = own.filter((entry) => entry.kind === kind);
       if (entries.length === 0) return [];
       const contents = entries.length > 3 ? [entries.map((entry) => linkTo(entry, "")).join(", ")] : [];
-      return [
-        heading,
-        ...contents,
-        ...entries.flatMap((entry) => describeEntry(entry, [...own, ...exported])),
-      ];
+      return [heading, ...contents, ...entries.flatMap((entry) => descriptions.get(entry)!)];
     }),
   ].join("\n\n");
 }
@@ -148,7 +168,7 @@ export function apiPage(): string {
     "With these entry points you write a protocol, and then simulate, verify, draw and measure it. Each page begins with a complete example. The entry point\n`paxoslab` combines `core`, `properties` and `sim`.",
     ["| import from | contents |", "|---|---|", ...rows].join("\n"),
     "All data is immutable, so the signatures leave out `readonly` before a field. They also leave out fields that only the package itself uses; if a type shows no\nfields, pass its values on without looking inside.",
-    "The package exports further names, which keep working but are documented only in your editor. Some are material for the lessons, such as `paxoslab/levels`\nand `paxoslab/systems/etcd`. The rest remain from earlier releases, and are marked either `@deprecated`, with the name to use instead, or `@internal`.",
+    "The package exports further names, which keep working but are documented only in your editor. Some are material for the lessons, such as `paxoslab/levels`\nand `paxoslab/systems/etcd`. The rest remain from earlier releases, and are marked either `@deprecated`, with the name to use instead if there is one, or `@internal`.",
   ].join("\n\n");
 }
 

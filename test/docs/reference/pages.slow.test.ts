@@ -4,7 +4,7 @@ import { generatedPages } from "./pages.ts";
 
 it.each(generatedPages)(
   "docs/reference/$name.md is up to date (`npm run api` rewrites it)",
-  ({ file, text }) => {
-    expect(readFileSync(file, "utf8")).toBe(text());
+  async ({ file, text }) => {
+    expect(readFileSync(file, "utf8")).toBe(await text());
   },
 );

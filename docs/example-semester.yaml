@@ -7,8 +7,8 @@
 #    4  2026-10-26  03b, 04    hw3 (project 1)
 #    5  2026-11-02  04b, 05    hw4
 #    6  2026-11-09  06, 06b    hw5
-#    7  2026-11-16  07, 07b    hw6
-#    8  2026-11-23  10, 10b    hw7
+#    7  2026-11-16  10, 10b    hw6
+#    8  2026-11-23  07, 07b    hw7
 #    9  2026-11-30  12, 13     hw8 (project 3, four weeks)
 #   10  2026-12-07  08, 09
 #   11  2026-12-14  10c, 11
@@ -27,8 +27,8 @@ homework:
   hw3: { exercises: [kv-server], deadline: 2026-11-01 23:59 }
   hw4: { exercises: [backoff, leader], deadline: 2026-11-08 23:59 }
   hw5: { exercises: [replica], deadline: 2026-11-15 23:59 }
-  hw6: { exercises: [reconfiguration, lease], deadline: 2026-11-22 23:59 }
-  hw7: { exercises: [commit-rule], deadline: 2026-11-29 23:59 }
+  hw6: { exercises: [commit-rule], deadline: 2026-11-22 23:59 }
+  hw7: { exercises: [reconfiguration, lease], deadline: 2026-11-29 23:59 }
   hw8: { exercises: [replicated-store], deadline: 2026-12-27 23:59 }
 
 # The judge gives a project about as many points as an exercise, although it takes much longer.

@@ -6,6 +6,7 @@ import {
   choicesIn,
   deliver,
   level,
+  levels,
   levelNumbered,
   possibleMoves,
   runOf,
@@ -106,5 +107,7 @@ test("Adviser throws if the win needs an action that the board does not offer", 
 });
 
 test("level rejects an unknown number", async () => {
-  await expect(level(14)).rejects.toThrow("Unknown level 14; expected a number from 1 to 13.");
+  await expect(level(levels.length + 1)).rejects.toThrow(
+    `Unknown level ${levels.length + 1}; expected a number from 1 to ${levels.length}.`,
+  );
 });

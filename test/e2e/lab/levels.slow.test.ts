@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import type { BrowserContextOptions, Locator } from "playwright-core";
 import { assert, beforeEach, expect, onTestFinished, test } from "vitest";
 import { isCopyOf } from "../../../src/course/board/taps.ts";
-import { levelNumbered } from "../../../src/course/board/index.ts";
+import { levelNumbered, levels } from "../../../src/course/board/index.ts";
 import { buttonsFor, play, solutions } from "../../course/board/solutions.ts";
 import { playOn } from "../board.ts";
 import { afterRedraw } from "../browser.ts";
@@ -96,7 +96,7 @@ describeLab("the game levels", (visit) => {
     }
     await page.reload();
     await board.getByText("You broke it").waitFor();
-    expect(await page.getByText("✓ won in").count()).toBe(13);
+    expect(await page.getByText("✓ won in").count()).toBe(levels.length);
   });
 
   test("bring all of their controls into view when a visitor on a phone presses Play", async () => {

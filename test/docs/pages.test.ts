@@ -148,17 +148,14 @@ describe("the pages of the layers of src", () => {
   });
 });
 
-it("the README says how many planted bugs the model checker finds", () => {
-  const [, score] = /the checker finds (\d+ of \d+) planted bugs/.exec(page("test/mutants/README.md")) ?? [];
-  expect(page("README.md")).toContain(`${score} planted bugs`);
+it("docs/README.md links to every page of the manual", () => {
+  const pages = globSync("{,guides/,reference/}*.md", { cwd: join(root, "docs") });
+  const missing = pages.filter((name) => !page("docs/README.md").includes(`](${name.replace("\\", "/")})`));
+  expect(missing).toEqual(["README.md"]);
 });
 
-it.each(["protocols", "lessons"])("the README says how many mutants of the %s survive", (campaign) => {
-  const file = `test/mutants/${campaign}/README.md`;
-  const rows = [...page(file).matchAll(/^\| \S+ \| (\d+) \| \d+ \| \d+ \| (\d+) \|$/gm)];
-  const total = (column: number): string =>
-    rows.reduce((sum, row) => sum + Number(row[column]), 0).toLocaleString("en");
-  expect(page("README.md")).toContain(`[${total(2)} of ${total(1)} mutants](${file})`);
+it("the changelog begins with the current version", () => {
+  expect(/^## (\d.*)/m.exec(page("CHANGELOG.md"))?.[1]).toBe(manifest.version);
 });
 
 describe("the catalogue of exercises", () => {

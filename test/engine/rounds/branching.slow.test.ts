@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { projects, systemsOf } from "../../../src/course/projects/index.ts";
 import { Archive } from "../../../src/engine/rounds/branching/archive.ts";
 import { orderOf, shapeOf, tracer, writesIn } from "../../../src/engine/rounds/branching/fingerprints.ts";
 import { Mover } from "../../../src/engine/rounds/branching/moves.ts";
@@ -10,37 +9,12 @@ import {
   parseSchedule,
   recordSchedule,
   runSchedule,
-  type Profile,
-  type Schedule,
 } from "../../../src/engine/rounds/index.ts";
 import { createRandom } from "../../../src/protocols/core/index.ts";
 import { plantedBugs } from "../../course/projects/planted/index.ts";
-import { correctSolutions, type CorrectSolution } from "../../course/projects/solutions/index.ts";
+import { correctSolutions } from "../../course/projects/solutions/index.ts";
 import { variantsOfReferences } from "../../course/projects/variants.ts";
-
-function setUp({ project, server }: CorrectSolution, servers = 3) {
-  const { service } = projects.find(({ slug }) => slug === project)!;
-  const isPaxos = project === "paxos-server";
-  const profile: Profile = {
-    servers: [],
-    clients: [],
-    snapshotEvery: [],
-    terms: [],
-    workloads: isPaxos ? [["propose"]] : [["append x", "get x"]],
-    read: isPaxos ? "propose" : "get x",
-    hasCrashes: true,
-    electsOnDemand: isPaxos,
-  };
-  const empty: Schedule = {
-    version: 1,
-    servers,
-    clients: isPaxos ? 3 : 9,
-    snapshotEvery: 2,
-    seed: 1,
-    rounds: [],
-  };
-  return { service, profile, empty, system: systemsOf(service, server)(empty) };
-}
+import { setUp } from "./set-up.ts";
 
 const replicated = [...correctSolutions, ...variantsOfReferences].filter(
   ({ project }) => project !== "kv-server",

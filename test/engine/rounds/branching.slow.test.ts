@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { Archive } from "../../../src/engine/rounds/branching/archive.ts";
 import { orderOf, shapeOf, tracer, writesIn } from "../../../src/engine/rounds/branching/fingerprints.ts";
+import { modeOf } from "../../../src/engine/rounds/branching/modes.ts";
 import { Mover } from "../../../src/engine/rounds/branching/moves.ts";
 import { OldMessages } from "../../../src/engine/rounds/branching/old-messages.ts";
 import { BranchingRun } from "../../../src/engine/rounds/branching/run.ts";
@@ -50,14 +51,16 @@ test.each(["raft", "viewstamped", "plain-paxos"])(
       correctSolutions.find((one) => one.name === name)!,
       5,
     );
-    const [run, random] = [new BranchingRun(system, empty, profile), createRandom(1)];
+    const mode = modeOf(empty, profile);
+    const run = new BranchingRun(system, empty, profile, mode);
+    const random = createRandom(1);
     const traced = { ...system, workload: () => system.workload(tracer) };
     const oldMessages = new OldMessages(random);
     run.start();
     const checkpoints = [run.checkpoint()];
     for (let branch = 0; branch < 60; branch++) {
       random.pick(checkpoints.slice(-5))();
-      new Mover(run, profile, random, oldMessages).move();
+      new Mover(run, profile, random, oldMessages, mode).move();
       run.observe();
       checkpoints.push(run.checkpoint());
 

@@ -26,6 +26,17 @@ interface Shelf<Saved> extends Counts {
 /** A grader's sandbox has little memory. Beyond this many slots, only a shelf with less than its share of them grows. */
 const maxSlots = 400;
 
+const policy = {
+  /** The chance that a run replaces the one in its slot although it is as long, or up to `extraRounds` longer. */
+  replaceChance: 0.2,
+  extraRounds: 2,
+  /** How many shelves or slots are compared to choose one. More draws make the choice greedier. */
+  shelfDraws: 2,
+  slotDraws: 4,
+  /** How much continuing from a shelf counts against it, compared with reaching it. */
+  pickWeight: 0.3,
+};
+
 /** The saved situations of a search, one for each slot. A shelf with many slots gets no more attention than one with few. */
 export class Archive<Saved> {
   readonly #random: Random;
@@ -54,14 +65,21 @@ export class Archive<Saved> {
     if (old === undefined || shelf.slots.length === 0)
       return this.#addSlot(shelf, { key: place.slot, saved: save(), length, visits: 1, picks: 0 });
     old.visits++;
-    if (length < old.length || (length <= old.length + 2 && this.#random.chance(0.2)))
+    if (
+      length < old.length ||
+      (length <= old.length + policy.extraRounds && this.#random.chance(policy.replaceChance))
+    )
       [old.saved, old.length] = [save(), length];
   }
 
   /** Prefers a rare shelf, and on it a situation that is rare, close to the start, and little explored. */
   pick(): Saved {
-    const shelf = this.#lowest(this.#shelves, 2, ({ visits, picks }) => visits + 0.3 * picks);
-    const slot = this.#lowest(shelf.slots, 4, costOf);
+    const shelf = this.#lowest(
+      this.#shelves,
+      policy.shelfDraws,
+      ({ visits, picks }) => visits + policy.pickWeight * picks,
+    );
+    const slot = this.#lowest(shelf.slots, policy.slotDraws, costOf);
     shelf.picks++;
     slot.picks++;
     return slot.saved;
@@ -87,7 +105,7 @@ export class Archive<Saved> {
 
   #addSlot({ slots }: Shelf<Saved>, slot: Slot<Saved>): void {
     if (this.#slotOf.size >= maxSlots && slots.length * this.#shelves.length >= maxSlots) {
-      const worst = this.#lowest(slots, 4, (other) => -costOf(other));
+      const worst = this.#lowest(slots, policy.slotDraws, (other) => -costOf(other));
       this.#slotOf.delete(worst.key);
       slots[slots.indexOf(worst)] = slot;
     } else slots.push(slot);

@@ -2,13 +2,13 @@ import { majoritySize, type NodeId } from "../../../protocols/core/index.ts";
 import { sorted } from "../roles.ts";
 import { alone, type Flow } from "../schedule.ts";
 import type { Message } from "../world.ts";
-import { allHops } from "./conversations.ts";
 import { maxTracers } from "./fingerprints.ts";
 import { deliveryOf } from "./old-messages.ts";
 import { Probes } from "./probes.ts";
+import { allHops } from "./tuning.ts";
 
 /** The chance of each probe, if none of those before it has been drawn. The ones that take many steps are rare. */
-const chances = {
+const probeChances = {
   race: 0.06,
   catchUp: 0.02,
   overrule: 0.02,
@@ -20,10 +20,34 @@ const chances = {
   isolate: 0.5,
 };
 
+/** The chances of the choices within a probe, under the name of the method that makes them. */
+const chances = {
+  /** A branch skips its remaining moves once a majority lacks a confirmed write. */
+  endsEarly: 0.5,
+  /** The last read is made although no majority is suspect; a suspect majority restarts before it. */
+  end: { readAnyway: 0.3, rebootSuspects: 0.6 },
+  /** The isolated leader gets a read instead of a write; restarts before that read; fires a timer before the call. */
+  isolate: { readWithRival: 0.7, readWithoutRival: 0.1, reboot: 0.35, heartbeat: 0.5 },
+  comeBack: { rivalWrites: 0.6 },
+  catchUp: { rebootLeader: 0.5 },
+  race: { votersTimeOut: 0.3, rebootVoters: 0.5 },
+  rollBack: { pipelineFirst: 0.25 },
+  pipeline: { delayResponses: 0.5 },
+  splitBrain: { rebootShared: 0.5 },
+};
+
+/** The amounts that a probe draws, from a list or from 1 to a maximum. */
+const amounts = {
+  comeBack: { maxLostWrites: 5 },
+  catchUp: { earlierWrites: [0, 0, 12], maxMissedTerms: 2 },
+  overrule: { unheardWrites: [1, 4, 7] },
+  race: { firstCandidateHops: [2, 3] },
+};
+
 /** The probes for a service whose servers elect a leader. */
 export class LeaderProbes extends Probes {
   /** The servers whose disks lack some value that a client has had confirmed, if they are a majority. This accuses nobody. */
-  get exposed(): readonly NodeId[] | undefined {
+  get #exposed(): readonly NodeId[] | undefined {
     const { servers, outlooks, confirmed } = this.run;
     for (let write = 1; write <= confirmed; write *= 2) {
       if ((confirmed & write) === 0) continue;
@@ -33,29 +57,36 @@ export class LeaderProbes extends Probes {
     return undefined;
   }
 
+  override afterMove(): void {}
+
+  override endsEarly(): boolean {
+    return this.#exposed !== undefined && this.random.chance(chances.endsEarly);
+  }
+
   /** Ends a branch: runs one of the probes, and has a majority answer a read. */
-  end(): void {
+  override end(): void {
     const [run, random] = [this.run, this.random];
     const [leader, rival] = random.shuffle(run.callable);
-    let suspects = this.exposed;
+    let suspects = this.#exposed;
     if (suspects === undefined) {
-      if (leader === undefined || random.chance(chances.race)) this.#race();
-      else if (random.chance(chances.catchUp)) return this.#catchUp(leader);
-      else if (random.chance(chances.overrule)) return this.#overrule(leader);
-      else if (random.chance(chances.comeBack)) suspects = this.#comeBack(leader);
-      else if (random.chance(chances.leaveBehind)) suspects = this.#leaveBehind(leader);
-      else if (random.chance(chances.rollBack)) this.#rollBack(leader);
-      else if (rival !== undefined && random.chance(chances.splitBrain)) this.#splitBrain(leader, rival);
-      else if (rival === undefined && random.chance(chances.usurp)) this.#usurp(leader);
-      else if (random.chance(chances.isolate)) suspects = this.#isolate(leader, rival);
+      if (leader === undefined || random.chance(probeChances.race)) this.#race();
+      else if (random.chance(probeChances.catchUp)) return this.#catchUp(leader);
+      else if (random.chance(probeChances.overrule)) return this.#overrule(leader);
+      else if (random.chance(probeChances.comeBack)) suspects = this.#comeBack(leader);
+      else if (random.chance(probeChances.leaveBehind)) suspects = this.#leaveBehind(leader);
+      else if (random.chance(probeChances.rollBack)) this.#rollBack(leader);
+      else if (rival !== undefined && random.chance(probeChances.splitBrain)) this.#splitBrain(leader, rival);
+      else if (rival === undefined && random.chance(probeChances.usurp)) this.#usurp(leader);
+      else if (random.chance(probeChances.isolate)) suspects = this.#isolate(leader, rival);
       run.observe();
-      suspects = this.exposed ?? suspects;
+      suspects = this.#exposed ?? suspects;
     }
-    if (suspects === undefined && (run.confirmed === 0 || !random.chance(0.3))) return;
+    if (suspects === undefined && (run.confirmed === 0 || !random.chance(chances.end.readAnyway))) return;
     const group = random.shuffle(suspects ?? run.servers).slice(0, majoritySize(run.servers.length));
     // A server may still remember what its disk has lost.
-    if (suspects !== undefined && random.chance(0.6)) this.reboot(group);
-    for (const node of suspects === undefined ? group.slice(0, 1) : group) if (this.read(node, group)) return;
+    if (suspects !== undefined && random.chance(chances.end.rebootSuspects)) this.reboot(group);
+    for (const node of suspects === undefined ? group.slice(0, 1) : group)
+      if (this.#read(node, group)) return;
   }
 
   /**
@@ -71,13 +102,16 @@ export class LeaderProbes extends Probes {
       group: sorted([node, ...others.splice(0, (servers.length >> 1) - 1)]),
       hops: allHops,
     };
-    const reads = random.chance(rival === undefined ? 0.1 : 0.7);
+    const reads = random.chance(
+      rival === undefined ? chances.isolate.readWithoutRival : chances.isolate.readWithRival,
+    );
     // A read is stale only if the others have moved on.
     if (reads && rival !== undefined && (run.confirmed & ~run.outlooks[node]!.holds) === 0)
       this.#call(run.write, { node: rival, group: servers.filter((other) => other !== node), hops: allHops });
-    if (reads && random.chance(0.35)) this.reboot([node]);
+    if (reads && random.chance(chances.isolate.reboot)) this.reboot([node]);
     const [before, { answers }] = [world.cluster.now, run];
-    if (flow.group.length > 1 && random.chance(0.5)) run.play({ kind: "timer", index: 0, ...flow });
+    if (flow.group.length > 1 && random.chance(chances.isolate.heartbeat))
+      run.play({ kind: "timer", index: 0, ...flow });
     if (reads) {
       this.#call(read, flow);
       for (const client of openReads)
@@ -108,13 +142,13 @@ export class LeaderProbes extends Probes {
     const [run, random] = [this.run, this.random];
     const others = random.shuffle(run.servers.filter((node) => node !== leader));
     const minority = sorted([leader, ...others.splice(0, (run.servers.length >> 1) - 1)]);
-    for (let writes = random.integer(1, 5); writes > 0; writes--)
+    for (let writes = random.integer(1, amounts.comeBack.maxLostWrites); writes > 0; writes--)
       this.#call(run.write, { node: leader, group: minority, hops: allHops });
     const rival = this.#elect({ node: others[0]!, group: sorted(others), hops: this.#oneHopOrAll() });
     if (rival === undefined) return undefined;
     const pair = { node: rival, group: sorted([leader, rival]), hops: allHops };
     run.play({ kind: "timer", index: 0, ...pair });
-    if (random.chance(0.6)) this.#call(run.write, pair);
+    if (random.chance(chances.comeBack.rivalWrites)) this.#call(run.write, pair);
     const elected = this.#elect({
       node: leader,
       group: sorted([leader, ...others]),
@@ -130,19 +164,20 @@ export class LeaderProbes extends Probes {
   #catchUp(node: NodeId): void {
     const [run, random] = [this.run, this.random];
     const everyone = { group: run.servers, hops: allHops };
-    for (let writes = random.pick([0, 0, 12]); writes > 0; writes--)
+    for (let writes = random.pick(amounts.catchUp.earlierWrites); writes > 0; writes--)
       this.#call(run.write, { node, ...everyone });
     this.#call(run.write, alone(node));
-    if (random.chance(0.5)) this.reboot([node]);
+    if (random.chance(chances.catchUp.rebootLeader)) this.reboot([node]);
     const others = { group: run.servers.filter((other) => other !== node), hops: allHops };
     let leader = node;
-    for (const candidate of random.shuffle(others.group).slice(0, random.integer(1, 2))) {
+    const candidates = random.shuffle(others.group);
+    for (const candidate of candidates.slice(0, random.integer(1, amounts.catchUp.maxMissedTerms))) {
       leader = this.#elect({ node: candidate, ...others }) ?? candidate;
       this.#call(run.write, { node: leader, ...others });
     }
     for (let heartbeats = 4; heartbeats > 0; heartbeats--)
       run.play({ kind: "timer", index: 0, node: leader, group: sorted([node, leader]), hops: allHops });
-    this.read(node, run.servers);
+    this.#read(node, run.servers);
   }
 
   /**
@@ -156,14 +191,15 @@ export class LeaderProbes extends Probes {
       ...NodeId[],
     ];
     const peers = rest.slice(0, run.servers.length >> 1);
-    for (let writes = random.pick([1, 4, 7]); writes > 0; writes--) this.#call(run.write, alone(leader));
+    for (let writes = random.pick(amounts.overrule.unheardWrites); writes > 0; writes--)
+      this.#call(run.write, alone(leader));
     if (this.#elect({ node: rival, group: sorted([rival, ...peers]), hops: 1 }) !== rival) return;
     this.#call(run.write, alone(rival));
     const [flow, before] = [{ node: leader, group: sorted([leader, ...peers]) }, run.answers];
     this.#elect({ ...flow, hops: 1 });
     for (let trips = 6; trips > 0 && run.answers === before; trips--)
       run.play({ kind: "resume", ...flow, hops: 2 });
-    if (run.answers > before) this.read(rival, [rival, ...peers]);
+    if (run.answers > before) this.#read(rival, [rival, ...peers]);
   }
 
   /** Two followers time out together, and ask the same voters in turn. A voter may time out or restart in between. */
@@ -181,11 +217,11 @@ export class LeaderProbes extends Probes {
       // A candidate that has written nothing yet is holding a pre-vote.
       if (run.world.writes[node] === writes) run.play({ kind: "resume", ...flow(node, 2) });
     }
-    if (random.chance(0.3))
+    if (random.chance(chances.race.votersTimeOut))
       for (const node of voters)
         run.play({ kind: "timer", index: 0, node, group: sorted([node, first]), hops: 2 });
-    run.play({ kind: "resume", ...flow(first, random.pick([2, 3])) });
-    if (random.chance(0.5)) this.reboot(voters);
+    run.play({ kind: "resume", ...flow(first, random.pick(amounts.race.firstCandidateHops)) });
+    if (random.chance(chances.race.rebootVoters)) this.reboot(voters);
     run.play({ kind: "resume", ...flow(second, 2) });
     run.observe();
     if (!run.outlooks[first]!.leads || !run.outlooks[second]!.leads) return;
@@ -213,7 +249,7 @@ export class LeaderProbes extends Probes {
   #rollBack(node: NodeId): void {
     const run = this.run;
     const deliver = (sent: Message): void => run.play({ ...deliveryOf(run, sent), ...alone(sent.to) });
-    if (this.random.chance(0.25)) this.#pipeline(node);
+    if (this.random.chance(chances.rollBack.pipelineFirst)) this.#pipeline(node);
     run.play({ kind: "timer", index: 0, ...alone(node) });
     const inFlight = run.world.held.filter(
       (sent) => sent.node < run.servers.length && sent.to < run.servers.length,
@@ -237,7 +273,7 @@ export class LeaderProbes extends Probes {
     for (const peers of [fast, slow])
       this.#call(run.write, { node, group: sorted([node, ...peers]), hops: 1 });
     const writes = run.world.deliverable.filter(({ to, at }) => slow.includes(to) && at > before);
-    const isDelayed = this.random.chance(0.5);
+    const isDelayed = this.random.chance(chances.pipeline.delayResponses);
     for (const peer of isDelayed ? fast : [...fast, ...slow])
       run.play({ kind: "resume", node: peer, group: sorted([node, peer]), hops: 1 });
     if (isDelayed) return;
@@ -260,12 +296,20 @@ export class LeaderProbes extends Probes {
     const [run, random] = [this.run, this.random];
     const others = random.shuffle(run.servers.filter((node) => node !== first && node !== second));
     const peers = others.slice(0, run.servers.length >> 1);
-    if (random.chance(0.5)) this.reboot(peers);
+    if (random.chance(chances.splitBrain.rebootShared)) this.reboot(peers);
     const before = run.answers;
     for (const node of [first, second]) {
       this.#call(run.write, { node, group: sorted([node, ...peers]), hops: allHops });
       if (run.answers === before) return;
     }
+  }
+
+  /** A server runs for election and gets a read. Returns whether the read was answered. */
+  #read(node: NodeId, group: readonly NodeId[]): boolean {
+    const flow = { node, group: sorted(group), hops: allHops };
+    this.run.play({ kind: "election", ...flow });
+    this.callRead(flow);
+    return !this.isReadOpen;
   }
 
   #call(operation: string, flow: Flow): void {

@@ -4,6 +4,15 @@ import type { Message } from "../world.ts";
 import { changeOf, mix, shapeOf, writesIn } from "./fingerprints.ts";
 import type { BranchingRun } from "./run.ts";
 
+const sampling = {
+  /** A message is sampled with `minChance`, plus `heededWeight` times the share of its sort that receivers have heeded. */
+  minChance: 0.03,
+  heededWeight: 5,
+  /** The maximum size of a sample. */
+  triesInMove: 12,
+  triesInProbe: 24,
+};
+
 /**
  * Picks old messages to deliver. Any message that was ever sent may arrive again, but a correct server ignores nearly all of them,
  * so this class tries several and prefers the one whose effect it has picked least often.
@@ -22,7 +31,7 @@ export class OldMessages {
   pick(run: BranchingRun, candidates: readonly Message[]): { sent: Message; effect: number } | null {
     const random = this.#random;
     let [chosen, total] = [null as ReturnType<OldMessages["pick"]>, 0];
-    for (const { sent, transition, change } of this.#try(run, candidates, 12)) {
+    for (const { sent, transition, change } of this.#try(run, candidates, sampling.triesInMove)) {
       if (transition === null) return { sent, effect: 0 };
       const effect = effectOf(run, sent, transition, change);
       if (effect === 0) continue;
@@ -36,7 +45,7 @@ export class OldMessages {
 
   /** The messages that a leader would take note of without writing to disk, which it would do if one of them deposed it. */
   *noted(run: BranchingRun, candidates: readonly Message[]): Generator<Message> {
-    for (const { sent, transition, change } of this.#try(run, candidates, 24)) {
+    for (const { sent, transition, change } of this.#try(run, candidates, sampling.triesInProbe)) {
       const effects = transition?.effects ?? [];
       const replies = effects.some((effect) => effect.kind === "send" && effect.to >= run.servers.length);
       if (change !== 0 && (replies || effects.every(({ kind }) => kind !== "persist"))) yield sent;
@@ -45,7 +54,7 @@ export class OldMessages {
 
   /** The messages that would make their receivers erase a confirmed write from their disks. */
   *erasing(run: BranchingRun, candidates: readonly Message[]): Generator<Message> {
-    for (const { sent, transition } of this.#try(run, candidates, 24))
+    for (const { sent, transition } of this.#try(run, candidates, sampling.triesInProbe))
       if (transition !== null && (erasedBy(run, sent, transition) & run.confirmed) !== 0) yield sent;
   }
 
@@ -71,7 +80,8 @@ export class OldMessages {
       const sort = 2 * labelOf(sent.message) + Number(sent.at < run.outlooks[sent.to]!.since);
       let record = this.#record.get(sort);
       if (record === undefined) this.#record.set(sort, (record = { tried: 1, heeded: 1 }));
-      if (random.unit() < 0.03 + (5 * record.heeded) / record.tried) sample.push({ sent, record });
+      const chance = sampling.minChance + (sampling.heededWeight * record.heeded) / record.tried;
+      if (random.unit() < chance) sample.push({ sent, record });
     }
     return sample.length <= tries ? sample : random.shuffle(sample).slice(0, tries);
   }

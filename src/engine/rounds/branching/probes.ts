@@ -1,10 +1,10 @@
 import type { NodeId, Random } from "../../../protocols/core/index.ts";
 import type { Profile } from "../profile.ts";
 import { sorted } from "../roles.ts";
-import type { AdversaryRound } from "../schedule.ts";
-import { allHops } from "./conversations.ts";
+import type { Flow } from "../schedule.ts";
 import type { OldMessages } from "./old-messages.ts";
 import type { BranchingRun } from "./run.ts";
+import { allHops } from "./tuning.ts";
 
 /**
  * Most moves would repair a dangerous situation before a client notices it. A probe instead tries what no correct service allows: an
@@ -23,22 +23,28 @@ export abstract class Probes {
     this.oldMessages = oldMessages;
   }
 
+  /** Runs after a move, before its situation is saved. It must take back whatever it plays, unless the run fails. */
+  abstract afterMove(): void;
+
+  /** Decides whether the branch skips its remaining moves. */
+  abstract endsEarly(): boolean;
+
+  /** Runs after the last move of a branch. */
+  abstract end(): void;
+
   protected reboot(group: readonly NodeId[]): void {
     if (!this.profile.hasCrashes) return;
     for (const node of group) this.run.play({ kind: "reboot", node, group: sorted(group), hops: allHops });
   }
 
-  /** Returns whether the read was answered. */
-  protected read(node: NodeId, group: readonly NodeId[]): boolean {
-    const run = this.run;
-    const isOpen = (): boolean => run.world.history.isWaiting(run.world.clients[run.reader]!);
-    const flow = { node, group: sorted(group), hops: allHops };
-    const election: AdversaryRound = { kind: "election", ...flow };
-    if (!run.isOnDemand) run.play(election);
+  protected get isReadOpen(): boolean {
+    const { world, reader } = this.run;
+    return world.history.isWaiting(world.clients[reader]!);
+  }
+
+  protected callRead(flow: Flow): void {
+    const { run, isReadOpen: isRetry } = this;
     const operation = this.profile.read;
-    run.play({ kind: "call", operation, client: run.reader, flushes: true, isRetry: isOpen(), ...flow });
-    // A first ballot may be too low, or a fast one.
-    for (let ballots = run.isOnDemand ? 3 : 0; ballots > 0 && isOpen(); ballots--) run.play(election);
-    return !isOpen();
+    run.play({ kind: "call", operation, client: run.reader, flushes: true, isRetry, ...flow });
   }
 }

@@ -33,6 +33,20 @@ export interface Outlook {
   readonly since: Time;
 }
 
+/** The part of a mode that says how to interpret what the servers do. */
+export interface RunRules {
+  /** The traced writes in a disk, an operation or a result, as a bit mask. */
+  writesIn(data: unknown): number;
+  /** For each server, the input with which a look ahead tests whether it leads. A server without one never leads. */
+  trialCalls(run: BranchingRun, system: System): ReadonlyMap<NodeId, Input<ProtocolTypes>>;
+  /** The servers at which a call is worthwhile. */
+  callable(run: BranchingRun): readonly NodeId[];
+  /** Whether a timeout at this server makes earlier messages stale. */
+  timeoutBeginsBallot(outlook: Outlook): boolean;
+  /** Whether a disk write after this input marks a node as a voter. Until one is marked, all servers count as voters. */
+  revealsVoter(input: Input<ProtocolTypes>): boolean;
+}
+
 /** A crash within a step, as a round plans it. */
 export type Tear = NonNullable<Flow["crash"]>;
 
@@ -43,8 +57,6 @@ const maxOwnMessages = 8;
 export class BranchingRun {
   readonly world: World;
   readonly servers: readonly NodeId[];
-  /** Whether servers compete only once they are called, as opposed to electing a leader by themselves. */
-  readonly isOnDemand: boolean;
   /** This client makes only the last call of a run, so until then a look ahead may pretend that it calls. */
   readonly reader: number;
   /** The name of an operation that a leader has to replicate. */
@@ -59,40 +71,26 @@ export class BranchingRun {
   sendsToItself = false;
   readonly #empty: Schedule;
   readonly #protocol: Protocol<ProtocolTypes>;
-  /** The reader's call for a write. It is null in a model, where requests go straight to the nodes. */
-  readonly #call: Input<ProtocolTypes> | null = null;
-  /** In a model with leaders, one request of each node takes the place of that call. */
-  readonly #requests = new Map<NodeId, Input<ProtocolTypes>>();
+  readonly #rules: RunRules;
+  readonly #trialCalls: ReadonlyMap<NodeId, Input<ProtocolTypes>>;
   readonly #writers = new Set<NodeId>();
   #writesBefore: readonly number[];
 
-  constructor(system: System, empty: Schedule, { workloads, electsOnDemand = false }: Profile) {
+  constructor(system: System, empty: Schedule, { workloads }: Profile, rules: RunRules) {
     const traced = { ...system, workload: () => system.workload(tracer) };
     const onStep = (step: StepTaken<ProtocolTypes>): void => this.#note(step);
     this.world = new World(traced, empty, { checksAtEnd: true, isTrusted: true, onStep });
     this.servers = nodes(empty.servers);
     this.voters = this.servers;
-    this.isOnDemand = electsOnDemand;
+    this.#rules = rules;
     this.write = workloads[0]![0]!;
     this.reader = empty.clients - 1;
     this.#empty = empty;
     this.#protocol = system.protocol(() => 0, true);
     this.#writesBefore = [...this.world.writes];
-    const from = this.world.clients[this.reader];
-    if (from !== undefined) {
-      const message = { kind: "call", sequence: 1, operation: system.workload()(this.write, from) };
-      this.#call = { kind: "message", from, message };
-    }
-    if (!electsOnDemand)
-      for (const { node, request } of this.world.requestsLeft)
-        this.#requests.set(node, { kind: "request", request });
     const blank = { holds: 0, lost: 0, leads: false, terms: 0, hasRestarted: false, since: 0 };
     this.outlooks = this.servers.map(() => ({ ...blank, state: undefined, disk: null }));
-  }
-
-  /** Whether requests go straight to the nodes, so that there are no clients whose calls and writes could be traced. */
-  get isModel(): boolean {
-    return this.#call === null;
+    this.#trialCalls = rules.trialCalls(this, system);
   }
 
   get schedule(): Schedule {
@@ -102,9 +100,9 @@ export class BranchingRun {
   /** The writes that a reply has confirmed: those that it contains, or else the one that it acknowledges. */
   get confirmed(): number {
     let writes = 0;
-    if (this.isModel) return writes;
     for (const call of this.world.history.calls)
-      if (call.returnedAt !== null) writes |= writesIn(call.result) || writesIn(call.operation);
+      if (call.returnedAt !== null)
+        writes |= this.#rules.writesIn(call.result) || this.#rules.writesIn(call.operation);
     return writes;
   }
 
@@ -125,20 +123,8 @@ export class BranchingRun {
       .map(({ client }) => client - this.servers.length);
   }
 
-  /** Whether a single value has been chosen and is on every disk, so that hardly anything can go wrong any more. */
-  get isSettled(): boolean {
-    const { confirmed } = this;
-    return this.isOnDemand && confirmed !== 0 && this.outlooks.every(({ holds }) => holds === confirmed);
-  }
-
-  /** The servers at which a call is worthwhile. Two rival proposers are enough, and more only dilute the search. */
   get callable(): readonly NodeId[] {
-    if (this.isModel) {
-      const requesters = [...new Set(this.world.requestsLeft.map(({ node }) => node))];
-      return this.isOnDemand ? requesters : requesters.filter((node) => this.outlooks[node]!.leads);
-    }
-    const leaders = this.servers.filter((node) => this.outlooks[node]!.leads);
-    return this.isOnDemand ? leaders.filter((node) => node < 2) : leaders;
+    return this.#rules.callable(this);
   }
 
   start(): void {
@@ -168,7 +154,7 @@ export class BranchingRun {
     const restarted = round.kind === "reboot" ? round.node : round.crash?.node;
     if (restarted !== undefined) note(restarted, { hasRestarted: true });
     const isTimeout = round.kind === "timer" || round.kind === "election";
-    if (isTimeout && (this.isOnDemand || !this.outlooks[round.node]!.leads)) note(round.node, {});
+    if (isTimeout && this.#rules.timeoutBeginsBallot(this.outlooks[round.node]!)) note(round.node, {});
     playRound(world, round);
     world.checkState();
   }
@@ -178,7 +164,7 @@ export class BranchingRun {
     this.outlooks = this.outlooks.map((old, node) => {
       const { state, disk } = this.world.cluster.host(node);
       if (state === old.state && disk === old.disk) return old;
-      const holds = disk === old.disk || this.isModel ? old.holds : writesIn(disk);
+      const holds = disk === old.disk ? old.holds : this.#rules.writesIn(disk);
       const leads = this.#leads(node);
       const isElected = leads && !old.leads;
       return {
@@ -221,7 +207,7 @@ export class BranchingRun {
 
   /** A leader writes, addresses several servers, or starts a timer for a batch. A follower forwards the call or ignores it. */
   #leads(node: NodeId): boolean {
-    const call = this.#call ?? this.#requests.get(node);
+    const call = this.#trialCalls.get(node);
     if (call === undefined) return false;
     const effects = this.lookAhead(node, call)?.effects;
     if (effects === undefined || effects.some(({ kind }) => kind === "persist")) return true;
@@ -236,7 +222,7 @@ export class BranchingRun {
       if (kind === "send" && effect.to === node) this.sendsToItself = true;
       if (kind === "persist" && hasActed) this.tears.push({ node, writes });
       if (kind === "persist") writes++;
-      if (kind === "persist" && input.kind === "message" && this.isModel && !this.#writers.has(node))
+      if (kind === "persist" && this.#rules.revealsVoter(input) && !this.#writers.has(node))
         this.voters = [...this.#writers.add(node)];
       hasActed ||= kind === "persist" || kind === "send";
     }

@@ -4,21 +4,11 @@ import type { Schedule } from "../schedule.ts";
 import type { System } from "../system.ts";
 import { Archive } from "./archive.ts";
 import { mix } from "./fingerprints.ts";
-import { LeaderProbes } from "./leader-probes.ts";
+import { modeOf, type Mode } from "./modes.ts";
 import { Mover } from "./moves.ts";
-import { byDisks, byWrites } from "./novelty.ts";
 import { OldMessages } from "./old-messages.ts";
+import type { Probes } from "./probes.ts";
 import { BranchingRun } from "./run.ts";
-import { ValueProbes } from "./value-probes.ts";
-
-/**
- * A branch ends once its run has more rounds than `maxRounds`. It makes one of the numbers of `moves` from a saved situation, and
- * `afterEffect` is the share of branches that continue where an old message has just had an effect.
- */
-const settings = {
-  onDemand: { maxRounds: 24, moves: [1, 2, 3], afterEffect: 0.1 },
-  withLeaders: { maxRounds: 40, moves: [0, 1, 2, 3], afterEffect: 0.3 },
-};
 
 /** Takes the run back to a saved situation. */
 type Checkpoint = () => void;
@@ -35,8 +25,8 @@ export class BranchingSearch {
   readonly #profile: Profile;
   readonly #random: Random;
   readonly #oldMessages: OldMessages;
-  /** Probes follow the writes of clients, so a model has none. */
-  readonly #probes: ValueProbes | LeaderProbes | null;
+  readonly #mode: Mode;
+  readonly #probes: Probes | null;
   /** Situations by how they look, by what an old message has just done, and those in which a single value is already chosen. */
   readonly #archives: Readonly<Record<"looks" | "effects" | "decided", Archive<Checkpoint>>>;
   #restart: Checkpoint | null = null;
@@ -47,12 +37,13 @@ export class BranchingSearch {
    */
   constructor(system: System, empty: Schedule, profile: Profile) {
     const random = createRandom(empty.seed, "branches");
-    this.#run = new BranchingRun(system, empty, profile);
+    const mode = modeOf(empty, profile);
+    this.#mode = mode;
+    this.#run = new BranchingRun(system, empty, profile, mode);
     this.#profile = profile;
     this.#random = random;
     this.#oldMessages = new OldMessages(random);
-    const Probes = this.#run.isOnDemand ? ValueProbes : LeaderProbes;
-    this.#probes = this.#run.isModel ? null : new Probes(this.#run, profile, random, this.#oldMessages);
+    this.#probes = mode.Probes && new mode.Probes(this.#run, profile, random, this.#oldMessages);
     this.#archives = {
       looks: new Archive(random),
       effects: new Archive(random),
@@ -87,24 +78,30 @@ export class BranchingSearch {
       this.#restart = run.checkpoint();
     }
     const { looks, effects, decided } = this.#archives;
-    const { maxRounds, moves, afterEffect } = run.isOnDemand ? settings.onDemand : settings.withLeaders;
-    const byLooks = !decided.isEmpty && random.chance(0.2) ? decided : looks;
-    const archive = random.chance(afterEffect) ? effects : byLooks;
-    const isFresh = archive.isEmpty || random.chance(0.1);
+    const { branch } = this.#mode.tuning;
+    const byLooks = !decided.isEmpty && random.chance(branch.afterDecision) ? decided : looks;
+    const archive = random.chance(branch.afterEffect) ? effects : byLooks;
+    const isFresh = archive.isEmpty || random.chance(branch.fromStart);
     (isFresh ? this.#restart : archive.pick())();
-    const mover = new Mover(run, this.#profile, random, this.#oldMessages);
-    for (let left = random.pick(isFresh ? [6, 9, 12] : moves); left > 0; left--) {
+    const mover = new Mover(run, this.#profile, random, this.#oldMessages, this.#mode);
+    for (let left = random.pick(isFresh ? branch.movesFromStart : branch.moves); left > 0; left--) {
       const heeded = mover.move();
       if (run.world.hasFailed) return;
       run.observe();
-      if (run.rounds.length > maxRounds) break;
-      if (probes instanceof ValueProbes) probes.challenge();
-      if (run.world.hasFailed || run.isSettled) return;
+      if (run.rounds.length > branch.maxRounds) break;
+      probes?.afterMove();
+      if (run.world.hasFailed || this.#isSettled) return;
       this.#save(heeded);
-      if (probes instanceof LeaderProbes && probes.exposed !== undefined && random.chance(0.5)) break;
+      if (probes?.endsEarly() === true) break;
     }
-    if (probes instanceof ValueProbes) probes.mislead();
-    else probes?.end();
+    probes?.end();
+  }
+
+  /** Whether a single value has been chosen and is on every disk, so that hardly anything can go wrong any more. */
+  get #isSettled(): boolean {
+    if (!this.#mode.isDecided(this.#run)) return false;
+    const { outlooks, confirmed } = this.#run;
+    return outlooks.every(({ holds }) => holds === confirmed);
   }
 
   /** @param heeded the effects of the old messages that have just arrived. */
@@ -112,8 +109,8 @@ export class BranchingSearch {
     const [run, { looks, effects, decided }] = [this.#run, this.#archives];
     let saved: Checkpoint | undefined;
     const save = (): Checkpoint => (saved ??= run.checkpoint());
-    const place = run.isOnDemand || run.isModel ? byDisks(run) : byWrites(run);
-    const isDecided = run.isOnDemand && run.confirmed !== 0;
+    const place = this.#mode.novelty(run);
+    const isDecided = this.#mode.isDecided(run);
     (isDecided ? decided : looks).offer(place, run.rounds.length, save);
     if (isDecided) return;
     for (const effect of heeded)

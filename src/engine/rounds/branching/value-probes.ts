@@ -1,9 +1,13 @@
 import type { NodeId } from "../../../protocols/core/index.ts";
+import { sorted } from "../roles.ts";
 import { alone } from "../schedule.ts";
-import { allHops } from "./conversations.ts";
 import { mix, orderOf, shapeOf } from "./fingerprints.ts";
 import { deliveryOf } from "./old-messages.ts";
 import { Probes } from "./probes.ts";
+import { allHops } from "./tuning.ts";
+
+/** How many ballots a proposer may start before it gets an old message, and how many more a read may take. */
+const maxBallots = { unheard: 3, read: 3 };
 
 /** The probes for a service that chooses a single value. */
 export class ValueProbes extends Probes {
@@ -14,7 +18,7 @@ export class ValueProbes extends Probes {
    * Once a single value is chosen, the majorities that know least of it restart and get another proposal. The run is taken back
    * after each of these probes unless it has failed.
    */
-  challenge(): void {
+  override afterMove(): void {
     const [run, random] = [this.run, this.random];
     const { servers, outlooks, confirmed } = run;
     if (confirmed === 0) return;
@@ -31,7 +35,7 @@ export class ValueProbes extends Probes {
       const group = [...ignorant, last];
       for (const node of [ignorant[0]!, last]) {
         this.reboot(group);
-        this.read(node, group);
+        this.#read(node, group);
         run.world.checkHistory();
         if (run.world.hasFailed) return;
         restore();
@@ -39,11 +43,15 @@ export class ValueProbes extends Probes {
     }
   }
 
+  override endsEarly(): boolean {
+    return false;
+  }
+
   /**
    * Once a single value is chosen, a proposer that does not know it starts another ballot. Old messages arrive first, then the
    * responses of the other servers that do not know the value, and only then is everybody connected.
    */
-  mislead(): void {
+  override end(): void {
     const [run, random] = [this.run, this.random];
     const { servers, outlooks, confirmed, world } = run;
     if (confirmed === 0) return;
@@ -52,12 +60,20 @@ export class ValueProbes extends Probes {
     if (proposers.length === 0) return;
     const node = random.pick(proposers);
     const old = world.deliverable.filter((sent) => sent.to === node && !ignorant.includes(sent.node));
-    for (let ballots = random.integer(1, 3); ballots > 0; ballots--)
+    for (let ballots = random.integer(1, maxBallots.unheard); ballots > 0; ballots--)
       run.play({ kind: "timer", index: 0, ...alone(node) });
     const [noted] = this.oldMessages.noted(run, old);
     if (noted === undefined) return;
     run.play({ ...deliveryOf(run, noted), ...alone(node) });
     run.play({ kind: "resume", node, group: ignorant, hops: 2 });
     run.play({ kind: "resume", node, group: servers, hops: allHops });
+  }
+
+  #read(node: NodeId, group: readonly NodeId[]): void {
+    const flow = { node, group: sorted(group), hops: allHops };
+    this.callRead(flow);
+    // A first ballot may be too low, or a fast one.
+    for (let ballots = maxBallots.read; ballots > 0 && this.isReadOpen; ballots--)
+      this.run.play({ kind: "election", ...flow });
   }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { emptyArray, withItem } from "../../../../src/protocols/core/index.ts";
-import { served, welcome, wishesIn } from "../../../../src/course/deprecated/protocols/service-host.ts";
+import { served, welcome, wishesIn } from "../../../../src/api/protocols/core/service-host.ts";
 
 const asked = { client: 1, sequence: 3, command: "put" };
 const waiting = withItem(emptyArray, 1, asked);

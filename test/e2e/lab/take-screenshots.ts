@@ -26,21 +26,15 @@ const scenes: Readonly<
     await page.locator(".board .stage").waitFor();
   },
   async lesson(page, open) {
-    await open("/lessons/02-single-decree#cell:rain-story-guess");
-    const question = page.locator('[data-cell="rain-story-guess"]');
-    const cell = page.locator('[data-cell="rain-run"]');
+    // The lesson's first run comes before every question and game, so it gives no answer away.
+    await open("/lessons/02-single-decree");
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();
-    await question.getByRole("radio").first().check();
-    // The pictures share one work folder, so only the first finds the question open.
-    const commit = question.getByRole("button", { name: "Commit to this answer" });
-    if (await commit.isVisible()) await commit.click();
-    await cell.locator(".outputs svg").first().waitFor({ state: "attached" });
-    await page.waitForLoadState("networkidle");
-    await page.getByText("saving…").waitFor({ state: "hidden" });
-    await question.evaluate((element) => element.scrollIntoView());
+    const cell = page.locator('[data-cell="three-wards"]');
+    await cell.scrollIntoViewIfNeeded();
+    for (let step = 0; step < 4; step++) await cell.getByRole("button", { name: "Step forward" }).click();
+    await cell.evaluate((element) => element.scrollIntoView());
     // On the way up, the bars come back.
-    await page.mouse.move(600, 400);
-    await page.mouse.wheel(0, -60);
+    await page.mouse.wheel(0, -25);
     await page.waitForFunction(() => document.querySelector(".top")!.getBoundingClientRect().top >= 0);
   },
   async exercise(page, open) {
@@ -65,7 +59,7 @@ try {
   await mkdir(folder, { recursive: true });
   for (const colorScheme of schemes) {
     for (const width of widths) {
-      const viewport = { width, height: width < 500 ? 800 : 1200 };
+      const viewport = { width, height: 800 };
       const page = await browser.newPage({ viewport, colorScheme, reducedMotion: "reduce" });
       await page.goto(lab.url);
       for (const [name, arrive] of Object.entries(scenes)) {

@@ -9,7 +9,15 @@ import { Room } from "../../../src/programs/workshop/room.ts";
 import { RoomStore } from "../../../src/programs/workshop/store.ts";
 
 const lesson = "02-single-decree";
-const question = "ask-scattered-votes";
+/** The instructor's own question, because the page would mark the correct answer to one of the lesson's. */
+const own = {
+  text: "Which part of Paxos shall we go through again?",
+  choices: [
+    "how ballots are ordered",
+    "what a promise commits an acceptor to",
+    "which value a proposer may use",
+  ],
+};
 const minute = 60_000;
 
 const section = (slug: string, title: string): CourseLocation => ({
@@ -26,7 +34,7 @@ const places = [
 ] as const satisfies readonly CourseLocation[];
 
 /** What 28 people have done in the last minutes, written into the folder of a room. @returns their keys */
-export async function fillRoom(folder: string, choices: readonly string[]): Promise<readonly string[]> {
+export async function fillRoom(folder: string): Promise<readonly string[]> {
   mkdirSync(folder, { recursive: true });
   const opened = Date.now();
   let now = opened - 60 * minute;
@@ -47,12 +55,14 @@ export async function fillRoom(folder: string, choices: readonly string[]): Prom
     await room.move(what);
   };
 
+  await move({ kind: "step", step: 7 });
+  await move({ kind: "ask own", own });
   for (const nth of joined.keys()) {
     const place = places[nth < 2 ? 1 : nth < 19 ? 0 : nth < 22 ? 2 : 3];
     await reportAction(nth, nth === 19 ? 9 : 2, { kind: "moved", place });
     if (nth !== 6) {
-      const choice = choices[nth % 7 === 0 ? 0 : nth % 4 === 1 ? 2 : 1]!;
-      await reportAction(nth, nth === 19 ? 9 : 1, { kind: "answered", lesson, question, choice });
+      const choice = own.choices[nth % 7 === 0 ? 0 : nth % 4 === 1 ? 2 : 1]!;
+      await reportAction(nth, nth === 19 ? 9 : 1, { kind: "answered", lesson: "", question: "1", choice });
     }
   }
   const check = { kind: "checked", exercise: "acceptor", points: 4, of: 13 } as const;
@@ -65,8 +75,6 @@ export async function fillRoom(folder: string, choices: readonly string[]): Prom
   }
   await reportAction(23, 0, { ...check, failing, idea: "It accepts without raising its promise.", text: "" });
   await reportAction(2, 1, { kind: "hand", question: "What is a nack for?" });
-  await move({ kind: "step", step: 6 });
-  await move({ kind: "ask", lesson, question });
   await move({ kind: "close question" });
   await move({ kind: "timer", minutes: 8 });
   room.close();

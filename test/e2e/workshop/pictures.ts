@@ -2,10 +2,7 @@ import { copyFile, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { courseNotebooks, readCourse } from "../../../src/programs/site/index.ts";
 import { startWorkshop } from "../../../src/programs/workshop/index.ts";
-import { questionsIn } from "../../../src/programs/workshop/plan.ts";
-import { questionKey } from "../../../src/programs/workshop/room/state.ts";
 import { fillRoom } from "./busy-room.ts";
 
 export interface Pictures {
@@ -20,7 +17,7 @@ export async function takeWorkshopPictures(
   { folder, widths, schemes }: Pictures,
 ): Promise<void> {
   const home = await mkdtemp(join(tmpdir(), "paxoslab-screenshots-"));
-  const keys = await fillRoom(home, await choicesOf("02-single-decree", "ask-scattered-votes"));
+  const keys = await fillRoom(home);
   const options = { host: "127.0.0.1", port: 8270, name: "Monsoon", plan: "three-hours", tls: undefined };
   const room = await startWorkshop({ ...options, folder: home });
   const reconnect = async (key: string): Promise<unknown> =>
@@ -41,7 +38,7 @@ export async function takeWorkshopPictures(
   try {
     for (const colorScheme of schemes) {
       for (const width of widths) {
-        const viewport = { width, height: width < 500 ? 800 : 1080 };
+        const viewport = { width, height: 800 };
         const page = await browser.newPage({ viewport, colorScheme, reducedMotion: "reduce" });
         for (const [name, arrive] of Object.entries(scenes)) {
           await arrive(page);
@@ -59,11 +56,4 @@ export async function takeWorkshopPictures(
     await room.close();
     await rm(home, { recursive: true, maxRetries: 5 });
   }
-}
-
-async function choicesOf(lesson: string, cell: string): Promise<readonly string[]> {
-  const { lessons } = await readCourse(courseNotebooks);
-  const question = questionsIn(lessons).get(questionKey(lesson, cell));
-  if (!question) throw new Error(`${lesson} has no question ${cell}.`);
-  return question.choices;
 }

@@ -51,9 +51,10 @@ describe("each step of the ninety-minute workshop can be completed", needs(whyNo
   it.each(steps.map((step) => [step.title, step] as const))("%s", async (title, { place, question }) => {
     await instructor.getByRole("button", { name: title, exact: true }).click();
     await instructor.getByRole("button", { name: "Bring everyone here" }).click();
-    await instructor.getByRole("button", { name: /^Ask the question/ }).click();
     const lesson = lessons.find(({ slug }) => slug === place!.slug)!;
-    const cells = cellsOf(lesson, place!.section);
+    const cells = cellsOf(lesson, place!.section).filter(({ isOutsideLab }) => !isOutsideLab);
+    if (question === null) return workThrough(participant, { place: place!, question }, cells);
+    await instructor.getByRole("button", { name: /^Ask the question/ }).click();
     const working = workThrough(participant, { place: place!, question }, cells);
     await Promise.race([working, instructor.getByText("1 of 1 answered").waitFor()]);
     await instructor.getByRole("button", { name: "Close the question and show the answers" }).click();

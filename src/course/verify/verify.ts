@@ -12,6 +12,8 @@ import {
   Interruption,
   interruptWhen,
   requireKeys,
+  withWorkMeter,
+  WorkMeter,
 } from "../../engine/check/index.ts";
 import {
   type Phrasebook,
@@ -65,7 +67,7 @@ export interface VerifyOptions<V extends ProtocolTypes> extends SearchOptions {
   readonly exact?: boolean;
   /** Walkers, such as worker threads, that take random walks alongside the search instead. @internal */
   readonly walkers?: readonly Walker<V>[];
-  /** Stops a search for safety violations after this much counted work, in units of about a microsecond. @internal */
+  /** Stops the search after this much counted work, in units of about a microsecond. @internal */
   readonly effort?: number;
 }
 
@@ -122,14 +124,15 @@ export async function verify<V extends ProtocolTypes>(
   let exploration!: Explorer<V>;
   let latest: Report<V>;
   const begin = (limits: Limits): Drivable<Report<V>> => {
-    const isSpent = (): boolean => shouldStop() || (exploration?.effort ?? 0) > effort;
-    const within = effort === Infinity ? limits : { ...limits, shouldStop: isSpent };
+    const meter = effort === Infinity ? undefined : new WorkMeter(effort);
+    const within = meter ? { ...limits, shouldStop: () => shouldStop() || meter.isSpent } : limits;
     exploration =
       exact || resume !== undefined
         ? explorer(model, within, resume)
         : racingExplorer(model, within, walks === "off");
     return {
-      advance: (states) => explainingFaults(model, () => exploration.advance(states)),
+      advance: (states) =>
+        explainingFaults(model, () => withWorkMeter(meter, () => exploration.advance(states))),
       report: () => (latest = exploration.report()),
       willBeSaved: keep !== undefined,
     };

@@ -75,6 +75,7 @@ export {
 } from "./surroundings.ts";
 export { pacesIn, exactPace } from "./time/clocks.ts";
 export { unlessInterrupted, checkpoint, interruptWhen, Interruption } from "./interruption.ts";
+export { WorkMeter, withWorkMeter } from "./work-meter.ts";
 export { Interner } from "./engine/collections.ts";
 export { at, isDue, nextMoment } from "./reference/time.ts";
 export { askInOtherOrders } from "./engine/stepper.ts";

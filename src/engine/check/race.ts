@@ -115,10 +115,6 @@ class Race<V extends ProtocolTypes> implements Explorer<V> {
     return this.#turn.since < this.#endsAt;
   }
 
-  get effort(): number {
-    return this.#exact.effort + (this.#reduced?.effort ?? 0);
-  }
-
   get #isReducedDue(): boolean {
     const isRunning = this.#verdict === undefined && this.#note === undefined;
     return isRunning && (this.#reduced?.effort ?? 0) < this.#allowed && this.#limits.shouldStop?.() !== true;

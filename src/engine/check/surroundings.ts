@@ -8,6 +8,7 @@ import {
   type Transition,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
+import { workMeter } from "./work-meter.ts";
 
 /**
  * A global that makes a step impure: a clock, a random number generator, a timer or the environment. During a search
@@ -117,6 +118,7 @@ export function callPurely<T>(question: () => T): { readonly answer: T; readonly
   const isOuter = !isInPureCall;
   isInPureCall = true;
   calls++;
+  workMeter()?.charge("call");
   if (isOuter) {
     found = null;
     activity[0]!++;

@@ -1,4 +1,10 @@
-import type { Input, NodeId, ProtocolTypes, NodeView } from "../../../protocols/core/index.ts";
+import {
+  sizeOf,
+  type Input,
+  type NodeId,
+  type ProtocolTypes,
+  type NodeView,
+} from "../../../protocols/core/index.ts";
 import { Interner, VectorTable } from "./collections.ts";
 
 /** A host, with its protocol state and disk as interned ids. */
@@ -29,6 +35,7 @@ export class Hosts<V extends ProtocolTypes> {
   readonly #crashed: number[] = [];
   /** For each host, the event ids of its possible restarts. */
   readonly restarts: (readonly number[])[] = [];
+  readonly #sizes: number[] = [];
   readonly #mayLoseDisk: boolean;
 
   constructor(events: Events<V>, mayLoseDisk: boolean) {
@@ -78,6 +85,13 @@ export class Hosts<V extends ProtocolTypes> {
   view(id: number): NodeView<V> {
     const { isUp, state, disk, timers } = this.value(id);
     return { isUp, state: isUp ? this.states.value(state) : null, disk: this.disks.value(disk), timers };
+  }
+
+  /** The total size of these hosts' views, in characters. */
+  sizeOf(ids: Int32Array): number {
+    let size = 0;
+    for (const id of ids) size += this.#sizes[id] ??= sizeOf(this.view(id), new WeakMap());
+    return size;
   }
 
   #add(host: NodeParts): void {

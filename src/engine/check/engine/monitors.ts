@@ -8,6 +8,7 @@ import {
   type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { observeAll, type Broken } from "../observe.ts";
+import { workMeter } from "../work-meter.ts";
 import type { HandlerResult, NodeObservation } from "./handler-cache.ts";
 import { Interner, PairMap } from "./collections.ts";
 
@@ -229,6 +230,7 @@ export class Monitors<V extends ProtocolTypes> {
 
   #next(property: number, monitorState: number, seen: NodeObservation<V>): number {
     const interner = this.#interners[property]!;
+    workMeter()?.chargeForStoring(interner.value(monitorState));
     const { memories, broken } = observeAll(
       [this.#properties[property]!],
       [interner.value(monitorState)],

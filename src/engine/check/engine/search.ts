@@ -1,5 +1,6 @@
 import { checkpoint, Interruption, interruptWhen } from "../interruption.ts";
 import type { Ending, Waiting, Limits } from "../report.ts";
+import { workMeter } from "../work-meter.ts";
 import { type Core, maxCoreBytes, OutOfMemoryError } from "./core.ts";
 import { CheckSchedule, createCore, defaultMemory, pendingBytes } from "./limits.ts";
 import { HelperThread } from "./helper-thread.ts";
@@ -166,6 +167,7 @@ export class Search<Step> implements Sink {
   #expand(until: number): void {
     const { calls } = this.#core;
     const { onExpanded } = this.#hooks;
+    const before = this.generated;
     const isOwn = this.#space.core === this.#core && this.#level > (this.#space.startLevels ?? 0);
     const isDelegated = isOwn && onExpanded === undefined && this.#space.delegateToCore?.(this) === true;
     do {
@@ -185,6 +187,7 @@ export class Search<Step> implements Sink {
       calls.hasReached(this.#limits.states) === 0
     );
     if (isDelegated) this.outsideSteps += calls.takeOutside();
+    workMeter()?.charge("successor", this.generated - before);
   }
 
   get #isCheckDue(): boolean {

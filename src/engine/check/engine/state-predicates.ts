@@ -11,6 +11,7 @@ import { checkpoint, unlessInterrupted } from "../interruption.ts";
 import { brokenInvariant, type Broken } from "../observe.ts";
 import { keyOrderFault } from "../step-fault.ts";
 import { muted } from "../surroundings.ts";
+import { workMeter } from "../work-meter.ts";
 import { VectorTable } from "./collections.ts";
 import type { Hosts } from "./hosts.ts";
 
@@ -64,6 +65,7 @@ export class CachedPredicate<V extends ProtocolTypes> {
    */
   evaluate(hosts: Int32Array, decode: () => SystemState<V>): boolean {
     const nodes = Array.from(hosts, (host) => this.#hosts.view(host));
+    workMeter()?.charge("read", this.#hosts.sizeOf(hosts));
     const answer = this.#ask(nodes, decode);
     if (++this.#evaluations > reversedFirst && this.#evaluations % reversedEvery !== 0) return answer;
     const again = unlessInterrupted(() => {

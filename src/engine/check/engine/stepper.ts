@@ -22,6 +22,7 @@ import { SizeGuard } from "../step-limits.ts";
 import { ModelFault } from "../step-fault.ts";
 import { dependsOnTime, WatchedClock, callPurely, muted } from "../surroundings.ts";
 import { stepFault, mutationAdvice, requireSize, takeStep, type StepCall } from "../step.ts";
+import { workMeter } from "../work-meter.ts";
 import type { Interner } from "./collections.ts";
 import { repeatWithUndefinedFields, type TakenStep, type Variant } from "./undefined-fields.ts";
 
@@ -286,6 +287,8 @@ export class Stepper<V extends ProtocolTypes> {
         (now) => runWithChoices(picks, (choose) => step({ self, now, choose })).result,
       );
     const { state, effects } = transition;
+    workMeter()?.charge("step");
+    workMeter()?.chargeForStoring(transition);
     outcomes.push({ state: this.#states.id(state), effectsId: this.#effects.id(effects), hasReadClock });
     return next;
   }

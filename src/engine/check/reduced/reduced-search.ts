@@ -15,6 +15,7 @@ import type { Report } from "../report.ts";
 import { speculate } from "../speculation.ts";
 import { ModelFault, StepFault, SymmetryError } from "../step-fault.ts";
 import { muted } from "../surroundings.ts";
+import { workMeter } from "../work-meter.ts";
 import { CloudSearch } from "./cloud-search.ts";
 import { CloudSpace, violated, type CloudState, type CloudStep } from "./cloud-space.ts";
 import { crashesOf, Inconclusive, LimitReached } from "./clouds.ts";
@@ -86,11 +87,13 @@ export class ReducedSearch<V extends ProtocolTypes> {
    * @throws StepFault or ModelFault if a premise of the verdict is false.
    */
   advance(effort: number): boolean {
-    const end = this.effort + effort;
+    const start = this.effort;
+    const end = start + effort;
     // A replay cannot be continued after a pause, and a confirmed violation pauses the search for good.
     const shouldPause = (): boolean =>
       !this.#isReplaying && (this.effort >= end || this.#evidence.violation !== null);
     const isExhausted = interruptWhen(shouldPause, () => this.#resume());
+    workMeter()?.charge("reduced", this.effort - start);
     const { violation } = this.#evidence;
     if (!isExhausted && violation === null) return true;
     const outcome = {

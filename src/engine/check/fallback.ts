@@ -72,10 +72,6 @@ export class Fallback<V extends ProtocolTypes> implements Explorer<V> {
     return this.advance(states);
   }
 
-  get effort(): number {
-    return this.#current.effort ?? 0;
-  }
-
   report(): Report<V> {
     return { ...(this.#warning && { warning: this.#warning }), ...this.#current.report() };
   }

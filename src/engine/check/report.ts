@@ -4,8 +4,6 @@ import type { WorkerPool } from "./engine/core.ts";
 
 /** A breadth-first search in progress. The caller advances it in batches, so it can show progress or stop early. */
 export interface Explorer<V extends ProtocolTypes> {
-  /** The work done so far, if this search counts it, in units of about a microsecond. @internal */
-  readonly effort?: number;
   /**
    * Expands up to this many more states. Returns whether states are left.
    *

@@ -89,12 +89,12 @@ export class Anomalies<V extends ProtocolTypes> {
     const done = events.slice(taken.event, event).filter(isEffect);
     const hasWritten = done.some(({ kind }) => kind === "persist");
     const undone = taken.transition.effects.slice(done.length);
-    return [...new Set(undone.flatMap((effect) => this.#action(effect, hasWritten)))];
+    return [...new Set(undone.flatMap((effect) => this.#action(effect, taken.node, hasWritten)))];
   }
 
   /** Timers are left out, because a crash would have cleared them anyway. */
-  #action(effect: Effect<V>, hasWritten: boolean): readonly string[] {
-    if (effect.kind === "send") return [`send to ${this.#name(effect.to)}`];
+  #action(effect: Effect<V>, node: NodeId, hasWritten: boolean): readonly string[] {
+    if (effect.kind === "send") return [`send to ${effect.to === node ? "itself" : this.#name(effect.to)}`];
     if (effect.kind === "persist") return [hasWritten ? "write to disk again" : "write to disk"];
     return effect.kind === "decide" ? ["decide"] : [];
   }

@@ -63,13 +63,13 @@ test("a loss, and a duplicate of a node's message to itself, are drawn", () => {
   expect(shownAt(twice)).toContain("prepare at 0: duplicate");
 });
 
-test("a crash within a step says what it has cut off", () => {
-  const playback = played({ kind: "deliver", ...prepare, to: 1, crashAfter: 1 });
+test.each([
+  { to: 1, text: "crashes before it can send to Bandra" },
+  { to: 0, text: "crashes before it can send to itself" },
+])("a crash within a step says what it has cut off: $text", ({ to, text }) => {
+  const playback = played({ kind: "deliver", ...prepare, to, crashAfter: 1 });
   const moves = movesOf(playback);
-  expect(rowsAt(playback, moves, moves.length)[1]).toMatchObject({
-    isUp: false,
-    note: { text: "crashes before it can send to Bandra" },
-  });
+  expect(rowsAt(playback, moves, moves.length)[to]).toMatchObject({ isUp: false, note: { text } });
 });
 
 test("a game shows only the learner's card, and what that node has sent and received", () => {

@@ -3,7 +3,11 @@ import { logFigure } from "../../../../src/course/figures/index.ts";
 import type { LedgerCommand } from "../../../../src/protocols/services/index.ts";
 import { historyOnDisk, logEventIn } from "../../../../src/protocols/zab/index.ts";
 import { findComparedProtocol } from "../../../../src/course/scenarios/index.ts";
-import { compare, raftWithPreVote } from "../../../../src/course/deprecated/scenarios/comparison/compare.ts";
+import {
+  compare,
+  raftWithPreVote,
+  stopsAfterRepair,
+} from "../../../../src/course/deprecated/scenarios/comparison/compare.ts";
 import {
   deposedLeader,
   deposedLeaderMoments as moments,
@@ -19,7 +23,6 @@ import {
   nodes,
   seconds,
 } from "../../../../src/protocols/core/index.ts";
-import { stopsAfterRepair } from "../../../../src/course/deprecated/scenarios/comparison/compare.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
 
 const { summary, trace } = deposedLeader.run();

@@ -5,7 +5,8 @@ import { LessonOnPage } from "../../test/e2e/lab/lab-page.ts";
 import { formatSeconds } from "../measure.ts";
 import { painted, ProcessorTime } from "./processor-time.ts";
 
-const lesson = "02-single-decree";
+/** A long lesson with an editor near its top. Cells are drawn in order, so a later editor would leave little to draw. */
+const lesson = "03b-model-checker";
 /** How much slower than this machine the reader's is. */
 const slowdown = 4;
 /** A key that takes longer is felt as a pause. */
@@ -16,7 +17,7 @@ export async function whileDrawn(browser: Browser, notebooks: string, work: stri
   const opened = await startLab({ port: 0, notebooks, work });
   const visitor = await browser.newContext();
   const address = labLink(opened.url, `/lessons/${lesson}`);
-  await runAll(await visitor.newPage(), address);
+  await revealOutputs(await visitor.newPage(), address);
   const page = await visitor.newPage();
   const time = await ProcessorTime.of(page);
   await page.goto(address, { waitUntil: "commit" });
@@ -33,6 +34,7 @@ export async function whileDrawn(browser: Browser, notebooks: string, work: stri
   }
   await visitor.close();
   await opened.close();
+  if (keys.length === 0) throw new Error(`Lesson ${lesson} was fully drawn before the first key.`);
   const slowest = Math.max(...keys) * slowdown;
   console.log(
     `the slowest of ${keys.length} keys while lesson ${lesson} is drawn, on a machine ${slowdown} times as slow: ` +
@@ -40,14 +42,10 @@ export async function whileDrawn(browser: Browser, notebooks: string, work: stri
   );
 }
 
-async function runAll(page: Page, address: string): Promise<void> {
+/** Skips the questions, which hide the stored outputs that answer them. The next visit remembers that. */
+async function revealOutputs(page: Page, address: string): Promise<void> {
   await page.goto(address);
   await page.locator('main[data-drawn="true"]').waitFor();
   await new LessonOnPage(page).skipAll();
-  await new LessonOnPage(page).useTool("Run all");
-  await page.locator('.code-cell[data-run="finished"]').first().waitFor();
-  const working = page.locator('.code-cell[data-run="queued"], .code-cell[data-run="running"]');
-  while ((await working.count()) > 0) await page.waitForTimeout(500);
-  await page.locator('.pill.save[data-state="saved"]').waitFor();
   await page.close();
 }

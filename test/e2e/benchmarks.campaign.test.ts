@@ -35,6 +35,6 @@ it.for(Object.keys(benchmarks))(
       signal,
     });
     expect(stdout).toMatch(/\d/);
-    expect(stdout).not.toMatch(/NaN|undefined|not available/);
+    expect(stdout).not.toMatch(/NaN|Infinity|undefined|not available/);
   },
 );

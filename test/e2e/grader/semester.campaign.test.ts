@@ -1,7 +1,7 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { stringify } from "yaml";
+import { parse, stringify } from "yaml";
 import Papa from "papaparse";
 import type { ClassReport, Grade } from "../../../src/programs/grader/index.ts";
 import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
@@ -27,6 +27,13 @@ const exercises =
 const students = classOf(7).slice(0, Number(process.env["PAXOSLAB_STUDENTS"] ?? 24));
 const [joiners, ill, complains] = [students.slice(8, 12), students[14]!, students[15]!];
 
+/** The entries that the instructor has pasted under `adjust`, to confirm grades that were flagged for review. */
+const confirmed: { student: string; exercise: string }[] = [];
+
+/** The manual asks the instructor to remove the entries of students who have left. */
+const confirmedAt = (now: number) =>
+  confirmed.filter(({ student }) => !students.some(({ email, to }) => to < now && student.endsWith(email)));
+
 /** With homework 6, the class gets another free day, and later homework a stricter rule. */
 const courseAt = (now: number, hasComplained = false): string =>
   stringify({
@@ -44,8 +51,11 @@ const courseAt = (now: number, hasComplained = false): string =>
         ? []
         : joiners.flatMap(({ email }) => ["hw1", "hw2"].map((homework) => ({ student: email, homework }))),
     adjust: hasComplained
-      ? [{ student: complains.email, exercise: "quorum", bonus: 2, because: "complaint" }]
-      : [],
+      ? [
+          ...confirmedAt(now),
+          { student: complains.email, exercise: "quorum", bonus: 2, because: "complaint" },
+        ]
+      : confirmedAt(now),
   });
 
 describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () => {
@@ -109,7 +119,7 @@ describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () =
   }
 
   it.each([0, 1, 2, 3, 4, 5, 6, 7])(
-    "homework %$ is graded with one command, and all totals are correct",
+    "homework %$ is graded and reviewed, and all totals are correct",
     async (now) => {
       const name = `hw${now + 1}`;
       await writeFile(join(folder, "course.yaml"), courseAt(now));
@@ -121,7 +131,12 @@ describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () =
           days,
         });
         const { code, stderr } = await semester("grade", name, "--seed", `${now}`);
-        expect(code, stderr).toBe(0);
+        const flagged = stderr.match(/- \{ student: .*/g) ?? [];
+        expect(code, stderr).toBe(flagged.length > 0 ? 5 : 0);
+        confirmed.push(...flagged.flatMap((line) => parse(line) as typeof confirmed));
+        await writeFile(join(folder, "course.yaml"), courseAt(now));
+        const reviewed = await semester("grade", name, "--seed", `${now}`);
+        expect(reviewed.code, reviewed.stderr).toBe(0);
         return stderr;
       };
       // Once, the instructor grades on Monday, and again when the late ones have come.
@@ -131,6 +146,12 @@ describe("a semester", { ...needs(whyNoBubblewrap()), timeout: 1_800_000 }, () =
       if (now === 5) expect(said).toMatch(/points of hw[1-5] have changed, so distribute the files in /);
       await expectTotals(now);
       await expectUploads(now, now);
+      const broken = enrolled(now).filter(({ work }) => work[now]?.kind === "broken");
+      const flagged = confirmed.filter(({ exercise }) => exercise === exercises[now]);
+      // A name that two students share is followed by an email address.
+      expect(flagged.map(({ student }) => student.replace(/ \S+@\S+$/, "")).toSorted()).toEqual(
+        broken.map((student) => student.name).toSorted(),
+      );
     },
   );
 

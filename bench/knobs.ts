@@ -61,8 +61,7 @@ async function measure(browser: Browser, cell: Locator): Promise<readonly Moveme
     return { processor: (await used()) - before, real };
   };
   const movements: Movement[] = [];
-  // The slider starts at 2, and a move to its current value would draw nothing.
-  for (let move = 0; move < moves; move++) movements.push(await costOf((move + 3) % 6));
+  for (let move = 0; move < moves; move++) movements.push(await costOf(5 + 10 * (move % 6)));
   // Looking at the page takes time too.
   const looks: number[] = [];
   for (let look = 0; look < 20; look++) looks.push((await costOf(null)).processor);
@@ -80,7 +79,11 @@ async function moveSlider(cell: Locator, value: number | null): Promise<number> 
     if (value !== null) {
       slider.value = String(value);
       slider.dispatchEvent(new Event("input", { bubbles: true }));
-      while (drawing() === before) await frame();
+      while (drawing() === before) {
+        if (performance.now() - start > 60_000)
+          throw new Error(`Moving the slider to ${value} drew nothing.`);
+        await frame();
+      }
     }
     await frame();
     return (performance.now() - start) / 1000;

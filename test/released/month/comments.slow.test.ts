@@ -88,12 +88,16 @@ describe(
     it.each(among("10-relatives", "11b-ledgers-and-chains"))(
       "$slug of $commit, with a comment in each code cell in turn",
       async ({ commit, lesson }) => {
-        const copies = (await sourcesOf(lesson, commit)).flatMap((old) =>
+        const sources = await sourcesOf(lesson, commit);
+        const copies = sources.flatMap((old) =>
           codeIds(old).map((id) => ({ id, copy: updatedWith(lesson, old, [id]) })),
         );
-        expect(
-          copies.filter(({ copy }) => JSON.stringify(copy.cells).includes("MINE")).length,
-        ).toBeGreaterThan(0);
+        expect(copies.length).toBeGreaterThan(0);
+        // Work moves to another lesson only with its cell, and otherwise stays where it was.
+        const receivesWork = sources.some(
+          (old) => old.slug === lesson.slug || codeIds(old).some((id) => codeIds(lesson).includes(id)),
+        );
+        expect(copies.some(({ copy }) => JSON.stringify(copy.cells).includes("MINE"))).toBe(receivesWork);
         const different = copies.filter(
           ({ copy }) => programOf(copy, lesson) !== programOf(lesson.notebook, lesson),
         );

@@ -107,5 +107,5 @@ function unknownStudentText(written: string, key: string, students: readonly str
     .map((form) => closestMatch(form, [...names.keys()]))
     .find((name) => name !== null);
   const advice = meant === undefined ? "." : `; did you mean "${names.get(meant)}"?`;
-  return `Unknown student "${written}" (${key})${advice}`;
+  return `Unknown student "${written}" (${key})${advice} If the student has left the course, remove the entry.`;
 }

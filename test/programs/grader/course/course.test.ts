@@ -188,7 +188,7 @@ describe("a course file", () => {
     const report = classOf([{ student: "oneilben_4712" }, { student: "raoasha_4711" }]);
     expect(pointsIn(report, change("Ben O'Neil"))).toEqual([right.of + 1, right.of]);
     expect(() => pointsIn(report, change("Ben O'Neal"))).toThrow(
-      /Unknown student "Ben O'Neal".*"oneilben_4712"\?$/,
+      /Unknown student "Ben O'Neal".*"oneilben_4712"\?/,
     );
     const two = classOf([{ student: "Li Wei_1" }, { student: "Wei Li_2" }]);
     expect(pointsIn(two, change("Wei Li"))).toEqual([right.of, right.of + 1]);
@@ -196,9 +196,16 @@ describe("a course file", () => {
 
   it("is rejected for an unknown or ambiguous student, with the candidates", () => {
     const report = classOf([{ student: "Asha Rao_1" }, { student: "Bela Sen_2" }, { student: "Bela Sen_3" }]);
-    expect(() => pointsIn(report, change("Asha Roa"))).toThrow(/Unknown student "Asha Roa".*"Asha Rao_1"\?$/);
+    expect(() => pointsIn(report, change("Asha Roa"))).toThrow(/Unknown student "Asha Roa".*"Asha Rao_1"\?/);
     expect(() => pointsIn(report, change("Bela Sen"))).toThrow(/any of these: Bela Sen_2; Bela Sen_3/);
     expect(pointsIn(report, change("Bela Sen_3"))).toEqual([right.of, right.of, right.of + 1]);
+  });
+
+  it("says what to do with the entry of a student who has left", () => {
+    const report = classOf([{ student: "Asha Rao_1" }, { student: "Bela Sen_2" }]);
+    expect(() => pointsIn(report, change("Yusuf Khan"))).toThrow(
+      'Unknown student "Yusuf Khan" (adjust). If the student has left the course, remove the entry.',
+    );
   });
 });
 

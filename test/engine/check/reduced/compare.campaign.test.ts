@@ -12,6 +12,8 @@ const batch = 500;
 
 test.each(Array.from({ length: 23 }, (_, nth) => nth * batch + 1))(
   "the reduced search agrees with the reference from seed %i on",
+  // Most batches take a minute, but a single model with large clouds can take two.
+  { timeout: 900_000 },
   (first) => {
     const counts = compareSeeds(first, first + batch - 1, maxStates);
     console.log(JSON.stringify(counts));

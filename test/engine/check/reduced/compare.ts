@@ -63,11 +63,19 @@ function reachedByClouds(model: Model<Numbers>, maxStates: number) {
   const views = space.graph.vertices.map(({ host }) => dataKey(hosts.view(host)));
   const reached = new Set<string>();
   for (const { clouds, monitor } of search.expanded.all) {
+    // Many members of a cloud have the same view. Keeping the one with the fewest crashes keeps the product small.
+    const choices = clouds.map(({ members }) => {
+      const fewest = new Map<string, number>();
+      for (const member of members) {
+        const view = views[space.clouds.vertexOf(member).id]!;
+        fewest.set(view, Math.min(crashesOf(member), fewest.get(view) ?? Infinity));
+      }
+      return fewest;
+    });
     const extend = (node: number, key: string, left: number): void => {
       if (left < 0) return;
       if (node === clouds.length) reached.add(key);
-      for (const member of clouds[node]?.members ?? [])
-        extend(node + 1, key + views[space.clouds.vertexOf(member).id]!, left - crashesOf(member));
+      for (const [view, crashes] of choices[node] ?? []) extend(node + 1, key + view, left - crashes);
     };
     extend(0, dataKey(monitors.memories(monitor)), space.clouds.maxCrashes);
   }

@@ -63,7 +63,7 @@ async function verdictsOf(copy: Notebook, lesson: LessonFile) {
   return lessonCells(notebook).flatMap((cell) => {
     const outputs = cell.kind === "code" ? cell.outputs : [];
     const errors = outputs.flatMap((output) =>
-      "evalue" in output ? `${output.ename}: ${output.evalue}` : [],
+      "evalue" in output ? `threw ${output.ename}: ${output.evalue}` : [],
     );
     // A slow search shows its progress between two printed lines, which splits their output.
     const printed = outputs.map((output) => ("text" in output ? output.text : "")).join("");
@@ -73,6 +73,14 @@ async function verdictsOf(copy: Notebook, lesson: LessonFile) {
     const lines = isRepeatable(cell.id) ? [...errors, printed, ...headlines] : errors;
     return lines.filter((line) => line !== "").map((line) => `${cell.id}: ${line}`);
   });
+}
+
+/** The untouched lesson must run without errors, or a copy could agree with it by failing in the same way. */
+async function expectedOf(lesson: LessonFile) {
+  const verdicts = await verdictsOf(lesson.notebook, lesson);
+  expect(verdicts.length).toBeGreaterThan(0);
+  expect(verdicts.filter((line) => /^\S+: threw /.test(line))).toEqual([]);
+  return verdicts;
 }
 
 const cases = ["f1643c5e", "28cd3314"].flatMap((commit) =>
@@ -101,7 +109,7 @@ describe(
         const different = copies.filter(
           ({ copy }) => programOf(copy, lesson) !== programOf(lesson.notebook, lesson),
         );
-        const expected = different.length > 0 && (await verdictsOf(lesson.notebook, lesson));
+        const expected = different.length > 0 && (await expectedOf(lesson));
         for (const { id, copy } of different) expect(await verdictsOf(copy, lesson), id).toEqual(expected);
       },
       1_800_000,
@@ -112,8 +120,7 @@ describe(
       async ({ commit, lesson }) => {
         const sources = await sourcesOf(lesson, commit);
         const old = sources.find(({ slug }) => slug === lesson.slug) ?? sources[0]!;
-        const expected = await verdictsOf(lesson.notebook, lesson);
-        expect(expected.length).toBeGreaterThan(0);
+        const expected = await expectedOf(lesson);
         expect(await verdictsOf(updatedWith(lesson, old, codeIds(old)), lesson)).toEqual(expected);
       },
       600_000,

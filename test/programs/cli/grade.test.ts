@@ -91,7 +91,9 @@ describe("paxoslab grade: input validation", () => {
     await writeFile(course, "adjust: [{ student: Ahsa, exercise: ballots, points: 1, because: oral exam }]");
     await expect(runGrade(["Asha", "poem.json"], { course })).rejects.toMatchObject({
       exitCode: 3,
-      message: expect.stringMatching(/Unknown student "Ahsa" \(adjust\); did you mean "Asha"\?/),
+      message: expect.stringMatching(
+        /Unknown student "Ahsa" \(adjust\); did you mean "Asha"\? If the student has left the course, remove the entry\.$/,
+      ),
     });
   });
 

@@ -188,7 +188,7 @@ describe("a course file", () => {
     const report = classOf([{ student: "oneilben_4712" }, { student: "raoasha_4711" }]);
     expect(pointsIn(report, change("Ben O'Neil"))).toEqual([right.of + 1, right.of]);
     expect(() => pointsIn(report, change("Ben O'Neal"))).toThrow(
-      /Unknown student "Ben O'Neal".*"oneilben_4712"\?/,
+      /Unknown student "Ben O'Neal".*"oneilben_4712"\? If the student has left the course, remove the entry\.$/,
     );
     const two = classOf([{ student: "Li Wei_1" }, { student: "Wei Li_2" }]);
     expect(pointsIn(two, change("Wei Li"))).toEqual([right.of, right.of + 1]);
@@ -196,7 +196,9 @@ describe("a course file", () => {
 
   it("is rejected for an unknown or ambiguous student, with the candidates", () => {
     const report = classOf([{ student: "Asha Rao_1" }, { student: "Bela Sen_2" }, { student: "Bela Sen_3" }]);
-    expect(() => pointsIn(report, change("Asha Roa"))).toThrow(/Unknown student "Asha Roa".*"Asha Rao_1"\?/);
+    expect(() => pointsIn(report, change("Asha Roa"))).toThrow(
+      /Unknown student "Asha Roa".*"Asha Rao_1"\? If the student has left the course, remove the entry\.$/,
+    );
     expect(() => pointsIn(report, change("Bela Sen"))).toThrow(/any of these: Bela Sen_2; Bela Sen_3/);
     expect(pointsIn(report, change("Bela Sen_3"))).toEqual([right.of, right.of, right.of + 1]);
   });

@@ -28,12 +28,12 @@ const recordings = [
     rewording: ["Vote for the drains", "Vote for drains"],
     answers: ["Promise ballot 1:2 to Andheri too", "Vote for drains: Bandra had my promise"],
   },
-  {
-    release: "28cd3314",
+  ...["28cd3314", "509acf58"].map((release) => ({
+    release,
     gameCell: "by-hand-witness",
-    rewording: ["Vote again", "Accept again"],
+    rewording: ["Vote again", "Accept again"] as const,
     answers: ["Promise, and report my vote at 1:0", "Accept again: this is a different ballot"],
-  },
+  })),
 ] as const;
 
 describe.each(recordings)("from release $release", ({ release, gameCell, rewording, answers }) => {

@@ -1,21 +1,35 @@
-/** Records what the lab's page keeps in the browser. */
+/** Records what the lab's page keeps in the browser and in `levels.json`. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { solutions } from "../course/board/solutions.ts";
 import { playOn } from "../e2e/board.ts";
+import { RepairOnPage } from "../e2e/opening.ts";
 
 export type BrowserSample = Readonly<
   Record<"localStorage" | "sessionStorage", Readonly<Record<string, string>>>
 >;
 
-/** Wins every level, begins level 4 again, and checks a project that fails. */
+/** Wins the opening game and every level, types a rule in both, begins level 4 again, and checks a project that fails. */
 export async function recordBrowser(page: Page, folder: string): Promise<void> {
+  await page.goto(new URL("/", page.url()).href);
+  const opening = new RepairOnPage(page);
+  await opening.win(1, 3);
+  await opening.skipAttack(4);
+  await opening.submit("attempt === answered");
+  await opening.press("Next round");
+  await opening.win(5, 5);
   for (const [number, moves] of Object.entries(solutions)) {
     await page.goto(new URL(`/#level-${number}`, page.url()).href);
     const level = page.getByRole("region", { name: `Level ${number}:` });
     await playOn(level, moves);
     await level.getByText("You broke it").waitFor();
+    if (number === "11") {
+      const repair = new RepairOnPage(page, "Level 11:");
+      await repair.press("Repair it");
+      await repair.submit("term >= currentTerm - 1");
+      await repair.see("Your rule holds.");
+    }
     if (number !== "4") continue;
     await level.getByRole("button", { name: "Start again" }).click();
     await playOn(level, moves.slice(0, 2));

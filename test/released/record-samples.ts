@@ -10,7 +10,7 @@ import { createRandom, nodes } from "../../src/protocols/core/index.ts";
 import { launchBrowser } from "../e2e/browser.ts";
 import { outcomeOf } from "./evening-outcome.ts";
 import type * as Month from "./month/outcome.ts";
-import { run, type Place } from "./outputs/commands.ts";
+import { graded, run, type Place } from "./outputs/commands.ts";
 import { clientOf, served, workshopIn } from "./outputs/servers.ts";
 import { recordBrowser } from "./record-browser.ts";
 import { packSamples } from "./samples.ts";
@@ -21,6 +21,10 @@ const samples = [
   "work.json",
   "ran/notebook.ipynb",
   "report.json",
+  "shard-0.json",
+  "shard-1.json",
+  "sharded-semester",
+  "plans",
   "experiment.json",
   "history.jsonl",
   "counterexample.json",
@@ -38,6 +42,7 @@ const samples = [
   "browser.json",
   "updated",
   "learner/progress.json",
+  "learner/levels.json",
   "learner/failures/kv-server.json",
   "learner/exercises/kv-server/kv-server.ts",
   "learner/02-single-decree.ipynb",
@@ -75,6 +80,8 @@ export async function recordSamples(release: string, root: string, folder: strin
   await run(place, "semester init 2026-10-05 --folder new-semester");
   await run(place, "verify election --save raft-run.json");
   await run(place, "verify register-paxos --max-states 300 --save-search paxos.search");
+  cpSync(join(root, "notebooks/plans"), join(folder, "plans"), { recursive: true });
+  await gradeInShards(place);
   await playInRoom(place);
   await failProject(place);
   await useLab(place);
@@ -110,6 +117,20 @@ function playedAtRandom(Evening: typeof Game, seed: number): Game {
   }
   for (const kind of ["ask", "tell"] as const) evening.take({ kind });
   return evening;
+}
+
+/** Leaves the reports of all shards unmerged, both outside a semester and in one. */
+async function gradeInShards(place: Place): Promise<void> {
+  await run(place, `grade class ${graded} --shard 1/2 --format json --out shard-1.json`);
+  for (const name of ["course.yaml", "class.csv", "submissions"])
+    cpSync(join(place.folder, "semester", name), join(place.folder, "sharded-semester", name), {
+      recursive: true,
+    });
+  for (const shard of ["0/2", "1/2"])
+    await run(
+      place,
+      `semester grade hw1 --folder sharded-semester --seed 7 --allow-weak-isolation --shard ${shard}`,
+    );
 }
 
 async function playInRoom(place: Place): Promise<void> {

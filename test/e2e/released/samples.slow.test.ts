@@ -8,8 +8,11 @@ import { clientOf, labIn, workshopIn } from "../../released/outputs/servers.ts";
 import { unpackSamples } from "../../released/samples.ts";
 import { program } from "../program.ts";
 
-describe.each(["01e32498", "f1643c5e", "28cd3314"])("files saved by release %s", (release) => {
+const releases = ["01e32498", "f1643c5e", "28cd3314", "509acf58"];
+
+describe.each(releases)("files saved by release %s", (release) => {
   const place = { program, folder: folderOfSuite() };
+  const isAtLeast = (first: string): boolean => releases.indexOf(release) >= releases.indexOf(first);
   const textOf = (file: string): string => readFileSync(join(place.folder, file), "utf8");
 
   /** Runs a command that must end with this exit code, and returns what it prints. */
@@ -44,6 +47,8 @@ describe.each(["01e32498", "f1643c5e", "28cd3314"])("files saved by release %s",
       const solution = await ask("GET lab/api/exercises/acceptor/solution");
       expect(solution.text).toBe(textOf("semester/submissions/hw1/senbela_1002_2_acceptor.ts"));
       expect((await ask("GET lab/api/exercises/acceptor")).progress.hints).toEqual([1]);
+      if (isAtLeast("509acf58"))
+        expect((await ask("GET lab/api/course")).levels).toEqual({ 3: { moves: [], best: 4 } });
       // Answered correctly on the 20th, so it is not due on the day after.
       expect(await ask("GET lab/api/recall/2026-12-21")).toMatchObject({
         questions: [],
@@ -66,6 +71,21 @@ describe.each(["01e32498", "f1643c5e", "28cd3314"])("files saved by release %s",
     );
     expect(JSON.parse(again).grades).toMatchObject(report.grades);
   });
+
+  if (isAtLeast("509acf58")) {
+    it("the reports of shards merge into the grades of a whole run", async () => {
+      const merged = await printed(
+        "grade --from shard-0.json shard-1.json --course course.yaml --roster class.csv --format csv",
+      );
+      expect(merged).toBe(await printed("grade --from report.json --format csv"));
+    });
+
+    it("a semester's shards merge into the grades of a whole run", async () => {
+      const shards = [0, 1].map((index) => `sharded-semester/grades/hw1/shards/${index}-of-2.json`);
+      await printed(`semester grade hw1 --folder sharded-semester --from ${shards.join(" ")}`);
+      expect(textOf("sharded-semester/grades/hw1/canvas.csv")).toBe(textOf("semester/grades/hw1/canvas.csv"));
+    });
+  }
 
   it("a semester folder gives the same totals", async () => {
     const totals = textOf("semester/grades/total.csv");
@@ -104,7 +124,7 @@ describe.each(["01e32498", "f1643c5e", "28cd3314"])("files saved by release %s",
     });
   });
 
-  if (release !== "01e32498")
+  if (isAtLeast("f1643c5e"))
     it("a saved schedule still fails the stage that it failed", async () => {
       const line = "verify learner/exercises/kv-server/kv-server.ts --replay schedule.json --json";
       expect(JSON.parse(await printed(line, 1)).violation.problem).toContain("acknowledged");

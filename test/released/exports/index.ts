@@ -82,6 +82,7 @@ export {
   type Outcome,
   type Participation,
   type Phrasebook,
+  type Picture,
   type Planned,
   type Play,
   type PromisingLens,

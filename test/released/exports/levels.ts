@@ -1,1 +1,1 @@
-export { checkInductive, level } from "paxoslab/levels";
+export { attackRule, beatTheChecker, checkInductive, level } from "paxoslab/levels";

@@ -13,7 +13,7 @@ import { openCopy, savedCopy, workingCopy } from "../../../src/programs/lab/shar
 import { sampled } from "../../always.ts";
 import { folderOfTest } from "../../folders.ts";
 import { needs, whyNoHistory } from "../../needs.ts";
-import { writeReleased } from "./course.ts";
+import { releases, writeReleased } from "./course.ts";
 import { lessonsIn, todaysLessons } from "./outcome.ts";
 
 const lessons = await lessonsIn(todaysLessons);
@@ -83,47 +83,42 @@ async function expectedOf(lesson: LessonFile) {
   return verdicts;
 }
 
-const cases = ["f1643c5e", "28cd3314"].flatMap((commit) =>
-  lessons.map((lesson) => ({ commit, lesson, slug: lesson.slug })),
-);
+const commits = releases.slice(releases.indexOf("f1643c5e"));
+const cases = commits.flatMap((commit) => lessons.map((lesson) => ({ commit, lesson, slug: lesson.slug })));
 const among = (...names: readonly string[]) =>
   sampled(cases, ({ commit, slug }) => commit === "f1643c5e" && names.includes(slug));
 
-describe(
-  "a released lesson gives the same verdicts after an update",
-  needs(whyNoHistory("f1643c5e", "28cd3314")),
-  () => {
-    it.each(among("10-relatives", "11b-ledgers-and-chains"))(
-      "$slug of $commit, with a comment in each code cell in turn",
-      async ({ commit, lesson }) => {
-        const sources = await sourcesOf(lesson, commit);
-        const copies = sources.flatMap((old) =>
-          codeIds(old).map((id) => ({ id, copy: updatedWith(lesson, old, [id]) })),
-        );
-        expect(copies.length).toBeGreaterThan(0);
-        // Work moves to another lesson only with its cell, and otherwise stays where it was.
-        const receivesWork = sources.some(
-          (old) => old.slug === lesson.slug || codeIds(old).some((id) => codeIds(lesson).includes(id)),
-        );
-        expect(copies.some(({ copy }) => JSON.stringify(copy.cells).includes("MINE"))).toBe(receivesWork);
-        const different = copies.filter(
-          ({ copy }) => programOf(copy, lesson) !== programOf(lesson.notebook, lesson),
-        );
-        const expected = different.length > 0 && (await expectedOf(lesson));
-        for (const { id, copy } of different) expect(await verdictsOf(copy, lesson), id).toEqual(expected);
-      },
-      1_800_000,
-    );
+describe("a released lesson gives the same verdicts after an update", needs(whyNoHistory(...commits)), () => {
+  it.each(among("10-relatives", "11b-ledgers-and-chains"))(
+    "$slug of $commit, with a comment in each code cell in turn",
+    async ({ commit, lesson }) => {
+      const sources = await sourcesOf(lesson, commit);
+      const copies = sources.flatMap((old) =>
+        codeIds(old).map((id) => ({ id, copy: updatedWith(lesson, old, [id]) })),
+      );
+      expect(copies.length).toBeGreaterThan(0);
+      // Work moves to another lesson only with its cell, and otherwise stays where it was.
+      const receivesWork = sources.some(
+        (old) => old.slug === lesson.slug || codeIds(old).some((id) => codeIds(lesson).includes(id)),
+      );
+      expect(copies.some(({ copy }) => JSON.stringify(copy.cells).includes("MINE"))).toBe(receivesWork);
+      const different = copies.filter(
+        ({ copy }) => programOf(copy, lesson) !== programOf(lesson.notebook, lesson),
+      );
+      const expected = different.length > 0 && (await expectedOf(lesson));
+      for (const { id, copy } of different) expect(await verdictsOf(copy, lesson), id).toEqual(expected);
+    },
+    1_800_000,
+  );
 
-    it.each(among("00-welcome"))(
-      "$slug of $commit, with a comment in every code cell",
-      async ({ commit, lesson }) => {
-        const sources = await sourcesOf(lesson, commit);
-        const old = sources.find(({ slug }) => slug === lesson.slug) ?? sources[0]!;
-        const expected = await expectedOf(lesson);
-        expect(await verdictsOf(updatedWith(lesson, old, codeIds(old)), lesson)).toEqual(expected);
-      },
-      600_000,
-    );
-  },
-);
+  it.each(among("00-welcome"))(
+    "$slug of $commit, with a comment in every code cell",
+    async ({ commit, lesson }) => {
+      const sources = await sourcesOf(lesson, commit);
+      const old = sources.find(({ slug }) => slug === lesson.slug) ?? sources[0]!;
+      const expected = await expectedOf(lesson);
+      expect(await verdictsOf(updatedWith(lesson, old, codeIds(old)), lesson)).toEqual(expected);
+    },
+    600_000,
+  );
+});

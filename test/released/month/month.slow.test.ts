@@ -148,7 +148,7 @@ describe.each(releases)("a month of a learner's work on release %s", (commit) =>
         expect(missing.filter((warning) => !/ of (?:03b|05b|06c|07b?|10a)-[\w-]+\.$/.test(warning))).toEqual(
           [],
         );
-        if (commit !== "28cd3314")
+        if (releases.indexOf(commit) < releases.indexOf("28cd3314"))
           expect(missing.join()).toContain("opens “Zab: primary order” of 10a-zab-and-vr.");
       });
 
@@ -191,6 +191,7 @@ describe("what a learner is told after an update", needs(whyNoHistory(...release
     ["01e32498", ["04b", "08", "09b", "11b", "12"]],
     ["f1643c5e", ["02", "02b", "03b", "04", "05", "06c", "09", "09b", "10", "10a", "10c", "11b", "12", "13"]],
     ["28cd3314", ["02", "05", "09", "09b", "10a", "11", "11b", "13"]],
+    ["509acf58", []],
   ])("from %s, the start page marks the lessons that have been corrected", async (release, expected) => {
     expect(await (await labAfter(release)).corrected()).toEqual(expected);
   });

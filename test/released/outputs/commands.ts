@@ -14,7 +14,7 @@ export interface Place {
 /** A command line, and what it writes for programs: standard output in this format, or these files. */
 type Command = readonly [line: string, ...outputs: readonly string[]];
 
-const graded = "--exercise acceptor --seed 7 --allow-weak-isolation";
+export const graded = "--exercise acceptor --seed 7 --allow-weak-isolation";
 
 /** Commands in one list depend on each other. Add to these lists, but do not change a line: it names a recording. */
 const chains: readonly (readonly Command[])[] = [
@@ -59,6 +59,13 @@ const chains: readonly (readonly Command[])[] = [
     ["work open partly.json --work opened"],
     ["forget semester"],
     ["grade project-class --exercise kv-server --seed 7 --allow-weak-isolation --format json", "json"],
+    [`grade class ${graded} --shard 0/2 --format json --out shard-0.json`, "shard-0.json"],
+    ["grade --from shard-0.json"],
+    ["run failing.ipynb --allow-errors"],
+    ["run failing.ipynb --no-execute --html --out unrun"],
+    ["exam --papers 1 --questions chosen --seed 7"],
+    ["exam --papers 1 --questions chosen --seed 8"],
+    ["exam --papers 0"],
   ],
   [
     ["verify counter.js --json", "json"],

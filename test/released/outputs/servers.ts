@@ -90,6 +90,7 @@ export async function observeLab(place: Place): Promise<Observations> {
   // The answer completes the lesson, and only an unfinished one has all the fields of its progress.
   const unanswered = cells.with(1, { ...cells[1], answer: undefined });
   const reopened = await ask("PUT lab/api/lessons/01-sums", { revision: saved.revision, cells: unanswered });
+  await ask("POST lab/api/levels", { levels: { 3: { moves: [], best: 4 } } });
   await ask("GET lab/api/course");
   await ask("PUT lab/api/lessons/01-sums", { revision: reopened.revision, cells });
   for (const path of ["exercises/acceptor", "lessons/missing", "notebooks", "work"])

@@ -80,6 +80,7 @@ export const exceptions: Readonly<Record<string, readonly Amendment[]>> = {
   ],
   f1643c5e: [],
   "28cd3314": [],
+  "509acf58": [],
 };
 
 /** @throws Error for an amendment that matches nothing. */

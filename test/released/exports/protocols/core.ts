@@ -25,6 +25,7 @@ export {
   type Observation,
   type Participation,
   type Phrasebook,
+  type Picture,
   type Property,
   type Protocol,
   type ProtocolTypes,

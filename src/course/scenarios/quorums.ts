@@ -3,6 +3,7 @@ import {
   majority,
   milliseconds,
   nodes,
+  subsetsOfSize,
   type NodeId,
   type NodeSet,
   type Protocol,
@@ -14,17 +15,9 @@ import { propose } from "./paxos/committee.ts";
 import { simulateCommittee, crash, reconnect, separate } from "./schedule.ts";
 import { andheri, bandra, committee, kurla } from "./wards.ts";
 
-/** All subsets of `members` with `size` elements, in lexicographic order. */
-export function combinations<T>(size: number, members: readonly T[]): readonly (readonly T[])[] {
-  if (size === 0) return [[]];
-  return members.flatMap((first, index) =>
-    combinations(size - 1, members.slice(index + 1)).map((others) => [first, ...others]),
-  );
-}
-
 /** All minimal majorities of `members`. Five members, for example, have ten majorities of three. */
 export function majoritiesOf<T>(members: readonly T[]): readonly (readonly T[])[] {
-  return combinations(Math.floor(members.length / 2) + 1, members);
+  return [...subsetsOfSize(members, Math.floor(members.length / 2) + 1)];
 }
 
 /** Lists the disjoint pairs that consist of a minimal majority of `before` and a minimal majority of `after`. */

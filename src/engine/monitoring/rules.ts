@@ -1,4 +1,11 @@
-import type { NodeId, NodeSet, QuorumSystem, Time, ProtocolTypes } from "../../protocols/core/index.ts";
+import {
+  subsetsOfSize,
+  type NodeId,
+  type NodeSet,
+  type QuorumSystem,
+  type Time,
+  type ProtocolTypes,
+} from "../../protocols/core/index.ts";
 import type { Trace, TraceEvent } from "../sim/index.ts";
 import { Partitions } from "../sim/transport.ts";
 
@@ -113,7 +120,8 @@ export function distanceFromQuorum(responsive: NodeSet, quorums: QuorumSystem): 
 /** One less than the smallest number of failures that leaves no quorum. */
 function spare(answering: NodeSet, isQuorum: (members: NodeSet) => boolean): number {
   for (let lost = 1; lost <= answering.length; lost++) {
-    for (const rest of subsets(answering, answering.length - lost)) if (!isQuorum(rest)) return lost - 1;
+    for (const rest of subsetsOfSize(answering, answering.length - lost))
+      if (!isQuorum(rest)) return lost - 1;
   }
   return answering.length;
 }
@@ -121,20 +129,11 @@ function spare(answering: NodeSet, isQuorum: (members: NodeSet) => boolean): num
 /** The smallest number of recoveries that restores a quorum. */
 function missing(answering: NodeSet, silent: NodeSet, isQuorum: (members: NodeSet) => boolean): number {
   for (let back = 1; back < silent.length; back++) {
-    for (const returned of subsets(silent, back)) {
+    for (const returned of subsetsOfSize(silent, back)) {
       if (isQuorum([...answering, ...returned].sort((a, b) => a - b))) return back;
     }
   }
   return silent.length;
-}
-
-function* subsets(nodes: readonly NodeId[], size: number, from = 0): Generator<readonly NodeId[]> {
-  if (size === 0) yield [];
-  else {
-    for (let first = from; first <= nodes.length - size; first++) {
-      for (const others of subsets(nodes, size - 1, first + 1)) yield [nodes[first] as NodeId, ...others];
-    }
-  }
 }
 
 /**

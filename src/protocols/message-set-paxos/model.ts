@@ -1,5 +1,6 @@
 import type { Family } from "../core/family.ts";
 import type { MessageSetSpec } from "../core/message-set.ts";
+import { subsetsOfSize } from "../core/subsets.ts";
 
 export const messageSetPaxosFamily: Family = {
   name: "message-set-paxos",
@@ -96,7 +97,8 @@ function proposals(
 ): readonly Message[] {
   if (messages.some((message) => message.type === "2a" && message.bal === bal)) return [];
   const said = messages.filter((message) => message.type === "1b").filter((promise) => promise.bal === bal);
-  const safe = new Set(subsetsOf(said, quorum).flatMap((promises) => safeValues(promises, values)));
+  // An acceptor sends one 1b per ballot, so a set of messages corresponds to a set of acceptors.
+  const safe = new Set([...subsetsOfSize(said, quorum)].flatMap((promises) => safeValues(promises, values)));
   return [...safe].map((val) => ({ type: "2a", bal, val }));
 }
 
@@ -106,17 +108,6 @@ type Promise = Extract<Message, { type: "1b" }>;
 function safeValues(promises: readonly Promise[], values: readonly string[]): readonly string[] {
   const highest = promises.reduce((best, promise) => (promise.mbal > best.mbal ? promise : best));
   return highest.mval === null ? values : [highest.mval];
-}
-
-/**
- * All subsets with `size` items. An acceptor sends one 1b per ballot, so a set of messages corresponds to a set of
- * acceptors.
- */
-function subsetsOf<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
-  if (size === 0) return [[]];
-  return items.flatMap((item, index) =>
-    subsetsOf(items.slice(index + 1), size - 1).map((rest) => [item, ...rest]),
-  );
 }
 
 function severalChosen(messages: readonly Message[], quorum: number): string | null {

@@ -1,8 +1,14 @@
-import { createRandom, nodes, type NodeId, type QuorumSystem } from "../../../protocols/core/index.ts";
+import {
+  createRandom,
+  nodes,
+  subsetsOfSize,
+  type NodeId,
+  type QuorumSystem,
+} from "../../../protocols/core/index.ts";
 import { separateRoles } from "../../../protocols/single-decree/index.ts";
 import { explore } from "../../../engine/check/index.ts";
 import { corporatorCount, corporators } from "../../scenarios/wards.ts";
-import { combinations, anyGroupOf } from "../../scenarios/quorums.ts";
+import { anyGroupOf } from "../../scenarios/quorums.ts";
 
 const intersects = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
   a.some((node) => b.includes(node));
@@ -16,8 +22,8 @@ export function groupsApart(
   b: number,
   voters: number,
 ): readonly [readonly NodeId[], readonly NodeId[]] | null {
-  for (const first of combinations(a, nodes(voters))) {
-    const other = combinations(b, nodes(voters)).find((group) => !intersects(first, group));
+  for (const first of subsetsOfSize(nodes(voters), a)) {
+    const other = [...subsetsOfSize(nodes(voters), b)].find((group) => !intersects(first, group));
     if (other !== undefined) return [first, other];
   }
   return null;
@@ -61,7 +67,7 @@ function searchSmallestQuorum(count: number, liars: number): number | null {
     possible.find((size) => {
       // By symmetry, it is enough to fix one of the two quorums.
       const first = nodes(size);
-      return combinations(size, nodes(count)).every(
+      return [...subsetsOfSize(nodes(count), size)].every(
         (other) => other.filter((node) => first.includes(node)).length > liars,
       );
     }) ?? null
@@ -96,7 +102,7 @@ export interface QuorumsLeft {
  * Enumerates every way in which `down` acceptors can fail. It is practical for up to about fifteen acceptors.
  */
 export function quorumsLeft(quorums: QuorumSystem, down: number): QuorumsLeft {
-  const up = combinations(quorums.acceptors.length - down, quorums.acceptors);
+  const up = [...subsetsOfSize(quorums.acceptors, quorums.acceptors.length - down)];
   const share = (isQuorum: (members: readonly number[]) => boolean): number =>
     up.filter((members) => isQuorum(members)).length / up.length;
   return {

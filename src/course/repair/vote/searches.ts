@@ -1,6 +1,7 @@
 /** The searches that look for a flaw in five rules. */
 import {
   dataKey,
+  subsetsOfSize,
   type Model,
   type NodeId,
   type Property,
@@ -114,18 +115,13 @@ const oneWinner: Property<FundVote, { readonly once: readonly Vote[]; readonly w
   violation: ({ won }) => (won.length > 1 ? "both plans have won" : null),
 };
 
-const subsets = (list: readonly number[], size: number): readonly (readonly number[])[] =>
-  size === 0
-    ? [[]]
-    : list.flatMap((first, at) => subsets(list.slice(at + 1), size - 1).map((rest) => [first, ...rest]));
-
 /**
  * The sequences of attempts in which the proposers take turns. Of those that the rules treat alike, up to the names of the plans
  * and the numbers, only the first is listed, so that most rules need a single search.
  */
 function distinctTurns(rules: VoteRules, count: number): readonly (readonly Request[])[] {
   const distinct = new Map<string, readonly Request[]>();
-  for (const numbers of subsets(attemptNumbers, count))
+  for (const numbers of subsetsOfSize(attemptNumbers, count))
     for (const order of [proposers, proposers.toReversed()]) {
       const plans = order.map(wantedBy);
       const results = voteRules.flatMap(({ name, inputsFor }) =>

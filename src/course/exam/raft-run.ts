@@ -1,6 +1,7 @@
 import { itemsFrom, type NodeId } from "../../protocols/core/index.ts";
 import { raft, type Raft } from "../../protocols/raft/index.ts";
-import { Cluster, idleService } from "./cluster.ts";
+import { Cluster } from "../scenarios/cluster.ts";
+import { idleService } from "./idle-service.ts";
 import { count, five } from "./kind.ts";
 
 type Types = Raft<null, string, null>;
@@ -41,7 +42,7 @@ function elect(cluster: Cluster<Types>, candidate: NodeId): boolean {
 
 /** @throws Error unless the course's Raft can take these steps. */
 export function runRaft(terms: readonly Term[]): Cluster<Types> {
-  const cluster = new Cluster(protocol);
+  const cluster = new Cluster(protocol, five.length);
   const logOf = (node: NodeId): Log => termsOf(cluster.states[node]!);
   let client = 0;
   for (const { leader, logs } of terms) {
@@ -52,7 +53,7 @@ export function runRaft(terms: readonly Term[]): Cluster<Types> {
     }
     for (const [node, log] of logs.entries())
       while (logOf(node).join() !== log.join())
-        if (cluster.exchange(leader, node, 1) === 0)
+        if (cluster.exchange(leader, node, 1).length === 0)
           throw new Error(`Raft does not reach the log [${log.join()}].`);
   }
   return cluster;
@@ -62,7 +63,7 @@ export function runRaft(terms: readonly Term[]): Cluster<Types> {
 function stagesOf(elected: Cluster<Types>, leader: NodeId, follower: NodeId): readonly Types["state"][] {
   const cluster = elected.copy();
   const stages = [cluster.states[follower]!];
-  while (cluster.exchange(leader, follower, 1) > 0)
+  while (cluster.exchange(leader, follower, 1).length > 0)
     if (cluster.states[follower]!.log !== stages.at(-1)!.log) stages.push(cluster.states[follower]!);
   return stages;
 }

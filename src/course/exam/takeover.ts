@@ -1,6 +1,7 @@
 import { itemAt, nodes, sameData, type NodeId } from "../../protocols/core/index.ts";
 import { commandsIn, multiPaxos, type MultiPaxos, type Value } from "../../protocols/multi-paxos/index.ts";
-import { Cluster, idleService } from "./cluster.ts";
+import { Cluster } from "../scenarios/cluster.ts";
+import { idleService } from "./idle-service.ts";
 import { count, five, grid, maxBy, nameOf, quorums, rankIn, renamed } from "./kind.ts";
 import type { Answer, Choices, Kind } from "./kind.ts";
 
@@ -59,7 +60,7 @@ function takeOver(cluster: Cluster<Types>, leader: NodeId, round: number, choice
 
 /** Three leaders in turn fill up to six slots, and reach some followers in each. No leader hears a vote, so nothing is learned. */
 function draw(choices: Choices): Takeover {
-  const cluster = new Cluster(protocol);
+  const cluster = new Cluster(protocol, five.length);
   const commands = choices.shuffle("ABCDEFGHJKLMNPQRTUVWXY".split(""));
   const [last, ...earlier] = choices.shuffle(five).slice(0, 4);
   let round = 0;

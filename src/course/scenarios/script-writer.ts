@@ -1,23 +1,16 @@
 import {
   milliseconds,
   type Duration,
-  type Effect,
-  type Input,
   type NodeId,
   type Protocol,
   type ScriptAction,
   type Time,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
+import { Cluster, type InFlight } from "./cluster.ts";
 
 /** The virtual time between two actions of a script. */
 export const pace: Duration = milliseconds(10);
-
-interface InFlight<V extends ProtocolTypes> {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly message: V["message"];
-}
 
 /**
  * Builds a script for `play` by stepping a protocol by hand. The caller says which timers fire and which
@@ -31,19 +24,12 @@ interface InFlight<V extends ProtocolTypes> {
  */
 export class ScriptWriter<V extends ProtocolTypes> {
   readonly script: ScriptAction<V>[] = [];
-  readonly #protocol: Protocol<V>;
-  readonly #clock: Time;
-  readonly #states: V["state"][];
-  readonly #disks: (V["persisted"] | null)[];
-  #inFlight: readonly InFlight<V>[] = [];
+  readonly #cluster: Cluster<V>;
 
   /** @param clock - The time on every node's clock, which does not advance. */
   constructor(protocol: Protocol<V>, count: number, clock: Time = 0) {
-    this.#protocol = protocol;
-    this.#clock = clock;
-    this.#states = Array.from({ length: count }, (_, node) => protocol.initial(node));
-    this.#disks = this.#states.map(() => null);
-    for (let node = 0; node < count; node++) this.#step(node, { kind: "start", persisted: null });
+    this.#cluster = new Cluster(protocol, count, clock);
+    for (let node = 0; node < count; node++) this.#cluster.restart(node);
   }
 
   /** The virtual time of the latest action. */
@@ -52,17 +38,17 @@ export class ScriptWriter<V extends ProtocolTypes> {
   }
 
   state(node: NodeId): V["state"] {
-    return this.#states[node];
+    return this.#cluster.states[node];
   }
 
   fireTimer(node: NodeId, timer: V["timer"]): void {
     this.script.push({ kind: "timer", node, timer });
-    this.#step(node, { kind: "timer", timer });
+    this.#cluster.step(node, { kind: "timer", timer });
   }
 
   request(node: NodeId, request: V["request"]): void {
     this.script.push({ kind: "request", node, request });
-    this.#step(node, { kind: "request", request });
+    this.#cluster.step(node, { kind: "request", request });
   }
 
   /** Also drops all messages in flight to and from the node. */
@@ -73,14 +59,13 @@ export class ScriptWriter<V extends ProtocolTypes> {
 
   restart(node: NodeId): void {
     this.script.push({ kind: "restart", node, disk: "kept" });
-    this.#states[node] = this.#protocol.initial(node);
-    this.#step(node, { kind: "start", persisted: this.#disks[node] ?? null });
+    this.#cluster.restart(node);
   }
 
   /** Drops the in-flight messages that match. */
-  drop(isLost: (sent: InFlight<V>) => boolean): void {
-    for (const lost of this.#inFlight.filter(isLost)) this.script.push({ kind: "drop", ...lost });
-    this.#inFlight = this.#inFlight.filter((sent) => !isLost(sent));
+  drop(isLost: (sent: InFlight<V["message"]>) => boolean): void {
+    for (const lost of this.#cluster.inFlight.filter(isLost)) this.script.push({ kind: "drop", ...lost });
+    this.#cluster.inFlight = this.#cluster.inFlight.filter((sent) => !isLost(sent));
   }
 
   /**
@@ -88,15 +73,8 @@ export class ScriptWriter<V extends ProtocolTypes> {
    * delivered.
    */
   deliverBetween(node: NodeId, peer: NodeId, maxMessages = 100): void {
-    const isBetween = ({ from, to }: InFlight<V>): boolean =>
-      (from === node && to === peer) || (from === peer && to === node);
-    for (let count = 0; count < maxMessages; count++) {
-      const next = this.#inFlight.find(isBetween);
-      if (next === undefined) return;
-      this.#inFlight = this.#inFlight.filter((sent) => sent !== next);
-      this.script.push({ kind: "deliver", ...next });
-      this.#step(next.to, { kind: "message", from: next.from, message: next.message });
-    }
+    for (const sent of this.#cluster.exchange(node, peer, maxMessages))
+      this.script.push({ kind: "deliver", ...sent });
   }
 
   /** Exchanges all pending messages between `node` and each of `peers` in turn. */
@@ -106,24 +84,7 @@ export class ScriptWriter<V extends ProtocolTypes> {
 
   /** A snapshot of the nodes' current states and disks. */
   get snapshot(): ClusterSnapshot<V> {
-    return { states: [...this.#states], disks: [...this.#disks] };
-  }
-
-  #step(node: NodeId, input: Input<V>): void {
-    const { state, effects } = this.#protocol.step(this.state(node), input, {
-      self: node,
-      now: this.#clock,
-    });
-    this.#states[node] = state;
-    for (const effect of effects) this.#apply(node, effect);
-  }
-
-  #apply(node: NodeId, effect: Effect<V>): void {
-    if (effect.kind === "persist") this.#disks[node] = effect.value;
-    if (effect.kind === "send") {
-      const { to, message } = effect;
-      this.#inFlight = [...this.#inFlight, { from: node, to, message }];
-    }
+    return { states: [...this.#cluster.states], disks: [...this.#cluster.disks] };
   }
 }
 

@@ -8,6 +8,7 @@ import type * as Folders from "./src/programs/study/folders.ts";
 import { kindsOfMode, leftOut, testFiles } from "./test/kinds.ts";
 import { Reporter } from "./test/reporter.ts";
 import { sources } from "./test/source-of.ts";
+import { parseTurn, turnOfCommit, turnVariable, type Turn } from "./test/turns.ts";
 
 // Kernels and commands are started from the sources hundreds of times: each would compile all of them again.
 process.env["NODE_COMPILE_CACHE"] ??= join(import.meta.dirname, "node_modules/.cache/node");
@@ -48,7 +49,7 @@ const projects = (excluded: readonly string[]): TestProjectInlineConfiguration[]
     {
       name: "unit",
       server: { deps: { external: pureLayers } },
-      setupFiles: ["test/shared-catalogue.ts"],
+      setupFiles: ["test/shared-catalogue.ts", "test/exercises/judge-in-turn.ts"],
       include: ["test/**/*.test.ts", "exercises/**/*.test.ts"],
       exclude: ["test/e2e/**", campaigns, ownRoot, ...ownCatalogue],
       isolate: false,
@@ -84,10 +85,20 @@ async function learnerProjects(excluded: readonly string[]): Promise<TestProject
   ];
 }
 
-/** The filters on vitest's command line. An editor that loads this file has none, and lists every test. */
-const filters = /vitest(?:\.mjs)?$/.test(process.argv[1] ?? "")
-  ? parseCLI(["vitest", ...process.argv.slice(2)], { allowUnknownOptions: true }).filter
+/** An editor that loads this file has no command line, and lists every test. */
+const commandLine = /vitest(?:\.mjs)?$/.test(process.argv[1] ?? "")
+  ? parseCLI(["vitest", ...process.argv.slice(2)], { allowUnknownOptions: true })
   : undefined;
+
+/** Tables take turns only when a whole suite runs. A file or test that is named runs every row, and so does `--update`. */
+function turnOfRun(): Turn {
+  const given = process.env[turnVariable];
+  if (given !== undefined) return parseTurn(given);
+  if (commandLine === undefined) return "all";
+  const { filter, options } = commandLine;
+  const isWhole = filter.length === 0 && !options.testNamePattern && !options.update;
+  return isWhole ? turnOfCommit(import.meta.dirname) : "all";
+}
 
 /**
  * In the modes of the `test` scripts, the tests of the exercises import the reference solutions. In any other mode, as
@@ -95,18 +106,20 @@ const filters = /vitest(?:\.mjs)?$/.test(process.argv[1] ?? "")
  */
 export default defineConfig(async ({ mode }) => {
   const kinds = kindsOfMode[mode];
-  const excluded = filters === undefined ? [] : leftOut(testFiles(), kinds ?? ["quick", "slow"], filters);
+  const excluded = commandLine ? leftOut(testFiles(), kinds ?? ["quick", "slow"], commandLine.filter) : [];
+  const turn = kinds ? turnOfRun() : "all";
   return {
     // The sources, so that no test ever passes or fails because of an old build.
     resolve: { alias: sources },
     ssr: { resolve: { conditions: [...(kinds ? ["solution"] : []), ...defaultServerConditions] } },
     test: {
       globalSetup: "test/temporary-folder.ts",
-      setupFiles: ["test/environment.ts"],
+      setupFiles: ["test/environment.ts", ...(kinds ? ["test/cost/meter.ts"] : [])],
       projects: kinds ? projects(excluded) : await learnerProjects(excluded),
-      ...(kinds && { reporters: [new Reporter(excluded)], silent: "passed-only" as const }),
+      ...(kinds && { reporters: [new Reporter(excluded, turn)], silent: "passed-only" as const }),
       env: {
         NODE_ENV: "test",
+        [turnVariable]: String(turn),
         // Tests must not touch their user's solutions or kernel history.
         PAXOSLAB_WORK: join(import.meta.dirname, "node_modules/.cache/work"),
         PAXOSLAB_KERNEL_HISTORY: "off",

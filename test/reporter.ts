@@ -1,22 +1,27 @@
 import { DefaultReporter, type TestCase, type TestModule, type TestSpecification } from "vitest/node";
+import { costTable, type FileCost } from "./cost/table.ts";
 import { kindOf } from "./kinds.ts";
+import { turnVariable, type Turn } from "./turns.ts";
 
 /**
- * Prints failures, progress and the totals, and then everything that did not run, with the reason or the command for it.
+ * Prints progress, failures, the CPU time and the totals, and then everything that did not run, with the reason or the command for it.
  *
  * It also ends a run in which a worker is blocked. Vitest's timeouts run in the worker itself, so they cannot interrupt an endless
  * loop or a synchronous wait for a child process.
  */
 export class Reporter extends DefaultReporter {
   readonly #leftOut: readonly string[];
+  readonly #turn: Turn;
+  #modules: readonly TestModule[] = [];
   #files = { done: 0, total: 0 };
   readonly #maxSilenceMs: number;
   /** A timer for each running file, which starts again whenever one of its tests ends. */
   readonly #watchdogs = new Map<string, NodeJS.Timeout>();
 
-  constructor(leftOut: readonly string[], maxSilenceMs = 15 * 60_000) {
+  constructor(leftOut: readonly string[], turn: Turn, maxSilenceMs = 15 * 60_000) {
     super();
     this.#leftOut = leftOut;
+    this.#turn = turn;
     this.#maxSilenceMs = maxSilenceMs;
   }
 
@@ -58,9 +63,36 @@ export class Reporter extends DefaultReporter {
   }
 
   override onTestRunEnd(...[modules, ...rest]: Parameters<DefaultReporter["onTestRunEnd"]>): void {
+    this.#modules = modules;
     super.onTestRunEnd(modules, ...rest);
-    for (const line of [...skipped(modules), ...notRun(this.#leftOut)]) this.log(line);
+    for (const line of [...skipped(modules), ...otherTurns(modules, this.#turn), ...notRun(this.#leftOut)])
+      this.log(line);
   }
+
+  override reportTestSummary(...args: Parameters<DefaultReporter["reportTestSummary"]>): void {
+    for (const line of ["", ...costTable(this.#modules.map(costOf))]) this.log(line);
+    super.reportTestSummary(...args);
+  }
+}
+
+const costOf = (module: TestModule): FileCost => ({
+  file: module.relativeModuleId,
+  seconds: module.meta().cpuSeconds ?? 0,
+  tests: [...module.children.allTests()].map((test) => ({
+    name: test.name,
+    seconds: test.meta().cpuSeconds ?? 0,
+  })),
+});
+
+function otherTurns(modules: readonly TestModule[], turn: Turn): readonly string[] {
+  if (turn === "all") return [];
+  const rows = modules.reduce((sum, module) => sum + (module.meta().rowsLeftOut ?? 0), 0);
+  const replays = modules
+    .filter((module) => module.state() === "failed")
+    .map(({ relativeModuleId: file }) => `Replay: ${turnVariable}=${turn} npm test -- ${file}`);
+  if (rows === 0) return replays;
+  const leftOut = `Not run: ${counted(rows, "row")} of tables that take turns (this is turn ${turn}). Use: ${turnVariable}=all`;
+  return [...replays, leftOut];
 }
 
 function skipped(modules: readonly TestModule[]): readonly string[] {

@@ -7,6 +7,10 @@ on:
     - cron: "27 2 * * *"
   workflow_dispatch:
   workflow_call:
+    inputs:
+      all:
+        description: Run every row of the tables that take turns
+        type: boolean
 
 permissions:
   contents: read
@@ -36,4 +40,6 @@ jobs:
           init-shell: none
       - run: .ci/install-programs
       - run: npm ci
+      - if: inputs.all
+        run: echo PAXOSLAB_TURN=all >> "$GITHUB_ENV"
       - run: npm run test:campaigns -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}

@@ -4,6 +4,10 @@ name: Check
 on:
   pull_request:
   workflow_call:
+    inputs:
+      all:
+        description: Run every row of the tables that take turns
+        type: boolean
   workflow_dispatch:
 
 permissions:
@@ -32,7 +36,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # Where somebody has committed a solution over a stub, the build finds the stub in the history.
+          # The history gives the turn. And where somebody has committed a solution over a stub, the build finds the stub in it.
           fetch-depth: 0
           persist-credentials: false
       # The folder belongs to the runner's user, and the container runs as root. To clone it, git must trust its .git too.
@@ -40,4 +44,4 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: .ci/run ${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: .ci/run ${{ inputs.all && '--all' || '' }} ${{ matrix.shard }}/${{ strategy.job-total }}

@@ -43,10 +43,14 @@ jobs:
   check:
     needs: version
     uses: ./.github/workflows/check.yml
+    with:
+      all: true
 
   campaigns:
     needs: version
     uses: ./.github/workflows/campaigns.yml
+    with:
+      all: true
 
   release:
     needs: [version, check, campaigns]

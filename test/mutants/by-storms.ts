@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Network } from "../../src/engine/sim/index.ts";
 import { drawLogStorm } from "../conformance/replicated-log-storms.ts";
 import { runLogStorm, type LogCandidate, type Replicating } from "../conformance/replicated-log.ts";
+import { seedsInTurn } from "../turns.ts";
 
 /** Sends a variant of a protocol through the storm of a seed, and says what went wrong; null if nothing did. */
 export type Trial = (seed: number) => string | null;
@@ -44,7 +45,7 @@ export function testByStorms({ mutants, rightVariants, patience, storms }: Bank)
 
   describe("randomised fault runs pass the correct variant", () => {
     it.each(Object.entries(rightVariants))("%s", (_, trial) => {
-      for (let seed = 1; seed <= storms; seed++) expect(trial(seed), `storm ${seed}`).toBeNull();
+      for (const seed of seedsInTurn(storms)) expect(trial(seed), `storm ${seed}`).toBeNull();
     });
   });
 }

@@ -6,7 +6,7 @@ import { submissionsOf } from "./submissions.ts";
 /** Judges every known solution of an exercise with several seeds, and lists those whose results differ. */
 export async function stability(
   exercise: AnyExercise,
-  seeds: number,
+  seeds: readonly number[],
 ): Promise<{ readonly solutions: number; readonly capped: number; readonly problems: readonly string[] }> {
   const { slug, mutants } = exercise;
   const modules = [
@@ -30,7 +30,7 @@ export async function stability(
   let capped = 0;
   for (const { name, judge } of solutions) {
     const verdicts: Verdict[] = [];
-    for (let seed = 1; seed <= seeds; seed++) verdicts.push(await judge({ seed, isScoreOnly: true }));
+    for (const seed of seeds) verdicts.push(await judge({ seed, isScoreOnly: true }));
     if (typeof verdicts[0]!.harm === "string") capped++;
     // A course can weigh the checks, so equal totals are not enough.
     const results = verdicts.map(
@@ -39,7 +39,9 @@ export async function stability(
     );
     const other = results.findIndex((result) => result !== results[0]);
     if (other !== -1)
-      problems.push(`“${name}” gets ${results[0]} with seed 1, and ${results[other]} with seed ${other + 1}`);
+      problems.push(
+        `“${name}” gets ${results[0]} with seed ${seeds[0]}, and ${results[other]} with seed ${seeds[other]}`,
+      );
   }
   return { solutions: solutions.length, capped, problems };
 }

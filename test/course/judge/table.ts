@@ -16,9 +16,12 @@ const { values, positionals } = parseArgs({
   options: { mutation: { type: "string" }, seeds: { type: "string" } },
 });
 
+const upTo = (count: string): readonly number[] =>
+  Array.from({ length: Number(count) }, (_, index) => index + 1);
+
 async function measure(exercise: AnyExercise): Promise<{ readonly problems: readonly string[] }> {
-  if (values.mutation !== undefined) return mutationScore(exercise, Number(values.mutation));
-  if (values.seeds !== undefined) return stability(exercise, Number(values.seeds));
+  if (values.mutation !== undefined) return mutationScore(exercise, upTo(values.mutation));
+  if (values.seeds !== undefined) return stability(exercise, upTo(values.seeds));
   const { cases, points, questions, milliseconds, right, wrong, mistakes } = await examine(
     exercise,
     usualSeed,

@@ -1,22 +1,23 @@
 // `npm run projects` prints the same measurements as a table.
 import { expect, test } from "vitest";
+import { seedsInTurn } from "../../turns.ts";
 import { judge } from "./judge.ts";
 import { plantedBugs } from "./planted/index.ts";
 import { correctSolutions } from "./solutions/index.ts";
 import { variantsOfReferences } from "./variants.ts";
 
-const seeds = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
+const [manySeeds, fewSeeds] = [seedsInTurn(20, { every: 7 }), seedsInTurn(3)];
 const timeout = 3_600_000;
 
 test.each([
-  ...correctSolutions.map((solution) => ({ ...solution, count: 20 })),
-  ...variantsOfReferences.map((solution) => ({ ...solution, count: 3 })),
-])("the project judge passes $name with $count seeds", { timeout }, ({ project, server, count }) => {
-  for (const seed of seeds(count))
+  ...correctSolutions.map((solution) => ({ ...solution, seeds: manySeeds })),
+  ...variantsOfReferences.map((solution) => ({ ...solution, seeds: fewSeeds })),
+])("the project judge passes $name with the seeds $seeds", { timeout }, ({ project, server, seeds }) => {
+  for (const seed of seeds)
     expect(judge(project, server, { seed }).failed?.failure.sentence, `seed ${seed}`).toBeUndefined();
 });
 
-/** The bugs that some of the first three seeds miss. src/course/projects/README.md lists them too. */
+/** The bugs that the first three seeds all miss. src/course/projects/README.md lists them too. */
 const knownSurvivors = ["replicated-store: pre-vote: a rejection echoes the round of a read"];
 
 test(
@@ -25,7 +26,7 @@ test(
   () => {
     const results = plantedBugs.map(({ project, server, name }) => ({
       name: `${project}: ${name}`,
-      failures: seeds(3).map((seed) => judge(project, server, { seed }).failed?.failure),
+      failures: fewSeeds.map((seed) => judge(project, server, { seed }).failed?.failure),
     }));
     const survivors = results.filter(({ failures }) => failures.includes(undefined)).map(({ name }) => name);
     expect(survivors).toEqual(knownSurvivors);

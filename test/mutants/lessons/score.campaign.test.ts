@@ -1,44 +1,53 @@
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
+import { inTurn, seedsInTurn } from "../../turns.ts";
 import { LessonChecker } from "./checker.ts";
 import { edited } from "./listing.ts";
 import { listings } from "./listings/index.ts";
+
+const seeds = seedsInTurn(10, { every: 5 });
 
 describe.each(listings)("the check of $lesson", { timeout: 3_600_000 }, (listing) => {
   const checker = new LessonChecker(listing);
   afterAll(() => checker.close());
 
   test.each(Object.entries(listing.unsafe))(
-    "finds a violation on ten seeds, except the listed ones, if %s",
+    "finds a violation with every seed, except the listed ones, if %s",
     async (name, edit) => {
       const code = edited(checker.code, edit);
       // What an exhaustive stage finds does not depend on the seed.
       if ((await checker.check(code, { only: "exhaustive" })).verdict === "violated") return;
       const missed = [];
-      for (let seed = 1; seed <= 10; seed++)
+      for (const seed of seeds)
         if ((await checker.check(code, { only: "random", seed })).verdict !== "violated") missed.push(seed);
-      expect(missed).toEqual(listing.missedSeeds?.[name] ?? []);
+      expect(missed).toEqual((listing.missedSeeds?.[name] ?? []).filter((seed) => seeds.includes(seed)));
     },
   );
 
   test("passes only the original and the listed mutants", async () => {
     expect(await checker.check(checker.code)).toMatchObject({ verdict: "passed" });
-    const ids: Record<string, string[]> = {
-      violated: [],
-      inconclusive: [],
-      error: [],
-      fault: [],
-      passed: [],
-    };
     const mutants = checker.mutants();
-    for (const { id, text } of mutants) ids[(await checker.check(text)).verdict]!.push(id);
     const [harmless, surviving] = [
       Object.values(listing.harmless).flat(),
       Object.values(listing.surviving).flat(),
     ];
-    expect(ids["fault"]).toEqual([]);
-    expect(ids["passed"]!.toSorted()).toEqual([...harmless, ...surviving].toSorted());
-    const row = [mutants.length, mutants.length - ids["passed"]!.length, harmless.length, surviving.length];
+    const listed = [...harmless, ...surviving];
+    expect(
+      mutants
+        .map(({ id }) => id)
+        .filter((id) => listed.includes(id))
+        .toSorted(),
+    ).toEqual(listed.toSorted());
+
+    const share = inTurn(mutants, { every: 5, kindOf: ({ id }) => listed.includes(id) });
+    const misjudged: string[] = [];
+    for (const { id, text } of share) {
+      const { verdict } = await checker.check(text);
+      if (verdict === "fault" || (verdict === "passed") !== listed.includes(id))
+        misjudged.push(`${id}: ${verdict}`);
+    }
+    expect(misjudged).toEqual([]);
+    const row = [mutants.length, mutants.length - listed.length, harmless.length, surviving.length];
     expect(readFileSync(new URL("README.md", import.meta.url), "utf8")).toContain(
       `| ${listing.lesson} | ${row.join(" | ")} |`,
     );

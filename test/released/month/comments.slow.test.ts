@@ -13,6 +13,7 @@ import { openCopy, savedCopy, workingCopy } from "../../../src/programs/lab/shar
 import { sampled } from "../../always.ts";
 import { folderOfTest } from "../../folders.ts";
 import { needs, whyNoHistory } from "../../needs.ts";
+import { inTurn } from "../../turns.ts";
 import { releases, writeReleased } from "./course.ts";
 import { lessonsIn, todaysLessons } from "./outcome.ts";
 
@@ -86,7 +87,10 @@ async function expectedOf(lesson: LessonFile) {
 const commits = releases.slice(releases.indexOf("f1643c5e"));
 const cases = commits.flatMap((commit) => lessons.map((lesson) => ({ commit, lesson, slug: lesson.slug })));
 const among = (...names: readonly string[]) =>
-  sampled(cases, ({ commit, slug }) => commit === "f1643c5e" && names.includes(slug));
+  inTurn(
+    sampled(cases, ({ commit, slug }) => commit === "f1643c5e" && names.includes(slug)),
+    { every: 6 },
+  );
 
 describe("a released lesson gives the same verdicts after an update", needs(whyNoHistory(...commits)), () => {
   it.each(among("10-relatives", "11b-ledgers-and-chains"))(

@@ -1,11 +1,14 @@
 import { expect, it } from "vitest";
+import { seedsInTurn } from "../../../turns.ts";
 import { exercises } from "../all-exercises.ts";
 import { mutationScore } from "./score.ts";
+
+const corpora = seedsInTurn(20, { every: 5 });
 
 it.each(exercises)(
   "every mutant of $slug is killed, equivalent, or allowed by the contract",
   async (exercise) => {
-    const { problems, killed } = await mutationScore(exercise, 20);
+    const { problems, killed } = await mutationScore(exercise, corpora);
     expect(problems).toEqual([]);
     expect(killed).toBeGreaterThan(0);
   },

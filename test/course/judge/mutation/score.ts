@@ -22,10 +22,13 @@ export interface MutationScore {
 }
 
 /**
- * Judges every mutant of the reference solution. Each survivor is then judged on `corpora` further sets of generated inputs,
+ * Judges every mutant of the reference solution. Each survivor is then judged on further sets of generated inputs, the `corpora`,
  * with the searches for harm switched on: if one of those kills it, the inputs that students get have a gap.
  */
-export async function mutationScore(exercise: AnyExercise, corpora: number): Promise<MutationScore> {
+export async function mutationScore(
+  exercise: AnyExercise,
+  corpora: readonly number[],
+): Promise<MutationScore> {
   const { slug } = exercise;
   const { equivalent, allowed } = (await import(`./survivors/${slug}.ts`)) as Survivors;
   const listed = new Set([...Object.keys(equivalent), ...Object.keys(allowed)]);
@@ -45,7 +48,7 @@ export async function mutationScore(exercise: AnyExercise, corpora: number): Pro
     if (!(await passes(0))) continue;
     survivors.push(id);
     if (!listed.has(id)) problems.push(`survives, and is not listed: ${JSON.stringify(id)}`);
-    for (let corpus = 1; corpus <= corpora; corpus++) {
+    for (const corpus of corpora) {
       if (await passes(corpus)) continue;
       problems.push(`survives, but corpus ${corpus} kills it: ${JSON.stringify(id)}`);
       break;

@@ -12,16 +12,18 @@ function rowOf(alarm: string): readonly number[] {
   return cells.map((cell) => Number(/[\d,]+/.exec(cell)![0].replaceAll(",", "")));
 }
 
-/** What all runs of the experiment measured. */
+const sweeps = new Map<string, ReturnType<typeof sweepHere>>();
+
+/** What all runs of the experiment measured. A sweep takes seconds and has every measure, so each runs once. */
 function measured(
   name: string,
   measure: string,
   set: Readonly<Record<string, readonly (string | number)[]>>,
 ) {
   const experiment = catalogue.find((one) => one.name === name)!;
-  return sweepHere(experiment, { set }).runs.map((run) =>
-    "measures" in run ? Math.round(run.measures[measure]!) : NaN,
-  );
+  const key = JSON.stringify([name, set]);
+  if (!sweeps.has(key)) sweeps.set(key, sweepHere(experiment, { set }));
+  return sweeps.get(key)!.runs.map((run) => ("measures" in run ? Math.round(run.measures[measure]!) : NaN));
 }
 
 const healthy = ["nothing fails", "a follower fails", "the leader fails"];

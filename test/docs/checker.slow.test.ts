@@ -18,6 +18,7 @@ import { runOf } from "../../src/course/board/run.ts";
 import { displayOf } from "../../src/course/figures/index.ts";
 import { explorer, messageSetExplorer } from "../../src/engine/check/index.ts";
 import { verifyExitCode } from "../../src/programs/cli/exit-codes.ts";
+import { inTurn } from "../turns.ts";
 
 const page = await readFile(new URL("../../docs/checker.md", import.meta.url), "utf8");
 const modelling = await readFile(new URL("../../docs/modelling.md", import.meta.url), "utf8");
@@ -229,7 +230,7 @@ describe("the protocols by name in docs/checker.md", () => {
     expect(rows.map(({ name }) => name)).toEqual(families.map(({ name }) => name));
   });
 
-  for (const { name, states, verdict } of rows) {
+  for (const { name, states, verdict } of inTurn(rows, { kindOf: (row) => row.verdict })) {
     it(`${name} has the number of states and the verdict that the page says`, () => {
       const family = familyNamed(name)!;
       const subject = family.subject(resolveSettings(family, {}));

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Graders, defaultLimits, type Graded, type Isolation } from "../../src/programs/grader/index.ts";
 import { isPass } from "../../src/course/judge/index.ts";
 import { whyNoBubblewrap } from "../programs/grader/bubblewrap.ts";
+import { inTurn } from "../turns.ts";
 import { firstMessage, right, type Hostile } from "./harness.ts";
 import { confinedProcesses } from "./processes.ts";
 import { endless } from "./submissions/endless.ts";
@@ -15,6 +16,9 @@ import { unreadable } from "./submissions/unreadable.ts";
 import { needs } from "../needs.ts";
 
 const themes = { leaving, endless, memory, escaping, importing, lying, impure, unreadable };
+const shares = Object.entries(themes).map(
+  ([theme, hostiles]) => [theme, inTurn(hostiles, { kindOf: ({ deserves }) => deserves })] as const,
+);
 const isolation: Isolation = { kind: "bubblewrap" };
 
 describe("hostile submissions", needs(whyNoBubblewrap()), () => {
@@ -51,13 +55,13 @@ describe("hostile submissions", needs(whyNoBubblewrap()), () => {
 
   beforeAll(async () => {
     before = await grade({ text: right });
-    const hostiles = Object.values(themes).flat();
+    const hostiles = shares.flatMap(([, share]) => share);
     await Promise.all(hostiles.map(async (hostile) => graded.set(hostile, await grade(hostile))));
   });
 
   afterAll(close);
 
-  describe.each(Object.entries(themes))("%s", (_, hostiles) => {
+  describe.each(shares)("%s", (_, hostiles) => {
     it.each(hostiles)("$name", (hostile) => {
       const { verdict } = graded.get(hostile)!;
       const told = firstMessage(verdict);

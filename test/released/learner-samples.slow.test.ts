@@ -15,6 +15,7 @@ import { WorkingCopies } from "../../src/programs/lab/shared/working-copies.ts";
 import { checkedText, checkFile } from "../../src/programs/study/index.ts";
 import { folderOfTest, writeFiles } from "../folders.ts";
 import { needs, whyNoHistory } from "../needs.ts";
+import { inTurn } from "../turns.ts";
 import { writeReleased } from "./month/course.ts";
 import { unpackSamples } from "./samples.ts";
 
@@ -36,7 +37,7 @@ const recordings = [
   })),
 ] as const;
 
-describe.each(recordings)("from release $release", ({ release, gameCell, rewording, answers }) => {
+describe.each(inTurn(recordings))("from release $release", ({ release, gameCell, rewording, answers }) => {
   let samples: string;
   let work: string;
   beforeEach(async () => {

@@ -13,6 +13,7 @@ import {
 import { mendFirst } from "../../../src/course/judge/verdict.ts";
 import { sameData } from "../../../src/protocols/core/index.ts";
 import { stubFile } from "../../exercises/slugs.ts";
+import { inTurn } from "../../turns.ts";
 import { misjudgedTexts } from "./submissions.ts";
 import type { WrongTry } from "./wrong/tries.ts";
 
@@ -76,7 +77,7 @@ export interface Examined {
   readonly mistakes: readonly string[];
 }
 
-/** Puts the reference, the stub, each planted bug and each right variant before the judge, with one seed. */
+/** Puts the reference and the stub before the judge, with one seed. The planted bugs and the correct variants take turns. */
 export async function examine(exercise: AnyExercise, seed: number): Promise<Examined> {
   const { slug, mutants, cases } = exercise;
   const start = performance.now();
@@ -84,17 +85,19 @@ export async function examine(exercise: AnyExercise, seed: number): Promise<Exam
   const milliseconds = performance.now() - start;
   const right = [
     { name: "the reference", passes: isPass(reference) },
-    ...(await variantsOf(exercise)).map(({ name, module }) => ({
+    ...inTurn(await variantsOf(exercise)).map(({ name, module }) => ({
       name,
       passes: isPass(judged(exercise, module, { seed })),
     })),
   ];
   const stub = { name: "the stub", module: await stubOf(slug) };
-  const wrong = [stub, ...mutants, ...(await improbableMistakes(slug))].map(({ name, module }) => ({
-    name,
-    passes: isPass(judged(exercise, module, { seed, until: "first failure" })),
-  }));
-  const tries = (await triesOf(slug)).map(({ name, module, causes }) => {
+  const wrong = [stub, ...inTurn([...mutants, ...(await improbableMistakes(slug))])].map(
+    ({ name, module }) => ({
+      name,
+      passes: isPass(judged(exercise, module, { seed, until: "first failure" })),
+    }),
+  );
+  const tries = inTurn(await triesOf(slug)).map(({ name, module, causes }) => {
     const found = causesIn(judged(exercise, module, { seed }));
     return { name, found, isRight: sameData(found, causes) };
   });

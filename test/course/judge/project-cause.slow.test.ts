@@ -9,32 +9,35 @@ import {
   runOf,
   verdictText,
 } from "../../../src/course/judge/index.ts";
+import { inTurn } from "../../turns.ts";
 import { plantedBugs } from "../projects/planted/index.ts";
 import { judgedText } from "./from-text.ts";
 
-test.each([
-  [
-    "kv-server",
-    "executes a delayed copy of an earlier call",
-    "repeat matters",
-    /^Duplicate: server 0 receives “call”/,
-  ],
-  ["kv-server", "replies, then persists", "restart matters", /^Server 0 restarts/],
-  ["kv-server", "takes an empty value for a missing key", "failing reply", /^Server 0 receives .*"get"/],
-  [
-    "paxos-server",
-    "reference: counts a duplicated promise as a second acceptor",
-    "repeat matters",
-    /receives “promise”/,
-  ],
-  // This run has repeated messages too, but the experiments clear them.
-  [
-    "paxos-server",
-    "plain-paxos: leaves the proposer's id out of its ballots",
-    "failing reply",
-    /sends .*“reply”/,
-  ],
-])(
+test.each(
+  inTurn([
+    [
+      "kv-server",
+      "executes a delayed copy of an earlier call",
+      "repeat matters",
+      /^Duplicate: server 0 receives “call”/,
+    ],
+    ["kv-server", "replies, then persists", "restart matters", /^Server 0 restarts/],
+    ["kv-server", "takes an empty value for a missing key", "failing reply", /^Server 0 receives .*"get"/],
+    [
+      "paxos-server",
+      "reference: counts a duplicated promise as a second acceptor",
+      "repeat matters",
+      /receives “promise”/,
+    ],
+    // This run has repeated messages too, but the experiments clear them.
+    [
+      "paxos-server",
+      "plain-paxos: leaves the proposer's id out of its ballots",
+      "failing reply",
+      /sends .*“reply”/,
+    ],
+  ]),
+)(
   "a student's check of %s (%s) marks “%s”, and agrees with the grader",
   async (slug, name, label, sentence) => {
     const exercise = await loadExercise(slug);

@@ -12,6 +12,7 @@ import { withRunPage } from "../../../src/programs/study/failure-files.ts";
 import type { Checked } from "../../../src/programs/study/solution-runner.ts";
 import { folderOfSuite } from "../../folders.ts";
 import { stubFile } from "../../exercises/slugs.ts";
+import { inTurn } from "../../turns.ts";
 import { kvServerWith, repliesFirst } from "../projects/kv-server-edits.ts";
 import { plantedBugs } from "../projects/planted/index.ts";
 import { referenceText } from "../projects/solutions/index.ts";
@@ -38,18 +39,18 @@ describe("the stages of a project", () => {
   });
 
   it.each([
-    ["executes a retry again", 2],
-    ["never persists", 5],
-    ["remembers every call", 8],
-  ])("give a server that %s the %d points of the stages before, without a cap", async (name, points) => {
-    const { text } = plantedBugs.find((bug) => bug.project === "kv-server" && bug.name === name)!;
-    expect(await judgedText(kvServer, text)).toMatchObject({
-      points,
-      of: 10,
-      harm: null,
-      disqualified: null,
-    });
-  });
+    ["executes a retry again", 2, "was applied twice"],
+    ["never persists", 5, "restart"],
+    ["remembers every call", 8, "may grow with the data"],
+  ])(
+    "give a server that %s the %d points of the stages before, without a cap, and explain why",
+    async (name, points, explanation) => {
+      const { text } = plantedBugs.find((bug) => bug.project === "kv-server" && bug.name === name)!;
+      const verdict = await judgedText(kvServer, text);
+      expect(verdict).toMatchObject({ points, of: 10, harm: null, disqualified: null });
+      expect(verdictText(verdict)).toContain(explanation);
+    },
+  );
 
   it("try inherited keys last, and explain them", async () => {
     const { text } = plantedBugs.find(({ name }) => name === "finds the keys that every object inherits")!;
@@ -60,13 +61,6 @@ describe("the stages of a project", () => {
       "this stage tests unusual strings, and that is the part that failed",
     );
     expect(verdictText(verdict)).not.toContain("may grow with the data");
-  });
-
-  it("explain the limit on storage to a server that exceeds it", async () => {
-    const { text } = plantedBugs.find(
-      (bug) => bug.project === "kv-server" && bug.name === "remembers every call",
-    )!;
-    expect(verdictText(await judgedText(kvServer, text))).toContain("may grow with the data");
   });
 
   it("report the same failure with every seed", async () => {
@@ -94,8 +88,14 @@ describe("the stages of a project", () => {
           },
         };
       }`);
-    const verdict = await judgedText(paxos, slow);
-    expect(verdict).toMatchObject({ points: 10, of: 10, bonus: { of: 0, outcome: { kind: "failed" } } });
+    // The stages in between take half a minute, and have no bearing on the bonus.
+    const first = paxos.cases[0]!;
+    const verdict = await judgedText({ ...paxos, cases: [first] }, slow);
+    expect(verdict).toMatchObject({
+      points: first.points,
+      of: first.points,
+      bonus: { of: 0, outcome: { kind: "failed" } },
+    });
     expect(verdictText(verdict)).toContain("○ decides in two message delays (bonus)");
     expect(verdictText(verdict)).not.toMatch(/✗|The failing run/);
 
@@ -131,10 +131,11 @@ describe("the report of a project's failing run", () => {
 });
 
 describe("the project judge accepts common coding styles", () => {
-  it.each([
-    [
-      "a copy of the state that helper closures and a class modify",
-      `(given, input, context) => {
+  it.each(
+    inTurn([
+      [
+        "a copy of the state that helper closures and a class modify",
+        `(given, input, context) => {
         class Outbox {
           #effects = [];
           add(effect) { this.#effects.push(effect); }
@@ -151,15 +152,16 @@ describe("the project judge accepts common coding styles", () => {
         console.log(count, state);
         return { state, effects: outbox.effects };
       }`,
-    ],
-    [
-      "a step that calls choose",
-      `(state, input, context) =>
+      ],
+      [
+        "a step that calls choose",
+        `(state, input, context) =>
         input.kind === "message" && choose(context, [1, 2, 3]) + choose(context, [0, 10]) === 13
           ? unchanged(state)
           : inner.step(state, input, context)`,
-    ],
-  ])("%s", async (_, step) => {
+      ],
+    ]),
+  )("%s", async (_, step) => {
     const { log } = console;
     console.log = () => undefined;
     const verdict = await judgedText(kvServer, kvServerWith(step)).finally(() => (console.log = log));

@@ -3,6 +3,7 @@ import { referenceOf, type AnyExercise } from "../../../src/course/judge/exercis
 import { isPass, judge, loadExercise, type Json } from "../../../src/course/judge/index.ts";
 import { inProcess, type Subject } from "../../../src/course/judge/subject.ts";
 import { sampled } from "../../always.ts";
+import { inTurn } from "../../turns.ts";
 
 interface Effect {
   readonly kind: string;
@@ -60,14 +61,18 @@ function verdictOf(slug: string, mutation: string) {
 }
 
 describe.each(mutants)("$exercise.slug", ({ exercise: { slug }, mutations }) => {
-  it.each(sampled([...mutations.keys()], (name) => /^omits|^repeats persist|node 99$/.test(name)))(
+  // A nack is optional, and the network may duplicate any message. Only one exercise counts writes.
+  const isWasteful = (mutation: string): boolean =>
+    slug === "durable-acceptor" && mutation === "repeats persist";
+  const isHarmless = (mutation: string): boolean =>
+    (mutation.startsWith("repeats") && !isWasteful(mutation)) || mutation === "omits nack";
+  const rows = sampled([...mutations.keys()], (name) => /^omits|^repeats persist|node 99$/.test(name));
+
+  it.each(inTurn(rows, { kindOf: isHarmless }))(
     "a solution that %s is not disqualified, and passes only if that is harmless",
     (mutation) => {
-      // A nack is optional, and the network may duplicate any message. Only one exercise counts writes.
-      const isWasteful = slug === "durable-acceptor" && mutation === "repeats persist";
-      const isHarmless = (mutation.startsWith("repeats") && !isWasteful) || mutation === "omits nack";
       const verdict = verdictOf(slug, mutation);
-      expect([isPass(verdict), verdict.disqualified]).toEqual([isHarmless, null]);
+      expect([isPass(verdict), verdict.disqualified]).toEqual([isHarmless(mutation), null]);
     },
   );
 });
@@ -77,7 +82,7 @@ const causesIn = (slug: string, mutation: string): readonly string[] =>
     .cases.filter(({ outcome, followsFrom }) => outcome.kind !== "passed" && followsFrom === undefined)
     .map(({ name }) => name);
 
-it.each(["omits accepted", "calls accepted accept", "sends accepted to the next node"])(
+it.each(inTurn(["omits accepted", "calls accepted accept", "sends accepted to the next node"]))(
   "the judge blames only the check on notifying learners for an acceptor that %s",
   (mutation) => {
     expect(causesIn("acceptor", mutation)).toEqual([

@@ -6,6 +6,7 @@ import {
   type Schedule,
   type ServerFactory,
 } from "../../../src/course/projects/index.ts";
+import { inTurn } from "../../turns.ts";
 import { finish, judge } from "./judge.ts";
 import { plantedBugs } from "./planted/index.ts";
 import { kvServerBugs } from "./planted/kv-server.ts";
@@ -19,7 +20,7 @@ const others = [...correctSolutions, ...variantsOfReferences].filter(
   ({ project }) => project !== "paxos-server",
 );
 
-test.each(others)("the project judge passes the correct solution $name", ({ project, server }) => {
+test.each(inTurn(others))("the project judge passes the correct solution $name", ({ project, server }) => {
   expect(judge(project, server, { steps: 5_000 }).failed?.failure.sentence).toBeUndefined();
 });
 
@@ -30,14 +31,16 @@ test.each([...kvServerBugs, ...["assigns to __proto__", "ignores the case of key
   },
 );
 
-test.each([
-  ["without replication", "survives the loss of a minority"],
-  ["does not persist what it accepts", "survives a power failure"],
-  ["never compacts", "keeps its storage bounded"],
-  ["lagging follower", "keeps its storage bounded"],
-  ["a leader that is cut off", "keeps its storage bounded"],
-  ["treats an empty value as a missing key", "keeps its storage bounded"],
-])("the scenarios alone fail the store with the bug “%s”", (name, stage) => {
+test.each(
+  inTurn([
+    ["without replication", "survives the loss of a minority"],
+    ["does not persist what it accepts", "survives a power failure"],
+    ["never compacts", "keeps its storage bounded"],
+    ["lagging follower", "keeps its storage bounded"],
+    ["a leader that is cut off", "keeps its storage bounded"],
+    ["treats an empty value as a missing key", "keeps its storage bounded"],
+  ]),
+)("the scenarios alone fail the store with the bug “%s”", (name, stage) => {
   expect(judge("replicated-store", bugNamed(name).server, { steps: 0 }).failed?.stage).toBe(stage);
 });
 
@@ -61,16 +64,18 @@ test.each([
   expect(judge(project, server, { steps: 0 }).failed?.failure.sentence).toContain(sentence);
 });
 
-test.each([
-  "plain-paxos: counts an acceptance without checking its ballot",
-  "plain-paxos: accepts without raising its promise",
-  "counts an acknowledgement of an earlier ballot",
-  "a restarted primary resumes its view",
-  "pre-vote: an append clears the vote",
-  "pre-vote: a batch of an earlier term is committed by counting",
-  "pre-vote: a snapshot discards the entries after it",
-  "a backup saves the view of a new log before the log itself",
-])("the branching search finds the bug “%s”, which random schedules miss", (name) => {
+test.each(
+  inTurn([
+    "plain-paxos: counts an acceptance without checking its ballot",
+    "plain-paxos: accepts without raising its promise",
+    "counts an acknowledgement of an earlier ballot",
+    "a restarted primary resumes its view",
+    "pre-vote: an append clears the vote",
+    "pre-vote: a batch of an earlier term is committed by counting",
+    "pre-vote: a snapshot discards the entries after it",
+    "a backup saves the view of a new log before the log itself",
+  ]),
+)("the branching search finds the bug “%s”, which random schedules miss", (name) => {
   const { project, server } = bugNamed(name);
   expect(judge(project, server).failed?.failure.kind).toBe("safety");
 });

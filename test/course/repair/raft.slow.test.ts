@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { answerTo } from "../../../src/course/repair/index.ts";
+import { inTurn } from "../../turns.ts";
 import { correctTables, games, replay, tableFor } from "./support.ts";
 
 /** Judges a rule, and confirms by the board's own semantics that an unsafe run violates Leader Completeness. */
@@ -26,32 +27,40 @@ function singleChanges(level: number) {
 }
 
 test("the election restriction is the only rule that is both safe and live: each further vote is unsafe, and each refusal stuck", () => {
-  for (const { input, isGranted, table } of singleChanges(10))
+  for (const { input, isGranted, table } of inTurn(singleChanges(10), {
+    every: 5,
+    kindOf: (change) => change.isGranted,
+  }))
     expect(verdictOn(10, table), JSON.stringify(input)).toBe(isGranted ? "stuck" : "unsafe");
 });
 
 test("committing an older entry is unsafe exactly if a term lies between, and refusing one of the leader's own term is stuck", () => {
-  for (const { input, table } of singleChanges(11)) {
+  const changes = singleChanges(11).map(({ input, table }) => {
     const [term, currentTerm] = input as [number, number];
-    expect(verdictOn(11, table), JSON.stringify(input)).toBe(
-      ["stuck", "holds"][currentTerm - term] ?? "unsafe",
-    );
-  }
+    return { input, table, verdict: ["stuck", "holds"][currentTerm - term] ?? "unsafe" };
+  });
+  for (const { input, table, verdict } of inTurn(changes, { kindOf: (change) => change.verdict }))
+    expect(verdictOn(11, table), JSON.stringify(input)).toBe(verdict);
 });
 
-test.each([
-  [10, "candidate.index >= voter.index", "unsafe"],
-  [10, "candidate.term + candidate.index >= voter.term + voter.index", "unsafe"],
-  [10, "2 * candidate.term + candidate.index >= 2 * voter.term + voter.index", "unsafe"],
-  [10, "[candidate.term, candidate.index] >= [voter.term, voter.index]", "unsafe"],
-  [10, "10 * candidate.term + candidate.index >= 10 * voter.term + voter.index", "unsafe"],
-  [10, "candidate.term > voter.term", "stuck"],
-  [10, "(candidate.term - voter.term || candidate.index - voter.index) >= 0", "holds"],
-  [11, "true", "unsafe"],
-  [11, "term === currentTerm || index > 1", "unsafe"],
-  [11, "(currentTerm - term) % 2 === 0", "unsafe"],
-  [11, "term === currentTerm && index > 1", "stuck"],
-  [11, "term >= currentTerm - 1", "holds"],
-])("on level %i, %s: %s", (level, line, verdict) => {
+test.each(
+  inTurn(
+    [
+      [10, "candidate.index >= voter.index", "unsafe"],
+      [10, "candidate.term + candidate.index >= voter.term + voter.index", "unsafe"],
+      [10, "2 * candidate.term + candidate.index >= 2 * voter.term + voter.index", "unsafe"],
+      [10, "[candidate.term, candidate.index] >= [voter.term, voter.index]", "unsafe"],
+      [10, "10 * candidate.term + candidate.index >= 10 * voter.term + voter.index", "unsafe"],
+      [10, "candidate.term > voter.term", "stuck"],
+      [10, "(candidate.term - voter.term || candidate.index - voter.index) >= 0", "holds"],
+      [11, "true", "unsafe"],
+      [11, "term === currentTerm || index > 1", "unsafe"],
+      [11, "(currentTerm - term) % 2 === 0", "unsafe"],
+      [11, "term === currentTerm && index > 1", "stuck"],
+      [11, "term >= currentTerm - 1", "holds"],
+    ],
+    { kindOf: ([, , verdict]) => verdict },
+  ),
+)("on level %i, %s: %s", (level, line, verdict) => {
   expect(verdictOn(level, tableFor(games[level]![0]!, line))).toBe(verdict);
 });

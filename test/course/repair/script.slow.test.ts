@@ -1,9 +1,16 @@
 /** What the cards and the rounds say about their runs. */
 import { expect, test } from "vitest";
 import { captionOf, runOf } from "../../../src/course/board/index.ts";
-import { answerTo, defenceWith, rounds, type Attack } from "../../../src/course/repair/index.ts";
+import { defenceWith, rounds, type Attack, type Verdict } from "../../../src/course/repair/index.ts";
 import type { Model, ProtocolTypes } from "../../../src/protocols/core/index.ts";
+import recordedJson from "../../../src/programs/lab/client/repair/recorded.json" with { type: "json" };
 import { correctTables, games, tableFor } from "./support.ts";
+
+/** recorded.slow.test.ts compares these with the checker. */
+const recorded = recordedJson as unknown as Record<
+  number,
+  { attack?: Attack; cards: { table: string; verdict: Verdict }[] }[]
+>;
 
 const story = (model: Model<ProtocolTypes>, taps: Attack["taps"], turn: Attack["turn"] = null) =>
   taps.map((tap, index) => {
@@ -19,7 +26,7 @@ test("every attack, card and defence has the run that its words describe", async
       const [level, earlier] = [Number(key), correctTables(repairs.slice(0, index))];
       const round = level === 0 ? rounds[index]! : undefined;
       if (round) {
-        const attack = answerTo({ level, task: "attack", tables: earlier }) as Attack;
+        const attack = recorded[level]![index]!.attack!;
         lines.push(
           `\n# ${round.attack.goal}`,
           ...story(round.modelOf(earlier, attack.setting as never), attack.taps),
@@ -29,7 +36,7 @@ test("every attack, card and defence has the run that its words describe", async
       const runs = new Set<string>();
       for (const { words, line, reply } of repair.cards) {
         const tables = [...earlier, tableFor(repair, line)];
-        const verdict = answerTo({ level, task: "judge", tables });
+        const { verdict } = recorded[level]![index]!.cards.find(({ table }) => table === tables.at(-1))!;
         const shown =
           verdict.kind === "holds"
             ? round

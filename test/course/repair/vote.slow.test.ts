@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { answerTo, rounds, tableOf } from "../../../src/course/repair/index.ts";
 import type { Vote } from "../../../src/course/repair/vote/protocol.ts";
+import { inTurn } from "../../turns.ts";
 import { correctTables, replay, tableFor } from "./support.ts";
 
 /** Judges a rule, and confirms by the board's own semantics that the run shows what the verdict says. */
@@ -45,7 +46,7 @@ test("round 2: any refusal to vote again gets stuck", () => {
 test("round 3: a proposer must keep its plan if it hears of no vote, never give up, and adopt what it hears of", () => {
   const tables = allTables(3);
   expect(tables).toHaveLength(729);
-  for (const table of tables) {
+  for (const table of inTurn(tables, { kindOf: (one) => one === "001101" })) {
     // The digits stand for the drains, the pumps and giving up. The inputs are Colaba's three, and then Dadar's.
     const isRigged = table[0] === "1" || table[3] === "0";
     const possible = isRigged ? ["rigged"] : table === "001101" ? ["holds"] : [];
@@ -83,7 +84,7 @@ describe("round 4: a late vote is unsafe, refusing the answered attempt is stuck
     (attempt, _, answered) => attempt < answered,
   );
   test("there are 15 kinds of input", () => expect(changes).toHaveLength(15));
-  test.each(changes)("%s", (kind, table) => {
+  test.each(inTurn(changes, { kindOf: ([kind]) => kind.split(" ")[1] }))("%s", (kind, table) => {
     expect(verdictOn(4, table)).toBe({ "<": "unsafe", "=": "stuck", ">": "holds" }[kind.split(" ")[1]!]);
   });
 });
@@ -91,16 +92,16 @@ describe("round 4: a late vote is unsafe, refusing the answered attempt is stuck
 describe("round 5", () => {
   const kindOf = (own: string, a: Vote, b: Vote) =>
     `own ${own}, first ${a.plan}, first ${sign(a.attempt, b.attempt)} second`;
-  test.each(singleChanges(5, kindOf, (_, a, b) => (a.attempt < b.attempt ? a : b).plan))(
+  test.each(inTurn(singleChanges(5, kindOf, (_, a, b) => (a.attempt < b.attempt ? a : b).plan)))(
     "following the older vote is unsafe: %s",
     (_, table) => expect(verdictOn(5, table)).toBe("unsafe"),
   );
-  test.each(singleChanges(5, kindOf, () => null))("giving up is stuck: %s", (_, table) =>
+  test.each(inTurn(singleChanges(5, kindOf, () => null)))("giving up is stuck: %s", (_, table) =>
     expect(verdictOn(5, table)).toBe("stuck"),
   );
 });
 
-test.each([
+const lines = [
   [4, "attempt >= answered - 1", "unsafe"],
   [4, "attempt >= answered || !vote", "unsafe"],
   [4, "attempt >= (vote?.attempt ?? answered)", "unsafe"],
@@ -116,9 +117,14 @@ test.each([
   [5, "Math.abs(a.attempt - b.attempt) > 1 ? own : (a.attempt > b.attempt ? a : b).plan", "unsafe"],
   [5, "b.attempt > a.attempt ? b.plan : null", "stuck"],
   [5, "[a, b].sort((x, y) => y.attempt - x.attempt)[0].plan", "holds"],
-])("in round %i, %s: %s", (round, line, verdict) => {
-  expect(verdictOn(round, tableFor(rounds[round - 1]!, line))).toBe(verdict);
-});
+] as const;
+
+test.each(inTurn(lines, { kindOf: ([, , verdict]) => verdict }))(
+  "in round %i, %s: %s",
+  (round, line, verdict) => {
+    expect(verdictOn(round, tableFor(rounds[round - 1]!, line))).toBe(verdict);
+  },
+);
 
 test.each([
   ["attempt === answered", "unsafe"],

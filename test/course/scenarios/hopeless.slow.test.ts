@@ -11,6 +11,9 @@ import {
 import { bmcMeeting } from "../../../src/course/deprecated/scenarios/paxos/meeting.ts";
 import { naiveTwoPhaseCommit } from "../../../src/course/deprecated/scenarios/voting/naive.ts";
 import type { Run } from "../../../src/engine/sim/index.ts";
+import { testsTakeTurns } from "../../tests-in-turn.ts";
+
+testsTakeTurns();
 
 type Outcome = Pick<Run<never>, "ended" | "steps" | "explanation">;
 

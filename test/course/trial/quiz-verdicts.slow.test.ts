@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
 import { phasesForEach, quizVerdicts } from "../../../src/course/deprecated/trial.ts";
+import { testsTakeTurns } from "../../tests-in-turn.ts";
+
+testsTakeTurns();
 
 test("quizVerdicts judges each short claim by running it", async () => {
   expect(await quizVerdicts()).toEqual({

@@ -14,6 +14,7 @@ import {
 import { always } from "../../always.ts";
 import { randomModel } from "../../engine/check/random-model.ts";
 import { plantedBugs, rightProtocols } from "../../mutants/own-protocols/bank.ts";
+import { inTurn } from "../../turns.ts";
 
 function batch<V extends ProtocolTypes>(model: Model<V>, branches = Infinity, seed = 1) {
   const search = new Branches(model, seed);
@@ -21,7 +22,7 @@ function batch<V extends ProtocolTypes>(model: Model<V>, branches = Infinity, se
   return search.report();
 }
 
-test.each(plantedBugs.filter(({ model }) => canBranch(model)))(
+test.each(inTurn(plantedBugs.filter(({ model }) => canBranch(model))))(
   "Branches finds a short run for $protocol: $bug",
   ({ model }) => {
     const { violation } = batch(model);

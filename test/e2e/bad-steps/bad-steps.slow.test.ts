@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
+import { inTurn } from "../../turns.ts";
 import {
   commands,
   filesWith,
@@ -46,7 +47,7 @@ describe.each(Object.keys(mistakes) as (keyof typeof mistakes)[])("a step that %
   const message = messages[mistake];
   const rows = sampled(Object.entries(commands), ([name]) => sample[mistake].test(name));
 
-  it.each(rows)(
+  it.each(inTurn(rows))(
     `${message === null ? "is allowed" : "is reported"} by %s`,
     { timeout: 100_000 },
     async (name, command) => {
@@ -66,11 +67,13 @@ describe.each(Object.keys(mistakes) as (keyof typeof mistakes)[])("a step that %
 });
 
 describe("check and grade, when a project's step runs out of memory", { timeout: 100_000 }, () => {
-  it.each([
-    ["a scenario", "last && sequence <= last.sequence"],
-    // No scenario delivers an old call of the third client.
-    ["the random search", "input.from === 3 && last && sequence < last.sequence"],
-  ])("keep the points of stage 1 if that happens in %s of stage 2", async (_, when) => {
+  it.each(
+    inTurn([
+      ["a scenario", "last && sequence <= last.sequence"],
+      // No scenario delivers an old call of the third client.
+      ["the random search", "input.from === 3 && last && sequence < last.sequence"],
+    ]),
+  )("keep the points of stage 1 if that happens in %s of stage 2", async (_, when) => {
     const server = serverWith(mistakes["allocates in a loop"], when);
 
     const [checked, graded] = [

@@ -8,6 +8,7 @@ import { startLab } from "../../../src/programs/lab/server/index.ts";
 import { startWorkshop } from "../../../src/programs/workshop/index.ts";
 import { buttonsFor, solutions } from "../../course/board/solutions.ts";
 import { needs } from "../../needs.ts";
+import { testsTakeTurns } from "../../tests-in-turn.ts";
 import { writeSite } from "../site/site-visit.ts";
 import { StaticServer } from "../site/static-server.ts";
 import { WebKit, whyNoWebKit } from "./webkit.ts";
@@ -26,6 +27,9 @@ const scratchCells = {
   progress: `for (const step of progress([1, 2, 3])) if (step === 2) break;\n"left the loop"`,
   error: "function count(): number {\n  return missingName;\n}\ncount()",
 };
+
+// Chromium runs all of these journeys in every turn.
+testsTakeTurns();
 
 describe("WebKit", needs(whyNoWebKit), () => {
   const cleanup = new AsyncDisposableStack();

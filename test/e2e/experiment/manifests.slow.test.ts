@@ -9,6 +9,7 @@ import { formatJson, planSweep } from "../../../src/course/experiments/index.ts"
 import { resolveExperiment } from "../../../src/programs/cli/experiment/run.ts";
 import { load } from "../../../src/programs/cli/experiment/load.ts";
 import { runSweep } from "../../../src/programs/cli/experiment/sweep.ts";
+import { inTurn } from "../../turns.ts";
 import { program } from "../program.ts";
 
 /** What a manifest has its machines do: each shard's script and environment, and how the results are merged. */
@@ -117,11 +118,13 @@ beforeAll(async () => {
 });
 afterAll(async () => rm(folder, { recursive: true }));
 
-describe.each([
-  ["a Kubernetes Indexed Job", kubernetes],
-  ["a Slurm array", slurm],
-  ["a matrix of GitHub Actions", github],
-])("%s, its shards run one after the other and merged", (name, dispatchOf) => {
+describe.each(
+  inTurn([
+    ["a Kubernetes Indexed Job", kubernetes],
+    ["a Slurm array", slurm],
+    ["a matrix of GitHub Actions", github],
+  ]),
+)("%s, its shards run one after the other and merged", (name, dispatchOf) => {
   it("produces the same result file as an unsharded sweep", async () => {
     const cwd = join(folder, name.replaceAll(" ", "-"));
     await mkdir(cwd);

@@ -9,6 +9,7 @@ import { playbackHtml } from "../../../src/course/figures/playback/html.ts";
 import type { Move, Playback } from "../../../src/course/player/index.ts";
 import { gameType } from "../../../src/notebook/ipynb/lesson.ts";
 import { readNotebook } from "../../../src/notebook/ipynb/index.ts";
+import { inTurn } from "../../turns.ts";
 import { launchBrowser, whyNoBrowser } from "../browser.ts";
 import { needs } from "../../needs.ts";
 
@@ -66,7 +67,7 @@ describe(
 
     // Each lesson that has a game has a transcript of it.
     const transcripts = readdirSync(join(import.meta.dirname, "../../notebook/lessons/games"));
-    test.each(transcripts.map((name) => name.replace(".txt", ".ipynb")))("%s", async (lesson) => {
+    test.each(inTurn(transcripts.map((name) => name.replace(".txt", ".ipynb"))))("%s", async (lesson) => {
       const games = await gamesIn(lesson);
       const turns = games.flatMap(([, game]) => questionsOf(game));
       expect(turns.length).toBeGreaterThan(0);

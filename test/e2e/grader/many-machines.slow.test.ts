@@ -7,6 +7,7 @@ import { parseDocument, visit } from "yaml";
 import { needs } from "../../needs.ts";
 import { oneHomework, right } from "../../programs/cli/grade/one-homework.ts";
 import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
+import { inTurn } from "../../turns.ts";
 import { program } from "../program.ts";
 
 /** A recipe's commands, including the merge in its opening comment. */
@@ -20,7 +21,7 @@ function commandsIn(name: string): readonly string[] {
   );
 }
 
-it.for(["slurm-array.sbatch", "kubernetes-job.yaml", "github-matrix.yml"])(
+it.for(inTurn(["slurm-array.sbatch", "kubernetes-job.yaml", "github-matrix.yml"]))(
   "%s grades a homework with its roster and late penalties",
   needs(whyNoBubblewrap()),
   async (name) => {

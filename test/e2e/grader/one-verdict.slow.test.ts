@@ -1,8 +1,12 @@
 import { unusual } from "../../programs/grader/handed-in.ts";
+import { inTurn } from "../../turns.ts";
 import { compareJudges } from "./one-verdict.ts";
 
 // The unusual files solve an exercise that asks for a node, and ballots asks for functions. The campaign compares all.
 compareJudges(
-  unusual.filter((_, index) => index % 4 === 0),
+  inTurn(
+    unusual.filter((_, index) => index % 4 === 0),
+    { kindOf: ({ points }) => points > 0 },
+  ),
   ["ballots"],
 );

@@ -8,6 +8,7 @@ import { explore } from "../../../src/engine/check/index.ts";
 import { explorerHtml } from "../../../src/course/deprecated/figures/html.ts";
 import { explorerView, modelNamed } from "../../../src/course/verify/index.ts";
 import { solutions } from "../../course/board/solutions.ts";
+import { inTurn } from "../../turns.ts";
 import { playOn } from "../board.ts";
 import { firstAttack, RepairOnPage, rightCards } from "../opening.ts";
 import { typed } from "../typed.ts";
@@ -17,6 +18,16 @@ import type { LabVisit } from "./lab-page.ts";
 Object.assign(process.env, typed);
 
 const lesson = "02-single-decree";
+
+const displays = inTurn(
+  [
+    ["light", 390],
+    ["dark", 1280],
+    ["light", 1280],
+    ["dark", 390],
+  ],
+  { every: 4 },
+);
 
 describeLab("accessibility of the lab (axe-core)", accessibilityTests, { timeout: 300_000 });
 
@@ -124,18 +135,18 @@ function accessibilityTests(visit: LabVisit): void {
 const seriousViolations = async (page: Page, part = "html"): Promise<readonly string[]> =>
   (await allViolations(page, part)).filter((violation) => /^(serious|critical) /.test(violation));
 
-/** Light and dark, on a phone and on a laptop. Each violation begins with its impact. */
+/** Each violation begins with its impact. */
 async function allViolations(page: Page, part: string): Promise<readonly string[]> {
   const found = new Set<string>();
   await page.evaluate(axe.source);
-  for (const colorScheme of ["light", "dark"] as const) {
+  for (const [colorScheme, width] of displays) {
     await page.emulateMedia({ colorScheme });
-    for (const width of [390, 1280]) {
-      await page.setViewportSize({ width, height: 900 });
-      for (const violation of await violationsOn(page, part))
-        found.add(`${violation} (${colorScheme}, ${width} px)`);
-    }
+    await page.setViewportSize({ width, height: 900 });
+    for (const violation of await violationsOn(page, part))
+      found.add(`${violation} (${colorScheme}, ${width} px)`);
   }
+  // The test continues on a laptop, whichever display had its turn.
+  await page.setViewportSize({ width: 1280, height: 900 });
   return [...found];
 }
 

@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { startLab } from "../../../src/programs/lab/server/index.ts";
 import { solutions } from "../../course/board/solutions.ts";
 import { folderOfTest } from "../../folders.ts";
+import { inTurn } from "../../turns.ts";
 import { playOn } from "../board.ts";
 import { launchBrowser } from "../browser.ts";
 import { firstAttack, RepairOnPage, rightCards } from "../opening.ts";
@@ -156,15 +157,17 @@ describeInBrowser("Beat the checker", {}, () => {
 });
 
 describeInBrowser("a level of Raft", {}, () => {
-  test.each([
-    [
-      10,
-      "If its last term is at least the voter’s.",
-      "ends at index 1 in term 1",
-      "(candidate.term - voter.term || candidate.index - voter.index) >= 0",
-    ],
-    [11, "Unless it is the first entry", "does not commit entry 1", "term >= currentTerm - 1"],
-  ])("%i lets its winner supply the rule, and keeps it", async (number, wrongCard, turningPoint, line) => {
+  test.each(
+    inTurn([
+      [
+        10,
+        "If its last term is at least the voter’s.",
+        "ends at index 1 in term 1",
+        "(candidate.term - voter.term || candidate.index - voter.index) >= 0",
+      ],
+      [11, "Unless it is the first entry", "does not commit entry 1", "term >= currentTerm - 1"],
+    ]),
+  )("%i lets its winner supply the rule, and keeps it", async (number, wrongCard, turningPoint, line) => {
     const { page, open, stored } = await visit();
     await open(`/#level-${number}`);
     const level = new RepairOnPage(page, `Level ${number}:`);

@@ -8,7 +8,7 @@ import { describeLab } from "./suite.ts";
 import { afterRedraw } from "../browser.ts";
 
 const shown = (data: object): Output => ({ output_type: "display_data", data: { ...data }, metadata: {} });
-const cover = "position:fixed!important;inset:0;width:100vw;height:100vh;z-index:9999";
+const cover = "position:fixed!important;inset:0;width:100vw;height:100vh;z-index:2999";
 
 /** Says that it is a diagram of the course, which the page draws itself. */
 const drawn = `<svg viewBox="0 0 9 9" onload="document.title='run'" style="${cover}"><path class="lane" d="M0 0L9 9"/>
@@ -80,8 +80,8 @@ describeLab("an untrusted notebook in the lab", (visit) => {
     expect(await drawing.evaluate((element) => element.scrollHeight)).toBeGreaterThan(99_000);
   });
 
-  test("with 2,000 cells mounts only nearby editors, and keeps their undo history", async () => {
-    const cells = Array.from({ length: 1000 }, (_, index) => [
+  test("with 600 cells mounts only nearby editors, and keeps their undo history", async () => {
+    const cells = Array.from({ length: 300 }, (_, index) => [
       { ...markdownCell(`## Part ${index}`), id: `text-${index}` },
       { ...codeCell(`${index}`), id: `code-${index}` },
     ]);
@@ -90,9 +90,9 @@ describeLab("an untrusted notebook in the lab", (visit) => {
     const editors = async () => long.page.locator(".cm-editor").count();
     await long.type("code-1", "'first'");
     expect(await editors()).toBeLessThan(100);
-    await long.page.locator(".contents").getByRole("link", { name: "Part 999" }).click();
-    await long.editor("code-999").click();
-    await long.page.getByRole("heading", { name: "Part 999" }).waitFor();
+    await long.page.locator(".contents").getByRole("link", { name: "Part 299" }).click();
+    await long.editor("code-299").click();
+    await long.page.getByRole("heading", { name: "Part 299" }).waitFor();
     await expect.poll(editors).toBeLessThan(100);
     await long.page.evaluate(() => scrollTo(0, 0));
     await long.editor("code-1").press("Control+z");

@@ -8,6 +8,7 @@ import { needs } from "../../needs.ts";
 import { served } from "../../released/outputs/servers.ts";
 import type { BrowserSample } from "../../released/record-browser.ts";
 import { unpackSamples } from "../../released/samples.ts";
+import { inTurn } from "../../turns.ts";
 import { playOn } from "../board.ts";
 import { launchBrowser, whyNoBrowser } from "../browser.ts";
 import { RepairOnPage } from "../opening.ts";
@@ -17,7 +18,7 @@ import { program } from "../program.ts";
 const wins = [4, 5, 4, 6, 7, 7, 5, 6, 5, 5, 6, 7, 4];
 
 // 28cd3314 kept the levels in the browser, and 509acf58 keeps them in the work folder.
-describe.each(["28cd3314", "509acf58"])(
+describe.each(inTurn(["28cd3314", "509acf58"]))(
   "a learner who has used release %s",
   needs(whyNoBrowser),
   (release) => {

@@ -6,11 +6,12 @@ import { folderOfSuite } from "../../folders.ts";
 import { run } from "../../released/outputs/commands.ts";
 import { clientOf, labIn, workshopIn } from "../../released/outputs/servers.ts";
 import { unpackSamples } from "../../released/samples.ts";
+import { inTurn } from "../../turns.ts";
 import { program } from "../program.ts";
 
 const releases = ["01e32498", "f1643c5e", "28cd3314", "509acf58"];
 
-describe.each(releases)("files saved by release %s", (release) => {
+describe.each(inTurn(releases))("files saved by release %s", (release) => {
   const place = { program, folder: folderOfSuite() };
   const isAtLeast = (first: string): boolean => releases.indexOf(release) >= releases.indexOf(first);
   const textOf = (file: string): string => readFileSync(join(place.folder, file), "utf8");

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { inTurn } from "../../turns.ts";
 import { afterRedraw, holdNext, whyNoBrowser } from "../browser.ts";
 import { LabVisit, type LessonOnPage } from "../lab/lab-page.ts";
 import { SiteVisit } from "./site-visit.ts";
@@ -41,7 +42,7 @@ const hosts: readonly (readonly [string, (notebooks: string) => Promise<Visit>])
   ["the static site", async (notebooks) => SiteVisit.begin(notebooks)],
 ];
 
-describe.each(hosts)("review questions on %s", needs(whyNoBrowser), (host, begin) => {
+describe.each(inTurn(hosts))("review questions on %s", needs(whyNoBrowser), (host, begin) => {
   const notebooks = mkdtempSync(join(tmpdir(), "paxoslab-recall-"));
   let visit: Visit;
   let page: Page;

@@ -10,6 +10,7 @@ import type { BoardView, NodeView } from "../../../src/course/evening/views.ts";
 import type { GameUpdate } from "../../../src/programs/lab/host/room.ts";
 import { joinLink } from "../../../src/programs/lab/shared/room-links.ts";
 import { answerByProtocol } from "../../course/evening/by-the-card.ts";
+import { inTurn } from "../../turns.ts";
 import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
 import { needs } from "../../needs.ts";
 
@@ -225,7 +226,7 @@ describe("three workshop games with thirty browser pages and a server crash", ne
     expect(errors).toEqual([]);
   });
 
-  it.each([1, 2, 3, 4, 5, 6, 9])("a scene with %i rows fits on the projector", async (answers) => {
+  it.each(inTurn([1, 2, 3, 4, 5, 6, 9]))("a scene with %i rows fits on the projector", async (answers) => {
     const update = await ask<GameUpdate<BoardView>>(
       room,
       room.instructorKey,

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, type Model } from "../../../src/engine/check/index.ts";
-import { always } from "../../always.ts";
+import { alwaysInTurn } from "../../always.ts";
 import { randomModel, type Nonsense } from "./random-model.ts";
 
 /** The same question, asked so that nothing looks at what comes in. */
@@ -18,7 +18,7 @@ function unwatched(model: Model<Nonsense>): Model<Nonsense> {
 
 test("dropping dead messages saves states, and preserves the verdict and the shortest runs", () => {
   let saved = 0;
-  always(
+  const tried = alwaysInTurn(
     fc.property(randomModel, (random) => {
       const model = unwatched(random);
       const limits = { depth: 7, states: 20_000 };
@@ -45,7 +45,7 @@ test("dropping dead messages saves states, and preserves the verdict and the sho
     }),
     750,
   );
-  expect(saved).toBeGreaterThan(500);
+  expect(saved).toBeGreaterThan(tried / 3);
 });
 
 test("a `when quiet` timer waits even for a dead message to be delivered", () => {

@@ -4,7 +4,7 @@ import { explore, type Eventually, type Model } from "../../../src/engine/check/
 import { stepKind } from "../../../src/engine/check/engine/step-kind.ts";
 import { successorSink } from "../../../src/engine/check/engine/space.ts";
 import { Successors } from "../../../src/engine/check/engine/successors.ts";
-import { always, moreExamples } from "../../always.ts";
+import { alwaysInTurn, moreExamples } from "../../always.ts";
 import { judgeQuiescent, judgeEventually, type Verdict } from "./plain-search.ts";
 import { draft, modelOf, type Draft, type Tiny } from "./tiny-protocols.ts";
 
@@ -70,8 +70,8 @@ describe.each(Object.entries(questions))("%s", (_, question) => {
     "the checker agrees with a plain search on random protocols",
     () => {
       const seen = { broken: 0, held: 0 };
-      always(bothAgree(question, seen), 1_000);
-      expect(Math.min(seen.broken, seen.held)).toBeGreaterThan(100);
+      const tried = alwaysInTurn(bothAgree(question, seen), 1_000);
+      expect(Math.min(seen.broken, seen.held)).toBeGreaterThan(tried / 10);
     },
     timeout,
   );

@@ -4,7 +4,7 @@ import { explore, initialOutcome, type Model } from "../../../src/engine/check/i
 import { successors } from "../../../src/engine/check/reference/actions.ts";
 import { at, calmNetwork, simulate, type Run } from "../../../src/engine/sim/index.ts";
 import { sameData, type ScriptAction } from "../../../src/protocols/core/index.ts";
-import { always } from "../../always.ts";
+import { alwaysInTurn } from "../../always.ts";
 import { draft, modelOf, type Tiny } from "./tiny-protocols.ts";
 
 /** What happened in a simulation, as steps of the model. */
@@ -44,7 +44,7 @@ const weather = fc.record({
 
 test("the model allows every step of a simulated run, and explore reaches its final state", () => {
   let found = 0;
-  always(
+  const tried = alwaysInTurn(
     fc.property(draft, weather, (drawn, { seed, loss, crashAt, downFor }) => {
       const { protocol, nodes, requests = [] } = modelOf(drawn);
       const run = simulate<Tiny>({
@@ -88,5 +88,5 @@ test("the model allows every step of a simulated run, and explore reaches its fi
     }),
     500,
   );
-  expect(found).toBeGreaterThan(50);
+  expect(found).toBeGreaterThan(tried / 10);
 });

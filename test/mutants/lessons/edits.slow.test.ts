@@ -1,4 +1,5 @@
 import { afterAll, describe, expect, test } from "vitest";
+import { inTurn } from "../../turns.ts";
 import { LessonChecker } from "./checker.ts";
 import { cellsOf, edited } from "./listing.ts";
 import { listings } from "./listings/index.ts";
@@ -44,7 +45,7 @@ describe.each(listings)("the check of $lesson", (listing) => {
   const checker = new LessonChecker(listing);
   afterAll(() => checker.close());
 
-  test.each(classics[listing.lesson]!)(
+  test.each(inTurn(classics[listing.lesson]!))(
     "finds and explains a violation if %s",
     async (name) => {
       expect(await checker.check(edited(checker.code, listing.unsafe[name]!))).toMatchObject({

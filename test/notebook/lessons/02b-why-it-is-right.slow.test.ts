@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { inTurn } from "../../turns.ts";
 import { safeAnd } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { outputsAfterEdits } from "./support/suggested-edits.ts";
@@ -33,12 +34,14 @@ test("an acceptor is safe if it either raises its promise or keeps its highest v
   expect(correctChoice("ask-highest-vote")).toBe("No, because its promises still report its highest vote.");
 });
 
-test.each([
-  [1, 12, "Colaba receives the prepare for ballot 1:2 .*nothing accepted yet"],
-  [2, 11, "Colaba .* it accepts “lamps” at ballot 1:0"],
-  [3, 20, "Dadar .*“trees” accepted at 1:1.* it proposes “lamps”"],
-  [4, 7, "Dadar .* it accepts “trees” at ballot 1:2"],
-])("the diagnosis of run %i points to step %i", async (number, step, narration) => {
+test.each(
+  inTurn([
+    [1, 12, "Colaba receives the prepare for ballot 1:2 .*nothing accepted yet"],
+    [2, 11, "Colaba .* it accepts “lamps” at ballot 1:0"],
+    [3, 20, "Dadar .*“trees” accepted at 1:1.* it proposes “lamps”"],
+    [4, 7, "Dadar .* it accepts “trees” at ballot 1:2"],
+  ]),
+)("the diagnosis of run %i points to step %i", async (number, step, narration) => {
   const [output] = await outputsAfterEdits("02b-why-it-is-right", {
     suggestedIn: "riddles",
     shownBy: "unnamed-evenings",

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { safeAnd } from "./support/goals.ts";
 import { roundTo } from "./support/mention.ts";
 import { runLesson } from "./support/run-lesson.ts";
-import { outputsAfterEdits } from "./support/suggested-edits.ts";
+import { expectEditsInTurn, outputsAfterEdits } from "./support/suggested-edits.ts";
 
 const { read, textOf, correctChoice } = await runLesson("03b-model-checker", {
   "doubled-you": safeAnd("Kurla", "proposes"),
@@ -156,18 +156,20 @@ test("the pumps win if Andheri starts after 5 ms", async () => {
 });
 
 test("each edit that the lesson suggests violates agreement, and the second only among five nodes", async () => {
-  const rows = textOf("paxos-edits").matchAll(/change `([^`]+)` to `([^`]+)`/g);
-  const outputs = await outputsAfterEdits("03b-model-checker", {
+  const rows = [...textOf("paxos-edits").matchAll(/change `([^`]+)` to `([^`]+)`/g)];
+  expect(rows).toHaveLength(2);
+  const amongThree = /^(?![^]*(?:Dadar|Colaba))(?:[^]*\n)?Violated: agreement/;
+  const amongFive = /^(?=[^]*(?:Dadar|Colaba))(?:[^]*\n)?Violated: agreement/;
+  await expectEditsInTurn("03b-model-checker", {
     suggestedIn: "paxos-edits",
     shownBy: "paxos-verify-run",
-    edits: [...rows].map(([, replace, by], nth) => ({
+    edits: rows.map(([, replace, by], nth) => ({
       cell: ["paxos-phase-1", "paxos-code"][nth]!,
       replace: replace!,
       by: by!,
+      shows: [amongThree, amongFive][nth]!,
     })),
   });
-  for (const output of outputs) expect(output).toMatch(/^Violated: agreement/m);
-  expect(outputs.map((output) => /Dadar|Colaba/.test(output))).toEqual([false, true]);
 });
 
 test("startBallot outbids the ballot that its own node has promised", async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { runLesson } from "./support/run-lesson.ts";
-import { outputsAfterEdits } from "./support/suggested-edits.ts";
+import { expectEditsInTurn } from "./support/suggested-edits.ts";
 
 const { read, textOf, correctChoice } = await runLesson("05b-multi-paxos-in-code");
 
@@ -56,7 +56,7 @@ test("the listing passes its check", async () => {
 });
 
 test("of the three improvements, only the later announcement is safe", async () => {
-  const outputs = await outputsAfterEdits("05b-multi-paxos-in-code", {
+  await expectEditsInTurn("05b-multi-paxos-in-code", {
     suggestedIn: "improvements",
     shownBy: "minimal-check",
     edits: [
@@ -65,20 +65,22 @@ test("of the three improvements, only the later announcement is safe", async () 
         replace: "votesFrom(state, firstSlot)",
         by: "votesFrom(state, Math.max(firstSlot, state.chosen.length))",
         describedAs: "`Math.max(firstSlot, state.chosen.length)`",
+        shows: /^Violated/m,
       },
       {
         cell: "log-node",
         replace: "votes === before.votes",
         by: "Object.keys(votes).length === Object.keys(before.votes).length",
+        shows: /^Violated/m,
       },
-      { cell: "log-leader", replace: "step.state.chosen.length === state.chosen.length", by: "true" },
+      {
+        cell: "log-leader",
+        replace: "step.state.chosen.length === state.chosen.length",
+        by: "true",
+        shows: /No violation found in Multi-Paxos\./,
+      },
     ],
   });
-  expect(outputs).toEqual([
-    expect.stringMatching(/^Violated/m),
-    expect.stringMatching(/^Violated/m),
-    expect.stringContaining("No violation found in Multi-Paxos."),
-  ]);
   expect(correctChoice("ask-short-promise")).toBe(
     "No, because the candidate may take those slots to be free.",
   );

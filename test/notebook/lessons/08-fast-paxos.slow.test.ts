@@ -7,7 +7,7 @@ import { judgedText } from "../../course/judge/from-text.ts";
 import { written } from "./lessons.ts";
 import { decides, safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
-import { outputsAfterEdits } from "./support/suggested-edits.ts";
+import { expectEditsInTurn, outputsAfterEdits } from "./support/suggested-edits.ts";
 
 const { read, textOf, correctChoice } = await runLesson("08-fast-paxos", {
   "second-value-game": safe,
@@ -157,7 +157,7 @@ test("with listed quorums, the value that must be picked can have fewer votes", 
 });
 
 test("each suggested edit lets two values be chosen", async () => {
-  const outputs = await outputsAfterEdits("08-fast-paxos", {
+  await expectEditsInTurn("08-fast-paxos", {
     suggestedIn: "break-after",
     shownBy: "check-handlers",
     edits: [
@@ -169,9 +169,8 @@ test("each suggested edit lets two values be chosen", async () => {
       },
       { cell: "pick-rule", replace: "[...vote.nodes, ...silent]", by: "vote.nodes" },
       { cell: "pick-rule", replace: "votes.length === 1", by: "false", describedAs: "delete case 2" },
-    ],
+    ].map((edit) => ({ shows: /Violated: at most one value is chosen/, ...edit })),
   });
-  for (const output of outputs) expect(output).toContain("Violated: at most one value is chosen");
 });
 
 test("the handlers on the page pass their check", async () => {

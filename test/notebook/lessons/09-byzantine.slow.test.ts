@@ -2,7 +2,7 @@ import { liarsTable, twoBlocks } from "paxoslab/scenarios";
 import { expect, test } from "vitest";
 import { safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
-import { outputsAfterEdits } from "./support/suggested-edits.ts";
+import { expectEditsInTurn } from "./support/suggested-edits.ts";
 
 const { read, textOf, correctChoice } = await runLesson("09-byzantine", {
   "denies-run": ({ isSafe }) => !isSafe,
@@ -89,17 +89,36 @@ test("messages grow quadratically in PBFT and linearly in the others", async () 
 
 test("the listed rules pass the check, and each suggested edit fails it as described", async () => {
   expect(await read(({ pbftCheck }) => pbftCheck.verdict)).toBe("passed");
-  const [fixedCount, hasty, trusting, lowest] = await outputsAfterEdits("09-byzantine", {
+  const inTwoViews = /Violated: log agreement.*two views/s;
+  await expectEditsInTurn("09-byzantine", {
     suggestedIn: "pbft-edits",
     shownBy: "pbft-attacks",
     edits: [
-      { cell: "pbft-prepare", replace: "quorum - 1", by: "2" },
-      { cell: "pbft-commit", replace: ">= quorum", by: ">= quorum - 1", describedAs: "one commit fewer" },
-      { cell: "pbft-rules", replace: "library.isJustified(newView, verifier)", by: "true" },
-      { cell: "pbft-rules", replace: "b.view - a.view", by: "a.view - b.view" },
+      {
+        cell: "pbft-prepare",
+        replace: "quorum - 1",
+        by: "2",
+        shows: /Violated: one prepared request per view.*Found with five replicas/s,
+      },
+      {
+        cell: "pbft-commit",
+        replace: ">= quorum",
+        by: ">= quorum - 1",
+        describedAs: "one commit fewer",
+        shows: inTwoViews,
+      },
+      {
+        cell: "pbft-rules",
+        replace: "library.isJustified(newView, verifier)",
+        by: "true",
+        shows: inTwoViews,
+      },
+      {
+        cell: "pbft-rules",
+        replace: "b.view - a.view",
+        by: "a.view - b.view",
+        shows: /Violated: log agreement.*three views/s,
+      },
     ],
   });
-  expect(fixedCount).toMatch(/Violated: one prepared request per view.*Found with five replicas/s);
-  for (const output of [hasty, trusting]) expect(output).toMatch(/Violated: log agreement.*two views/s);
-  expect(lowest).toMatch(/Violated: log agreement.*three views/s);
 });

@@ -3,7 +3,7 @@ import type * as Scenarios from "paxoslab/scenarios";
 import { expect, test } from "vitest";
 import { safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
-import { outputsAfterEdits } from "./support/suggested-edits.ts";
+import { expectEditsInTurn } from "./support/suggested-edits.ts";
 
 const { read, textOf, correctChoice } = await runLesson("09b-hotstuff", { "vote-early": safe });
 
@@ -104,7 +104,7 @@ test("a certificate from a gap releases a lock, whereas a later view alone does 
 
 test("the listed rules pass the check, and each suggested edit fails it as described", async () => {
   expect(await read(({ hotStuffCheck }) => hotStuffCheck.verdict)).toBe("passed");
-  const outputs = await outputsAfterEdits("09b-hotstuff", {
+  await expectEditsInTurn("09b-hotstuff", {
     suggestedIn: "hotstuff-edits",
     shownBy: "hotstuff-forks",
     edits: [
@@ -112,7 +112,6 @@ test("the listed rules pass the check, and each suggested edit fails it as descr
       { replace: "isChildOfLock || hasLaterQC", by: "true" },
       { replace: "block.view > vheight", by: "block.view >= vheight" },
       { replace: "&& b0.view === b2.view - 2", by: "" },
-    ].map((edit) => ({ cell: "hotstuff-rules", ...edit })),
+    ].map((edit) => ({ cell: "hotstuff-rules", shows: /Violated: log agreement/, ...edit })),
   });
-  for (const output of outputs) expect(output).toContain("Violated: log agreement");
 });

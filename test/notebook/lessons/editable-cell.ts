@@ -13,6 +13,8 @@ export interface EditableCell {
   readonly replace: string;
   /** Matches the output for the solution, and for no mistake. */
   readonly praise: RegExp;
+  /** The function that an exercise's judge checks. The feedback on a mistake shows a call of it, and no ✓. */
+  readonly judgedFunction?: string;
   /** What the learner reads if they change nothing. */
   readonly untouched: RegExp;
   /** The solution that the lesson names. */

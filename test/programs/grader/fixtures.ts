@@ -29,7 +29,9 @@ export async function writeFiles(folder: string, files: Files): Promise<string> 
 
 export async function zip(files: Files): Promise<Buffer> {
   const archive = new ZipFile();
-  for (const [name, content] of Object.entries(files)) archive.addBuffer(Buffer.from(content), name);
+  // Starting a compressor for each of thousands of empty files takes many seconds.
+  for (const [name, content] of Object.entries(files))
+    archive.addBuffer(Buffer.from(content), name, { compress: content.length > 0 });
   archive.end();
   return buffer(archive.outputStream);
 }

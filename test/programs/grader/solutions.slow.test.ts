@@ -8,6 +8,7 @@ import type { Exercise } from "../../../src/course/judge/exercise.ts";
 import { anyPort, inProcess, judge, type Subject } from "../../../src/course/judge/index.ts";
 import { exercises, projects } from "../../course/judge/all-exercises.ts";
 import { solutionOf } from "../../course/judge/bank.ts";
+import { inTurn } from "../../turns.ts";
 import { whyNoBubblewrap } from "./bubblewrap.ts";
 import { needs } from "../../needs.ts";
 
@@ -22,13 +23,13 @@ describe.concurrent("reference solutions in the sandbox", needs(whyNoBubblewrap(
     expect(verdict.cases.filter(({ outcome }) => outcome.kind !== "passed")).toEqual([]);
   };
 
-  it.each(exercises)("$slug: full marks", hasFullMarks);
+  it.each(inTurn(exercises))("$slug: full marks", hasFullMarks);
   // The other projects take minutes without a JIT compiler. test/e2e/grader/one-verdict.campaign.test.ts grades them.
   it("kv-server: full marks", async () => hasFullMarks(projects.find(({ slug }) => slug === "kv-server")!));
 });
 
 /** The size depends on the seed, so one seed with full marks does not show that all have them. */
-it.each(exercises)(
+it.each(inTurn(exercises))(
   "$slug: the reference's longest answer is under a third of the size limit",
   async (exercise) => {
     const subject = inProcess(anyPort(exercise.port), await solutionOf(exercise.slug));

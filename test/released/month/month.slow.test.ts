@@ -13,6 +13,7 @@ import { sectionState, splitIntoSections, toSectionCell } from "../../../src/pro
 import { WorkingCopies } from "../../../src/programs/lab/shared/working-copies.ts";
 import { readPlan } from "../../../src/programs/workshop/plan.ts";
 import { folderOfSuite, folderOfTest } from "../../folders.ts";
+import { inTurn } from "../../turns.ts";
 import { releases, writeReleased } from "./course.ts";
 import type { Deed } from "./learner.ts";
 import {
@@ -51,7 +52,9 @@ function movedCells(origin: LessonFile, lesson: LessonFile, all: readonly Lesson
     .map(({ id = "" }) => id);
 }
 
-describe.each(releases)("a month of a learner's work on release %s", (commit) => {
+const releasesInTurn = inTurn(releases);
+
+describe.each(releasesInTurn)("a month of a learner's work on release %s", (commit) => {
   describe("after the update", needs(whyNoHistory(commit)), () => {
     let folder = "";
     let month: Month;
@@ -185,16 +188,20 @@ async function labAfter(release: string) {
 }
 
 describe("what a learner is told after an update", needs(whyNoHistory(...releases)), () => {
-  it.each([
+  const errata = [
     ["d8b131c4", ["04b", "11b"]],
     ["a66399b5", ["04b", "11b", "12"]],
     ["01e32498", ["04b", "08", "09b", "11b", "12"]],
     ["f1643c5e", ["02", "02b", "03b", "04", "05", "06c", "09", "09b", "10", "10a", "10c", "11b", "12", "13"]],
     ["28cd3314", ["02", "05", "09", "09b", "10a", "11", "11b", "13"]],
     ["509acf58", []],
-  ])("from %s, the start page marks the lessons that have been corrected", async (release, expected) => {
-    expect(await (await labAfter(release)).corrected()).toEqual(expected);
-  });
+  ] as const;
+  it.each(errata.filter(([release]) => releasesInTurn.includes(release)))(
+    "from %s, the start page marks the lessons that have been corrected",
+    async (release, expected) => {
+      expect(await (await labAfter(release)).corrected()).toEqual(expected);
+    },
+  );
 
   it("a lesson shows its erratum until it has been saved", async () => {
     const { work, copies, corrected } = await labAfter("01e32498");

@@ -12,7 +12,7 @@ import { givenRun } from "../../../../src/course/judge/verdict-html.ts";
 import { sanitize } from "../../../../src/notebook/ipynb/html/sanitize.ts";
 import { compareBallots } from "../../../../src/protocols/core/index.ts";
 import { complaint } from "../../../../src/course/judge/verdict.ts";
-import { sampled } from "../../../always.ts";
+import { inTurn } from "../../../turns.ts";
 import { exercises } from "../all-exercises.ts";
 import { lessonFunctions } from "./cells.ts";
 
@@ -25,7 +25,7 @@ const all = Object.entries(lessonFunctions).flatMap(([slug, functions]) =>
   Object.entries(functions).map(([name, written]) => ({ slug, name, ...written })),
 );
 
-it.each(all)(
+it.each(inTurn(all))(
   "$slug: a correct $name passes, and its starter code fails",
   async ({ slug, name, right, atFirst }) => {
     const good = await judged(slug, { [name]: right });
@@ -41,12 +41,14 @@ it.each(all)(
 const allSlips = all.flatMap(({ slug, name, slips }) =>
   Object.entries(slips).map(([slip, own]) => ({ slug, name, slip, own })),
 );
-const someSlips = sampled(allSlips, (_, index) => index % 4 === 0);
 
-it.each(someSlips)("$slug: $name fails with the mistake $slip", async ({ slug, name, own }) => {
-  const { mistake } = await judged(slug, { [name]: own });
-  expect(mistake && complaint(mistake.outcome)).toEqual(expect.any(String));
-});
+it.each(inTurn(allSlips, { every: 6 }))(
+  "$slug: $name fails with the mistake $slip",
+  async ({ slug, name, own }) => {
+    const { mistake } = await judged(slug, { [name]: own });
+    expect(mistake && complaint(mistake.outcome)).toEqual(expect.any(String));
+  },
+);
 
 test("the fixtures cover every exercise's lessonFunctions, apart from message handlers", () => {
   const roles = /^on[A-Z]/;

@@ -11,6 +11,9 @@ import {
   randomSchedule,
 } from "../../../../src/course/deprecated/scenarios/comparison/schedule.ts";
 import { describeSchedule } from "../../../../src/api/scenarios.ts";
+import { testsTakeTurns } from "../../../tests-in-turn.ts";
+
+testsTakeTurns();
 
 /** What papers have a command cost, with n nodes. Commands come one at a time, so that nothing is batched. */
 interface ByHand {

@@ -24,6 +24,9 @@ import {
   seconds,
 } from "../../../../src/protocols/core/index.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
+import { testsTakeTurns } from "../../../tests-in-turn.ts";
+
+testsTakeTurns();
 
 const { summary, trace } = deposedLeader.run();
 

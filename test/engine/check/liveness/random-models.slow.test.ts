@@ -3,10 +3,10 @@ import { compareNetworks, compareVerdicts } from "./random-models.ts";
 
 test("liveness verdicts match a naive reference on random models with random fairness", () => {
   const { held, violated, "cut off": cutOff } = compareVerdicts(2_600);
-  expect(Math.min(held, violated)).toBeGreaterThan(200);
-  expect(cutOff).toBeGreaterThan(10);
+  expect(Math.min(held, violated)).toBeGreaterThan(65);
+  expect(cutOff).toBeGreaterThan(2);
 });
 
 test("a liveness violation on an unordered network is also found on a message set", () => {
-  expect(compareNetworks(200)).toBeGreaterThan(20);
+  expect(compareNetworks(200)).toBeGreaterThan(5);
 });

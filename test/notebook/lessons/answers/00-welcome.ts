@@ -5,6 +5,7 @@ export const cells: readonly EditableCell[] = [
     id: "exercise-ballots-code",
     judgedBy: ["exercise-ballots-judged"],
     replace: "return `${a.round}_${a.node}` > `${b.round}_${b.node}`; // ← fix me",
+    judgedFunction: "isHigher",
     praise: /isHigher: correct/,
     untouched: /isHigher\(10:0, 9:0\) must be true/,
     solution: "return a.round > b.round || (a.round === b.round && a.node > b.node);",

@@ -8,6 +8,7 @@ export const cells: readonly EditableCell[] = [
     id: "value-to-propose",
     judgedBy: ["value-to-propose-check"],
     replace: "return own; // ← fix me: the report with the highest ballot counts",
+    judgedFunction: "valueToPropose",
     praise: /valueToPropose: correct/,
     untouched: /The reported value may already be chosen/,
     solution: `let highest: Report = null;
@@ -20,6 +21,7 @@ export const cells: readonly EditableCell[] = [
       { code: "return reports[0]?.value ?? own;", seen: /must be "pumps".\sYours is "drains"/ },
       { code: firstBy("compareBallots(a.ballot, b.ballot)"), seen: /must be "a park".\sYours is "pumps"/ },
       { code: firstBy("b.ballot.round - a.ballot.round"), seen: /must be "pumps".\sYours is "a park"/ },
+      { code: "return reports.at(-1)!.value;", seen: /valueToPropose\(/ },
       // Every example has this own value, so only the exercise's runs notice.
       {
         code: firstBy("compareBallots(b.ballot, a.ballot)").replace("own", '"drains"'),

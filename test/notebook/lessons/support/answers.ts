@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Notebook } from "../../../../src/notebook/ipynb/index.ts";
 import { lessonCells } from "../../../../src/programs/lab/shared/cells.ts";
+import { inTurn } from "../../../turns.ts";
 import { outputsAfter, thrown, type EditableCell } from "../editable-cell.ts";
 
 /** Defines the tests of the cells that learners edit, if the folder `answers` lists any for this lesson. */
@@ -15,15 +16,17 @@ export async function testAnswers(slug: string, notebook: Notebook): Promise<voi
 const withoutSpace = (text: string): string => text.replaceAll(/\s/g, "");
 
 function testCells(lesson: { readonly cells: readonly EditableCell[]; readonly notebook: Notebook }): void {
-  const answers = lesson.cells.flatMap((cell) =>
-    [cell.replace, cell.solution, ...cell.mistakes.map(({ code }) => code)].map((code) => ({ cell, code })),
-  );
+  const tries = lesson.cells.map((cell) => {
+    const wrong = inTurn([{ code: cell.replace, seen: cell.untouched }, ...cell.mistakes]);
+    return { cell, wrong, tried: [cell.solution, ...wrong.map(({ code }) => code)] };
+  });
+  const answers = tries.flatMap(({ cell, tried }) => tried.map((code) => ({ cell, code })));
   let outputs: readonly string[] = [];
   beforeAll(async () => {
     outputs = await outputsAfter(answers, lesson);
   }, 900_000);
 
-  describe.each(lesson.cells)("$id", (cell) => {
+  describe.each(tries)("$cell.id", ({ cell, wrong, tried }) => {
     const after = (code: string): string =>
       outputs[answers.findIndex((answer) => answer.cell === cell && answer.code === code)]!;
 
@@ -36,7 +39,6 @@ function testCells(lesson: { readonly cells: readonly EditableCell[]; readonly n
         : undefined;
 
     it("only the solution makes the check print its pass message, which completes the task", () => {
-      const tried = [cell.replace, cell.solution, ...cell.mistakes.map(({ code }) => code)];
       expect(passMessage).toBeDefined();
       expect(tried.filter((code) => after(code).includes(passMessage!))).toEqual([cell.solution]);
     });
@@ -57,13 +59,14 @@ function testCells(lesson: { readonly cells: readonly EditableCell[]; readonly n
       expect(after(cell.solution)).not.toContain(thrown);
     });
 
-    it.each([{ code: cell.replace, seen: cell.untouched }, ...cell.mistakes])(
-      "the mistake is seen: $code",
-      ({ code, seen }) => {
-        expect(after(code)).toMatch(seen);
-        expect(after(code)).not.toMatch(cell.praise);
-        expect(after(code)).not.toContain(thrown);
-      },
-    );
+    it.each(wrong)("the mistake is seen: $code", ({ code, seen }) => {
+      expect(after(code)).toMatch(seen);
+      expect(after(code)).not.toMatch(cell.praise);
+      if (cell.judgedFunction !== undefined) {
+        expect(after(code)).toContain(`${cell.judgedFunction}(`);
+        expect(after(code)).not.toContain("✓");
+      }
+      expect(after(code)).not.toContain(thrown);
+    });
   });
 }

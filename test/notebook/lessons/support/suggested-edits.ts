@@ -1,4 +1,5 @@
 import { expect } from "vitest";
+import { inTurn } from "../../../turns.ts";
 import { outputsAfter } from "../editable-cell.ts";
 import { written } from "../lessons.ts";
 
@@ -49,4 +50,18 @@ export function outputsAfterEdits(
     code: by,
   }));
   return outputsAfter(answers, { notebook: notebookOf(slug), cells: answers.map(({ cell }) => cell) });
+}
+
+/** Like {@link outputsAfterEdits}, for edits whose check is expensive: they take turns, and each must print what it `shows`. */
+export async function expectEditsInTurn(
+  slug: string,
+  suggestion: Omit<Suggestion, "edits"> & {
+    readonly shownBy: string;
+    readonly edits: readonly (Edit & { readonly shows: RegExp })[];
+  },
+): Promise<void> {
+  checkEdits(slug, suggestion);
+  const edits = inTurn(suggestion.edits);
+  const outputs = await outputsAfterEdits(slug, { ...suggestion, edits });
+  expect(outputs).toEqual(edits.map(({ shows }) => expect.stringMatching(shows)));
 }

@@ -13,7 +13,10 @@ import {
 } from "../../../../src/protocols/properties/index.ts";
 import { historyThrough } from "../../../../src/course/deprecated/protocols/properties/histories.ts";
 import { always } from "../../../always.ts";
+import { testsTakeTurns } from "../../../tests-in-turn.ts";
 import { subjects, type Subject } from "./histories.ts";
+
+testsTakeTurns();
 
 /** Clients that are nodes: they send what they ask, and receive what they are told. */
 interface Clients extends ProtocolTypes {

@@ -16,7 +16,7 @@ import {
   type Transaction,
   type TransactionStep,
 } from "../../../../src/protocols/properties/index.ts";
-import { always } from "../../../always.ts";
+import { always, alwaysInTurn } from "../../../always.ts";
 import { isAllowed, keepsRealTime } from "./brute-force.ts";
 
 /** The same specification without its shortcut: the checker always has to search. */
@@ -28,8 +28,8 @@ const searched = <State, Operation, Result>(
 });
 
 /**
- * A specification's shortcut gives the same verdict as the search, and the order that it finds is one. Returns how often there
- * was each verdict.
+ * A specification's shortcut gives the same verdict as the search, and the order that it finds is one. Returns the share of the
+ * histories that got each verdict.
  */
 function agreesWithTheSearch<State, Operation, Result>(
   histories: fc.Arbitrary<History<Operation, Result>>,
@@ -37,7 +37,7 @@ function agreesWithTheSearch<State, Operation, Result>(
 ): Readonly<Record<LinearizabilityVerdict<unknown>["kind"], number>> {
   const verdicts = { linearizable: 0, "not linearizable": 0, unknown: 0 };
   const slow = searched(specification);
-  always(
+  const tried = alwaysInTurn(
     fc.property(histories, (history) => {
       const verdict = checkLinearizability(history, specification);
       expect(verdict.kind).toBe(checkLinearizability(history, slow).kind);
@@ -49,6 +49,7 @@ function agreesWithTheSearch<State, Operation, Result>(
     }),
     3_000,
   );
+  for (const kind of Object.keys(verdicts) as (keyof typeof verdicts)[]) verdicts[kind] /= tried;
   return verdicts;
 }
 
@@ -95,8 +96,8 @@ const registerHistories: fc.Arbitrary<Registered> = fc
 describe("the fast path for a register with unique writes", () => {
   it("agrees with the general search, and returns a valid order", () => {
     const verdicts = agreesWithTheSearch(registerHistories, register(0));
-    expect(verdicts.linearizable).toBeGreaterThan(300);
-    expect(verdicts["not linearizable"]).toBeGreaterThan(300);
+    expect(verdicts.linearizable).toBeGreaterThan(0.1);
+    expect(verdicts["not linearizable"]).toBeGreaterThan(0.1);
     expect(verdicts.unknown).toBe(0);
   });
 
@@ -185,8 +186,8 @@ const queueHistories: fc.Arbitrary<readonly Queued[]> = fc
 describe("the fast path for a queue of unique items", () => {
   it("agrees with the general search, and returns a valid order", () => {
     const verdicts = agreesWithTheSearch(queueHistories, fifoQueue<number>());
-    expect(verdicts["linearizable"]).toBeGreaterThan(300);
-    expect(verdicts["not linearizable"]).toBeGreaterThan(150);
+    expect(verdicts["linearizable"]).toBeGreaterThan(0.1);
+    expect(verdicts["not linearizable"]).toBeGreaterThan(0.05);
   });
 
   it("handles 200 dequeues with unknown outcomes", () => {
@@ -286,7 +287,7 @@ const transactionHistories: fc.Arbitrary<readonly Committed[]> = fc
 describe("the fast path for list-append transactions with unique elements", () => {
   it("agrees with the general search, and returns a valid order", () => {
     const verdicts = agreesWithTheSearch(transactionHistories, specification);
-    expect(verdicts["linearizable"]).toBeGreaterThan(150);
-    expect(verdicts["not linearizable"]).toBeGreaterThan(150);
+    expect(verdicts["linearizable"]).toBeGreaterThan(0.05);
+    expect(verdicts["not linearizable"]).toBeGreaterThan(0.05);
   });
 });

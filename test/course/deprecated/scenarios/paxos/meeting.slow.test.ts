@@ -7,6 +7,9 @@ import {
   promenade,
 } from "../../../../../src/course/deprecated/scenarios/paxos/meeting.ts";
 import { seedsUpTo } from "../../../../../src/course/scenarios/scenario.ts";
+import { testsTakeTurns } from "../../../../tests-in-turn.ts";
+
+testsTakeTurns();
 
 const knownAt = (story: ReturnType<typeof bmcMeeting.run>, ward: Ward): readonly number[] =>
   corporatorsOf(ward).map((node) => story.run.decisions.find((decided) => decided.node === node)?.at ?? NaN);

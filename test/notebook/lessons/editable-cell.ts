@@ -20,7 +20,7 @@ export interface EditableCell {
   /** The solution that the lesson names. */
   readonly solution: string;
   /** At least three usual ones, each with the words by which the learner sees it. */
-  readonly mistakes: readonly { readonly code: string; readonly seen: RegExp }[];
+  readonly mistakes: readonly { readonly code: string; readonly seen: RegExp; readonly showsNoCall?: true }[];
 }
 
 /** What it takes to try an answer, without the expectations about its output. */

@@ -26,6 +26,7 @@ export const cells: readonly EditableCell[] = [
       {
         code: firstBy("compareBallots(b.ballot, a.ballot)").replace("own", '"drains"'),
         seen: /not correct yet/,
+        showsNoCall: true,
       },
     ],
   },

@@ -17,7 +17,10 @@ const withoutSpace = (text: string): string => text.replaceAll(/\s/g, "");
 
 function testCells(lesson: { readonly cells: readonly EditableCell[]; readonly notebook: Notebook }): void {
   const tries = lesson.cells.map((cell) => {
-    const wrong = inTurn([{ code: cell.replace, seen: cell.untouched }, ...cell.mistakes]);
+    const wrong = inTurn<EditableCell["mistakes"][number]>([
+      { code: cell.replace, seen: cell.untouched },
+      ...cell.mistakes,
+    ]);
     return { cell, wrong, tried: [cell.solution, ...wrong.map(({ code }) => code)] };
   });
   const answers = tries.flatMap(({ cell, tried }) => tried.map((code) => ({ cell, code })));
@@ -59,11 +62,11 @@ function testCells(lesson: { readonly cells: readonly EditableCell[]; readonly n
       expect(after(cell.solution)).not.toContain(thrown);
     });
 
-    it.each(wrong)("the mistake is seen: $code", ({ code, seen }) => {
+    it.each(wrong)("the mistake is seen: $code", ({ code, seen, showsNoCall }) => {
       expect(after(code)).toMatch(seen);
       expect(after(code)).not.toMatch(cell.praise);
       if (cell.judgedFunction !== undefined) {
-        expect(after(code)).toContain(`${cell.judgedFunction}(`);
+        if (!showsNoCall) expect(after(code)).toContain(`${cell.judgedFunction}(`);
         expect(after(code)).not.toContain("✓");
       }
       expect(after(code)).not.toContain(thrown);

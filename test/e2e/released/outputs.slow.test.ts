@@ -1,20 +1,28 @@
 import { beforeAll, expect, it } from "vitest";
 import { packageRoot } from "../../../src/programs/study/package-root.ts";
 import { folderOfSuite } from "../../folders.ts";
+import { chains, namesIn } from "../../released/outputs/commands.ts";
 import { exceptions } from "../../released/outputs/exceptions.ts";
 import { observeOutputs, recordedOutputs } from "../../released/outputs/observe.ts";
 import { differences, type Observations } from "../../released/outputs/shape.ts";
+import { inTurn } from "../../turns.ts";
 
 const folder = folderOfSuite();
+const share = inTurn(chains);
+const leftOut = chains.filter((chain) => !share.includes(chain)).flatMap(namesIn);
+const isInTurn = (difference: string): boolean => !leftOut.some((name) => difference.startsWith(`${name}: `));
+
 let today: Observations;
 beforeAll(async () => {
-  today = await observeOutputs(packageRoot, folder);
+  today = await observeOutputs(packageRoot, folder, share);
 });
 
 it.each(Object.keys(exceptions))(
   "the exit codes and the JSON and CSV fields of %s are still there",
   (release) => {
     const allowed = exceptions[release]!.flatMap((exception) => exception.differences);
-    expect(differences(recordedOutputs(release), today).toSorted()).toEqual(allowed.toSorted());
+    expect(differences(recordedOutputs(release), today).filter(isInTurn).toSorted()).toEqual(
+      allowed.filter(isInTurn).toSorted(),
+    );
   },
 );

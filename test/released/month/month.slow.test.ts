@@ -203,56 +203,59 @@ describe("what a learner is told after an update", needs(whyNoHistory(...release
     },
   );
 
-  it("a lesson shows its erratum until it has been saved", async () => {
-    const { work, copies, corrected } = await labAfter("01e32498");
-    expect((await copies.calls.lesson("08-fast-paxos")).errata).toEqual([
-      { text: expect.stringContaining("most votes"), cell: "rule" },
-    ]);
-    await update(lessons, work);
-    expect(await copies.calls.lesson("08-fast-paxos")).not.toHaveProperty("errata");
-    expect(await corrected()).toEqual([]);
-  });
-
-  it("errata are shown even if an intermediate release corrected the text silently", async () => {
-    const { folder, work, corrected } = await labAfter("01e32498");
-    const between = join(folder, "between");
-    await writeReleased("f1643c5e", between);
-    await update(await lessonsIn(between), work, between);
-    expect(await corrected()).toEqual(expect.arrayContaining(["04b", "08", "11b", "12"]));
-  });
-
-  it("the start page shows each lesson's progress as it will be once the lesson is opened", async () => {
-    const { work, startPage } = await labAfter("01e32498");
-    const before = await startPage();
-    await update(lessons, work);
-    const opened = await startPage();
-    const doneIn = (page: typeof before) =>
-      page.map(({ progress }) => [progress?.sectionsDone, progress?.sections]);
-    expect(doneIn(before)).toEqual(doneIn(opened));
-    expect(before.filter(({ newSections }) => newSections !== undefined).length).toBeGreaterThan(20);
-    expect(opened.filter(({ newSections }) => newSections !== undefined)).toEqual([]);
-  });
-
-  it("a learner who had completed f1643c5e has only wholly new sections left", async () => {
-    const { folder, work } = await labAfter("f1643c5e");
-    const released = await lessonsIn(join(folder, "released"));
-    const copies = await update(lessons, work);
-    const open = lessons.flatMap(({ slug, origins }) => {
-      const known = released.filter((lesson) => lesson.slug === slug || origins.includes(lesson.slug));
-      const had = new Set(known.flatMap(({ notebook }) => notebook.cells.map(({ id }) => id)));
-      return splitIntoSections(lessonCells(copies.get(slug)!))
-        .filter((section) => sectionState(section.map(toSectionCell)).remaining.length > 0)
-        .map((section) => ({ slug, heading: section[0]!.id, isNew: !had.has(section[0]!.id) }));
+  if (releasesInTurn.includes("01e32498")) {
+    it("a lesson shows its erratum until it has been saved", async () => {
+      const { work, copies, corrected } = await labAfter("01e32498");
+      expect((await copies.calls.lesson("08-fast-paxos")).errata).toEqual([
+        { text: expect.stringContaining("most votes"), cell: "rule" },
+      ]);
+      await update(lessons, work);
+      expect(await copies.calls.lesson("08-fast-paxos")).not.toHaveProperty("errata");
+      expect(await corrected()).toEqual([]);
     });
-    expect(open.filter(({ isNew }) => !isNew)).toEqual([]);
-    expect(open).toContainEqual({ slug: "04-duels", heading: "one-leader", isNew: true });
-  });
 
-  it("a game whose cell the learner has run no longer hides the text below it", async () => {
-    const { cells } = await (await labAfter("01e32498")).copies.calls.lesson("02-single-decree");
-    const games = cells.filter(({ id }) => id === "by-hand-witness");
-    expect(games.map(({ isRevealed }) => isRevealed)).toEqual([true]);
-  });
+    it("errata are shown even if an intermediate release corrected the text silently", async () => {
+      const { folder, work, corrected } = await labAfter("01e32498");
+      const between = join(folder, "between");
+      await writeReleased("f1643c5e", between);
+      await update(await lessonsIn(between), work, between);
+      expect(await corrected()).toEqual(expect.arrayContaining(["04b", "08", "11b", "12"]));
+    });
+
+    it("the start page shows each lesson's progress as it will be once the lesson is opened", async () => {
+      const { work, startPage } = await labAfter("01e32498");
+      const before = await startPage();
+      await update(lessons, work);
+      const opened = await startPage();
+      const doneIn = (page: typeof before) =>
+        page.map(({ progress }) => [progress?.sectionsDone, progress?.sections]);
+      expect(doneIn(before)).toEqual(doneIn(opened));
+      expect(before.filter(({ newSections }) => newSections !== undefined).length).toBeGreaterThan(20);
+      expect(opened.filter(({ newSections }) => newSections !== undefined)).toEqual([]);
+    });
+
+    it("a game whose cell the learner has run no longer hides the text below it", async () => {
+      const { cells } = await (await labAfter("01e32498")).copies.calls.lesson("02-single-decree");
+      const games = cells.filter(({ id }) => id === "by-hand-witness");
+      expect(games.map(({ isRevealed }) => isRevealed)).toEqual([true]);
+    });
+  }
+
+  if (releasesInTurn.includes("f1643c5e"))
+    it("a learner who had completed f1643c5e has only wholly new sections left", async () => {
+      const { folder, work } = await labAfter("f1643c5e");
+      const released = await lessonsIn(join(folder, "released"));
+      const copies = await update(lessons, work);
+      const open = lessons.flatMap(({ slug, origins }) => {
+        const known = released.filter((lesson) => lesson.slug === slug || origins.includes(lesson.slug));
+        const had = new Set(known.flatMap(({ notebook }) => notebook.cells.map(({ id }) => id)));
+        return splitIntoSections(lessonCells(copies.get(slug)!))
+          .filter((section) => sectionState(section.map(toSectionCell)).remaining.length > 0)
+          .map((section) => ({ slug, heading: section[0]!.id, isNew: !had.has(section[0]!.id) }));
+      });
+      expect(open.filter(({ isNew }) => !isNew)).toEqual([]);
+      expect(open).toContainEqual({ slug: "04-duels", heading: "one-leader", isNew: true });
+    });
 });
 
 it("each erratum is well-formed, points to a cell of its lesson, and quotes nothing that is still there", () => {

@@ -17,7 +17,7 @@ type Command = readonly [line: string, ...outputs: readonly string[]];
 export const graded = "--exercise acceptor --seed 7 --allow-weak-isolation";
 
 /** Commands in one list depend on each other. Add to these lists, but do not change a line: it names a recording. */
-const chains: readonly (readonly Command[])[] = [
+export const chains: readonly (readonly Command[])[] = [
   [
     [
       `grade class ${graded} --roster class.csv --course course.yaml --format json --out report.json`,
@@ -47,6 +47,11 @@ const chains: readonly (readonly Command[])[] = [
     ["check class/Asha_Rao/acceptor.ts"],
     ["check class/Bela_Sen/acceptor.ts"],
     ["check missing/acceptor.ts"],
+    ["forget semester"],
+    [`grade class ${graded} --shard 0/2 --format json --out shard-0.json`, "shard-0.json"],
+    ["grade --from shard-0.json"],
+  ],
+  [
     ["run notebook.ipynb --out ran", "ran/notebook.ipynb"],
     ["run failing.ipynb"],
     ["run missing.ipynb"],
@@ -57,10 +62,7 @@ const chains: readonly (readonly Command[])[] = [
     ["new protocol mine --javascript --typescript"],
     ["work open class.csv --work opened"],
     ["work open partly.json --work opened"],
-    ["forget semester"],
     ["grade project-class --exercise kv-server --seed 7 --allow-weak-isolation --format json", "json"],
-    [`grade class ${graded} --shard 0/2 --format json --out shard-0.json`, "shard-0.json"],
-    ["grade --from shard-0.json"],
     ["run failing.ipynb --allow-errors"],
     ["run failing.ipynb --no-execute --html --out unrun"],
     ["exam --papers 1 --questions chosen --seed 7"],
@@ -117,8 +119,12 @@ const chains: readonly (readonly Command[])[] = [
   ],
 ];
 
-export async function observeCommands(place: Place): Promise<Observations> {
-  const observed = chains.map(async (chain) => {
+/** The names under which a chain's commands and files are recorded. */
+export const namesIn = (chain: readonly Command[]): readonly string[] =>
+  chain.flatMap(([line, ...outputs]) => [line, ...outputs.map((output) => `file ${output}`)]);
+
+export async function observeCommands(place: Place, share = chains): Promise<Observations> {
+  const observed = share.map(async (chain) => {
     const found: (readonly [string, Observation])[] = [];
     for (const command of chain) found.push(...(await observe(place, command)));
     return found;

@@ -1,6 +1,6 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { observeCommands, run, type Place } from "./commands.ts";
+import { chains, observeCommands, run, type Place } from "./commands.ts";
 import { observeLab, observeWorkshop } from "./servers.ts";
 import { fieldsOfJson, type Observations } from "./shape.ts";
 
@@ -13,12 +13,12 @@ export const recordedOutputs = (release: string): Observations =>
   JSON.parse(readFileSync(recordingOf(release), "utf8")) as Observations;
 
 /** Observes every output of the built clone at `root`. What it stores on the way stays in `folder`. */
-export async function observeOutputs(root: string, folder: string): Promise<Observations> {
+export async function observeOutputs(root: string, folder: string, share = chains): Promise<Observations> {
   const place: Place = { program: join(root, "dist/programs/cli/bin.js"), folder };
   cpSync(join(import.meta.dirname, "inputs"), folder, { recursive: true });
   writeSubmissions(root, folder);
   const served = { ...(await observeLab(place)), ...(await observeWorkshop(place)) };
-  const commands = await observeCommands(place);
+  const commands = await observeCommands(place, share);
   const { status } = await run(place, "work save work.json");
   const stored = ["work.json", "work/01-sums.ipynb", "work/progress.json", "work/recall.json"].map((file) => [
     `file ${file}`,

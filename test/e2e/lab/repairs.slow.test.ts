@@ -69,11 +69,7 @@ describeInBrowser("Beat the checker", {}, () => {
     await game.board.page().clock.install();
     await game.board.page().clock.runFor(10_000);
     expect(await game.board.locator(".bar span").textContent()).toBe("2/5");
-    await game.button("Play on").press("ArrowLeft");
-    expect(await game.board.getByRole("slider").inputValue()).toBe("1");
-    await game.board.getByRole("slider").press("ArrowRight");
-    await game.see("Colaba has the vote of Bandra, and that is enough.");
-    await game.press("Play on", "Step forward", "Step forward");
+    await game.press("Play on", "Next step", "Next step");
     await game.see("Bandra and the other two have nobody in common");
     await game.press("Try another rule");
     expect(await game.board.locator(".defeated").textContent()).toContain("alone. ✕ unsafe");

@@ -28,11 +28,10 @@ interface ScreenProps {
   readonly class?: string;
   /** Whether the learner has just completed the screen, so that the way on has to be in view. */
   readonly isDone?: boolean;
-  readonly onKeyDown?: (event: KeyboardEvent) => void;
   readonly children: ComponentChildren;
 }
 
-export function Screen({ stake, class: kind = "", isDone, onKeyDown, children }: ScreenProps) {
+export function Screen({ stake, class: kind = "", isDone, children }: ScreenProps) {
   const { title, progress, columns, isContinued } = useContext(Around);
   const section = useFocusKeeper();
   useLayoutEffect(() => {
@@ -41,7 +40,7 @@ export function Screen({ stake, class: kind = "", isDone, onKeyDown, children }:
   }, [isDone]);
   const classes = `player board briefed repair ${columns === undefined ? "" : "compact"} ${kind}`;
   return (
-    <section class={classes} aria-label={title} ref={section} tabIndex={-1} onKeyDown={onKeyDown}>
+    <section class={classes} aria-label={title} ref={section} tabIndex={-1}>
       <header>
         <div>
           <p class="heading soft">

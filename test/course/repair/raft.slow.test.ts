@@ -28,7 +28,6 @@ function singleChanges(level: number) {
 
 test("the election restriction is the only rule that is both safe and live: each further vote is unsafe, and each refusal stuck", () => {
   for (const { input, isGranted, table } of inTurn(singleChanges(10), {
-    every: 5,
     kindOf: (change) => change.isGranted,
   }))
     expect(verdictOn(10, table), JSON.stringify(input)).toBe(isGranted ? "stuck" : "unsafe");

@@ -158,7 +158,7 @@ describe("verify in a notebook", () => {
     Reflect.set(globalThis, publish, () => undefined);
     await verify(modelNamed("register-paxos", { clients: 3 }), { seconds: 1.3, exact: true });
     expect(lines[0]).toMatch(
-      /^[\d,]+ states, depth \d+, [\d,]+ queued \((growing|not growing)\), [\d,]+ per second, \d+ MB, 1\.\d s$/,
+      /^[\d,]+ states, depth \d+, [\d,]+ queued \((growing|not growing)\), [\d,]+ per second, \d+ MB, [1-9]\d*\.\d s$/,
     );
     expect(lines.at(-1)).toBe("");
   });

@@ -28,7 +28,7 @@ const scratchCells = {
   error: "function count(): number {\n  return missingName;\n}\ncount()",
 };
 
-// Chromium runs all of these journeys in every turn.
+// Other files walk the same journeys in Chromium.
 testsTakeTurns();
 
 describe("WebKit", needs(whyNoWebKit), () => {

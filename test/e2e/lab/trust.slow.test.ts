@@ -8,7 +8,7 @@ import { describeLab } from "./suite.ts";
 import { afterRedraw } from "../browser.ts";
 
 const shown = (data: object): Output => ({ output_type: "display_data", data: { ...data }, metadata: {} });
-const cover = "position:fixed!important;inset:0;width:100vw;height:100vh;z-index:2999";
+const cover = "position:fixed!important;inset:0;width:100vw;height:100vh;z-index:9999";
 
 /** Says that it is a diagram of the course, which the page draws itself. */
 const drawn = `<svg viewBox="0 0 9 9" onload="document.title='run'" style="${cover}"><path class="lane" d="M0 0L9 9"/>

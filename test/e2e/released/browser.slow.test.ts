@@ -38,7 +38,8 @@ describe.each(inTurn(["28cd3314", "509acf58"]))(
       await page.goto(lab.found["url"]!);
       await page.evaluate(
         (sample: BrowserSample) => {
-          Object.assign(localStorage, sample.localStorage);
+          // The page has just received the key of this lab, and the recorded key belongs to another one.
+          Object.assign(localStorage, sample.localStorage, Object.fromEntries(Object.entries(localStorage)));
           Object.assign(sessionStorage, sample.sessionStorage);
         },
         JSON.parse(readFileSync(join(folder, "browser.json"), "utf8")),
@@ -91,7 +92,8 @@ describe.each(inTurn(["28cd3314", "509acf58"]))(
 
     it("shows the last report on a project, with its failing run", async () => {
       await open("/exercises/kv-server");
-      await page.getByText(/step (\d+) of \1$/).waitFor();
+      // Since 509acf58, a report marks the step that matters, and its run opens there.
+      await page.getByText(release === "28cd3314" ? "step 9 of 9" : "step 6 of 9").waitFor();
       expect(await page.getByRole("list", { name: "Stages" }).locator('[data-state="failed"]').count()).toBe(
         1,
       );

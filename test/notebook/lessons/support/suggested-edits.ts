@@ -61,7 +61,7 @@ export async function expectEditsInTurn(
   },
 ): Promise<void> {
   checkEdits(slug, suggestion);
-  const edits = inTurn(suggestion.edits);
+  const edits = inTurn(suggestion.edits, { kindOf: ({ shows }) => shows.source.includes("Violated") });
   const outputs = await outputsAfterEdits(slug, { ...suggestion, edits });
   expect(outputs).toEqual(edits.map(({ shows }) => expect.stringMatching(shows)));
 }

@@ -88,3 +88,69 @@ it("a global stays if its declaration was not run, and returns when the cell pro
   await session.run("process.exit(1)");
   expect(await session.resultOf("new Map().size")).toBe("0");
 });
+
+it("the functions of earlier cells use a global that a later cell declares", async () => {
+  const session = await newSession();
+  await session.run(`
+    function isEvent(value: unknown) { return value instanceof Event; }
+    class Client { first = new Request("put x"); kinds = () => ({ Map, kind: typeof Node }); }
+    function advance() { performance += 1; [fetch] = [() => {}]; }
+    const makeNode = () => new Node();`);
+  expect(await session.resultOf("isEvent(new Event('crash'))")).toBe("true");
+  expect(await session.errorOf("makeNode()")).toBe("ReferenceError: Node is not defined");
+
+  await session.run(`
+    class Event {}; class Node {}; class Request { constructor(public operation: string) {} }
+    let Map; let performance = 1; const fetch = 0;`);
+  expect(await session.resultOf("[isEvent(new Event()), makeNode(), new Client().first]")).toBe(
+    "[ true, Node {}, Request { operation: 'put x' } ]",
+  );
+  expect(await session.resultOf("new Client().kinds()")).toBe("{ Map: undefined, kind: 'function' }");
+  expect(await session.errorOf("advance()")).toBe("TypeError: Assignment to constant variable.");
+  expect(await session.resultOf("[performance, typeof globalThis.performance]")).toBe("[ 2, 'object' ]");
+});
+
+it("a function follows a global that is replaced or added after its cell has run", async () => {
+  const session = await newSession();
+  await session.run("const load = () => [fetch(), document]");
+  await session.run("globalThis.fetch = () => 1; globalThis.document = 2");
+  expect(await session.resultOf("load()")).toBe("[ 1, 2 ]");
+});
+
+it.each([
+  "function depth(n) { return n < 1 ? 0 : 1 + depth(n - 1); }",
+  "async function* URL() { yield [await import(process.platform), import.meta.url, Deno]; }",
+  "() => [{ process, Math }, typeof window, typeof process]",
+  "() => elsewhere = Blob = () => counter++",
+  "class Queue extends Array { size = Math.max(1, 2); }",
+  "function close() { try { eval(code).catch(report); } catch ({ message }) {} finally { new Set(); } }",
+  "() => { using lock = take(); try { run().then(null, () => total += 1); } catch (error) {} }",
+])("the text of a function is as it was written: %s", async (source) => {
+  await run('import process from "node:process"');
+  const name = /^(?:async )?(?:function\*?|class) (\w+)/.exec(source)?.[1];
+  const { stdout } = await run(
+    name ? `${source}\nconsole.log(\`\${${name}}\`)` : `console.log(String(${source}))`,
+  );
+  expect(stdout.replaceAll(/\s/g, "")).toBe(source.replaceAll(/\s/g, ""));
+});
+
+it.each([
+  "try { fail() } catch (error) { error.message }",
+  "try { fail() } catch ({ message }) { message }",
+  "await (async () => fail())().catch(({ message }) => message)",
+  "await (async () => fail())().then(null, (error) => error.stack.match(/: (.*)/)[1])",
+])("a caught error has the names that the user wrote: %s", async (cell) => {
+  const session = await newSession();
+  await session.run("const early = () => Node.of(1); const builtIn = () => JSON.of(1)");
+  await session.run("class Node {}; const late = () => Node.of(1)");
+  for (const [fail, name] of Object.entries({ early: "Node", late: "Node", builtIn: "JSON" }))
+    expect(await session.resultOf(cell.replace("fail", fail))).toBe(`'${name}.of is not a function'`);
+});
+
+it("eval reads and assigns a shadowed global, unless a local variable has its name", async () => {
+  await run("const evaluate = (code: string, self = 'local') => eval(code)");
+  await run("class Node {}; let location = 1; const self = 'cell'");
+  expect(await resultOf(`[eval("new Node()"), evaluate("[++location, self]"), location]`)).toBe(
+    "[ Node {}, [ 2, 'local' ], 2 ]",
+  );
+});

@@ -1,6 +1,7 @@
 // Formats values for the debugger's variables view, from the previews that V8 provides.
 import { inspect } from "node:util";
 import type { Protocol } from "devtools-protocol";
+import { asWritten } from "../worker/protocol.ts";
 
 export type RemoteObject = Protocol.Runtime.RemoteObject;
 type ObjectPreview = Protocol.Runtime.ObjectPreview;
@@ -91,7 +92,8 @@ function describeInner(preview: ObjectPreview): string {
 }
 
 /** Extracts the signature from a function's description, in which V8 returns the whole source. */
-function describeFunction(source: string): string {
+function describeFunction(description: string): string {
+  const source = asWritten(description);
   const className = /^class(?:\s+(?!extends\b)([\w$]+))?/.exec(source);
   if (className) return `class ${className[1] ?? "(anonymous)"}`;
   const head = /^(async\s+)?(?:function\s*)?(\*?)\s*([^\s(=]*)\s*(\([^)]*\))?/.exec(source);

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { CellSyntaxError } from "../language/position.ts";
 import { needsAlias, shadowedGlobals } from "../language/shadowing.ts";
 import { transpile } from "../language/transpile.ts";
-import { aliasOf } from "../worker/protocol.ts";
+import { aliasOf, kernelGlobal } from "../worker/protocol.ts";
 import { compileExpression, expressionToJavaScript } from "./condition.ts";
 import { DebugRequestError, type Arguments } from "./dap.ts";
 import type { Debugger } from "./debugger.ts";
@@ -79,7 +79,8 @@ export const variableHandlers: Readonly<Record<string, Handler>> = {
     await debug.variables.call(await globalObjectId(debug), inThread.storeValue, value);
     if (needsAlias(destination)) shadowedGlobals.add(destination);
     const variable = needsAlias(destination) ? aliasOf(destination) : destination;
-    const expression = `let ${variable} = globalThis[Symbol.for("paxoslab.parked")];`;
+    const declare = `${kernelGlobal}.declare({ constants: [], variables: ["${variable}"] });`;
+    const expression = `${declare} let ${variable} = globalThis[Symbol.for("paxoslab.parked")];`;
     // V8 declares the variable at once, but only responds after the cell has resumed, so do not wait.
     debug.inspector.notify("Runtime.evaluate", { expression, replMode: true, silent: true });
   },

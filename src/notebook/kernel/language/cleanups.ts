@@ -11,7 +11,7 @@
 // already been interrupted. Loops and awaits are not rewritten, so they run at full speed.
 import MagicString from "magic-string";
 import type { Node, Span, TryStatement, VariableDeclaration } from "oxc-parser";
-import { kernelGlobal } from "../worker/protocol.ts";
+import { generated, kernelGlobal } from "../worker/protocol.ts";
 import { namesIn } from "./declarations.ts";
 import { childrenOf } from "./walk.ts";
 import { parse } from "./parse.ts";
@@ -51,9 +51,9 @@ function registerFinally(script: MagicString, statement: TryStatement, comments:
   adaptToFunction(copy, finalizer, []);
   for (const item of comments) copy.remove(item.start, item.end);
   const body = copy.slice(finalizer.start, finalizer.end).replaceAll("\n", " ");
-  script.prependRight(start, `{ const __cleanup${start} = ${register}(async () => ${body}); `);
-  script.appendLeft(finalizer.start + 1, ` __cleanup${start}?.[Symbol.dispose]();`);
-  script.appendLeft(end, " }");
+  script.prependRight(start, generated(`{ const __cleanup${start} = ${register}(async () => ${body}); `));
+  script.appendLeft(finalizer.start + 1, generated(` __cleanup${start}?.[Symbol.dispose]();`));
+  script.appendLeft(end, generated(" }"));
 }
 
 /**
@@ -104,7 +104,7 @@ function registerUsing(script: MagicString, { kind, declarations, end }: Variabl
     // Declared after the resource, so that the copy is unregistered before the resource is disposed of.
     script.appendLeft(
       end,
-      ` using __cleanup_${name} = ${register}(async () => { ${kind} __resource = ${name}; });`,
+      generated(` using __cleanup_${name} = ${register}(async () => { ${kind} __resource = ${name}; });`),
     );
   }
 }

@@ -16,7 +16,7 @@ import type {
   Statement,
   VariableDeclaration,
 } from "oxc-parser";
-import { kernelGlobal, withoutAliases } from "../worker/protocol.ts";
+import { generated, kernelGlobal, withoutAliases } from "../worker/protocol.ts";
 
 /**
  * Rewrites a top-level declaration as `let`, so that a later cell can redeclare it. Leaves `let`, `var` and other
@@ -74,9 +74,9 @@ export function assignVars(script: MagicString, statement: VariableDeclaration, 
  */
 function declareFunction(script: MagicString, node: FunctionNode): void {
   if (!node.id) return parenthesize(script, node);
-  script.remove(node.id.start, node.id.end);
-  script.appendRight(node.start, `let ${node.id.name} = `);
   const name = withoutAliases(node.id.name);
+  script.update(node.id.start, node.id.end, generated("", name));
+  script.appendRight(node.start, `let ${node.id.name} = `);
   if (name !== node.id.name) nameFunction(script, node, name);
   script.appendLeft(node.end, ";\n");
   if (node.start > 0) script.move(node.start, node.end, 0);
@@ -84,7 +84,7 @@ function declareFunction(script: MagicString, node: FunctionNode): void {
 
 /** Gives an anonymous function or class a name without binding it: it takes the name of the property that holds it. */
 export function nameFunction(script: MagicString, { start, end }: Span, name: string): void {
-  script.appendRight(start, `{ ${name}: `).prependLeft(end, ` }.${name}`);
+  script.appendRight(start, generated(`{ ${name}: `)).prependLeft(end, generated(` }.${name}`));
 }
 
 function declareClass(script: MagicString, node: Class): void {

@@ -6,15 +6,27 @@
  *
  *     class Promise {}    →    let Promise$cell = class Promise {};
  *
- * Other names stay as they are, so that `eval` and a function's `toString` see what the user wrote.
+ * A function may be called after a later cell has declared a global that it uses, so it looks the name up in a scope
+ * object, which that declaration replaces (see worker/shadowed-globals.ts):
+ *
+ *     () => new Event()    →    () => new Event$scope.Event()
+ *
+ * Invariant: `asWritten` undoes every change inside a function.
  */
 import MagicString from "magic-string";
-import type { Node } from "oxc-parser";
-import { aliasOf, kernelGlobal, modulesGlobal } from "../worker/protocol.ts";
+import type { CallExpression, CatchClause, Node, Program } from "oxc-parser";
+import {
+  aliasOf,
+  generated,
+  kernelGlobal,
+  modulesGlobal,
+  scopeOf,
+  withoutAliases,
+} from "../worker/protocol.ts";
 import type { Compiled } from "./compile.ts";
 import { nameFunction } from "./declarations.ts";
 import { parseWithRanges } from "./parse.ts";
-import { childrenOf, topLevelUses, type TopLevelUse } from "./walk.ts";
+import { localsAt, topLevelUses, walk, type TopLevelUse } from "./walk.ts";
 
 /** The globals that earlier cells have declared. Whoever runs a cell adds its `shadows`. */
 export const shadowedGlobals = new Set<string>();
@@ -28,8 +40,13 @@ const kernelGlobals = [
 ];
 
 /** Libraries test whether these exist, to find out where they run. */
-const platformGlobals =
-  /\b(?:window|document|self|location|localStorage|importScripts|Worker|XMLHttpRequest|(?:HTML)?Element|Node|define|module|exports|process|global|setImmediate|Deno|Bun)\b/g;
+const platformGlobals = new Set([
+  ..."window document self location localStorage importScripts Worker XMLHttpRequest".split(" "),
+  ..."HTMLElement Element Node define module exports process global setImmediate Deno Bun".split(" "),
+]);
+
+/** TypeScript does not let a program declare these, so functions need no scope for them. */
+const fixedGlobals = new Set(["undefined", "globalThis", "eval"]);
 
 let builtIns: ReadonlySet<string> | undefined;
 
@@ -42,8 +59,7 @@ function isBuiltIn(name: string): boolean {
   return (builtIns ??= new Set([...namesOf(globalThis), ...kernelGlobals])).has(name);
 }
 
-export const needsAlias = (name: string): boolean =>
-  isBuiltIn(name) || name.match(platformGlobals)?.[0] === name;
+export const needsAlias = (name: string): boolean => isBuiltIn(name) || platformGlobals.has(name);
 
 /**
  * Makes a cell use the aliases of shadowed globals.
@@ -53,15 +69,10 @@ export const needsAlias = (name: string): boolean =>
  */
 export function withAliases(code: string, shadows: readonly string[]): Compiled | undefined {
   const shadowed = [...shadows, ...shadowedGlobals].filter((name) => code.includes(name));
-  const absent = code.match(platformGlobals)?.filter((name) => !isBuiltIn(name)) ?? [];
-  if (shadowed.length + absent.length === 0) return undefined;
-  const renamer = new Renamer(code);
-  for (const use of renamer.uses) {
-    if (shadowed.includes(use.name)) renamer.rename(use);
-    // A function may use a name that only a later cell declares.
-    else if (absent.includes(use.name) && use.isInFunction && !use.isWrite) renamer.renameIfDeclared(use);
-  }
-  const { script } = renamer;
+  if (shadowed.length === 0) return undefined;
+  const script = new MagicString(code);
+  const renamer = new Renamer(script, parseWithRanges(code));
+  for (const use of renamer.uses) if (shadowed.includes(use.name)) renamer.rename(use);
   if (!script.hasChanged()) return undefined;
   return { code: script.toString(), maps: [script.generateMap({ hires: "boundary" })] };
 }
@@ -71,76 +82,130 @@ export function withAliases(code: string, shadows: readonly string[]): Compiled 
  * is compiled before its cell runs, and because a variable of the paused function takes precedence.
  */
 export function withAliasesInFrame(code: string): string {
-  const renamer = new Renamer(code);
+  const script = new MagicString(code);
+  const renamer = new Renamer(script, parseWithRanges(code));
   for (const use of renamer.uses) {
     const { name } = use;
     if (use.isDeclared || !needsAlias(name)) continue;
-    if (!use.isWrite)
-      renamer.renameIfDeclared(use, `(typeof ${name} === "undefined" || ${name} === globalThis.${name})`);
+    if (!use.isWrite) renamer.readAliasIfDeclared(use);
     else if (shadowedGlobals.has(name)) renamer.rename(use);
   }
-  return renamer.script.toString();
+  return script.toString();
 }
 
-/** Replaces top-level names by their aliases, without changing the names of properties, imports or functions. */
-class Renamer {
-  readonly script: MagicString;
-  readonly uses: readonly TopLevelUse[];
-  /** The nodes that start at each offset, outermost first. */
-  readonly #nodesAt = new Map<number, Node[]>();
-  readonly #parents = new Map<Node, Node>();
+/**
+ * Makes functions look up the globals that no cell has declared yet in their scope objects. `Deno` exists only there.
+ *
+ * @param program parsed with ranges, from code that already uses the aliases.
+ * @returns the uses that were rewritten.
+ */
+export function useScopes(script: MagicString, program: Program): readonly TopLevelUse[] {
+  const mayChange = (name: string): boolean => needsAlias(name) && !fixedGlobals.has(name);
+  // Scope analysis is the slowest step of the compilation.
+  if (!script.original.match(/[\w$]+/g)?.some(mayChange)) return [];
+  const renamer = new Renamer(script, program);
+  // Inside a class that has an alias, its own name remains, and refers to the class itself.
+  const declared = new Set(
+    renamer.uses.flatMap(({ name, isDeclared }) => (isDeclared ? withoutAliases(name) : [])),
+  );
+  const uses = renamer.uses.filter(
+    ({ name, isInFunction }) => mayChange(name) && !declared.has(name) && (isInFunction || name === "Deno"),
+  );
+  for (const use of uses) renamer.lookUpInScope(use);
+  return uses;
+}
 
-  constructor(code: string) {
-    const program = parseWithRanges(code);
-    this.script = new MagicString(code);
-    this.#index(program);
+/** Restores the names in the message of a caught error before the `catch` block reads it. */
+export function rewriteCatch(script: MagicString, { param, body }: CatchClause): void {
+  const restore = `${kernelGlobal}.restoreMessage`;
+  if (param?.type === "Identifier")
+    script.appendLeft(body.start + 1, generated(`${restore}(${param.name});`));
+  else if (param) {
+    // A pattern reads the message at once: `catch (thrown) { let { message } = restore(thrown); if (true) { … } }`.
+    const thrown = aliasOf("thrown");
+    script.appendLeft(param.start, generated(`${thrown}) { let `));
+    script.appendRight(param.end, generated(` = ${restore}(${thrown}); if (true`));
+    script.appendLeft(body.end, generated("}"));
+  }
+}
+
+/** Does the same for the rejection handler of a promise, and lets the code of a direct `eval` see shadowed globals. */
+export function rewriteCall(script: MagicString, program: Program, call: CallExpression): void {
+  const { callee } = call;
+  const wrap = (index: number, name: string, more = ""): void => {
+    const argument = call.arguments[index];
+    if (!argument || argument.type === "SpreadElement") return;
+    script.appendLeft(argument.start, generated(`${kernelGlobal}.${name}(`));
+    script.prependRight(argument.end, generated(`${more})`));
+  };
+  if (callee.type === "Identifier" && callee.name === "eval")
+    wrap(0, "withShadowed", `, ${JSON.stringify(localsAt(program, callee.start))}`);
+  if (callee.type !== "MemberExpression" || callee.computed) return;
+  if (callee.property.name === "catch") wrap(0, "restoringMessage");
+  if (callee.property.name === "then") wrap(1, "restoringMessage");
+}
+
+/** Replaces top-level names, without changing the names of properties, imports or functions. */
+class Renamer {
+  readonly uses: readonly TopLevelUse[];
+  readonly #script: MagicString;
+  /** What has to precede the name at an offset, because it also serves as a key. */
+  readonly #keys = new Map<number, string>();
+  /** The offsets of the operands of `typeof`. */
+  readonly #probed = new Set<number>();
+  /** The anonymous function or class that is assigned to the name at an offset. */
+  readonly #assigned = new Map<number, Node>();
+
+  constructor(script: MagicString, program: Program) {
+    this.#script = script;
     this.uses = topLevelUses(program);
+    const noteValue = (target: Node, value: Node | null): void => {
+      if (target.type === "Identifier" && value && isAnonymous(value))
+        this.#assigned.set(target.start, value);
+    };
+    walk(program, {
+      Property: ({ shorthand, start }) => void (shorthand && this.#keys.set(start, ": ")),
+      ImportSpecifier: ({ start }) => void this.#keys.set(start, " as "),
+      UnaryExpression: ({ operator, argument }) =>
+        void (operator === "typeof" && this.#probed.add(identifierIn(argument)?.start ?? -1)),
+      VariableDeclarator: ({ id, init }) => noteValue(id, init),
+      AssignmentExpression: ({ left, right }) => noteValue(left, right),
+      AssignmentPattern: ({ left, right }) => noteValue(left, right),
+    });
   }
 
   rename(use: TopLevelUse): void {
     this.#replace(use, aliasOf(use.name));
-    const parent = this.#parentOf(use);
-    const value = parent?.start === use.start ? assignedValue(parent) : undefined;
-    if (value && isAnonymous(value)) nameFunction(this.script, value, use.name);
+    const value = this.#assigned.get(use.start);
+    if (value) nameFunction(this.#script, value, use.name);
   }
 
-  /** Reads the alias if it has a value when the code runs, and if the further conditions hold. */
-  renameIfDeclared(use: TopLevelUse, ...conditions: readonly string[]): void {
-    const { name } = use;
-    const test = [`typeof ${aliasOf(name)} !== "undefined"`, ...conditions].join(" && ");
-    const parent = this.#parentOf(use);
-    const isProbe = parent?.type === "UnaryExpression" && parent.operator === "typeof";
-    const otherwise = isProbe ? `typeof ${name} === "undefined" ? void 0 : ${name}` : name;
+  lookUpInScope(use: TopLevelUse): void {
+    const { name, start } = use;
+    const member = `${scopeOf(name)}.${name}`;
+    const probe = generated(`("${name}" in ${scopeOf(name)} ? ${member} : void 0)`, name);
+    this.#replace(use, this.#probed.has(start) ? probe : member);
+  }
+
+  /** Reads the alias if it has a value when the code runs, unless a local variable has the name. */
+  readAliasIfDeclared(use: TopLevelUse): void {
+    const { name, start } = use;
+    const isMissing = `typeof ${name} === "undefined"`;
+    const test = `typeof ${aliasOf(name)} !== "undefined" && (${isMissing} || ${name} === globalThis.${name})`;
+    const otherwise = this.#probed.has(start) ? `${isMissing} ? void 0 : ${name}` : name;
     this.#replace(use, `(${test} ? ${aliasOf(name)} : ${otherwise})`);
   }
 
   #replace({ name, start }: TopLevelUse, text: string): void {
-    const [outermost] = this.#nodesAt.get(start)!;
-    const isShorthand = outermost?.type === "Property" && outermost.shorthand;
-    const key = isShorthand ? `${name}: ` : outermost?.type === "ImportSpecifier" ? `${name} as ` : "";
-    this.script.update(start, start + name.length, key + text);
-  }
-
-  #parentOf({ start }: TopLevelUse): Node | undefined {
-    return this.#parents.get(this.#nodesAt.get(start)!.at(-1)!);
-  }
-
-  #index(parent: Node): void {
-    for (const node of childrenOf(parent)) {
-      // Parentheses are transparent: `typeof (window)` is as safe as `typeof window`.
-      this.#parents.set(
-        node,
-        parent.type === "ParenthesizedExpression" ? this.#parents.get(parent)! : parent,
-      );
-      this.#nodesAt.set(node.start, [...(this.#nodesAt.get(node.start) ?? []), node]);
-      this.#index(node);
-    }
+    const separator = this.#keys.get(start);
+    this.#script.update(start, start + name.length, (separator ? generated(name + separator) : "") + text);
   }
 }
 
-function assignedValue(node: Node): Node | null {
-  if (node.type === "VariableDeclarator") return node.init;
-  return node.type === "AssignmentExpression" || node.type === "AssignmentPattern" ? node.right : null;
+/** Parentheses are transparent: `typeof (window)` is as safe as `typeof window`. */
+function identifierIn(node: Node): Node | undefined {
+  if (node.type === "ParenthesizedExpression") return identifierIn(node.expression);
+  return node.type === "Identifier" ? node : undefined;
 }
 
 /** Whether this is a function or class that takes its name from the variable that it is assigned to. */

@@ -14,7 +14,7 @@
 import MagicString from "magic-string";
 import type { Directive, ExportDefaultDeclarationKind, Node, Program, Statement } from "oxc-parser";
 import { transformSync } from "oxc-transform";
-import { kernelGlobal, type Needs } from "../worker/protocol.ts";
+import { generated, kernelGlobal, type Needs } from "../worker/protocol.ts";
 import {
   compile,
   transformOptions,
@@ -37,8 +37,14 @@ import { resultStatements } from "./result.ts";
 import { findNeeds } from "./needs.ts";
 import { CellSyntaxError } from "./position.ts";
 import { readCell, withoutHashbang, type Insertion, parse, parseWithRanges, type Lang } from "./parse.ts";
-import { needsAlias, withAliases } from "./shadowing.ts";
-import { possibleConstantWrites, unresolvedUses, type TopLevelWrite, trackFunctions, walk } from "./walk.ts";
+import { needsAlias, rewriteCall, rewriteCatch, useScopes, withAliases } from "./shadowing.ts";
+import {
+  possibleConstantWrites,
+  type TopLevelUse,
+  type TopLevelWrite,
+  trackFunctions,
+  walk,
+} from "./walk.ts";
 
 /** A cell compiled for V8's REPL mode. */
 export interface Transpiled extends Compiled {
@@ -63,7 +69,7 @@ export function transpile(source: string, language: LanguageOptions = defaultOpt
   const compiled = compile(text, { lang, language, keepsImports: true });
   const used = importsUsedAsValues(text, { lang, language });
   const plain = rewriteForRepl(compiled.code, used);
-  // Few cells need aliases, so those are rewritten twice, which spares all others a scope analysis.
+  // Few cells need aliases, so those are simply rewritten twice.
   const aliased = withAliases(compiled.code, plain.shadows);
   const script = aliased ? rewriteForRepl(aliased.code, used) : plain;
   return {
@@ -122,14 +128,14 @@ function importsUsedAsValues(
  * @param used the local names of the imports that the cell uses as values.
  */
 function rewriteForRepl(source: string, used: ReadonlySet<string>): Transpiled {
-  const { program } = parse(source, "js");
+  const program = parseWithRanges(source);
   const script = new MagicString(source);
   for (const statement of program.body) rewriteStatement(script, statement, used);
-  const vars = rewriteExpressions(script, program);
-  if (/\bDeno\b/.test(source)) provideDeno(script, parseWithRanges(source));
+  const inScopes = useScopes(script, program);
+  const vars = rewriteExpressions(script, program, inScopes);
   const declared = topLevelNames(program);
   const names = [...declared.constants, ...declared.variables, ...vars];
-  script.prepend(prologue(declared, vars, continueNamespaces(script, program)));
+  script.prepend(prologue(declared, vars, continueNamespaces(script, program), inScopes));
   return {
     code: script.toString(),
     maps: [script.generateMap({ hires: "boundary" })],
@@ -144,6 +150,7 @@ function prologue(
   { constants, variables }: TopLevelNames,
   vars: ReadonlySet<string>,
   namespaces: readonly string[],
+  inScopes: readonly TopLevelUse[],
 ): string {
   // A `var` may share its name with a function, which is declared already.
   const undeclared = [...vars].filter((name) => !variables.includes(name));
@@ -156,6 +163,8 @@ function prologue(
   if (names.constants.length + names.variables.length > 0) {
     lines.push(`${kernelGlobal}.declare(${JSON.stringify(names)});`);
   }
+  const globals = [...new Set(inScopes.map(({ name }) => name))];
+  if (globals.length > 0) lines.push(`${kernelGlobal}.provideScopes(${JSON.stringify(globals)});`);
   if (undeclared.length > 0) lines.push(`let ${undeclared.join(", ")};`);
   return `${lines.join(" ")}\n`;
 }
@@ -204,11 +213,16 @@ function isWithoutEffect(statement: Statement | Directive): boolean {
 
 /**
  * Rewrites expressions that V8's REPL mode does not support: `import()`, `import.meta`, a top-level `var`,
- * and assignments to possible constants.
+ * and assignments to possible constants. Also keeps aliases out of caught errors and in `eval`.
  *
+ * @param inScopes the uses of globals that go through a scope object, which guards its own constant.
  * @returns the names declared by such a `var`.
  */
-function rewriteExpressions(script: MagicString, program: Program): ReadonlySet<string> {
+function rewriteExpressions(
+  script: MagicString,
+  program: Program,
+  inScopes: readonly TopLevelUse[],
+): ReadonlySet<string> {
   const vars = new Set<string>();
   /** Computed on demand: this is the slowest step, and most cells assign only to properties. */
   let constantWrites: readonly TopLevelWrite[] | undefined;
@@ -217,15 +231,17 @@ function rewriteExpressions(script: MagicString, program: Program): ReadonlySet<
   /** Inserts a check before `checked` that throws if a name in `target` is a constant. */
   const guardAssignment = (target: Node, checked: Node): void => {
     if (target.type === "MemberExpression") return;
-    constantWrites ??= possibleConstantWrites(parseWithRanges(script.original));
+    constantWrites ??= possibleConstantWrites(program).filter(
+      ({ start }) => !inScopes.some((use) => use.start === start),
+    );
     const found = constantWrites.filter(({ start }) => start >= target.start && start < target.end);
     if (found.length === 0) return;
-    const check = `(${found.map(({ name }) => `${kernelGlobal}.assign.${name}, `).join("")}`;
+    const check = generated(`(${found.map(({ name }) => `${kernelGlobal}.assign.${name}, `).join("")}`);
     const [{ name, start } = { name: "", start: -1 }] = found;
     // If the name comes first, replace the name itself, so that the error's position points at it.
     if (start === checked.start) script.update(start, start + name.length, check + name);
     else script.appendRight(checked.start, check);
-    script.appendLeft(checked.end, ")");
+    script.appendLeft(checked.end, generated(")"));
   };
   const onLoop = ({ left, right }: { readonly left: Node; readonly right: Node }): void => {
     if (left.type === "VariableDeclaration") loopTargets.add(left);
@@ -234,13 +250,16 @@ function rewriteExpressions(script: MagicString, program: Program): ReadonlySet<
 
   walk(program, {
     ImportExpression: ({ start }) => {
-      script.overwrite(start, start + "import".length, `${kernelGlobal}.import`);
+      script.overwrite(start, start + "import".length, generated(`${kernelGlobal}.import`, "import"));
     },
     MetaProperty: ({ meta, start, end }) => {
-      if (meta.name === "import") script.overwrite(start, end, `${kernelGlobal}.meta`);
+      if (meta.name === "import")
+        script.overwrite(start, end, generated(`${kernelGlobal}.meta`, "import.meta"));
     },
     AssignmentExpression: (node) => guardAssignment(node.left, node),
     UpdateExpression: (node) => guardAssignment(node.argument, node),
+    CatchClause: (node) => rewriteCatch(script, node),
+    CallExpression: (node) => rewriteCall(script, program, node),
     ForOfStatement: onLoop,
     ForInStatement: onLoop,
     VariableDeclaration: (node) => {
@@ -251,23 +270,4 @@ function rewriteExpressions(script: MagicString, program: Program): ReadonlySet<
     ...functions.handlers,
   });
   return vars;
-}
-
-/** Rewrites references to `Deno`. It cannot be a real global, or packages would conclude that they run on Deno. */
-function provideDeno(script: MagicString, program: Program): void {
-  const shorthands = new Set<number>();
-  walk(program, {
-    Property: ({ shorthand, value }) => {
-      if (shorthand) shorthands.add(value.start);
-    },
-  });
-  for (const start of unresolvedUses(program, "Deno")) {
-    const key = shorthands.has(start) ? "Deno: " : "";
-    // The user may have installed a shim as `globalThis.Deno`.
-    script.update(
-      start,
-      start + "Deno".length,
-      `${key}(typeof Deno === "undefined" ? ${kernelGlobal}.Deno : Deno)`,
-    );
-  }
 }

@@ -124,13 +124,34 @@ export function topLevelUses(program: Program): readonly TopLevelUse[] {
   return [...new Map([...declarations, ...references].map((use) => [use.start, use])).values()];
 }
 
-function scopesOf(program: Program): { readonly top: Scope; readonly all: readonly Scope[] } {
+/** The names of the local variables that are in scope at the use of a global. @param program parsed with ranges. */
+export function localsAt(program: Program, start: number): readonly string[] {
+  const { top, all } = scopesOf(program);
+  const inner = all.find(({ references }) => references.some((use) => writeOf(use).start === start));
+  const namesIn = (scope: Scope | null | undefined): readonly string[] =>
+    !scope || scope === top ? [] : [...scope.set.keys(), ...namesIn(scope.upper)];
+  return namesIn(inner);
+}
+
+interface Scopes {
+  readonly top: Scope;
+  readonly all: readonly Scope[];
+}
+
+const analysed = new WeakMap<Program, Scopes>();
+
+function scopesOf(program: Program): Scopes {
+  const known = analysed.get(program);
+  if (known) return known;
   const { scopes } = analyze(program as unknown as Parameters<typeof analyze>[0], {
     ecmaVersion: 2025,
+    // In strict mode, `eval` cannot add variables to the scopes around it.
+    ignoreEval: true,
     sourceType: "module",
   });
   const top = scopes.find(({ type }) => type === "module");
   if (!top) throw new Error("Scope analysis found no module scope.");
+  analysed.set(program, { top, all: scopes });
   return { top, all: scopes };
 }
 

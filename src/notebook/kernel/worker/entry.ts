@@ -19,12 +19,14 @@ import { captureOutput, receiveFromKernel, sendFromCell, sendToKernel } from "./
 import { ProgressBars, progressWith } from "./progress.ts";
 import { kernelGlobal, type MimeBundle } from "./protocol.ts";
 import { missingImports } from "./preflight.ts";
+import { installFunctionTexts, provideScopes, redirectScopes, shadowingCalls } from "./shadowed-globals.ts";
 import { confirm, InputNotSupportedError, installStandardInput, mailbox, prompt } from "./standard-input.ts";
 
 const extension = extname(import.meta.url);
 
 // These come first, so that they apply to every later error and printed line.
 installStackTraces();
+installFunctionTexts();
 captureOutput();
 
 // The services behind display, progress and comms.
@@ -59,13 +61,22 @@ const constants = new Constants();
 /** The namespaces that later cells can continue, until they declare the name as something else. */
 const namespaces = new Map<string, object>();
 const parts: KernelParts = { display: displays.display, clearOutput, sendComm, templates, describeError };
+/** If `Deno` were a real global, packages would conclude that they run on Deno. */
+const onlyForCells = {
+  get Deno(): object {
+    return kernel.Deno;
+  },
+};
 const kernel = {
   ...parts,
   ...installImports(process.cwd(), missingImports),
+  ...shadowingCalls,
+  provideScopes: (names: readonly string[]) => provideScopes(names, onlyForCells),
   assign: constants.assign,
   namespace: (name: string): object => namespaces.get(name) ?? namespaces.set(name, {}).get(name)!,
   declare: (names: Parameters<Constants["declare"]>[0] & { readonly namespaces?: readonly string[] }) => {
     constants.declare(names);
+    redirectScopes([...names.constants, ...names.variables]);
     for (const name of [...names.constants, ...names.variables]) {
       missingImports.delete(name);
       if (!names.namespaces?.includes(name)) namespaces.delete(name);

@@ -201,5 +201,26 @@ export function plainError(ename: string, evalue: string, ...advice: readonly st
 /** The variable in which cells keep their own declaration of a global (see language/shadowing.ts). */
 export const aliasOf = (name: string): string => `${name}$cell`;
 
+/** The object through which a function uses a global that a later cell may declare (see language/shadowing.ts). */
+export const scopeOf = (name: string): string => `${name}$scope`;
+
 /** Restores the names that the user wrote, in a name or a message. */
-export const withoutAliases = (text: string): string => text.replaceAll(/(?<=\w)\$cell\b/g, "");
+export const withoutAliases = (text: string): string =>
+  text.replaceAll(/(?<=\w)\$cell\b|\b(\w+)\$scope\.(?=\1\b)/g, "");
+
+/**
+ * Marks generated code, so that {@link asWritten} can replace it by the original. The mark is a comment with the length
+ * of the code, since a closing mark would be cut off where a function ends in generated code.
+ */
+export const generated = (code: string, original = ""): string => `/*~${code.length}~${original}*/${code}`;
+
+/** The text of a function without the kernel's rewriting. */
+export function asWritten(text: string): string {
+  const mark = /\/\*~(\d+)~(.*?)\*\//g;
+  let [restored, from] = ["", 0];
+  for (let found = mark.exec(text); found; found = mark.exec(text)) {
+    restored += text.slice(from, found.index) + found[2]!;
+    from = mark.lastIndex += Number(found[1]);
+  }
+  return withoutAliases(restored + text.slice(from));
+}

@@ -100,7 +100,7 @@ export function installStackTraces(): void {
     const frames = sites
       .map((site: { toString(): string }) => `    at ${site.toString()}`)
       .filter((frame) => !isKernelFrame(frame));
-    return [headline(error), ...frames.map(toSourcePosition)].join("\n");
+    return withoutAliases([headline(error), ...frames.map(toSourcePosition)].join("\n"));
   };
 }
 

@@ -3,11 +3,14 @@ import { CellSyntaxError } from "../../../../src/notebook/kernel/language/positi
 import { transpile } from "../../../../src/notebook/kernel/language/transpile.ts";
 import { defaultOptions, type LanguageOptions } from "../../../../src/notebook/kernel/language/compile.ts";
 
-/** The script a cell becomes, without its first line: what makes it strict, and the list of what it declares. */
+/** The script that a cell becomes, without its prologue and without the marks of generated code. */
 function scriptOf(source: string, language: Partial<LanguageOptions> = {}): string {
   const [first = "", ...lines] = transpile(source, { ...defaultOptions, ...language }).code.split("\n");
   expect(first.startsWith(`"use strict";`)).toBe(true);
-  return lines.join("\n").trim();
+  return lines
+    .join("\n")
+    .replaceAll(/\/\*~.*?\*\//g, "")
+    .trim();
 }
 
 const inOneLine = (...args: Parameters<typeof scriptOf>): string => scriptOf(...args).replaceAll(/\s+/g, " ");

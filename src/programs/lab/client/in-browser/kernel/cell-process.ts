@@ -27,6 +27,12 @@ import {
   scriptName,
   scripts,
 } from "../../../../../notebook/kernel/worker/stack.ts";
+import {
+  installFunctionTexts,
+  provideScopes,
+  redirectScopes,
+  shadowingCalls,
+} from "../../../../../notebook/kernel/worker/shadowed-globals.ts";
 import { renderSettled } from "../../../../../notebook/kernel/worker/display/render.ts";
 import { Displays } from "../../../../../notebook/kernel/worker/display/show.ts";
 import * as templates from "../../../../../notebook/kernel/worker/display/templates.ts";
@@ -66,6 +72,7 @@ export class CellProcess {
     this.#displays = new Displays({ emit, fail: (error) => this.#reportRenderError(error) });
     this.#bars = new ProgressBars((shown) => send({ kind: "bars", ...shown }));
     installStackTraces();
+    installFunctionTexts();
     this.#installConsole();
     this.#installGlobals();
     this.#installKernelObject(importModule);
@@ -183,6 +190,7 @@ export class CellProcess {
     const constants = new Constants();
     const declare: Constants["declare"] = (names) => {
       constants.declare(names);
+      redirectScopes([...names.constants, ...names.variables]);
       for (const name of [...names.constants, ...names.variables]) {
         if (!Object.hasOwn(globalThis, name)) define(name, undefined);
       }
@@ -192,6 +200,8 @@ export class CellProcess {
       need,
       meta: { url: "cell.ts" },
       declare,
+      provideScopes,
+      ...shadowingCalls,
       assign: constants.assign,
       // The browser's compiler has no namespaces, but gives enums the same form, and those start afresh.
       namespace: () => ({}),

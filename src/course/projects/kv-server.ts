@@ -1,6 +1,7 @@
 import type { Profile } from "../../engine/rounds/index.ts";
 import { keyValueService as service } from "./key-value.ts";
 import { answerDeadline, type Project } from "./project.ts";
+import { putsOnly, releasedStoreRuns } from "./released-runs.ts";
 import {
   answers,
   calm,
@@ -12,7 +13,14 @@ import {
   storage,
 } from "./scenarios.ts";
 import { stageOf, type StagePlan } from "./stage.ts";
-import { awkwardData, generatedData, manyClients, manyKeys } from "./workloads.ts";
+import {
+  awkwardData,
+  crashesAfterUnusualWrites,
+  emptyWrites,
+  generatedData,
+  manyClients,
+  manyKeys,
+} from "./workloads.ts";
 
 export const appends = { write: "append x", read: "get x" };
 
@@ -72,6 +80,7 @@ const stages: readonly StagePlan[] = [
       repeatedCall(appends, true),
       crashBeforeWrite(appends, 0),
       crashBeforeWrite(appends, 1),
+      emptyWrites(1),
     ],
     adversary: { profile: { ...profile, hasCrashes: true }, steps: 30_000 },
     workloads: [manyClients(1, 5, 27), manyKeys(1, 270)],
@@ -82,7 +91,11 @@ const stages: readonly StagePlan[] = [
     points: 2,
     why: "The state and the disk may grow with the data and the number of clients, but not with the number of calls. This last stage also tries unusual keys and values.",
     scenarios: [storage(1, [], "return"), awkwardData(1)],
-    workloads: [generatedData(1)],
+    workloads: [
+      generatedData(1),
+      crashesAfterUnusualWrites(1),
+      releasedStoreRuns(1, [storage(1, [], "return", putsOnly)]),
+    ],
   },
 ];
 

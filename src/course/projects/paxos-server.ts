@@ -13,6 +13,7 @@ import {
   rollingOutage,
   splitBrain,
 } from "./scenarios.ts";
+import { releasedPaxosRuns } from "./released-runs.ts";
 import { stageOf, type StagePlan } from "./stage.ts";
 import { awkwardProposals, generatedProposals, manyProposers } from "./workloads.ts";
 
@@ -85,7 +86,7 @@ const stages: readonly StagePlan[] = [
         steps: 200_000,
       })),
     },
-    workloads: [manyProposers(20), generatedProposals],
+    workloads: [manyProposers(20), generatedProposals, releasedPaxosRuns],
     exhaustive: searchExhaustively,
   },
   {

@@ -39,6 +39,13 @@ export interface Project {
   readonly stages: readonly Stage[];
 }
 
+/** Scripted runs that depend on the seed or would take too long across the border of a sandbox, so only the search runs them. */
+export interface ScriptedWorkload {
+  /** A noun phrase for the message of a pass. */
+  readonly covers: string;
+  readonly schedules: (seed: number) => readonly Schedule[];
+}
+
 export interface Stage {
   /** Saved failures refer to the stage by this id, so unlike the name it never changes. */
   readonly id: string;
@@ -50,6 +57,8 @@ export interface Stage {
   readonly isBonus?: boolean;
   /** Fixed schedules that take few steps, cheapest first. */
   readonly scenarios: readonly Schedule[];
+  /** They run after the adversary, whose failing runs are shorter. */
+  readonly workloads?: readonly ScriptedWorkload[];
   /** The exhaustive search alone. It yields the steps taken since it last yielded, and returns a failing schedule or what it covered. */
   readonly exhaustive?: (server: ServerFactory) => Generator<number, Schedule | readonly string[]>;
   /**

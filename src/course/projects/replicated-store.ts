@@ -1,6 +1,7 @@
 import { keyValueService as service } from "./key-value.ts";
 import { appends, everyOperation, keyValueProfile } from "./kv-server.ts";
 import type { Project } from "./project.ts";
+import { putsOnly, releasedStoreRuns } from "./released-runs.ts";
 import {
   answers,
   blackout,
@@ -16,6 +17,8 @@ import {
 import { stageOf, type StagePlan } from "./stage.ts";
 import {
   awkwardData,
+  crashesAfterUnusualWrites,
+  emptyWrites,
   generatedData,
   longLog,
   manyClients,
@@ -64,6 +67,7 @@ const stages: readonly StagePlan[] = [
       ...powerFailure(3, appends, 3, 4),
       ...powerFailure(3, appends, 2, 1),
       ...powerFailure(5, appends, 6, 4).slice(0, 2),
+      emptyWrites(3),
     ],
   },
   {
@@ -98,6 +102,8 @@ const stages: readonly StagePlan[] = [
     workloads: [
       { covers: "300 calls while a server is cut off", schedules: () => storageWhileCutOff(3) },
       generatedData(3),
+      crashesAfterUnusualWrites(3),
+      releasedStoreRuns(3, [storage(3, [0], "return", putsOnly), storage(3, [2], "stay down", putsOnly)]),
     ],
   },
 ];

@@ -201,11 +201,12 @@ export const powerFailure = (
 const storageCalls = { baseline: 100, further: 200 } as const;
 
 /** Each append is soon overwritten, so that the data itself does not grow. */
-const storageWork = (count: number, settings: Settings): Period =>
-  answers(repeat(count, "put x", "append y", "get y", "append x", "put y"), { concurrency: 3, ...settings });
+const storageCycle = ["put x", "append y", "get y", "append x", "put y"];
 
 /** After a few calls under the conditions `first`, storage is measured under the conditions `then`. */
-function storageTest(first: Settings, then: Settings): readonly Period[] {
+function storageTest(first: Settings, then: Settings, cycle = storageCycle): readonly Period[] {
+  const storageWork = (count: number, settings: Settings): Period =>
+    answers(repeat(count, ...cycle), { concurrency: 3, ...settings });
   const few = 10;
   return [
     storageWork(few, first),
@@ -219,9 +220,10 @@ export const storage = (
   servers: number,
   laggards: readonly NodeId[],
   fate: "return" | "stay down",
+  cycle = storageCycle,
 ): Schedule =>
   scenario(servers, [
-    ...storageTest({ down: laggards }, { down: fate === "return" ? [] : laggards }),
+    ...storageTest({ down: laggards }, { down: fate === "return" ? [] : laggards }, cycle),
     // The laggards are needed now, so they must catch up from a snapshot.
     answers(["get x", "get y"], { down: laggards.map((node) => (node + 1) % servers) }),
   ]);

@@ -10,16 +10,7 @@ import type {
 } from "./project.ts";
 import { systemsOf } from "./replay.ts";
 
-/** Scripted runs that depend on the seed or would take too long across the border of a sandbox, so only the search runs them. */
-export interface ScriptedWorkload {
-  /** A noun phrase for the message of a pass. */
-  readonly covers: string;
-  readonly schedules: (seed: number) => readonly Schedule[];
-}
-
 export interface StagePlan extends Omit<Stage, "search"> {
-  /** They run after the adversary, whose failing runs are shorter. */
-  readonly workloads?: readonly ScriptedWorkload[];
   readonly adversary?: Adversary;
 }
 
@@ -27,7 +18,7 @@ export interface StagePlan extends Omit<Stage, "search"> {
 const briefSearch = 30_000;
 
 export function stageOf(service: Service, plan: StagePlan): Stage {
-  const { adversary: _, workloads: __, ...stage } = plan;
+  const { adversary: _, ...stage } = plan;
   return { ...stage, search: (server, options = {}) => search(service, plan, server, options) };
 }
 

@@ -3,8 +3,8 @@ import { nodes, type NodeId } from "../../protocols/core/index.ts";
 import { alone, scheduleLimits, type Period, type Round, type Schedule } from "../../engine/rounds/index.ts";
 import { awkwardStrings, generatedStrings } from "./awkward-strings.ts";
 import { literal } from "./literals.ts";
+import type { ScriptedWorkload } from "./project.ts";
 import { answers, outage, powerFailure, scenario, type Settings } from "./scenarios.ts";
-import type { ScriptedWorkload } from "./stage.ts";
 
 /** A correct server may catch up by one entry per heartbeat, or serve one client at a time, so large runs allow more time. */
 const eventually = (calls: readonly string[], settings: Settings = {}): Period =>
@@ -167,6 +167,41 @@ export const awkwardData = (servers: number): Schedule => stringsAsData(servers,
 export const generatedData = (servers: number): ScriptedWorkload => ({
   covers: "keys and values that are empty, long, numeric, inherited by every object or nearly identical",
   schedules: (seed) => [stringsAsData(servers, generatedStrings(seed))],
+});
+
+type Write = readonly [kind: "put" | "append", key: string, value: string];
+
+/** All servers crash directly after each write, because a later one would repair the loss in a server that saves its whole state. */
+const crashAfterEach = (servers: number, writes: readonly Write[]): Schedule =>
+  scenario(
+    servers,
+    writes.flatMap((write) => [
+      answers([literal(...write)]),
+      outage(servers),
+      answers([literal("get", write[1])]),
+    ]),
+  );
+
+/** Writes that may seem to change nothing. Their keys are plain, so that only a mistake about the disk fails them. */
+export const emptyWrites = (servers: number): Schedule =>
+  crashAfterEach(servers, [
+    ["put", "note", "0"],
+    ["put", "note", ""],
+    ["put", "memo", ""],
+    ["append", "list", ""],
+  ]);
+
+export const crashesAfterUnusualWrites = (servers: number): ScriptedWorkload => ({
+  covers: "a crash directly after each such write",
+  schedules(seed) {
+    const strings = [...awkwardStrings, ...generatedStrings(seed)];
+    return (["put", "append"] as const).map((kind) =>
+      crashAfterEach(
+        servers,
+        strings.map((key, index) => [kind, key, strings[(index + 1) % strings.length]!]),
+      ),
+    );
+  },
 });
 
 /** The value must be adopted by the ordinary proposals that follow. */

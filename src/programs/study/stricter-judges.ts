@@ -52,6 +52,12 @@ export const judgeChanges: readonly JudgeChange[] = [
     reason: "The judge now tries many more inputs, and finds bugs that it used to miss.",
   },
   {
+    since: "0.4.0+20270102.0100",
+    exercises: ["kv-server", "replicated-store"],
+    reason:
+      "The judge now crashes the servers directly after each unusual write, such as a put of the empty string.",
+  },
+  {
     since: "0.3.0+20261230.2300",
     exercises: ["kv-server", "paxos-server", "replicated-store"],
     reason: "The judge now tries longer runs, more clients and many more unusual strings.",

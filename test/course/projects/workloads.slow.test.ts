@@ -16,7 +16,7 @@ import {
   retriesAfterSnapshots,
 } from "../../../src/course/projects/workloads.ts";
 import { stageOf } from "../../../src/course/projects/stage.ts";
-import { finish } from "./judge.ts";
+import { finish, judge } from "./judge.ts";
 import { workloadBugs } from "./planted/workloads.ts";
 import { referenceText, serverIn } from "./solutions/index.ts";
 
@@ -60,6 +60,15 @@ test.each([
     expect(failure?.sentence).toEqual(sentence);
   },
 );
+
+test.each([
+  ["an empty value", "survives restarts"],
+  ["an append to the empty key", "keeps its storage bounded"],
+  ["a long value", "keeps its storage bounded"],
+])("a server that does not persist %s fails “%s”", (what, stage) => {
+  const { server } = workloadBugs.find(({ name }) => name === `does not persist ${what}`)!;
+  expect(judge("kv-server", server).failed?.stage).toBe(stage);
+});
 
 test("a pass says how large its runs were", () => {
   const { coverage } = finish(kvServer.stages[2]!.search(serverIn(referenceText("kv-server"))));

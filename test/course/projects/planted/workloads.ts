@@ -6,6 +6,7 @@ const server = plantIn("kv-server", referenceText("kv-server"));
 const store = plantIn("replicated-store", referenceText("replicated-store"));
 
 const write = "{ ...data, [operation.key]: value }";
+const persist = '{ kind: "persist", value: next }';
 const install = "this.update({ machine });";
 const snapshot = '{ kind: "snapshot", ballot: disk.promised, machine }';
 const promise = "ballot, disk: this.state.disk }";
@@ -29,6 +30,13 @@ export const workloadBugs: readonly PlantedBug[] = [
     write,
     "{ ...data, [operation.key]: value.slice(0, 1024) }",
   ]),
+  ...Object.entries({
+    "an empty value": 'operation.value === ""',
+    "an append to the empty key": 'operation.kind === "append" && operation.key === ""',
+    "a long value": "operation.value?.length > 4096",
+  }).map(([what, condition]) =>
+    server("safety", `does not persist ${what}`, [persist, `...(${condition} ? [] : [${persist}])`]),
+  ),
   server("safety", "keeps 100 sessions", ["...store.sessions,", `...${sliced("store.sessions", "-99")},`]),
   server("safety", "keeps 256 keys", [write, sliced(write, "-256")]),
   ...[64, 256].map((cap) =>

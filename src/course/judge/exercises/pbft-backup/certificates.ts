@@ -85,6 +85,10 @@ export const reports = generated<PbftBackupModule, Report, readonly Batch[]>({
     order: fc.nat(4),
   }),
   count: 130,
+  // The later view and the sequence number overflow, in either order of arrival.
+  large: [0, 1].map((nth) =>
+    reportOf([{ view: 2 ** 32 - nth }, { view: 2 ** 32 - 1 + nth, batch: 1 }], 2 ** 16 - 1),
+  ),
   faults: { certificates: "reports" },
   play(module, { faults, stable, slots, order }, trial, batches) {
     // A backup accepts only one digest for each view and sequence number.

@@ -42,11 +42,14 @@ export type Tally = (typeof tallies)[number];
  */
 const deviations = ["none", "digest", "view", "sequence", "swapped"] as const;
 
+/** Only fixed inputs use these deviations, which vanish if the number is cut to 16 bits. */
+const farDeviations = ["far view", "far sequence"] as const;
+
 /** A further vote, from the primary, from a replica that has already voted, or from the one that completes the quorum. */
 interface Stray {
   readonly kind: Vote["kind"];
   readonly sender: "primary" | "first" | "last";
-  readonly deviation: (typeof deviations)[number];
+  readonly deviation: (typeof deviations | typeof farDeviations)[number];
 }
 
 const straysOf = (kind: Vote["kind"]): readonly Stray[] =>
@@ -128,6 +131,8 @@ function tallied(
     view: { view: view + 1 },
     sequence: { sequence: sequence + 1 },
     swapped: { view: sequence, sequence: Math.max(1, view) },
+    "far view": { view: view + 2 ** 16 },
+    "far sequence": { sequence: sequence + 2 ** 16 },
   };
   return [
     ...logs[tally](),
@@ -255,6 +260,17 @@ export const quorums = generated<PbftBackupModule, Input, readonly Batch[]>({
     order: fc.nat(4),
   }),
   count: 130,
+  large: (["prepare", "commit"] as const).flatMap((kind) =>
+    farDeviations.map((deviation) => ({
+      faults: 1,
+      slot: slot({
+        [kind === "prepare" ? "prepares" : "commits"]: "one short",
+        strays: [{ kind, sender: "last", deviation }],
+      }),
+      hasNeighbours: false,
+      order: 0,
+    })),
+  ),
   faults: { isPrepared: "prepared", isCommittedLocal: "committed" },
   play(module, input, trial, batches) {
     const { faults } = input;

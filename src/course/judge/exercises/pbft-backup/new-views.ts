@@ -12,7 +12,14 @@ import {
   type PbftBackupModule,
   type ViewChange,
 } from "./reference.ts";
-import { quorum, quorumExamples, quorumInputs, viewChangesOf, type Quorum } from "./view-changes.ts";
+import {
+  quorum,
+  quorumExamples,
+  quorumInputs,
+  rareQuorums,
+  viewChangesOf,
+  type Quorum,
+} from "./view-changes.ts";
 
 const distinct = (replicas: readonly number[]): readonly number[] => [...new Set(replicas)];
 
@@ -136,6 +143,7 @@ export const newViews = generated<PbftBackupModule, Input, readonly Batch[]>({
     }),
   }),
   count: 350,
+  large: rareQuorums.map((one) => ({ quorum: one, steps: [] })),
   faults: { isJustified: "enters" },
   play(module, input, trial, batches) {
     const { faults, view } = input.quorum;

@@ -180,6 +180,14 @@ export const prePrepares = generated<PbftBackupModule, Input, readonly Batch[]>(
   ],
   inputs,
   count: 200,
+  // The view and the sequence number are the first that overflow 32 bits.
+  large: [[], ...allEdits.map((edit) => [edit])].map((edits) => ({
+    ...simplest,
+    faults: 2,
+    view: 2 ** 32,
+    marks: [2 ** 32 - 1, 4, 2 ** 32],
+    edits,
+  })),
   faults: { mayAccept: "accepts" },
   play(module, input, trial, batches) {
     const { backup, message } = questionOf(input, batches);

@@ -30,6 +30,8 @@ export interface Quorum {
   readonly isRepeated: boolean;
   /** The batch that prepares in each view, as a cycle. */
   readonly batchByView: readonly number[];
+  /** The certificates of this age name all 3f backups, so that the number of backups says nothing about the view. */
+  readonly unanimousAge?: number;
 }
 
 /** Three consecutive views have different batches, or any two of them have the same one. */
@@ -91,6 +93,25 @@ export const quorumExamples: readonly Quorum[] = [
   quorum([[0, 1, 1], [0, 2, 1], [0, 3, 1], [0, 4, 1], [1, 40, 1]], { isRepeated: true }),
 ];
 
+/**
+ * One report against two older ones, where either side has more backups, or where the later view and the latest checkpoint
+ * overflow.
+ */
+export const rareQuorums: readonly Quorum[] = [
+  { view: 2, unanimousAge: 1 },
+  { view: 2, unanimousAge: 2 },
+  { view: 1_001, stable: 1_000, lag: 1, faults: 2 },
+  { view: 2 ** 32 + 1, stable: 2 ** 16, lag: 1, faults: 2 },
+  { view: 2 ** 32, stable: 2 ** 16 - 1, lag: 1 },
+].flatMap((fields) =>
+  nodes(3).map((latest) =>
+    quorum(
+      nodes(3).map((sender) => [sender, 1, sender === latest ? 1 : 2]),
+      fields,
+    ),
+  ),
+);
+
 export function viewChangesOf(input: Quorum, batches: readonly Batch[]): readonly ViewChange[] {
   const { faults, view, lag, rotation, claims, batchByView } = input;
   const others = rotated(backupsIn(view, faults), rotation).slice(0, input.isFull ? 3 * faults : 2 * faults);
@@ -100,7 +121,8 @@ export function viewChangesOf(input: Quorum, batches: readonly Batch[]): readonl
     // Only one digest can prepare for each view and sequence number.
     const batch = batchByView[earlier % batchByView.length]!;
     const digest = digestOf(batches[(batch + (input.isRepeated ? 0 : sequence)) % batches.length]!);
-    const backups = rotated(backupsIn(earlier, faults), rotation + age).slice(0, 2 * faults + (rotation % 2));
+    const size = age === input.unanimousAge ? 3 * faults : 2 * faults + (rotation % 2);
+    const backups = rotated(backupsIn(earlier, faults), rotation + age).slice(0, size);
     return { view: earlier, sequence, digest, backups: backups.toSorted((a, b) => a - b) };
   }
   return senders.map((replica, nth) => {
@@ -131,7 +153,7 @@ export const orders = generated<PbftBackupModule, Quorum, readonly Batch[]>({
   examples: [...quorumExamples, ...contests],
   inputs: quorumInputs,
   count: 160,
-  large: [quorum([[0, 130, 1]])],
+  large: [...rareQuorums, quorum([[0, 130, 1]])],
   faults: { ordersOf: "orders" },
   play(module, input, trial, batches) {
     const viewChanges = viewChangesOf(input, batches);

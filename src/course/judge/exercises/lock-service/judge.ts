@@ -1,24 +1,26 @@
-import { boolean, looseObject, nullable, number, object } from "valibot";
-import type { FencedLock, Lock } from "../../../systems/chubby/index.ts";
-import { exerciseOfFunctions } from "../../exercise.ts";
+import { array, boolean, looseObject, nullable, number, object } from "valibot";
+import type { Lock } from "../../../systems/chubby/index.ts";
+import { exerciseWithPort } from "../../exercise.ts";
 import { allOf, ifSuspect } from "../../generated.ts";
 import { ownState, whole } from "../../shapes.ts";
 import { lockHistories } from "./lock.ts";
 import { mutants } from "./mutants.ts";
 import { pageHistories, payments, paymentsWithGivenTokens } from "./page.ts";
+import { port, sources } from "./port.ts";
 
 const lock = ownState<Lock>();
 
 /** Burrows, *The Chubby lock service for loosely-coupled distributed systems* (2006), section 2.4. */
-export const exercise = exerciseOfFunctions<FencedLock>("lock-service", {
-  state: "`lock` or `page`",
+export const exercise = exerciseWithPort(port, {
   harm: "two clients hold the lock at once, or a payment is lost",
   answers: {
     acquire: object({ lock, token: nullable(whole) }),
     release: lock,
     expire: lock,
     serve: object({ page: looseObject({ balance: whole, token: number() }), isAccepted: boolean() }),
+    afterGrants: object({ lock, tokens: array(whole) }),
   },
+  sources,
   cases: [
     {
       name: "grants the lock when it is free or has been released",

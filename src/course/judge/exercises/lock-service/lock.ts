@@ -1,10 +1,11 @@
 /** Histories of one lock. The judge never reads the lock: it learns whether the lock is free by trying to acquire it. */
 import * as fc from "fast-check";
 import type { NodeId } from "../../../../protocols/core/index.ts";
-import type { FencedLock, Lock } from "../../../systems/chubby/index.ts";
+import type { Lock } from "../../../systems/chubby/index.ts";
 import { generated } from "../../generated.ts";
 import { range } from "../../labels.ts";
 import type { Trial } from "../../trial.ts";
+import type { LockServiceCalls } from "./port.ts";
 
 export const initialLock: Lock = { holder: null, token: 0 };
 
@@ -12,8 +13,10 @@ export const initialLock: Lock = { holder: null, token: 0 };
 const clients = [1, 2, 0, 33, 10, 2 ** 32 + 1];
 
 type Step =
+  /** Only as the first step: one client acquires and releases the lock `count` times. */
+  | { readonly kind: "grants"; readonly count: number }
   | { readonly kind: "acquire"; readonly client: NodeId }
-  /** `age` counts back from the latest grant. */
+  /** `age` counts back from the latest grant, and Infinity stands for the first. */
   | { readonly kind: "release"; readonly age: number }
   /** `expired` may repeat a client. It is surrounded on each side by `padding` clients that never ask for the lock. */
   | { readonly kind: "expire"; readonly expired: readonly (NodeId | "holder")[]; readonly padding: number };
@@ -42,6 +45,18 @@ const manyGrants = (length: number): readonly Step[] =>
     { kind: "release", age: 0 },
   ]).flat();
 
+/**
+ * Enough grants to overflow three digits and ten bits. Then late releases arrive whose tokens a counter that wraps around would
+ * take for the holder's.
+ */
+const overflowingGrants: readonly Step[] = [
+  { kind: "grants", count: 1_100 },
+  ...[2, 0].flatMap((client): readonly Step[] => [
+    { kind: "acquire", client },
+    ...[Infinity, 1_000, 1_024, 0].map((age) => ({ kind: "release" as const, age })),
+  ]),
+];
+
 interface Grant {
   readonly client: NodeId;
   readonly token: number;
@@ -51,7 +66,7 @@ const grantText = ({ client, token }: Grant): string => `Client ${client} holds 
 
 /** The solution's lock, beside a model of who holds it. */
 class Monitor {
-  readonly #module: FencedLock;
+  readonly #module: LockServiceCalls;
   readonly #trial: Trial;
   /** A client that takes no other part in the history. */
   readonly #outsider: NodeId;
@@ -61,7 +76,7 @@ class Monitor {
   /** False once the solution's lock was found to be free while it should be held, so that later steps are not blamed for that. */
   #isIntact = true;
 
-  constructor(module: FencedLock, trial: Trial, outsider: NodeId) {
+  constructor(module: LockServiceCalls, trial: Trial, outsider: NodeId) {
     this.#module = module;
     this.#trial = trial;
     this.#outsider = outsider;
@@ -69,8 +84,18 @@ class Monitor {
 
   /** Returns whether the history can continue. */
   apply(next: Step): boolean {
+    if (next.kind === "grants") return this.#grantMany(next.count);
     if (next.kind === "acquire") return this.#acquire(next.client);
     return next.kind === "release" ? this.#release(next.age) : this.#expire(next);
+  }
+
+  #grantMany(count: number): true {
+    // The printed call must make only the grants that succeed.
+    const { length } = this.#trial.probe(() => this.#module.afterGrants(this.#lock, count)).tokens;
+    const { lock, tokens } = this.#module.afterGrants(this.#lock, length);
+    this.#lock = lock;
+    this.#grants.push(...tokens.slice(0, count).map((token) => ({ client: 1, token })));
+    return true;
   }
 
   #acquire(client: NodeId): boolean {
@@ -102,7 +127,7 @@ class Monitor {
   }
 
   #release(age: number): boolean {
-    const grant = this.#grants.at(-1 - age);
+    const grant = this.#grants.at(age === Infinity ? 0 : -1 - age);
     if (grant === undefined) return true;
     this.#lock = this.#module.release(this.#lock, grant.token);
     const holder = this.#holder;
@@ -168,7 +193,7 @@ class Monitor {
   }
 }
 
-export const lockHistories = generated<FencedLock, readonly Step[], NodeId>({
+export const lockHistories = generated<LockServiceCalls, readonly Step[], NodeId>({
   labels: (random) => random.integer(5, 8),
   // The long history is rare, so that a short one is usually the first to fail.
   inputs: fc.oneof(
@@ -176,8 +201,8 @@ export const lockHistories = generated<FencedLock, readonly Step[], NodeId>({
     { arbitrary: fc.constant(manyGrants(40)), weight: 1 },
   ),
   count: 350,
-  large: [manyGrants(130)],
-  faults: { acquire: "grants", release: "late release", expire: "expiry" },
+  large: [manyGrants(130), overflowingGrants],
+  faults: { acquire: "grants", release: "late release", expire: "expiry", afterGrants: "grants" },
   play(module, steps, trial, outsider) {
     const monitor = new Monitor(module, trial, outsider);
     for (const next of steps) if (!monitor.apply(next)) return;

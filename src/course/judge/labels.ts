@@ -49,6 +49,18 @@ export function ballotFamilies(random: Random): readonly (readonly Ballot[])[] {
   return families.map((family) => family.map(([round, node]) => ({ round, node })));
 }
 
+/**
+ * A further family, for fixed inputs. The first three ballots are equal if the node is cut to 8 or 16 bits and the round to 32,
+ * and the last two rounds are timestamps.
+ */
+export const hugeBallots: readonly Ballot[] = [
+  { round: 1, node: 1 },
+  { round: 1, node: 2 ** 16 + 1 },
+  { round: 2 ** 32 + 1, node: 1 },
+  { round: 1_700_000_000_000, node: 2 },
+  { round: 1_700_000_000_001, node: 1 },
+];
+
 export const ballotText = (ballot: Ballot): string => `ballot ${formatBallot(ballot)}`;
 
 export const proposalText = (proposal: { readonly ballot: Ballot; readonly value: unknown } | null): string =>

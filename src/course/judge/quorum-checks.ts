@@ -38,7 +38,9 @@ export const checkSafety = (
 
 /** How two values are chosen if a phase-1 quorum has no member in common with a phase-2 quorum, or with two fast quorums. */
 export function twoValuesRun(phase1: NodeSet, first: NodeSet, second: NodeSet = first): readonly string[] {
-  const heardOf = (quorum: NodeSet): NodeSet => common(phase1, quorum);
+  // A set, because these quorums can have a million members.
+  const asked = new Set(phase1);
+  const heardOf = (quorum: NodeSet): NodeSet => quorum.filter((node) => asked.has(node));
   const missed = [first, second].find((quorum) => heardOf(quorum).length === 0);
   if (missed !== undefined)
     return [
@@ -96,9 +98,15 @@ export function checkSmallest(
 export const sizeVerdicts = <Calls extends object>(
   name: keyof Calls & string,
   ask: (module: Calls, count: number, sizes: ByPhase<number>) => { call: string; answer: boolean },
+  largest?: number,
 ): ((rule: string) => Run<Calls>) =>
   onSizes<Calls>(
-    { faults: faultsOf(name, "unsafe"), exhaustive: 7, kinds: [(count, phase1) => count - phase1 + 1] },
+    {
+      faults: faultsOf(name, "unsafe"),
+      exhaustive: 7,
+      kinds: [(count, phase1) => count - phase1 + 1],
+      largest,
+    },
     (module, count, [phase1, phase2 = 1], trial) => {
       const { call, answer } = ask(module, count, { phase1, phase2 });
       if (phase1 + phase2 > count)

@@ -75,12 +75,17 @@ interface Sizing {
 
 /**
  * A suite on quorum sizes. It tries all sizes for up to `exhaustive` acceptors, and for larger clusters the sizes around the
- * smallest safe one.
+ * smallest safe one. `largest` is the size of the largest cluster, which the seed raises by up to 600.
  *
  * @param play gets the size of phase 1, followed by one size for each of `kinds`.
  */
 export function onSizes<Calls extends object>(
-  { faults, exhaustive, kinds }: { faults: Faults<Calls>; exhaustive: number; kinds: readonly Smallest[] },
+  {
+    faults,
+    exhaustive,
+    kinds,
+    largest = 1_400,
+  }: { faults: Faults<Calls>; exhaustive: number; kinds: readonly Smallest[]; largest?: number | undefined },
   play: (module: Calls, count: number, sizes: readonly [number, ...number[]], trial: Trial) => void,
 ): (rule: string) => Run<Calls> {
   const allSlacks = (count: number, phase1: number): readonly (readonly number[])[] =>
@@ -109,6 +114,10 @@ export function onSizes<Calls extends object>(
       slacks,
     })),
     count: 80 + 90 * kinds.length,
+    // Either phase has nearly all acceptors, or each has about half.
+    large: [2, largest / 2, largest - 2].flatMap((phase1) =>
+      [0, -1].map((slack) => ({ count: largest, phase1, slacks: kinds.map(() => slack) })),
+    ),
     faults,
     play(module, { phase1, slacks, ...input }, trial, label) {
       const count = label.count(input.count);
@@ -167,6 +176,8 @@ const confusable: readonly string[] = [
   "1 31 | 1 63",
   "0 1 | 1 64",
   "1 999 | 2 999",
+  // Confused if an id is stored in a byte.
+  "1 2 | 1 258",
 ];
 
 export interface Lookalikes {

@@ -70,6 +70,15 @@ export const judgeChanges: readonly JudgeChange[] = [
     ],
     reason: "The judge now tries longer lists and histories.",
   },
+  {
+    since: "0.4.0+20270102.0100",
+    exercises: [
+      ..."acceptor batcher byzantine-quorum capstone commit-rule durable-acceptor fast-quorum".split(" "),
+      ..."fast-recovery flexible-quorum leader learner lease lock-service pbft-backup proposer".split(" "),
+      ..."quorum reconfiguration replica".split(" "),
+    ],
+    reason: "The judge now tries larger numbers, and more combinations of certificates, quorums and nacks.",
+  },
 ];
 
 const wasPassedEarlier = ({ passedAt, passedWith }: ExerciseProgress): boolean =>

@@ -28,7 +28,7 @@ it.each([undefined, "0.1.9", "0.2.0", oldPass.passedWith])(
 it.each(["0.2.0+20261227.0855.f1643c5e", "0.10.0", version])(
   "recheckNotice accepts a pass from version %s, which had the stricter judge",
   (release) => {
-    expect(recheckNotice("fast-recovery", passedWith(release))).toBeNull();
+    expect(recheckNotice("ballots", passedWith(release))).toBeNull();
   },
 );
 

@@ -1,9 +1,17 @@
-/** Edits of the reference solutions that go wrong only if some input is falsy, large or long. Each has the old code and the new. */
+/**
+ * Edits of the reference solutions that go wrong only if some input is falsy, large or long, or if two of its fields do not rise
+ * together. Each has the old code and the new.
+ */
 export const narrowEdits: Readonly<Record<string, readonly (readonly [string, string])[]>> = {
   acceptor: [
     ["accepted: { ballot, value } }", "accepted: value ? { ballot, value } : null }"],
     ["broadcast(learners,", "broadcast(learners.filter(Boolean),"],
     ["broadcast(learners,", "broadcast(learners.slice(0, 8),"],
+    [
+      "accepted: { ballot, value } }",
+      "accepted: { ballot: { ...ballot, round: ballot.round >>> 0 }, value } }",
+    ],
+    ["broadcast(learners,", "broadcast(learners.map((node) => node % 256),"],
   ],
   backoff: [["roundTrip * 2 ** Math.min(attempt - 1, mostDoublings)", "roundTrip << (attempt - 1)"]],
   ballots: [
@@ -18,17 +26,23 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
     [".slice(0, size)", ".slice(0, Math.min(size, 64))"],
     ["...queue]", "...queue.slice(0, 64)]"],
     ["a.askedAt - b.askedAt", "`${a.askedAt}`.localeCompare(`${b.askedAt}`)"],
+    ["a.askedAt - b.askedAt", "a.askedAt - b.askedAt || (a.number % 65536) - (b.number % 65536)"],
+    [">= window", ">= Math.min(window, 16)"],
+    ["!busy.has(client)", "![...busy].some((other) => other % 256 === client % 256)"],
   ],
   "byzantine-quorum": [
     ["found === undefined ? null : found.digest", "found?.digest || null"],
     ["new Set(senders)", "new Set(senders.filter(Boolean))"],
     ["new Set(senders)", "new Set(senders.map((sender) => sender % 32))"],
     ["votes.filter(", "votes.slice(0, 64).filter("],
+    ["second.includes(node)", "second.some((other) => other % 256 === node % 256)"],
   ],
   capstone: [
     ["value !== null;", "value !== null && replay.length < 64;"],
     ["slot + 1, own", "(slot || 1) + 1, own"],
     ["promises.map(", "promises.slice(0, 3).map("],
+    ["accepted: itemAt(log, slot)", "accepted: itemAt(log, slot % 2 ** 24)"],
+    ["withItem(log, slot, accepted)", "withItem(log, slot % 2 ** 24, accepted)"],
   ],
   "commit-rule": [
     ["votedFor === null ||", "!votedFor ||"],
@@ -40,6 +54,13 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
       "candidate.lastLogTerm > voter.lastLogTerm",
       "1000 * candidate.lastLogTerm + candidate.lastLogIndex > 1000 * voter.lastLogTerm + voter.lastLogIndex",
     ],
+    ["terms[agreed - 1] === currentTerm", "terms[agreed - 1] === currentTerm % 65536"],
+    ["terms[agreed - 1]", "terms[(agreed - 1) % 256]"],
+    [
+      "candidate.lastLogIndex >= voter.lastLogIndex",
+      "candidate.lastLogIndex % 65536 >= voter.lastLogIndex % 65536",
+    ],
+    ["if (term < currentTerm)", "if (term % 65536 < currentTerm % 65536)"],
   ],
   compaction: [
     ["first === null", "!first"],
@@ -49,21 +70,34 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
   "durable-acceptor": [
     ["state.accepted !== null &&", "state.accepted?.value &&"],
     ["broadcast(learners,", "broadcast(learners.filter(Boolean),"],
+    [
+      "accepted: { ballot, value } }",
+      "accepted: { ballot: { ...ballot, round: ballot.round >>> 0 }, value } }",
+    ],
   ],
   "fast-quorum": [
     ["b.includes(node)", "node && b.includes(node)"],
     ["b.includes(node)", "b.some((other) => 1 << other === 1 << node)"],
     ["asked of phase1", "asked of phase1.slice(0, 64)"],
+    ["(2 * count - phase1) / 2", "(2 * count - (phase1 % 1000)) / 2"],
+    ["b.includes(node)", "b.some((other) => other % 256 === node % 256)"],
+    ["first of fast", "first of fast.filter(({ length }) => fast.every((other) => other.length >= length))"],
   ],
   "fast-recovery": [
     ["picked === undefined", "!picked?.vval"],
     ["Math.max(...reports.map(({ vrnd }) => vrnd))", "reports.map(({ vrnd }) => vrnd).sort().at(-1)"],
     ["!heard.includes(node)", "node && !heard.includes(node)"],
+    ["Math.max(...reports.map(({ vrnd }) => vrnd))", "Math.max(...reports.map(({ vrnd }) => vrnd | 0))"],
+    ["Math.max(...reports.map(({ vrnd }) => vrnd))", "Math.max(...reports.map(({ vrnd }) => vrnd % 1000))"],
+    ["!heard.includes(node)", "!heard.some((other) => other % 256 === node % 256)"],
   ],
   "flexible-quorum": [
     ["quorum.some((node) => down", "quorum.find((node) => down"],
     ["asked.includes(node)", "asked.some((other) => 1 << other === 1 << node)"],
     ["asked of phase1", "asked of phase1.slice(0, 64)"],
+    ["phase2: takeover + 1", "phase2: (takeover % 256) + 1"],
+    ["down.includes(node)", "down.some((other) => other % 256 === node % 256)"],
+    ["asked.includes(node)", "asked.some((other) => other % 256 === node % 256)"],
   ],
   leader: [
     ["itemsFrom(log, from)", "itemsFrom(log, from).slice(0, 64)"],
@@ -73,11 +107,27 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
     ["own.map(", "own.filter(({ command }) => command).map("],
     ["[...highest.keys()]", "[...highest.keys()].sort().slice(-1)"],
     ["promises.flat()", "promises.slice(0, 3).flat()"],
+    ["return replica.next", "return replica.next % 65536"],
+    ["({ slot, ...item }));\n}\n\n/** Plugs", "({ slot: slot % 65536, ...item }));\n}\n\n/** Plugs"],
+    ["commands: [command]", "commands: [{ ...command, sequence: command.sequence % 65536 }]"],
   ],
   learner: [
     ["state.learned !== null", "state.learned?.value"],
     ["state.learned === null", "!state.learned?.value"],
     ["[...others,", "[...others.slice(-8),"],
+    [
+      "sameBallot(votes.ballot, ballot)",
+      "votes.ballot.round % 65536 === ballot.round % 65536 && votes.ballot.node === ballot.node",
+    ],
+    [
+      "sameBallot(votes.ballot, ballot)",
+      "votes.ballot.round === ballot.round && votes.ballot.node % 256 === ballot.node % 256",
+    ],
+    ["?? [], from)", "?? [], from % 256)"],
+    [
+      "{ votes: [], learned: { ballot, value } };\n  const",
+      "{ votes: [], learned: { ballot: { ...ballot, round: ballot.round | 0 }, value } };\n  const",
+    ],
   ],
   lease: [
     ["role.leader?.node !== candidate", "(role.leader?.node || null) !== candidate"],
@@ -85,6 +135,14 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
     ["since + leaseLength(terms)", "(since + leaseLength(terms)) | 0"],
     ["other.since - one.since", "`${other.since}`.localeCompare(`${one.since}`)"],
     ["= answers", "= answers.slice(0, 64)"],
+    ["now < role.lease.until", "now >>> 0 < role.lease.until >>> 0"],
+    ["replica.next >= role.lease.servesFrom", "replica.next % 65536 >= role.lease.servesFrom % 65536"],
+    [
+      "role.prepared >= replica.tenures[0]!.number",
+      "role.prepared % 256 >= replica.tenures[0]!.number % 256",
+    ],
+    ["other.since - one.since", "(other.since - one.since) | 0"],
+    ["role.leader?.node !== candidate", "(role.leader?.node ?? -1) % 256 !== candidate % 256"],
   ],
   ledger: [
     ["Object.hasOwn(book.balances, account)", "book.balances[account]"],
@@ -102,6 +160,9 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
     ["request.balance :", "request.balance || page.balance :"],
     ["token < page.token", "`${token}` < `${page.token}`"],
     ["lock.token + 1", "(lock.token % 64) + 1"],
+    ["lock.token + 1", "(lock.token % 255) + 1"],
+    ["lock.token + 1", "(lock.token % 999) + 1"],
+    ["token === lock.token", "token % 256 === lock.token % 256"],
   ],
   "pbft-backup": [
     ["b.view - a.view", "`${b.view}`.localeCompare(`${a.view}`)"],
@@ -112,22 +173,43 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
       "Math.max(0, ...viewChanges.map(({ stable }) => stable))",
       "viewChanges.map(({ stable }) => stable).sort().at(-1) ?? 0",
     ],
+    ["b.view - a.view", "b.backups.length - a.backups.length || b.view - a.view"],
+    ["b.view - a.view", "a.backups.length - b.backups.length || b.view - a.view"],
+    ["b.view - a.view", "(b.view % 256) - (a.view % 256)"],
+    ["({ stable }) => stable)", "({ stable }) => stable % 65536)"],
+    ["low < sequence", "low % 65536 < sequence % 65536"],
+    ["view % (3 * faults + 1)", "(view % 256) % (3 * faults + 1)"],
+    ["a.sequence === b.sequence", "a.sequence % 256 === b.sequence % 256"],
+    ["sequence <= stable ||", "sequence % 65536 <= stable % 65536 ||"],
+    ["certificate.view < view", "certificate.view % 256 < view % 256"],
+    ["(latest.get(sequence)?.view ?? -1) >= view", "(latest.get(sequence)?.view ?? -1) % 256 >= view % 256"],
   ],
   proposer: [
     ["highestAccepted === null ?", "!highestAccepted?.value ?"],
     ["state.task !== null", "state.task?.value"],
     ["task.attempt + 1", "Math.min(task.attempt + 1, 10)"],
     ["withNode(phase.promises, from)", "withNode(phase.promises, from).slice(0, 8)"],
+    ["withNode(phase.promises, from)", "withNode(phase.promises, from % 256)"],
+    [
+      "highestBallot(state.highest, promised)",
+      "(state.phase.kind !== 'idle' && sameBallot(state.phase.ballot, ballot) ? promised : highestBallot(state.highest, promised))",
+    ],
   ],
   quorum: [
     ["quorum.some(", "quorum.find("],
     ["first.includes(node)", "first.some((other) => 1 << other === 1 << node)"],
     ["first of phase1", "first of phase1.slice(0, 64)"],
+    ["first + second > count", "(first % 65536) + second > count"],
+    ["first.includes(node)", "first.some((other) => other % 256 === node % 256)"],
   ],
   reconfiguration: [
     ["from <= slot", "`${from}` <= `${slot}`"],
     ["new Set(members)", "new Set(members.filter(Boolean))"],
     ["tenures.findLast", "tenures.slice(0, 8).findLast"],
+    ["from <= slot", "from % 65536 <= slot % 65536"],
+    ["from <= slot", "(from | 0) <= (slot | 0)"],
+    ["number >= first", "number % 256 >= first % 256"],
+    ["acceptors.includes(node)", "acceptors.some((other) => other % 256 === node % 256)"],
   ],
   replica: [
     ["last !== null &&", "last?.sequence &&"],
@@ -136,5 +218,10 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
     ["request.sequence <= last.sequence", "`${request.sequence}` <= `${last.sequence}`"],
     ["session === null ||", "!session?.result ||"],
     ["slot < replica.next", "slot < replica.next || slot > replica.next + 64"],
+    ["next: replica.next + 1", "next: (replica.next + 1) % 65536"],
+    ["known.sequence > request.sequence", "known.sequence >>> 0 > request.sequence >>> 0"],
+    ["withItem(state.chosen, slot, value)", "withItem(state.chosen, slot % 256, value)"],
+    ["itemAt(sessions, request.client)", "itemAt(sessions, request.client % 65536)"],
+    ["request.sequence > session.sequence", "request.sequence >>> 0 > session.sequence >>> 0"],
   ],
 };

@@ -35,13 +35,13 @@ interface Schedule {
   readonly phases: readonly Phase[];
 }
 
-/** The families of the histories, and a fifth in which all proposers compete within one round. */
+/** The families of the histories. The fifth is an additional one, in which all proposers compete within one round. */
 function labelsWithTies(random: Random): Labels {
   const families = labels(random);
   const { proposals, learners } = families[0]!;
   const { round } = proposals[0]!.ballot;
   const tied = proposals.map(({ value }, node) => ({ ballot: { round, node }, value }));
-  return [...families, { proposals: tied, learners }];
+  return families.toSpliced(4, 0, { proposals: tied, learners });
 }
 
 const pairs = [
@@ -132,7 +132,7 @@ function criticalSchedules(crashAfter: number | null, inPrepare = crashAfter): r
       })),
     );
   });
-  return nodes(5).flatMap((family) => runs.map((phases) => ({ family, phases })));
+  return nodes(6).flatMap((family) => runs.map((phases) => ({ family, phases })));
 }
 
 /** The proposers and the learner follow the protocol, so only the acceptors can be to blame. */

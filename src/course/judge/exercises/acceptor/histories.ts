@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { sameData, type NodeId, type Random } from "../../../../protocols/core/index.ts";
 import type { AcceptorState } from "../../../../protocols/single-decree/index.ts";
 import { generated } from "../../generated.ts";
-import { ballotFamilies, valueLabels } from "../../labels.ts";
+import { ballotFamilies, hugeBallots, range, valueLabels } from "../../labels.ts";
 import { nothing } from "../../shapes.ts";
 import type { Trial } from "../../trial.ts";
 import { Monitor, type Proposal, type Report, type Request, type Sent } from "./monitor.ts";
@@ -69,9 +69,10 @@ export function labels(random: Random): Labels {
     ["", nothing, a, "", nothing],
     [a, a, b, b, a],
     [nothing, a, "", b, b],
+    [a, b, a, b, a],
   ];
-  const learners = [[7, 8], [0], [8, 9], [226, 33, 0, 1, 2, 3, 4, 8, 9, 10]];
-  return ballotFamilies(random).map((ballots, family) => ({
+  const learners = [[7, 8], [0], [8, 9], [226, 33, 0, 1, 2, 3, 4, 8, 9, 10], [257, 2 ** 16 + 1]];
+  return [...ballotFamilies(random), hugeBallots].map((ballots, family) => ({
     proposals: ballots.map((ballot, nth) => ({ ballot, value: values[family]![nth]! })),
     learners: learners[family]!,
   }));
@@ -120,6 +121,18 @@ export const historyWith = (crashAfter: fc.Arbitrary<number | null>): fc.Arbitra
     ),
   });
 
+/** Each of the {@link hugeBallots} is accepted, reported in the promise for the next one, and then refused. */
+export const hugeHistories = (crashAfter: number | null): readonly History[] =>
+  range(4).map((ballot) => ({
+    family: 4,
+    steps: [
+      { kind: "prepare", ballot, crashAfter: null },
+      { kind: "accept", ballot, crashAfter },
+      { kind: "prepare", ballot: ballot + 1, crashAfter },
+      { kind: "accept", ballot, crashAfter: null },
+    ],
+  }));
+
 /** Plays a history up to its first violation, and returns whether there was none. `observe` sees each step that kept the contract. */
 export function play(
   module: AcceptorCalls,
@@ -161,6 +174,7 @@ export const withoutCrashes = generated<AcceptorCalls, History, Labels>({
   labels,
   inputs: historyWith(fc.constant(null)),
   count: 500,
+  large: hugeHistories(null),
   faults: { initial: "promises", onPrepare: "promises", onAccept: "accepts" },
   play: (module, history, trial, chosen) => play(module, history, trial, chosen, trial),
 });
@@ -169,6 +183,7 @@ export const withCrashes = generated<AcceptorCalls, History, Labels>({
   labels,
   inputs: historyWith(crashPoint(3)),
   count: 400,
+  large: hugeHistories(Infinity),
   faults: { initial: "durable", onPrepare: "durable", onAccept: "durable" },
   play(module, history, trial, chosen) {
     if (!passesWithoutCrashes(module, history, trial, chosen)) return;

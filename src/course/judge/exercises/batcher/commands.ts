@@ -18,7 +18,7 @@ export type Labels = readonly Family[];
 
 /**
  * Families of ids and times that expose common slips: 0 is falsy, 9 and 999 sort after 10 and 1000 as text, and late times
- * overflow 32 bits.
+ * overflow 32 bits. Only fixed inputs use the last family, whose clients share their lowest byte, and whose numbers overflow.
  */
 export function labels(random: Random): Labels {
   const client = random.integer(2, 5);
@@ -34,6 +34,7 @@ export function labels(random: Random): Labels {
     { desk: 0, otherDesk: 1, clients: [10, 0, 1, 9], firstNumbers: [9, 9, 9, 99], start: 997 },
     { desk: 1, otherDesk: 0, clients: [0, 33, 1, 32], firstNumbers: [0, 3, 0, 1], start: 2 ** 32 - 3 },
     { desk: 0, otherDesk: 1, clients: [11, 1, 0, 2], firstNumbers: [1, 12, 1, 1], start: 0 },
+    { desk: 1, otherDesk: 257, clients: [1, 257, 513, 769], firstNumbers: [2 ** 32 - 1, 999, 0, 0], start },
   ];
 }
 

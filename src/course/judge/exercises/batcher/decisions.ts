@@ -49,11 +49,10 @@ const examples: readonly Input[] = [
   { family: 1, commands: [...sent(0), queued(0)], outcome: "other desk" },
 ];
 
-const large = (["won", "other desk"] as const).map((outcome): Input => ({
-  family: 0,
-  commands: [...sent(...range(70)), ...range(70).map(queued)],
-  outcome,
-}));
+const large = (["won", "other desk"] as const).flatMap((outcome): Input[] => [
+  { family: 0, commands: [...sent(...range(70)), ...range(70).map(queued)], outcome },
+  ...[0, 1].map((client) => ({ family: 4, commands: [...sent(client), queued(client)], outcome })),
+]);
 
 function play(module: BatcherModule, input: Input, trial: Trial, families: Labels): void {
   const family = families[input.family]!;

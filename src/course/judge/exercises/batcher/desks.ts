@@ -70,7 +70,7 @@ const examples: readonly Input[] = [
   { ...idle, queue: arrivals(0), delay: 5_000, idle: 5_000 },
 ];
 
-/** Long lists, which catch solutions that look at only some of the items. */
+/** Long lists, which catch solutions that look at only some of the items, and large ids. */
 const large: readonly Input[] = [
   { ...idle, size: 70, queue: arrivals(...range(72)), delay: 500 },
   { ...idle, size: 12, queue: arrivals(...range(13).map(() => 0)), delay: 500 },
@@ -82,6 +82,14 @@ const large: readonly Input[] = [
     queue: arrivals(held),
   })),
   { ...idle, size: 12, inFlight: [range(12)], queue: arrivals(11), delay: 0 },
+  ...[1, 0].map((room) => ({
+    ...idle,
+    inFlight: range(260).map(() => []),
+    room,
+    queue: arrivals(0),
+    delay: 0,
+  })),
+  { ...idle, family: 4, inFlight: [[0]], queue: arrivals(0, 1, 2), delay: 0 },
 ];
 
 function deskOf(

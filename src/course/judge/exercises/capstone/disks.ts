@@ -97,6 +97,7 @@ const examples: readonly Input[] = [
 const large: readonly Input[] = [
   { ...blank, slots: range(40).map((slot) => voted(slot % 7, slot % 7)), asked: 35, value: 1 },
   { ...blank, start: 270, slots: [voted(0, null)] },
+  { ...blank, start: 2 ** 30 - 1, slots: [voted(0, null)], value: 1 },
   { ...blank, slots: range(270).map((slot) => ({ vote: null, chosen: slot % 2 === 0 ? 4 : 6 })) },
 ];
 

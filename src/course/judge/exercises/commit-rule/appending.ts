@@ -51,7 +51,9 @@ const inputs = fc.record({
   leaderLag: fc.constantFrom(Infinity, 0, 0, 1, 2),
 });
 
-type Input = typeof inputs extends fc.Arbitrary<infer Value> ? Value : never;
+type Input = (typeof inputs extends fc.Arbitrary<infer Value> ? Value : never) & {
+  readonly firstTerm?: number;
+};
 
 /** The follower's log is a prefix of the leader's, and a message ends at any point within it. Random logs are rarely so alike. */
 const delayed = [[], [0], [1]].flatMap((leaderOnly) =>
@@ -82,11 +84,14 @@ const large = ["common", "leaderOnly", "followerOnly"].map((part): Input => ({
   [part]: Array<number>(300).fill(0),
 }));
 
+/** The message's term or the follower's is the first that overflows 16 bits. */
+const lateTerms = ([1, -1] as const).map((lead): Input => ({ ...delayed[0]!, firstTerm: 65_535, lead }));
+
 function situationOf(input: Input, word: string): readonly [Follower, AppendEntries] {
-  const { long, commands, isFollowerLater, lead } = input;
+  const { long, commands, isFollowerLater, lead, firstTerm = long === null ? 1 : 8 } = input;
   const changesIn = (part: NonNullable<Input["long"]>) =>
     long === part ? [...twelve, ...input[part]] : input[part];
-  const common = changesIn("common").map((changes) => (long === null ? 1 : 8) + changes);
+  const common = changesIn("common").map((changes) => firstTerm + changes);
   // After the prefix, one log's terms rise by even amounts and the other's by odd amounts, so that the logs never share a term
   // again, as Log Matching requires.
   const logOf = (part: "leaderOnly" | "followerOnly", parity: number): readonly Entry[] =>
@@ -200,7 +205,7 @@ export const appending = generated<CommitRuleModule, Input, readonly string[]>({
   examples: delayed,
   inputs,
   count: 580,
-  large,
+  large: [...lateTerms, ...large],
   faults: { onAppendEntries: "accepts" },
   play,
 });

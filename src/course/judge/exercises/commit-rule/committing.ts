@@ -187,6 +187,14 @@ export const committing = generated<CommitRuleModule, Leader, null>({
   labels: () => null,
   inputs: leaders,
   count: 400,
+  // A long log in a term that overflows 16 bits. A majority has the only entry of that term, or just lacks it.
+  large: [300, 299].map((matched) => ({
+    currentTerm: 65_536,
+    commitIndex: 280,
+    terms: [...Array<number>(299).fill(65_535), 65_536],
+    matchIndex: [300, matched, 0],
+    configuration: { kind: "simple", members: [0, 1, 2] },
+  })),
   faults: { mayCommitUpTo: "commits", agreedIndex: "simple" },
   play: playLeader,
 });

@@ -55,6 +55,11 @@ export const comparing = generated<CommitRuleModule, readonly [LastEntry, LastEn
   examples: logs.flatMap((candidate) => logs.map((voter) => [candidate, voter] as const)),
   inputs: fc.tuple(log, log),
   count: 0,
+  // Only the lengths differ, and the greater one overflows 20 bits.
+  large: [0, 1].map((nth) => [
+    { lastLogIndex: 2 ** 20 - nth, lastLogTerm: 2 },
+    { lastLogIndex: 2 ** 20 - 1 + nth, lastLogTerm: 2 },
+  ]),
   faults: { isUpToDate: "up to date" },
   play: checkLogs,
 });

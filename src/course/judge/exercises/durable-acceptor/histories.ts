@@ -6,6 +6,7 @@ import { ballotText } from "../../labels.ts";
 import type { Trial } from "../../trial.ts";
 import {
   historyWith,
+  hugeHistories,
   labels,
   passesWithoutCrashes,
   play,
@@ -51,6 +52,7 @@ export const writes = generated<AcceptorCalls, History, Labels>({
   labels,
   inputs: historyWith(fc.constantFrom(null, null, null, Infinity)),
   count: 400,
+  large: hugeHistories(null),
   faults: { initial: "protocol", onPrepare: "protocol", onAccept: "protocol" },
   play(module, history, trial, families) {
     const steps = history.steps.map(({ kind, ballot }) => ({ kind, ballot }));
@@ -100,6 +102,7 @@ export const restarts = generated<AcceptorCalls, History, Labels>({
   examples: shortHistories,
   inputs: historyWith(fc.constantFrom(null, null, Infinity)),
   count: 100,
+  large: hugeHistories(Infinity),
   faults: { initial: "prepare", onPrepare: "prepare", onAccept: "accept" },
   play(module, { family, steps: drawn }, trial, families) {
     const crash = drawn.findIndex(({ crashAfter }) => crashAfter === Infinity);

@@ -93,8 +93,19 @@ export const lists = generated<FastQuorumModule, Input, Labels>({
     fast: fc.oneof(quorumLists(3, 4), quorumLists(4, 6), quorumLists(1, 2)),
   }),
   count: 350,
-  // Only the last quorum of a long list leaves a gap.
   large: [
+    // Only the two largest fast quorums leave a gap.
+    {
+      family: 0,
+      phase1: [[0, 1]],
+      classic: [],
+      fast: [
+        [0, 1],
+        [0, 2, 3],
+        [1, 2, 3],
+      ],
+    },
+    // Only the last quorum of a long list leaves a gap.
     { family: 0, phase1: nearlyFull({ 129: [0, 1] }, 130), classic: [[0, 1]], fast: [[0, 1, 2, 3]] },
     { family: 0, phase1: [[0, 1]], classic: nearlyFull({ 129: [0, 1] }, 130), fast: [[0, 1, 2, 3]] },
     { family: 0, phase1: [[0, 1, 2]], classic: [], fast: nearlyFull({ 129: [0, 1] }, 130) },

@@ -10,6 +10,7 @@ import {
   examples,
   inputs,
   labels,
+  large,
   situationOf,
   situationText,
   type Input,
@@ -145,6 +146,7 @@ export const recovery = generated<FastRecoveryCalls, Input, readonly string[]>({
   examples,
   inputs,
   count: 550,
+  large,
   faults: { mayBeChosen: "silent acceptors", pick: "collision" },
   play(module, input, trial, values) {
     const situation = situationOf(input, values);

@@ -41,7 +41,9 @@ const specs: readonly FastQuorumSpec[] = [
   bySize(nodes(2), 2, 1, 2),
   bySize(nodes(7), 7, 1, 4),
 ];
-const systems = specs.map((spec) => ({ spec, quorums: fastQuorums(spec) }));
+/** Only {@link large} uses these ids, which are equal in their lowest byte. */
+const largeIds = bySize([1, 257, 513, 769], 3, 3, 3);
+const systems = [...specs, largeIds].map((spec) => ({ spec, quorums: fastQuorums(spec) }));
 
 /** Up to three rounds in ascending order, and those of them that are fast. As text, round 10 sorts before round 9. */
 const schedules: readonly { readonly rounds: readonly Round[]; readonly fast: readonly Round[] }[] = [
@@ -52,6 +54,12 @@ const schedules: readonly { readonly rounds: readonly Round[]; readonly fast: re
   { rounds: [2, 9, 10], fast: [2, 9, 10] },
   { rounds: [7, 9, 11], fast: [9] },
 ];
+
+/** Only {@link large} uses these rounds, which overflow three digits and 32 bits. */
+const lateSchedules = [1_000, 2 ** 32].map((round) => ({
+  rounds: [round - 1, round],
+  fast: [round - 1, round],
+}));
 
 /** An acceptor's last vote: how many rounds before the latest one it was cast, and the position of its value. */
 type Answer = readonly [age: number, value: number] | "never voted" | "silent";
@@ -87,7 +95,7 @@ export interface Input {
 }
 
 export const inputs: fc.Arbitrary<Input> = fc.record({
-  system: fc.nat(systems.length - 1),
+  system: fc.nat(specs.length - 1),
   schedule: fc.nat(schedules.length - 1),
   answers: fc.array(
     fc.constantFrom<Answer>(a, b, "silent", "never voted", a, a, b, c, "silent", "silent", ...older),
@@ -149,6 +157,13 @@ export const examples: readonly Input[] = [
   ),
 ];
 
+export const large: readonly Input[] = [
+  ...allAnswers([a, b], 3).map((answers) => example(specs.length, 0, [...answers, "silent"])),
+  ...lateSchedules.flatMap((_, nth) =>
+    allAnswers([a, [1, 1]], 3).map((answers) => example(0, schedules.length + nth, [...answers, "silent"])),
+  ),
+];
+
 /** Sorted, so that the seed does not change which value comes first in the alphabet. */
 export const labels = (random: Random): readonly string[] => valueLabels(random).slice(0, 4).toSorted();
 
@@ -162,7 +177,7 @@ export interface Situation {
 
 export function situationOf(input: Input, labelled: readonly string[]): Situation {
   const { spec, quorums } = systems[input.system]!;
-  const { rounds, fast } = schedules[input.schedule]!;
+  const { rounds, fast } = [...schedules, ...lateSchedules][input.schedule]!;
   const values = labelled.map((label, nth) => oddValues[input.family]![nth] ?? label);
   let heard = spec.acceptors;
   let reports: readonly Report<string>[] = [];

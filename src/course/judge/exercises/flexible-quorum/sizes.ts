@@ -71,6 +71,9 @@ export const targets = generated<FlexibleQuorumModule, Target & { readonly count
   examples: smallTargets,
   inputs: targetsNearLimit,
   count: 100,
+  large: [499, 500, 1_499, 1_500].flatMap((steady) =>
+    [500, 1_500].map((takeover) => ({ count: 2_000, steady, takeover })),
+  ),
   faults: { cheapest: "feasible" },
   play(module, { count, ...target }, trial) {
     const { steady, takeover } = target;

@@ -64,6 +64,8 @@ const empty: Input = {
 const large: readonly Input[] = [
   { ...empty, later: range(70).map((slot) => ({ ballot: slot % 5, value: slot % 7 })) },
   { ...empty, later: [...range(300).map(() => null), { ballot: 0, value: 0 }] },
+  // The log crosses the limit of 16 bits.
+  { ...empty, logStart: 65_535, applied: [{ ballot: 0, value: 0 }], later: [{ ballot: 1, value: 1 }] },
 ];
 
 function nodeOf(input: Input, labels: SlotLabels): TextLogNode {

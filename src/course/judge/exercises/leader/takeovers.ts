@@ -22,6 +22,8 @@ export interface TakeoverInput {
   /** For each slot, its reports. `by` selects the promise that contains the report. */
   readonly slots: readonly (readonly (Vote & { readonly by: number })[])[];
   readonly own: readonly number[];
+  /** The sequence number of the commands in `own` that the labels do not list. */
+  readonly sequence?: number;
   /** The order of the reports within each promise. */
   readonly order: "ascending" | "descending" | "mixed";
 }
@@ -95,12 +97,13 @@ export const takeoverExamples: readonly TakeoverInput[] = [
 export const largeTakeovers: readonly TakeoverInput[] = [
   { ...plain, quorum: 9, slots: [[...report(0), { by: 8, ballot: 1, value: 1 }]] },
   { ...plain, own: range(20) },
+  { ...plain, own: [0, 6], sequence: 2 ** 32 + 1 },
   { ...plain, own: [5], slots: range(40).map((slot) => report(slot % 7)) },
   { ...plain, own: [5], slots: [report(0), ...range(120).map(() => []), report(1, 1)] },
 ];
 
 export function takeoverOf(input: TakeoverInput, labels: SlotLabels): Takeover {
-  const { family, from, early, quorum, slots, own, order } = input;
+  const { family, from, early, quorum, slots, own, order, sequence = 0 } = input;
   const promises = range(quorum).map((promise) => {
     const reports = slots.flatMap((votes, nth) => {
       const vote = votes.find(({ by }) => by % quorum === promise);
@@ -113,7 +116,7 @@ export function takeoverOf(input: TakeoverInput, labels: SlotLabels): Takeover {
     return [1, 0].flatMap((parity) => reports.filter((_, nth) => (nth + promise) % 2 === parity));
   });
   const commands = [...new Set(own)].map(
-    (nth) => labels.commands[nth] ?? { client: 20 + nth, sequence: 0, command: labels.commands[0]!.command },
+    (nth) => labels.commands[nth] ?? { client: 20 + nth, sequence, command: labels.commands[0]!.command },
   );
   return { promises, from, own: commands };
 }

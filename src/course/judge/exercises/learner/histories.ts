@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { nodes, sameData, type NodeId, type Random } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
-import { ballotFamilies, product, proposalText, valueLabels } from "../../labels.ts";
+import { ballotFamilies, hugeBallots, product, proposalText, valueLabels } from "../../labels.ts";
 import { nothing } from "../../shapes.ts";
 import type { Trial } from "../../trial.ts";
 import { Acceptors, type Proposal } from "../proposer/acceptors.ts";
@@ -32,6 +32,7 @@ type Labels = readonly (readonly Proposal[])[];
 
 const longFamily = 5;
 const longLength = 40;
+const hugeFamily = 6;
 
 function labels(random: Random): Labels {
   const [a, b, c] = valueLabels(random) as [string, string, string];
@@ -43,6 +44,7 @@ function labels(random: Random): Labels {
       .map((node) => ({ round: 1, node }))
       .concat({ round: 2, node: 0 }, { round: 3, node: 0 }),
     nodes(longLength).map((round) => ({ round: round + 1, node: 1 })),
+    hugeBallots,
   ];
   const values = [
     [a, b, c],
@@ -237,6 +239,12 @@ export const histories = generated<LearnerCalls, History, Labels>({
     messages: fc.oneof(messagesAbout(0, 1, 1, 1, 2, 2, 3, 4), messagesAbout(0, 1), messagesAbout(1, 2, 3)),
   }),
   count: 220,
+  // A vote for the first ballot must not count for a huge one, which is then learned from votes or from another learner.
+  large: [1, 2, 3].flatMap((ballot) =>
+    [votes(ballot, 1), votes(ballot, 1, 2), votes(ballot, "learner")].map((later) =>
+      history([...votes(0, 0), ...later], { family: hugeFamily, isContested: true }),
+    ),
+  ),
   faults: { initial: "quorum", onAccepted: "quorum", onChosen: "chosen" },
   play,
 });

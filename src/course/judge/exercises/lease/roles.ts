@@ -29,6 +29,10 @@ export const loyalty = generated<LeaseCalls, readonly [NodeId, NodeId], null>({
   examples: pairs,
   inputs: fc.tuple(fc.nat(12), fc.nat(12)),
   count: 4,
+  large: [
+    [1, 2 ** 16 + 1],
+    [2 ** 16 + 1, 2 ** 16 + 1],
+  ],
   faults: { isLoyal: "refuses" },
   play(module, [node, candidate], trial) {
     const ask = (who: string, role: LeaseRole, isLoyal: boolean): boolean =>
@@ -62,13 +66,13 @@ const moments = fc.record({
   lease: fc.constantFrom(...Array<"granted">(8).fill("granted"), "not begun", "none"),
   /** The time until the lease ends. */
   left: fc.constantFrom(1, 1, 1, 2, 400_000, 400_000, 0, -1, -2_000_000),
-  epoch: fc.constantFrom("usual", "usual", "late", "zero"),
-  next: fc.constantFrom(0, 1, 9, 10, 100),
+  epoch: fc.constantFrom<"usual" | "late" | "zero" | "overflow">("usual", "usual", "late", "zero"),
+  next: fc.constantFrom<number>(0, 1, 9, 10, 100),
   /** How far `next` is above the lease's `servesFrom`. */
   applied: fc.constantFrom(0, 0, 0, 1, 8, -1, -9),
   /** The role's `prepared`, relative to the number of the tenure (configuration) that is in force. */
   prepared: fc.constantFrom(0, 0, 0, 1, 2, -1),
-  tenure: fc.constantFrom(0, 1, 10),
+  tenure: fc.constantFrom<number>(0, 1, 10),
   laterTenures: fc.nat(2),
   /** The distance in slots between tenures. */
   gap: fc.constantFrom(3, 1),
@@ -82,6 +86,34 @@ const moments = fc.record({
 });
 
 type Moment = typeof moments extends fc.Arbitrary<infer Value> ? Value : never;
+
+const servable: Moment = {
+  role: "leader",
+  lease: "granted",
+  left: 1,
+  epoch: "usual",
+  next: 10,
+  applied: 0,
+  prepared: 0,
+  tenure: 0,
+  laterTenures: 1,
+  gap: 3,
+  node: 0,
+  unapplied: 0,
+  hasSnapshot: false,
+  hasReports: false,
+  hasContact: true,
+};
+
+/** The two numbers of each comparison lie on either side of a power of two, in both orders. */
+const overflows: readonly Moment[] = [
+  { ...servable, epoch: "overflow" },
+  { ...servable, epoch: "overflow", left: -1 },
+  { ...servable, next: 2 ** 24, applied: 1 },
+  { ...servable, next: 2 ** 24 - 1, applied: -1 },
+  { ...servable, next: 2 ** 24, tenure: 2 ** 16 - 1, prepared: 1 },
+  { ...servable, next: 2 ** 24, tenure: 2 ** 16, prepared: -1 },
+];
 
 function tenuresOf({ tenure, laterTenures, next, gap }: Moment): readonly Tenure[] {
   // Slot 0 always belongs to the initial members.
@@ -135,7 +167,12 @@ function play(module: LeaseCalls, moment: Moment, trial: Trial, start: number): 
   const prepared = Math.max(0, number + Math.min(moment.prepared, moment.laterTenures));
   const servesFrom = Math.max(0, next - moment.applied);
   // Time 0 is falsy, and after two hours, the microseconds no longer fit into 32 bits.
-  const end = { usual: start, late: start + 7_200_000_000, zero: Math.max(1, moment.left) }[moment.epoch];
+  const end = {
+    usual: start,
+    late: start + 7_200_000_000,
+    zero: Math.max(1, moment.left),
+    overflow: 2 ** 32 + Math.min(0, moment.left),
+  }[moment.epoch];
   const now = end - moment.left;
   const lease = kind === "none" ? null : leaseOf(kind === "granted" ? end : 0, servesFrom);
   const state = nodeOf(moment, lease, prepared);
@@ -183,6 +220,7 @@ export const serving = generated<LeaseCalls, Moment, number>({
   labels: (random) => 1_000_000 * random.integer(3, 7),
   inputs: moments,
   count: 450,
+  large: overflows,
   faults: { mayServe: "serves" },
   play,
 });

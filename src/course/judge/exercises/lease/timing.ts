@@ -231,6 +231,16 @@ function ends(specs: readonly QuorumSpec[], count: number): Run<LeaseCalls> {
         replies: specs[0]!.acceptors.map((_, node) => ({ node, beat: 1, delay: 5_000 })),
         padding: 130,
       },
+      // Each member answers two heartbeats, which lie on either side of 2³² µs, and then more than 2³¹ µs apart.
+      ...[1, 300_000].map((later) => ({
+        quorums: specs[0]!,
+        terms: allTerms[0]!,
+        origin: 2 ** 32 - 5_000,
+        replies: [0, later].flatMap((beat) =>
+          specs[0]!.acceptors.map((_, node) => ({ node, beat, delay: 5_000 })),
+        ),
+        padding: 0,
+      })),
     ],
     faults: { leaseUntil: rule, leaseLength: rule, leaseFrom: rule },
     play: (module, input, trial, usual) =>

@@ -28,11 +28,13 @@ const specs: readonly QuorumSpec[] = [
   { kind: "listed", acceptors: nodes(6), phase1: rows, phase2: columns },
   { kind: "majority", acceptors: [0] },
   { kind: "majority", acceptors: nodes(23).map((node) => 10 * node) },
+  // These ids are equal in their lowest byte.
+  { kind: "majority", acceptors: [1, 257, 513] },
 ];
 
 export const quorumSystems: readonly Quorums[] = specs.map((spec) => ({ spec, system: quorumSystem(spec) }));
 
-/** Positions in {@link quorumSystems}. The large system is the last, and only examples use it. */
+/** Positions in {@link quorumSystems}. Only examples use the systems from `many` on. */
 export const majorityOf = { three: 0, five: 1, many: 7 };
 
 /** The shortest prefix of `order` that is a quorum. */

@@ -283,4 +283,6 @@ export const examples: readonly Schedule[] = [
   ...twoAttempts,
   ...nodes(5).map((family) => run([start, request, timer, all, learned, request, all], family)),
   run([start, ...nodes(24).flatMap(() => [rival(2, []), nacks([0]), timer])]),
+  // The nack for the earlier ballot names the higher promise, and arrives first.
+  run([start, timer, { kind: "preempt", acceptor: 0 }, preempt, nacks([2], 1), nacks([0]), timer]),
 ];

@@ -36,10 +36,14 @@ const crashes = onCounts<QuorumModule>({ crashesTolerated: "not too many" }, (mo
   trial.check("not too few", actual >= max, explain);
 });
 
-const sizes = sizeVerdicts<QuorumModule>("mustMeet", (module, count, { phase1, phase2 }) => ({
-  call: `mustMeet(${phase1}, ${phase2}, ${count})`,
-  answer: module.mustMeet(phase1, phase2, count),
-}));
+const sizes = sizeVerdicts<QuorumModule>(
+  "mustMeet",
+  (module, count, { phase1, phase2 }) => ({
+    call: `mustMeet(${phase1}, ${phase2}, ${count})`,
+    answer: module.mustMeet(phase1, phase2, count),
+  }),
+  140_000,
+);
 
 const lists = disjointPairs<QuorumModule>("findDisjoint", (module, { phase1, phase2 }) =>
   module.findDisjoint(phase1, phase2),

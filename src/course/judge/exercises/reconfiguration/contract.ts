@@ -46,9 +46,11 @@ export const votes = generated<ReconfigurationCalls, QuorumSpec, null>({
     .shuffledSubarray([0, 1, 2, 3, 4, 5, 10, 33, 226], { minLength: 1 })
     .map((acceptors): QuorumSpec => ({ kind: "majority", acceptors })),
   count: 8,
+  // Cut to 8 bits, these are the ids of nodes that are not members.
+  large: [{ kind: "majority", acceptors: [257, 258, 2 ** 16 + 3] }],
   faults: { hasVote: "members vote" },
   play(module, quorums, trial) {
-    for (const node of everybody) {
+    for (const node of new Set([...everybody, ...quorums.acceptors])) {
       const isMember = quorums.acceptors.includes(node);
       trial.probe(() =>
         trial.check("members vote", module.hasVote(node, quorums) === isMember, () => ({
@@ -88,7 +90,7 @@ function onTenures(
 ): Run<ReconfigurationCalls> {
   const change = fc.record({
     membership: fc.constantFrom(...memberships),
-    gap: fc.constantFrom(4, 1, 9, 1_000),
+    gap: fc.constantFrom<number>(4, 1, 9, 1_000),
   });
   const inputs = fc.record({
     initial: fc.constantFrom(...initials),
@@ -98,24 +100,30 @@ function onTenures(
       fc.array(change, { maxLength: 7 }),
     ),
     // A node forgets the tenures whose slots it has applied, so the first number need not be 0.
-    firstNumber: fc.constantFrom(0, 0, 1, 8),
+    firstNumber: fc.constantFrom<number>(0, 0, 1, 8),
     nth: fc.nat(7),
     offset: fc.constantFrom(0, 5_000, 1),
     someMembers: fc.nat(31),
     nonMembers: fc.oneof(fc.constantFrom([], everybody), fc.subarray(everybody)),
   });
+  // A correct `asksWhom` may visit every slot up to the last tenure.
+  const farGap = (call === "asksWhom" ? 1_000 : 2 ** 32) - 10;
   return generated({
     labels: (random) => 10 * random.integer(2, 3),
     inputs,
     count,
-    // The first and the last of many tenures.
-    large: [0, 70].map((nth) => ({
+    large: [
+      // The first and the last of many tenures.
+      ...[0, 70].map((nth) => ({ length: 70, gap: 4, firstNumber: 0, nth })),
+      // Two tenures, of which the second overflows with its number and with its first slot.
+      ...[0, 1].map((nth) => ({ length: 2, gap: farGap, firstNumber: 2 ** 16 - 1, nth })),
+    ].map(({ length, gap, firstNumber, nth }) => ({
       initial: initials[0]!,
-      changes: Array.from({ length: 70 }, (_, index) => ({
-        membership: memberships.at(index < 69 ? 0 : -1)!,
-        gap: 4 as const,
+      changes: Array.from({ length }, (_, index) => ({
+        membership: memberships.at(index < length - 1 ? 0 : -1)!,
+        gap,
       })),
-      firstNumber: 0 as const,
+      firstNumber,
       nth,
       offset: 0 as const,
       someMembers: 31,

@@ -30,6 +30,8 @@ import { range } from "../../labels.ts";
 interface Input {
   readonly family: number;
   readonly slots: readonly (readonly Entry[] | null)[];
+  /** The number of no-ops that the replica has executed before these slots. */
+  readonly skipped?: number;
 }
 
 const inputs: fc.Arbitrary<Input> = fc.record({
@@ -51,6 +53,8 @@ const examples: readonly Input[] = range(6).flatMap((family) =>
 const large: readonly Input[] = [
   { family: 3, slots: [ofOneClient(1, 1, 1, 1, 1, 1, 1, 1)] },
   { family: 0, slots: [ofManyClients(1), ofManyClients(0), ofOneClient(1)] },
+  { family: 6, slots: [1, 0].map((step) => range(3).map((client) => ({ client, step }))) },
+  ...[999, 2 ** 19 - 1].map((skipped) => ({ family: 0, slots: [ofOneClient(1), null], skipped })),
 ];
 
 /** Differs from the default, so that a solution has to copy the field instead of recreating it. */
@@ -129,6 +133,7 @@ export const executions = generated<ReplicaCalls, Input, Labels>({
         expected: "a state whose `replica` is `blank(service)`",
       }));
     if (input.family % 2 === 1) replica = { ...replica, tenures };
+    if (input.skipped !== undefined) replica = { ...replica, next: input.skipped };
     for (const value of log.values) {
       isCorrect &&= checkSlot(module, trial, replica, value, family.service);
       ({ replica } = module.execute(replica, value, family.service));

@@ -123,6 +123,17 @@ const large: readonly History[] = [
       slot < 130 ? { entries: null, arrivals: [0] } : { entries: [entry(0, 1)], arrivals: [-999] },
     ),
   },
+  // The gap before such a slot never closes, so it must not be taken for slot 0.
+  ...[1_000, 1_024].map((last) => ({
+    family: 0,
+    slots: range(last + 1).map((slot) =>
+      slot < last
+        ? { entries: null, arrivals: slot === 0 ? [0] : [] }
+        : { entries: [entry(0, 1)], arrivals: [-9_999] },
+    ),
+  })),
+  // A client's sequence number overflows 32 bits, after its previous command is executed or while that one is still waiting.
+  ...[-0.5, -1.25].map((at) => inOrder(1, entry(2, 1, -0.5), entry(2, 1, at))),
 ];
 
 type Event = { readonly at: number } & ({ readonly slot: Slot } | { readonly request: ClientCommand });

@@ -41,6 +41,8 @@ export function labels(random: Random): Labels {
     { service: "journal", clients: [client, 16, 0], firstSequences: [0, 1, 0], content: "tick" },
     // After the first command, the state and the result never change.
     { service: "register", clients: [0, client, 16], firstSequences: [1, 0, 5], content: "x" },
+    // Only fixed inputs use these clients, which are equal in their lowest 16 bits.
+    { service: "journal", clients: [1, 2 ** 16 + 1, 2 ** 29 + 1], firstSequences: [1, 1, 1] },
   ];
 }
 

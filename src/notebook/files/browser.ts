@@ -7,9 +7,11 @@ export {
   formatMegabytes,
   maxCellsInPage,
   requireCount,
+  isDeeperThan,
   type FileLimit,
 } from "./limits.ts";
 export { withUnixLineEnds, textDigest } from "./text.ts";
+export { asidePath, asideSuffix } from "./aside.ts";
 export { notFoundMessage } from "./not-found.ts";
 export { filesInWorkFile, maxWorkFiles, workFormat } from "./work-format.ts";
 export { SerialQueue } from "./serial-queue.ts";

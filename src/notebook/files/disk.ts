@@ -3,6 +3,7 @@ import { rename } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import writeFileAtomic from "write-file-atomic";
+import { asidePath } from "./aside.ts";
 
 /**
  * Replaces a file atomically, so that readers see either the old contents or the new. Retries briefly if another
@@ -15,6 +16,13 @@ export async function writeAtomically(path: string, text: string | Buffer): Prom
 /** Renames a file, retrying briefly if another program has locked it. */
 export async function moveFile(from: string, to: string): Promise<void> {
   await retryWhileLocked(() => rename(from, to));
+}
+
+/** Renames a damaged file, and returns its new path. */
+export async function setAside(file: string): Promise<string> {
+  const aside = asidePath(file, existsSync);
+  await moveFile(file, aside);
+  return aside;
 }
 
 /**

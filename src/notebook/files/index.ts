@@ -1,7 +1,7 @@
 /** File operations that work the same on Linux, macOS and Windows. */
 export { decodeText, decodingNote, withUnixLineEnds, textDigest } from "./text.ts";
 export { setImportRules } from "./import-rules.ts";
-export { makeFolder, moveFile, writeAtomically, retryWhileLocked, isSamePath } from "./disk.ts";
+export { makeFolder, moveFile, setAside, writeAtomically, retryWhileLocked, isSamePath } from "./disk.ts";
 export { readBytes, readJsonText, readText } from "./read.ts";
 export { readBytesSync, readTextSync } from "./read-sync.ts";
 export {

@@ -7,14 +7,14 @@ import { catalogued, inDisplayOrder, isPass, runOf } from "../../course/judge/in
 import {
   isSamePath,
   makeFolder,
-  moveFile,
+  setAside,
   readText,
   textDigest,
   writeAtomically,
 } from "../../notebook/files/index.ts";
 import { escapeXml } from "../../text/index.ts";
 import { defaultWorkFolder, exercisesHere, shownPath, solutionFile } from "./folders.ts";
-import { asideSuffix, withRemarks, type FailureFile } from "./saved-failures.ts";
+import { withRemarks, type FailureFile } from "./saved-failures.ts";
 import type { Checked } from "./solution-runner.ts";
 
 /**
@@ -38,7 +38,7 @@ export function failureFile(slug: string, solution: string, work: string): Failu
     name: shownPath(path),
     read: async () => (existsSync(path) ? readText(path) : null),
     write: async (text) => write(path, text),
-    setAside: async () => moveFile(path, path + asideSuffix),
+    setAside: async () => shownPath(await setAside(path)),
   };
 }
 

@@ -34,9 +34,6 @@ const textSchema = v.pipe(v.string(), v.parseJson(), schema);
 export type Progress = v.InferOutput<typeof schema>;
 export type ExerciseProgress = v.InferOutput<typeof ofExercise>;
 
-/** The name under which a damaged progress file is kept. */
-export const unreadableProgress = "progress.json.unreadable";
-
 export const noProgress: Progress = { version: 1, exercises: {} };
 export const untouched: ExerciseProgress = {
   attempts: 0,

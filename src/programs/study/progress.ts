@@ -3,9 +3,9 @@ import { dirname, join } from "node:path";
 import {
   LimitError,
   makeFolder,
-  moveFile,
   readText,
   SerialQueue,
+  setAside,
   writeAtomically,
 } from "../../notebook/files/index.ts";
 import {
@@ -30,14 +30,11 @@ export async function readProgress(file: string = progressFile()): Promise<Progr
   );
   if (progress !== null && !(progress instanceof LimitError)) return progress;
   const problem = progress === null ? "is not a valid progress file" : `cannot be read (${progress.reason})`;
-  const aside = `${file}.unreadable`;
-  const isAside = await moveFile(file, aside).then(
-    () => true,
-    () => false,
+  const fate = await setAside(file).then(
+    (aside) => `, and is kept as ${aside}`,
+    () => "",
   );
-  process.stderr.write(
-    `paxoslab: ${file} ${problem}${isAside ? `, and is kept as ${aside}` : ""}. Your progress starts from zero.\n`,
-  );
+  process.stderr.write(`paxoslab: ${file} ${problem}${fate}. Your progress starts from zero.\n`);
   return noProgress;
 }
 

@@ -17,11 +17,9 @@ export interface FailureFile {
   readonly read: () => Promise<string | null>;
   /** Null deletes the file. */
   readonly write: (text: string | null) => Promise<void>;
-  /** Renames the file by appending {@link asideSuffix}. */
-  readonly setAside: () => Promise<void>;
+  /** Renames the file, and returns its new name. */
+  readonly setAside: () => Promise<string>;
 }
-
-export const asideSuffix = ".unreadable";
 
 const format = "paxoslab saved failures";
 const header = v.pipe(
@@ -43,7 +41,7 @@ export async function withSavedFailures<Result extends Judged>(
   const problems: string[] = [];
   const saved: StoredFailures = await readFailures(slug, file).catch(async (error: Error) => {
     const fate = await file.setAside().then(
-      () => `It was renamed to ${file.name}${asideSuffix}`,
+      (aside) => `It was renamed to ${aside}`,
       (cause: Error) => `It could not be renamed either (${cause.message})`,
     );
     problems.push(

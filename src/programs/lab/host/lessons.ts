@@ -159,6 +159,8 @@ export interface Course {
   /** The custom exercises that an instructor has added, which belong to no lesson. */
   readonly exercises: readonly ExerciseSummary[];
   readonly levels: LevelResults;
+  /** Why some or all of the stored results are missing from `levels`. */
+  readonly levelsProblem?: string;
   readonly workFolder: string;
 }
 

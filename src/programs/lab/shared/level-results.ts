@@ -1,13 +1,16 @@
-/** The learner's games and best results in the levels, which are stored as `levels.json` with their work. */
+/** The learner's games and best results in the levels, which levels-file.ts stores with their work. */
 
 import * as v from "valibot";
+import { isDeeperThan } from "../../../notebook/files/browser.ts";
 
 /** The maximum length of a line that the learner types. */
 export const maxLineLength = 300;
 
+const lineSchema = v.pipe(v.string(), v.maxLength(maxLineLength));
+
 /** A rule that has passed. Only its table is ever used, so a line from a stored or imported file is never run. */
 const repairSchema = v.object({
-  line: v.pipe(v.string(), v.maxLength(maxLineLength)),
+  line: lineSchema,
   table: v.pipe(v.string(), v.regex(/^\d{1,2000}$/)),
   /** The number of states that the checker has searched. */
   states: v.pipe(v.number(), v.integer(), v.minValue(1)),
@@ -15,13 +18,29 @@ const repairSchema = v.object({
 
 export type SavedRepair = v.InferOutput<typeof repairSchema>;
 
+/** A rule that another has replaced, or that was cleared. `round` is its place in the list of rules, from 0. */
+const replacedSchema = v.object({ round: v.pipe(v.number(), v.integer(), v.minValue(0)), line: lineSchema });
+
+/** A level keeps this many of them, and then drops the oldest. */
+const maxReplaced = 1000;
+const maxActionDepth = 50;
+
+const actionSchema = v.pipe(
+  v.custom<unknown>((action) => v.is(v.object({ kind: v.string() }), action), "An action needs a kind"),
+  v.check(
+    (action) => !isDeeperThan(maxActionDepth, action),
+    `An action may be nested ${maxActionDepth} levels deep`,
+  ),
+);
+
 export const levelResultSchema = v.object({
   /** The game in progress. The board checks each move against the level when it replays them. */
-  moves: v.pipe(v.array(v.pipe(v.array(v.unknown()), v.readonly())), v.readonly()),
+  moves: v.pipe(v.array(v.pipe(v.array(actionSchema), v.readonly())), v.readonly()),
   /** The fewest moves in which the level has been won. */
   best: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1))),
   /** The rules that the learner has supplied, in order. */
   repairs: v.exactOptional(v.pipe(v.array(repairSchema), v.maxLength(10), v.readonly())),
+  replaced: v.exactOptional(v.pipe(v.array(replacedSchema), v.maxLength(maxReplaced), v.readonly())),
   /** When the learner last cleared those rules. */
   clearedAt: v.exactOptional(v.pipe(v.string(), v.isoTimestamp())),
   /** The time of the last move. Earlier releases, which kept the results in the browser, did not record it. */
@@ -33,29 +52,10 @@ export const levelNumber = /^[1-9]?\d$/;
 
 export const levelResultsSchema = v.record(v.pipe(v.string(), v.regex(levelNumber)), levelResultSchema);
 
-const fileSchema = v.object({ version: v.literal(1), levels: levelResultsSchema });
-
 export type LevelResult = v.InferOutput<typeof levelResultSchema>;
 
 /** By the level's number. */
 export type LevelResults = Readonly<Record<string, LevelResult>>;
-
-export const levelsFile = "levels.json";
-
-/** Where a damaged file is set aside. */
-export const unreadableLevels = `${levelsFile}.unreadable`;
-
-/** Returns null if the text is not a valid file of results, or is in a newer format. */
-export function parseLevels(text: string): LevelResults | null {
-  try {
-    return v.parse(fileSchema, JSON.parse(text)).levels;
-  } catch {
-    return null;
-  }
-}
-
-export const serialiseLevels = (levels: LevelResults): string =>
-  `${JSON.stringify({ version: 1, levels })}\n`;
 
 /** The time of the last move, or 0 if it is unknown. */
 export const playedAtMs = (result: LevelResult | undefined): number =>
@@ -70,6 +70,19 @@ function rulesToKeep(later: LevelResult, earlier: LevelResult): Pick<LevelResult
   return { ...(repairs && { repairs }), ...(clearedAt !== undefined && { clearedAt }) };
 }
 
+/** Every line that these results have ever had, except those that are kept. */
+function replacedRules(
+  results: readonly LevelResult[],
+  kept: LevelResult["repairs"] = [],
+): NonNullable<LevelResult["replaced"]> {
+  const all = [
+    ...results.flatMap(({ replaced = [] }) => replaced),
+    ...results.flatMap(({ repairs = [] }) => repairs.map(({ line }, round) => ({ round, line }))),
+  ];
+  const distinct = new Map(all.map((rule) => [`${rule.round} ${rule.line}`, rule]));
+  return [...distinct.values()].filter(({ round, line }) => kept[round]?.line !== line).slice(-maxReplaced);
+}
+
 /** Keeps the better result and the later game of each level. If neither game is later, `other` wins. */
 export function mergeLevels(one: LevelResults, other: LevelResults): LevelResults {
   const merged = { ...one };
@@ -77,22 +90,16 @@ export function mergeLevels(one: LevelResults, other: LevelResults): LevelResult
     const own = one[level] ?? theirs;
     const wins = [own.best, theirs.best].filter((best) => best !== null);
     const [later, earlier] = playedAtMs(own) > playedAtMs(theirs) ? [own, theirs] : [theirs, own];
+    const rules = rulesToKeep(later, earlier);
+    const replaced = replacedRules([earlier, later], rules.repairs);
     merged[level] = {
       ...later,
-      ...rulesToKeep(later, earlier),
+      ...rules,
+      ...(replaced.length > 0 && { replaced }),
       best: wins.length === 0 ? null : Math.min(...wins),
     };
   }
   return merged;
-}
-
-/** The files to write in order to add results to a stored file, which is set aside if it is damaged. */
-export function addLevels(stored: string | undefined, added: LevelResults): Readonly<Record<string, string>> {
-  const before = stored === undefined ? {} : parseLevels(stored);
-  return {
-    ...(stored !== undefined && before === null && { [unreadableLevels]: stored }),
-    [levelsFile]: serialiseLevels(mergeLevels(before ?? {}, added)),
-  };
 }
 
 export const isLevelWon = (results: LevelResults, level: number): boolean =>

@@ -1,4 +1,6 @@
 import {
+  asidePath,
+  asideSuffix,
   fileLimits,
   formatMegabytes,
   maxCellsInPage,
@@ -14,12 +16,11 @@ import { version } from "../../../notebook/runtime/browser.ts";
 import {
   openedHints,
   parseProgress,
-  unreadableProgress,
   withHint,
   type ExerciseProgress,
   type Progress,
 } from "../../study/progress-record.ts";
-import { addLevels, levelsFile, parseLevels, unreadableLevels } from "./level-results.ts";
+import { filesOfUpdate, levelsFile, LevelsRefused, parseLevels, updateLevels } from "./levels-file.ts";
 import { mergeHistoryFiles, historyFile, parseHistory } from "./review-history.ts";
 
 /** All of a learner's files: contents by path. Browser storage and the work file use the same paths. */
@@ -73,10 +74,12 @@ export function openWorkFile(local: Work, text: string, now: Date, name = unname
   const problems: string[] = [];
   for (const [path, content] of Object.entries(filesInWorkFile(text, name))) {
     const problem = whyUnusable(path, content);
-    if (problem === null) imported.set(path, content as string);
-    else problems.push(problem);
+    if (problem !== null) problems.push(problem);
+    // The valid entries of a damaged file of levels are still imported.
+    if (problem === null || (path === levelsFile && typeof content === "string"))
+      imported.set(path, content as string);
   }
-  const all = [...mergeWork(local, imported, now)];
+  const all = [...mergeWork(local, imported, now, (problem) => problems.push(problem))];
   return {
     kept: new Map(all.filter(([path]) => !imported.has(path))),
     written: new Map(all.filter(([path]) => imported.has(path))),
@@ -101,8 +104,7 @@ function whyUnusable(path: string, content: unknown): string | null {
     return parseProgress(content) === null ? `${name} is not a valid progress file.` : null;
   if (path === historyFile)
     return parseHistory(content) === null ? `${name} is not a valid review history.` : null;
-  if (path === levelsFile)
-    return parseLevels(content) === null ? `${name} is not a valid file of level results.` : null;
+  if (path === levelsFile) return parseLevels(content).problem;
   if (!path.startsWith("lessons/")) return null;
   const file = path.slice("lessons/".length);
   return errorMessageOf(() =>
@@ -130,32 +132,33 @@ export const limitOf = (path: string): FileLimit =>
 const notebook = /^(?:lessons|notebooks|backups)\/(?!\.)[^/\\:*?"<>|\p{Cc}]+\.ipynb$/u;
 /** Matches solutions, the learner's tests, and earlier attempts at either. */
 const solution = /^exercises\/([\w-]+)\/(\1(?:\.test)?)(?:\.attempt-\d+)?\.ts$/;
-/** Matches a project's saved failures, those that an import has replaced, and those that were set aside as damaged. */
-const failures = /^failures\/[\w-]+(?:\.attempt-\d+)?\.json(?:\.unreadable)?$/;
+/** Matches a project's saved failures, and those that an import has replaced. */
+const failures = /^failures\/[\w-]+(?:\.attempt-\d+)?\.json$/;
 
 const progressName = "progress.json";
 
+const isRecordPath = (path: string): boolean =>
+  failures.test(path) || [progressName, historyFile, levelsFile].includes(path);
+
 /** Whether a path is one that a learner's work may contain. */
 export const isWorkPath = (path: string): boolean =>
-  notebook.test(path) ||
-  solution.test(path) ||
-  failures.test(path) ||
-  [progressName, unreadableProgress, historyFile, levelsFile, unreadableLevels].includes(path);
+  notebook.test(path) || solution.test(path) || isRecordPath(path.replace(asideSuffix, ""));
 
 /**
  * The writes that merge imported work into the local work. Progress, review history and levels are merged. For any
  * other file that both sides have, the imported version wins and the local one is backed up.
  *
  * @param now the timestamp for the backups' names.
+ * @param report receives the reason if the imported levels cannot be merged. They are then set aside.
  */
-export function mergeWork(local: Work, imported: Work, now: Date): Work {
+export function mergeWork(local: Work, imported: Work, now: Date, report?: (problem: string) => void): Work {
   const written = new Map<string, string>();
   const taken = (path: string): boolean => local.has(path) || imported.has(path) || written.has(path);
   for (const [path, text] of imported) {
     const own = local.get(path);
     if (own === text) continue;
     if (path === progressName) {
-      if (own !== undefined && parseProgress(own) === null) written.set(unreadableProgress, own);
+      if (own !== undefined && parseProgress(own) === null) written.set(asidePath(path, taken), own);
       written.set(path, mergeProgress(own, text));
       continue;
     }
@@ -164,7 +167,12 @@ export function mergeWork(local: Work, imported: Work, now: Date): Work {
       continue;
     }
     if (path === levelsFile) {
-      for (const file of Object.entries(addLevels(own, parseLevels(text) ?? {}))) written.set(...file);
+      for (const file of Object.entries(mergeLevelFiles(own ?? null, text, taken, report)))
+        written.set(...file);
+      continue;
+    }
+    if (own !== undefined && asideSuffix.test(path)) {
+      if (![...local.values()].includes(text)) written.set(asidePath(path, taken), text);
       continue;
     }
     written.set(path, text);
@@ -172,6 +180,22 @@ export function mergeWork(local: Work, imported: Work, now: Date): Work {
     if (!isKept) written.set(backupPath(path, now, taken), own);
   }
   return written;
+}
+
+function mergeLevelFiles(
+  own: string | null,
+  imported: string,
+  taken: (path: string) => boolean,
+  report?: (problem: string) => void,
+): Readonly<Record<string, string>> {
+  try {
+    return filesOfUpdate(own, updateLevels(own, parseLevels(imported).levels, taken));
+  } catch (error) {
+    if (!(error instanceof LevelsRefused)) throw error;
+    const aside = asidePath(levelsFile, taken);
+    report?.(`The levels were not imported, but are kept as ${aside}. ${error.message}`);
+    return { [aside]: imported };
+  }
 }
 
 /** The backup path for a file that is about to be replaced. */
@@ -182,7 +206,7 @@ function backupPath(path: string, now: Date, taken: (path: string) => boolean): 
     return backupFile(path.replace(/^.*\/|\.ipynb$/g, "") + origin, now);
   }
   for (let attempt = 1; ; attempt++) {
-    const free = path.replace(/(?:\.attempt-\d+)?(?=\.(?:ts|json|json\.unreadable)$)/, `.attempt-${attempt}`);
+    const free = path.replace(/(?:\.attempt-\d+)?(?=\.(?:ts|json)$)/, `.attempt-${attempt}`);
     if (!taken(free)) return free;
   }
 }

@@ -1,5 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
+import { fileLimits } from "../../../../src/notebook/files/index.ts";
 import type { SavedWork } from "../../../../src/programs/lab/host/host.ts";
 import { serverOfSuite } from "./server-for-tests.ts";
 
@@ -25,6 +26,8 @@ test.each([
   { 3: { ...won, best: 0 } },
   { 3: { ...won, playedAt: "today" } },
   { 3: null },
+  { 3: { ...won, moves: [["deliver"]] } },
+  { 3: { ...won, moves: [[{ kind: "deliver", message: JSON.parse("[".repeat(60) + "]".repeat(60)) }]] } },
 ])("invalid results are rejected: %j", async (levels) => {
   expect((await save(levels)).statusCode).toBe(400);
 });
@@ -35,4 +38,50 @@ test("a damaged file of results is set aside, and the start page still opens", a
   const courses = await Promise.all([server.course(), server.course()]);
   expect(courses.map(({ levels }) => levels)).toEqual([{}, {}]);
   expect(await readFile(server.path("work/levels.json.unreadable"), "utf8")).toBe("{");
+});
+
+const stored = async (name = "levels.json") => readFile(server.path(`work/${name}`), "utf8");
+const store = async (text: string) => {
+  await save({ 3: won });
+  await writeFile(server.path("work/levels.json"), text);
+};
+
+test("an invalid entry costs only itself, and the course says so until the next move", async () => {
+  const text = JSON.stringify({ version: 1, levels: { 3: won, 4: { ...won, best: 0 } } });
+  await store(text);
+  const levelsProblem =
+    "levels.json has an invalid entry for level 4. Your other levels are kept, and the old file is now levels.json.unreadable.";
+  for (const course of [await server.course(), await server.course()])
+    expect([course.levels, course.levelsProblem]).toEqual([{ 3: won }, levelsProblem]);
+  expect(await stored("levels.json.unreadable")).toBe(text);
+  await save({ 5: won });
+  expect((await server.course()).levelsProblem).toBeUndefined();
+});
+
+test("a second damaged file does not overwrite the first", async () => {
+  for (const text of ['{"version":1,"lev', ""]) {
+    await store(text);
+    await server.course();
+  }
+  expect([await stored("levels.json.unreadable"), await stored("levels.json.unreadable-2")]).toEqual([
+    '{"version":1,"lev',
+    "",
+  ]);
+});
+
+test("a newer version's file is left alone", async () => {
+  await store('{"version":2,"games":[]}');
+  expect((await server.course()).levelsProblem).toContain("newer version");
+  expect((await save({ 3: won })).statusCode).toBe(409);
+  expect(await stored()).toBe('{"version":2,"games":[]}');
+});
+
+test("a save that would make the file too large to read is refused", async () => {
+  const ofSize = (length: number) => ({
+    moves: [[{ kind: "deliver", message: "x".repeat(length) }]],
+    best: 1,
+  });
+  await store(JSON.stringify({ version: 1, levels: { 1: ofSize(fileLimits.text.bytes - 1000) } }));
+  expect((await save({ 2: ofSize(1000) })).statusCode).toBe(409);
+  expect(Object.keys((await server.course()).levels)).toEqual(["1"]);
 });

@@ -1,14 +1,10 @@
 import { expect, test } from "vitest";
-import {
-  mergeLevels,
-  nextLevel,
-  parseLevels,
-  serialiseLevels,
-} from "../../../../src/programs/lab/shared/level-results.ts";
+import { mergeLevels, nextLevel } from "../../../../src/programs/lab/shared/level-results.ts";
+import { parseLevels, serialiseLevels } from "../../../../src/programs/lab/shared/levels-file.ts";
 import { openWorkFile, workFile } from "../../../../src/programs/lab/shared/work-file.ts";
 
 const game = (move: string, best: number | null, day?: number) => ({
-  moves: [[move]],
+  moves: [[{ kind: move }]],
   best,
   ...(day && { playedAt: `2026-07-0${day}T20:00:00.000Z` }),
 });
@@ -36,7 +32,7 @@ test.each([
     mergeLevels({ 0: fourRules }, { 0: later }),
     mergeLevels({ 0: later }, { 0: fourRules }),
   ])
-    expect(merged[0]).toMatchObject({ moves: [["new"]], repairs: { length: count } });
+    expect(merged[0]).toMatchObject({ moves: [[{ kind: "new" }]], repairs: { length: count } });
 });
 
 test.each([
@@ -50,12 +46,31 @@ test.each([
   expect(nextLevel([{ number: 1 }, { number: 2 }, { number: 3 }], results)?.number).toBe(next);
 });
 
+test("a rule that another replaces, or that is cleared, is kept until it is used again", () => {
+  const playing = (day: number, ...lines: string[]) => ({
+    0: { ...game("a", null, day), repairs: lines.map((line) => ({ ...rule, line })) },
+  });
+  const [typed, card] = [playing(1, "first", "typed"), playing(2, "first", "card")];
+  const merged = mergeLevels(typed, card);
+  expect(merged[0]!.replaced).toEqual([{ round: 1, line: "typed" }]);
+  expect([mergeLevels(card, typed), mergeLevels(merged, typed)]).toEqual([merged, merged]);
+  expect(mergeLevels(merged, playing(3, "first", "typed"))[0]!.replaced).toEqual([
+    { round: 1, line: "card" },
+  ]);
+  const cleared = { 0: { ...playing(3)[0], clearedAt: "2026-07-03T00:00:00.000Z" } };
+  expect(mergeLevels(merged, cleared)[0]!.replaced!.map(({ line }) => line)).toEqual([
+    "typed",
+    "first",
+    "card",
+  ]);
+});
+
 const imported = (local: string, file: string) =>
   openWorkFile(new Map([["levels.json", local]]), workFile(new Map([["levels.json", file]])), new Date(0));
 
 test("importing a work file merges its levels into the local ones", () => {
   const { written } = imported(serialiseLevels({ 1: game("a", 4) }), serialiseLevels({ 2: game("b", 5) }));
-  expect(parseLevels(written.get("levels.json")!)).toEqual({ 1: game("a", 4), 2: game("b", 5) });
+  expect(parseLevels(written.get("levels.json")!).levels).toEqual({ 1: game("a", 4), 2: game("b", 5) });
 });
 
 test("importing a work file sets damaged local levels aside, and reports damaged ones in the file", () => {
@@ -64,4 +79,26 @@ test("importing a work file sets damaged local levels aside, and reports damaged
     written: new Map(),
     problems: ["levels.json is not a valid file of level results."],
   });
+});
+
+test("importing a work file takes the valid levels of a damaged file", () => {
+  const { written, problems } = imported(
+    serialiseLevels({}),
+    serialiseLevels({ 1: game("a", 0), 2: game("b", 5) }),
+  );
+  expect(parseLevels(written.get("levels.json")!).levels).toEqual({ 2: game("b", 5) });
+  expect(problems).toEqual(["levels.json has an invalid entry for level 1."]);
+});
+
+test("importing a work file leaves a newer version's levels alone", () => {
+  const file = serialiseLevels({ 2: game("b", 5) });
+  const { kept, written, problems } = imported('{"version":2}', file);
+  expect([...kept, ...written]).toEqual([["levels.json.unreadable", file]]);
+  expect(problems).toEqual([expect.stringContaining("newer version")]);
+});
+
+test("importing a work file never overwrites a file that was set aside", () => {
+  const aside = (text: string) => new Map([["levels.json.unreadable", text]]);
+  const { kept, written } = openWorkFile(aside("mine"), workFile(aside("theirs")), new Date(0));
+  expect([...kept, ...written]).toEqual([["levels.json.unreadable-2", "theirs"]]);
 });

@@ -2,7 +2,7 @@ import { openingLevel } from "../../../../course/repair/index.ts";
 import { Button } from "../ui/controls.tsx";
 import { reloadIfReachable, useLoaded } from "../ui/loading.tsx";
 import type { LevelProps } from "./props.ts";
-import { levelSaveProblem } from "./results.ts";
+import { levelReadProblem, levelSaveProblem } from "./results.ts";
 
 /** A level, whose board and protocol are loaded on demand. */
 export function LazyLevel({ number, ...props }: LevelProps & { readonly number: number }) {
@@ -15,6 +15,11 @@ export function LazyLevel({ number, ...props }: LevelProps & { readonly number: 
   );
   return (
     <div class="level-place" aria-busy={state.kind === "loading"}>
+      {levelReadProblem.value !== null && (
+        <p role="alert" class="notice warning">
+          {levelReadProblem.value} <Button onClick={() => (levelReadProblem.value = null)}>Close</Button>
+        </p>
+      )}
       {state.kind === "ready" && <state.value {...props} />}
       {levelSaveProblem.value !== null && (
         <p role="alert" class="notice warning">

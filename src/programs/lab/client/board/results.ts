@@ -8,6 +8,7 @@
 import { computed, signal } from "@preact/signals";
 import { SerialQueue } from "../../../../notebook/files/browser.ts";
 import type { PageHost } from "../../host/host.ts";
+import type { Course } from "../../host/lessons.ts";
 import {
   levelNumber,
   levelResultSchema,
@@ -42,12 +43,19 @@ export const savedGames = (): LevelResults => current.peek();
 /** Why the latest results have not reached the host, or null if they have. */
 export const levelSaveProblem = signal<string | null>(null);
 
+/** Why some of the stored results could not be read. It stays until the learner closes it. */
+export const levelReadProblem = signal<string | null>(null);
+
 /** The results that the host has not acknowledged. */
 const unsaved = new Map<string, LevelResult>();
 const saving = new SerialQueue();
 
 /** Combines the host's results with those that only this browser has, and sends it the latter. */
-export async function adoptLevels(host: Host, stored: LevelResults): Promise<void> {
+export async function adoptLevels(
+  host: Host,
+  { levels: stored, levelsProblem }: Pick<Course, "levels" | "levelsProblem">,
+): Promise<void> {
+  if (levelsProblem !== undefined) levelReadProblem.value = levelsProblem;
   for (const key of storedKeys(prefix)) {
     const [level, result] = [key.slice(prefix.length), loadJson(key, levelResultSchema)];
     if (result && levelNumber.test(level) && !unsaved.has(level)) unsaved.set(level, result);

@@ -1,6 +1,7 @@
 import { catalogued, type PackedExercise, type SavedFailures } from "../../../../course/judge/index.ts";
 import { withFinale, withSearchAdvice } from "../../../study/finale.ts";
-import { asideSuffix, withSavedFailures, type FailureFile } from "../../../study/saved-failures.ts";
+import { asidePath } from "../../../../notebook/files/browser.ts";
+import { withSavedFailures, type FailureFile } from "../../../study/saved-failures.ts";
 import {
   judgeInRunner,
   type Judged,
@@ -38,10 +39,10 @@ function failureFile(slug: string): FailureFile {
     read: async () => (await readFile(path))?.text ?? null,
     write: async (text) => changeFile(path, () => ({ write: { [path]: text }, result: undefined })),
     setAside: async () =>
-      changeFile(path, (text) => ({
-        write: { [path]: null, [path + asideSuffix]: text },
-        result: undefined,
-      })),
+      changeFile(path, (text, isTaken) => {
+        const aside = asidePath(path, isTaken);
+        return { write: { [path]: null, [aside]: text }, result: aside };
+      }),
   };
 }
 

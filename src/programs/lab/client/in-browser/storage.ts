@@ -1,8 +1,8 @@
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction } from "idb";
+import { asidePath } from "../../../../notebook/files/browser.ts";
 import {
   noProgress,
   parseProgress,
-  unreadableProgress,
   untouched,
   type ExerciseProgress,
   type Progress,
@@ -104,23 +104,26 @@ interface Decision<T> {
 /**
  * An atomic read-modify-write, in one transaction.
  *
- * @param decide receives the current text of `path`, or null. It must be synchronous.
+ * @param decide receives the current text of `path`, or null, and can ask which of the names for setting it aside
+ * are taken. It must be synchronous.
  */
 export async function changeFile<T>(
   path: string,
-  decide: (before: string | null) => Decision<T>,
+  decide: (before: string | null, isTaken: (path: string) => boolean) => Decision<T>,
 ): Promise<T> {
-  return changeFolder((before) => decide(before.get(path) ?? null), path);
+  return changeFolder((files) => decide(files.get(path) ?? null, (other) => files.has(other)), path);
 }
 
-/** Like {@link changeFile}, but `decide` receives all files. @param only restricts the read to this path. */
+/** Like {@link changeFile}, but `decide` receives all files. @param only restricts the read to the paths that begin with it. */
 export async function changeFolder<T>(
   decide: (before: ReadonlyMap<string, string>) => Decision<T>,
   only?: string,
 ): Promise<T> {
   const transaction = begin(await database(), "readwrite");
   // The in-memory fallback is only atomic if nothing is awaited between the read and the write.
-  const before = transaction ? await filesOf(transaction, only) : inMemory;
+  const before = transaction
+    ? await filesOf(transaction, only && IDBKeyRange.bound(only, `${only}\uffff`))
+    : inMemory;
   const { write, result } = decide(new Map([...before].map(([path, { text }]) => [path, text])));
   const changedAt = new Date().toISOString();
   for (const [path, text] of Object.entries(write)) {
@@ -212,14 +215,14 @@ export async function updateProgress(
   slug: string,
   change: (before: ExerciseProgress) => ExerciseProgress,
 ): Promise<ExerciseProgress> {
-  return changeFile(progressFile, (text) => {
+  return changeFile(progressFile, (text, isTaken) => {
     const { exercises } = progressOrEmpty(text);
     const isDamaged = text !== null && parseProgress(text) === null;
     const result = change(exercises[slug] ?? untouched);
     const next: Progress = { version: 1, exercises: { ...exercises, [slug]: result } };
     const write = {
       [progressFile]: `${JSON.stringify(next, null, 2)}\n`,
-      ...(isDamaged && { [unreadableProgress]: text }),
+      ...(isDamaged && { [asidePath(progressFile, isTaken)]: text }),
     };
     return { write, result };
   });

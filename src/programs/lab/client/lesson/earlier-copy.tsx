@@ -22,7 +22,7 @@ export function EarlierCopyPage({ slug, name }: { readonly slug: string; readonl
   const host = useHost();
   const { state, retry } = useLoaded(async () => {
     const [copy, { levels }] = await Promise.all([host.earlierCopy(slug, name), host.course()]);
-    void adoptLevels(host, levels);
+    void adoptLevels(host, { levels });
     document.title = "An earlier copy · Paxos Lab";
     return copy;
   }, name);

@@ -15,6 +15,8 @@ interface ChooseProps {
   /** The line that was typed last, or null if the editor has not been used. */
   readonly draft: string | null;
   readonly mistake: string | null;
+  /** The lines that passed earlier, and have been replaced. */
+  readonly replaced: readonly string[];
   readonly work: Work;
   readonly onCard: (index: number) => void;
   readonly onLine: (line: string) => void;
@@ -58,7 +60,7 @@ export function Choose(props: ChooseProps) {
   );
 }
 
-function Editor({ repair: { rule, legend }, draft, mistake, onLine }: ChooseProps) {
+function Editor({ repair: { rule, legend }, draft, mistake, replaced, onLine }: ChooseProps) {
   const [line, setLine] = useState(draft ?? "");
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current!.focus({ preventScroll: true }), []);
@@ -93,6 +95,11 @@ function Editor({ repair: { rule, legend }, draft, mistake, onLine }: ChooseProp
       <button type="submit" class="primary">
         Let the checker attack it
       </button>
+      {replaced.map((earlier) => (
+        <button type="button" key={earlier} class="link" onClick={() => setLine(earlier)}>
+          Your earlier rule: <code>{earlier}</code>
+        </button>
+      ))}
     </form>
   );
 }

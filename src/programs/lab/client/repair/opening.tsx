@@ -1,4 +1,5 @@
 /** "Beat the checker": five rounds of attack and repair, and then the names of what the learner has built. */
+import { Fragment } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
 import {
   coverageOf,
@@ -17,7 +18,7 @@ import { useHost } from "../ui/loading.tsx";
 import { Attacking } from "./attack.tsx";
 import type { Backdrop } from "./choose.tsx";
 import repairCss from "./repair.css?inline";
-import { OwnRule, praiseFor, Repairing, usableRepairs } from "./repairing.tsx";
+import { OwnRule, praiseFor, Repairing, replacedLines, usableRepairs } from "./repairing.tsx";
 import { Around, Screen } from "./scene.tsx";
 import { Watch } from "./watch.tsx";
 
@@ -96,7 +97,14 @@ const RulesSoFar = ({ repairs }: RulesProps) => (
   <details class="rules">
     <summary>Your rules so far ({repairs.length})</summary>
     {repairs.map(({ line }, index) => (
-      <OwnRule key={index} repair={rounds[index]!} line={line} />
+      <Fragment key={index}>
+        <OwnRule repair={rounds[index]!} line={line} />
+        {replacedLines(openingLevel, index, rounds[index]!).map((earlier) => (
+          <p key={earlier} class="soft">
+            Your earlier rule: <code>{earlier}</code>
+          </p>
+        ))}
+      </Fragment>
     ))}
   </details>
 );

@@ -9,6 +9,7 @@ import {
   type Verdict,
 } from "../../../../course/repair/index.ts";
 import { maxLineLength, type SavedRepair } from "../../shared/level-results.ts";
+import { savedGames } from "../board/results.ts";
 import { isScripted, recordedAnswer, search, tablesOfCards, tabulateLine } from "./checker.ts";
 import { Choose, type Backdrop } from "./choose.tsx";
 import { useWork } from "./use-work.ts";
@@ -61,13 +62,20 @@ export function Repairing({ level, repairs, earlier, backdrop, onPass }: Repairi
     });
   };
   if (defeat === null) {
-    const editor = { draft: typed?.draft ?? null, mistake: typed?.mistake ?? null };
+    const replaced = replacedLines(level, earlier.length, repair);
+    const editor = { draft: typed?.draft ?? null, mistake: typed?.mistake ?? null, replaced };
     return <Choose {...{ repair, backdrop, defeats, work, onCard, onLine }} {...editor} />;
   }
   const card = repair.cards[cardTables.indexOf(defeat.table)];
   const reply = isScripted(level, earlier.length, defeat.attack) ? card?.reply : undefined;
   return <Counterattack {...{ repair, earlier, reply }} {...defeat} onDone={() => setDefeat(null)} />;
 }
+
+/** The lines that the learner once typed for a repair, and has since replaced or cleared. */
+export const replacedLines = (level: number, round: number, { cards }: Repair): readonly string[] =>
+  (savedGames()[level]?.replaced ?? [])
+    .filter((rule) => rule.round === round && !cards.some(({ line }) => line === rule.line))
+    .map(({ line }) => line);
 
 const tooLong = `A line can have at most ${maxLineLength} characters.`;
 

@@ -1,7 +1,8 @@
 import { notFoundMessage } from "../../../../notebook/files/browser.ts";
 import type { StoredOutputs } from "../../../../notebook/ipynb/index.ts";
 import type { PageHost } from "../../host/host.ts";
-import { addLevels, levelsFile, parseLevels } from "../../shared/level-results.ts";
+import type { LevelResults } from "../../shared/level-results.ts";
+import { filesOfUpdate, levelsFile, parseLevels, updateLevels } from "../../shared/levels-file.ts";
 import { notebookDigest } from "../../shared/merge.ts";
 import { backupFile, isBackupOf } from "../../shared/work-file.ts";
 import { findLesson } from "../../shared/former-names.ts";
@@ -41,8 +42,14 @@ const lessonsOfSite: Lessons = {
   hinglishOf: async (slug) => (await courseLesson(slug)).hinglish,
 };
 
-const parsedCopy = (text: string | null, slug: string): Notebook | null =>
-  text === null ? null : parseNotebook(text, slug);
+const parsed = new Map<string, { readonly text: string; readonly notebook: Notebook }>();
+
+/** An unchanged copy stays the same object, so that its merge is not repeated. */
+function parsedCopy(text: string | null, slug: string): Notebook | null {
+  if (text === null) return null;
+  if (parsed.get(slug)?.text !== text) parsed.set(slug, { text, notebook: parseNotebook(text, slug) });
+  return parsed.get(slug)!.notebook;
+}
 
 const copiesInBrowser: CopyStore = {
   text: async (slug) => (await readFile(lessonFile(slug)))?.text ?? null,
@@ -74,8 +81,7 @@ export const lessons = {
   async course() {
     const index = await siteIndex();
     const [solved, written] = [await readProgress(), await readEditTimes(index)];
-    // The next save sets a damaged file aside.
-    const levels = parseLevels((await readFile(levelsFile))?.text ?? "") ?? {};
+    const { levels, problem } = await readLevels();
     const exercisesIn = (lesson: string) => exercisesOf(lesson, index.exercises, solved, written);
     return {
       lessons: await Promise.all(
@@ -83,13 +89,13 @@ export const lessons = {
       ),
       exercises: exercisesIn(""),
       levels,
+      ...(problem !== null && { levelsProblem: problem }),
       plan: index.plan,
       workFolder: isStorageBlocked() ? "this page only" : "this browser",
     };
   },
 
-  saveLevels: async (added) =>
-    changeFile(levelsFile, (before) => ({ write: addLevels(before ?? undefined, added), result: undefined })),
+  saveLevels: async (added) => void (await addLevels(added)),
 
   async storedOutputs(slug) {
     const file = storedOutputsFile(encodeURIComponent(slug));
@@ -191,4 +197,18 @@ async function translationIn(path: string): Promise<Translation> {
   } catch {
     return new Map();
   }
+}
+
+async function addLevels(added: LevelResults) {
+  return changeFile(levelsFile, (stored, isTaken) => {
+    const result = updateLevels(stored, added, isTaken);
+    return { write: filesOfUpdate(stored, result), result };
+  });
+}
+
+/** Only a damaged file needs a transaction that can write. */
+async function readLevels() {
+  const stored = await readFile(levelsFile);
+  const parsed = stored ? parseLevels(stored.text) : { levels: {}, problem: null };
+  return parsed.problem === null ? parsed : addLevels({});
 }

@@ -14,7 +14,8 @@ import { readText, maxCellsInPage } from "../../../../notebook/files/index.ts";
 import { handedOut } from "../../../study/index.ts";
 import { packageRoot } from "../../../study/package-root.ts";
 import { searchIndex } from "../../front/search-index.ts";
-import { levelResultsSchema, mergeLevels, type LevelResults } from "../../shared/level-results.ts";
+import { levelResultsSchema } from "../../shared/level-results.ts";
+import { LevelsRefused } from "../../shared/levels-file.ts";
 import { isDay, recordEvent } from "../../shared/review-history.ts";
 import { levelResultsIn, reviewHistoryIn } from "./records.ts";
 import { reviewQuestions, planReview, type StudiedLesson, studiedLesson } from "../../shared/recall.ts";
@@ -49,7 +50,9 @@ export function lessonCalls(parts: CourseParts) {
     async saveLevels(added) {
       const { success, output, issues } = safeParse(levelResultsSchema, added);
       if (!success) throw new HttpError(400, `These are not valid results of levels: ${summarize(issues)}`);
-      await levels.update((before) => mergeLevels(before, output));
+      await levels.add(output).catch((error: unknown) => {
+        throw error instanceof LevelsRefused ? new HttpError(409, error.message) : error;
+      });
     },
     searchIndex: cachedSearchIndex(catalogue),
     async lesson(slug) {
@@ -76,19 +79,19 @@ export function lessonCalls(parts: CourseParts) {
 /** Lists the course. A lesson that cannot be opened is listed with its error. */
 async function listCourse(
   { catalogue, disk, copies, exercises: folder }: CourseParts,
-  levels: LevelResults,
+  results: Pick<Course, "levels" | "levelsProblem">,
 ): Promise<Course> {
   const solved = await readProgress(join(disk.folder, "progress.json"));
   const written = await readEditTimes(folder);
   const lessons = (await catalogue.list()).map(async (lesson) => {
     const exercises = exercisesOf(lesson.slug, allExercises, solved, written);
-    if (!("problem" in lesson)) return copies.summary(lesson, exercises, levels);
+    if (!("problem" in lesson)) return copies.summary(lesson, exercises, results.levels);
     return { ...lesson, title: lesson.slug, minutes: null, summary: null, progress: null, exercises };
   });
   return {
     lessons: await Promise.all(lessons),
     exercises: exercisesOf("", allExercises, solved, written),
-    levels,
+    ...results,
     workFolder: disk.folder,
   };
 }

@@ -1,14 +1,18 @@
+/** The small JSON files in the work folder. Reads are queued like writes, since they may rename a damaged file. */
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import {
-  LimitError,
+  describeReadError,
   makeFolder,
   moveFile,
   readText,
   SerialQueue,
+  setAside,
   writeAtomically,
 } from "../../../../notebook/files/index.ts";
-import { levelsFile, parseLevels, serialiseLevels, type LevelResults } from "../../shared/level-results.ts";
+import type { Course } from "../../host/lessons.ts";
+import type { LevelResults } from "../../shared/level-results.ts";
+import { levelsFile, updateLevels } from "../../shared/levels-file.ts";
 import {
   emptyHistory,
   historyFile,
@@ -17,68 +21,62 @@ import {
   type ReviewHistory,
 } from "../../shared/review-history.ts";
 
-interface Format<Data> {
-  readonly empty: Data;
-  /** Returns null if the text is invalid. */
-  readonly parse: (text: string) => Data | null;
-  readonly serialise: (data: Data) => string;
-  /** What it means for the learner if the file has to be started afresh. */
-  readonly consequence: string;
+/** A file that cannot be read has an empty text, which no format accepts, and a reason. */
+async function readRecord(file: string): Promise<{ readonly text: string | null; readonly reason?: string }> {
+  if (!existsSync(file)) return { text: null };
+  return readText(file).then(
+    (text) => ({ text }),
+    (error: unknown) => ({ text: "", reason: describeReadError(error) }),
+  );
 }
 
-/** A small JSON file in the work folder. One that cannot be read is renamed, and treated as empty. */
-class RecordFile<Data> {
-  readonly #file: string;
-  readonly #format: Format<Data>;
-  /** Reads are queued too, since they may rename the file. */
-  readonly #queue = new SerialQueue();
-
-  constructor(file: string, format: Format<Data>) {
-    this.#file = file;
-    this.#format = format;
-  }
-
-  async read(): Promise<Data> {
-    return this.#queue.run(async () => this.#read());
-  }
-
-  async update(change: (data: Data) => Data): Promise<void> {
-    return this.#queue.run(async () => {
-      const text = this.#format.serialise(change(await this.#read()));
-      makeFolder(dirname(this.#file));
-      await writeAtomically(this.#file, text);
-    });
-  }
-
-  async #read(): Promise<Data> {
-    const [file, { empty, parse, consequence }] = [this.#file, this.#format];
-    if (!existsSync(file)) return empty;
-    const data = await readText(file).then(parse, (error: unknown) =>
-      error instanceof LimitError ? error : null,
-    );
-    if (data !== null && !(data instanceof LimitError)) return data;
-    await moveFile(file, `${file}.unreadable`);
-    const reason = data instanceof LimitError ? ` (${data.reason})` : "";
-    process.emitWarning(
-      `${file} could not be read${reason}, so it was renamed to ${file}.unreadable. ${consequence}`,
-    );
-    return empty;
-  }
-}
-
-export const reviewHistoryIn = (folder: string): RecordFile<ReviewHistory> =>
-  new RecordFile(join(folder, historyFile), {
-    empty: emptyHistory,
-    parse: parseHistory,
-    serialise: serialiseHistory,
+export function reviewHistoryIn(folder: string) {
+  const [file, queue] = [join(folder, historyFile), new SerialQueue()];
+  const read = async (): Promise<ReviewHistory> => {
+    const { text, reason } = await readRecord(file);
+    const history = text === null ? emptyHistory : parseHistory(text);
+    if (history !== null) return history;
     // The answers themselves are stored in the working copies.
-    consequence: "The review schedule starts again.",
-  });
+    process.emitWarning(
+      `${file} could not be read${reason ? ` (${reason})` : ""}, so it was renamed to ${await setAside(file)}. The review schedule starts again.`,
+    );
+    return emptyHistory;
+  };
+  return {
+    read: async () => queue.run(read),
+    update: async (change: (history: ReviewHistory) => ReviewHistory) =>
+      queue.run(async () => {
+        const text = serialiseHistory(change(await read()));
+        makeFolder(folder);
+        await writeAtomically(file, text);
+      }),
+  };
+}
 
-export const levelResultsIn = (folder: string): RecordFile<LevelResults> =>
-  new RecordFile(join(folder, levelsFile), {
-    empty: {},
-    parse: parseLevels,
-    serialise: serialiseLevels,
-    consequence: "The levels start again.",
-  });
+export function levelResultsIn(folder: string) {
+  const [file, queue] = [join(folder, levelsFile), new SerialQueue()];
+  /** What was lost when the file was set aside. Every page says so until the learner has played on. */
+  let loss: string | null = null;
+  const update = async (added: LevelResults): Promise<Pick<Course, "levels" | "levelsProblem">> => {
+    const { text: stored, reason } = await readRecord(file);
+    const { levels, problem, aside, text } = updateLevels(stored, added, (name) =>
+      existsSync(join(folder, name)),
+    );
+    if (aside !== undefined) {
+      await moveFile(file, join(folder, aside));
+      loss = `${reason ? `${levelsFile} cannot be read: ${reason}. ` : ""}${problem}`;
+      process.emitWarning(`${folder}: ${loss}`);
+    } else if (text !== undefined) loss = null;
+    if (text !== undefined) {
+      makeFolder(folder);
+      await writeAtomically(file, text);
+    }
+    const levelsProblem = loss ?? problem;
+    return { levels, ...(levelsProblem !== null && { levelsProblem }) };
+  };
+  return {
+    read: async () => queue.run(async () => update({})),
+    /** @throws LevelsRefused */
+    add: async (added: LevelResults): Promise<void> => void (await queue.run(async () => update(added))),
+  };
+}

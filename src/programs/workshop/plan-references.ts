@@ -1,8 +1,9 @@
 import { titlesIn, slugger, type Notebook } from "../../notebook/ipynb/index.ts";
 import { closestMatch } from "../../protocols/core/index.ts";
-import { ourMetadata, stringsIn } from "../lab/shared/cells.ts";
+import { ourMetadata, parseQuestionCell, stringsIn } from "../lab/shared/cells.ts";
 import { findLesson } from "../lab/shared/former-names.ts";
 import { originsOf } from "../lab/shared/moved.ts";
+import { retiredQuestions } from "./retired-questions.ts";
 
 export interface LessonText {
   readonly slug: string;
@@ -42,12 +43,10 @@ export function resolveReference(
   warn: (sentence: string) => void,
 ): ResolvedReference {
   const named = findLesson(wanted.lesson, lessons) ?? requireSlug(wanted.lesson, lessons, "lesson");
-  const successors = lessons.filter(
-    ({ slug, notebook }) => slug !== named.slug && originsOf(slug, notebook).includes(wanted.lesson),
-  );
-  const candidates = [named, ...successors];
+  const candidates = heirsOf(wanted.lesson, lessons);
   const hasQuestion = ({ notebook }: LessonText): boolean =>
-    wanted.question !== null && notebook.cells.some(({ id }) => id === wanted.question);
+    wanted.question !== null &&
+    notebook.cells.some((cell) => cell.id === wanted.question && parseQuestionCell(cell) !== null);
   const hasSection = (candidate: LessonText): boolean => sectionIn(candidate, wanted.section) !== undefined;
   const lesson =
     candidates.find((candidate) => hasQuestion(candidate) && hasSection(candidate)) ??
@@ -60,13 +59,26 @@ export function resolveReference(
   const opens = section.slug === "" ? `${lesson.slug} at its beginning` : `“${section.title}”${where}`;
   if (wanted.section !== undefined && (lesson !== named || !hasSection(lesson)))
     warn(`${named.slug} has no section "${wanted.section}". The step opens ${opens}.`);
-  if (wanted.question === null || hasQuestion(lesson)) return { lesson, section, question: wanted.question };
+  const isRetired = retiredQuestions().some(
+    ({ id, lesson: former }) => id === wanted.question && heirsOf(former, lessons).includes(lesson),
+  );
+  if (wanted.question === null || hasQuestion(lesson) || isRetired)
+    return { lesson, section, question: wanted.question };
   const ids = lesson.notebook.cells.flatMap(({ id }) => (id?.startsWith("ask-") ? [id] : []));
   warn(
-    `${lesson.slug} has no cell "${wanted.question}".${didYouMean(wanted.question, ids)} The step asks no question. ` +
+    `${lesson.slug} has no question "${wanted.question}".${didYouMean(wanted.question, ids)} The step asks no question. ` +
       "To ask your own, write “question: { ask: … }”.",
   );
   return { lesson, section, question: null };
+}
+
+/** The lesson that has this slug or once had it, followed by those that have taken sections from it. */
+export function heirsOf(name: string, lessons: readonly LessonText[]): readonly LessonText[] {
+  const named = findLesson(name, lessons);
+  const others = lessons.filter(
+    ({ slug, notebook }) => slug !== named?.slug && originsOf(slug, notebook).includes(name),
+  );
+  return named ? [named, ...others] : others;
 }
 
 /** Looks up a lesson or exercise by slug. @throws RangeError with the closest match if there is none. */

@@ -6,7 +6,8 @@ import { originsOf } from "../lab/shared/moved.ts";
 import type { LessonCell } from "../lab/host/lessons.ts";
 import type { CustomQuestion, PlannedStep } from "../lab/host/room.ts";
 import { readPlanFile, type ReadPlanFile, type StepInFile } from "./plan-file.ts";
-import { resolveReference, requireSlug, type LessonText } from "./plan-references.ts";
+import { heirsOf, resolveReference, requireSlug, type LessonText } from "./plan-references.ts";
+import { retiredQuestions } from "./retired-questions.ts";
 import { questionKey } from "./room/state.ts";
 
 /** The agenda of a workshop. */
@@ -125,9 +126,11 @@ function ownQuestionOf(question: StepInFile["question"]): CustomQuestion | null 
 
 export type CourseQuestion = Pick<Question, "text" | "choices" | "right"> & {
   readonly formerChoices?: FormerChoices;
+  /** No lesson has the question any longer. */
+  readonly isRetired?: true;
 };
 
-/** The questions of all lessons, by {@link questionKey}. */
+/** The questions of all lessons, including the retired ones, by {@link questionKey}. */
 export type CourseQuestions = ReadonlyMap<string, CourseQuestion>;
 
 export function questionsIn(lessons: readonly LessonText[]): CourseQuestions {
@@ -147,6 +150,14 @@ export function questionsIn(lessons: readonly LessonText[]): CourseQuestions {
         if (question && !found.has(key)) found.set(key, question);
     }
   }
+  const retire = (slugsOf: (lesson: string) => readonly string[]): void => {
+    for (const { lesson, id, ...question } of retiredQuestions())
+      for (const key of slugsOf(lesson).map((slug) => questionKey(slug, id)))
+        if (!found.has(key)) found.set(key, { ...question, isRetired: true });
+  };
+  // Ids are unique only within a lesson, so a lesson's own come before those that it has inherited.
+  retire((lesson) => [lesson]);
+  retire((lesson) => heirsOf(lesson, lessons).map(({ slug }) => slug));
   return found;
 }
 

@@ -16,10 +16,10 @@ const notebooks = join(import.meta.dirname, "../../../notebooks");
 /** The names of the plans that come with the course. */
 export const planNames = globIn(notebooks, "plans/*.yaml").map((file) => basename(file, ".yaml"));
 
-/** The lessons that plans speak of. */
-export async function lessonsOfCourse(): Promise<readonly LessonText[]> {
+/** By default, only the lessons that the built-in plans use. */
+export async function lessonsOfCourse(pattern = "0*.ipynb"): Promise<readonly LessonText[]> {
   return Promise.all(
-    globIn(notebooks, "0*.ipynb").map(async (file) => ({
+    globIn(notebooks, pattern).map(async (file) => ({
       slug: basename(file, ".ipynb"),
       notebook: await readNotebook(file),
     })),

@@ -150,8 +150,10 @@ describe("a workshop plan written for an earlier release", () => {
       cells: Object.entries(cells).map(([id, source]) => ({
         cell_type: "markdown" as const,
         id,
-        metadata: {},
-        source,
+        metadata: id.startsWith("ask-") ? { paxoslab: { question: { right: 0 } } } : {},
+        source: id.startsWith("ask-")
+          ? `${source}\n\n- Kurla\n- Bandra\n\n<details><summary>Answer</summary>\n\nKurla.\n\n</details>`
+          : source,
       })),
     },
   });
@@ -194,11 +196,11 @@ describe("a workshop plan written for an earlier release", () => {
     expect(where("section: something-else")).toBe("07-members#");
   });
 
-  it("skips a removed question and suggests the closest match", () => {
-    const [place, question, warning] = opened("lesson: 12b-notes-on-systems, question: ask-lock");
+  it("skips a question that no release had, and suggests the closest match", () => {
+    const [place, question, warning] = opened("lesson: 12b-notes-on-systems, question: ask-locs");
     expect([place, question]).toEqual(["12-notes-on-trial#", null]);
     expect(warning).toMatchInlineSnapshot(
-      `"12-notes-on-trial has no cell "ask-lock". Did you mean "ask-locks"? The step asks no question. To ask your own, write “question: { ask: … }”."`,
+      `"12-notes-on-trial has no question "ask-locs". Did you mean "ask-locks"? The step asks no question. To ask your own, write “question: { ask: … }”."`,
     );
   });
 });

@@ -53,6 +53,8 @@ export interface RoomView extends Omit<PublicRoomInfo, "isEmpty"> {
   readonly left: number | null;
   /** The poll that is open or has just been closed. */
   readonly question: AskedQuestion | null;
+  /** The poll's question, if it has left the lessons. `right` is the correct choice, once that has been revealed. */
+  readonly retired?: { readonly text: string; readonly choices: readonly string[]; readonly right?: string };
   /** This participant's own answer to the poll. */
   readonly answer: string | null;
   /**
@@ -84,7 +86,7 @@ export interface AskedQuestion {
   readonly isOpen: boolean;
   /** The custom question, or null for a question from a lesson. */
   readonly own: CustomQuestion | null;
-  /** Whether the projector marks the correct answer. */
+  /** Whether the instructor has revealed the correct answer. */
   readonly isRightShown?: boolean;
   /** The revealed free-text answers, in lower case. Absent until the instructor has reviewed them. */
   readonly shownAnswers?: readonly string[];

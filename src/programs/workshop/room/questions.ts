@@ -1,5 +1,5 @@
 /** Summarises the answers to the current question: in full for the instructor, and filtered for everyone else. */
-import type { AskedQuestion, ChoiceCount, QuestionSummary } from "../../lab/host/room.ts";
+import type { AskedQuestion, ChoiceCount, QuestionSummary, RoomView } from "../../lab/host/room.ts";
 import { currentChoice } from "../../lab/shared/cells.ts";
 import { normaliseAnswer } from "../../lab/shared/room-links.ts";
 import type { CourseQuestions } from "../plan.ts";
@@ -48,6 +48,17 @@ export function questionForRoom(questions: CourseQuestions, state: RoomState): Q
   if (isOpen || shownAnswers === undefined) return { ...summary, choices: null };
   const shown = new Set(shownAnswers);
   return { ...summary, choices: choices.filter(({ choice }) => shown.has(normaliseAnswer(choice))) };
+}
+
+/** Participants cannot find a retired question in their lessons, so the room sends it. */
+export function retiredQuestion(
+  questions: CourseQuestions,
+  { question }: RoomState,
+): Pick<RoomView, "retired"> {
+  const known = question && questions.get(questionKey(question.lesson, question.question));
+  if (!known?.isRetired) return {};
+  const { text, choices, right } = known;
+  return { retired: { text, choices, ...(question!.isRightShown && { right: choices[right]! }) } };
 }
 
 /** Matches the `maxLength` of the answer field. */

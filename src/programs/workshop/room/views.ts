@@ -12,7 +12,7 @@ import type {
   CommonMistake,
 } from "../../lab/host/room.ts";
 import type { Plan, CourseQuestions } from "../plan.ts";
-import { questionForRoom, questionSummary } from "./questions.ts";
+import { questionForRoom, questionSummary, retiredQuestion } from "./questions.ts";
 import { questionKey, type Participant, type RoomState } from "./state.ts";
 
 /** Settings that are fixed while the server runs. */
@@ -93,7 +93,7 @@ export function roomView({ settings, state, version, now }: Snapshot, participan
     left: timeLeft(state, now),
     question,
     answer: (question && participant.answers.get(questionKey(question.lesson, question.question))) ?? null,
-    // Participants see the counts but not the correct answer, which running the next cell reveals.
+    ...retiredQuestion(settings.questions, state),
     answers: choices?.map(({ choice, count }) => ({ choice, count })) ?? null,
     call: state.call,
     present: currentLocation(settings, state),

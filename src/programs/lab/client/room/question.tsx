@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { CustomQuestion, RoomView } from "../../host/room.ts";
 import { lessonUrl } from "../address.ts";
 import { navigate, Button } from "../ui/controls.tsx";
-import { Choice, formValues } from "./widgets.tsx";
+import { Choice, formValues, Marked } from "./widgets.tsx";
 import type { Member } from "./member.ts";
 
 interface Props {
@@ -10,20 +10,23 @@ interface Props {
   readonly member: Member;
 }
 
-/** Shows the current poll. A lesson's question is answered in the lesson, and the instructor's own question here. */
-export function RoomQuestion({ view: { question: asked, answers, answer }, member }: Props) {
+/** Shows the current poll. A lesson's question is answered in the lesson, and any other question here. */
+export function RoomQuestion({ view: { question: asked, retired, answers, answer }, member }: Props) {
   const [read, setRead] = useState("");
   if (asked === null) return null;
   const { lesson, question, isOpen, own } = asked;
   const key = `${lesson} ${question}`;
   if (!isOpen && read === key) return null;
+  const here = own ?? retired ?? null;
   return (
     <div class="room-question" data-open={isOpen}>
-      <span role="status">{isOpen ? invitation(own) : "The question is closed."}</span>{" "}
+      <span role="status">{isOpen ? invitation(here) : "The question is closed."}</span>{" "}
       {own && <strong>{own.text}</strong>}
-      {own && isOpen && (
-        <OwnAnswer
+      {retired && <Marked text={retired.text} />}
+      {here && isOpen && (
+        <AnswerHere
           key={key}
+          question={here}
           own={own}
           answer={answer}
           choose={(choice) => member.report({ kind: "chose", lesson, question, choice })}
@@ -37,11 +40,12 @@ export function RoomQuestion({ view: { question: asked, answers, answer }, membe
           {answers.map(({ choice, count }) => (
             <span key={choice} class="room-answer">
               <Choice own={own} choice={choice} /> <strong>{count}</strong>
+              {choice === retired?.right && " ✓ correct"}
             </span>
           ))}
         </span>
       )}
-      {!own && (
+      {!here && (
         <Button onClick={() => navigate(`${lessonUrl(lesson)}#lab:text-${question}`)}>
           Show the question
         </Button>
@@ -55,20 +59,23 @@ export function RoomQuestion({ view: { question: asked, answers, answer }, membe
   );
 }
 
-function invitation(own: CustomQuestion | null): string {
-  if (own === null) return "Please answer the question in the blue frame. Clicking a choice submits it.";
-  return own.choices === null ? "Answer in your own words:" : "Click a choice to submit it:";
+type Offered = Pick<CustomQuestion, "text" | "choices">;
+
+function invitation(question: Offered | null): string {
+  if (question === null) return "Please answer the question in the blue frame. Clicking a choice submits it.";
+  return question.choices === null ? "Answer in your own words:" : "Click a choice to submit it:";
 }
 
-interface OwnAnswerProps {
-  readonly own: CustomQuestion;
+interface AnswerHereProps {
+  readonly question: Offered;
+  /** Null for a retired question, whose choices are Markdown. */
+  readonly own: CustomQuestion | null;
   /** The answer that the server has recorded. */
   readonly answer: string | null;
   readonly choose: (choice: string) => void;
 }
 
-function OwnAnswer({ own, answer, choose }: OwnAnswerProps) {
-  const { text, choices } = own;
+function AnswerHere({ question: { text, choices }, own, answer, choose }: AnswerHereProps) {
   const [chosen, setChosen] = useState(answer);
   useEffect(() => setChosen((before) => before ?? answer), [answer]);
   const submit = (choice: string) => {

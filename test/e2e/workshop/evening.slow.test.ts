@@ -1,10 +1,11 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Browser, Page } from "playwright-core";
+import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { ParticipantAction, Joined } from "../../../src/programs/lab/host/room.ts";
 import { startWorkshop, type Workshop } from "../../../src/programs/workshop/index.ts";
+import { retiredQuestions } from "../../../src/programs/workshop/retired-questions.ts";
 import { RoomStore, databasePath } from "../../../src/programs/workshop/store.ts";
 import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
 import { needs } from "../../needs.ts";
@@ -14,6 +15,7 @@ title: An evening about quorums
 releases: true
 steps:
   - { minutes: 10, lesson: 01-bmc-meeting, section: what-does-agree-mean, question: ask-agree }
+  - { title: From an old plan, minutes: 3, lesson: 01-bmc-meeting, question: ask-highest-wins }
   - { title: One word, minutes: 3, question: A quorum in one word? }
   - { minutes: 25, exercise: quorum }
   - { title: Coffee, minutes: 15 }
@@ -54,7 +56,7 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
     othersDo(choices.map((choice) => ({ kind: "chose", lesson, question, choice })));
   const press = async (name: string | RegExp, page = instructor) =>
     page.getByRole("button", { name, exact: true }).first().click();
-  const shows = async (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
+  const shows = async (page: Page | Locator, text: string | RegExp) => page.getByText(text).first().waitFor();
   const barOfPhone = async () => (await phone.locator(".room-bar").boundingBox())!.height;
   /** Nothing lies beside the screen. */
   const allFit = async (): Promise<void> => {
@@ -115,15 +117,38 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
     await press(/^Ask the question/);
     await othersSay("01-bmc-meeting", "ask-agree", ["all three", "all three", "only termination"]);
     await shows(phone, "Clicking a choice submits it");
+    await press("Show the question", phone);
+    await phone.getByRole("radio", { name: "all three" }).check();
+    const answer = phone.locator(".explanation, .choice[data-right=true], #safety-and-liveness");
+    expect(await answer.count()).toBe(0);
     await press("Close the question and show the answers");
+    await shows(phone, "The instructor will reveal the answer.");
+    expect(await answer.count()).toBe(0);
     await shows(instructor, "✓ correct");
     await projector.locator(".chart").waitFor();
     expect(await projector.getByText("✓ correct").count()).toBe(0);
     await press("Reveal the correct answer");
     await projector.getByRole("rowheader", { name: /only termination.*correct/ }).waitFor();
     await shows(phone, "The question is closed.");
+    await expect.poll(async () => answer.count()).toBe(3);
     await allFit();
     expect(await barOfPhone()).toBeLessThan(844 / 5);
+    await press("Dismiss the results");
+  });
+
+  it("asks a question that has left its lesson, and the phone shows it", async () => {
+    const { text, choices, right } = retiredQuestions().find(({ id }) => id === "ask-highest-wins")!;
+    await press("Next: From an old plan");
+    await press(/^Ask the question/);
+    for (const page of [projector, phone]) await shows(page, text.slice(-20));
+    await phone.locator(".room-question").getByRole("radio").nth(right).check();
+    await allFit();
+    await shows(instructor, /1 of \d answered/);
+    await press("Close the question and show the answers");
+    await phone.locator(".room-answer").first().waitFor();
+    expect(await phone.locator(".room-question").textContent()).not.toContain("correct");
+    await press("Reveal the correct answer");
+    await shows(phone.locator(".room-answers"), `${choices[right]} 1 ✓ correct`);
     await press("Dismiss the results");
   });
 

@@ -1,13 +1,14 @@
 /**
- * Decides what a lesson hides while a question is unanswered or a game is unplayed: everything up to the next heading.
+ * Decides what a lesson hides while a question is unanswered or a game is unplayed: the rest of its `##` section.
  *
- * That includes later questions and games, since they build on the hidden explanation. There are three exceptions:
+ * That includes subheadings, which often state the result, and later questions and games, which build on the hidden
+ * explanation. There are three exceptions:
  *
- * - The code that settles a question stays visible, because the question may be about it. Only its outputs are hidden.
- * - The hidden part continues past a subheading directly above that code, and past a cell that is marked as a spoiler.
+ * - The code directly below a question stays visible, because the question may be about it. Only its outputs are hidden.
+ * - The hidden part continues into a section whose first cell is marked as a spoiler.
  * - Questions that directly follow one another are asked together.
  *
- * Invariant: headings are never hidden, so every link in the table of contents has a target.
+ * Invariant: the heading of a section is never hidden, so every link to a section has a target.
  */
 
 import type { Notebook } from "../../../notebook/ipynb/browser.ts";
@@ -18,9 +19,11 @@ export interface OutlinedCell {
   readonly source: string;
   /** Whether this is a question or game that has been neither answered nor skipped. */
   readonly isOpen: boolean;
-  /** Whether the reader has come to this question or game directly, and so has left the earlier ones behind. */
+  /** Whether the reader has come to this cell directly, and so has left the earlier questions and games behind. */
   readonly isReached?: boolean;
-  /** Whether the author has marked this text as giving the answer away, although it has a heading. */
+  /** Whether this is a poll whose answer the instructor has yet to reveal. No link leads past it. */
+  readonly isHeld?: boolean;
+  /** Whether the author has marked this text as giving the answer away, although it begins a section. */
   readonly isSpoiler?: boolean;
 }
 
@@ -33,7 +36,7 @@ export function outlineOf(lesson: Notebook): readonly (OutlinedCell & { readonly
   });
 }
 
-/** What is hidden of a cell. `lead` is the text above its first heading, and `body` is all but its headings. */
+/** What is hidden of a cell. `lead` is the text above the section that begins in it, and `body` is all but the headings of sections. */
 export type HiddenPart = "all" | "outputs" | "lead" | "body";
 
 interface Spoiler<Cell> {
@@ -60,42 +63,45 @@ function* hiddenBy<Cell extends OutlinedCell>(
 ): Generator<readonly [Cell, HiddenPart]> {
   const firstOther = open.role === "question" ? after.findIndex(({ role }) => role !== "question") : 0;
   if (firstOther === -1) return;
-  const rest = after.slice(firstOther);
-  let hasSeenCode = open.role === "game";
-  let isExplaining = hasSeenCode;
-  for (const [index, cell] of rest.entries()) {
-    if (cell.isReached) return;
-    if (isCode(cell)) {
-      hasSeenCode = true;
+  let isExplaining = open.role === "game";
+  for (const cell of after.slice(firstOther)) {
+    if (cell.isReached && !open.isHeld) return;
+    if (cell.role !== "text" && cell.role !== "question") {
       yield [cell, !isExplaining && cell.role === "code" ? "outputs" : "all"];
       continue;
     }
-    isExplaining = hasSeenCode;
+    isExplaining = true;
     const start = headingStart(cell.source);
     if (start === -1 || cell.isSpoiler) {
       yield [cell, start === -1 ? "all" : "body"];
       continue;
     }
     if (cell.source.slice(0, start).trim() !== "") yield [cell, "lead"];
-    const introducesCode = cell.source.startsWith("###", start) && isCode(rest[index + 1]);
-    if (isExplaining || !introducesCode) return;
+    return;
   }
 }
-
-const isCode = (cell: OutlinedCell | undefined): boolean =>
-  cell !== undefined && cell.role !== "text" && cell.role !== "question";
 
 /** Blanks out fenced code, whose comments may look like headings. Offsets are preserved. */
 const withoutFences = (markdown: string): string =>
   markdown.replaceAll(/^```[^]*?^```/gm, ({ length }) => " ".repeat(length));
 
-const headings = /^#{1,6}[ \t].*/gm;
+const headings = /^#{1,2}[ \t].*/gm;
 
-/** The offset of the first heading, or −1 if there is none. */
+/** The offset of the first section's heading, or −1 if there is none. */
 const headingStart = (markdown: string): number => withoutFences(markdown).search(headings);
 
 /** The Markdown that remains of a partly hidden text cell. */
 export function visibleText(markdown: string, hidden: HiddenPart | null): string {
   if (hidden === "lead") return markdown.slice(Math.max(0, headingStart(markdown)));
   return hidden === "body" ? (withoutFences(markdown).match(headings) ?? []).join("\n\n") : markdown;
+}
+
+/** The headings that {@link visibleText} leaves in a cell. */
+export function visibleHeadings<Heading extends { readonly level: number }>(
+  all: readonly Heading[],
+  hidden: HiddenPart | null,
+): readonly Heading[] {
+  const isOfSection = ({ level }: Heading): boolean => level <= 2;
+  if (hidden === "lead") return all.slice(all.findIndex(isOfSection));
+  return hidden === "body" || hidden === "all" ? all.filter(isOfSection) : all;
 }

@@ -14,9 +14,9 @@ const done = (cell: OutlinedCell): OutlinedCell => ({ ...cell, isOpen: false, is
 
 test.each<[string, readonly OutlinedCell[], string]>([
   [
-    "a question hides its result up to the next heading",
-    [question(), code(), text(), code(), text("### Next"), code()],
-    "- outputs all all - -",
+    "a question hides its result up to the next section",
+    [question(), code(), text(), code(), text("### It is chosen"), code(), text("## Next")],
+    "- outputs all all all all -",
   ],
   ["an answered question hides nothing", [done(question()), code(), text()], "- - -"],
   ["folded code without its figure would be an empty label", [question(), folded(), text()], "- all all"],
@@ -27,15 +27,13 @@ test.each<[string, readonly OutlinedCell[], string]>([
     "- lead -",
   ],
   ["a comment in fenced code is not a heading", [game(), text("```sh\n# run it\n```"), text()], "- all all"],
-  [
-    "a subheading may introduce the code that settles a question",
-    [question(), text("### Try it"), code(), text()],
-    "- - outputs all",
-  ],
+  ["code below the explanation is part of it", [question(), text("### Why"), code()], "- all all"],
+  ["a link to a subheading leads past the question", [question(), text(), done(text("### Why"))], "- all -"],
+  ["but not past a poll", [{ ...question(), isHeld: true }, text(), done(text("### Why"))], "- all all"],
   ["a new section never belongs to the question", [question(), text("## Next"), code(), text()], "- - - -"],
   [
-    "an author can extend the hidden part past a heading",
-    [game(), { ...text("### Again\n\nKurla wins."), isSpoiler: true }, code(), text("## Next")],
+    "an author can extend the hidden part into the next section",
+    [game(), { ...text("## Again\n\nKurla wins."), isSpoiler: true }, code(), text("## Next")],
     "- body all -",
   ],
   ["a later game waits for the earlier one", [game(), text(), game(), text()], "- all all all"],
@@ -55,8 +53,8 @@ test.each<[string, readonly OutlinedCell[], string]>([
   expect(cells.map((cell) => spoilers.get(cell)?.part ?? "-").join(" ")).toBe(hidden);
 });
 
-test("visibleText keeps the headings of a partly hidden cell", () => {
+test("visibleText keeps the heading of a section in a partly hidden cell", () => {
   const markdown = "Kurla wins.\n\n```sh\n# run\n```\n\n## Next\n\nMore.\n\n### Last";
   expect(visibleText(markdown, "lead")).toBe("## Next\n\nMore.\n\n### Last");
-  expect(visibleText(markdown, "body")).toBe("## Next\n\n### Last");
+  expect(visibleText(markdown, "body")).toBe("## Next");
 });

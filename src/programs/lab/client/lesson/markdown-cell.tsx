@@ -1,6 +1,6 @@
 import { useMemo } from "preact/hooks";
 import type { Heading, Question } from "../../../../notebook/ipynb/browser.ts";
-import { visibleText, type HiddenPart } from "../../shared/spoilers.ts";
+import { visibleHeadings, visibleText, type HiddenPart } from "../../shared/spoilers.ts";
 import { exerciseSlugIn, lessonSlugIn } from "../address.ts";
 import { useEditors } from "../editor/lazy.ts";
 import { isLearnerCell, type ProseCellModel, isPending } from "../model/cell.ts";
@@ -11,7 +11,7 @@ import { RestoreCellButton, CellActions, type CellProps } from "./cell-actions.t
 import { editCell } from "./commands.ts";
 import { explainTerm, withTerms } from "./terms.ts";
 import { QuestionForm } from "../question/question-form.tsx";
-import { answerTo, commit, openQuestion, settlingCells } from "../question/settling.ts";
+import { answerTo, commit, heldQuestion, settlingCells } from "../question/settling.ts";
 
 interface Props extends CellProps<ProseCellModel> {
   readonly headings: readonly Heading[];
@@ -26,7 +26,10 @@ export function MarkdownCell({ cell, model, headings, hidden }: Props) {
 
 function RenderedText({ cell, model, headings, hidden }: Props) {
   const text = visibleText(cell.shown.value, hidden);
-  const html = useMemo(() => withTerms(renderProse(text, headings, cell.attachments)), [text, headings]);
+  const html = useMemo(
+    () => withTerms(renderProse(text, visibleHeadings(headings, hidden), cell.attachments)),
+    [text, headings],
+  );
   return (
     <section
       class="prose-cell"
@@ -104,9 +107,8 @@ function QuestionView({
   model,
 }: CellProps<ProseCellModel> & { readonly question: Question }) {
   const answer = answerTo(cell);
-  // During a workshop poll, the answer stays hidden until the instructor closes it.
-  const open = openQuestion.value?.cell === cell.id ? openQuestion.value : null;
-  const isHeld = open !== null;
+  const isHeld = heldQuestion.value?.cell === cell.id;
+  const vote = isHeld ? heldQuestion.value!.choose : null;
   const shown = cell.shownQuestion.value ?? question;
   const choices = question.choices.map((choice, index) => shown.choices[index] ?? choice);
   return (
@@ -117,11 +119,11 @@ function QuestionView({
       chosen={question.choices.indexOf(answer?.choice ?? cell.choice.value ?? "")}
       choose={(index) => {
         model.choose(cell, question.choices[index]!);
-        if (!open) return;
+        if (!vote) return;
         commit(model, cell);
-        open.choose(question.choices[index]!);
+        vote(question.choices[index]!);
       }}
-      isAnswered={answer !== null && !isHeld}
+      isAnswered={isHeld ? vote === null : answer !== null}
       isSettled={answer?.isSettled === true && !isHeld}
       commit={isHeld ? null : () => commit(model, cell)}
       skip={() => model.reveal(cell)}
@@ -129,9 +131,11 @@ function QuestionView({
     >
       {isHeld && (
         <p role="status" class="asked-in-room">
-          {answer
-            ? "This is your answer. You can change it until the question is closed."
-            : "The poll is open. Click your answer."}
+          {vote === null
+            ? "The poll is closed. The instructor will reveal the answer."
+            : answer
+              ? "This is your answer. You can change it until the question is closed."
+              : "The poll is open. Click your answer."}
         </p>
       )}
       {answer?.isSettled === false && !isHeld && <RunNext cell={cell} model={model} />}

@@ -20,13 +20,13 @@ export function answerTo({ answer, question }: ProseCellModel): Answer | null {
   return given && question.value?.choices.includes(given.choice) ? given : null;
 }
 
-/** The cells that reveal a question's answer: the next consecutive code cells within its section. */
+/** The cells that reveal a question's answer: the next consecutive code cells, unless a heading comes first. */
 export function settlingCells(cells: readonly CellModel[], asking: ProseCellModel): readonly CodeCellModel[] {
   const after = cells.slice(cells.indexOf(asking) + 1).filter((cell) => !isLearnerCell(cell));
   const settling: CodeCellModel[] = [];
   for (const cell of after) {
     if (cell.kind === "code") settling.push(cell);
-    else if (settling.length > 0 || beginsSection(cell)) break;
+    else if (settling.length > 0 || titlesIn(cell.source.value).length > 0) break;
   }
   return settling;
 }
@@ -77,21 +77,18 @@ export function settleAnswers(model: Asked): () => void {
   return () => stops.forEach((stop) => stop());
 }
 
-const beginsSection = ({ source }: ProseCellModel): boolean =>
-  titlesIn(source.value).some(({ level }) => level <= 2);
-
 const hasRun = (cell: CodeCellModel): boolean => cell.run.value.kind === "finished" && !hasFailed(cell);
 
 const hasStoredResult = (cell: CodeCellModel): boolean =>
   showsStored(cell) && cell.storedCaveat.value !== "uses your code";
 
-/** The question of an open workshop poll. Its explanation stays hidden until the instructor closes the poll. */
-interface OpenQuestion {
+/** The question of a workshop poll. Its answer stays hidden until the instructor reveals it or dismisses the poll. */
+interface HeldQuestion {
   /** The id of its cell. */
   readonly cell: string;
-  /** Sends a vote to the server. Every click is sent, and the last one counts. */
-  readonly choose: (choice: string) => void;
+  /** Sends a vote to the server. Every click is sent, and the last one counts. Null once the poll is closed. */
+  readonly choose: ((choice: string) => void) | null;
 }
 
 /** Null outside of workshops. */
-export const openQuestion = signal<OpenQuestion | null>(null);
+export const heldQuestion = signal<HeldQuestion | null>(null);

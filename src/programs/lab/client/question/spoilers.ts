@@ -5,10 +5,11 @@ import { isLevelWon } from "../../shared/level-results.ts";
 import { levelResults } from "../board/results.ts";
 import { useListeners } from "../ui/hooks.ts";
 import { findSpoilers, type HiddenPart, type OutlinedCell } from "../../shared/spoilers.ts";
+import { outlineOf } from "../lesson/prose.ts";
 import { hasFailed, isEdited, isLearnerCell, type CellModel } from "../model/cell.ts";
 import { isPlayed } from "../model/games.ts";
 import type { LessonModel } from "../model/lesson.ts";
-import { answerTo, openQuestion } from "./settling.ts";
+import { answerTo, heldQuestion } from "./settling.ts";
 
 /** Tracks what an open lesson hides, by the rule in shared/spoilers.ts. It never hides the learner's own work. */
 export class Spoilers {
@@ -37,9 +38,14 @@ export class Spoilers {
     return this.#model.cells.value.filter((cell) => this.partOf(cell) !== "all");
   }
 
-  /** Shows the cell that an anchor names, such as `cell:rain-run` or `lab:text-ask-agree`. */
+  /** Shows the cell that an anchor names, such as `cell:rain-run`, `lab:text-ask-agree` or the slug of a heading. */
   follow(anchor: string | null): void {
-    const id = /^(?:cell:|lab:text-)(.+)/.exec(anchor ?? "")?.[1];
+    if (!anchor) return;
+    const withHeading = (): string | undefined =>
+      [...outlineOf(this.#model.cells.peek())].find(([, headings]) =>
+        headings.some(({ slug }) => slug === anchor),
+      )?.[0].id;
+    const id = /^(?:cell:|lab:text-)(.+)/.exec(anchor)?.[1] ?? withHeading();
     if (id !== undefined) this.#linked.value = new Set(this.#linked.peek()).add(id);
   }
 
@@ -52,9 +58,10 @@ export class Spoilers {
     const parts = new Map<CellModel, HiddenPart>(standIns.map((cell) => [cell, "all"]));
     const lastOf = new Map<CellModel, CellModel>();
     for (const [{ cell }, { part, of }] of findSpoilers(outline)) {
-      if (hasWork(cell) || (part === "all" && this.#linked.value.has(cell.id))) continue;
-      // Edited code stays visible, but its stored output would still give the answer away.
-      if (!isEdited(cell) || cell.kind === "code") parts.set(cell, isEdited(cell) ? "outputs" : part);
+      if (!of.isHeld && (hasWork(cell) || (part === "all" && this.#linked.value.has(cell.id)))) continue;
+      // The learner's code stays visible, but its output would still give the answer away.
+      if (!isEdited(cell) && !hasWork(cell)) parts.set(cell, part);
+      else if (cell.kind === "code") parts.set(cell, "outputs");
       if (parts.has(cell)) lastOf.set(of.cell, cell);
     }
     return { parts, ends: new Map([...lastOf].map(([open, last]) => [last, open])) };
@@ -63,15 +70,17 @@ export class Spoilers {
   #outline(cell: CellModel): OutlinedCell {
     const source = cell.source.peek();
     const role = roleOf(cell);
-    if (role !== "question" && role !== "game")
-      return { role, source, isOpen: false, isSpoiler: cell.kind !== "code" && cell.isSpoiler };
-    // During a workshop poll, an answer reveals nothing until the instructor closes the poll.
-    const isPolled = openQuestion.value?.cell === cell.id;
+    const isLinked = this.#linked.value.has(cell.id);
+    if (role !== "question" && role !== "game") {
+      const isReached = isLinked && source.startsWith("#");
+      return { role, source, isOpen: false, isReached, isSpoiler: cell.kind !== "code" && cell.isSpoiler };
+    }
+    const isHeld = heldQuestion.value?.cell === cell.id;
     const isDone = cell.isRevealed.value || (cell.kind === "code" ? isPlayed(cell) : answerTo(cell) !== null);
-    const isReached = isDone || isPolled || this.#linked.value.has(cell.id);
+    const isReached = isDone || isHeld || isLinked;
     const isWonElsewhere =
       cell.kind === "code" && cell.level !== null && isLevelWon(levelResults.value, cell.level);
-    return { role, source, isOpen: isPolled || !(isDone || isWonElsewhere), isReached };
+    return { role, source, isOpen: isHeld || !(isDone || isWonElsewhere), isReached, isHeld };
   }
 }
 

@@ -5,7 +5,7 @@ import type { PageHost } from "../../host/host.ts";
 import type { ExerciseSummary, LessonCell } from "../../host/lessons.ts";
 import { locationUrl, exerciseUrl, homeUrl } from "../address.ts";
 import { Lobby, WardPage } from "../evening/in-room.tsx";
-import { openQuestion } from "../question/settling.ts";
+import { heldQuestion } from "../question/settling.ts";
 import { startSite } from "../site/start-site.ts";
 import { siteHost } from "../site/site-host.ts";
 import type { Gate } from "../start.tsx";
@@ -50,14 +50,14 @@ effect(() => {
 });
 effect(() => {
   const asked = member.view.value?.question;
-  if (!asked?.isOpen) {
-    openQuestion.value = null;
+  if (!asked || asked.isRightShown) {
+    heldQuestion.value = null;
     return;
   }
   const { lesson, question } = asked;
-  openQuestion.value = {
+  heldQuestion.value = {
     cell: question,
-    choose: (choice) => member.report({ kind: "chose", lesson, question, choice }),
+    choose: asked.isOpen ? (choice) => member.report({ kind: "chose", lesson, question, choice }) : null,
   };
 });
 if (member.code !== null && member.hasJoined.value) {

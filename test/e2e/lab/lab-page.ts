@@ -136,6 +136,10 @@ export class LessonOnPage {
     return this.page.locator(".notice", { hasText: text });
   }
 
+  async unfoldUpdate(): Promise<void> {
+    await this.notice("has been updated").locator("summary").click();
+  }
+
   /** Opens the toolbar, unless it is open already. */
   async showTools(): Promise<void> {
     const button = this.page.getByRole("button", { name: "Tools", exact: true });

@@ -30,6 +30,7 @@ describeInBrowser("a new version of the course", {}, () => {
     await lesson.isSaved();
     // The notice stays until it is closed.
     lesson = await visit.openLesson("00-first-steps");
+    await lesson.unfoldUpdate();
     await lesson.notice("has been updated").getByRole("link").first().click();
     await lesson.page.waitForURL(/#cell:sum$/);
     await lesson.click("Close");
@@ -67,6 +68,7 @@ describeInBrowser("a new version of the course", {}, () => {
     await lesson.isSaved();
     await writeFile(file, original);
     lesson = await visit.openLesson("00-first-steps");
+    await lesson.unfoldUpdate();
     await lesson.notice("questions and games that are gone").getByRole("link", { name: "Quorums" }).click();
     await lesson.page.waitForURL(/copy=latest#cell:ask$/);
     expect(await lesson.cell("ask").getByRole("radio", { name: "two" }).isChecked()).toBe(true);
@@ -83,14 +85,17 @@ describeInBrowser("a new version of the course", {}, () => {
     await writeFile(file, JSON.stringify(notebook));
 
     const marks = (await visit.open("/")).locator(".lessons .news");
-    await expect.poll(async () => marks.allTextContents()).toEqual(["new sections", "a correction"]);
+    await expect.poll(async () => marks.allTextContents()).toEqual(["a correction"]);
+    await lesson.notice("The course has been updated").waitFor();
     lesson = await visit.openLesson("00-first-steps");
+    expect((await lesson.notice("has been updated").boundingBox())!.height).toBeLessThan(70);
+    await lesson.unfoldUpdate();
     await lesson.notice("New sections:").getByRole("link", { name: "One more section" }).waitFor();
     await lesson.notice(erratum.text).getByRole("link").click();
     await lesson.page.waitForURL(/#cell:sum$/);
     await lesson.isSaved();
     await (await visit.open("/")).locator(".lessons .progress").waitFor();
-    expect(await marks.count()).toBe(0);
+    expect([await marks.count(), await lesson.notice("updated").count()]).toEqual([0, 0]);
   });
 
   /** A version of the lesson without the cell `sum`, which declares `wards`. */

@@ -64,6 +64,7 @@ describeInBrowser("a new version of the site in a browser", {}, () => {
     writeSite(join(visit.folder, "site"), notebooks);
     const lesson = await visit.openLesson("12-notes-on-trial");
     await lesson.isSaved();
+    await lesson.unfoldUpdate();
     await lesson
       .notice("has been updated")
       .getByRole("link", { name: "Your copy from before the update" })

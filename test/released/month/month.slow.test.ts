@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -229,9 +230,22 @@ describe("what a learner is told after an update", needs(whyNoHistory(...release
       const opened = await startPage();
       const doneIn = (page: typeof before) =>
         page.map(({ progress }) => [progress?.sectionsDone, progress?.sections]);
-      expect(doneIn(before)).toEqual(doneIn(opened));
+      // A lesson into which only some work has moved counts as begun once it is opened.
+      const isListed = (_: unknown, index: number): boolean => before[index]!.progress !== null;
+      expect(doneIn(before).filter(isListed)).toEqual(doneIn(opened).filter(isListed));
       expect(before.filter(({ newSections }) => newSections !== undefined).length).toBeGreaterThan(20);
       expect(opened.filter(({ newSections }) => newSections !== undefined)).toEqual([]);
+    });
+
+    it("a lesson that the learner has never opened has no news, although some work has moved there", async () => {
+      const { work, copies, startPage } = await labAfter("01e32498");
+      const unopened = (await startPage()).filter(({ slug }) => !existsSync(join(work, `${slug}.ipynb`)));
+      const pages = await Promise.all(unopened.map(async ({ slug }) => copies.calls.lesson(slug)));
+      expect(pages.filter(({ lessonChanged }) => lessonChanged)).not.toEqual([]);
+      expect([
+        ...unopened.flatMap((one) => one.newSections ?? []),
+        ...pages.flatMap((one) => one.changes ?? []),
+      ]).toEqual([]);
     });
 
     it("a game whose cell the learner has run no longer hides the text below it", async () => {

@@ -31,6 +31,7 @@ import {
 } from "../shared/work-file.ts";
 import { writeNotebook, type Notebook } from "../../../notebook/ipynb/index.ts";
 import { readForPage } from "./lessons/catalogue.ts";
+import { cachedByFile } from "./lessons/file-cache.ts";
 import type { CopyStore } from "../shared/working-copies.ts";
 
 /** The folders that hold a learner's work. */
@@ -138,6 +139,7 @@ export class CopiesOnDisk implements CopyStore {
   readonly folder: string;
   /** Serialises writes, so that checking the revision and writing are atomic. */
   readonly writing = new SerialQueue();
+  readonly #readCopy = cachedByFile(readForPage);
 
   constructor(folder: string) {
     this.folder = folder;
@@ -155,7 +157,7 @@ export class CopiesOnDisk implements CopyStore {
   }
 
   async read(slug: string): Promise<Notebook | null> {
-    return existsSync(this.fileOf(slug)) ? readForPage(this.fileOf(slug)) : null;
+    return existsSync(this.fileOf(slug)) ? this.#readCopy(this.fileOf(slug)) : null;
   }
 
   readonly change: CopyStore["change"] = async (slug, decide) =>

@@ -14,6 +14,11 @@ import { sectionTitleAt } from "./sections.ts";
 /** The id of the section's heading. */
 export const earlierWorkId = `${learnerPrefix}work-on-earlier-versions`;
 
+const originId = `${learnerPrefix}from`;
+
+/** Whether the cell is a heading that names the section from which the cells below it came. */
+export const isOriginHeading = (id: string): boolean => id.replace(/-\d+$/, "") === originId;
+
 export interface Need {
   readonly name: string;
   readonly declarer: IdentifiedCell;
@@ -98,7 +103,7 @@ export function withEarlierWork(
   let previousTitle: string | undefined;
   for (const cell of displaced) {
     const title = history.sectionOf(cell);
-    if (title !== previousTitle) add(textCell(newId(`${learnerPrefix}from`), `### From “${title}”`));
+    if (title !== previousTitle) add(textCell(newId(originId), `### From “${title}”`));
     previousTitle = title;
     addDependencies(cell, [cell]);
     add(isLearnersId(cell.id) ? cell : asLearnersOwn(cell, newId(`${learnerPrefix}${cell.id}`)));

@@ -78,6 +78,8 @@ export interface OpenedCopy extends WorkingCopy {
   readonly changes?: readonly Change[];
   /** The number of sections that the update has added, or given new tasks. */
   readonly newSections?: number;
+  /** The learner has never opened this lesson, although some of their work has moved here. Nothing in it is news to them. */
+  readonly isUnopened?: true;
 }
 
 /** A hash of the notebook's contents, used as the revision of a copy and as the version of a lesson. */
@@ -85,9 +87,14 @@ export function notebookDigest(notebook: Notebook): string {
   return textDigest(serializeNotebook(notebook)).slice(0, 16);
 }
 
+/** Whether the copy is based on another version of the lesson. */
+export function hasLessonChanged({ metadata }: Notebook, lesson: Pick<LessonVersion, "digest">): boolean {
+  const base = ourMetadata(metadata)["lesson"];
+  return base !== undefined && base !== lesson.digest;
+}
+
 export function workingCopy(notebook: Notebook, lesson: Pick<LessonVersion, "digest">): WorkingCopy {
-  const base = ourMetadata(notebook.metadata)["lesson"];
-  const lessonChanged = base !== undefined && base !== lesson.digest;
+  const lessonChanged = hasLessonChanged(notebook, lesson);
   return { notebook: migrateProgress(notebook), revision: notebookDigest(notebook), lessonChanged };
 }
 
@@ -151,10 +158,13 @@ export function openCopy(
     targets,
     origins: incoming?.origins ?? [],
   };
+  const opened = { notebook: after, revision: notebookDigest(after), lessonChanged: true };
+  // The successor of a removed lesson is that lesson under a new name.
+  const wasOpened =
+    copy !== null || outcome.origins.some((one) => one.lesson === null && !one.hasOtherSuccessor);
+  if (!wasOpened) return { ...opened, isUnopened: true };
   return {
-    notebook: after,
-    revision: notebookDigest(after),
-    lessonChanged: true,
+    ...opened,
     changes: listChanges({ ...merged, ...outcome }),
     newSections: added.sections.length + added.tasks.length,
   };

@@ -39,7 +39,13 @@ export function listChanges(outcome: Outcome): readonly Change[] {
     [...lesson.notebook.cells, ...(copy?.cells ?? [])].some(({ id = "" }) => outgoing.has(id)),
   );
   const changes: readonly Change[] = [
-    { text: "New sections:", links: linksTo(sections, cells) },
+    {
+      text: "New sections:",
+      links: linksTo(
+        sections.filter((id) => id !== cells[0]!.id),
+        cells,
+      ),
+    },
     { text: "New tasks:", links: linksTo(tasks, cells) },
     { text: "Questions that have new choices, and are asked again:", links: linksTo(askedAgain, cells) },
     {

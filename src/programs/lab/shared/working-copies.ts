@@ -22,7 +22,15 @@ import type {
   SaveReply,
 } from "../host/lessons.ts";
 import { lessonCells } from "./cells.ts";
-import { copyAfterReset, openCopy, planSave, savedCopy, workingCopy, type OpenedCopy } from "./merge.ts";
+import {
+  copyAfterReset,
+  hasLessonChanged,
+  openCopy,
+  planSave,
+  savedCopy,
+  workingCopy,
+  type OpenedCopy,
+} from "./merge.ts";
 import type { LessonVersion } from "./course-texts.ts";
 import { unseenErrata } from "./errata.ts";
 import { successors } from "./former-names.ts";
@@ -91,6 +99,14 @@ type CopyWithErrata = OpenedCopy & Pick<Lesson, "errata">;
 export class WorkingCopies {
   readonly #store: CopyStore;
   readonly #lessons: Lessons;
+  /**
+   * The latest merge of each lesson. An outdated copy is merged for every list of the course until it is opened, so this
+   * spares a host whose unchanged files are the same objects each time.
+   */
+  readonly #merges = new Map<
+    string,
+    { readonly inputs: readonly unknown[]; readonly opened: CopyWithErrata | null }
+  >();
 
   constructor(store: CopyStore, lessons: Lessons) {
     this.#store = store;
@@ -140,9 +156,22 @@ export class WorkingCopies {
    */
   async open(lesson: CourseLesson): Promise<CopyWithErrata | null> {
     const stored = await this.#store.read(lesson.slug);
-    const copy = stored && workingCopy(stored, lesson);
-    const related = await this.#relatedLessons(lesson, copy?.lessonChanged === true);
-    const opened = openCopy(copy, lesson, related);
+    const related = await this.#relatedLessons(lesson, stored !== null && hasLessonChanged(stored, lesson));
+    const inputs = [stored, lesson, ...notebooksIn(related)];
+    const known = this.#merges.get(lesson.slug);
+    if (known?.inputs.length === inputs.length && known.inputs.every((one, index) => one === inputs[index]))
+      return known.opened;
+    const opened = await this.#merge(stored, lesson, related);
+    this.#merges.set(lesson.slug, { inputs, opened });
+    return opened;
+  }
+
+  async #merge(
+    stored: Notebook | null,
+    lesson: CourseLesson,
+    related: RelatedLessons,
+  ): Promise<CopyWithErrata | null> {
+    const opened = openCopy(stored && workingCopy(stored, lesson), lesson, related);
     if (opened?.lessonChanged !== true) return opened;
     // If an update that had no erratum yet has replaced the wrong text, only a backup still has it.
     const errata = await unseenErrata(lesson.notebook, stored, async () => [
@@ -218,9 +247,12 @@ export class WorkingCopies {
     try {
       const copy = lesson.isLarge ? null : await this.workIn(lesson);
       if (copy === null) return listed;
-      const { notebook, newSections = 0, errata } = copy;
+      const { notebook, newSections = 0, errata, isUnopened } = copy;
       const news = { ...(newSections > 0 && { newSections }), ...(errata && { isCorrected: true as const }) };
-      return { ...listed, progress: progressOf(notebook, exercises, levels), ...news };
+      const progress = progressOf(notebook, exercises, levels);
+      // A few cells that have moved into a lesson do not begin it, but enough of them can complete it.
+      const isUnread = isUnopened && progress.sectionsDone < progress.sections;
+      return { ...listed, progress: isUnread ? null : progress, ...news };
     } catch (error) {
       return { ...listed, problem: (error as Error).message, isCopyBroken: true };
     }
@@ -325,6 +357,11 @@ export class WorkingCopies {
     };
   }
 }
+
+const notebooksIn = ({ origins, targets }: RelatedLessons): readonly unknown[] =>
+  [...origins, ...origins.flatMap(({ otherTargets = [] }) => otherTargets), ...targets].flatMap(
+    ({ lesson, copy }) => [lesson, copy],
+  );
 
 /** The cells of a copy. Each one that differs from the lesson also carries the lesson's text, as `lessonText`. */
 function cellsOfCopy({ notebook }: OpenedCopy, lesson: Notebook): readonly LessonCell[] {

@@ -107,9 +107,5 @@ test("a complete section is complete in the lesson that it has moved to", () => 
   const target = lessonOf("3", heading("new"), check("x"), heading("floods"), check("c"), check("y"));
   const { notebook, changes } = openCopy(null, target, { origins: [origin], targets: [] })!;
   expect(progressOf(notebook)).toMatchObject({ sectionsDone: 1, sections: 2, cell: "new", newTasks: 1 });
-  expect(changes!.flatMap(({ links }) => links)).toEqual([
-    { title: "new", cell: "new" },
-    { title: "floods", cell: "y" },
-    { title: "first", lesson: "first" },
-  ]);
+  expect(changes).toBeUndefined();
 });

@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { Course, LessonSummary } from "../../host/lessons.ts";
 import {
+  inReadingOrder,
   lessonsOnPath,
   partsOf,
   availablePaths,
@@ -39,7 +40,7 @@ export function HomePage() {
       import("../front/parts.tsx"),
       loadReviewPanel(host),
     ]);
-    void adoptLevels(host, course.levels);
+    void adoptLevels(host, course);
     return { course, front, recall };
   }, `course ${workVersion.value} ${today.value}`);
   const title = state.kind === "ready" ? state.value.course.plan?.title : null;
@@ -75,6 +76,7 @@ function CourseView({ course, front, recall }: CourseProps) {
   return (
     <main ref={page}>
       {course.plan && <div dangerouslySetInnerHTML={{ __html: course.plan.html }} />}
+      <CourseUpdate lessons={course.lessons} />
       {/* An import may change which level is next, and its game. */}
       <front.FrontStory
         key={JSON.stringify(course.levels)}
@@ -103,6 +105,26 @@ function CourseView({ course, front, recall }: CourseProps) {
         <p dangerouslySetInnerHTML={{ __html: licenceLinks(homeUrl) }} />
       </footer>
     </main>
+  );
+}
+
+/** Says once that the course has changed. Each lesson gives its own details when it is opened. */
+function CourseUpdate({ lessons }: Pick<Course, "lessons">) {
+  const changed = inReadingOrder(lessons).filter(({ newSections }) => newSections !== undefined);
+  if (changed.length === 0) return null;
+  return (
+    <div class="notice update">
+      <details>
+        <summary>The course has been updated: your work is kept, and some sections are new to you.</summary>
+        <ul>
+          {changed.map(({ slug, title }) => (
+            <li key={slug}>
+              <Link to={lessonUrl(slug)}>{title}</Link>
+            </li>
+          ))}
+        </ul>
+      </details>
+    </div>
   );
 }
 
@@ -168,7 +190,6 @@ function LessonRow({ lesson }: { readonly lesson: LessonSummary }) {
         <span class="facts">
           {minutes !== null && <span>{minutes} min</span>}
           <ProgressMark lesson={lesson} />
-          {lesson.newSections !== undefined && <span class="news">new sections</span>}
           {lesson.progress?.newTasks && (
             <span class="news">{formatCount(lesson.progress.newTasks, "new task")}</span>
           )}

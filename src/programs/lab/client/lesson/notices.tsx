@@ -37,21 +37,23 @@ function UpdateNotice({ model }: LessonProps) {
     (cell ? `#cell:${cell}` : "");
   return (
     <div class="notice update">
-      <strong>This lesson has been updated.</strong>
+      <details>
+        <summary>This lesson has been updated, and your work is kept.</summary>
+        <ul>
+          {changes.map(({ text, links }) => (
+            <li key={text}>
+              {text}{" "}
+              {links.map((link, index) => (
+                <Fragment key={index}>
+                  {index > 0 && " · "}
+                  <a href={urlOf(link)}>{link.title}</a>
+                </Fragment>
+              ))}
+            </li>
+          ))}
+        </ul>
+      </details>
       <Button onClick={() => model.closeChanges()}>Close</Button>
-      <ul>
-        {changes.map(({ text, links }) => (
-          <li key={text}>
-            {text}{" "}
-            {links.map((link, index) => (
-              <Fragment key={index}>
-                {index > 0 && " · "}
-                <a href={urlOf(link)}>{link.title}</a>
-              </Fragment>
-            ))}
-          </li>
-        ))}
-      </ul>
     </div>
   );
 }

@@ -1,5 +1,5 @@
 import { open, readdir, stat } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import {
   prepareForLearners,
   NotebookFileError,
@@ -12,6 +12,7 @@ import {
   type Translation,
 } from "../../../../notebook/ipynb/index.ts";
 import { notFound, HttpError } from "../http.ts";
+import { cachedByFile } from "./file-cache.ts";
 import { notebookDigest } from "../../shared/merge.ts";
 import { describeLesson, plainTitle, type Description } from "../../shared/course-texts.ts";
 import { findLesson } from "../../shared/former-names.ts";
@@ -56,6 +57,7 @@ export class Catalogue {
   readonly #reportedRepairs = new Set<string>();
   /** Caches each file's metadata until the file changes, so that a large notebook does not slow down every page. */
   readonly #listed = new Map<string, { readonly stamp: string; readonly lesson: ListedLesson }>();
+  readonly #parsed = cachedByFile(async (file) => this.#parse(file));
 
   constructor(folder: string) {
     this.folder = folder;
@@ -139,10 +141,14 @@ export class Catalogue {
   }
 
   async #read(slug: string): Promise<LessonFile> {
-    const notebook = prepareForLearners(await this.#open(this.fileOf(slug)));
+    return this.#parsed(this.fileOf(slug));
+  }
+
+  async #parse(file: string): Promise<LessonFile> {
+    const slug = basename(file, extension);
+    const notebook = prepareForLearners(await this.#open(file));
     return {
       slug,
-
       notebook,
       digest: notebookDigest(notebook),
       origins: originsOf(slug, notebook),

@@ -29,7 +29,7 @@ export function lessonText(lesson: SiteLesson, course: SiteCourse, base: string)
     const classes = spoilers.has(cell.id) ? "cell spoiler" : "cell";
     return `<div class="${classes}" data-cell="${escapeHtml(cell.id)}">${cellText(cell, markdown)}</div>`;
   });
-  const { previous, next } = neighboursOf(lesson.slug, course.lessons, () => false);
+  const { previous, next } = neighboursOf(lesson.slug, course.lessons);
   const neighbours = [neighbour(previous, "previous", base), neighbour(next, "next", base)];
   const exercises = course.exercises.filter((exercise) => exercise.lesson === lesson.slug);
   const onPath = exercises.filter(({ isExtra }) => !isExtra);

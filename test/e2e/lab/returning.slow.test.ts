@@ -1,4 +1,4 @@
-import { readFile, rm } from "node:fs/promises";
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -94,6 +94,30 @@ describeInBrowser("a learner in the real course", { timeout: 180_000 }, () => {
       .waitFor();
   });
 
+  test("sees the whole board of a lesson on a phone, before touching it", async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await open("/lessons/01-bmc-meeting");
+    await page.locator("[data-drawn=true]").waitFor();
+    const cell = lesson.cell("beat-the-checker");
+    await cell.scrollIntoViewIfNeeded();
+    await cell.locator(".stage").waitFor();
+    // Clipped content is not hit.
+    const isHitAtEdge = await cell.locator(".level-place").evaluate((place) => {
+      place.scrollIntoView({ block: "center" });
+      return place.contains(document.elementFromPoint(2, innerHeight / 2));
+    });
+    expect(isHitAtEdge).toBe(true);
+  });
+
+  test("is told which level could not be read, and keeps the others", async () => {
+    const levels = { 3: { moves: [], best: 4 }, 4: { moves: [], best: 0 } };
+    await page.locator(".stage").waitFor();
+    await writeFile(join(work, "levels.json"), JSON.stringify({ version: 1, levels }));
+    await page.reload();
+    await page.getByRole("alert").getByText("an invalid entry for level 4").waitFor();
+    await page.getByText("1 of 14 levels won").waitFor();
+  });
+
   test("is offered the core, with the other lessons folded, and “Next” follows it", async () => {
     const listed = page.locator(".lessons .number").filter({ visible: true });
     await listed.first().waitFor();
@@ -101,7 +125,7 @@ describeInBrowser("a learner in the real course", { timeout: 180_000 }, () => {
     await page.getByText("Optional: speed").click();
     expect((await listed.allTextContents()).slice(7)).toEqual(["04b", "06", "A2"]);
     await open("/lessons/05-multi-paxos");
-    expect(await page.locator(".neighbours .next").getAttribute("href")).toContain("08-fast-paxos");
+    expect(await page.locator(".neighbours .next").getAttribute("href")).toContain("exercises/leader");
   });
 
   test("finds where to continue, the reviews and the next level on the next day, in another browser", async () => {

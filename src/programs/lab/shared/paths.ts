@@ -100,18 +100,15 @@ export function partsOf<Lesson extends Named>(lessons: readonly Lesson[]): reado
 export const inReadingOrder = <Lesson extends Named>(lessons: readonly Lesson[]): readonly Lesson[] =>
   partsOf(lessons).flatMap((part) => part.lessons);
 
-/** The lessons before and after this one. An optional part ends by leading back to the core, until that is done. */
+/** The lessons before and after this one in its part of the course, whatever the learner has done. */
 export function neighboursOf<Lesson extends Named>(
   slug: string,
   lessons: readonly Lesson[],
-  isDone: (lesson: Lesson) => boolean,
 ): { readonly previous: Lesson | undefined; readonly next: Lesson | undefined } {
-  const all = partsOf(lessons);
-  const partIndex = all.findIndex((part) => part.lessons.some((lesson) => lesson.slug === slug));
-  const part = all[partIndex]?.lessons ?? [];
-  const index = part.findIndex((lesson) => lesson.slug === slug);
-  const backToCore = partIndex === 0 ? undefined : all[0]!.lessons.find((lesson) => !isDone(lesson));
-  return { previous: part[index - 1], next: part[index + 1] ?? backToCore ?? all[partIndex + 1]?.lessons[0] };
+  const isThis = (lesson: Lesson): boolean => lesson.slug === slug;
+  const part = partsOf(lessons).find((one) => one.lessons.some(isThis))?.lessons ?? [];
+  const index = part.findIndex(isThis);
+  return { previous: part[index - 1], next: part[index + 1] };
 }
 
 type Listed = Pick<LessonSummary, "slug" | "minutes"> & {

@@ -1,7 +1,14 @@
 import { expect, test } from "vitest";
-import { nextOn, nextExercise, startOn } from "../../../../src/programs/lab/client/home/next-step.ts";
+import { catalogue } from "../../../../src/course/judge/index.ts";
+import { nextOn, startOn, stepAfter, subjectOf } from "../../../../src/programs/lab/client/home/next-step.ts";
 import type { ExerciseSummary, LessonSummary } from "../../../../src/programs/lab/host/lessons.ts";
-import { coursePaths, wholeCourse, type CoursePath } from "../../../../src/programs/lab/shared/paths.ts";
+import {
+  corePath,
+  coursePaths,
+  wholeCourse,
+  type CoursePath,
+} from "../../../../src/programs/lab/shared/paths.ts";
+import { written } from "../../../notebook/lessons/lessons.ts";
 
 /** What has become of a lesson of ten sections, or of an exercise, and on which evening of July. */
 type Work = "done" | "half" | "a look" | "untouched";
@@ -95,16 +102,7 @@ test("nextOn returns no step once the course is complete", () => {
   expect(nextSlug(course(done, done, done, done, done))).toBeUndefined();
 });
 
-test("nextExercise picks the next unpassed exercise and wraps around", () => {
-  const lessons = [
-    lesson("vote", no, [exercise("a", no), exercise("b", ["done"])]),
-    lesson("paxos", no, [exercise("c", ["half"])]),
-  ];
-  expect(nextExercise({ lessons, exercises: [] }, "a")?.slug).toBe("c");
-  expect(nextExercise({ lessons, exercises: [] }, "c")?.slug).toBe("a");
-});
-
-test("nextOn skips extra practice, and nextExercise offers it last", () => {
+test("nextOn skips extra practice", () => {
   const extra = { ...exercise("extra", no), isExtra: true } as const;
   const lessons = (last: Done) => [
     lesson("vote", ["done", 1], [exercise("first", ["done", 1]), extra]),
@@ -112,8 +110,6 @@ test("nextOn skips extra practice, and nextExercise offers it last", () => {
   ];
   expect(nextSlug(lessons(no))).toBe("paxos");
   expect(nextSlug(lessons(["done", 2]))).toBeUndefined();
-  expect(nextExercise({ lessons: lessons(no), exercises: [] }, "first")?.slug).toBe("last");
-  expect(nextExercise({ lessons: lessons(["done", 2]), exercises: [] }, "last")?.slug).toBe("extra");
 });
 
 /** What the button says, and the words beside it. */
@@ -146,13 +142,35 @@ test("startOn says that a path is complete and offers the next lesson", () => {
   );
 });
 
-test("nextExercise does not wrap around after a project", () => {
-  const project = (slug: string) => ({ ...exercise(slug, ["done"]), isProject: true }) as const;
-  const lessons = [
-    lesson("vote", no, [exercise("a", no), project("first"), exercise("b", no), project("last")]),
-  ];
-  expect(nextExercise({ lessons, exercises: [] }, "first")?.slug).toBe("b");
-  expect(nextExercise({ lessons, exercises: [] }, "last")).toBeUndefined();
+/** The real course, in which the learner has done these steps. */
+function after(slug: string, done: readonly string[], path = corePath): string | undefined {
+  const work = (name: string): Done => (done.includes(name) ? ["done", 1] : no);
+  const lessons = written.map(({ slug: name }) =>
+    lesson(
+      name,
+      work(name),
+      catalogue.filter((one) => one.lesson === name).map((one) => exercise(one.slug, work(one.slug))),
+    ),
+  );
+  const step = stepAfter(slug, path, { lessons, exercises: [] });
+  return step && subjectOf(step).slug;
+}
+
+test.each(coursePaths.slice(0, 2))("stepAfter follows the path $name, and stops at its end", (path) => {
+  const steps = path.steps!;
+  expect(steps.map((slug, index) => after(slug, steps.slice(0, index), path))).toEqual([
+    ...steps.slice(1),
+    undefined,
+  ]);
+});
+
+test("stepAfter leads from an optional exercise back to the path", () => {
+  expect(after("proposer", corePath.steps!.slice(0, 3))).toBe("03-failures");
+});
+
+test("stepAfter finishes an optional part, and then leads back to the path", () => {
+  expect(after("commit-rule", ["10-relatives"])).toBe("07-membership-and-reads");
+  expect(after("06c-alarms", corePath.steps!.slice(0, 5))).toBe("04-duels");
 });
 
 test("nextOn resumes a half-done lesson that is off the path, if it was the last one worked on", () => {

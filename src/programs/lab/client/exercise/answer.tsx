@@ -1,14 +1,16 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { JudgedCase } from "../../host/exercises.ts";
+import { chosenPath } from "../home/chosen-path.ts";
+import { stepAfter, stepUrl, subjectOf } from "../home/next-step.ts";
 import { PathEnd } from "../home/path-end.tsx";
-import type { Course, LessonSummary, ExerciseSummary } from "../../host/lessons.ts";
+import type { Course, LessonSummary } from "../../host/lessons.ts";
 import { type ExerciseModel, groupFailures, type ExerciseProps } from "../model/exercise.ts";
 import type { JudgedSolution } from "../model/last-report.ts";
 import { BonusOffer, Findings, OtherCases } from "./findings.tsx";
 import { Ladder } from "./ladder.tsx";
 import { ScoresAndFinale } from "./scores.tsx";
 import { Hints, Sentence } from "./task.tsx";
-import { exerciseUrl, lessonUrl } from "../address.ts";
+import { lessonUrl } from "../address.ts";
 import { openInLesson } from "../lesson/own-solution.ts";
 import { newSearchSeed } from "../../../study/search-seed.ts";
 import { lessonNumber } from "../../shared/paths.ts";
@@ -194,24 +196,24 @@ export interface NextLinks {
   readonly lesson: LessonSummary | undefined;
   /** The unfinished lesson that the learner came from. It reopens at their reading position. */
   readonly back: LessonSummary | undefined;
-  /** The next exercise of the course that has not been passed. */
-  readonly next: ExerciseSummary | undefined;
 }
 
 /** The next steps, shown once the solution has passed. */
-function NextLink({ model, course, lesson, back, next }: Props) {
+function NextLink({ model, course, lesson, back }: Props) {
+  const next = stepAfter(model.exercise.slug, chosenPath(course), course);
+  const isBackNext = back !== undefined && (next === undefined || subjectOf(next).slug === back.slug);
   return (
     <>
       <PathEnd course={course} here={{ slug: model.exercise.slug, isDone: true }} />
       <p class="way-on">
-        {back && (
-          <Button class="strong" onClick={() => navigate(lessonUrl(back.slug))}>
-            Back to where you were in {nameOf(back)}
+        {next && !isBackNext && (
+          <Button class="strong" onClick={() => navigate(stepUrl(next))}>
+            Next {next.kind}: {subjectOf(next).title}
           </Button>
         )}
-        {next && (
-          <Button class={back ? "" : "strong"} onClick={() => navigate(exerciseUrl(next.slug))}>
-            Next exercise: {next.title}
+        {back && (
+          <Button class={isBackNext ? "strong" : ""} onClick={() => navigate(lessonUrl(back.slug))}>
+            Back to where you were in {nameOf(back)}
           </Button>
         )}
         <CompareButton model={model} />

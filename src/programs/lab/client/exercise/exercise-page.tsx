@@ -6,7 +6,7 @@ import { ExerciseModel, type ExerciseProps } from "../model/exercise.ts";
 import { isComposing } from "../lesson/keys.ts";
 import { Header } from "../ui/header.tsx";
 import { LoadError, LoadingIndicator, useLoaded, useHost, TokenForm } from "../ui/loading.tsx";
-import { isDone, nextExercise } from "../home/next-step.ts";
+import { isDone } from "../home/next-step.ts";
 import { currentLocation, storedPosition } from "../ui/reading-position.ts";
 import { type NextLinks, ReportView, useScrollToTop } from "./answer.tsx";
 import { lessonUrl } from "../address.ts";
@@ -49,7 +49,6 @@ async function openExercise(host: PageHost, slug: string): Promise<Opened> {
     course,
     lesson: lessons.find((lesson) => lesson.slug === exercise.lesson),
     back: lessons.find((lesson) => lesson.slug === from && !isDone(lesson) && storedPosition(from) !== null),
-    next: nextExercise(course, slug),
   };
 }
 

@@ -3,7 +3,9 @@ import {
   formatStudyTime,
   inReadingOrder,
   lessonsOnPath,
+  partsOf,
   wholeCourse,
+  type CoursePart,
   type CoursePath,
 } from "../../shared/paths.ts";
 import type { Start } from "../../front/text.ts";
@@ -68,17 +70,56 @@ export interface NextStep {
   readonly isBeyond: boolean;
 }
 
+type Steps = Pick<Course, "lessons" | "exercises">;
+
 /**
- * The next step on a path or, once that is complete, in the whole course. A learner who has stopped halfway through
- * something off the path resumes that first.
+ * The next step on a path or, once that is complete, in the whole course. A learner who is working off the path first
+ * finishes what they have begun, and the optional part that it belongs to. Every page's "next" comes from here.
  */
-export function nextOn(path: CoursePath, course: Pick<Course, "lessons" | "exercises">): NextStep | null {
-  const latest = latestWork(stepsOn(wholeCourse, course));
+export function nextOn(path: CoursePath, course: Steps): NextStep | null {
+  const all = stepsOn(wholeCourse, course);
+  const latest = latestWork(all);
   if (latest && isOpen(latest)) return { step: latest, isBeyond: false };
-  const onPath = nextStep(stepsOn(path, course));
-  if (onPath) return { step: onPath, isBeyond: false };
-  const beyond = nextStep(stepsOn(wholeCourse, course));
+  const step = (latest && nextInOptionalPart(latest, all, course)) ?? nextStep(stepsOn(path, course));
+  if (step) return { step, isBeyond: false };
+  const beyond = nextStep(all);
   return beyond ? { step: beyond, isBeyond: true } : null;
+}
+
+function nextInOptionalPart(latest: Step, all: readonly Step[], { lessons }: Steps): Step | undefined {
+  const has = (part: CoursePart<LessonSummary>, step: Step): boolean =>
+    part.lessons.some(({ slug }) => slug === step.lesson?.slug);
+  const part = partsOf(lessons)
+    .slice(1)
+    .find((one) => has(one, latest));
+  if (part === undefined) return undefined;
+  const rest = all.filter(
+    (step, index) => has(part, step) && (index > all.indexOf(latest) || step.lesson === latest.lesson),
+  );
+  return nextStep(rest);
+}
+
+/** The course as it will be once the learner has finished this lesson or exercise. */
+export function afterFinishing(slug: string, course: Steps): Steps {
+  const workedAt = "9999";
+  const progress = { sections: 1, sectionsDone: 1, section: 1, minutesLeft: 0, actions: 1, workedAt };
+  const passing = (exercises: Steps["exercises"]): Steps["exercises"] =>
+    exercises.map((one) => (one.slug === slug ? { ...one, state: "passed", workedAt } : one));
+  return {
+    lessons: course.lessons.map((lesson) => ({
+      ...lesson,
+      ...(lesson.slug === slug && { progress }),
+      exercises: passing(lesson.exercises),
+    })),
+    exercises: passing(course.exercises),
+  };
+}
+
+/** What the end of a lesson or an exercise offers: the start page's choice, unless that would lead off the path. */
+export function stepAfter(slug: string, path: CoursePath, course: Steps): Step | undefined {
+  const next = nextOn(path, afterFinishing(slug, course));
+  const isOnPath = stepsOn(path, course).some((step) => subjectOf(step).slug === slug);
+  return next?.isBeyond && isOnPath ? undefined : next?.step;
 }
 
 export const isOpen = (step: Step): boolean => stateOf(step) !== "done";
@@ -102,23 +143,6 @@ const mostLookedAt = (steps: readonly Step[]): Step | undefined =>
     .filter((step) => stateOf(step) === "looked at")
     .toSorted((a, b) => actionsIn(b) - actionsIn(a))
     .at(0);
-
-/**
- * The next exercise after this one that has not been passed, wrapping around at the end. Extra practice comes last.
- * A project leads only onwards, because it would be an anticlimax to follow it with the exercises that prepare for it.
- */
-export function nextExercise(
-  { lessons, exercises }: Pick<Course, "lessons" | "exercises">,
-  after: string,
-): ExerciseSummary | undefined {
-  const all = [...lessons.flatMap((lesson) => lesson.exercises), ...exercises];
-  const position = all.findIndex(({ slug }) => slug === after) + 1;
-  if (all[position - 1]?.isProject)
-    return all.slice(position).find(({ state, isExtra }) => state !== "passed" && !isExtra);
-  const inTurn = [...all.slice(position), ...all.slice(0, Math.max(0, position - 1))];
-  const open = inTurn.filter(({ state }) => state !== "passed");
-  return open.find(({ isExtra }) => !isExtra) ?? open[0];
-}
 
 /** Whether all of the lesson's sections are done. */
 export function isDone({ progress }: Pick<LessonSummary, "progress">): boolean {

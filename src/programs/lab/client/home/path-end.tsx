@@ -3,7 +3,7 @@ import type { Course } from "../../host/lessons.ts";
 import { availablePaths, coursePaths } from "../../shared/paths.ts";
 import { Link } from "../ui/controls.tsx";
 import { choosePath, chosenPath } from "./chosen-path.ts";
-import { isOpen, stepsOn, stepUrl, subjectOf, type Step } from "./next-step.ts";
+import { afterFinishing, isOpen, nextOn, stepsOn, stepUrl, subjectOf, type Step } from "./next-step.ts";
 
 interface Props {
   readonly course: Course;
@@ -29,7 +29,7 @@ export function PathEnd({ course, here }: Props) {
   if (!isLastLesson && !(left.length === 0 && isShownIfComplete)) return null;
   const elsewhere = left.filter((step) => !isHere(step));
   const longer = coursePaths[coursePaths.indexOf(path) + 1];
-  const next = longer && stepsOn(longer, course).find(isLeft);
+  const next = longer && nextOn(longer, here ? afterFinishing(here.slug, course) : course)?.step;
   return (
     <section class="path-end" aria-labelledby="lab:path-end">
       <h2 id="lab:path-end">

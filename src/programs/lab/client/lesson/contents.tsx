@@ -200,7 +200,8 @@ export function useReading(model: LessonModel, sections: ReadonlySignal<readonly
       const unread = sections.peek().filter((section) => !isFinished(section) && needsReading(section));
       const drawn = [...document.querySelectorAll<HTMLElement>("[data-cell]:not(.undrawn)")];
       const elements = new Map(drawn.map((element) => [element.dataset["cell"], element]));
-      const seen = unread.filter(({ cells }) => endsInWindow(elements.get(cells.at(-1)?.id)));
+      const endOf = ({ cells }: Section) => elements.get(cells.findLast((cell) => !cell.isOutsideLab)?.id);
+      const seen = unread.filter((section) => endsInWindow(endOf(section)));
       for (const { slug, cells } of seen) {
         const [first] = cells;
         const isNew = first && first.kind !== "code" && !first.isRead.peek();

@@ -1,10 +1,12 @@
 import type { ComponentProps } from "preact";
 import { useEffect, useLayoutEffect, useState, useMemo, useRef } from "preact/hooks";
+import type { Heading } from "../../../../notebook/ipynb/browser.ts";
 import type { PageHost } from "../../host/host.ts";
 import type { Course, Lesson, LessonSummary } from "../../host/lessons.ts";
 import { lessonUrl } from "../address.ts";
 import { Header, Exercises, LanguageSwitch } from "../ui/header.tsx";
 import { useHost, LoadError, LoadingIndicator, useLoaded, ResetCopy } from "../ui/loading.tsx";
+import { earlierWorkId, isOriginHeading } from "../../shared/earlier-work.ts";
 import { findLesson } from "../../shared/former-names.ts";
 import { LessonModel } from "../model/lesson.ts";
 import { isPrinting } from "../outputs/printing.ts";
@@ -13,23 +15,25 @@ import { computed, signal, type Signal } from "@preact/signals";
 import { translate } from "../ui/reading-language.ts";
 import { Link, Button } from "../ui/controls.tsx";
 import { useReadingPosition, useAutoHidingBars } from "../ui/reading-position.ts";
-import { lessonNumber, neighboursOf } from "../../shared/paths.ts";
+import { lessonNumber, lessonsOnPath, neighboursOf } from "../../shared/paths.ts";
 import type { CellModel } from "../model/cell.ts";
 import { useSettling } from "../question/settling.ts";
-import { useSpoilers } from "../question/spoilers.ts";
+import { useSpoilers, type Spoilers } from "../question/spoilers.ts";
 import { useStoredOutputs } from "./stored-outputs.ts";
 import { CellView, useAllDrawn, useFigureCells, useFirstCells, useHasTabbed } from "./cell-view.tsx";
 import { CommandList, useCommands } from "./command-list.tsx";
 import { Contents, TimeLeft, useReading, useSections, useSlide } from "./contents.tsx";
 import { FindBar, Find } from "./find-bar.tsx";
 import { cellInWindow, select } from "./focus.ts";
-import { outlineOf } from "./prose.ts";
+import { outlineOf, type Outline } from "./prose.ts";
 import { LessonStatus } from "./lesson-status.tsx";
 import { Notices } from "./notices.tsx";
 import { adoptLevels } from "../board/results.ts";
-import { isDone as isLessonDone } from "../home/next-step.ts";
+import { chosenPath } from "../home/chosen-path.ts";
+import { stepAfter, stepUrl, subjectOf } from "../home/next-step.ts";
 import { PathEnd } from "../home/path-end.tsx";
 import { countedSections, isFinished } from "../../shared/sections.ts";
+import { visibleHeadings } from "../../shared/spoilers.ts";
 import { EarlierCopyPage } from "./earlier-copy.tsx";
 import { Interrupt, Toolbar, ToolsButton, useTools } from "./toolbar.tsx";
 import type { CellEdits } from "../model/cell-edits.ts";
@@ -83,7 +87,7 @@ async function openLesson(host: PageHost, name: string): Promise<Opened | Damage
     if (listed?.isCopyBroken) return { slug: listed.slug, problem: lesson.message };
     throw lesson;
   }
-  void adoptLevels(host, course.levels);
+  void adoptLevels(host, course);
   // The lesson was opened by a former slug, so update the URL.
   if (lesson.slug !== name)
     history.replaceState(history.state, "", lessonUrl(lesson.slug) + location.search + location.hash);
@@ -115,9 +119,9 @@ function LessonView({ model, course }: Props) {
   const tools = useTools(model);
   const cells = model.cells.value;
   const outline = useMemo(() => computed(() => outlineOf(model.cells.value)), [model]).value;
-  const headings = [...outline.values()].flat();
   const positions = useMemo(() => codeCellPositions(cells), [cells]);
   const spoilers = useSpoilers(model);
+  const headings = listedHeadings(outline, spoilers);
   const firstCells = useFirstCells(model, spoilers);
   const figureCells = useFigureCells(model);
   const hasTabbed = useHasTabbed(model);
@@ -172,6 +176,15 @@ function LessonView({ model, course }: Props) {
   );
 }
 
+/** The headings for the contents. Those in the learner's work on earlier versions belong to passages that are gone. */
+function listedHeadings(outline: Outline, spoilers: Spoilers): readonly Heading[] {
+  const cells = [...outline.keys()];
+  const earlier = cells.findIndex(({ id }) => id === earlierWorkId);
+  return cells
+    .filter(({ id }, index) => earlier === -1 || index <= earlier || isOriginHeading(id))
+    .flatMap((cell) => visibleHeadings(outline.get(cell)!, spoilers.partOf(cell)));
+}
+
 /** What follows the last cell: the learner's progress, and where to go from here. */
 function LessonEnd({
   model: { slug },
@@ -185,7 +198,7 @@ function LessonEnd({
       <LessonStatus sections={sections} headings={headings} />
       <PathEnd course={course} here={{ slug, isDone }} />
       <LessonExercises exercises={course.lessons.find((lesson) => lesson.slug === slug)?.exercises ?? none} />
-      <PreviousAndNext lessons={course.lessons} slug={slug} />
+      <PreviousAndNext course={course} slug={slug} />
     </>
   );
 }
@@ -228,12 +241,6 @@ function codeCellPositions(cells: readonly CellModel[]): ReadonlyMap<CellModel, 
   return new Map(code.map((cell, index) => [cell, index + 1]));
 }
 
-interface LessonsProps {
-  readonly lessons: readonly LessonSummary[];
-  /** The lesson that is open. */
-  readonly slug: string;
-}
-
 /** The exercises that follow the lesson, and then its extra practice. */
 function LessonExercises({ exercises }: Pick<LessonSummary, "exercises">) {
   const list = (id: string, title: string, listed: LessonSummary["exercises"]) =>
@@ -253,11 +260,15 @@ function LessonExercises({ exercises }: Pick<LessonSummary, "exercises">) {
   );
 }
 
-function PreviousAndNext({ lessons, slug }: LessonsProps) {
-  const usable = lessons.filter((lesson) => lesson.problem === undefined || lesson.slug === slug);
-  const { previous, next } = neighboursOf(slug, usable, isLessonDone);
+function PreviousAndNext({ course, slug }: { readonly course: Course; readonly slug: string }) {
+  const usable = course.lessons.filter((lesson) => lesson.problem === undefined || lesson.slug === slug);
+  const path = chosenPath(course);
+  const { previous } = neighboursOf(slug, usable);
+  // Once the path is complete, a reader can still page through it.
+  const lesson = neighboursOf(slug, lessonsOnPath(path, usable)).next;
+  const next = stepAfter(slug, path, course) ?? (lesson && ({ kind: "lesson", lesson } as const));
   return (
-    <nav class="neighbours" aria-label="Previous and next lesson">
+    <nav class="neighbours" aria-label="Previous and next">
       {previous && (
         <Link to={lessonUrl(previous.slug)} class="previous">
           <small>{translate("Previous")}</small>
@@ -265,9 +276,10 @@ function PreviousAndNext({ lessons, slug }: LessonsProps) {
         </Link>
       )}
       {next && (
-        <Link to={lessonUrl(next.slug)} class="next">
+        <Link to={stepUrl(next)} class="next">
           <small>{translate("Next")}</small>
-          {next.title}
+          {next.kind === "exercise" && "Exercise: "}
+          {subjectOf(next).title}
         </Link>
       )}
     </nav>

@@ -16,6 +16,8 @@ export interface FunctionVerdict {
   readonly exercise: string;
   readonly functions: readonly string[];
   readonly isRight: boolean;
+  /** If they are not all right, the functions that pass on their own. */
+  readonly rightFunctions?: readonly string[];
   /** The names of the checks that passed. Empty if any check failed, because a wrong function may pass the others by chance. */
   readonly holds: readonly string[];
   /** The first failed check, or null if all passed. */
@@ -71,10 +73,14 @@ export function judgeFunctions(
   }
   const isRight = mistake === null;
   const names = Object.keys(functions);
+  const passesAlone = (name: string): boolean =>
+    judgeFunctions(exercise, reference, { [name]: functions[name]! }, seed).holds.length > 0;
+  const right = isRight || names.length === 1 ? [] : names.filter(passesAlone);
   return {
     exercise: exercise.slug,
     functions: names,
     isRight,
+    ...(right.length > 0 && right.length < names.length && { rightFunctions: right }),
     holds: isRight ? holds : [],
     mistake,
     consequence,
@@ -177,8 +183,11 @@ function mistakeIn({ mistake, consequence }: FunctionVerdict): readonly string[]
   return [`Not yet: ${mistake.name}.`, isShown || mistake.why === "" ? sentence : mistake.why];
 }
 
-const headlineOf = ({ functions, isRight }: FunctionVerdict): string =>
-  `${functions.join(" and ")}: ${isRight ? "correct." : "not correct yet."}`;
+function headlineOf({ functions, isRight, rightFunctions: right = [] }: FunctionVerdict): string {
+  if (isRight) return `${functions.join(" and ")}: correct.`;
+  const wrong = `${functions.filter((name) => !right.includes(name)).join(" and ")}: not correct yet.`;
+  return right.length === 0 ? wrong : `${right.join(" and ")}: passed. ${wrong}`;
+}
 
 const runIn = ({ consequence }: FunctionVerdict) => consequence && runOf(consequence.outcome);
 
@@ -188,7 +197,7 @@ const callsIn = ({ mistake }: FunctionVerdict): readonly string[] =>
 const callsTitle = "To reproduce it, run this in a cell:";
 
 export function functionsText(verdict: FunctionVerdict): string {
-  const { exercise, holds } = verdict;
+  const { exercise, holds, isRight } = verdict;
   const run = runIn(verdict);
   const story = run?.story.map((text, nth) => `${String(nth + 1).padStart(4)}. ${text}`) ?? [];
   return [
@@ -197,7 +206,9 @@ export function functionsText(verdict: FunctionVerdict): string {
     ...mistakeIn(verdict),
     ...(callsIn(verdict).length === 0 ? [] : [callsTitle, ...callsIn(verdict)]),
     ...(run === null ? [] : [runTitle(run), ...story]),
-    `Continue with the exercise “${catalogued(exercise).title}”: npx paxoslab learn ${exercise}`,
+    ...(isRight
+      ? [`Continue with the exercise “${catalogued(exercise).title}”: npx paxoslab learn ${exercise}`]
+      : []),
   ].join("\n");
 }
 
@@ -215,7 +226,9 @@ export function functionsHtml(verdict: FunctionVerdict, draw: DrawRun): string {
     `<p><strong>${escapeHtml(headlineOf(verdict))}</strong>${held === "" ? "" : ` Checks passed: ${held}.`}</p>`,
     name === undefined ? "" : `<p><strong>${name}</strong> ${why.join(" ")}</p>`,
     callsHtml(callsTitle, callsIn(verdict)),
-    `<p>Continue with the exercise <a href="../exercises/${exercise}/README.md">${escapeHtml(catalogued(exercise).title)}</a>.</p>`,
+    isRight
+      ? `<p>Continue with the exercise <a href="../exercises/${exercise}/README.md">${escapeHtml(catalogued(exercise).title)}</a>.</p>`
+      : "",
     run === null ? "" : draw({ isShortest: false, ...run }),
   ];
   return `<div style="${bar}">${words.join("")}</div>`;

@@ -64,12 +64,20 @@ export function tabulate({ parameters, inputs, results }: Signature, line: Line)
 
 const alwaysTheSame = "A rule must give the same answer every time";
 
+const maxMessageLength = 200;
+
 function tryLine(line: Line, input: readonly unknown[]) {
   try {
     // The line gets a copy, because it may sort or change its arguments.
     return callPurely(() => line(...(JSON.parse(JSON.stringify(input)) as never[])));
   } catch (error) {
-    return { error: (error instanceof Error ? error.message : formatResult(error)).replace(/\.$/, "") };
+    const message = error instanceof Error ? error.message : formatResult(error);
+    return {
+      error:
+        message.length > maxMessageLength
+          ? `${message.slice(0, maxMessageLength)}…`
+          : message.replace(/\.$/, ""),
+    };
   }
 }
 

@@ -27,7 +27,8 @@ export function withRetries(operation) {
  */
 export function removeTemporary(path) {
   try {
-    rmSync(path, { recursive: true, force: true, maxRetries: 5 });
+    // The option `maxRetries` does not wait for a locked file on Windows (nodejs/node#64016).
+    withRetries(() => rmSync(path, { recursive: true, force: true }));
   } catch (error) {
     const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
     process.stderr.write(

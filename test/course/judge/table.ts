@@ -7,6 +7,7 @@
  */
 import { parseArgs } from "node:util";
 import { catalogue, loadExercise, type AnyExercise } from "../../../src/course/judge/index.ts";
+import { seedsInTurn } from "../../turns.ts";
 import { examine, usualSeed } from "./bank.ts";
 import { mutationScore } from "./mutation/score.ts";
 import { stability } from "./stability.ts";
@@ -16,12 +17,9 @@ const { values, positionals } = parseArgs({
   options: { mutation: { type: "string" }, seeds: { type: "string" } },
 });
 
-const upTo = (count: string): readonly number[] =>
-  Array.from({ length: Number(count) }, (_, index) => index + 1);
-
 async function measure(exercise: AnyExercise): Promise<{ readonly problems: readonly string[] }> {
-  if (values.mutation !== undefined) return mutationScore(exercise, upTo(values.mutation));
-  if (values.seeds !== undefined) return stability(exercise, upTo(values.seeds));
+  if (values.mutation !== undefined) return mutationScore(exercise, seedsInTurn(Number(values.mutation)));
+  if (values.seeds !== undefined) return stability(exercise, seedsInTurn(Number(values.seeds)));
   const { cases, points, questions, milliseconds, right, wrong, mistakes } = await examine(
     exercise,
     usualSeed,

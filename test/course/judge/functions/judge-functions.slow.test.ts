@@ -81,3 +81,12 @@ test("the function judge handles a function from another realm (vm context)", as
   const { mistake } = await judged("flexible-quorum", { cheapest });
   expect(mistake?.name).toBe("returns null if no sizes reach the target");
 });
+
+test("a half-right answer gets credit for its right half, and is not sent on to the exercise", async () => {
+  const { mustMeet, mayBeMissing } = lessonFunctions["quorum"]!;
+  const text = functionsText(
+    await judged("quorum", { mustMeet: mustMeet!.right, mayBeMissing: mayBeMissing!.atFirst }),
+  );
+  expect(text).toMatch(/^mustMeet: passed. mayBeMissing: not correct yet.\n/);
+  expect(text).not.toContain("Continue with");
+});

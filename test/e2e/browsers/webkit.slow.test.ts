@@ -127,6 +127,25 @@ describe("WebKit", needs(whyNoWebKit), () => {
       expect(await browser.textOf(".levels >>> .ending")).toContain("You broke it in 4 moves");
     });
 
+    test("fits a level's stage to the paper under the print rules", async () => {
+      await browser.driver.get(`${address}#level-3`);
+      await browser.find(".levels >>> .heading", "Level 3");
+      const stage = await browser.find(".levels >>> .stage");
+      const shares: number[] = await browser.driver.executeScript(
+        `const [stage] = arguments, root = stage.getRootNode();
+        for (const rule of root.querySelector("style").sheet.cssRules)
+          if (rule.media?.mediaText === "print") rule.media.mediaText = "all";
+        return [356, 600, 680, 700, 720].map((width) => {
+          root.host.style.width = width + "px";
+          const box = stage.getBoundingClientRect();
+          return box.height > 0 ? box.width / width : 0;
+        });`,
+        stage,
+      );
+      expect(shares.filter((share) => share < 0.7 || share > 1)).toEqual([]);
+      await browser.driver.navigate().refresh();
+    });
+
     test("runs a game and keeps it over a reload", async () => playAndReload(`${address}lessons/${lesson}/`));
 
     test("runs `using` and progress bars, and reports an error", async () => {

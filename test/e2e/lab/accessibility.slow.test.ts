@@ -44,7 +44,7 @@ function accessibilityTests(visit: LabVisit): void {
     const game = new RepairOnPage(page);
     const steps = [
       async () => game.press(...firstAttack),
-      async () => game.press("Repair it", "All three.", "Next step", "Next step", "Next step"),
+      async () => game.press("Repair it", "All three.", "Step forward", "Step forward", "Step forward"),
       async () => game.press("Try another rule"),
       async () => game.submit("1").then(async () => game.see("has to give")),
       async () => game.press("Choose a ready-made rule", rightCards[0]!, "Next round"),

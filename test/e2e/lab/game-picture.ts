@@ -45,7 +45,7 @@ export async function takeGamePicture(browser: Browser, lab: string, file: strin
   });
   await hold(1500);
   await game.press(...firstAttack, "Repair it", "Any two, or Bandra’s alone.");
-  for (let step = 1; step < 5; step++) await game.press("Next step");
+  for (let step = 1; step < 5; step++) await game.press("Step forward");
   await hold(4000);
   await page.close();
 

@@ -61,6 +61,27 @@ describeInBrowser("Beat the checker", {}, () => {
     await game.see("You have invented Paxos.");
   });
 
+  test("keeps a typed rule that a card in another tab has replaced", async () => {
+    const { page, game, stored } = await visit();
+    await game.skipAttack(1);
+    const other = await (
+      await launchBrowser()
+    ).newPage({ storageState: await page.context().storageState() });
+    onTestFinished(async () => other.context().close());
+    await other.goto(page.url());
+    const stale = new RepairOnPage(other);
+    await stale.see("round 1 of 5");
+    await game.submit("voters.length > 1");
+    await expect.poll(stored).toMatchObject({ 0: { repairs: [{ line: "voters.length > 1" }] } });
+    await stale.button(/Show me|Repair it/).waitFor();
+    if (await stale.button("Show me").isVisible()) await stale.press("Show me");
+    await stale.press("Repair it", rightCards[0]!);
+    await expect.poll(stored).toMatchObject({ 0: { replaced: [{ line: "voters.length > 1" }] } });
+    await page.reload();
+    await game.board.getByText("Your rules so far").click();
+    await game.see("Your earlier rule: voters.length > 1");
+  });
+
   test("stops a counterexample where the rule makes the difference, and marks the defeated card", async () => {
     const { game } = await visit();
     await game.skipAttack(1);
@@ -69,7 +90,11 @@ describeInBrowser("Beat the checker", {}, () => {
     await game.board.page().clock.install();
     await game.board.page().clock.runFor(10_000);
     expect(await game.board.locator(".bar span").textContent()).toBe("2/5");
-    await game.press("Play on", "Next step", "Next step");
+    await game.button("Play on").press("ArrowLeft");
+    expect(await game.board.getByRole("slider").inputValue()).toBe("1");
+    await game.board.getByRole("slider").press("ArrowRight");
+    await game.see("Colaba has the vote of Bandra, and that is enough.");
+    await game.press("Play on", "Step forward", "Step forward");
     await game.see("Bandra and the other two have nobody in common");
     await game.press("Try another rule");
     expect(await game.board.locator(".defeated").textContent()).toContain("alone. ✕ unsafe");

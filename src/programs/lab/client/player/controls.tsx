@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { prefersReducedMotion } from "../stage/motion.ts";
 import type { Position } from "./position.ts";
+import { stepByKey, Steps } from "./steps.tsx";
 
 /** Steps through the run with the arrow keys, and keeps the focus in the player when the focused button disappears. */
 export function useKeyboard({ playback, step, moves, choices, isPlaying, go }: Position) {
@@ -22,16 +23,9 @@ export function useKeyboard({ playback, step, moves, choices, isPlaying, go }: P
     usedBy.current = null;
   }, [step, choices, isPlaying]);
   const onKeyDown = (event: KeyboardEvent): void => {
-    const to = { ArrowRight: step + 1, ArrowLeft: step - 1, Home: 0, End: moves.length }[event.key];
-    if (to === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (!stepByKey(event, { step, last: moves.length, go })) return;
     // A tree keeps its place and its focus while the reader steps.
     usedBy.current = (event.target as Element).closest(".tree") ? "pointer" : "key";
-    // The slider handles these keys itself and reports them through its input event.
-    if ((event.target as Element).localName !== "input") {
-      event.preventDefault();
-      go(to);
-    }
-    event.stopPropagation();
   };
   // A click that was triggered from the keyboard has a `detail` of 0.
   const onClickCapture = ({ detail }: MouseEvent): void => {
@@ -108,26 +102,7 @@ export function Bar({
 }: Position & { readonly children?: ComponentChildren }) {
   return (
     <div class="bar">
-      <button type="button" aria-label="Step back" aria-disabled={step === 0} onClick={() => go(step - 1)}>
-        ◀
-      </button>
-      <button
-        type="button"
-        aria-label="Step forward"
-        aria-disabled={step === last}
-        onClick={() => go(step + 1)}
-      >
-        ▶
-      </button>
-      <input
-        type="range"
-        min={0}
-        max={last}
-        value={step}
-        aria-label="Step of the run"
-        aria-valuetext={`Step ${step} of ${last}`}
-        onInput={(event) => go(Number(event.currentTarget.value))}
-      />
+      <Steps step={step} last={last} go={go} />
       <span>{step === last && here.question !== undefined ? "your turn" : `step ${step} of ${last}`}</span>
       {children}
     </div>

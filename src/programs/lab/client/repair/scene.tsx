@@ -28,10 +28,11 @@ interface ScreenProps {
   readonly class?: string;
   /** Whether the learner has just completed the screen, so that the way on has to be in view. */
   readonly isDone?: boolean;
+  readonly onKeyDown?: (event: KeyboardEvent) => void;
   readonly children: ComponentChildren;
 }
 
-export function Screen({ stake, class: kind = "", isDone, children }: ScreenProps) {
+export function Screen({ stake, class: kind = "", isDone, onKeyDown, children }: ScreenProps) {
   const { title, progress, columns, isContinued } = useContext(Around);
   const section = useFocusKeeper();
   useLayoutEffect(() => {
@@ -40,7 +41,7 @@ export function Screen({ stake, class: kind = "", isDone, children }: ScreenProp
   }, [isDone]);
   const classes = `player board briefed repair ${columns === undefined ? "" : "compact"} ${kind}`;
   return (
-    <section class={classes} aria-label={title} ref={section} tabIndex={-1}>
+    <section class={classes} aria-label={title} ref={section} tabIndex={-1} onKeyDown={onKeyDown}>
       <header>
         <div>
           <p class="heading soft">

@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Attack } from "../../../../course/repair/index.ts";
 import { Coloured } from "../player/panels.tsx";
+import { stepByKey, Steps } from "../player/steps.tsx";
 import { prefersReducedMotion } from "../stage/motion.ts";
 import { Scene, useFrame, type Shown } from "./scene.tsx";
 
@@ -37,6 +38,11 @@ export function Watch({ model, taps, turn, turnLabel, outcome, next, briefing, .
   const remark = isAtTurn ? turn! : undefined;
   const game = useFrame({ model, taps }, count, remark?.node);
   const play = (): void => (isPlaying ? setIsPaused(true) : goTo(isOver ? 1 : count + 1, false));
+  const steps = {
+    step: count,
+    last: taps.length,
+    go: (to: number) => goTo(to, isPaused || to !== count + 1),
+  };
   const caption = remark && (
     <span class="turning-point">
       <strong>{turnLabel}</strong> <Coloured text={remark.text} values={game.view.values} />
@@ -50,29 +56,15 @@ export function Watch({ model, taps, turn, turnLabel, outcome, next, briefing, .
       briefing={briefing}
       caption={caption}
       outcome={isOver && outcome}
+      onKeyDown={(event) => stepByKey(event, steps)}
     >
-      <button
-        type="button"
-        aria-label="Previous step"
-        aria-disabled={count === 0}
-        onClick={() => goTo(count - 1, true)}
-      >
-        ‹
-      </button>
-      <button type="button" class={isAtTurn && !isOver ? "switch primary" : "switch"} onClick={play}>
-        {isOver ? "Replay" : isPlaying ? "Pause" : "Play on"}
-      </button>
-      <button
-        type="button"
-        aria-label="Next step"
-        aria-disabled={isOver}
-        onClick={() => goTo(count + 1, isPaused)}
-      >
-        ›
-      </button>
+      <Steps {...steps} />
       <span class="soft">
         {count}/{taps.length}
       </span>
+      <button type="button" class={isAtTurn && !isOver ? "switch primary" : "switch"} onClick={play}>
+        {isOver ? "Replay" : isPlaying ? "Pause" : "Play on"}
+      </button>
       <button type="button" class={isOver ? "onward primary" : "onward"} onClick={next.act}>
         {next.label}
       </button>

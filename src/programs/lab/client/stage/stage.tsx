@@ -44,7 +44,7 @@ export function Stage<Shown extends Item>({ frame, layout, step, zoom = 1, onTap
     <div
       class="stage"
       ref={stage}
-      style={{ "--width": `${width}px`, "--zoom": `${zoom}`, "--height": `${height}px` }}
+      style={{ "--width": `${width}`, "--zoom": `${zoom}`, "--height": `${height}px` }}
       onKeyDown={moveFocus}
     >
       {/* A layer that has not changed is not parsed again. */}

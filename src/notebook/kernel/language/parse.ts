@@ -7,7 +7,10 @@ export function parse(source: string, lang: Lang = "ts"): ParseResult {
   return parseSync(`cell.${lang}`, source, { lang, sourceType: "module" });
 }
 
-/** Parses JavaScript with the `range` fields that scope analysis needs, which account for a third of the time. */
+/**
+ * Parses JavaScript with the `range` fields that scope analysis needs. They account for a third of the parsing time, so
+ * this is used only for the few cells that need that analysis.
+ */
 export function parseWithRanges(code: string): Program {
   return parseSync("cell.js", code, { lang: "js", sourceType: "module", range: true }).program;
 }

@@ -26,7 +26,14 @@ import {
 import type { Compiled } from "./compile.ts";
 import { nameFunction } from "./declarations.ts";
 import { parseWithRanges } from "./parse.ts";
-import { localsAt, topLevelUses, walk, type TopLevelUse } from "./walk.ts";
+import {
+  evidentGlobals,
+  localsAt,
+  topLevelUses,
+  walk,
+  type TopLevelUse,
+  type TopLevelWrite,
+} from "./walk.ts";
 
 /** The globals that earlier cells have declared. Whoever runs a cell adds its `shadows`. */
 export const shadowedGlobals = new Set<string>();
@@ -96,24 +103,34 @@ export function withAliasesInFrame(code: string): string {
 /**
  * Makes functions look up the globals that no cell has declared yet in their scope objects. `Deno` exists only there.
  *
- * @param program parsed with ranges, from code that already uses the aliases.
+ * @param program the tree of the script, which already uses the aliases.
+ * @param withRanges returns the same tree for scope analysis.
  * @returns the uses that were rewritten.
  */
-export function useScopes(script: MagicString, program: Program): readonly TopLevelUse[] {
+export function useScopes(
+  script: MagicString,
+  program: Program,
+  withRanges: () => Program,
+): readonly TopLevelWrite[] {
   const mayChange = (name: string): boolean => needsAlias(name) && !fixedGlobals.has(name);
-  // Scope analysis is the slowest step of the compilation.
-  if (!script.original.match(/[\w$]+/g)?.some(mayChange)) return [];
-  const renamer = new Renamer(script, program);
+  const isLate = ({ name, isInFunction }: Pick<TopLevelUse, "name" | "isInFunction">): boolean =>
+    isInFunction || name === "Deno";
+  const evident = evidentGlobals(program, mayChange)?.filter(isLate);
+  if (evident) {
+    for (const { name, start } of evident) script.update(start, start + name.length, memberOfScope(name));
+    return evident;
+  }
+  const renamer = new Renamer(script, withRanges());
   // Inside a class that has an alias, its own name remains, and refers to the class itself.
   const declared = new Set(
     renamer.uses.flatMap(({ name, isDeclared }) => (isDeclared ? withoutAliases(name) : [])),
   );
-  const uses = renamer.uses.filter(
-    ({ name, isInFunction }) => mayChange(name) && !declared.has(name) && (isInFunction || name === "Deno"),
-  );
+  const uses = renamer.uses.filter((use) => mayChange(use.name) && !declared.has(use.name) && isLate(use));
   for (const use of uses) renamer.lookUpInScope(use);
   return uses;
 }
+
+const memberOfScope = (name: string): string => `${scopeOf(name)}.${name}`;
 
 /** Restores the names in the message of a caught error before the `catch` block reads it. */
 export function rewriteCatch(script: MagicString, { param, body }: CatchClause): void {
@@ -130,7 +147,7 @@ export function rewriteCatch(script: MagicString, { param, body }: CatchClause):
 }
 
 /** Does the same for the rejection handler of a promise, and lets the code of a direct `eval` see shadowed globals. */
-export function rewriteCall(script: MagicString, program: Program, call: CallExpression): void {
+export function rewriteCall(script: MagicString, call: CallExpression, withRanges: () => Program): void {
   const { callee } = call;
   const wrap = (index: number, name: string, more = ""): void => {
     const argument = call.arguments[index];
@@ -139,7 +156,7 @@ export function rewriteCall(script: MagicString, program: Program, call: CallExp
     script.prependRight(argument.end, generated(`${more})`));
   };
   if (callee.type === "Identifier" && callee.name === "eval")
-    wrap(0, "withShadowed", `, ${JSON.stringify(localsAt(program, callee.start))}`);
+    wrap(0, "withShadowed", `, ${JSON.stringify(localsAt(withRanges(), callee.start))}`);
   if (callee.type !== "MemberExpression" || callee.computed) return;
   if (callee.property.name === "catch") wrap(0, "restoringMessage");
   if (callee.property.name === "then") wrap(1, "restoringMessage");
@@ -182,7 +199,7 @@ class Renamer {
 
   lookUpInScope(use: TopLevelUse): void {
     const { name, start } = use;
-    const member = `${scopeOf(name)}.${name}`;
+    const member = memberOfScope(name);
     const probe = generated(`("${name}" in ${scopeOf(name)} ? ${member} : void 0)`, name);
     this.#replace(use, this.#probed.has(start) ? probe : member);
   }

@@ -38,13 +38,7 @@ import { findNeeds } from "./needs.ts";
 import { CellSyntaxError } from "./position.ts";
 import { readCell, withoutHashbang, type Insertion, parse, parseWithRanges, type Lang } from "./parse.ts";
 import { needsAlias, rewriteCall, rewriteCatch, useScopes, withAliases } from "./shadowing.ts";
-import {
-  possibleConstantWrites,
-  type TopLevelUse,
-  type TopLevelWrite,
-  trackFunctions,
-  walk,
-} from "./walk.ts";
+import { possibleConstantWrites, type TopLevelWrite, trackFunctions, walk } from "./walk.ts";
 
 /** A cell compiled for V8's REPL mode. */
 export interface Transpiled extends Compiled {
@@ -128,11 +122,13 @@ function importsUsedAsValues(
  * @param used the local names of the imports that the cell uses as values.
  */
 function rewriteForRepl(source: string, used: ReadonlySet<string>): Transpiled {
-  const program = parseWithRanges(source);
+  const { program } = parse(source, "js");
+  let ranged: Program | undefined;
+  const withRanges = (): Program => (ranged ??= parseWithRanges(source));
   const script = new MagicString(source);
   for (const statement of program.body) rewriteStatement(script, statement, used);
-  const inScopes = useScopes(script, program);
-  const vars = rewriteExpressions(script, program, inScopes);
+  const inScopes = useScopes(script, program, withRanges);
+  const vars = rewriteExpressions(script, program, inScopes, withRanges);
   const declared = topLevelNames(program);
   const names = [...declared.constants, ...declared.variables, ...vars];
   script.prepend(prologue(declared, vars, continueNamespaces(script, program), inScopes));
@@ -150,7 +146,7 @@ function prologue(
   { constants, variables }: TopLevelNames,
   vars: ReadonlySet<string>,
   namespaces: readonly string[],
-  inScopes: readonly TopLevelUse[],
+  inScopes: readonly TopLevelWrite[],
 ): string {
   // A `var` may share its name with a function, which is declared already.
   const undeclared = [...vars].filter((name) => !variables.includes(name));
@@ -221,7 +217,8 @@ function isWithoutEffect(statement: Statement | Directive): boolean {
 function rewriteExpressions(
   script: MagicString,
   program: Program,
-  inScopes: readonly TopLevelUse[],
+  inScopes: readonly TopLevelWrite[],
+  withRanges: () => Program,
 ): ReadonlySet<string> {
   const vars = new Set<string>();
   /** Computed on demand: this is the slowest step, and most cells assign only to properties. */
@@ -231,7 +228,7 @@ function rewriteExpressions(
   /** Inserts a check before `checked` that throws if a name in `target` is a constant. */
   const guardAssignment = (target: Node, checked: Node): void => {
     if (target.type === "MemberExpression") return;
-    constantWrites ??= possibleConstantWrites(program).filter(
+    constantWrites ??= possibleConstantWrites(withRanges()).filter(
       ({ start }) => !inScopes.some((use) => use.start === start),
     );
     const found = constantWrites.filter(({ start }) => start >= target.start && start < target.end);
@@ -259,7 +256,7 @@ function rewriteExpressions(
     AssignmentExpression: (node) => guardAssignment(node.left, node),
     UpdateExpression: (node) => guardAssignment(node.argument, node),
     CatchClause: (node) => rewriteCatch(script, node),
-    CallExpression: (node) => rewriteCall(script, program, node),
+    CallExpression: (node) => rewriteCall(script, node, withRanges),
     ForOfStatement: onLoop,
     ForInStatement: onLoop,
     VariableDeclaration: (node) => {

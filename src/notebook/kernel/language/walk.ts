@@ -1,6 +1,7 @@
 // Syntax tree traversal and scope analysis.
 import { analyze, type Reference, type Scope, type Variable } from "eslint-scope";
 import { Visitor, type Node, type Program, type VisitorObject } from "oxc-parser";
+import { withoutAliases } from "../worker/protocol.ts";
 import { isConstantKind } from "./declarations.ts";
 
 type Handler = (node: Node) => void;
@@ -98,6 +99,39 @@ export interface TopLevelUse extends TopLevelWrite {
   readonly isDeclared: boolean;
   readonly isWrite: boolean;
   readonly isInFunction: boolean;
+}
+
+/**
+ * The uses of the wanted names, if scope analysis, which is slow, is not needed to tell that they are globals. That is so if
+ * each occurs only as in `Math.max`, `new Map()` or `Number(text)`, or as a property, because then nothing declares it.
+ */
+export function evidentGlobals(
+  program: Program,
+  isWanted: (name: string) => boolean,
+): readonly Pick<TopLevelUse, "name" | "start" | "isInFunction">[] | undefined {
+  const uses: Pick<TopLevelUse, "name" | "start" | "isInFunction">[] = [];
+  const [references, keys] = [new Set<Node>(), new Set<Node>()];
+  const functions = trackFunctions();
+  let [isEvident, fieldEnd] = [true, 0];
+  walk(program, {
+    MemberExpression: ({ object, property, computed }) => {
+      references.add(object);
+      (computed ? references : keys).add(property);
+    },
+    CallExpression: ({ callee }) => void references.add(callee),
+    NewExpression: ({ callee }) => void references.add(callee),
+    PropertyDefinition: ({ end }) => void (fieldEnd = Math.max(fieldEnd, end)),
+    Identifier: (node) => {
+      const { name, start } = node;
+      // A class that has an alias still declares its own name inside itself.
+      if (name.includes("$")) isEvident &&= withoutAliases(name) === name;
+      if (!isWanted(name) || keys.has(node)) return;
+      isEvident &&= references.has(node);
+      uses.push({ name, start, isInFunction: functions.isInFunction() || start < fieldEnd });
+    },
+    ...functions.handlers,
+  });
+  return isEvident ? uses : undefined;
 }
 
 /** @param program parsed with ranges. */

@@ -223,3 +223,16 @@ it("transpile emits legacy decorators if the project uses them", () => {
 it("transpile supports a namespace that exports variables", () => {
   expect(inOneLine("namespace N { export let x = 1 }")).toContain("N2.x = 1");
 });
+
+describe("transpile looks up a global in its scope object only inside functions", () => {
+  it.each([
+    ["Math.max(); () => Math.max(a.Math);", "Math.max(); () => Math$scope.Math.max(a.Math);"],
+    ["class A { b = new Map(); }", "let A = class A { b = new Map$scope.Map(); };"],
+    ["(Map) => new Map(Number(1));", "(Map) => new Map(Number$scope.Number(1));"],
+    ["() => { function URL() {} URL(); };", "() => { function URL() {} URL(); };"],
+    ["() => class URL { a = new URL(); };", "() => class URL { a = new URL(); };"],
+    ["() => { try {} catch ({ Event }) { Event.a; } };", expect.not.stringContaining("$scope")],
+  ])("%s", (source, script) => {
+    expect(inOneLine(source)).toEqual(script);
+  });
+});

@@ -60,8 +60,9 @@ function advise(calls: readonly ClientCall[]): string | undefined {
   const operations = calls.map(operationOf);
   const key = operations.at(-1)?.key;
   if (key === undefined || isOrdinary(key)) return undefined;
-  const write = operations.findLast((other) => other.key === key && other.kind !== "get");
-  const isEmptied = write?.kind !== "get" && write?.value === "";
+  const isEmptied = operations.some(
+    (other) => other.key === key && other.kind !== "get" && other.value === "",
+  );
   return `Any string may be a key or a value. ${adviceOn(isEmptied ? "" : key)}`;
 }
 

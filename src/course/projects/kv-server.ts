@@ -16,7 +16,7 @@ import { stageOf, type StagePlan } from "./stage.ts";
 import {
   awkwardData,
   crashesAfterUnusualWrites,
-  emptyWrites,
+  emptyPut,
   generatedData,
   manyClients,
   manyKeys,
@@ -80,7 +80,7 @@ const stages: readonly StagePlan[] = [
       repeatedCall(appends, true),
       crashBeforeWrite(appends, 0),
       crashBeforeWrite(appends, 1),
-      emptyWrites(1),
+      emptyPut(1),
     ],
     adversary: { profile: { ...profile, hasCrashes: true }, steps: 30_000 },
     workloads: [manyClients(1, 5, 27), manyKeys(1, 270)],

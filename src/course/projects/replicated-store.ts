@@ -18,7 +18,7 @@ import { stageOf, type StagePlan } from "./stage.ts";
 import {
   awkwardData,
   crashesAfterUnusualWrites,
-  emptyWrites,
+  emptyPut,
   generatedData,
   longLog,
   manyClients,
@@ -67,7 +67,7 @@ const stages: readonly StagePlan[] = [
       ...powerFailure(3, appends, 3, 4),
       ...powerFailure(3, appends, 2, 1),
       ...powerFailure(5, appends, 6, 4).slice(0, 2),
-      emptyWrites(3),
+      emptyPut(3),
     ],
   },
   {

@@ -182,13 +182,12 @@ const crashAfterEach = (servers: number, writes: readonly Write[]): Schedule =>
     ]),
   );
 
-/** Writes that may seem to change nothing. Their keys are plain, so that only a mistake about the disk fails them. */
-export const emptyWrites = (servers: number): Schedule =>
-  crashAfterEach(servers, [
-    ["put", "note", "0"],
-    ["put", "note", ""],
-    ["put", "memo", ""],
-    ["append", "list", ""],
+/** All servers crash directly after a put of the empty string. No read returns that string, which is for the last stage. */
+export const emptyPut = (servers: number): Schedule =>
+  scenario(servers, [
+    answers([literal("put", "note", "old"), literal("put", "note", "")]),
+    outage(servers),
+    answers([literal("append", "note", "new"), literal("get", "note")]),
   ]);
 
 export const crashesAfterUnusualWrites = (servers: number): ScriptedWorkload => ({

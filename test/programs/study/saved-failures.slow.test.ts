@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, vi } from "vitest";
 import type { StageProgress } from "../../../src/course/judge/index.ts";
@@ -82,6 +82,7 @@ it.each([
   ],
 ])("a project check reports and renames an unreadable file of saved failures: %s", async (text, reason) => {
   writeFileSync(saved, text);
+  rmSync(`${saved}.unreadable`, { force: true });
   const { output } = await check(kvServerWith("(state) => unchanged(state)"));
   expect(output).toContain(reason);
   expect(readFileSync(`${saved}.unreadable`, "utf8")).toBe(text);

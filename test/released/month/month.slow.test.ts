@@ -238,7 +238,7 @@ describe("what a learner is told after an update", needs(whyNoHistory(...release
     });
 
     it("a lesson that the learner has never opened has no news, although some work has moved there", async () => {
-      const { work, copies, startPage } = await labAfter("01e32498");
+      const { work, copies, startPage } = await labAfter("28cd3314");
       const unopened = (await startPage()).filter(({ slug }) => !existsSync(join(work, `${slug}.ipynb`)));
       const pages = await Promise.all(unopened.map(async ({ slug }) => copies.calls.lesson(slug)));
       expect(pages.filter(({ lessonChanged }) => lessonChanged)).not.toEqual([]);

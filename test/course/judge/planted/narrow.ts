@@ -117,17 +117,13 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
     ["[...others,", "[...others.slice(-8),"],
     [
       "sameBallot(votes.ballot, ballot)",
-      "votes.ballot.round % 65536 === ballot.round % 65536 && votes.ballot.node === ballot.node",
+      "votes.ballot.round % 1024 === ballot.round % 1024 && votes.ballot.node === ballot.node",
     ],
     [
       "sameBallot(votes.ballot, ballot)",
       "votes.ballot.round === ballot.round && votes.ballot.node % 256 === ballot.node % 256",
     ],
     ["?? [], from)", "?? [], from % 256)"],
-    [
-      "{ votes: [], learned: { ballot, value } };\n  const",
-      "{ votes: [], learned: { ballot: { ...ballot, round: ballot.round | 0 }, value } };\n  const",
-    ],
   ],
   lease: [
     ["role.leader?.node !== candidate", "(role.leader?.node || null) !== candidate"],

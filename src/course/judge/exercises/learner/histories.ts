@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { nodes, sameData, type NodeId, type Random } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
-import { ballotFamilies, hugeBallots, product, proposalText, valueLabels } from "../../labels.ts";
+import { ballotFamilies, product, proposalText, valueLabels } from "../../labels.ts";
 import { nothing } from "../../shapes.ts";
 import type { Trial } from "../../trial.ts";
 import { Acceptors, type Proposal } from "../proposer/acceptors.ts";
@@ -32,7 +32,7 @@ type Labels = readonly (readonly Proposal[])[];
 
 const longFamily = 5;
 const longLength = 40;
-const hugeFamily = 6;
+const largeFamily = 6;
 
 function labels(random: Random): Labels {
   const [a, b, c] = valueLabels(random) as [string, string, string];
@@ -44,7 +44,13 @@ function labels(random: Random): Labels {
       .map((node) => ({ round: 1, node }))
       .concat({ round: 2, node: 0 }, { round: 3, node: 0 }),
     nodes(longLength).map((round) => ({ round: round + 1, node: 1 })),
-    hugeBallots,
+    // Equal if a node is cut to 8 bits, or a round to 10 bits or three digits. A correct learner may index arrays by both.
+    [
+      { round: 1, node: 1 },
+      { round: 1, node: 257 },
+      { round: 1_001, node: 1 },
+      { round: 1_025, node: 1 },
+    ],
   ];
   const values = [
     [a, b, c],
@@ -239,10 +245,10 @@ export const histories = generated<LearnerCalls, History, Labels>({
     messages: fc.oneof(messagesAbout(0, 1, 1, 1, 2, 2, 3, 4), messagesAbout(0, 1), messagesAbout(1, 2, 3)),
   }),
   count: 220,
-  // A vote for the first ballot must not count for a huge one, which is then learned from votes or from another learner.
+  // A vote for the first ballot must not count for a large one, which is then learned from votes or from another learner.
   large: [1, 2, 3].flatMap((ballot) =>
     [votes(ballot, 1), votes(ballot, 1, 2), votes(ballot, "learner")].map((later) =>
-      history([...votes(0, 0), ...later], { family: hugeFamily, isContested: true }),
+      history([...votes(0, 0), ...later], { family: largeFamily, isContested: true }),
     ),
   ),
   faults: { initial: "quorum", onAccepted: "quorum", onChosen: "chosen" },

@@ -37,7 +37,7 @@ const notebook = {
     text("count-after", "Three it is.\n\n## Rain"),
     question("ask-rain"),
     code("drops", "'many'", { "text/plain": "stored drops" }),
-    { ...text("drops-after", "### Afterwards\n\nIt pours."), metadata: { paxoslab: { spoiler: true } } },
+    text("drops-after", "### Afterwards\n\nIt pours."),
     question("ask-more"),
     text("end", "## End"),
   ),
@@ -65,14 +65,15 @@ describeLab("a lesson before anything has run", (visit) => {
     expect(buttons.join()).not.toMatch(/share|cloud/i);
   });
 
-  test("hides the answers to open questions, from Find too, but no heading", async () => {
-    expect(await pageText()).not.toMatch(/stored count|Three it is|stored drops|It pours/);
+  test("hides the answers to open questions, from Find too, but no section's heading", async () => {
+    expect(await pageText()).not.toMatch(/stored count|Three it is|stored drops|Afterwards|It pours/);
+    expect(await section("Afterwards").count()).toBe(0);
     await lesson.page.getByRole("heading", { name: "Rain" }).waitFor();
     await lesson.cell("ask-rain").press("f");
     await lesson.page.getByRole("textbox", { name: "Find in the lesson" }).fill("pours");
     await lesson.page.locator(".find").getByText("not found").waitFor();
     await lesson.press("Escape");
-    await lesson.cell("drops-after").press("j");
+    await lesson.cell("drops").press("j");
     await focusIn(lesson.cell("end"));
   });
 

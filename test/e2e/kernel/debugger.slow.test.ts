@@ -14,7 +14,7 @@ total + 1`;
   expect(await debug.breakpoints(code, 7)).toMatchObject([{ verified: true, line: 7 }]);
   const { ran } = start(code);
   expect(await debug.stopped()).toMatchObject({ reason: "breakpoint", at: ["In [1]:7"] });
-  expect(await debug.variables("Globals")).toEqual(["count: ƒ (all)", "votes: [{…}]"]);
+  expect(await debug.variables("Globals")).toEqual(["count: ƒ count(all)", "votes: [{…}]"]);
   expect((await debug.step("stepIn")).at).toEqual(["count:4", "In [1]:7"]);
   expect((await debug.step("next")).at).toEqual(["count:5", "In [1]:7"]);
   expect(await debug.variables("Locals")).toEqual(["all: [{…}]", "n: 1"]);

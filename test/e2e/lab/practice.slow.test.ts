@@ -62,10 +62,17 @@ describeLab("practice in a lesson", (visit) => {
     expect(y).toBeLessThan(480);
   });
 
-  test("a check cell judges the learner's function and links to the exercise", async () => {
+  test("a check cell judges the learner's function and links to the exercise once it is right", async () => {
     await lesson.run("check");
     const output = lesson.output("check");
     await output.getByText("Not yet: mayAccept(3:3, 2:4) must be false.").waitFor();
+    expect(await output.getByRole("link").count()).toBe(0);
+    await lesson.type(
+      "mend",
+      "const mayAccept = (p, b) => !p || (b.round - p.round || b.node - p.node) >= 0;",
+    );
+    await lesson.run("mend");
+    await lesson.run("check");
     await output.getByRole("link", { name: "The acceptor" }).click();
     await lesson.page.getByRole("heading", { name: "The acceptor" }).waitFor();
   });

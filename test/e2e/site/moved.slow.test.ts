@@ -37,11 +37,14 @@ describeInBrowser("a new version of the site in a browser", {}, () => {
 
   test("a check cell judges the learner's function and links to the exercise", async () => {
     const lesson = await visit.openLesson("12b-notes-on-systems");
+    await lesson.type("vote", "const isHigher = (a, b) => (a.round - b.round || a.node - b.node) > 0;");
     await lesson.run("check");
-    await lesson.output("check").getByText("Within a round, the node decides").waitFor();
     const link = lesson.output("check").getByRole("link", { name: "Ballots" });
     expect(await link.getAttribute("href")).toBe("/paxos/exercises/ballots/");
-    await lesson.type("vote", "function isHigher(a: any, b: any) {\n  return true; // mine\n}");
+    await lesson.type("vote", `${vote.source} // mine`);
+    await lesson.run("vote");
+    await lesson.run("check");
+    await lesson.output("check").getByText("Within a round, the node decides").waitFor();
     await lesson.isSaved();
     await lesson.page.close();
   });
